@@ -4,6 +4,7 @@ import io.raftwood.bench.load.DurationConverter;
 import io.raftwood.bench.load.ProgressLine;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,6 +18,7 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.TypeConversionException;
 
@@ -41,15 +43,27 @@ public final class CompareCommand implements Callable<Integer> {
       split = ",",
       defaultValue = "put,get-linearizable,get-plain,range",
       converter = WorkloadConverter.class,
-      description = "of put, get-linearizable, get-plain, range (default: all)")
+      description = {
+        "of put, get-linearizable, get-plain, range (default: these four);",
+        "put-16, get-16: an operation is a pipeline of 16 calls of Redis"
+      })
   private List<ComparedWorkload> workloads;
 
   @Option(
       names = "--peers",
       split = ",",
-      defaultValue = "etcd,zookeeper,redis,nats",
-      description = "of etcd, zookeeper, redis (or Valkey), nats (default: all)")
-  private List<Software> software;
+      description =
+          "of etcd, zookeeper, redis (or Valkey), nats (default: all; with --other-build none)")
+  private List<Software> software = new ArrayList<>();
+
+  @Option(names = "--redis", description = "ask Raftwood by its port for Redis instead of HTTP")
+  private boolean byRedis;
+
+  @Option(
+      names = "--other-build",
+      paramLabel = "LAUNCHER",
+      description = "the 'raftwood' of another checkout or installation: it takes part, by HTTP")
+  private Optional<Path> otherBuild;
 
   @Option(
       names = "--connections",
@@ -97,6 +111,7 @@ public final class CompareCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
+    checkOptions();
     PrintWriter err = spec.commandLine().getErr();
     try {
       try (ScratchDirectory directory = output.scratch()) {
@@ -122,8 +137,12 @@ public final class CompareCommand implements Callable<Integer> {
     List<String> absent = new ArrayList<>();
     Consumer<String> progress = ProgressLine.on(spec.commandLine().getErr());
     try {
-      peers.add(RaftwoodPeer.start(directory, 3, 1));
-      for (Software one : software) {
+      peers.add(
+          byRedis ? RaftwoodPeer.startForRedis(directory) : RaftwoodPeer.start(directory, 3, 1));
+      if (otherBuild.isPresent()) {
+        peers.add(RaftwoodPeer.startOtherBuild(otherBuild.get(), directory));
+      }
+      for (Software one : chosenSoftware()) {
         Optional<Path> program = one.installed();
         if (program.isPresent()) {
           progress.accept("starting " + one);
@@ -132,7 +151,9 @@ public final class CompareCommand implements Callable<Integer> {
           absent.add(one + ": absent (Debian: apt-get install " + one.debianPackage() + ")");
         }
       }
-      peers.add(FloorPeer.start());
+      if (!byRedis && otherBuild.isEmpty()) {
+        peers.add(FloorPeer.start());
+      }
       peers.forEach(peer -> notes.add(peer.name() + ": " + peer.durability()));
       notes.addAll(absent);
       progress.accept("measuring the disk");
@@ -160,6 +181,24 @@ public final class CompareCommand implements Callable<Integer> {
     }
   }
 
+  private List<Software> chosenSoftware() {
+    return software.isEmpty() && otherBuild.isEmpty() ? List.of(Software.values()) : software;
+  }
+
+  private void checkOptions() {
+    for (ComparedWorkload workload : workloads) {
+      if (workload.calls() > 1 && !byRedis) {
+        throw new ParameterException(spec.commandLine(), workload.word() + " needs --redis");
+      }
+    }
+    if (otherBuild
+        .filter(file -> Files.isDirectory(file) || !Files.isExecutable(file))
+        .isPresent()) {
+      throw new ParameterException(
+          spec.commandLine(), "--other-build: " + otherBuild.get() + " is no program");
+    }
+  }
+
   /** {@code get-plain}. */
   static final class WorkloadConverter implements ITypeConverter<ComparedWorkload> {
     @Override
@@ -170,7 +209,10 @@ public final class CompareCommand implements Callable<Integer> {
           .orElseThrow(
               () ->
                   new TypeConversionException(
-                      "'" + text + "' is not put, get-linearizable, get-plain or range"));
+                      "'"
+                          + text
+                          + "' is not put, get-linearizable, get-plain or range,"
+                          + " nor put-16 or get-16"));
     }
   }
 }

@@ -111,13 +111,14 @@ final class CompareRun {
     LoadPlan.Workload workload =
         new LoadPlan.Workload(
             what.mix(),
-            new RequestShape(peer.consistency(what), settings.keys(), settings.valueBytes(), SEED),
+            new RequestShape(
+                peer.consistency(what), settings.keys(), settings.valueBytes(), SEED, what.calls()),
             KeyDistribution.uniform,
             peer.offers(ComparedWorkload.PUT) && loaded.add(peer),
             peer.dialect());
     Duration warmUp = first && peer.compilesItself() ? settings.warmUp() : BETWEEN;
     return new LoadPlan(
-        settings.toLeader() ? Leadership.endpoints(peer) : peer.endpoints(),
+        settings.toLeader() ? peer.leader() : peer.endpoints(),
         cell.connections(),
         1,
         1,

@@ -3,6 +3,7 @@ package io.raftwood.bench.compare;
 import io.raftwood.bench.wire.LoadMix;
 import io.raftwood.bench.wire.LoadOperation;
 import java.util.Locale;
+import java.util.Set;
 
 /** What is compared. */
 enum ComparedWorkload {
@@ -17,13 +18,25 @@ enum ComparedWorkload {
    */
   GET_PLAIN,
   /** Reads of the hundred records whose keys begin alike, as fresh as {@link #GET_LINEARIZABLE}. */
-  RANGE;
+  RANGE,
+  /** Sixteen of {@link #PUT} that a client of Redis sends at once. */
+  PUT_16,
+  /** The same of {@link #GET_PLAIN}. */
+  GET_16;
+
+  /** What clients of Redis can ask for. */
+  static final Set<ComparedWorkload> OF_REDIS = Set.of(PUT, GET_PLAIN, PUT_16, GET_16);
+
+  /** How many calls are one operation. */
+  int calls() {
+    return this == PUT_16 || this == GET_16 ? 16 : 1;
+  }
 
   /** What is done. */
   LoadMix mix() {
     return this == RANGE
         ? LoadMix.only(LoadOperation.RANGE)
-        : LoadMix.records(this == PUT ? 100 : 0);
+        : LoadMix.records(this == PUT || this == PUT_16 ? 100 : 0);
   }
 
   /** As on the command line: {@code get-plain}. */

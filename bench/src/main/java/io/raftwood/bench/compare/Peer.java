@@ -18,6 +18,11 @@ interface Peer extends AutoCloseable {
   /** Where clients connect; the connections are spread over all. */
   List<InetSocketAddress> endpoints();
 
+  /** Of the endpoints the leader's; all, if there is no leader or it does not tell. */
+  default List<InetSocketAddress> leader() throws IOException {
+    return Leadership.endpoints(this);
+  }
+
   /** Its processes, for their CPU time. */
   ServerProcesses processes();
 

@@ -61,8 +61,9 @@ final class Probe {
   }
 
   private static boolean stores(InetSocketAddress endpoint, Dialect dialect) throws IOException {
-    Requests requests = dialect.requests(endpoint, new RequestShape(Optional.empty(), 1, 1, 1));
-    AnswerEnds answers = dialect.answers();
+    RequestShape shape = new RequestShape(Optional.empty(), 1, 1, 1);
+    Requests requests = dialect.requests(endpoint, shape);
+    AnswerEnds answers = dialect.answers(shape);
     ByteBuffer output = ByteBuffer.allocate(requests.requestBytesMax(LoadOperation.PUT) + BYTES);
     requests.greet(output);
     requests.renderFirst(output, LoadOperation.PUT, 0, 0);

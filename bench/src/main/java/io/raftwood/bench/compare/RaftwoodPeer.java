@@ -15,14 +15,19 @@ import java.util.Optional;
 public final class RaftwoodPeer implements Peer {
   private static final String MAIN_CLASS = "io.raftwood.cli.RaftwoodMain";
 
+  private final String name;
+  private final List<String> program;
   private final Path data;
   private final EndWithProgram end;
   private final List<InetSocketAddress> endpoints;
 
-  private RaftwoodPeer(Path data, int firstPort, int nodes) {
-    this.data = data;
-    this.end = EndWithProgram.processes(() -> ServerProcesses.of(data).pids());
-    endpoints = FreePorts.endpoints(firstPort, nodes);
+  private RaftwoodPeer(String name, List<String> program, Path directory, int nodes)
+      throws IOException {
+    this.name = name;
+    this.program = program;
+    this.data = directory.resolve(name);
+    this.endpoints = FreePorts.endpoints(FreePorts.consecutive(3 * nodes), nodes);
+    this.end = EndWithProgram.processes(() -> processes().pids());
   }
 
   /**
@@ -32,26 +37,51 @@ public final class RaftwoodPeer implements Peer {
    */
   public static RaftwoodPeer start(Path directory, int nodes, int groups)
       throws IOException, InterruptedException {
-    int http = FreePorts.consecutive(2 * nodes);
-    Path data = directory.resolve("raftwood");
-    RaftwoodPeer peer = new RaftwoodPeer(data, http, nodes);
-    dev(
-        data,
-        "--detach",
-        "--nodes=" + nodes,
-        "--groups=" + groups,
-        "--http-port=" + http,
-        "--raft-port=" + (http + nodes));
-    return peer;
+    return new RaftwoodPeer("raftwood", thisProgram(), directory, nodes)
+        .startNodes("--groups=" + groups, "--redis-port=0");
   }
 
-  private static void dev(Path data, String... arguments) throws IOException, InterruptedException {
+  /** Starts three nodes that are asked by their ports for Redis. */
+  static Peer startForRedis(Path directory) throws IOException, InterruptedException {
+    RaftwoodPeer nodes = new RaftwoodPeer(RaftwoodRedisPeer.NAME, thisProgram(), directory, 3);
+    int port = nodes.firstPort(2);
+    return new RaftwoodRedisPeer(
+        nodes.startNodes("--redis-port=" + port), FreePorts.endpoints(port, 3));
+  }
+
+  /** Starts three nodes by the launcher of another build, with options that every build knows. */
+  static Peer startOtherBuild(Path launcher, Path directory)
+      throws IOException, InterruptedException {
+    List<String> program = List.of(launcher.toAbsolutePath().toString());
+    return new RaftwoodPeer("other-build", program, directory, 3).startNodes();
+  }
+
+  /** The ports lie in a row: those for HTTP are block 0, for Raft 1, for Redis 2. */
+  private int firstPort(int block) {
+    return endpoints.get(0).getPort() + block * endpoints.size();
+  }
+
+  private RaftwoodPeer startNodes(String... options) throws IOException, InterruptedException {
+    List<String> arguments = new ArrayList<>(List.of("--detach", "--nodes=" + endpoints.size()));
+    arguments.addAll(List.of("--http-port=" + firstPort(0), "--raft-port=" + firstPort(1)));
+    arguments.addAll(List.of(options));
+    dev(arguments);
+    return this;
+  }
+
+  /** As the launcher started it: with its flags, and class data if there are any. */
+  private static List<String> thisProgram() {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    // As the launcher started this program: with its flags, and class data if there are any.
     command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
-    command.addAll(List.of("-cp", System.getProperty("java.class.path"), MAIN_CLASS, "dev"));
-    command.addAll(List.of(arguments));
+    command.addAll(List.of("-cp", System.getProperty("java.class.path"), MAIN_CLASS));
+    return command;
+  }
+
+  private void dev(List<String> arguments) throws IOException, InterruptedException {
+    List<String> command = new ArrayList<>(program);
+    command.add("dev");
+    command.addAll(arguments);
     command.addAll(List.of("--data", data.toString()));
     Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
     String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
@@ -62,7 +92,7 @@ public final class RaftwoodPeer implements Peer {
 
   @Override
   public String name() {
-    return "raftwood";
+    return name;
   }
 
   @Override
@@ -92,7 +122,7 @@ public final class RaftwoodPeer implements Peer {
 
   @Override
   public boolean offers(ComparedWorkload workload) {
-    return true;
+    return workload.calls() == 1;
   }
 
   @Override
@@ -105,7 +135,7 @@ public final class RaftwoodPeer implements Peer {
   public void close() throws IOException {
     end.close();
     try {
-      dev(data, "stop");
+      dev(List.of("stop"));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -83,7 +83,7 @@ final class TimedPuts implements Runnable {
     ByteBuffer output = ByteBuffer.allocate(requests.requestBytesMax(LoadOperation.PUT));
     requests.render(output, LoadOperation.PUT, number, (int) number);
     socket.getOutputStream().write(output.array(), 0, output.position());
-    AnswerEnds answers = peer.dialect().answers();
+    AnswerEnds answers = peer.dialect().answers(shape);
     ByteBuffer input = ByteBuffer.allocate(BYTES);
     while (true) {
       int read = socket.getInputStream().read(input.array(), input.position(), input.remaining());

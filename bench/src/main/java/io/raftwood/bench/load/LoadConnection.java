@@ -47,7 +47,7 @@ final class LoadConnection {
     this.endpoint = endpoint;
     this.pipeline = pipeline;
     this.requests = workload.dialect().requests(endpoint, workload.shape());
-    this.answers = workload.dialect().answers();
+    this.answers = workload.dialect().answers(workload.shape());
     this.underWay = new UnderWay(pipeline);
     this.output =
         ByteBuffer.allocateDirect(

@@ -17,6 +17,7 @@ final class MixConverter implements ITypeConverter<LoadMix> {
           Map.entry("get", LoadMix.records(0)),
           Map.entry("get2", LoadMix.only(LoadOperation.GET2)),
           Map.entry("range", LoadMix.only(LoadOperation.RANGE)),
+          Map.entry("put-range", new LoadMix(LoadOperation.PUT, LoadOperation.RANGE, 90)),
           Map.entry("hset", LoadMix.only(LoadOperation.HSET)),
           Map.entry("zadd", LoadMix.only(LoadOperation.ZADD)),
           Map.entry("cache-put", LoadMix.only(LoadOperation.CACHE_PUT)),
@@ -45,7 +46,7 @@ final class MixConverter implements ITypeConverter<LoadMix> {
         "'"
             + text
             + "' is not put, get, get2, range, hset, zadd, cache-put, cache-get, batch,"
-            + " batch-binary, txn, tree-insert, tree-get, tree-seek or two shares that add up to"
-            + " 100 such as 50/50");
+            + " batch-binary, txn, put-range, tree-insert, tree-get, tree-seek or two shares that"
+            + " add up to 100 such as 50/50");
   }
 }

@@ -16,6 +16,7 @@ final class WorkloadOptions {
         "put, get, or PUTS/GETS in percent (default: 50/50);",
         "get2, hset, zadd, cache-put, cache-get;",
         "range: the hundred records whose keys begin alike, with values;",
+        "put-range: nine puts to one range;",
         "batch: requests of 50 puts each, as JSON; batch-binary: the same in the binary form;",
         "txn: a look at a record, then puts of two as one;",
         "tree-insert, tree-get or tree-seek: on the tree 'bench', which is loaded with the keys"

@@ -12,7 +12,7 @@ public enum Dialect {
     }
 
     @Override
-    public AnswerEnds answers() {
+    public AnswerEnds answers(RequestShape shape) {
       return new HttpAnswers();
     }
   },
@@ -24,7 +24,7 @@ public enum Dialect {
     }
 
     @Override
-    public AnswerEnds answers() {
+    public AnswerEnds answers(RequestShape shape) {
       return new HttpAnswers();
     }
   },
@@ -36,7 +36,7 @@ public enum Dialect {
     }
 
     @Override
-    public AnswerEnds answers() {
+    public AnswerEnds answers(RequestShape shape) {
       return new GrpcAnswers();
     }
   },
@@ -48,20 +48,32 @@ public enum Dialect {
     }
 
     @Override
-    public AnswerEnds answers() {
+    public AnswerEnds answers(RequestShape shape) {
       return new ZooKeeperAnswers();
     }
   },
-  /** RESP, of Redis and Valkey. */
-  REDIS {
+  /** RESP to Raftwood, which answers a write when it is replicated. */
+  RAFTWOOD_REDIS {
     @Override
     public Requests requests(InetSocketAddress endpoint, RequestShape shape) {
-      return new RedisRequests(shape);
+      return new RedisRequests(shape, false);
     }
 
     @Override
-    public AnswerEnds answers() {
-      return new RedisAnswers();
+    public AnswerEnds answers(RequestShape shape) {
+      return new RedisAnswers(shape.calls(), false);
+    }
+  },
+  /** RESP to Redis and Valkey, which must be told to wait for a replica. */
+  REDIS {
+    @Override
+    public Requests requests(InetSocketAddress endpoint, RequestShape shape) {
+      return new RedisRequests(shape, true);
+    }
+
+    @Override
+    public AnswerEnds answers(RequestShape shape) {
+      return new RedisAnswers(shape.calls(), true);
     }
   },
   /** NATS, to a key-value bucket of JetStream. */
@@ -72,7 +84,7 @@ public enum Dialect {
     }
 
     @Override
-    public AnswerEnds answers() {
+    public AnswerEnds answers(RequestShape shape) {
       return new NatsAnswers();
     }
   };
@@ -81,5 +93,5 @@ public enum Dialect {
   public abstract Requests requests(InetSocketAddress endpoint, RequestShape shape);
 
   /** The answers on one connection. */
-  public abstract AnswerEnds answers();
+  public abstract AnswerEnds answers(RequestShape shape);
 }

@@ -9,15 +9,22 @@ import java.util.Optional;
  * @param keys number of different keys
  * @param valueBytes size of every value
  * @param seed of keys and values
+ * @param calls that a client of Redis sends at once, as one request; other protocols have 1
  */
-public record RequestShape(Optional<String> consistency, int keys, int valueBytes, long seed) {
+public record RequestShape(
+    Optional<String> consistency, int keys, int valueBytes, long seed, int calls) {
   private static final int KEYS_MAX = 99_999_999;
-  private static final int VALUE_BYTES_MAX = 33_554_431;
+  private static final int VALUE_BYTES_MAX = 32 << 20;
 
   /** Checks the ranges. */
   public RequestShape {
     require(keys >= 1 && keys <= KEYS_MAX, "keys: 1..99999999");
-    require(valueBytes >= 1 && valueBytes <= VALUE_BYTES_MAX, "value-bytes: 1..33554431");
+    require(valueBytes >= 1 && valueBytes <= VALUE_BYTES_MAX, "value-bytes: 1..33554432");
+  }
+
+  /** One call in each request. */
+  public RequestShape(Optional<String> consistency, int keys, int valueBytes, long seed) {
+    this(consistency, keys, valueBytes, seed, 1);
   }
 
   private static void require(boolean condition, String message) {

@@ -16,6 +16,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
 /** Turns, table and options; the real peers are started by hand. */
@@ -66,6 +68,15 @@ class CompareCommandTest {
             .execute("--workloads=put,scan");
     assertThat(exit).isEqualTo(2);
     assertThat(err.toString()).contains("'scan' is not put, get-linearizable, get-plain or range");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"--workloads=get-16, get-16 needs --redis", "--other-build=., . is no program"})
+  void whatCannotBeMeasuredIsRefusedAtOnce(String option, String reason) {
+    StringWriter err = new StringWriter();
+    CommandLine line = new CommandLine(new CompareCommand()).setErr(new PrintWriter(err, true));
+    assertThat(line.execute(option)).isEqualTo(2);
+    assertThat(err.toString()).contains(reason);
   }
 
   /** A peer that is a loopback server; only some write. */

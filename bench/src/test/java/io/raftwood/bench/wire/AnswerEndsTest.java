@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Answers of other servers, as they were seen from them, wherever the bytes are cut. */
@@ -89,7 +90,7 @@ class AnswerEndsTest {
   /** Reads up to {@code cut} first; {@code replies}: what must be told the server, if known. */
   private static List<Integer> statuses(Dialect dialect, byte[] all, int cut, String replies)
       throws IOException {
-    AnswerEnds answers = dialect.answers();
+    AnswerEnds answers = dialect.answers(new RequestShape(Optional.empty(), 1, 1, 1));
     answers.reset();
     ByteBuffer output = ByteBuffer.allocate(1000);
     ByteBuffer input = ByteBuffer.allocate(1000).put(all, 0, cut).flip();
