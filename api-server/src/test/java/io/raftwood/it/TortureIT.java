@@ -151,14 +151,27 @@ class TortureIT {
         "messages-unchecked", "--workload writes --fault flip-message --duration 8".split(" "));
   }
 
-  /** Through the death and the silence of leaders nobody who watches misses a change. */
+  /**
+   * Through the death and the silence of leaders nobody who watches misses a change, and no
+   * transaction goes wrong.
+   */
   @Test
   void whoWatchesSeesEveryChangeOnce() throws Exception {
-    String[] options = "--workload watch --fault kill-leader,pause-leader --duration 10".split(" ");
+    String[] options =
+        "--workload watch,txn --fault kill-leader,pause-leader --duration 10".split(" ");
     TortureProcess.Ending ending = judged(() -> TortureProcess.run(directory, options));
     TestSettings.say(NAME, ending.text());
     assertThat(ending.exitCode()).as(ending.text()).isZero();
-    assertThat(ending.text()).contains("PASSED watch: every change once, in order");
+    assertThat(ending.text())
+        .contains("PASSED watch: every change once, in order", "PASSED txn: every answer");
+  }
+
+  @Test
+  void recordsMoveAfterARaiseOfTheLevelWhileLeadersDie() throws Exception {
+    String[] options = "--workload level --fault kill-leader --duration 10 --seed 2".split(" ");
+    TortureProcess.Ending ending = judged(() -> TortureProcess.run(directory, options));
+    assertThat(ending.exitCode()).as(ending.text()).isZero();
+    assertThat(ending.text()).contains("PASSED level: all old records have moved");
   }
 
   /** Negative control: without it a green run says nothing about changes that nobody is told. */

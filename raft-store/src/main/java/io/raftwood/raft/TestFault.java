@@ -36,7 +36,9 @@ public enum TestFault {
   /** Heartbeats wait behind large values. */
   HEARTBEATS_QUEUED,
   /** Now and then those who watch are not told of a change. */
-  DROP_CHANGE;
+  DROP_CHANGE,
+  /** A new cluster stays at the first feature level until it is raised, as an upgraded one does. */
+  FOUNDED_AT_FIRST_LEVEL;
 
   /** The system property that names them, with commas. */
   public static final String PROPERTY = "raftwood.test-faults";

@@ -74,7 +74,8 @@ public final class TortureCommand implements Callable<Integer> {
       paramLabel = "NAME",
       description =
           "register, counter, set, sorted-set, tree, bank (default: all these); range; transfer;"
-              + " redis; objects; watch; append; large; writes (default with --power-cuts)")
+              + " txn; level; redis; objects; watch; append; large;"
+              + " writes (default with --power-cuts)")
   private List<String> workloads = new ArrayList<>();
 
   @Option(
@@ -259,6 +260,10 @@ public final class TortureCommand implements Callable<Integer> {
       if (!Workloads.NAMES.contains(name)) {
         throw new IllegalArgumentException(
             "'" + name + "' is no workload; there are " + String.join(", ", Workloads.NAMES));
+      }
+      if (workloads.contains(Workloads.LEVEL) && Workloads.OF_LATER_LEVELS.contains(name)) {
+        throw new IllegalArgumentException(
+            "'level' begins at feature level 1, and '" + name + "' needs a higher one");
       }
     }
     List<String> usual = diskOptions.cuts > 0 ? List.of(Workloads.WRITES) : Workloads.USUAL;

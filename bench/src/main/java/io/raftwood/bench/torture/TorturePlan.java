@@ -5,6 +5,7 @@ import io.raftwood.bench.torture.fault.FaultKind;
 import io.raftwood.bench.torture.network.Networks;
 import io.raftwood.bench.torture.workload.Workloads;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -92,9 +93,13 @@ record TorturePlan(
 
   /** The flags that give the servers' JVMs their defects. */
   List<String> jvmFlags() {
-    return testFaults.isEmpty()
+    List<String> names = new ArrayList<>(testFaults);
+    if (workloads.contains(Workloads.LEVEL)) {
+      names.add("founded-at-first-level");
+    }
+    return names.isEmpty()
         ? List.of()
-        : List.of("-Draftwood.test-faults=" + String.join(",", testFaults));
+        : List.of("-Draftwood.test-faults=" + String.join(",", names));
   }
 
   /** The command line that repeats a run. */

@@ -3,6 +3,7 @@ package io.raftwood.membership.join;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.membership.level.LevelNote;
 import io.raftwood.raft.FeatureLevel;
+import io.raftwood.raft.TestFault;
 import io.raftwood.storage.DurableFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -93,7 +94,8 @@ public final class DataDirectory implements IdentityStore, LevelNote, AutoClosea
    */
   @Override
   public synchronized void save(NodeIdentity changed) {
-    boolean founds = changed.phase() == FormationPhase.PREPARED;
+    boolean founds =
+        changed.phase() == FormationPhase.PREPARED && !TestFault.FOUNDED_AT_FIRST_LEVEL.active();
     write(new IdentityFile.Content(changed, founds ? FeatureLevel.NEWEST : level));
   }
 

@@ -23,6 +23,12 @@ public final class Workloads {
   /** Transactions, for which a cluster needs feature level 2. */
   public static final String TRANSFER = "transfer";
 
+  /** Random transactions against a model, which need the same. */
+  public static final String TXN = "txn";
+
+  /** The cluster begins at the first feature level, which is raised under load. */
+  public static final String LEVEL = "level";
+
   /** Clients of Redis, for which a cluster needs feature level 4. */
   public static final String REDIS = "redis";
 
@@ -35,11 +41,15 @@ public final class Workloads {
   /** Values of up to 32 MiB, which leave no time for others either. */
   public static final String LARGE = "large";
 
+  /** Those that cannot begin at the first feature level. */
+  public static final List<String> OF_LATER_LEVELS =
+      List.of(RANGE, TRANSFER, TXN, REDIS, OBJECTS, LARGE);
+
   /** All names. */
   public static final List<String> NAMES =
       Stream.concat(
               USUAL.stream(),
-              Stream.of(RANGE, TRANSFER, REDIS, OBJECTS, WATCH, APPEND, LARGE, WRITES))
+              Stream.of(RANGE, TRANSFER, TXN, LEVEL, REDIS, OBJECTS, WATCH, APPEND, LARGE, WRITES))
           .toList();
 
   private Workloads() {}
@@ -56,6 +66,8 @@ public final class Workloads {
     return switch (name) {
       case RANGE -> new RangeWorkload();
       case TRANSFER -> new TransferWorkload();
+      case TXN -> new TransactionWorkload();
+      case LEVEL -> new LevelWorkload();
       case REDIS -> new RedisWorkload();
       case OBJECTS -> new ObjectsWorkload();
       case WATCH -> new WatchWorkload();
