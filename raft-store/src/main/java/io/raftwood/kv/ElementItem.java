@@ -93,7 +93,7 @@ public record ElementItem(
 
   private boolean fits() {
     return switch (type) {
-      case HASH -> value.length() <= KvLimits.VALUE_BYTES_MAX;
+      case HASH -> value.length() <= KvLimits.FIRST_VALUE_BYTES_MAX;
       case SET -> value.isEmpty();
       case SORTED_SET -> value.length() == Double.BYTES && isScore(value);
     };

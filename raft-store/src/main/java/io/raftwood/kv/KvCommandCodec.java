@@ -72,8 +72,13 @@ public final class KvCommandCodec {
     return tag == PURGE_EXPIRED || isOfRecord(tag, DELETE);
   }
 
-  /** The lowest feature level at which {@code bytes} may be in a log, as far as their tag says. */
+  /** The lowest feature level at which {@code bytes} may be in a log. */
   public static int level(Bytes bytes) {
+    if (bytes.length() > KvLimits.FIRST_VALUE_BYTES_MAX
+        && decode(bytes) instanceof KvCommand.Put put
+        && put.value().length() > KvLimits.FIRST_VALUE_BYTES_MAX) {
+      return KvLimits.LONGEST_VALUE_LEVEL;
+    }
     return tagOf(bytes) == MOVE_RECORDS ? KvLimits.BY_NAME_LEVEL : FeatureLevel.FIRST;
   }
 

@@ -11,8 +11,14 @@ public final class KvLimits {
   /** Longest table name, in bytes. */
   public static final int TABLE_BYTES_MAX = 64;
 
-  /** Longest value, in bytes: the original's node takes bodies below 32 MiB. */
-  public static final int VALUE_BYTES_MAX = 33_554_431;
+  /** Longest value of a record, in bytes. */
+  public static final int VALUE_BYTES_MAX = 32 << 20;
+
+  /** Longest value at the first feature level, and of commands of Redis at every level. */
+  public static final int FIRST_VALUE_BYTES_MAX = VALUE_BYTES_MAX - 1;
+
+  /** The {@link io.raftwood.raft.FeatureLevel} from which on a value may have 32 MiB. */
+  public static final int LONGEST_VALUE_LEVEL = 5;
 
   /** Largest time to live, in seconds: 30 days; above it a record never expires. */
   public static final long TTL_SECONDS_MAX = 2_592_000;

@@ -62,6 +62,9 @@ public record RecordItem(
 
   /** The lowest {@link io.raftwood.raft.FeatureLevel} of groups that may have this record. */
   public int level() {
+    if (value.length() > KvLimits.FIRST_VALUE_BYTES_MAX) {
+      return KvLimits.LONGEST_VALUE_LEVEL;
+    }
     return id.kind() == RecordKind.KEY && value.isEmpty()
         ? KvLimits.EMPTY_VALUE_LEVEL
         : FeatureLevel.FIRST;

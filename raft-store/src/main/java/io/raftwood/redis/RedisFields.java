@@ -146,13 +146,13 @@ final class RedisFields {
   }
 
   static ByteWriter writeValue(ByteWriter writer, Bytes value) {
-    require(value.length() <= KvLimits.VALUE_BYTES_MAX, "value length");
+    require(value.length() <= KvLimits.FIRST_VALUE_BYTES_MAX, "value length");
     return writer.sized(value);
   }
 
   static Bytes readValue(ByteReader reader) {
     Bytes value = reader.sized();
-    if (value.length() > KvLimits.VALUE_BYTES_MAX) {
+    if (value.length() > KvLimits.FIRST_VALUE_BYTES_MAX) {
       throw new MalformedBytesException("a value of " + value.length() + " bytes");
     }
     return value;

@@ -11,13 +11,14 @@ public final class RedisLimits {
    * Most bytes of a call, each word with {@link #WORD_BYTES} more: as long as the longest key with
    * the longest value.
    */
-  public static final int CALL_BYTES_MAX = KvLimits.VALUE_BYTES_MAX + KvLimits.KEY_BYTES_MAX + 1024;
+  public static final int CALL_BYTES_MAX =
+      KvLimits.FIRST_VALUE_BYTES_MAX + KvLimits.KEY_BYTES_MAX + 1024;
 
   /** What a word has beside its bytes, at most. */
   public static final int WORD_BYTES = 8;
 
   /** Most bytes of the values or names that one reply holds, but for that of a single key. */
-  public static final int REPLY_BYTES_MAX = KvLimits.VALUE_BYTES_MAX;
+  public static final int REPLY_BYTES_MAX = KvLimits.FIRST_VALUE_BYTES_MAX;
 
   /** What a part of a reply takes in memory beside its bytes. */
   public static final int REPLY_OVERHEAD = 100;

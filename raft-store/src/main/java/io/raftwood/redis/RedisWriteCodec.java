@@ -155,7 +155,7 @@ public final class RedisWriteCodec {
       case APPEND:
         return new RedisWrite.Append(key, readValue(reader));
       case SET_RANGE:
-        int offset = reader.count(KvLimits.VALUE_BYTES_MAX);
+        int offset = reader.count(KvLimits.FIRST_VALUE_BYTES_MAX);
         return new RedisWrite.SetRange(key, offset, readPart(reader, offset));
       case INCREMENT:
         return new RedisWrite.Increment(key, reader.u64());
@@ -177,7 +177,7 @@ public final class RedisWriteCodec {
 
   private static Bytes readPart(ByteReader reader, int offset) {
     Bytes part = readValue(reader);
-    if (part.length() > KvLimits.VALUE_BYTES_MAX - offset) {
+    if (part.length() > KvLimits.FIRST_VALUE_BYTES_MAX - offset) {
       throw new MalformedBytesException(part.length() + " bytes at " + offset);
     }
     return part;
@@ -231,7 +231,7 @@ public final class RedisWriteCodec {
       int offset = command.offset();
       int length = command.part().length();
       RedisFields.require(
-          offset >= 0 && length <= KvLimits.VALUE_BYTES_MAX - offset, "end of the part");
+          offset >= 0 && length <= KvLimits.FIRST_VALUE_BYTES_MAX - offset, "end of the part");
       return writeValue(start(SET_RANGE, command.key(), length).varint(offset), command.part());
     }
 

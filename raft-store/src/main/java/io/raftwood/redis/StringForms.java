@@ -76,7 +76,7 @@ final class StringForms {
     if (part.isEmpty()) {
       return new RedisWrite.SetRange(key, 0, part);
     }
-    if (offset > KvLimits.VALUE_BYTES_MAX - part.length()) {
+    if (offset > KvLimits.FIRST_VALUE_BYTES_MAX - part.length()) {
       throw new RedisSyntaxException(RedisErrors.TOO_LONG);
     }
     return new RedisWrite.SetRange(key, (int) offset, part);

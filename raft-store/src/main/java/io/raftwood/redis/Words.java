@@ -142,10 +142,10 @@ final class Words {
   /** What is to be stored. */
   Bytes value() {
     Bytes value = any();
-    if (value.length() > KvLimits.VALUE_BYTES_MAX) {
+    if (value.length() > KvLimits.FIRST_VALUE_BYTES_MAX) {
       throw RedisSyntaxException.of(
           "a value has at most %d bytes, not %d"
-              .formatted(KvLimits.VALUE_BYTES_MAX, value.length()));
+              .formatted(KvLimits.FIRST_VALUE_BYTES_MAX, value.length()));
     }
     return value;
   }

@@ -107,6 +107,19 @@ class KvCommandCodecTest {
   }
 
   @Test
+  void onlyTheLongestValueWaitsForAFeatureLevel() {
+    Bytes longest = Bytes.wrap(new byte[32 << 20]);
+    RecordId id = RecordId.key(KEY);
+    for (Bytes value : new Bytes[] {longest, longest.slice(1)}) {
+      int level = value.length() == 32 << 20 ? 5 : 1;
+      Bytes put = KvCommandCodec.encode(new KvCommand.Put(id, value, 0, 0));
+      assertThat(KvCommandCodec.level(put)).isEqualTo(level);
+      Bytes item = new RecordItem(id, 1, 0, 0, value).encode();
+      assertThat(RecordItem.decode(item).level()).isEqualTo(level);
+    }
+  }
+
+  @Test
   void commandsBeyondTheLimitsAreNeitherWrittenNorRead() {
     Bytes longKey = Bytes.wrap(new byte[KvLimits.KEY_BYTES_MAX + 1]);
     Bytes longValue = Bytes.wrap(new byte[KvLimits.VALUE_BYTES_MAX + 1]);

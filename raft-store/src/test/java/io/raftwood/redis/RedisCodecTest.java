@@ -158,13 +158,13 @@ class RedisCodecTest {
   @Test
   void whatWouldStopEveryNodeIsNotWritten() {
     Bytes longKey = Bytes.wrap(new byte[KvLimits.KEY_BYTES_MAX + 1]);
-    Bytes longValue = Bytes.wrap(new byte[KvLimits.VALUE_BYTES_MAX + 1]);
+    Bytes longValue = Bytes.wrap(new byte[KvLimits.FIRST_VALUE_BYTES_MAX + 1]);
     for (RedisWrite command :
         List.of(
             new RedisWrite.Persist(Bytes.EMPTY),
             new RedisWrite.Persist(longKey),
             new RedisWrite.Append(KEY, longValue),
-            new RedisWrite.SetRange(KEY, KvLimits.VALUE_BYTES_MAX, VALUE),
+            new RedisWrite.SetRange(KEY, KvLimits.FIRST_VALUE_BYTES_MAX, VALUE),
             new RedisWrite.SetRange(KEY, -1, VALUE),
             new RedisWrite.IncrementDecimal(KEY, KEY),
             new RedisWrite.SetMany(List.of(), false),

@@ -150,7 +150,7 @@ class RedisSyntaxTest {
         "a command has at most 100000 keys, not 100001");
     String tooMany = "zmpop 100001" + " k".repeat(RedisLimits.KEYS_MAX + 1) + " min";
     refuses(tooMany, "a command has at most 100000 keys, not 100001");
-    Bytes half = Bytes.wrap(new byte[KvLimits.VALUE_BYTES_MAX / 2 + KvLimits.KEY_BYTES_MAX]);
+    Bytes half = Bytes.wrap(new byte[KvLimits.FIRST_VALUE_BYTES_MAX / 2 + KvLimits.KEY_BYTES_MAX]);
     refuses(
         List.of(Bytes.utf8("mset"), KEY, half, VALUE, half),
         "a command has at most 33620991 bytes, not 33685548");

@@ -9,7 +9,7 @@ import java.util.Optional;
 
 /** Values as records can have them. */
 final class RecordValue {
-  private static final int BYTES_MAX = 33_554_431;
+  private static final int BYTES_MAX = 32 << 20;
 
   private RecordValue() {}
 

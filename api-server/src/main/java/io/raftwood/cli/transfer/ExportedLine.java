@@ -145,7 +145,7 @@ final class ExportedLine {
     long expires = whole("expires", 0, Long.MAX_VALUE).orElse(0L);
     Bytes value =
         switch (type) {
-          case HASH -> bytes("value", 0, KvLimits.VALUE_BYTES_MAX);
+          case HASH -> bytes("value", 0, KvLimits.FIRST_VALUE_BYTES_MAX);
           case SET -> Bytes.EMPTY;
           case SORTED_SET -> ElementLines.score(said("score").orElseThrow(() -> missing("score")));
         };

@@ -161,13 +161,17 @@ public final class ConfigLoader {
   }
 
   private static HttpConfig http(Values values) {
+    long body = values.of(HttpSection.BODY_MAX);
+    long inFlight = values.of(HttpSection.BYTES_IN_FLIGHT_MAX);
+    // A file written for builds whose longest body is one byte shorter must still start the node.
+    boolean fitsOlderBuilds = body == 32 << 20 && inFlight == body - 1;
     return new HttpConfig(
         values.of(HttpSection.HOST),
         values.of(HttpSection.PORT),
         values.of(HttpSection.NAMES),
         values.of(HttpSection.IO_THREADS),
-        values.of(HttpSection.BODY_MAX),
-        values.of(HttpSection.BYTES_IN_FLIGHT_MAX),
+        fitsOlderBuilds ? inFlight : body,
+        inFlight,
         values.of(HttpSection.CONNECTIONS_MAX),
         values.of(HttpSection.CONNECTIONS_PER_ADDRESS),
         values.of(HttpSection.REQUEST_TIMEOUT),

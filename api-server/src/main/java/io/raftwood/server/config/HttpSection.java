@@ -43,9 +43,9 @@ public final class HttpSection {
   public static final Setting<Long> BODY_MAX =
       new Setting<>(
           "http.body-max",
-          SettingTypes.bytes(KIB, 32 * MIB - 1),
-          "33554431B",
-          "Longest request body. The default is the longest value: 32 MiB less one byte.");
+          SettingTypes.bytes(KIB, 32 * MIB),
+          "32MiB",
+          "Longest request body. The default is the longest value.");
 
   /** See {@link HttpConfig#bytesInFlightMax()}. */
   public static final Setting<Long> BYTES_IN_FLIGHT_MAX =

@@ -31,7 +31,7 @@ class ConfigLoaderTest {
                 8082,
                 List.of(),
                 0,
-                33_554_431L,
+                33_554_432L,
                 134_217_728L,
                 4096,
                 0,
@@ -106,6 +106,13 @@ class ConfigLoaderTest {
     assertThat(HustdbSection.DECODE_VAL.variable()).isEqualTo("RAFTWOOD_HUSTDB_DECODE_VAL");
   }
 
+  @Test
+  void roomForOneBodyOfOlderBuildsIsEnough() {
+    List<String> least = List.of("http.bytes-in-flight-max=33554431B");
+    HttpConfig http = ConfigLoader.load(Optional.empty(), Map.of(), least).config().http();
+    assertThat(http.bodyMax()).isEqualTo(33_554_431L);
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -116,10 +123,10 @@ class ConfigLoaderTest {
         "http.port= | http.port: '' cannot be used: not a whole number",
         "http.host=a b | http.host: 'a b' is out of range; allowed: a host name or IPv4 address",
         "http.io-threads=257 | http.io-threads: '257' is out of range; allowed: 0..256",
-        "http.body-max=32MiB | allowed: 1KiB..33554431B",
+        "http.body-max=33554433B | allowed: 1KiB..32MiB",
         "http.body-max=1MB | 'MB' is not one of the units B, KiB, MiB, GiB, TiB",
         "disk.alarm-free=1MiB | is below disk.min-free, 512MiB",
-        "http.bytes-in-flight-max=1MiB | is below http.body-max, 33554431B",
+        "http.bytes-in-flight-max=1MiB | is below http.body-max, 32MiB",
         "http.connections-max=0 | allowed: 1..1000000",
         "http.request-timeout=10 | without a unit: say ms, s, m, h or d; allowed: 100ms..10m",
         "http.request-timeout=1us | 'us' is not one of the units ms, s, m, h, d",

@@ -50,7 +50,7 @@ record KeyReader(QueryContext context) implements RedisRead.Handler<RedisReply> 
     for (Bytes key : query.keys()) {
       Optional<FoundKey> found = names().find(key).key();
       bytes += found.map(FoundKey::length).orElse(0);
-      if (bytes > RedisLimits.REPLY_BYTES_MAX) {
+      if (bytes > RedisLimits.REPLY_BYTES_MAX && query.keys().size() > 1) {
         return RedisReply.Error.of(
             "the values have more than %d bytes together: ask for fewer keys"
                 .formatted(RedisLimits.REPLY_BYTES_MAX));

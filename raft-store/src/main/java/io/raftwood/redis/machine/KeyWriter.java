@@ -106,7 +106,7 @@ record KeyWriter(ApplyContext context) implements RedisWrite.Handler<RedisReply>
   public RedisReply append(RedisWrite.Append command) {
     StoredKey key = key(command.key());
     long length = (long) length(key) + command.tail().length();
-    if (length > KvLimits.VALUE_BYTES_MAX) {
+    if (length > KvLimits.FIRST_VALUE_BYTES_MAX) {
       return RedisErrors.TOO_LONG;
     }
     Bytes head = key.found().map(FoundKey::value).orElse(Bytes.EMPTY);

@@ -64,9 +64,9 @@ class ObjectBoundsTest {
 
   @Test
   void theLongestValueCanBeReadInEveryWay() {
-    set("f", KvLimits.VALUE_BYTES_MAX);
+    set("f", KvLimits.FIRST_VALUE_BYTES_MAX);
     assertThat(redis.call("hget", "h", "f"))
-        .isEqualTo(new RedisReply.Bulk(Bytes.wrap(new byte[KvLimits.VALUE_BYTES_MAX])));
+        .isEqualTo(new RedisReply.Bulk(Bytes.wrap(new byte[KvLimits.FIRST_VALUE_BYTES_MAX])));
     for (String[] call : new String[][] {{"hgetall", "h"}, {"hscan", "h", "0"}}) {
       assertThat(redis.call(call)).isNotInstanceOf(RedisReply.Error.class);
     }

@@ -20,7 +20,7 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 public final class LargeWorkload implements Workload {
   private static final int CLIENTS = 8;
-  private static final int BYTES_MAX = (32 << 20) - 1;
+  private static final int BYTES_MAX = 32 << 20;
   private static final int SMALLEST_POWER = 4;
   private static final int LARGEST_POWER = 24;
 
