@@ -20,7 +20,6 @@ final class WatchReader implements Workload.Client {
   /** A node that can answer does so within a second, if nothing has changed. */
   private static final Duration ANSWER = Duration.ofSeconds(5);
 
-  private static final int LINES_MAX = 200;
   private static final int PERCENT = 100;
   private static final int STEPS_WITHOUT_READING = 100;
 
@@ -159,7 +158,7 @@ final class WatchReader implements Workload.Client {
     LineStream open = stream.orElseThrow();
     try {
       Optional<String> line = open.next(wait);
-      for (int count = 0; line.isPresent() && count < LINES_MAX; count++) {
+      while (line.isPresent()) {
         if (open.status() == 200) {
           WatchLine.parse(form, line.get()).ifPresent(this::take);
         }
