@@ -6,6 +6,7 @@ import io.raftwood.bench.load.LoadReport;
 import io.raftwood.bench.load.LoadRun;
 import io.raftwood.bench.wire.RequestShape;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -21,12 +22,14 @@ import java.util.function.Consumer;
  */
 final class CompareRun {
   private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(5);
-  private static final Duration BETWEEN = Duration.ofSeconds(2);
+
   private static final long SEED = 1;
 
   private final Settings settings;
   private final Consumer<String> progress;
-  private final Set<Peer> loaded = new HashSet<>();
+
+  /** By endpoints: two peers can be the same servers, asked in two ways. */
+  private final Set<List<InetSocketAddress>> loaded = new HashSet<>();
 
   /**
    * What is the same for all.
@@ -114,9 +117,10 @@ final class CompareRun {
             new RequestShape(
                 peer.consistency(what), settings.keys(), settings.valueBytes(), SEED, what.calls()),
             KeyDistribution.uniform,
-            peer.offers(ComparedWorkload.PUT) && loaded.add(peer),
+            peer.offers(ComparedWorkload.PUT) && loaded.add(peer.endpoints()),
             peer.dialect());
-    Duration warmUp = first && peer.compilesItself() ? settings.warmUp() : BETWEEN;
+    Duration warmUp =
+        first && peer.compilesItself() ? settings.warmUp() : settings.duration().dividedBy(4);
     return new LoadPlan(
         settings.toLeader() ? peer.leader() : peer.endpoints(),
         cell.connections(),
