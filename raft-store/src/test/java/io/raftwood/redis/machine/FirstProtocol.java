@@ -7,7 +7,6 @@ import java.util.List;
 
 /** Replies as clients of RESP2 see them. */
 final class FirstProtocol {
-  private static final RedisReply EMPTY = new RedisReply.Array(List.of());
 
   private FirstProtocol() {}
 
@@ -22,7 +21,7 @@ final class FirstProtocol {
     if (reply instanceof RedisReply.Shaped shaped) {
       return of(shaped.replies());
     }
-    return reply instanceof RedisReply.NoArray ? EMPTY : reply;
+    return reply;
   }
 
   private static RedisReply of(List<RedisReply> replies) {
