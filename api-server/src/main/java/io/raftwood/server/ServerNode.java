@@ -37,6 +37,7 @@ import io.raftwood.raft.transaction.Transaction;
 import io.raftwood.raft.transaction.TransactionCodec;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisReadCodec;
+import io.raftwood.redis.ReplicatedRedisStore;
 import io.raftwood.routing.ForwardService;
 import io.raftwood.routing.RequestRouter;
 import io.raftwood.server.cache.CacheGroupClient;
@@ -302,7 +303,8 @@ public final class ServerNode implements AutoCloseable {
         new Backups(backups, new ReplicatedRestoreStore(restored, GroupMachines.ARCHIVES)),
         router::bundle,
         router,
-        changes);
+        changes,
+        new ReplicatedRedisStore(router, groups, false));
   }
 
   /** Threads for what takes long and other nodes have asked for. */

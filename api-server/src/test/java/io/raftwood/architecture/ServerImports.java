@@ -86,6 +86,7 @@ final class ServerImports {
               "io.prometheus."),
           row(
               "server.http.admin",
+              "redis",
               "admin",
               "backup",
               "bytes",
@@ -109,6 +110,7 @@ final class ServerImports {
               "javax.crypto."),
           row(
               "server.http",
+              "redis",
               "admin",
               "backup",
               "bytes",

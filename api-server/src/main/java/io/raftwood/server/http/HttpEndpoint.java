@@ -11,6 +11,7 @@ import io.raftwood.server.http.admin.BackupHandler;
 import io.raftwood.server.http.admin.CertificateHandler;
 import io.raftwood.server.http.admin.ChangeHandler;
 import io.raftwood.server.http.admin.HealthHandler;
+import io.raftwood.server.http.admin.ImportKeysHandler;
 import io.raftwood.server.http.admin.LevelHandler;
 import io.raftwood.server.http.admin.NodeControlHandler;
 import io.raftwood.server.http.admin.PlacementHandler;
@@ -134,6 +135,7 @@ public final class HttpEndpoint {
     routes.addAll(new LevelHandler(admin.levels()).routes());
     routes.addAll(new BackupHandler(stores.backups().views(), longReads).routes());
     routes.addAll(new RestoreHandler(stores.backups().restores(), longReads).routes());
+    routes.addAll(new ImportKeysHandler(stores.redis(), stores.groups(), longReads).routes());
     routes.addAll(new PlacementHandler(admin).routes());
     routes.addAll(new ChangeHandler(admin).routes());
     routes.addAll(new CertificateHandler(admin).routes());

@@ -6,6 +6,7 @@ import io.raftwood.kv.KvGroups;
 import io.raftwood.kv.KvStore;
 import io.raftwood.raft.Bundle;
 import io.raftwood.raft.transaction.Transactions;
+import io.raftwood.redis.RedisStore;
 import io.raftwood.server.http.hustdb.CacheService;
 import io.raftwood.tree.TreeStore;
 import io.raftwood.watch.ChangeFeed;
@@ -23,6 +24,7 @@ import java.util.function.Supplier;
  * @param bundles makes what the commands of a batch travel with
  * @param transactions on keys, hashes, sets, sorted sets and trees
  * @param changes of everything
+ * @param redis keys and objects as clients of Redis see them, for imports
  */
 public record Stores(
     KvStore records,
@@ -33,4 +35,5 @@ public record Stores(
     Backups backups,
     Supplier<Bundle> bundles,
     Transactions transactions,
-    ChangeFeed changes) {}
+    ChangeFeed changes,
+    RedisStore redis) {}

@@ -1,6 +1,7 @@
 package io.raftwood.server.http;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.fixtures.InMemoryRedis;
 import io.raftwood.fixtures.InMemoryTablets;
 import io.raftwood.kv.ReplicatedKvStore;
 import io.raftwood.kv.machine.KvMachine;
@@ -57,7 +58,8 @@ final class OneReplica implements GroupClient, Transactions {
         stores.backups(),
         stores.bundles(),
         this,
-        stores.changes());
+        stores.changes(),
+        new InMemoryRedis());
   }
 
   private Supplier<Optional<String>> owner(int slot) {

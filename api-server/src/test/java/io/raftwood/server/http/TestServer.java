@@ -6,6 +6,7 @@ import io.raftwood.cluster.command.ClusterCommand;
 import io.raftwood.cluster.command.ClusterCommand.UserRule;
 import io.raftwood.cluster.user.PasswordHash;
 import io.raftwood.cluster.user.Role;
+import io.raftwood.fixtures.InMemoryRedis;
 import io.raftwood.fixtures.TestCertificates;
 import io.raftwood.kv.ReplicatedCompareStore;
 import io.raftwood.raft.Deadline;
@@ -68,7 +69,8 @@ public final class TestServer implements AutoCloseable {
                     (owner, transaction, options) -> {
                       throw new AssertionError("a store in memory has none");
                     },
-                    changes)),
+                    changes,
+                    new InMemoryRedis())),
             admin,
             registry);
     endpoint.start();

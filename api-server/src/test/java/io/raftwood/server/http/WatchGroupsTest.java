@@ -8,6 +8,7 @@ import io.raftwood.change.ChangeRing;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.GroupRecord;
 import io.raftwood.cluster.NodeRecord;
+import io.raftwood.fixtures.InMemoryRedis;
 import io.raftwood.kv.KvCommand;
 import io.raftwood.kv.KvGroups;
 import io.raftwood.kv.KvQuery;
@@ -206,7 +207,8 @@ class WatchGroupsTest {
         usual.backups(),
         usual.bundles(),
         usual.transactions(),
-        changes);
+        changes,
+        new InMemoryRedis());
   }
 
   private final class TwoGroups implements KvGroups {

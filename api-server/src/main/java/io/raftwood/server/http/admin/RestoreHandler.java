@@ -56,7 +56,7 @@ public final class RestoreHandler {
         withItems("admin/import", this::importItems));
   }
 
-  private static Route withItems(String path, Consumer<Call> handler) {
+  static Route withItems(String path, Consumer<Call> handler) {
     return new Route("/" + path, path, OutcomeGroup.ADMIN, true, "POST", handler);
   }
 

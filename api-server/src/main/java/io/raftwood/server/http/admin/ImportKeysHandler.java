@@ -1,0 +1,140 @@
+package io.raftwood.server.http.admin;
+
+import io.raftwood.backup.ArchivePage;
+import io.raftwood.bytes.Bytes;
+import io.raftwood.bytes.MalformedBytesException;
+import io.raftwood.kv.KvGroups;
+import io.raftwood.kv.KvLimits;
+import io.raftwood.kv.RecordId;
+import io.raftwood.raft.ReadConsistency;
+import io.raftwood.raft.RequestOptions;
+import io.raftwood.raft.failure.GroupUnavailableException;
+import io.raftwood.redis.RedisCommand;
+import io.raftwood.redis.RedisRead;
+import io.raftwood.redis.RedisReply;
+import io.raftwood.redis.RedisStore;
+import io.raftwood.redis.RedisTransaction;
+import io.raftwood.redis.RedisWrite;
+import io.raftwood.server.http.call.Call;
+import io.raftwood.server.http.call.IdempotencyKey;
+import io.raftwood.server.http.call.LongReads;
+import io.raftwood.server.http.call.Outcome;
+import io.raftwood.server.http.call.Reply;
+import io.raftwood.server.http.call.RequestRefusedException;
+import io.raftwood.server.http.call.Route;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+
+/**
+ * {@code admin/import/present} and {@code admin/import/remove}: what an import needs to take or
+ * leave a key of Redis as a whole, since {@code admin/import} adds to an object that is there. The
+ * body has the names, as items. Answered by {@link LongReads}.
+ */
+public final class ImportKeysHandler {
+  private final RedisStore store;
+  private final KvGroups groups;
+  private final LongReads reads;
+
+  /** For the keys and objects of {@code store}. */
+  public ImportKeysHandler(RedisStore store, KvGroups groups, LongReads reads) {
+    this.store = store;
+    this.groups = groups;
+    this.reads = reads;
+  }
+
+  /** The endpoints. */
+  public List<Route> routes() {
+    return List.of(
+        RestoreHandler.withItems("admin/import/present", this::present),
+        RestoreHandler.withItems("admin/import/remove", this::remove));
+  }
+
+  /** The names that lie in one group, and what it has answered. */
+  private record Part(List<Bytes> names, RedisReply reply) {}
+
+  private void present(Call call) {
+    answer(call, Optional.empty(), ImportKeysHandler::eachExists, ImportKeysHandler::found);
+  }
+
+  private static RedisCommand eachExists(List<Bytes> names) {
+    return new RedisTransaction(
+        Map.of(),
+        names.stream().<RedisCommand>map(name -> new RedisRead.Exists(List.of(name))).toList());
+  }
+
+  private static Reply found(List<Part> parts) {
+    List<Bytes> found = new ArrayList<>();
+    for (Part part : parts) {
+      List<RedisReply> counts = ((RedisReply.Array) part.reply).replies();
+      IntStream.range(0, counts.size())
+          .filter(i -> ((RedisReply.Number) counts.get(i)).number() > 0)
+          .forEach(i -> found.add(part.names.get(i)));
+    }
+    return Reply.body(Outcome.OK, ArchivePage.encodeItems(found), "application/octet-stream");
+  }
+
+  private void remove(Call call) {
+    answer(call, IdempotencyKey.of(call), RedisWrite.Delete::new, parts -> Reply.of(Outcome.OK));
+  }
+
+  private void answer(
+      Call call,
+      Optional<Bytes> idempotencyKey,
+      Function<List<Bytes>, RedisCommand> command,
+      Function<List<Part>, Reply> reply) {
+    List<Bytes> names = names(call.body());
+    RequestOptions options =
+        new RequestOptions(
+            ReadConsistency.LINEARIZABLE, false, call.deadline(), idempotencyKey, reads.executor());
+    // These commands are refused only if their keys hold too much together.
+    Function<List<Part>, Reply> checked =
+        parts ->
+            parts.stream().anyMatch(part -> part.reply instanceof RedisReply.Error)
+                ? Reply.of(Outcome.PAGE_TOO_LARGE)
+                : reply.apply(parts);
+    reads.answer(call, () -> inGroups(names, command, options).thenApply(checked));
+  }
+
+  private CompletableFuture<List<Part>> inGroups(
+      List<Bytes> names, Function<List<Bytes>, RedisCommand> command, RequestOptions options) {
+    List<KvGroups.Group> all = groups.groups();
+    if (all.isEmpty()) {
+      return CompletableFuture.failedFuture(
+          new GroupUnavailableException("this node does not know the cluster map yet"));
+    }
+    List<CompletableFuture<Part>> parts = new ArrayList<>();
+    for (KvGroups.Group group : all) {
+      List<Bytes> own =
+          names.stream().filter(name -> group.slots().contains(RecordId.key(name).slot())).toList();
+      if (!own.isEmpty()) {
+        parts.add(
+            store
+                .execute(command.apply(own), options)
+                .thenApply(done -> new Part(own, done.value())));
+      }
+    }
+    return CompletableFuture.allOf(parts.toArray(new CompletableFuture<?>[0]))
+        .thenApply(done -> parts.stream().map(CompletableFuture::join).toList());
+  }
+
+  private static List<Bytes> names(Bytes body) {
+    try {
+      List<Bytes> names = ArchivePage.decodeItems(body);
+      if (body.length() > KvLimits.PAGE_BYTES_MAX) {
+        throw new RequestRefusedException(Outcome.TOO_LONG, "body");
+      }
+      if (names.stream()
+          .anyMatch(name -> name.isEmpty() || name.length() > KvLimits.KEY_BYTES_MAX)) {
+        throw new RequestRefusedException(Outcome.MALFORMED_PARAMETER, "key");
+      }
+      return names;
+    } catch (MalformedBytesException e) {
+      throw new RequestRefusedException(Outcome.MALFORMED_PARAMETER, "body");
+    }
+  }
+}
