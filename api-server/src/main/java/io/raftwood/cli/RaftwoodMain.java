@@ -158,7 +158,7 @@ public final class RaftwoodMain implements Runnable {
       case "tree" -> TreeCli.with(streams).line(words);
       case "backup" -> BackupCommand.line(streams);
       case "export" -> ExportCommand.line(streams);
-      case "import" -> ImportCommand.line(streams);
+      case "import" -> ImportCommand.line(streams, context.environment());
       case "bench" ->
           new CommandLine(new LoadCommand(Encryption::contextOf))
               .addSubcommand(new CompareCommand())

@@ -79,6 +79,9 @@ final class CliImports {
           row("cli.backup", "cli.call", "backup", "bytes", "picocli.", "com.alibaba.fastjson2."),
           row(
               "cli.transfer",
+              "redis",
+              "tls",
+              "javax.net.ssl.",
               "json",
               "cli.call",
               "cli.backup",

@@ -9,10 +9,7 @@ import io.raftwood.cli.call.CallOptions;
 import io.raftwood.cli.call.CallSession;
 import io.raftwood.cli.call.CallStreams;
 import io.raftwood.cli.call.CommandFailedException;
-import io.raftwood.cli.call.CredentialOptions;
-import io.raftwood.cli.call.Encryption;
 import io.raftwood.cli.call.ExitCode;
-import io.raftwood.cli.call.Identity;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -34,14 +31,17 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     description = {
       "Puts the JSON lines of FILE (- is standard input), as 'raftwood export' writes them, or the"
-          + " records of a running hustdb, into a running cluster. Needs the admin role.",
+          + " records of a running hustdb or Redis, into a running cluster. Needs the admin role.",
       "A record comes with its version, unless one of that version or a higher one is there; a key"
-          + " of a tree that is there keeps its value. Revisions and the ids of tree nodes are new."
+          + " of a tree that is there keeps its value. Revisions and the ids of tree nodes are new.",
+      "Of Redis or Valkey come strings, hashes, sets and sorted sets, unless the key is there."
+          + " What cannot be taken is named, and the exit code is 1."
     },
     footer = {
       "",
       "  raftwood import all.jsonl",
       "  raftwood import --from-hustdb 10.0.9.1:8082 --state hustdb.state",
+      "  raftwood import redis://user@10.0.9.1:6379/0 --from-password-file secret",
       "",
       "hustdb's listings say no expiry: what comes from there never expires. Nobody should write"
           + " there meanwhile. An import that was interrupted leaves FILE.imported, or the file of"
@@ -65,19 +65,14 @@ public final class ImportCommand implements Callable<Integer> {
       description = "HTTP addresses of a hustdb, or of a Raftwood, asked in turn.")
   private List<String> source = List.of();
 
-  @Option(names = "--from-user", paramLabel = "NAME", description = "As whom to ask there.")
-  private Optional<String> sourceUser = Optional.empty();
-
-  @Option(
-      names = "--from-password-file",
-      paramLabel = "FILE",
-      description = "The password there is its first line.")
-  private Optional<Path> sourcePassword = Optional.empty();
+  @Mixin private SourceOptions from;
 
   @Option(
       names = "--state",
       paramLabel = "FILE",
-      description = "Where to keep how far the import is (default: FILE.imported).")
+      description =
+          "Where to keep how far the import is (default: FILE.imported, hustdb-import.state,"
+              + " redis-import.state).")
   private Optional<Path> state = Optional.empty();
 
   @Option(
@@ -87,35 +82,46 @@ public final class ImportCommand implements Callable<Integer> {
       description = "At most so many mebibytes a second (default: as fast as it goes).")
   private double rate;
 
-  @Parameters(arity = "0..1", paramLabel = "FILE")
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "FILE",
+      description = "Or redis://[USER@]HOST[:PORT][/DATABASE]; rediss:// for TLS.")
   private Optional<String> file = Optional.empty();
 
-  private ImportCommand(CallStreams streams) {
+  private ImportCommand(CallStreams streams, Map<String, String> environment) {
+    this.from = new SourceOptions(environment);
     this.streams = streams;
   }
 
   /** The command, to be added to a program. */
-  public static CommandLine line(CallStreams streams) {
-    return new CommandLine(new ImportCommand(streams));
+  public static CommandLine line(CallStreams streams, Map<String, String> environment) {
+    return new CommandLine(new ImportCommand(streams, environment));
   }
 
   @Override
   public Integer call() {
     if (file.isPresent() == !source.isEmpty()) {
-      throw CommandFailedException.usage("give either FILE or --from-hustdb");
+      throw CommandFailedException.usage("give either FILE or --from-hustdb, or redis://HOST");
     }
+    Optional<RedisAddress> redis = file.filter(RedisAddress::isMeant).map(RedisAddress::of);
+    from.requireFit(redis);
     CallSession session =
         new CallSession(options, streams, spec.commandLine().getErr(), new BackupRefusals());
     boolean terminal = streams.errTerminal().getAsBoolean();
     TransferProgress pace = new TransferProgress(spec.commandLine().getErr(), terminal, rate);
     ImportSink sink = new ImportSink(session, overwrite);
     try {
+      if (redis.isPresent()) {
+        fromRedis(redis.get(), session, pace);
+        return ExitCode.OK;
+      }
       if (file.isPresent()) {
         fromFile(session, sink, pace);
       } else {
         Path kept = state.orElse(Path.of("hustdb-import.state"));
         new HustdbImport(
-                new HustdbSource(source(session)),
+                new HustdbSource(
+                    session.to(source, from.identity(), new HustdbSource.SourceRefusals())),
                 sink,
                 pace,
                 position(session, sink, Optional.of(kept)))
@@ -139,20 +145,21 @@ public final class ImportCommand implements Callable<Integer> {
     return new ImportPosition(session, sink, kept.map(TransferState::new), ofImport);
   }
 
-  private CallSession source(CallSession session) {
-    Optional<String> authorization =
-        sourceUser.map(
-            name ->
-                CredentialOptions.header(
-                    name,
-                    CredentialOptions.firstLine(
-                        "--from-password-file",
-                        sourcePassword.orElseThrow(
-                            () ->
-                                CommandFailedException.usage(
-                                    "--from-user needs --from-password-file")))));
-    Identity identity = new Identity(authorization, Encryption.none());
-    return session.to(source, identity, new HustdbSource.SourceRefusals());
+  private void fromRedis(RedisAddress address, CallSession session, TransferProgress pace) {
+    Path kept = state.orElse(Path.of("redis-import.state"));
+    try (RedisSource redis = new RedisSource(address);
+        LeftOutKeys leftOut = new LeftOutKeys(kept)) {
+      redis.connect(from, options.timeoutSeconds());
+      RedisPosition position = new RedisPosition(session, new TransferState(kept), leftOut);
+      List<String> gaps =
+          new RedisImport(redis, session, position, pace, overwrite, from.pattern()).run();
+      pace.end();
+      say(position.counts(), pace);
+      if (!gaps.isEmpty()) {
+        throw new CommandFailedException(
+            ExitCode.FAILED, "not imported:\n  " + String.join("\n  ", gaps));
+      }
+    }
   }
 
   private void fromFile(CallSession session, ImportSink sink, TransferProgress pace) {
@@ -184,11 +191,15 @@ public final class ImportCommand implements Callable<Integer> {
     }
   }
 
-  private int report(ImportSink sink, TransferProgress pace) {
+  private void say(String counts, TransferProgress pace) {
     spec.commandLine()
         .getOut()
-        .printf(Locale.ROOT, "imported: %s, %.1f s%n", sink.counts(), pace.seconds());
+        .printf(Locale.ROOT, "imported: %s, %.1f s%n", counts, pace.seconds());
     spec.commandLine().getOut().flush();
+  }
+
+  private int report(ImportSink sink, TransferProgress pace) {
+    say(sink.counts(), pace);
     if (sink.refused() > 0) {
       throw new CommandFailedException(
           ExitCode.FAILED,

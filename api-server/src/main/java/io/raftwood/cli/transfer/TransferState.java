@@ -6,6 +6,7 @@ import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.cli.call.CommandFailedException;
 import io.raftwood.cli.call.ExitCode;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -34,12 +35,33 @@ record TransferState(Path file) {
 
   /** Keeps {@code state}. */
   void save(JSONObject state) {
+    save(state, false);
+  }
+
+  /** The same, and a loss of power does not bring back an earlier one. */
+  void saveDurably(JSONObject state) {
+    save(state, true);
+  }
+
+  private void save(JSONObject state, boolean durably) {
     try {
       Path next = file.resolveSibling(file.getFileName() + ".next");
       Files.writeString(next, JSON.toJSONString(state) + "\n");
+      if (durably) {
+        sync(next);
+      }
       Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+      if (durably) {
+        sync(file.toAbsolutePath().getParent());
+      }
     } catch (IOException e) {
       throw failure(e);
+    }
+  }
+
+  private static void sync(Path path) throws IOException {
+    try (FileChannel channel = FileChannel.open(path)) {
+      channel.force(true);
     }
   }
 

@@ -75,6 +75,13 @@ class TransferCommandsTest {
   }
 
   @Test
+  void optionsThatWouldHaveNoEffectAreRefused() {
+    assertThat(run("import", file.toString(), "--match", "a*").err()).contains("--match is for");
+    assertThat(run("import", "redis://" + node.address(), "--from-ca", "ca.crt").err())
+        .contains("are for an import from rediss://");
+  }
+
+  @Test
   void anImportGoesOnBehindWhatIsIn() throws IOException {
     Path position = directory.resolve("all.jsonl.imported");
     assertThat(imported(keys("k", 2100) + "oops\n").exitCode()).isEqualTo(1);

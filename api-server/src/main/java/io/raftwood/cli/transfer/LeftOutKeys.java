@@ -1,0 +1,122 @@
+package io.raftwood.cli.transfer;
+
+import com.alibaba.fastjson2.JSON;
+import com.alibaba.fastjson2.JSONObject;
+import io.raftwood.bytes.Bytes;
+import io.raftwood.cli.call.CommandFailedException;
+import io.raftwood.cli.call.ExitCode;
+import io.raftwood.cli.call.ShownBytes;
+import java.io.IOException;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeSet;
+
+/**
+ * The keys that an import could not take: all in a file of JSON lines, and counted by reason. The
+ * file is locked, which keeps a second import from the same position. Methods throw {@link
+ * CommandFailedException}. For one thread.
+ */
+final class LeftOutKeys implements AutoCloseable {
+  private static final int SHOWN_BYTES = 60;
+
+  private final Path file;
+  private final FileChannel channel;
+  private final StringBuilder unwritten = new StringBuilder();
+  private JSONObject reasons = new JSONObject();
+
+  /** Beside the file {@code state}. */
+  LeftOutKeys(Path state) {
+    file = state.resolveSibling(state.getFileName() + ".left-out");
+    try {
+      channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+      if (channel.tryLock() == null) {
+        channel.close();
+        throw new CommandFailedException(
+            ExitCode.FAILED, "another import is using " + state + ": give each its own --state");
+      }
+    } catch (IOException e) {
+      throw failure(e);
+    }
+  }
+
+  static String counted(long keys) {
+    return keys + (keys == 1 ? " key" : " keys");
+  }
+
+  /** Goes back to what {@link #keepIn} has put into {@code position}; to nothing if it is empty. */
+  void goOn(JSONObject position) {
+    reasons = position.isEmpty() ? new JSONObject() : position.getJSONObject("leftOut");
+    try {
+      channel.truncate(position.getLongValue("leftOutBytes"));
+    } catch (IOException e) {
+      throw failure(e);
+    }
+  }
+
+  void add(Bytes name, String why) {
+    unwritten.append('{').append(ShownBytes.jsonMember("key", name));
+    unwritten.append(",\"why\":").append(JSON.toJSONString(why)).append("}\n");
+    if (!reasons.containsKey(why)) {
+      String first = ShownBytes.escaped(name.slice(0, Math.min(name.length(), SHOWN_BYTES)));
+      reasons.put(why, JSONObject.of("first", name.length() > SHOWN_BYTES ? first + "..." : first));
+    }
+    reasons.getJSONObject(why).put("keys", count(why) + 1);
+  }
+
+  void keepIn(JSONObject position) {
+    try {
+      Channels.newOutputStream(channel).write(Bytes.utf8(unwritten.toString()).unsafeArray());
+      if (!unwritten.isEmpty()) {
+        channel.force(false);
+      }
+      unwritten.setLength(0);
+      position.put("leftOut", reasons);
+      position.put("leftOutBytes", channel.size());
+    } catch (IOException e) {
+      throw failure(e);
+    }
+  }
+
+  long count() {
+    return reasons.keySet().stream().mapToLong(this::count).sum();
+  }
+
+  private long count(String why) {
+    return reasons.getJSONObject(why).getLongValue("keys");
+  }
+
+  /** A line for each reason, for people. */
+  List<String> summary() {
+    List<String> lines = new ArrayList<>();
+    for (String why : new TreeSet<>(reasons.keySet())) {
+      String first = reasons.getJSONObject(why).getString("first");
+      lines.add(
+          "%s ('%s'%s): %s"
+              .formatted(counted(count(why)), first, count(why) > 1 ? ", ..." : "", why));
+    }
+    if (!lines.isEmpty()) {
+      lines.add("their names are in " + file);
+    }
+    return lines;
+  }
+
+  @Override
+  public void close() {
+    try (channel) {
+      if (channel.size() == 0) {
+        Files.deleteIfExists(file);
+      }
+    } catch (IOException e) {
+      throw failure(e);
+    }
+  }
+
+  private CommandFailedException failure(IOException e) {
+    return new CommandFailedException(ExitCode.FAILED, "cannot write " + file + ": " + e);
+  }
+}

@@ -1,0 +1,206 @@
+package io.raftwood.cli.transfer;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.cli.backup.TransferProgress;
+import io.raftwood.cli.call.CallSession;
+import io.raftwood.cli.call.CommandFailedException;
+import io.raftwood.cli.call.ExitCode;
+import io.raftwood.cli.transfer.RedisKey.Piece;
+import io.raftwood.kv.KvLimits;
+import io.raftwood.redis.RedisReply;
+import io.raftwood.redis.RespCalls;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Copies the keys of a running Redis, one step of {@code SCAN} after the other. A key arrives as it
+ * was at one moment, or not at all. Methods throw {@link CommandFailedException}. For one thread.
+ */
+final class RedisImport {
+  private static final int STEP_KEYS = 1000;
+
+  /** How often a key is read that changes meanwhile. */
+  private static final int ATTEMPTS = 3;
+
+  /** What an element takes here beside its bytes; Redis may keep one in two bytes. */
+  private static final int ELEMENT_OVERHEAD = 100;
+
+  private final RedisSource source;
+  private final CallSession session;
+  private final RedisPosition position;
+  private final TransferProgress pace;
+  private final boolean overwrite;
+  private final String pattern;
+  private final RedisReads reads;
+  private final TargetKeys target;
+  private final ImportSink sink;
+
+  /** When Redis shrinks its table, a step shows keys of the one before again. */
+  private Set<RedisReply> lastStep = Set.of();
+
+  RedisImport(
+      RedisSource source,
+      CallSession session,
+      RedisPosition position,
+      TransferProgress pace,
+      boolean overwrite,
+      String pattern) {
+    this.source = source;
+    this.session = session;
+    this.position = position;
+    this.pace = pace;
+    this.overwrite = overwrite;
+    this.pattern = pattern;
+    this.reads = new RedisReads(source, position);
+    this.target = new TargetKeys(session);
+    this.sink = new ImportSink(session, overwrite);
+  }
+
+  /** Imports what the position does not say is in already; what is missing then, for people. */
+  List<String> run() {
+    RedisFacts before = new RedisFacts(source);
+    if (before.isInCluster()) {
+      // Else a replica sends its readers to the master.
+      source.ask("READONLY");
+    }
+    if (before.hasOtherTime()) {
+      session.warn(
+          "raftwood: warning: Redis has another time than this machine:"
+              + " keys may expire sooner or later than there");
+    }
+    position.begin(
+        source.address() + (overwrite ? " overwrite " : " keep ") + pattern, before, target);
+    if (pattern.equals("*")) {
+      pace.expectItems(before.keys() - position.done());
+    }
+    RedisFacts after = copyAll();
+    position.end();
+    if (position.sawWrites(after)) {
+      pace.end();
+      session.warn(
+          "raftwood: warning: Redis was written to meanwhile: the copy may lack these changes");
+    }
+    return Stream.concat(position.gaps().stream(), after.gaps().stream()).toList();
+  }
+
+  private RedisFacts copyAll() {
+    try {
+      copyWaiting();
+      while (position.cursor().isPresent()) {
+        scan(position.cursor().get());
+        copyWaiting();
+      }
+      return new RedisFacts(source);
+    } catch (CommandFailedException e) {
+      // The advice for an unknown outcome is about an option that an import does not have.
+      String why = e.exitCode() == ExitCode.UNKNOWN ? e.reason() : e.getMessage();
+      throw new CommandFailedException(
+          e.exitCode(),
+          e.token(),
+          why + "\nThe import is not complete. Run it again, and it goes on.");
+    }
+  }
+
+  private void scan(String cursor) {
+    List<RedisReply> step =
+        source.parts(source.ask("SCAN", cursor, "MATCH", pattern, "COUNT", STEP_KEYS));
+    Set<RedisReply> shown = new LinkedHashSet<>(source.parts(step.get(1)));
+    List<Bytes> names = new ArrayList<>();
+    for (RedisReply reply : shown) {
+      if (reply.equals(RespCalls.TOO_LONG)) {
+        position.leftOut(Bytes.EMPTY, "the name is too long even to be shown");
+      } else if (!lastStep.contains(reply)) {
+        names.add(source.bytes(reply));
+      }
+    }
+    lastStep = shown;
+    position.scanned(source.text(step.get(0)), names);
+    names.stream()
+        .filter(name -> name.isEmpty() || name.length() > KvLimits.KEY_BYTES_MAX)
+        .forEach(name -> position.leftOut(name, "the name is empty or too long"));
+  }
+
+  private void copyWaiting() {
+    int keys = position.waiting().size();
+    if (!overwrite) {
+      target.present(position.unsent()).forEach(position::present);
+    }
+    for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+      copy(reads.look(position.waiting()));
+    }
+    position
+        .waiting()
+        .forEach(name -> position.leftOut(name, "the key changed each time that it was read"));
+    position.save();
+    pace.passed("importing", 0, keys);
+  }
+
+  private void copy(List<RedisKey> keys) {
+    List<RedisKey> together = new ArrayList<>();
+    long bytes = 0;
+    for (RedisKey key : keys.stream().filter(one -> !one.isLarge()).toList()) {
+      together.add(key);
+      bytes += key.bytes() + key.elements() * ELEMENT_OVERHEAD;
+      if (bytes >= RedisKey.PIPELINE_BYTES) {
+        copyTogether(together);
+        together.clear();
+        bytes = 0;
+      }
+    }
+    copyTogether(together);
+    keys.stream().filter(RedisKey::isLarge).forEach(this::copyInPieces);
+  }
+
+  private void copyTogether(List<RedisKey> keys) {
+    List<Piece> pieces = reads.first(keys);
+    List<Piece> whole = pieces.stream().filter(Piece::isLast).toList();
+    if (!whole.isEmpty()) {
+      begin(whole.stream().map(Piece::key).toList());
+      send(whole);
+      position.written(whole);
+    }
+    pieces.stream().filter(piece -> !piece.isLast()).map(Piece::key).forEach(this::copyInPieces);
+  }
+
+  private void copyInPieces(RedisKey key) {
+    Optional<Piece> piece =
+        reads.watch(key) ? reads.at(key, RedisReads.FIRST_CURSOR) : Optional.empty();
+    if (piece.isEmpty()) {
+      reads.endWatch();
+      return;
+    }
+    begin(List.of(key));
+    while (piece.isPresent() && !piece.get().isLast()) {
+      send(List.of(piece.get()));
+      piece = reads.at(key, piece.get().cursor());
+    }
+    if (reads.endWatch() && piece.isPresent()) {
+      send(List.of(piece.get()));
+      position.written(List.of(piece.get()));
+    } else {
+      target.remove(List.of(key.name()));
+      position.underWay(List.of());
+    }
+  }
+
+  private void begin(List<RedisKey> keys) {
+    position.underWay(keys);
+    if (overwrite) {
+      // A string takes the place of what is there; elements would be added to it.
+      target.remove(
+          keys.stream().filter(key -> key.type().isPresent()).map(RedisKey::name).toList());
+    }
+  }
+
+  private void send(List<Piece> pieces) {
+    long refused = sink.refused();
+    pieces.forEach(piece -> piece.giveTo(sink));
+    sink.flush();
+    position.refused(sink.refused() - refused);
+    pace.passed("importing", pieces.stream().mapToLong(Piece::bytes).sum(), 0);
+  }
+}

@@ -1,0 +1,239 @@
+package io.raftwood.cli.transfer;
+
+import com.alibaba.fastjson2.JSONArray;
+import com.alibaba.fastjson2.JSONObject;
+import io.raftwood.bytes.Bytes;
+import io.raftwood.cli.backup.ClusterFacts;
+import io.raftwood.cli.call.CallSession;
+import io.raftwood.cli.call.CommandFailedException;
+import io.raftwood.cli.call.ExitCode;
+import io.raftwood.cli.transfer.RedisKey.Piece;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * How far an import from Redis is: the cursor of {@code SCAN}, the keys before it that still wait,
+ * and what became of the others. An object is noted on disk before its first element is sent, so
+ * the next run can tell a half of its own from a whole one of somebody else. Methods throw {@link
+ * CommandFailedException}. For one thread.
+ */
+final class RedisPosition {
+  private static final String INTO = "into";
+  private static final String WHAT = "what";
+  private static final String RUN = "run";
+  private static final String WRITES = "writes";
+  private static final String CURSOR = "cursor";
+  private static final String WAITING = "waiting";
+  private static final String STRINGS = "stringsUnderWay";
+  private static final String OBJECTS = "objectsUnderWay";
+  private static final String WITNESSES = "witnesses";
+  private static final String WRITTEN = "written";
+  private static final String KEPT = "kept";
+  private static final String GONE = "gone";
+  private static final String REFUSED = "refused";
+  private static final int WITNESSES_MAX = 64;
+
+  /** A witness that expires sooner proves nothing by its absence: clocks differ. */
+  private static final long WITNESS_MILLIS = 60_000;
+
+  private final CallSession session;
+  private final TransferState state;
+  private final LeftOutKeys leftOut;
+  private final Set<Bytes> waiting = new LinkedHashSet<>();
+  private JSONObject kept = new JSONObject();
+
+  RedisPosition(CallSession session, TransferState state, LeftOutKeys leftOut) {
+    this.session = session;
+    this.state = state;
+    this.leftOut = leftOut;
+  }
+
+  /**
+   * Removes what an earlier run has left half done, and goes on behind it if that is right.
+   *
+   * @param what source and options: the same each time that this import is run
+   */
+  void begin(String what, RedisFacts source, TargetKeys target) {
+    String cluster = ClusterFacts.ask(session).id();
+    kept = state.load();
+    if (!kept.isEmpty()) {
+      if (!cluster.equals(kept.getString(INTO)) || !kept.containsKey(RUN)) {
+        throw new CommandFailedException(
+            ExitCode.FAILED,
+            state.file()
+                + " is of an import into another cluster, or of none from Redis:"
+                + " finish that one, delete the file, or give another --state");
+      }
+      target.remove(names(OBJECTS));
+      kept.remove(OBJECTS);
+      Optional<String> obstacle = obstacle(what, source, target);
+      session.warn(
+          "raftwood: "
+              + obstacle
+                  .map(why -> why + ": all keys are read from the beginning")
+                  .orElse(
+                      "going on behind "
+                          + LeftOutKeys.counted(done())
+                          + ", as "
+                          + state.file()
+                          + " says"));
+      obstacle.ifPresent(why -> kept.clear());
+    }
+    leftOut.goOn(kept);
+    waiting.addAll(names(WAITING));
+    kept.putAll(Map.of(INTO, cluster, WHAT, what, RUN, source.runId()));
+    kept.putIfAbsent(WRITES, source.writes());
+    kept.putIfAbsent(WITNESSES, new JSONObject());
+    save();
+  }
+
+  private Optional<String> obstacle(String what, RedisFacts source, TargetKeys target) {
+    if (!what.equals(kept.getString(WHAT))) {
+      return Optional.of(state.file() + " is of another source, pattern or way to import");
+    }
+    // Each process of Redis has its keys in another order.
+    if (source.runId().isEmpty() || !source.runId().equals(kept.getString(RUN))) {
+      return Optional.of("Redis may have restarted, so its cursor is void");
+    }
+    JSONObject witnesses = kept.getJSONObject(WITNESSES);
+    List<Bytes> living =
+        witnesses.keySet().stream()
+            .filter(
+                name -> witnesses.getLongValue(name) > System.currentTimeMillis() + WITNESS_MILLIS)
+            .map(Bytes::fromHex)
+            .toList();
+    return target.present(living).size() < living.size()
+        ? Optional.of("keys that were imported are not in the cluster any more")
+        : Optional.empty();
+  }
+
+  private List<Bytes> names(String field) {
+    return kept.containsKey(field)
+        ? kept.getList(field, String.class).stream().map(Bytes::fromHex).toList()
+        : List.of();
+  }
+
+  private void put(String field, Stream<Bytes> names) {
+    kept.put(field, new JSONArray(names.map(Bytes::toHex).toList()));
+  }
+
+  /** Where {@code SCAN} goes on; empty at its end. */
+  Optional<String> cursor() {
+    return kept.containsKey(CURSOR)
+        ? Optional.of(kept.getString(CURSOR)).filter(at -> !at.equals(RedisReads.FIRST_CURSOR))
+        : Optional.of(RedisReads.FIRST_CURSOR);
+  }
+
+  /** A step of {@code SCAN} has shown {@code names}. */
+  void scanned(String cursor, List<Bytes> names) {
+    kept.put(CURSOR, cursor);
+    waiting.addAll(names);
+  }
+
+  List<Bytes> waiting() {
+    return List.copyOf(waiting);
+  }
+
+  /** Those that wait, and are somebody else's if the target has them. */
+  List<Bytes> unsent() {
+    Set<Bytes> sent = Set.copyOf(names(STRINGS));
+    return waiting.stream().filter(name -> !sent.contains(name)).toList();
+  }
+
+  /** Notes on disk that {@code keys} are being written, and no others. */
+  void underWay(List<RedisKey> keys) {
+    put(STRINGS, keys.stream().filter(key -> key.type().isEmpty()).map(RedisKey::name));
+    put(OBJECTS, keys.stream().filter(key -> key.type().isPresent()).map(RedisKey::name));
+    save();
+  }
+
+  /** Notes on disk that the keys of {@code pieces} are whole, and that nothing is under way. */
+  void written(List<Piece> pieces) {
+    pieces.forEach(piece -> settle(piece.key().name(), WRITTEN));
+    JSONObject witnesses = kept.getJSONObject(WITNESSES);
+    pieces.stream()
+        .max(Comparator.comparingLong(RedisPosition::end))
+        .ifPresent(piece -> witnesses.put(piece.key().name().toHex(), end(piece)));
+    if (witnesses.size() > WITNESSES_MAX) {
+      // The first ones and the latest stay.
+      witnesses.remove(List.copyOf(witnesses.keySet()).get(WITNESSES_MAX / 2));
+    }
+    underWay(List.of());
+  }
+
+  private static long end(Piece piece) {
+    return piece.expiryMillis() == 0 ? Long.MAX_VALUE : piece.expiryMillis();
+  }
+
+  /** The target has the key, and keeps it. */
+  void present(Bytes name) {
+    settle(name, KEPT);
+  }
+
+  /** The source does not have the key any more. */
+  void gone(Bytes name) {
+    settle(name, GONE);
+  }
+
+  void leftOut(Bytes name, String why) {
+    waiting.remove(name);
+    leftOut.add(name, why);
+  }
+
+  /** The target has refused so many more items. */
+  void refused(long items) {
+    kept.put(REFUSED, kept.getLongValue(REFUSED) + items);
+  }
+
+  private void settle(Bytes name, String count) {
+    waiting.remove(name);
+    kept.put(count, kept.getLongValue(count) + 1);
+  }
+
+  void save() {
+    put(WAITING, waiting.stream());
+    leftOut.keepIn(kept);
+    state.saveDurably(kept);
+  }
+
+  /** Keys that are written, kept or gone. */
+  long done() {
+    return Stream.of(WRITTEN, KEPT, GONE).mapToLong(kept::getLongValue).sum();
+  }
+
+  /** Whether the source was certainly written to since the first run began. */
+  boolean sawWrites(RedisFacts now) {
+    return !now.writes().equals("0") && !now.writes().equals(kept.getString(WRITES));
+  }
+
+  /** What became of the keys, in all runs. */
+  String counts() {
+    return LeftOutKeys.counted(kept.getLongValue(WRITTEN))
+        + " written, "
+        + (kept.getLongValue(KEPT) + " kept as they were, ")
+        + (kept.getLongValue(GONE) + " gone meanwhile, ")
+        + (leftOut.count() + " left out");
+  }
+
+  /** What was seen and is not in, for people. */
+  List<String> gaps() {
+    List<String> gaps = new ArrayList<>(leftOut.summary());
+    if (kept.getLongValue(REFUSED) > 0) {
+      gaps.add(
+          kept.getLongValue(REFUSED)
+              + " values: others gave their keys another type in the cluster meanwhile");
+    }
+    return gaps;
+  }
+
+  /** No key is left. */
+  void end() {
+    state.delete();
+  }
+}

@@ -1,0 +1,169 @@
+package io.raftwood.cli.transfer;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.cli.call.CommandFailedException;
+import io.raftwood.cli.call.ExitCode;
+import io.raftwood.cli.call.ShownBytes;
+import io.raftwood.redis.RedisReply;
+import io.raftwood.redis.RespCalls;
+import java.io.EOFException;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.UnknownHostException;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
+
+/**
+ * The connection to the Redis that is imported. Methods throw {@link CommandFailedException}; those
+ * that take a reply do so if it is an error, or of another kind. For one thread.
+ */
+final class RedisSource implements AutoCloseable {
+  private final RedisAddress address;
+  private final Socket socket = new Socket();
+  private RespCalls connection;
+
+  /** Not connected yet. */
+  RedisSource(RedisAddress address) {
+    this.address = address;
+  }
+
+  /** Connects, logs in, and chooses the database. */
+  void connect(SourceOptions options, int timeoutSeconds) {
+    List<String> login = options.login(address);
+    Optional<SSLContext> tls =
+        address.encrypted() ? Optional.of(options.encryption()) : Optional.empty();
+    try {
+      socket.setTcpNoDelay(true);
+      socket.setSoTimeout(timeoutSeconds * 1000);
+      socket.connect(new InetSocketAddress(address.host(), address.port()), timeoutSeconds * 1000);
+      Socket outer = tls.isPresent() ? encrypted(tls.get()) : socket;
+      connection = new RespCalls(outer.getInputStream(), outer.getOutputStream());
+      // Any reply will do: the password goes only to what speaks the protocol.
+      RedisReply first = connection.call(List.of(call("PING"))).get(0);
+      if (first instanceof RedisReply.Error error && error.code().equals("DENIED")) {
+        throw refusal(first);
+      }
+    } catch (IOException e) {
+      String hint = address.encrypted() ? "--from-ca and --from-cert, or redis://" : "rediss://";
+      throw new CommandFailedException(
+          ExitCode.UNAVAILABLE,
+          address
+              + " cannot be reached: "
+              + reason(e)
+              + (socket.isConnected() ? "; does it need " + hint + "?" : ""));
+    }
+    logIn(login);
+    if (address.database() != 0) {
+      text(ask("SELECT", address.database()));
+    }
+  }
+
+  private Socket encrypted(SSLContext context) throws IOException {
+    SSLSocket outer =
+        (SSLSocket)
+            context.getSocketFactory().createSocket(socket, address.host(), address.port(), true);
+    SSLParameters parameters = outer.getSSLParameters();
+    parameters.setEndpointIdentificationAlgorithm("HTTPS");
+    outer.setSSLParameters(parameters);
+    return outer;
+  }
+
+  private void logIn(List<String> login) {
+    Object[] words = Stream.concat(Stream.of("AUTH"), login.stream()).toArray();
+    if (!login.isEmpty() && !ask(words).equals(RedisReply.OK)) {
+      // Not in its own words: an error may quote the call.
+      throw failure("refuses the login: user or password is wrong, or it asks for none");
+    }
+  }
+
+  RedisAddress address() {
+    return address;
+  }
+
+  /** A call of these words: bytes as they are, all else as text. */
+  static List<Bytes> call(Object... words) {
+    return Stream.of(words)
+        .map(word -> word instanceof Bytes bytes ? bytes : Bytes.utf8(word.toString()))
+        .toList();
+  }
+
+  RedisReply ask(Object... words) {
+    return pipeline(List.of(call(words))).next();
+  }
+
+  /** The replies to calls that are sent together. */
+  Iterator<RedisReply> pipeline(List<List<Bytes>> calls) {
+    try {
+      return connection.call(calls).iterator();
+    } catch (IOException e) {
+      throw failure("does not answer any more: " + reason(e));
+    }
+  }
+
+  /**
+   * Whether it has {@code command}, which needs arguments. Versions do not tell: there are forks.
+   */
+  boolean knows(String command) {
+    return !(ask(command) instanceof RedisReply.Error error
+        && error.message().startsWith("unknown command"));
+  }
+
+  String text(RedisReply reply) {
+    return reply instanceof RedisReply.Status status ? status.text() : bytes(reply).toUtf8();
+  }
+
+  Bytes bytes(RedisReply reply) {
+    return as(RedisReply.Bulk.class, reply).value();
+  }
+
+  long number(RedisReply reply) {
+    return as(RedisReply.Number.class, reply).number();
+  }
+
+  List<RedisReply> parts(RedisReply reply) {
+    return as(RedisReply.Array.class, reply).replies();
+  }
+
+  private <T> T as(Class<T> kind, RedisReply reply) {
+    if (!kind.isInstance(reply)) {
+      throw refusal(reply);
+    }
+    return kind.cast(reply);
+  }
+
+  private CommandFailedException refusal(RedisReply reply) {
+    if (!(reply instanceof RedisReply.Error error)) {
+      return failure("does not answer as Redis does");
+    }
+    return error.code().equals("NOAUTH")
+        ? failure("asks for a password: " + SourceOptions.PASSWORD_ADVICE)
+        : failure("answers: " + ShownBytes.escaped(error.code() + " " + error.message()));
+  }
+
+  /** Says that this Redis does, or is, {@code what}. */
+  CommandFailedException failure(String what) {
+    return new CommandFailedException(ExitCode.FAILED, address + " " + what);
+  }
+
+  private static String reason(IOException e) {
+    if (e instanceof UnknownHostException) {
+      return "no such host";
+    }
+    return e instanceof EOFException ? "it has closed the connection" : e.getMessage();
+  }
+
+  @Override
+  public void close() {
+    try {
+      socket.close();
+    } catch (IOException e) {
+      // Nothing was written there that could get lost.
+    }
+  }
+}

@@ -1,0 +1,120 @@
+package io.raftwood.cli.transfer;
+
+import io.raftwood.cli.call.CommandFailedException;
+import io.raftwood.cli.call.CredentialOptions;
+import io.raftwood.cli.call.Encryption;
+import io.raftwood.cli.call.Identity;
+import io.raftwood.tls.BadCertificateException;
+import io.raftwood.tls.ClientContext;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import javax.net.ssl.SSLContext;
+import picocli.CommandLine.Option;
+
+/**
+ * How an import gets into the server that it reads, and which keys it takes. Methods throw {@link
+ * CommandFailedException} (usage).
+ */
+final class SourceOptions {
+  private static final String VARIABLE = "RAFTWOOD_FROM_PASSWORD";
+
+  static final String PASSWORD_ADVICE = "give --from-password-file or set " + VARIABLE;
+
+  private final Map<String, String> environment;
+
+  @Option(names = "--from-user", paramLabel = "NAME", description = "As whom to ask there.")
+  private Optional<String> user = Optional.empty();
+
+  @Option(
+      names = "--from-password-file",
+      paramLabel = "FILE",
+      description =
+          "The password there is its first line; without it: the variable " + VARIABLE + ".")
+  private Optional<Path> passwordFile = Optional.empty();
+
+  @Option(
+      names = "--from-ca",
+      paramLabel = "FILE",
+      description = "Whom to trust at rediss:// (default: those that this machine trusts).")
+  private Optional<Path> ca = Optional.empty();
+
+  @Option(
+      names = "--from-cert",
+      paramLabel = "FILE",
+      description = "Your certificate, if Redis asks for one.")
+  private Optional<Path> certificate = Optional.empty();
+
+  @Option(names = "--from-key", paramLabel = "FILE", description = "Private key of --from-cert.")
+  private Optional<Path> key = Optional.empty();
+
+  @Option(
+      names = "--match",
+      paramLabel = "PATTERN",
+      description = "Only these keys of Redis, as for SCAN: 'user:*'.")
+  private Optional<String> pattern = Optional.empty();
+
+  SourceOptions(Map<String, String> environment) {
+    this.environment = environment;
+  }
+
+  /** Refuses options that would have no effect on an import from {@code redis}, or without one. */
+  void requireFit(Optional<RedisAddress> redis) {
+    if (pattern.isPresent() && redis.isEmpty()) {
+      throw CommandFailedException.usage("--match is for an import from redis://");
+    }
+    if (pattern().isEmpty()) {
+      throw CommandFailedException.usage("--match: the pattern is empty");
+    }
+    boolean files = ca.isPresent() || certificate.isPresent() || key.isPresent();
+    if (files && redis.filter(RedisAddress::encrypted).isEmpty()) {
+      throw CommandFailedException.usage(
+          "--from-ca, --from-cert and --from-key are for an import from rediss://");
+    }
+    if (user.isPresent() && redis.flatMap(RedisAddress::user).isPresent()) {
+      throw CommandFailedException.usage("give the user either in the address or by --from-user");
+    }
+  }
+
+  String pattern() {
+    return pattern.orElse("*");
+  }
+
+  /** As whom to ask a hustdb. */
+  Identity identity() {
+    return new Identity(
+        user.map(name -> CredentialOptions.header(name, passwordOfUser())), Encryption.none());
+  }
+
+  /** The words behind {@code AUTH}; none if nobody logs in. */
+  List<String> login(RedisAddress redis) {
+    return redis
+        .user()
+        .or(() -> user)
+        .map(name -> List.of(name, passwordOfUser()))
+        .orElseGet(() -> password().stream().toList());
+  }
+
+  private String passwordOfUser() {
+    return password()
+        .orElseThrow(
+            () ->
+                CommandFailedException.usage(
+                    "the source's user has no password: " + PASSWORD_ADVICE));
+  }
+
+  private Optional<String> password() {
+    return passwordFile
+        .map(file -> CredentialOptions.firstLine("--from-password-file", file))
+        .or(() -> Optional.ofNullable(environment.get(VARIABLE)).filter(given -> !given.isEmpty()));
+  }
+
+  SSLContext encryption() {
+    try {
+      return ClientContext.of(ca, certificate, key);
+    } catch (BadCertificateException e) {
+      throw CommandFailedException.usage("--from-ca, --from-cert, --from-key: " + e.getMessage());
+    }
+  }
+}

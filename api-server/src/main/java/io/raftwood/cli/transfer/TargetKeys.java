@@ -1,0 +1,70 @@
+package io.raftwood.cli.transfer;
+
+import io.raftwood.backup.ArchivePage;
+import io.raftwood.bytes.Bytes;
+import io.raftwood.cli.backup.ClusterFacts;
+import io.raftwood.cli.call.CallRequest;
+import io.raftwood.cli.call.CallSession;
+import io.raftwood.cli.call.CommandFailedException;
+import io.raftwood.cli.call.WriteOptions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * Keys and objects of the cluster that is imported into, by name. Methods throw {@link
+ * CommandFailedException}. For one thread.
+ */
+final class TargetKeys {
+  private static final int CALL_BYTES = 256 * 1024;
+  private static final int CALL_NAMES = 2000;
+
+  private final CallSession session;
+
+  TargetKeys(CallSession session) {
+    this.session = session;
+  }
+
+  /** Those of {@code names} that exist. */
+  List<Bytes> present(List<Bytes> names) {
+    List<Bytes> found = new ArrayList<>();
+    CallRequest request = CallRequest.read("/admin/import/present", ClusterFacts.CLUSTER);
+    inParts(
+        names,
+        body -> found.addAll(ArchivePage.decodeItems(session.send(request.withBody(body)).body())));
+    return found;
+  }
+
+  /** Once only: an attempt that arrives late must not remove what was imported since. */
+  void remove(List<Bytes> names) {
+    inParts(
+        names,
+        body ->
+            session.send(
+                CallRequest.write(
+                        "/admin/import/remove", ClusterFacts.CLUSTER, WriteOptions.randomKey())
+                    .withBody(body)));
+  }
+
+  private static void inParts(List<Bytes> names, Consumer<Bytes> send) {
+    if (!names.isEmpty() && !atOnce(names, send)) {
+      inParts(names.subList(0, names.size() / 2), send);
+      inParts(names.subList(names.size() / 2, names.size()), send);
+    }
+  }
+
+  private static boolean atOnce(List<Bytes> names, Consumer<Bytes> send) {
+    if (names.size() > CALL_NAMES || names.stream().mapToLong(Bytes::length).sum() > CALL_BYTES) {
+      return false;
+    }
+    try {
+      send.accept(ArchivePage.encodeItems(names));
+      return true;
+    } catch (CommandFailedException e) {
+      if (names.size() > 1 && e.token().equals("page-too-large")) {
+        return false;
+      }
+      throw e;
+    }
+  }
+}

@@ -1,0 +1,353 @@
+package io.raftwood.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.raftwood.cli.CliRun;
+import io.raftwood.fixtures.FreePorts;
+import io.raftwood.fixtures.TestCertificates;
+import io.raftwood.kv.KvLimits;
+import io.raftwood.redis.RedisReply;
+import io.raftwood.redis.machine.RedisServer;
+import io.raftwood.server.redis.RespClient;
+import io.raftwood.tls.TlsFiles;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code raftwood import redis://...} from Redis itself, into one node with two groups. */
+class RedisImportIT {
+  private static ProcessCluster cluster;
+  private static int targetPort;
+
+  @TempDir Path directory;
+  private final int port = FreePorts.take(1).get(0);
+  private final Map<String, String> environment = new HashMap<>();
+  private RedisServer redis;
+  private RedisRelay relay;
+
+  @BeforeAll
+  static void startCluster(@TempDir Path home) throws IOException {
+    assumeTrue(RedisServer.program().isPresent(), "Redis is not installed");
+    targetPort = FreePorts.take(1).get(0);
+    ClusterSpec spec = ClusterSpec.calm().withNodes(1).withDataGroups(2);
+    cluster =
+        ProcessCluster.start(
+            spec.with("redis.port", "" + targetPort).with("redis.allow-flush", "true"), home);
+  }
+
+  @AfterAll
+  static void stopCluster() {
+    Optional.ofNullable(cluster).ifPresent(ProcessCluster::close);
+  }
+
+  @BeforeEach
+  void start() throws IOException {
+    restart();
+    relay = new RedisRelay(port);
+    target("FLUSHALL");
+  }
+
+  @AfterEach
+  void stop() throws IOException {
+    redis.close();
+    relay.close();
+  }
+
+  @Test
+  void allFourTypesArriveExactly() throws IOException {
+    String binary = "\0\r\n\u00ff $";
+    ask(port, "MSET", binary, binary, "empty", "", "k".repeat(KvLimits.KEY_BYTES_MAX), "v");
+    ask(port, "HSET", "h" + binary, binary, "", "", binary);
+    ask(port, "SADD", "s", binary, "", "7");
+    source("SADD numbers 1 2 3", "SET last v PXAT " + Long.MAX_VALUE, "SET soon v PX 7654321");
+    fill("'HSET', 'hash', i, i", "'SADD', 'set', 'm' .. i", "'ZADD', 'zset', i / 7, i");
+    for (String key : List.of("z", "zset")) {
+      source("ZADD " + key + " inf a -inf b 0.1 c 4.9e-324 d 1.7976931348623157e308 e -3 f");
+      source("PEXPIRE " + key + " 9876543");
+    }
+    assertAllArrives("12 keys written, 0 kept as they were, 0 gone meanwhile, 0 left out");
+    assertThat(directory).isDirectoryNotContaining("glob:**/state*");
+  }
+
+  @Test
+  void whatCannotBeTakenIsNamedAndNoPartOfItStays() throws IOException {
+    source("SET good v", "RPUSH l1 a", "RPUSH l2 a", "XADD x * f v", "SELECT 3", "SET other v");
+    source("SETRANGE long " + KvLimits.VALUE_BYTES_MAX + " v");
+    ask(port, "MSET", "", "v", "k".repeat(KvLimits.KEY_BYTES_MAX + 1), "v");
+    ask(port, "HSET", "hash", "a", "v", "b", "v".repeat(KvLimits.VALUE_BYTES_MAX + 1));
+    fill("'SADD', 'set', i");
+    ask(port, "SADD", "set", "m".repeat(KvLimits.ELEMENT_BYTES_MAX + 1));
+    assertThat(run(1))
+        .contains(
+            "1 key written",
+            "8 left out",
+            "1 key ('x'): Raftwood has no type stream",
+            "1 key of database 3")
+        .containsPattern("2 keys .*no type list")
+        .containsPattern("2 keys .*name is empty or too long")
+        .containsPattern("3 keys .*value or element is too long");
+    assertThat(Files.readAllLines(directory.resolve("state.left-out")))
+        .hasSize(8)
+        .contains("{\"key\":\"l2\",\"why\":\"Raftwood has no type list\"}");
+    assertThat(target("DBSIZE")).isEqualTo(":1");
+    assertThat(from(relay.address() + "/3", 1)).contains("1 key written", "9 keys of database 0");
+    assertThat(from(relay.address() + "/99", 1)).contains("DB index is out of range");
+  }
+
+  @Test
+  void aKeyOfTheTargetStaysOrIsReplacedButIsNeverMixed() throws IOException {
+    source("HSET h new v", "SET s new", "SADD string m", "SET set v", "SET fresh v");
+    fill("'SADD', 'large', i");
+    target(
+        "HSET h old v",
+        "EXPIRE h 5000",
+        "SET s old EX 5000",
+        "SET string v",
+        "SADD set m",
+        "SADD large old");
+    Map<RedisReply, List<Object>> before = RedisContent.of(targetPort);
+    assertThat(run(0, "--match", "s*")).contains("0 keys written, 3 kept");
+    assertThat(run(0)).contains("1 key written, 5 kept");
+    assertThat(RedisContent.of(targetPort)).containsAllEntriesOf(before);
+    assertAllArrives("6 keys written, 0 kept", "--overwrite");
+  }
+
+  @Test
+  void keysThatChangeOrVanishBetweenTwoCallsAreReadAgain() throws IOException {
+    source("SET gone v", "SADD emptied m", "SET turned v", "SADD grown m");
+    relay.at(
+        "MULTI",
+        time -> time == 1,
+        calls -> {
+          source("DEL gone emptied turned", "HSET turned f v");
+          fill("'SADD', 'grown', i");
+          return calls;
+        });
+    assertThat(assertAllArrives("2 keys written, 0 kept as they were, 2 gone"))
+        .contains("Redis was written to meanwhile");
+  }
+
+  @Test
+  void aLargeObjectArrivesAsItWasAtOneMomentOrNotAtAll() throws IOException {
+    fill("'SADD', 'set', i");
+    RedisRelay.Step change =
+        calls -> {
+          source("SPOP set 30");
+          return calls;
+        };
+    relay.at("SSCAN", time -> true, change);
+    assertThat(run(1)).contains("1 key ('set'): the key changed each time");
+    assertThat(target("DBSIZE")).isEqualTo(":0");
+    relay.at("SSCAN", time -> time == 2, change);
+    assertAllArrives("1 key written");
+  }
+
+  @Test
+  void keysThatScanShowsTwiceCountOnce() throws IOException {
+    fill("'SET', i, i");
+    relay.at("SCAN", time -> time == 2, calls -> "SCAN 0 COUNT 1500\r\n");
+    assertAllArrives("2500 keys written, 0 kept");
+  }
+
+  @Test
+  void killedInTheMiddleOfAnObjectItGoesOn() throws Exception {
+    fill("'SET', i, i", "'SADD', 'set', i");
+    CompletableFuture<Boolean> reached = new CompletableFuture<>();
+    relay.at(
+        "SSCAN",
+        time -> time == 2,
+        calls -> {
+          reached.complete(true);
+          return "";
+        });
+    CliProcess killed = CliProcess.start(cluster, directory, words(relay.address()));
+    try {
+      reached.get(2, TimeUnit.MINUTES);
+      assertThat(run(1)).contains("another import is using");
+    } finally {
+      killed.kill();
+    }
+    assertThat(target("SCARD set")).isNotIn(":0", ":2500");
+    source("SPOP set 1000");
+    assertThat(assertAllArrives("2501 keys written, 0 kept")).contains("going on behind");
+  }
+
+  @Test
+  void whatAnEarlierRunLeftOutIsNotForgotten() throws IOException {
+    fill("'RPUSH', i, i");
+    interruptAtSecond("SCAN");
+    assertThat(run(1)).contains("going on", "2500 left out");
+    assertThat(Files.readAllLines(directory.resolve("state.left-out"))).hasSize(2500);
+  }
+
+  @Test
+  void afterARestartOfRedisAllIsReadAgain() throws IOException {
+    fill("'SET', i, i", "'SADD', 'set', i");
+    interruptAtSecond("SSCAN");
+    restart();
+    fill("'SET', i, i", "'SADD', 'set', -i");
+    assertAllArrives("its cursor is void");
+  }
+
+  @Test
+  void aPositionCountsOnlyForTheSameKeysAndWhileTheyAreThere() throws IOException {
+    fill("'SETEX', i, 9000, i");
+    interruptAtSecond("SCAN", "--match", "1*");
+    assertThat(interruptAtSecond("SCAN")).contains("another source, pattern");
+    target("FLUSHALL");
+    assertAllArrives("not in the cluster any more");
+    Files.writeString(directory.resolve("state"), "{\"into\":\"other\"}");
+    assertThat(run(1)).contains("into another cluster");
+  }
+
+  @Test
+  void aUserWhoMayOnlyReadLogsInOverTls() throws IOException {
+    TlsFiles files = TestCertificates.node("n1");
+    int tlsPort = FreePorts.take(1).get(0);
+    String ca = files.ca().toString();
+    String certificate = files.certificate().toString();
+    String key = files.key().toString();
+    restart(
+        "--tls-port",
+        "" + tlsPort,
+        "--tls-ca-cert-file",
+        ca,
+        "--tls-cert-file",
+        certificate,
+        "--tls-key-file",
+        key);
+    source("HSET open f v", "SET shut v");
+    source("ACL SETUSER mover on >s3cret ~open +@read +@transaction +@connection +info");
+    source("CONFIG SET requirepass other-s3cret");
+    assertThat(run(1)).contains("asks for a password");
+    environment.put("RAFTWOOD_FROM_PASSWORD", "s3cret");
+    assertThat(run(1)).contains("refuses the login").doesNotContain("s3cret");
+    String address = "rediss://mover@127.0.0.1:" + tlsPort;
+    assertThat(from(address, 3)).contains("--from-ca");
+    assertThat(from(address, 1, "--from-ca", ca, "--from-cert", certificate, "--from-key", key))
+        .contains("1 key written", "('shut'): the user may not read");
+    Path file = Files.writeString(directory.resolve("password"), "other-s3cret\n");
+    assertThat(run(0, "--from-password-file", file.toString())).contains("1 key written, 1 kept");
+  }
+
+  @Test
+  void anOlderRedisSaysOnlyTheTimeThatIsLeft() throws IOException {
+    restart("--rename-command", "PEXPIRETIME", "", "--rename-command", "MEMORY", "");
+    source("HSET h f v", "PEXPIREAT h 4000000000000", "SET s v");
+    run(0);
+    assertThat(Long.parseLong(target("PEXPIRETIME h").substring(1)))
+        .isBetween(3_999_999_000_000L, 4_000_001_000_000L);
+    assertThat(target("PTTL s")).isEqualTo(":-1");
+  }
+
+  /** Redis 7.0 has no such fields: a script answers in the place of a newer one. */
+  @Test
+  void aHashWithAFieldThatExpiresIsLeftOut() throws IOException {
+    source("HSET h a v b v");
+    relay.at("HPTTL", time -> true, calls -> "EVAL 'return {-1, 5000}' 0\r\n");
+    assertThat(run(1)).contains("0 keys written", "('h'): fields of the hash expire");
+    relay.at("HPTTL", time -> true, calls -> "EVAL 'return {-1, -1}' 0\r\n");
+    assertAllArrives("1 key written");
+  }
+
+  @Test
+  void aSourceThatIsNoWholeRedisIsNoSuccess() throws IOException {
+    restart("--cluster-enabled", "yes", "--cluster-port", "" + FreePorts.take(1).get(0));
+    assertThat(run(1)).contains("other masters of this Redis Cluster");
+    assertThat(from("redis://127.0.0.1:" + targetPort, 1)).contains("is a Raftwood");
+  }
+
+  private void restart(String... settings) throws IOException {
+    if (redis != null) {
+      redis.close();
+    }
+    String[] all =
+        Stream.concat(Stream.of("--port", "" + port), Stream.of(settings)).toArray(String[]::new);
+    redis = RedisServer.start(RedisServer.program().orElseThrow(), directory, all);
+  }
+
+  private String interruptAtSecond(String command, String... options) {
+    relay.at(
+        command,
+        time -> time == 2,
+        calls -> {
+          throw new IOException("cut off");
+        });
+    String said = run(1, options);
+    assertThat(said).contains("Run it again");
+    return said;
+  }
+
+  private String assertAllArrives(String expected, String... options) throws IOException {
+    String said = run(0, options);
+    assertThat(said).contains(expected);
+    assertThat(RedisContent.of(targetPort)).isEqualTo(RedisContent.of(port));
+    return said;
+  }
+
+  private String run(int exitCode, String... options) {
+    return from(relay.address(), exitCode, options);
+  }
+
+  private String from(String address, int exitCode, String... options) {
+    CliRun run = CliRun.with(config -> 0, environment, words(address, options));
+    assertThat(run.exitCode()).as(run.out() + run.err()).isEqualTo(exitCode);
+    return run.out() + run.err();
+  }
+
+  private String[] words(String address, String... options) {
+    String state = directory.resolve("state").toString();
+    return Stream.concat(
+            Stream.of("import", address, "--state", state, "-e", CliProcess.endpoints(cluster)),
+            Stream.of(options))
+        .toArray(String[]::new);
+  }
+
+  /** Each call 2500 times, with {@code i} counting: more than two steps or pieces. */
+  private void fill(String... calls) throws IOException {
+    for (String call : calls) {
+      ask(port, "EVAL", "for i = 1, 2500 do redis.call(" + call + ") end", "0");
+    }
+  }
+
+  private void source(String... lines) throws IOException {
+    send(port, String.join("\r\n", lines) + "\r\n", lines.length);
+  }
+
+  private static String target(String... lines) throws IOException {
+    return send(targetPort, String.join("\r\n", lines) + "\r\n", lines.length);
+  }
+
+  private static void ask(int port, String... words) throws IOException {
+    send(port, RespClient.request(words), 1);
+  }
+
+  /** The last reply; none is an error. */
+  private static String send(int port, String calls, int count) throws IOException {
+    try (RespClient client = new RespClient(new Socket(InetAddress.getLoopbackAddress(), port))) {
+      client.send(calls);
+      String reply = "";
+      for (int i = 0; i < count; i++) {
+        reply = client.reply().strip();
+        assertThat(reply).doesNotStartWith("-");
+      }
+      return reply;
+    }
+  }
+}
