@@ -88,9 +88,9 @@ class RedisImportIT {
   @Test
   void whatCannotBeTakenIsNamedAndNoPartOfItStays() throws IOException {
     source("SET good v", "RPUSH l1 a", "RPUSH l2 a", "XADD x * f v", "SELECT 3", "SET other v");
-    source("SETRANGE long " + KvLimits.VALUE_BYTES_MAX + " v");
+    source("SETRANGE long " + KvLimits.FIRST_VALUE_BYTES_MAX + " v");
     ask(port, "MSET", "", "v", "k".repeat(KvLimits.KEY_BYTES_MAX + 1), "v");
-    ask(port, "HSET", "hash", "a", "v", "b", "v".repeat(KvLimits.VALUE_BYTES_MAX + 1));
+    ask(port, "HSET", "hash", "a", "v", "b", "v".repeat(KvLimits.FIRST_VALUE_BYTES_MAX + 1));
     fill("'SADD', 'set', i");
     ask(port, "SADD", "set", "m".repeat(KvLimits.ELEMENT_BYTES_MAX + 1));
     assertThat(run(1))

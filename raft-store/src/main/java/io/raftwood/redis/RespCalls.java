@@ -80,7 +80,7 @@ public final class RespCalls {
   private RedisReply bulk(long length) throws IOException {
     require(length >= 0);
     RedisReply reply = TOO_LONG;
-    if (length > KvLimits.VALUE_BYTES_MAX) {
+    if (length > KvLimits.FIRST_VALUE_BYTES_MAX) {
       in.skipNBytes(length);
     } else {
       byte[] bytes = new byte[(int) length];

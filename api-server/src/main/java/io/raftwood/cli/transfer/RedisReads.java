@@ -70,7 +70,7 @@ final class RedisReads {
           long count = source.number(size);
           long bytes =
               memory instanceof RedisReply.Number said ? said.number() : count * ELEMENT_BYTES;
-          if (type.isEmpty() && bytes > KvLimits.VALUE_BYTES_MAX) {
+          if (type.isEmpty() && bytes > KvLimits.FIRST_VALUE_BYTES_MAX) {
             position.leftOut(name, LONG_VALUE);
           } else {
             keys.add(new RedisKey(name, type, type.isPresent() ? count : 1, bytes));
