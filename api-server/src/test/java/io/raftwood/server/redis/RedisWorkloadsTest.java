@@ -45,7 +45,7 @@ class RedisWorkloadsTest {
       clients.forEach(CompletableFuture::join);
       workload.finish(endpoints);
       assertThat(workload.check())
-          .hasSize(2)
+          .hasSize(name.equals(Workloads.REDIS) ? 4 : 2)
           .allMatch(result -> result.status() == CheckResult.Status.PASSED);
     }
   }

@@ -159,7 +159,7 @@ final class ObjectCalls {
   }
 
   /** What a reply means that is {@code expected}, or a refusal. */
-  private static CallOutcome expect(Object reply, Object expected) {
+  static CallOutcome expect(Object reply, Object expected) {
     // Each name is used for one kind of object only.
     if (reply instanceof Refusal refusal && !refusal.text().startsWith("WRONGTYPE")) {
       return refusal.isUnknown() ? new CallOutcome.Unknown() : new CallOutcome.Failed();

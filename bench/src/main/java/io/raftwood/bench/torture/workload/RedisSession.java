@@ -79,8 +79,8 @@ final class RedisSession implements AutoCloseable {
     return last;
   }
 
-  /** The replies; a single refusal that may hide changes if the connection broke. */
-  private List<Object> askAll(int node, List<String> calls) {
+  /** The replies to a pipeline; a single refusal that may hide changes if the connection broke. */
+  List<Object> askAll(int node, List<String> calls) {
     long start = now();
     List<Object> replies;
     try {

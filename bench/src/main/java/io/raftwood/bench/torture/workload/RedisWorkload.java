@@ -16,7 +16,8 @@ import java.util.concurrent.atomic.AtomicLong;
  * What clients of Redis do. Counters of all kinds are raised by 1, and none may count twice.
  * Transfers between accounts watch both, read them, and write what they have worked out: if one is
  * written from an old balance, or a transfer is done by half, the sum of all accounts is wrong. A
- * client repeats nothing whose outcome it does not know.
+ * client repeats nothing whose outcome it does not know. Registers and pipelines are in {@link
+ * RedisStrings}.
  */
 public final class RedisWorkload implements Workload {
   private static final int ACCOUNTS = 5;
@@ -32,6 +33,7 @@ public final class RedisWorkload implements Workload {
   private final Queue<RedisClient> clients = new ConcurrentLinkedQueue<>();
   private final Queue<Observation> counts = new ConcurrentLinkedQueue<>();
   private final Queue<String> faults = new ConcurrentLinkedQueue<>();
+  private final RedisStrings strings = new RedisStrings();
   private final AtomicLong looks = new AtomicLong();
 
   /** The calls that raise a number and read it. */
@@ -50,6 +52,7 @@ public final class RedisWorkload implements Workload {
     }
     try (RedisSession session = endpoints.redisSession(name(), 98)) {
       FinalReads.require("MSET", () -> session.ask(0, opening.toString()).equals("OK"));
+      strings.prepare(session, 98);
     }
   }
 
@@ -69,6 +72,9 @@ public final class RedisWorkload implements Workload {
         for (Counter counter : COUNTERS) {
           FinalReads.require(counter.read(), () -> last.read(asked, counter));
         }
+        for (String key : RedisStrings.REGISTERS) {
+          FinalReads.require(key, () -> strings.get(last.session, last.number, asked, key));
+        }
         for (RedisClient client : clients) {
           FinalReads.require("transfers of " + client.number, () -> last.judge(asked, client));
         }
@@ -86,11 +92,14 @@ public final class RedisWorkload implements Workload {
         faults.isEmpty()
             ? CheckResult.passed(name, figures)
             : CheckResult.failed(name, faults.toString()),
-        CounterCheck.check("redis: every raise once", List.copyOf(counts)));
+        CounterCheck.check("redis: every raise once", List.copyOf(counts)),
+        strings.checkRegisters(),
+        strings.checkPipelines());
   }
 
   @Override
   public void keep(Path directory) throws IOException {
+    strings.keep(directory);
     Files.write(directory.resolve("redis.txt"), faults);
     Files.write(
         directory.resolve("redis-counters.jsonl"),
@@ -116,7 +125,10 @@ public final class RedisWorkload implements Workload {
     public boolean step() {
       int node = session.anyNode();
       Counter counter = COUNTERS.get(session.random().nextInt(COUNTERS.size()));
-      int choice = session.random().nextInt(10);
+      int choice = session.random().nextInt(16);
+      if (choice >= 10) {
+        return strings.step(session, number, node);
+      }
       if (choice < 4) {
         return transfer(node);
       }

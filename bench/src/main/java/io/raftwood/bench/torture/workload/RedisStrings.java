@@ -1,0 +1,123 @@
+package io.raftwood.bench.torture.workload;
+
+import io.raftwood.bench.history.Action;
+import io.raftwood.bench.history.CallOutcome;
+import io.raftwood.bench.history.HistoryRecorder;
+import io.raftwood.bench.torture.check.CheckResult;
+import io.raftwood.bench.torture.workload.RedisConnection.Refusal;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * Strings of Redis' clients: registers that everybody sets and gets, and pipelines that read what
+ * they have written. Thread-safe.
+ */
+final class RedisStrings {
+  /** The keys that all clients share. They always exist. */
+  static final List<String> REGISTERS = List.of("register:0", "register:1", "register:2");
+
+  private final HistoryRecorder recorder = new HistoryRecorder();
+  private final AtomicLong lastValue = new AtomicLong();
+  private final Map<Integer, String> pipelineKeys = new ConcurrentHashMap<>();
+  private final AtomicLong pipelines = new AtomicLong();
+  private final Queue<String> faults = new ConcurrentLinkedQueue<>();
+
+  /** Makes the registers. */
+  void prepare(RedisSession session, int client) throws IOException {
+    for (String key : REGISTERS) {
+      HistoryRecorder.Call call = recorder.invoke(client, key, new Action.Insert("0"));
+      FinalReads.require(key, () -> session.ask(0, "SETNX " + key + " 0") instanceof Long);
+      call.complete(ObjectCalls.DONE);
+    }
+  }
+
+  /** Does one thing; false if the client was not told what happened. */
+  boolean step(RedisSession session, int client, int node) {
+    String key = REGISTERS.get(session.random().nextInt(REGISTERS.size()));
+    return switch (session.random().nextInt(4)) {
+      case 0 -> pipeline(session, client, node);
+      case 1 -> set(session, client, node, key);
+      default -> get(session, client, node, key);
+    };
+  }
+
+  /**
+   * {@code SET} tells neither a version nor the old value, so it is recorded as a removal and an
+   * insertion. That allows nothing more, because no read is recorded as finding nothing.
+   */
+  private boolean set(RedisSession session, int client, int node, String key) {
+    String value = Long.toString(lastValue.incrementAndGet());
+    List<HistoryRecorder.Call> halves =
+        List.of(
+            recorder.invoke(client, key, new Action.Remove(Optional.empty())),
+            recorder.invoke(client, key, new Action.Insert(value)));
+    CallOutcome outcome = ObjectCalls.expect(session.ask(node, "SET " + key + " " + value), "OK");
+    halves.forEach(half -> half.complete(outcome));
+    return outcome.definite();
+  }
+
+  /** Reads a register. Nil is recorded as a value that nobody wrote. */
+  boolean get(RedisSession session, int client, int node, String key) {
+    HistoryRecorder.Call call = recorder.invoke(client, key, new Action.Get());
+    Object reply = session.ask(node, "GET " + key);
+    boolean told = !(reply instanceof Refusal);
+    call.complete(told ? CallOutcome.read(1, reply.toString()) : new CallOutcome.Failed());
+    return told;
+  }
+
+  /** Calls that are sent at once, about a key that nobody else writes: every reply is known. */
+  private boolean pipeline(RedisSession session, int client, int node) {
+    long value = lastValue.incrementAndGet();
+    String key = pipelineKeys.computeIfAbsent(client, any -> "pipeline:" + value);
+    String get = "GET " + key;
+    List<String> calls =
+        List.of("SET " + key + " " + value, get, "INCR " + key, "APPEND " + key + " x", get);
+    String last = (value + 1) + "x";
+    List<Object> expected = List.of("OK", "" + value, value + 1, (long) last.length(), last);
+    List<Object> replies = session.askAll(node, calls);
+    List<Object> told = replies.stream().takeWhile(reply -> !isFailure(reply)).toList();
+    if (!told.equals(expected.subList(0, told.size()))) {
+      faults.add(calls + " answered " + replies);
+    }
+    if (told.size() < calls.size()) {
+      // A write may still take effect, in the middle of the next pipeline.
+      pipelineKeys.remove(client);
+      return false;
+    }
+    pipelines.incrementAndGet();
+    return true;
+  }
+
+  /** An {@code INCR} that finds no number has not failed: it came out of its turn. */
+  private static boolean isFailure(Object reply) {
+    return reply instanceof Refusal refusal && !refusal.text().contains("not an integer");
+  }
+
+  CheckResult checkRegisters() {
+    return Linearizability.check("redis: strings linearizable", recorder);
+  }
+
+  CheckResult checkPipelines() {
+    String name = "redis: pipelines read what they wrote";
+    if (!faults.isEmpty()) {
+      return CheckResult.failed(name, faults.size() + " did not, first " + faults.element());
+    }
+    return pipelines.get() == 0
+        ? CheckResult.unknown(name, "UNKNOWN, no pipeline was answered")
+        : CheckResult.passed(name, pipelines + " pipelines");
+  }
+
+  /** Writes what was recorded into files of {@code directory}. */
+  void keep(Path directory) throws IOException {
+    recorder.writeTo(directory.resolve("redis-strings.jsonl"));
+    Files.write(directory.resolve("redis-pipelines.txt"), faults);
+  }
+}
