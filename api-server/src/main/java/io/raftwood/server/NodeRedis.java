@@ -2,13 +2,16 @@ package io.raftwood.server;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.raftwood.admin.HealthCheck;
+import io.raftwood.admin.NodeVitals;
 import io.raftwood.kv.KvGroups;
 import io.raftwood.kv.ReplicatedKvGroups;
 import io.raftwood.membership.meta.ClusterDirectory;
+import io.raftwood.membership.report.StatusBoard;
 import io.raftwood.redis.ReplicatedRedisStore;
 import io.raftwood.routing.RequestRouter;
 import io.raftwood.server.config.ServerConfig;
 import io.raftwood.server.http.HttpEndpoint;
+import io.raftwood.server.redis.NodeView;
 import io.raftwood.server.redis.RedisEndpoint;
 import io.raftwood.server.redis.RedisSettings;
 import io.raftwood.server.settings.ConfigTranslation;
@@ -16,6 +19,7 @@ import io.raftwood.tls.TlsIdentity;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,7 +36,7 @@ final class NodeRedis {
       HttpEndpoint http,
       RequestRouter router,
       ClusterDirectory cluster,
-      NodeAdmin admin,
+      NodeView view,
       PrometheusRegistry registry) {
     RedisSettings settings = ConfigTranslation.redis(config, identity);
     if (!settings.isOpen()) {
@@ -47,8 +51,19 @@ final class NodeRedis {
                 http.shared(),
                 new ReplicatedRedisStore(router, groups, config.redis().allowFlush()),
                 router::bundle,
-                () -> admin.readiness().stream().allMatch(HealthCheck::passed),
+                view,
                 registry));
+  }
+
+  /** What the node says as a Sentinel. */
+  static NodeView view(NodeAdmin admin, StatusBoard board) {
+    return new NodeView(
+        () -> admin.readiness().stream().allMatch(HealthCheck::passed),
+        () ->
+            board.vitals().stream()
+                .filter(NodeVitals::up)
+                .map(NodeVitals::node)
+                .collect(Collectors.toSet()));
   }
 
   /** Opens the ports, once HTTP has started. */

@@ -190,7 +190,9 @@ public final class ServerNode implements AutoCloseable {
             stores(router, cluster, alarms, cacheService(router, cluster, board)),
             admin,
             registry);
-    redis = new NodeRedis(config, identity, http, router, cluster, admin, registry);
+    redis =
+        new NodeRedis(
+            config, identity, http, router, cluster, NodeRedis.view(admin, board), registry);
   }
 
   private void show(PrometheusRegistry registry, TreeMetrics trees, VoterLag lag) {

@@ -119,6 +119,7 @@ final class CallQueue {
 
   private void carryOut(Call call) {
     try {
+      SubscribeCommands.requireAllowed(session, call);
       begin(call);
     } catch (RedisSyntaxException e) {
       answer(call, e.reply());

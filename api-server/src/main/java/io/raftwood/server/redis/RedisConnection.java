@@ -32,8 +32,8 @@ final class RedisConnection {
 
   private final StreamConnection connection;
   private final RedisEdge edge;
+  private final NodeView view;
   private final Session session;
-  private final HttpTimeouts timeouts;
   private final ConnectionMemory memory;
   private final RequestReader requests;
   private final ReplyWriter replies = new ReplyWriter();
@@ -59,11 +59,11 @@ final class RedisConnection {
   private volatile boolean leaving;
 
   /** Serves {@code connection}, which is {@code session} to its client. */
-  RedisConnection(StreamConnection connection, RedisEdge edge, Session session) {
+  RedisConnection(StreamConnection connection, RedisEdge edge, NodeView view, Session session) {
     this.connection = connection;
     this.edge = edge;
+    this.view = view;
     this.session = session;
-    this.timeouts = edge.shared().settings().timeouts();
     this.memory = session.memory();
     this.requests = new RequestReader(memory);
     this.calls = new CallQueue(edge, session, replies, this::proceed);
@@ -157,7 +157,7 @@ final class RedisConnection {
       boolean taken;
       do {
         calls.run();
-        if (session.transaction().isAwaited()) {
+        if (session.transaction().isAwaited() || session.listens()) {
           watch();
         }
         taken = flush();
@@ -203,7 +203,7 @@ final class RedisConnection {
     }
   }
 
-  /** Looks now and then at a client that we wait for. */
+  /** Looks now and then at a client that we wait for, or that listens. */
   private void watch() {
     if (!watched) {
       watched = true;
@@ -213,6 +213,10 @@ final class RedisConnection {
 
   private void look() {
     watched = false;
+    if (connection.isOpen() && session.listens() && !session.isEnded()) {
+      SentinelCommands.announce(session, view, replies);
+      proceed();
+    }
     boolean awaited =
         finished
             || requests.granted() > 0
@@ -221,6 +225,7 @@ final class RedisConnection {
     if (!connection.isOpen() || !awaited) {
       return;
     }
+    HttpTimeouts timeouts = edge.shared().settings().timeouts();
     long limit = (finished ? timeouts.linger() : timeouts.write()).toNanos();
     if (System.nanoTime() - lastMoveNanos > limit) {
       close();

@@ -21,7 +21,6 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLSession;
@@ -39,6 +38,7 @@ public final class RedisEndpoint {
 
   private final RedisSettings settings;
   private final RedisEdge edge;
+  private final NodeView view;
   private final Map<Long, RedisConnection> connections = new ConcurrentHashMap<>();
   private final AtomicLong lastId = new AtomicLong();
   private Optional<SharedEdge.Port> plain = Optional.empty();
@@ -48,7 +48,7 @@ public final class RedisEndpoint {
    * Composes the endpoint; binds nothing yet.
    *
    * @param bundles makes what neighbouring calls travel with
-   * @param ready whether this node can serve clients
+   * @param node what it says as a Sentinel
    * @param registry gets its metrics
    */
   public RedisEndpoint(
@@ -56,27 +56,23 @@ public final class RedisEndpoint {
       SharedEdge shared,
       RedisStore store,
       Supplier<Bundle> bundles,
-      BooleanSupplier ready,
+      NodeView node,
       PrometheusRegistry registry) {
     this.settings = settings;
+    this.view =
+        new NodeView(() -> node.ready().getAsBoolean() && !shared.isDraining(), node.heard());
     RedisMetrics metrics = new RedisMetrics(registry, connections::size);
     RedisStore patient = new PatientStore(store, shared.longReads());
-    this.edge =
-        new RedisEdge(
-            shared,
-            patient,
-            bundles,
-            commands(patient, shared, () -> ready.getAsBoolean() && !shared.isDraining()),
-            metrics);
+    this.edge = new RedisEdge(shared, patient, bundles, commands(patient, shared), metrics);
   }
 
-  private Map<String, OwnCommand> commands(
-      RedisStore store, SharedEdge shared, BooleanSupplier ready) {
+  private Map<String, OwnCommand> commands(RedisStore store, SharedEdge shared) {
     List<OwnCommand> own = new ArrayList<>(ServerCommands.all());
     own.addAll(LoginCommands.all());
     own.add(ClientCommands.command(this::sessions));
     own.add(InfoCommand.command(settings.version(), this::sessions));
-    own.add(SentinelCommands.command(ready));
+    own.add(SentinelCommands.command(view.ready()));
+    own.addAll(SubscribeCommands.all(view));
     TransactionCaller caller = new TransactionCaller(store, shared);
     own.addAll(TransactionCommands.all(caller));
     own.addAll(ScriptCommands.all(caller));
@@ -131,7 +127,7 @@ public final class RedisEndpoint {
             user,
             new ConnectionMemory(edge.shared(), user),
             edge.shared().executor(connection.getIoThread()));
-    RedisConnection opened = new RedisConnection(connection, edge, session);
+    RedisConnection opened = new RedisConnection(connection, edge, view, session);
     connections.put(session.id(), opened);
     connection.setCloseListener(
         closed -> {

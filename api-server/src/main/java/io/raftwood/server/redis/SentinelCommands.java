@@ -18,7 +18,10 @@ final class SentinelCommands {
   private static final Reply NONE = out -> out.array(0);
 
   /** What most clients are configured with. Where they say a name, any will do. */
-  private static final String MASTER = "mymaster";
+  static final String MASTER = "mymaster";
+
+  /** The connection keeps the name. */
+  private static final int NAME_BYTES_MAX = 256;
 
   private final BooleanSupplier ready;
 
@@ -44,7 +47,12 @@ final class SentinelCommands {
   }
 
   private Reply address(Session session, List<Bytes> words) {
-    if (!ready.getAsBoolean()) {
+    if (words.get(2).length() > NAME_BYTES_MAX) {
+      throw OwnCommand.refused("a master's name has " + NAME_BYTES_MAX + " bytes at most");
+    }
+    boolean inVain = !ready.getAsBoolean();
+    session.subscriptions().asked(words.get(2).toUtf8(), inVain);
+    if (inVain) {
       return ReplyWriter::noArray;
     }
     return out -> {
@@ -87,6 +95,11 @@ final class SentinelCommands {
           out.bulk(field);
           out.bulk(value);
         });
+  }
+
+  /** Tells a listener that this node is the master, if there is a reason to. */
+  static void announce(Session session, NodeView view, ReplyWriter out) {
+    session.subscriptions().announce(view, host(session) + " " + port(session), out);
   }
 
   private static String host(Session session) {

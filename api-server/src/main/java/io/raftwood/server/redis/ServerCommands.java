@@ -76,6 +76,13 @@ final class ServerCommands {
     if (words.size() > 2) {
       throw OwnCommand.refused("wrong number of arguments for 'ping' command");
     }
+    if (session.onlyListens()) {
+      return out -> {
+        out.array(2);
+        out.bulk("pong");
+        out.bulk(words.size() == 1 ? Bytes.utf8("") : words.get(1));
+      };
+    }
     return words.size() == 1 ? out -> out.status("PONG") : out -> out.bulk(words.get(1));
   }
 

@@ -18,6 +18,7 @@ final class Session {
   private final ConnectionMemory memory;
   private final OpenTransaction transaction;
   private final Executor executor;
+  private final Subscriptions subscriptions = new Subscriptions();
   private final long openedNanos = System.nanoTime();
   private volatile String name = "";
   private volatile String library = "";
@@ -111,9 +112,24 @@ final class Session {
     return transaction;
   }
 
+  Subscriptions subscriptions() {
+    return subscriptions;
+  }
+
+  /** Whether it has subscribed to anything. */
+  boolean listens() {
+    return subscriptions.count() > 0;
+  }
+
+  /** Whether it listens in a protocol that has no form of its own for messages. */
+  boolean onlyListens() {
+    return listens() && protocol == ReplyWriter.FIRST_VERSION;
+  }
+
   /** As it was when it began. */
   void reset() {
     transaction.end();
+    subscriptions.clear();
     user.forget();
     userName = "";
     name = "";
@@ -147,7 +163,8 @@ final class Session {
         + name
         + " age="
         + seconds
-        + " flags=N db=0 user="
+        + (listens() ? " flags=P" : " flags=N")
+        + " db=0 user="
         + (userName.isEmpty() ? "default" : userName)
         + " resp="
         + protocol

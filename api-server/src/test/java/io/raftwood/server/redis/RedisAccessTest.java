@@ -51,6 +51,7 @@ class RedisAccessTest {
       assertThat(client.ask("AUTH", "anna", "wrong")).isEqualTo(WRONG);
       assertThat(client.ask("AUTH", "nobody", "pa")).isEqualTo(WRONG);
       assertThat(client.ask("GET", "k")).isEqualTo(UNKNOWN);
+      assertThat(client.ask("SUBSCRIBE", "+switch-master")).endsWith(":1\r\n");
     }
   }
 

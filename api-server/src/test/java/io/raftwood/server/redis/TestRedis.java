@@ -11,6 +11,7 @@ import java.net.Socket;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 
 /** A port for clients of Redis on the loopback address, over a store in memory. */
 final class TestRedis implements AutoCloseable {
@@ -19,6 +20,7 @@ final class TestRedis implements AutoCloseable {
   final PrometheusRegistry registry = new PrometheusRegistry();
   private final RedisEndpoint endpoint;
   private volatile boolean ready = true;
+  private volatile Set<String> heard = Set.of();
 
   /** Under the rules of {@code settings}. */
   TestRedis(HttpSettings settings) throws IOException {
@@ -45,7 +47,7 @@ final class TestRedis implements AutoCloseable {
             http.shared(),
             real.orElse(store),
             store::bundle,
-            () -> ready,
+            new NodeView(() -> ready, () -> heard),
             registry);
     endpoint.start();
   }
@@ -61,6 +63,11 @@ final class TestRedis implements AutoCloseable {
   /** From now on the node cannot serve clients. */
   void isNotReady() {
     ready = false;
+  }
+
+  /** From now on the node hears from {@code nodes}. */
+  void hears(String... nodes) {
+    heard = Set.of(nodes);
   }
 
   RespClient connect() throws IOException {

@@ -133,6 +133,11 @@ public final class ReplyWriter {
     header(version < NEWEST_VERSION ? '*' : '~', size);
   }
 
+  /** The beginning of what a client is told as a listener; {@code size} replies follow. */
+  public void push(int size) {
+    header(version < NEWEST_VERSION ? '*' : '>', size);
+  }
+
   private void header(char kind, long number) {
     bytes.put((byte) kind);
     if (number >= 0 && number < 10) {

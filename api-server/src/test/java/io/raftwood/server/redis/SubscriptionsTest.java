@@ -1,0 +1,82 @@
+package io.raftwood.server.redis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.raftwood.server.http.TestServer;
+import io.raftwood.server.redis.resp.ReplyWriter;
+import java.io.IOException;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** When a node announces itself as the master, and in which words. */
+class SubscriptionsTest {
+  private static final String SWITCH = "+switch-master";
+
+  private final Subscriptions subscriptions = new Subscriptions();
+
+  @Test
+  void aSilentNodeIsAnnouncedOnceAndOnlyByOneThatIsReady() {
+    assertThat(announces(true, "a", "b")).isFalse();
+    assertThat(announces(true, "a", "b", "c")).isFalse();
+    assertThat(announces(false, "a", "b")).isFalse();
+    assertThat(announces(true, "a", "b")).isTrue();
+    assertThat(announces(true, "a", "b")).isFalse();
+  }
+
+  @Test
+  void whoAskedInVainIsToldLater() {
+    subscriptions.asked("shop", true);
+    assertThat(announces(false, "a")).isFalse();
+    assertThat(announces(true, "a")).isTrue();
+  }
+
+  @Test
+  void listenersGetThisNodeUnderTheNameThatTheyAskedFor() throws IOException {
+    try (TestRedis server = new TestRedis(TestServer.settings());
+        RespClient client = server.connect()) {
+      server.hears("a", "b");
+      client.ask("SENTINEL", "get-master-addr-by-name", "shop");
+      assertThat(client.ask("SENTINEL", "get-master-addr-by-name", "x".repeat(257)))
+          .isEqualTo("-ERR a master's name has 256 bytes at most\r\n");
+      assertThat(client.send("UNSUBSCRIBE" + " a".repeat(65) + "\r\n").reply())
+          .isEqualTo("-ERR a call takes 64 channels at most\r\n");
+      client.ask("SUBSCRIBE", SWITCH);
+      client.ask("PSUBSCRIBE", "[-+]sdown");
+      client.ask("PSUBSCRIBE", "*");
+      server.hears("a");
+      String message = "shop" + (" 127.0.0.1 " + server.port()).repeat(2);
+      assertThat(client.reply()).isEqualTo(RespClient.request("message", SWITCH, message));
+      assertThat(client.reply()).isEqualTo(RespClient.request("pmessage", "*", SWITCH, message));
+    }
+  }
+
+  @Test
+  void withTheThirdProtocolAListenerMayCallAnything() throws IOException {
+    try (TestRedis server = new TestRedis(TestServer.settings());
+        RespClient client = server.connect()) {
+      client.ask("HELLO", "3");
+      assertThat(client.send("SUBSCRIBE +sdown\r\nPING\r\nCLIENT INFO\r\n").endInput().rest())
+          .startsWith(">3\r\n$9\r\nsubscribe\r\n$6\r\n+sdown\r\n:1\r\n+PONG\r\n")
+          .contains(" flags=P ");
+    }
+  }
+
+  @Test
+  void allThatLettuceAndNodeRedisListenToIsThere() throws IOException {
+    try (TestRedis server = new TestRedis(TestServer.settings());
+        RespClient client = server.connect()) {
+      client.send("SUBSCRIBE +sentinel -odown +sdown -sdown +elected-leader +reset-master +slave");
+      client.send(" +switch-master fix-slave-config +convert-to-slave +role-change failover-end");
+      client.send(" failover-end-for-timeout\r\nPSUBSCRIBE switch-master [-+]sdown +slave");
+      client.send(" +sentinel [-+]odown +slave-reconf-done\r\n");
+      assertThat(client.endInput().rest()).endsWith(":19\r\n");
+    }
+  }
+
+  private boolean announces(boolean ready, String... heard) {
+    ReplyWriter out = new ReplyWriter();
+    subscriptions.channels().add(SWITCH);
+    subscriptions.announce(new NodeView(() -> ready, () -> Set.of(heard)), "host 1", out);
+    return out.length() > 0;
+  }
+}
