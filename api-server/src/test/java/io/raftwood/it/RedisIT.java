@@ -9,6 +9,8 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -26,7 +28,7 @@ class RedisIT {
   @Test
   void everyNodeServesTheSameKeysAndTheOthersGoOn() throws Exception {
     List<Integer> ports = FreePorts.take(3);
-    ClusterSpec spec = ClusterSpec.threeNodes();
+    ClusterSpec spec = ClusterSpec.calm();
     for (int i = 0; i < ports.size(); i++) {
       spec = spec.withEnvironment(i, Map.of("RAFTWOOD_REDIS_PORT", ports.get(i).toString()));
     }
@@ -37,7 +39,7 @@ class RedisIT {
       }
       assertThat(new PlainHttp(cluster).status(0, "GET", "/get?key=n", "", "")).isEqualTo(200);
       int leader = cluster.awaitLeader("data-0");
-      cluster.kill(leader);
+      killUnderClients(cluster, leader, ports);
       int other = ports.get((leader + 1) % ports.size());
       Await.until(
           "another node leads",
@@ -45,6 +47,23 @@ class RedisIT {
           () -> ask(other, "SET", "after", "1").equals("+OK\r\n"),
           cluster::logs);
       assertThat(ask(other, "GET", "n")).isEqualTo("$1\r\n6\r\n");
+    }
+  }
+
+  /** Real clients work before and after: at another node, and by Sentinel at the one that dies. */
+  private void killUnderClients(ProcessCluster cluster, int leader, List<Integer> ports)
+      throws Exception {
+    List<Integer> leaderFirst = new ArrayList<>(ports);
+    Collections.rotate(leaderFirst, -leader);
+    try (JedisClients jedis = new JedisClients(leaderFirst);
+        RedisClientPrograms programs = new RedisClientPrograms(directory)) {
+      jedis.use();
+      programs.start(leaderFirst);
+      assertThat(cluster.awaitLeader("data-0")).isEqualTo(leader);
+      cluster.kill(leader);
+      programs.goOn();
+      jedis.assertSurvived();
+      programs.assertSurvived();
     }
   }
 
@@ -75,7 +94,7 @@ class RedisIT {
     }
   }
 
-  private static String ask(int port, String... words) throws IOException {
+  static String ask(int port, String... words) throws IOException {
     try (RespClient client = connect(port)) {
       return client.ask(words);
     }
