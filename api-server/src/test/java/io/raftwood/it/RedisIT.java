@@ -28,7 +28,8 @@ class RedisIT {
   @Test
   void everyNodeServesTheSameKeysAndTheOthersGoOn() throws Exception {
     List<Integer> ports = FreePorts.take(3);
-    ClusterSpec spec = ClusterSpec.calm();
+    // Whoever is elected first has to stay the leader until all clients have connected to it.
+    ClusterSpec spec = ClusterSpec.calm().with("raft.prefer-leader", "false");
     for (int i = 0; i < ports.size(); i++) {
       spec = spec.withEnvironment(i, Map.of("RAFTWOOD_REDIS_PORT", ports.get(i).toString()));
     }
