@@ -119,10 +119,33 @@ public sealed interface KvQuery {
    * @param table empty for keys
    * @param reverse from the last name to the first
    * @param limit most records of the page, 1..{@link KvLimits#PAGE_RECORDS_MAX}
+   * @param folders each stands for its records, as one without version and value; never in reverse
    */
   record Range(
-      RecordKind kind, Bytes table, NameRange names, boolean reverse, int limit, boolean withValues)
+      RecordKind kind,
+      Bytes table,
+      NameRange names,
+      boolean reverse,
+      int limit,
+      boolean withValues,
+      Optional<Folders> folders)
       implements KvQuery {
+    /** Without folders. */
+    public Range(
+        RecordKind kind,
+        Bytes table,
+        NameRange names,
+        boolean reverse,
+        int limit,
+        boolean withValues) {
+      this(kind, table, names, reverse, limit, withValues, Optional.empty());
+    }
+
+    /** The folder that stands for {@code name}, if any. */
+    public Optional<Bytes> folderOf(Bytes name) {
+      return folders.flatMap(cut -> cut.of(name));
+    }
+
     @Override
     public <R> R dispatch(Handler<R> handler) {
       return handler.range(this);

@@ -15,7 +15,7 @@ import java.util.Optional;
  *
  * <p>Tags are never reused. 16 for each kind of record: 1 get, 2 exist, 5 observe; sorted sets also
  * 3 range by rank, 4 range by score. From 64 on: 64 list records, 65 list table, 66 scan, 67 count
- * all, 68 count table, 69 count tables, 70 range, 71 count range.
+ * all, 68 count table, 69 count tables, 70 range, 71 count range, 72 range with folders.
  */
 public final class KvQueryCodec {
   /** The format that is written, and the only one that is read. */
@@ -34,6 +34,7 @@ public final class KvQueryCodec {
   private static final int COUNT_TABLES = 69;
   private static final int RANGE = 70;
   private static final int COUNT_RANGE = 71;
+  private static final int FOLDER_RANGE = 72;
   private static final int OVERHEAD_BYTES = 40;
 
   private static final KvQuery.Handler<Bytes> ENCODER = new Encoder();
@@ -90,10 +91,13 @@ public final class KvQueryCodec {
   /** The lowest feature level at which all nodes read {@code bytes}, as far as their tag says. */
   public static int level(Bytes bytes) {
     int tag = bytes.length() < 2 ? 0 : bytes.at(1);
+    if (tag == FOLDER_RANGE) {
+      return Folders.LEVEL;
+    }
     return tag == RANGE || tag == COUNT_RANGE ? KvLimits.BY_NAME_LEVEL : FeatureLevel.FIRST;
   }
 
-  /** Whether {@code bytes} ask for a page of a range; never throws. */
+  /** Whether {@code bytes} ask for a page of a range without folders; never throws. */
   public static boolean isRange(Bytes bytes) {
     return bytes.length() >= 2 && bytes.at(1) == RANGE;
   }
@@ -155,7 +159,8 @@ public final class KvQueryCodec {
       case COUNT_TABLES:
         return new KvQuery.CountTables(reader.sized(), readSizeOfOne(reader));
       case RANGE:
-        return readRange(reader);
+      case FOLDER_RANGE:
+        return readRange(reader, tag == FOLDER_RANGE);
       case COUNT_RANGE:
         RecordKind kind = RecordFields.readKind(reader);
         return new KvQuery.CountRange(
@@ -174,15 +179,32 @@ public final class KvQueryCodec {
     return new KvQuery.Scan(table, prefix, after, size, RecordFields.readFlag(reader));
   }
 
-  private static KvQuery readRange(ByteReader reader) {
+  private static KvQuery readRange(ByteReader reader, boolean withFolders) {
     RecordKind kind = RecordFields.readKind(reader);
     return new KvQuery.Range(
         kind,
         readTableOf(reader, kind),
         RecordFields.readNames(reader),
-        RecordFields.readFlag(reader),
+        !withFolders && RecordFields.readFlag(reader),
         readSizeOfOne(reader),
-        RecordFields.readFlag(reader));
+        RecordFields.readFlag(reader),
+        withFolders ? Optional.of(readFolders(reader)) : Optional.empty());
+  }
+
+  private static Folders readFolders(ByteReader reader) {
+    long start = reader.varint();
+    Bytes separator = reader.sized();
+    if (!areFolders(start, separator)) {
+      throw new MalformedBytesException("folders beyond their limits");
+    }
+    return new Folders((int) start, separator);
+  }
+
+  private static boolean areFolders(long start, Bytes separator) {
+    return start >= 0
+        && start <= KvLimits.MEMBER_BYTES_MAX
+        && !separator.isEmpty()
+        && separator.length() <= Folders.SEPARATOR_BYTES_MAX;
   }
 
   private static Bytes readTableOf(ByteReader reader, RecordKind kind) {
@@ -289,6 +311,9 @@ public final class KvQueryCodec {
     @Override
     public Bytes range(KvQuery.Range query) {
       requirePage(query.limit());
+      if (query.folders().isPresent()) {
+        return folderRange(query, query.folders().get());
+      }
       ByteWriter writer = rangeOf(RANGE, query.kind(), query.table(), query.names());
       RecordFields.writeFlag(writer, query.reverse()).varint(query.limit());
       return RecordFields.writeFlag(writer, query.withValues()).toBytes();
@@ -297,6 +322,13 @@ public final class KvQueryCodec {
     @Override
     public Bytes countRange(KvQuery.CountRange query) {
       return rangeOf(COUNT_RANGE, query.kind(), query.table(), query.names()).toBytes();
+    }
+
+    private static Bytes folderRange(KvQuery.Range query, Folders folders) {
+      require(!query.reverse() && areFolders(folders.start(), folders.separator()), "folders");
+      ByteWriter writer = rangeOf(FOLDER_RANGE, query.kind(), query.table(), query.names());
+      RecordFields.writeFlag(writer.varint(query.limit()), query.withValues());
+      return writer.varint(folders.start()).sized(folders.separator()).toBytes();
     }
 
     private static ByteWriter rangeOf(int tag, RecordKind kind, Bytes table, NameRange names) {

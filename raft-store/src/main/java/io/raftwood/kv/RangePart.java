@@ -1,5 +1,6 @@
 package io.raftwood.kv;
 
+import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.KvResult.Ranged;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
@@ -33,7 +34,13 @@ final class RangePart {
   CompletableFuture<Void> ask(KvGroups groups, int limit, RequestOptions options) {
     KvQuery query =
         new KvQuery.Range(
-            kind, request.table(), rest, request.reverse(), limit, request.withValues());
+            kind,
+            request.table(),
+            rest,
+            request.reverse(),
+            limit,
+            request.withValues(),
+            request.folders());
     return groups
         .query(group, query, options)
         .thenCompose(
@@ -52,7 +59,7 @@ final class RangePart {
     records = page.records();
     at = 0;
     followed = page.last().isPresent();
-    page.last().ifPresent(last -> rest = rest.behind(last, request.reverse()));
+    page.last().ifPresent(last -> rest = request.behind(last).names());
     appliedIndex = answer.appliedIndex();
     stale |= answer.stale();
   }
@@ -76,6 +83,13 @@ final class RangePart {
   /** Takes its next record. */
   RangeWalk.Named next() {
     return new RangeWalk.Named(kind, records.get(at++));
+  }
+
+  /** Leaves out a folder that another group has told. */
+  void passOver(Bytes name) {
+    if (hasNext() && records.get(at).name().equals(name)) {
+      at++;
+    }
   }
 
   /** The log index up to which its last answer goes. */

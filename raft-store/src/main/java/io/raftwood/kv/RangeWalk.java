@@ -36,8 +36,9 @@ public final class RangeWalk {
     this.options = options;
     this.parts =
         groups.groups().stream().map(group -> new RangePart(group.name(), request)).toList();
+    // A folder usually has records in every group.
     this.share =
-        parts.size() <= 1
+        parts.size() <= 1 || request.folders().isPresent()
             ? request.limit()
             : Math.min(request.limit(), request.limit() * 3 / (2 * parts.size()) + SPARE);
   }
@@ -50,9 +51,27 @@ public final class RangeWalk {
    * @param reverse from the last name to the first
    * @param limit most records of the page, 1..{@link KvLimits#PAGE_RECORDS_MAX}
    * @param withValues whether values are wanted
+   * @param folders as in {@link KvQuery.Range}
    */
   public record Request(
-      Bytes table, NameRange names, boolean reverse, int limit, boolean withValues) {}
+      Bytes table,
+      NameRange names,
+      boolean reverse,
+      int limit,
+      boolean withValues,
+      Optional<Folders> folders) {
+    /** Without folders. */
+    public Request(Bytes table, NameRange names, boolean reverse, int limit, boolean withValues) {
+      this(table, names, reverse, limit, withValues, Optional.empty());
+    }
+
+    /** The same for what is left behind the record or folder {@code last}. */
+    public Request behind(Bytes last) {
+      NameRange rest =
+          folders.map(cut -> cut.behind(names, last)).orElseGet(() -> names.behind(last, reverse));
+      return new Request(table, rest.intersect(names), reverse, limit, withValues, folders);
+    }
+  }
 
   /** A record and what it is: only its group knows what a table holds. */
   public record Named(RecordKind kind, Ranged record) {}
@@ -61,7 +80,7 @@ public final class RangeWalk {
    * A page.
    *
    * @param records may be fewer than asked for, even none, before the end
-   * @param last the name to go on behind ({@link NameRange#behind}); empty = nothing follows
+   * @param last the name to go on behind ({@link Request#behind}); empty = nothing follows
    */
   public record Page(List<Named> records, Optional<Bytes> last) {}
 
@@ -109,6 +128,9 @@ public final class RangeWalk {
         return false;
       }
       Named next = parts.get(first).next();
+      if (request.folders().isPresent()) {
+        parts.forEach(part -> part.passOver(next.record().name()));
+      }
       records.add(next);
       bytes += next.record().bytes();
     }

@@ -10,6 +10,19 @@ public interface StorageCursor extends AutoCloseable {
   /** Moves to the next entry; {@code false} when there is none. */
   boolean next();
 
+  /**
+   * Moves an ascending cursor to the first entry from {@code least} on, which lies behind the
+   * current one; {@code false} when there is none.
+   */
+  default boolean skipTo(Bytes least) {
+    while (next()) {
+      if (key().compareTo(least) >= 0) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   /** The current entry's key; valid after {@link #next} answered {@code true}. */
   Bytes key();
 

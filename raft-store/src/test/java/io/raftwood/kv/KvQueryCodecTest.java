@@ -58,6 +58,10 @@ class KvQueryCodecTest {
     keeps("range-keys", new KvQuery.Range(RecordKind.KEY, Bytes.EMPTY, prefix, true, 10, true));
     NameRange behind = NameRange.ALL.behind(PREFIX, false);
     keeps("range-table", new KvQuery.Range(RecordKind.HASH_FIELD, HASH, behind, false, 10, false));
+    Optional<Folders> folders = Optional.of(new Folders(1, Bytes.utf8(":")));
+    keeps(
+        "range-folders",
+        new KvQuery.Range(RecordKind.HASH_FIELD, HASH, behind, false, 10, false, folders));
     keeps("count-range", new KvQuery.CountRange(RecordKind.KEY, Bytes.EMPTY, prefix));
     keeps("count-all", new KvQuery.CountAll());
     keeps("count-table", new KvQuery.CountTable(HASH));

@@ -49,6 +49,33 @@ class RangeWalkTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {1, 3, 8})
+  void aFolderIsToldOnceInHoweverManyGroupsItLies(int count) {
+    SplittableRandom random = new SplittableRandom(SEED);
+    InMemoryKvGroups groups = new InMemoryKvGroups(count, NODES);
+    WalkModel model = new WalkModel(groups);
+    model.populate(random, 1500);
+    groups.pass(5000);
+    Optional<Folders> folders = Optional.of(new Folders(2, Bytes.utf8("1")));
+    for (String table : List.of("", "H0", "Z0")) {
+      for (NameRange names : ranges(random)) {
+        RangeWalk.Request request =
+            new RangeWalk.Request(
+                Bytes.utf8(table), names, false, 1 + random.nextInt(20), true, folders);
+        List<String> level =
+            expected(model, request).stream()
+                .map(record -> record.id().name().toUtf8().replaceFirst("^(..[^1]*1).*", "$1"))
+                .distinct()
+                .toList();
+        assertThat(walk(groups, request, () -> {}))
+            .extracting(record -> record.id().name().toUtf8())
+            .as("%s %s", SEED, request)
+            .isEqualTo(level);
+      }
+    }
+  }
+
   private static List<NameRange> ranges(SplittableRandom random) {
     NameRange between = new NameRange(name(random), Optional.of(name(random)));
     return List.of(
@@ -166,7 +193,7 @@ class RangeWalkTest {
     while (rest.isPresent()) {
       RangeWalk.Request next =
           new RangeWalk.Request(
-              all.table(), rest.get(), all.reverse(), all.limit(), all.withValues());
+              all.table(), rest.get(), all.reverse(), all.limit(), all.withValues(), all.folders());
       RangeWalk.Page page = RangeWalk.page(groups, next, options()).join().value();
       assertThat(page.records().size()).isLessThanOrEqualTo(all.limit());
       page.records()
@@ -177,7 +204,7 @@ class RangeWalkTest {
                           new RecordId(named.kind(), all.table(), named.record().name()),
                           named.record().version(),
                           named.record().value())));
-      rest = page.last().map(last -> all.names().behind(last, all.reverse()));
+      rest = page.last().map(last -> all.behind(last).names());
       afterPage.run();
     }
     return walked;

@@ -91,6 +91,20 @@ public abstract class StorageContract {
   }
 
   @Test
+  void aCursorSkipsWithinItsRange() {
+    StorageBatch batch = tablet.newBatch();
+    List.of(1, 2, 3, 5, 7).forEach(key -> batch.put(Bytes.of(key), ONE));
+    tablet.commit(batch);
+    try (StorageCursor cursor = tablet.scan(KeyRange.of(Bytes.of(1), Bytes.of(7)))) {
+      assertThat(cursor.next() && cursor.skipTo(Bytes.of(3))).isTrue();
+      assertThat(cursor.key()).isEqualTo(Bytes.of(3));
+      assertThat(cursor.skipTo(Bytes.of(4))).isTrue();
+      assertThat(cursor.key()).isEqualTo(Bytes.of(5));
+      assertThat(cursor.skipTo(Bytes.of(6))).isFalse();
+    }
+  }
+
+  @Test
   void namesItsGroupAndGeneration() {
     assertThat(tablet.group()).isEqualTo("g");
     assertThat(tablet.generation()).isZero();

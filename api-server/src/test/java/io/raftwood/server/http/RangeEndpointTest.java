@@ -61,6 +61,22 @@ class RangeEndpointTest {
   }
 
   @Test
+  void aSeparatorGivesOneLevelOfATree() throws IOException {
+    for (String key : List.of("a", "a:", "a::x", "a:1", "a:2:x", "a:2:y", "a;", "b:1")) {
+      server.store.record(Bytes.utf8(key), Bytes.utf8("v"), 1);
+    }
+    assertThat(walk("/range?limit=1&separator=:")).containsExactly("a", "a:", "a;", "b:");
+    assertThat(walk("/range?limit=1&separator=:&prefix=a:"))
+        .containsExactly("a:", "a:1", "a:2:", "a::");
+    assertThat(walk("/range?separator=:2&from=a:2:y")).containsExactly("a:2", "a;", "b:1");
+    assertThat(walk("/range?separator=")).hasSize(8);
+    for (String wrong : List.of(":&count=true", ":&reverse=true", "x".repeat(17))) {
+      assertThat(server.ask("GET", "/range?separator=" + wrong).header("Error"))
+          .endsWith(":separator");
+    }
+  }
+
+  @Test
   void tablesOfEachKindAreKnownByTheirNameAlone() throws IOException {
     ask("/hset?tb=h:1&key=f&val=v");
     server.ask("POST", "/sadd?tb=s", bytes("m"));

@@ -32,7 +32,7 @@ record NamePages(QueryContext context) {
     List<KeyRange> left =
         RecordMove.left(view, context.level(), query.kind(), query.table(), query.names());
     if (left.isEmpty()) {
-      return walk(named, query);
+      return query.folders().isPresent() ? level(named, query) : walk(named, query);
     }
     List<KeyRange> ranges = new ArrayList<>(left);
     ranges.add(named);
@@ -69,6 +69,36 @@ record NamePages(QueryContext context) {
         : new KeyRange(last.concat(Bytes.of(0)), range.to());
   }
 
+  /** Of each folder only the first living record is read, however many it has. */
+  private KvResult level(KeyRange named, KvQuery.Range query) {
+    RangePage page = new RangePage(query, context.clockMillis());
+    if (named.isEmpty()) {
+      return page.result();
+    }
+    int head = RowKeys.named(query.kind(), query.table()).length();
+    try (StorageCursor rows = context.view().scan(named)) {
+      boolean found = rows.next();
+      while (found && !page.isFull()) {
+        Bytes name = rows.key().slice(head);
+        Bytes row = rows.value();
+        page.take(name, new RecordRow(row));
+        found = isLive(row) ? moveBehind(rows, name, query) : rows.next();
+      }
+    }
+    return page.result();
+  }
+
+  /** Moves from the row whose key ends with {@code name} to the next one outside its folder. */
+  private static boolean moveBehind(StorageCursor rows, Bytes name, KvQuery.Range query) {
+    Optional<Bytes> folder = query.folderOf(name);
+    if (folder.isEmpty()) {
+      return rows.next();
+    }
+    Bytes key = rows.key();
+    Bytes common = key.slice(0, key.length() - name.length() + folder.get().length());
+    return common.behindPrefix().map(rows::skipTo).orElse(false);
+  }
+
   private StorageCursor scan(KeyRange range, boolean reverse) {
     return reverse ? context.view().scanBackward(range) : context.view().scan(range);
   }
@@ -93,18 +123,21 @@ record NamePages(QueryContext context) {
       return;
     }
     try (StorageCursor rows = scan(range, query.reverse())) {
-      while (rows.next()) {
+      boolean found = rows.next();
+      while (found) {
         Bytes name = RowKeys.anyId(rows.key()).name();
         boolean full = rowKeys.size() > query.limit();
         if (full && rowKeys.comparator().compare(name, rowKeys.lastKey()) > 0) {
           return;
         }
-        if (isLive(rows.value())) {
-          rowKeys.put(name, rows.key());
-          if (full) {
+        boolean live = isLive(rows.value());
+        if (live) {
+          rowKeys.put(query.folderOf(name).orElse(name), rows.key());
+          if (rowKeys.size() > query.limit() + 1) {
             rowKeys.pollLastEntry();
           }
         }
+        found = live ? moveBehind(rows, name, query) : rows.next();
       }
     }
   }

@@ -49,6 +49,10 @@ final class RangePage {
   }
 
   private Ranged ranged(Bytes name, RecordRow row) {
+    Optional<Bytes> folder = query.folderOf(name);
+    if (folder.isPresent()) {
+      return new Ranged(folder.get(), 0, 0, 0, Optional.empty());
+    }
     long expiry = row.expiryMillis();
     return new Ranged(
         name,

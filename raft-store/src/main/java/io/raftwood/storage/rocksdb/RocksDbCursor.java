@@ -36,6 +36,14 @@ final class RocksDbCursor implements StorageCursor {
     return !ended;
   }
 
+  @Override
+  public boolean skipTo(Bytes least) {
+    demandEntry();
+    iterator.raw().seek(least.unsafeArray());
+    ended = !iterator.onEntry();
+    return !ended;
+  }
+
   private void move() {
     if (!started) {
       started = true;

@@ -2,6 +2,7 @@ package io.raftwood.kv.machine;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.KvModel;
+import io.raftwood.kv.Folders;
 import io.raftwood.kv.KvCommand;
 import io.raftwood.kv.KvCommand.ScoreChange;
 import io.raftwood.kv.KvLimits;
@@ -218,6 +219,10 @@ final class KvSteps {
           case 1 -> NameRange.prefix(of(PREFIXES));
           default -> new NameRange(name(), Optional.of(name()));
         };
+    if (random.nextInt(4) == 0) {
+      Optional<Folders> folders = Optional.of(new Folders(random.nextInt(2), of(PREFIXES)));
+      return new KvQuery.Range(kind, table, names, false, 1 + random.nextInt(5), true, folders);
+    }
     return random.nextInt(4) == 0
         ? new KvQuery.CountRange(kind, table, names)
         : new KvQuery.Range(

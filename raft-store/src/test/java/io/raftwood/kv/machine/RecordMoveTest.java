@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.raftwood.backup.ArchivePage;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.WatchedView;
+import io.raftwood.kv.Folders;
 import io.raftwood.kv.KvCommand;
 import io.raftwood.kv.KvQuery;
 import io.raftwood.kv.KvResult;
@@ -89,11 +90,14 @@ class RecordMoveTest {
   }
 
   private List<KvResult> listings() {
+    Optional<Folders> folders = Optional.of(new Folders(0, Bytes.utf8("1")));
     return List.of(
         run.query(new KvQuery.ListRecords(SlotRange.ALL, 3, 1000, true)),
         run.query(new KvQuery.ListTable(RecordKind.SET_MEMBER, SET, SlotRange.ALL, 3, 9, false)),
         run.query(new KvQuery.Scan(HASH, Bytes.utf8("name1"), Optional.empty(), 1000, true)),
         run.query(range(RecordKind.HASH_FIELD, HASH)),
+        run.query(
+            new KvQuery.Range(RecordKind.HASH_FIELD, HASH, NameRange.ALL, false, 9, true, folders)),
         run.query(range(RecordKind.SET_MEMBER, SET)),
         run.query(range(RecordKind.SORTED_SET_MEMBER, SORTED_SET)),
         run.query(new KvQuery.CountRange(RecordKind.HASH_FIELD, HASH, NameRange.ALL)),

@@ -3,6 +3,7 @@ package io.raftwood.server.http.hustdb;
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.CountWalk;
+import io.raftwood.kv.Folders;
 import io.raftwood.kv.KvGroups;
 import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.NameRange;
@@ -51,12 +52,8 @@ public final class RangeHandler {
       NameRange names,
       boolean reverse,
       CursorText cursors,
-      Optional<ScanCursor> from) {
-    /** What a page can still have. */
-    NameRange rest() {
-      return from.map(last -> names.behind(last.place(), reverse).intersect(names)).orElse(names);
-    }
-  }
+      Optional<Folders> folders,
+      Optional<ScanCursor> from) {}
 
   /** Ranges of {@code groups}. */
   public RangeHandler(KvGroups groups, LongReads reads, HttpSettings settings) {
@@ -79,13 +76,15 @@ public final class RangeHandler {
       reads.answer(call, () -> count(asked, options));
       return;
     }
-    RangeWalk.Request page =
+    RangeWalk.Request all =
         new RangeWalk.Request(
             asked.table(),
-            asked.rest(),
+            asked.names(),
             asked.reverse(),
             limit(query),
-            parameters.flag(query, "values", true));
+            parameters.flag(query, "values", true),
+            asked.folders());
+    RangeWalk.Request page = asked.from().map(last -> all.behind(last.place())).orElse(all);
     call.answerWhen(
         page(asked.cursors(), page, options(call, query, call.executor())), reply -> reply);
   }
@@ -101,7 +100,7 @@ public final class RangeHandler {
         .thenApply(
             page -> {
               String next = cursors.json(page.value().last().map(last -> new ScanCursor(0, last)));
-              Bytes json = RangeJson.page(page.value().records(), next);
+              Bytes json = RangeJson.page(page.value().records(), request.folders(), next);
               return Reply.body(Outcome.OK, json, JSON_TYPE).freshAs(page, options.consistency());
             });
   }
@@ -122,9 +121,27 @@ public final class RangeHandler {
     boolean reverse = parameters.flag(query, "reverse", false);
     ByteWriter selection = new ByteWriter().u8(counts ? 1 : 0).u8(reverse ? 1 : 0);
     selection.sized(names.from()).sized(names.to().orElse(Bytes.EMPTY));
+    Optional<Folders> folders = folders(query);
+    if (folders.isPresent() && (counts || reverse)) {
+      throw new RequestRefusedException(Outcome.MALFORMED_PARAMETER, "separator");
+    }
+    folders.ifPresent(cut -> selection.varint(cut.start()).sized(cut.separator()));
     CursorText cursors = new CursorText(table, selection.toBytes());
     return new Asked(
-        table, names, reverse, cursors, parameters.raw(query, "cursor").map(cursors::read));
+        table,
+        names,
+        reverse,
+        cursors,
+        folders,
+        parameters.raw(query, "cursor").map(cursors::read));
+  }
+
+  private Optional<Folders> folders(RawQuery query) {
+    return parameters
+        .decoded(query, "separator", Folders.SEPARATOR_BYTES_MAX)
+        .map(
+            separator ->
+                new Folders(name(query, "prefix").map(Bytes::length).orElse(0), separator));
   }
 
   private Bytes table(RawQuery query) {

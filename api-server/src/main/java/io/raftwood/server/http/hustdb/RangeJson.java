@@ -2,12 +2,14 @@ package io.raftwood.server.http.hustdb;
 
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
+import io.raftwood.kv.Folders;
 import io.raftwood.kv.KvResult.Ranged;
 import io.raftwood.kv.RangeWalk.Named;
 import io.raftwood.kv.RecordKind;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Answers of {@code range}, written straight to bytes. Records have the form of {@link ListingJson}
@@ -19,6 +21,7 @@ final class RangeJson {
   private static final byte[] FURTHER = ascii(",{\"key\":\"");
   private static final byte[] VALUE = ascii("\",\"val\":\"");
   private static final byte[] VERSION = ascii("\",\"ver\":");
+  private static final byte[] FOLDER = ascii("\",\"folder\":true}");
   private static final byte[] TTL = ascii(",\"ttl\":");
   private static final byte[] CURSOR = ascii("],\"cursor\":");
 
@@ -31,7 +34,7 @@ final class RangeJson {
   private RangeJson() {}
 
   /** A page; {@code cursor} is JSON. */
-  static Bytes page(List<Named> records, String cursor) {
+  static Bytes page(List<Named> records, Optional<Folders> folders, String cursor) {
     int bytes = START.length + CURSOR.length + cursor.length() + 1;
     for (Named named : records) {
       bytes += ELEMENT_BYTES + named.record().bytes() / 3 * 4;
@@ -39,7 +42,13 @@ final class RangeJson {
     ByteWriter json = new ByteWriter(bytes).raw(START);
     byte[] start = FIRST;
     for (Named named : records) {
-      element(json.raw(start), named.record(), named.kind());
+      Bytes name = named.record().name();
+      if (folders.isPresent() && folders.get().of(name).isPresent()) {
+        base64(json.raw(start), name);
+        json.raw(FOLDER);
+      } else {
+        element(json.raw(start), named.record(), named.kind());
+      }
       start = FURTHER;
     }
     return json.raw(CURSOR).raw(ascii(cursor)).u8('}').toBytes();
