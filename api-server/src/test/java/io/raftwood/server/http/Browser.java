@@ -6,6 +6,7 @@ import com.alibaba.fastjson2.JSONObject;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.io.Writer;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -25,12 +26,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Assumptions;
 
 /**
  * Chromium with one page, driven by its DevTools protocol: JSON over a WebSocket, which the JDK
  * speaks. For one thread.
  */
-final class Browser implements AutoCloseable {
+public final class Browser implements AutoCloseable {
   private static final Pattern LISTENING = Pattern.compile("DevTools listening on ws://([^/]+)/");
   private static final long ANSWER_SECONDS = 120;
 
@@ -56,12 +58,16 @@ final class Browser implements AutoCloseable {
     this.socket = client.newWebSocketBuilder().buildAsync(URI.create(page), new Answers()).join();
   }
 
-  /**
-   * Starts Chromium with its files in {@code directory}.
-   *
-   * @throws IOException when there is none, or when it cannot run here
-   */
-  static Browser start(Path directory) throws IOException, InterruptedException {
+  /** Starts Chromium with its files in {@code directory}; the test is skipped if none runs here. */
+  public static Browser start(Path directory) throws InterruptedException {
+    try {
+      return launch(directory);
+    } catch (IOException e) {
+      return Assumptions.abort("no chromium: " + e.getMessage());
+    }
+  }
+
+  private static Browser launch(Path directory) throws IOException, InterruptedException {
     List<String> command =
         new ArrayList<>(
             List.of(
@@ -91,6 +97,10 @@ final class Browser implements AutoCloseable {
     for (String line = lines.readLine(); line != null; line = lines.readLine()) {
       Matcher listening = LISTENING.matcher(line);
       if (listening.find()) {
+        // Chromium stands still once the pipe is full.
+        Thread drain = new Thread(() -> discard(lines), "chromium-output");
+        drain.setDaemon(true);
+        drain.start();
         return listening.group(1);
       }
       said.append(line).append('\n');
@@ -98,18 +108,28 @@ final class Browser implements AutoCloseable {
     throw new IOException("Chromium has ended: " + said);
   }
 
-  /** Goes to an address. */
-  void open(String address) {
+  private static void discard(BufferedReader lines) {
+    try {
+      lines.transferTo(Writer.nullWriter());
+    } catch (IOException ended) {
+      // The browser was closed.
+    }
+  }
+
+  /** Loads a page. */
+  public void open(String address) {
+    // Else a page whose address differs only behind # would stay.
+    ask("Page.navigate", Map.of("url", "about:blank"));
     ask("Page.navigate", Map.of("url", address));
   }
 
   /** Runs a statement in the page. */
-  void run(String script) {
+  public void run(String script) {
     evaluate(script + "; true");
   }
 
   /** The first value of {@code expression} that is neither false nor empty. */
-  String await(String expression) {
+  public String await(String expression) {
     return evaluate(
         "new Promise((found, failed) => {"
             + "const end = Date.now() + 100000;"
@@ -123,6 +143,27 @@ final class Browser implements AutoCloseable {
             + "+ document.body.innerText));"
             + "else setTimeout(look, 20); };"
             + "look(); })");
+  }
+
+  /** Clicks the button, link, folder or box with this text, as soon as there is one. */
+  public void press(String label) {
+    await(
+        "[...document.querySelectorAll('button, a, summary, label')].find(e => e.textContent.trim() === %s).click() ?? true"
+            .formatted(JSON.toJSONString(label)));
+  }
+
+  /** Replaces the text of a field, as soon as it is there. */
+  public void type(String selector, String text) {
+    await(
+        "Object.assign(document.querySelector(%s), {value: %s}).dispatchEvent(new Event('input'))"
+            .formatted(JSON.toJSONString(selector), JSON.toJSONString(text)));
+  }
+
+  /** Waits until the page shows {@code text}; all that it shows then. */
+  public String awaitText(String text) {
+    return await(
+        "document.body.innerText.includes(%s) && document.body.innerText"
+            .formatted(JSON.toJSONString(text)));
   }
 
   private String evaluate(String expression) {

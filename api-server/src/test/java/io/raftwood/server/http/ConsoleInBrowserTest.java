@@ -1,7 +1,6 @@
 package io.raftwood.server.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.abort;
 
 import com.sun.net.httpserver.HttpServer;
 import io.raftwood.bytes.Bytes;
@@ -24,6 +23,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The console as people use it, in Chromium; without one the test is skipped. */
 @Tag("long")
@@ -37,11 +38,7 @@ class ConsoleInBrowserTest {
 
   @BeforeAll
   void start(@TempDir Path directory) throws IOException, InterruptedException {
-    try {
-      browser = Browser.start(directory);
-    } catch (IOException e) {
-      abort("no chromium: " + e.getMessage());
-    }
+    browser = Browser.start(directory);
     server = new TestServer(TestServer.settings());
   }
 
@@ -54,24 +51,11 @@ class ConsoleInBrowserTest {
   }
 
   private void open(String screen) {
-    browser.open("about:blank");
     browser.open("http://127.0.0.1:" + server.port() + "/console#/" + screen);
   }
 
   private static String button(String label) {
     return "[...document.querySelectorAll('button')].find(b => b.textContent === '" + label + "')";
-  }
-
-  private void press(String label) {
-    browser.await(button(label));
-    browser.run(button(label) + ".click()");
-  }
-
-  private void write(String text) {
-    browser.run(
-        "{ const area = document.querySelector('textarea'); area.value = '"
-            + text
-            + "'; area.dispatchEvent(new Event('input')); }");
   }
 
   @Test
@@ -87,18 +71,18 @@ class ConsoleInBrowserTest {
     open("keys");
     browser.await("document.querySelector('summary')?.textContent === 'user:'");
     browser.run("document.querySelector('summary').click()");
-    press("1");
+    browser.press("1");
     assertThat(browser.await("document.querySelector('textarea')?.value")).isEqualTo("Ada");
     assertThat(browser.await("!" + button("Save"))).isEqualTo("true");
     browser.run("document.querySelector('#session input').click()");
     browser.await(button("Save"));
-    write("Grace");
-    press("Save");
+    browser.type("textarea", "Grace");
+    browser.press("Save");
     browser.await("document.querySelector('.detail').textContent.includes('version 8')");
     assertThat(server.store.value(KEY)).contains(Bytes.utf8("Grace"));
     server.store.record(KEY, Bytes.utf8("theirs"), 9);
-    write("mine");
-    press("Save");
+    browser.type("textarea", "mine");
+    browser.press("Save");
     assertThat(browser.await("document.querySelector('[role=alert]')?.textContent"))
         .contains("Somebody has changed it meanwhile");
     assertThat(server.store.value(KEY)).contains(Bytes.utf8("theirs"));
@@ -117,9 +101,9 @@ class ConsoleInBrowserTest {
             + "await new Promise(go => window.go = go);"
             + "setTimeout(() => window.shown = true, 500); }"
             + "return answer; }; }");
-    press("late");
+    browser.press("late");
     browser.await("window.go");
-    press("prompt");
+    browser.press("prompt");
     browser.await("document.querySelector('textarea')?.value === 'prompt value'");
     browser.run("window.go()");
     browser.await("window.shown");
@@ -168,12 +152,11 @@ class ConsoleInBrowserTest {
         .admin
         .meta()
         .propose(new ClusterCommand.PutUser(UserRule.ANY, name, Set.of(roles), hash));
-    browser.open("about:blank");
     browser.open("http://127.0.0.1:" + guarded.port() + "/console");
     browser.await("document.querySelector('input[name=password]')");
     browser.run("document.querySelector('input[name=user]').value = '" + name + "'");
     browser.run("document.querySelector('input[name=password]').value = 'secret'");
-    press("Log in");
+    browser.press("Log in");
     return browser.await("document.querySelector('#session').textContent");
   }
 
@@ -181,7 +164,7 @@ class ConsoleInBrowserTest {
   @Test
   void changesOfEveryKindAppear() throws IOException {
     open("changes");
-    press("Follow");
+    browser.press("Follow");
     browser.await("document.querySelector('main').textContent.includes('Following.')");
     server.ask("POST", "/hset?tb=cart&key=pear&val=3");
     server.ask("POST", "/zadd?tb=board&key=ann&score=-12");
@@ -191,9 +174,10 @@ class ConsoleInBrowserTest {
         .contains("cart › pear\t1\t3");
   }
 
-  /** The page is one of another site, for localhost and 127.0.0.1 are two. */
-  @Test
-  void aForeignPageChangesNothing() throws IOException {
+  /** A page of another site, and one of another port of the node's own address. */
+  @ParameterizedTest
+  @ValueSource(strings = {"localhost", "127.0.0.1"})
+  void aForeignPageChangesNothing(String host) throws IOException {
     server.store.record(Bytes.utf8("victim"), Bytes.utf8("alive"), 1);
     HttpServer foreign =
         HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -208,7 +192,7 @@ class ConsoleInBrowserTest {
         });
     foreign.start();
     try {
-      browser.open("http://localhost:" + foreign.getAddress().getPort() + "/");
+      browser.open("http://" + host + ":" + foreign.getAddress().getPort() + "/");
       browser.await("document.title === 'foreign'");
       String node = "http://127.0.0.1:" + server.port();
       browser.await(
@@ -221,6 +205,13 @@ class ConsoleInBrowserTest {
               + node
               + "/del?key=victim'; return true; })()");
       browser.await("window.done");
+      browser.run(
+          """
+          document.body.innerHTML = '<iframe name=f></iframe><form method=post target=f action="%s/del?key=victim">';
+          document.querySelector('iframe').onload = () => window.posted = true;
+          document.forms[0].submit()"""
+              .formatted(node));
+      browser.await("window.posted");
       assertThat(server.store.value(Bytes.utf8("victim"))).contains(Bytes.utf8("alive"));
     } finally {
       foreign.stop(0);

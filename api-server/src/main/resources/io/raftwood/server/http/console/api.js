@@ -77,6 +77,9 @@ function explained(status, error) {
   if (word === 'unknown-host') {
     return `The node does not know its name ${detail}. Add it to http.names in its configuration.`;
   }
+  if (word === 'change-refused' || word === 'change-under-way') {
+    return `Not possible now: ${detail}.`;
+  }
   if (word === 'forbidden') {
     return `You lack the role ${detail}.`;
   }

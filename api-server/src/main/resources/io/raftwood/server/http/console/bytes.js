@@ -9,14 +9,15 @@ const CHUNK = 8192;
 export function ofArray(array) {
   let text = '';
   for (let i = 0; i < array.length; i += CHUNK) {
-    text += String.fromCharCode(...array.subarray(i, i + CHUNK));
+    // Spreading would go through an iterator, byte by byte.
+    text += Reflect.apply(String.fromCharCode, undefined, array.subarray(i, i + CHUNK));
   }
   return text;
 }
 
 /** @param {string} bytes */
 export function toArray(bytes) {
-  return Uint8Array.from(bytes, (char) => char.charCodeAt(0));
+  return new Uint8Array(bytes.length).map((_, i) => bytes.charCodeAt(i));
 }
 
 /**
@@ -73,13 +74,13 @@ export function unquoted(text) {
 }
 
 /**
- * The first name behind all that begin with `prefix`; empty if there is none.
+ * At most `length` bytes. A character that is cut in two would make text look like something else.
  *
- * @param {string} prefix
+ * @param {string} bytes
+ * @param {number} length
  */
-export function behind(prefix) {
-  const cut = prefix.replace(/\xff+$/, '');
-  return cut && cut.slice(0, -1) + String.fromCharCode(cut.charCodeAt(cut.length - 1) + 1);
+export function beginning(bytes, length) {
+  return bytes.length <= length ? bytes : bytes.slice(0, length).replace(/[\xc0-\xff][\x80-\xbf]{0,3}$/, '');
 }
 
 /**
@@ -138,7 +139,7 @@ export function indented(text) {
 
 /** @param {number} count */
 export function size(count) {
-  const units = ['bytes', 'KiB', 'MiB', 'GiB', 'TiB'];
+  const units = [count === 1 ? 'byte' : 'bytes', 'KiB', 'MiB', 'GiB', 'TiB'];
   const power = count < 1024 ? 0 : Math.min(4, Math.floor(Math.log2(count) / 10));
   const number = count / 1024 ** power;
   return `${power === 0 || number >= 100 ? Math.round(number) : number.toFixed(1)} ${units[power]}`;

@@ -1,6 +1,7 @@
 import { ask, curl, Refusal, session } from './api.js';
-import { ofText, shown } from './bytes.js';
+import { beginning, ofText, shown, toText } from './bytes.js';
 import { button, commands, el, failure, fill } from './dom.js';
+import { address } from './screen.js';
 
 /** Older changes leave the page. */
 const SHOWN = 500;
@@ -28,24 +29,29 @@ const PREVIEW_BYTES = 200;
  * @param {import('./screen.js').Screen} screen
  */
 export function changes(screen) {
-  const prefix = el('input', { name: 'prefix', autocomplete: 'off' });
+  const prefix = el('input', { name: 'prefix', value: toText(screen.params.prefix ?? ''), autocomplete: 'off' });
   const rows = el('tbody');
   const state = el('p', { class: 'quiet', 'aria-live': 'polite' }, 'Not following.');
   let following = new AbortController();
   screen.signal.addEventListener('abort', () => following.abort());
+  const shell = el('div', {}, fromShell(''));
   const stop = () => {
     following.abort();
+    history.replaceState(null, '', address('changes'));
     fill(state, 'Stopped.');
+  };
+  const begin = (/** @type {string} */ names) => {
+    following.abort();
+    following = new AbortController();
+    history.replaceState(null, '', address('changes', { prefix: names }));
+    fill(rows);
+    fill(shell, fromShell(names));
+    const { signal } = following;
+    follow(names, rows, state, signal).catch((error) => !signal.aborted && fill(state, failure(error)));
   };
   const start = (/** @type {Event} */ event) => {
     event.preventDefault();
-    following.abort();
-    following = new AbortController();
-    fill(rows);
-    const { signal } = following;
-    follow(ofText(prefix.value), rows, state, signal).catch(
-      (error) => !signal.aborted && fill(state, failure(error)),
-    );
+    begin(ofText(prefix.value));
   };
   fill(
     screen.root,
@@ -68,8 +74,16 @@ export function changes(screen) {
         rows,
       ),
     ),
-    commands(curl({ path: '/watch', query: { prefix: 'user:' } }).replace('curl', 'curl -N')),
+    shell,
   );
+  if (screen.params.prefix !== undefined) {
+    begin(screen.params.prefix);
+  }
+}
+
+/** @param {string} prefix */
+function fromShell(prefix) {
+  return commands(curl({ path: '/watch', query: { prefix } }).replace('curl', 'curl -N'));
 }
 
 /**
@@ -130,7 +144,9 @@ async function* lines(answer) {
     if (done) {
       return;
     }
-    const parts = (text + decoder.decode(value, { stream: true })).split('\n');
+    // A line can have many MiB: only what is new is searched.
+    const parts = decoder.decode(value, { stream: true }).split('\n');
+    parts[0] = text + parts[0];
     text = parts.pop() ?? '';
     for (const line of parts.filter(Boolean)) {
       yield JSON.parse(line);
@@ -141,7 +157,7 @@ async function* lines(answer) {
 /** @param {Change} change */
 function row({ op, kind, tb, key, ver, val, why }) {
   const value = val === undefined ? '' : kind === 'zset' ? val : atob(val);
-  const preview = value.length > PREVIEW_BYTES ? value.slice(0, PREVIEW_BYTES) + ' ...' : value;
+  const preview = value.length > PREVIEW_BYTES ? beginning(value, PREVIEW_BYTES) + ' ...' : value;
   const cells = [
     new Date().toLocaleTimeString(),
     op === 'put' ? `+ ${why ?? 'put'}` : `− ${why ?? 'deleted'}`,

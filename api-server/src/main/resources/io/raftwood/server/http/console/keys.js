@@ -1,14 +1,12 @@
-import { curl, json, mayChange } from './api.js';
-import { behind, ofText, shown, toText } from './bytes.js';
+import { curl, json, mayChange, Refusal } from './api.js';
+import { ofText, shown, toText } from './bytes.js';
 import { button, commands, el, failure, fill } from './dom.js';
-import { record } from './record.js';
-import { address } from './screen.js';
+import { NAMES_CHANGED, record } from './record.js';
+import { address, place } from './screen.js';
+import { more } from './tables.js';
 
 /** Entries of a level that are shown at a time. */
 const STEP = 100;
-
-/** Names that are asked for at once: few, since a level's next entry may be far behind. */
-const PAGE = 20;
 
 /**
  * Keys as a tree, and one record beside it.
@@ -19,6 +17,11 @@ export function keys(screen) {
   const { prefix = '', by = ':', key } = screen.params;
   const detail = el('section', { class: 'detail', 'aria-label': 'Record' });
   const tree = el('div', { class: 'tree' });
+  const list = (/** @type {string | undefined} */ chosen) => {
+    const parent = el('div');
+    fill(tree, parent);
+    void level({ parent, prefix, cut: 0, by, key: chosen, open, signal: screen.signal });
+  };
   /**
    * @param {string} name
    * @param {boolean} [absent]
@@ -48,16 +51,18 @@ export function keys(screen) {
     el('label', {}, 'Keys that begin with ', search),
     el('label', {}, 'cut at ', cut),
     el('button', {}, 'Show'),
-    button('Count', () => count(prefix, total)),
+    button('Count', () => count(ofText(search.value), total, screen.signal)),
     total,
+    button('Follow changes', () => (location.hash = address('changes', { prefix: ofText(search.value) }))),
     mayChange('write') && button('New key', () => create(detail, prefix, open)),
   );
   fill(screen.root, el('h1', {}, 'Keys'), form, el('div', { class: 'split' }, tree, detail));
-  void level({ parent: tree, prefix, cut: 0, by, key, open, signal: screen.signal });
+  list(key);
+  detail.addEventListener(NAMES_CHANGED, () => list(place(location.hash).params.key));
   fill(
     detail,
     el('p', { class: 'quiet' }, 'Choose a key to see its value.'),
-    commands(curl({ path: '/range', query: { prefix, values: false } })),
+    commands(curl(listing(prefix, by))),
   );
   if (key !== undefined) {
     void open(key);
@@ -103,61 +108,34 @@ function create(detail, prefix, open) {
  */
 
 /**
- * Shows the next entries of a level, from a name on.
+ * The one request for the next entries of a level.
  *
- * @param {Level} at
+ * @param {string} prefix
+ * @param {string} separator
  */
-async function level(at, from = '') {
-  const list = el('ul');
-  at.parent.append(list);
-  try {
-    const next = await entries(at, from, (name, inner) => list.append(entry(at, name, inner)));
-    if (next !== undefined) {
-      const more = button('More', () => {
-        more.remove();
-        return level(at, next);
-      });
-      at.parent.append(more);
-    } else if (!from && !list.hasChildNodes()) {
-      list.append(el('li', { class: 'quiet' }, 'No keys.'));
-    }
-  } catch (error) {
-    if (!at.signal.aborted) {
-      at.parent.append(failure(error));
-    }
-  }
+function listing(prefix, separator, cursor = '') {
+  return { path: '/range', query: { prefix, separator, limit: STEP, values: false, cursor } };
 }
 
 /**
- * Finds up to {@link STEP} entries. What lies below an entry is jumped over, so that a level costs
- * by its own entries and not by all keys below it.
+ * Shows the next entries of a level.
  *
  * @param {Level} at
- * @param {string} from
- * @param {(name: string, inner: boolean) => void} found
- * @returns {Promise<string | undefined>} where to go on; undefined at the end
  */
-async function entries({ prefix, by, signal }, from, found) {
-  let count = 0;
-  while (true) {
-    const query = { prefix, from, limit: by ? PAGE : STEP, values: false };
-    const page = await json({ path: '/range', query, signal });
-    for (const { key } of page.records) {
-      const name = atob(key);
-      if (from && name < from) {
-        continue;
-      }
-      if (count === STEP) {
-        return name;
-      }
-      const end = by ? name.indexOf(by, prefix.length) : -1;
-      const inner = end >= 0;
-      found(inner ? name.slice(0, end + by.length) : name, inner);
-      from = inner ? behind(name.slice(0, end + by.length)) : name + '\0';
-      count++;
-    }
-    if (page.cursor === null) {
-      return undefined;
+async function level(at, cursor = '') {
+  const list = el('ul');
+  at.parent.append(list);
+  try {
+    /** @type {{records: {key: string, folder?: boolean}[], cursor: string | null}} */
+    const page = await json({ ...listing(at.prefix, at.by, cursor), signal: at.signal });
+    const entries = page.records.map(({ key, folder = false }) => entry(at, atob(key), folder));
+    fill(list, entries, !cursor && entries.length === 0 && el('li', { class: 'quiet' }, 'No keys.'));
+    more(at.parent, page.cursor, () => level(at, page.cursor ?? ''));
+  } catch (error) {
+    const early = at.by && error instanceof Refusal && error.error.startsWith('level-too-low');
+    at.parent.append(early ? el('p', { class: 'quiet' }, 'Names are not cut until the feature level is raised.') : failure(error));
+    if (early) {
+      await level({ ...at, by: '' });
     }
   }
 }
@@ -170,7 +148,13 @@ async function entries({ prefix, by, signal }, from, found) {
 function entry(at, name, inner) {
   const label = shown(name.slice(at.cut)) || '(the name ends here)';
   if (!inner) {
-    return el('li', {}, button(label, () => at.open(name), 'name'));
+    const choose = () => {
+      leaf.closest('.tree')?.querySelector('[aria-current]')?.removeAttribute('aria-current');
+      leaf.setAttribute('aria-current', 'true');
+      at.open(name);
+    };
+    const leaf = el('button', { class: 'name', 'aria-current': name === at.key && 'true', click: choose }, label);
+    return el('li', {}, leaf);
   }
   const below = el('div');
   const folder = el(
@@ -194,16 +178,17 @@ function entry(at, name, inner) {
  *
  * @param {string} prefix
  * @param {HTMLElement} output
+ * @param {AbortSignal} signal
  */
-async function count(prefix, output) {
+async function count(prefix, output, signal) {
   let total = 0;
   let cursor = '';
   try {
     do {
-      const page = await json({ path: '/range', query: { prefix, count: true, cursor } });
+      const page = await json({ path: '/range', query: { prefix, count: true, cursor }, signal });
       total += page.count;
       cursor = page.cursor ?? '';
-      fill(output, `${total.toLocaleString('en')} keys${cursor ? ' ...' : ''}`);
+      fill(output, `${total.toLocaleString('en')} ${total === 1 ? 'key' : 'keys'}${cursor ? ' ...' : ''}`);
     } while (cursor);
   } catch (error) {
     fill(output, failure(error));

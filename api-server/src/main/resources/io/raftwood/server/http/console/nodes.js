@@ -1,7 +1,7 @@
-import { ask, command, curl, json, mayChange, session } from './api.js';
+import { ask, command, curl, json, mayChange, Refusal, session } from './api.js';
 import { button, commands, el, failure, fill, mark, renew, table } from './dom.js';
 import { health, nodeLink, state } from './overview.js';
-import { repeatedly } from './screen.js';
+import { howToChange, repeatedly } from './screen.js';
 
 /**
  * A change of nodes or placement.
@@ -25,6 +25,7 @@ export function nodes(screen) {
   fill(
     screen.root,
     el('h1', {}, 'Nodes and placement'),
+    howToChange('admin', 'drain a node or choose a leader'),
     panel,
     live,
     commands(command('admin nodes list'), command('admin groups list'), command('admin nodes add n4 --http HOST:PORT --raft HOST:PORT')),
@@ -53,6 +54,13 @@ export function nodes(screen) {
 function tables(health, placed, choose) {
   const changes = mayChange('admin');
   const offered = (/** @type {Change} */ change) => button(change.title, () => choose(change));
+  const hasData = (/** @type {string} */ node) =>
+    health.groups.some(({ name, voters }) => name.startsWith('data-') && voters.includes(node));
+  const spare = health.nodes.filter((node) => node.standing === 'active' && node.state === 'up' && !hasData(node.name));
+  const ofNode = (/** @type {import('./overview.js').HealthNode} */ { name, standing }) => [
+    standing === 'draining' ? undrain(name) : drain(name),
+    ...(hasData(name) ? spare.map((heir) => replace(name, heir.name)) : []),
+  ];
   return [
     el('h2', {}, 'Nodes'),
     table(
@@ -62,7 +70,7 @@ function tables(health, placed, choose) {
         state(node),
         node.http,
         node.leads.join(', '),
-        ...(changes ? [offered(node.standing === 'draining' ? undrain(node.name) : drain(node.name))] : []),
+        ...(changes ? [el('span', {}, ofNode(node).map(offered))] : []),
       ]),
     ),
     el('h2', {}, 'Groups'),
@@ -103,6 +111,15 @@ function undrain(node) {
 }
 
 /**
+ * @param {string} node
+ * @param {string} by
+ * @returns {Change}
+ */
+function replace(node, by) {
+  return { title: `Replace ${node} by ${by}`, call: 'nodes/replace', query: { node, by }, words: `admin nodes replace ${node} ${by}` };
+}
+
+/**
  * @param {string} group
  * @param {string} node
  * @returns {Change}
@@ -133,6 +150,9 @@ async function plan(panel, change) {
   const close = button('Cancel', () => fill(panel));
   const carryOut = async () => {
     try {
+      if (change.query.force) {
+        await demandSettled();
+      }
       await ask(post);
       fill(panel, el('p', { class: 'good' }, `✓ ${change.title}: accepted. The tables below show how far it is.`));
     } catch (error) {
@@ -151,12 +171,29 @@ async function plan(panel, change) {
       const before = now.find((/** @type {Placed} */ group) => group.name === name);
       return [name, before?.wanted.voters.join(', ') ?? '', voters.join(', ')];
     });
+    if (change.query.force) {
+      show(el('p', { class: 'warn' }, '! With fewer voters, fewer nodes may fail. Two voters need each other.'));
+    }
     show(
       table(['Group', 'Voters now', 'Voters then, the first one leads'], rows, 'No replica moves.'),
       el('p', { class: 'bar' }, button('Carry out', carryOut, 'main'), close),
       commands(command(change.words), curl(post)),
     );
   } catch (error) {
-    show(failure(error), close);
+    const noHeir = error instanceof Refusal && /no other node can take.*--force/.test(error.error);
+    const forced = { ...change, query: { ...change.query, force: 'true' }, words: change.words + ' --force' };
+    show(
+      noHeir ? el('p', {}, 'No other node can take its replicas. Add a node first, or go on with fewer voters.') : failure(error),
+      el('p', { class: 'bar' }, noHeir && button('Plan with fewer voters', () => plan(panel, forced)), close),
+    );
+  }
+}
+
+/** Force would also override a change that is under way, which the reader has not asked for. */
+async function demandSettled() {
+  /** @type {Placed[]} */
+  const placed = await json({ path: '/admin/groups' });
+  if (placed.some(({ settled }) => !settled)) {
+    throw new Error('Replicas are still moving. Nothing was changed. Try again later.');
   }
 }

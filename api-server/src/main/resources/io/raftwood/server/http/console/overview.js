@@ -1,6 +1,6 @@
 import { command, curl, json } from './api.js';
 import { size } from './bytes.js';
-import { commands, el, fill, mark, renew, table } from './dom.js';
+import { commands, el, failure, fill, mark, renew, table } from './dom.js';
 import { repeatedly } from './screen.js';
 
 /**
@@ -54,7 +54,18 @@ export function overview(screen) {
     live,
     commands(curl({ path: '/health' }), command('admin status')),
   );
-  void repeatedly(screen, 2, live, async () => renew(live, ...summary(await health(screen.signal))));
+  /** @type {HTMLElement[]} */
+  let others = [];
+  void repeatedly(screen, 2, live, async () => {
+    try {
+      const now = await health(screen.signal);
+      others = now.nodes.filter(({ name }) => name !== now.node).map((node) => nodeLink(node, now));
+      renew(live, ...summary(now));
+    } catch (error) {
+      const links = others.map((link) => link.cloneNode(true));
+      renew(live, failure(error), links.length > 0 && el('p', { class: 'bar' }, 'See the cluster from another node:', links));
+    }
+  });
 }
 
 /** @param {Health} health */
@@ -80,6 +91,7 @@ function summary(health) {
       ]),
     ),
     el('p', { class: 'quiet' }, `Cluster ${health.cluster}, as ${health.node} sees it.`),
+    el('p', { class: 'quiet' }, 'Each group has a leader of its own. Your records are in “data”; “meta” has nodes and users.'),
   ];
 }
 

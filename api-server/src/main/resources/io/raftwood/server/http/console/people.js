@@ -1,6 +1,7 @@
-import { ask, command, curl, json, mayChange } from './api.js';
+import { ask, command, curl, json, mayChange, session } from './api.js';
 import { ofText } from './bytes.js';
 import { button, commands, el, failure, fill, mark, table } from './dom.js';
+import { howToChange } from './screen.js';
 
 const DAY_MILLIS = 86_400_000;
 
@@ -72,8 +73,10 @@ async function list(root, refusal) {
     fill(
       root,
       refusal !== undefined && failure(refusal),
-      table(['Name', 'Roles', ...(changes ? ['Change'] : [])], rows, 'There are no users: nobody is asked for a password.'),
+      table(['Name', 'Roles', ...(changes ? ['Change'] : [])], rows, 'There are no users.'),
+      !session.user && el('p', { class: 'quiet' }, 'Nobody is asked for a password until the nodes have the setting auth.enabled.'),
       changes && addition(make),
+      howToChange('admin', 'add or remove users'),
     );
   } catch (error) {
     fill(root, failure(error));

@@ -1,6 +1,10 @@
 import { ask, curl, mayChange, session } from './api.js';
-import { indented, ofArray, ofHex, ofText, shown, size, toArray, toHex, toText } from './bytes.js';
+import { beginning, indented, ofArray, ofHex, ofText, shown, size, toArray, toHex, toText } from './bytes.js';
 import { button, commands, el, failure, fill, mark } from './dom.js';
+import { howToChange } from './screen.js';
+
+/** The event at a record's element when it was made or deleted, so that lists can follow. */
+export const NAMES_CHANGED = 'names-changed';
 
 /**
  * A key, or a field of a hash.
@@ -17,6 +21,7 @@ import { button, commands, el, failure, fill, mark } from './dom.js';
  * @property {string | undefined} value undefined: it is hidden
  * @property {string} version `0`: there is none yet
  * @property {string} ttl seconds left; empty: it never expires
+ * @property {boolean} [stale]
  */
 
 /** Beyond this a value is shown in part, and replaced by files only. */
@@ -39,17 +44,20 @@ const FORMS = {
  * @param {Name} name
  * @param {AbortSignal} signal
  * @param {boolean} [absent] whether it is to be made
+ * @param {HTMLElement} [news] what has just happened to it
  */
-export async function record(root, name, signal, absent = false) {
+export async function record(root, name, signal, absent = false, news) {
   const waiting = el('p', { class: 'quiet' }, 'Loading ...');
   fill(root, waiting);
   // The reader may have chosen another record meanwhile.
   const show = (/** @type {import('./dom.js').Child[]} */ ...parts) => waiting.isConnected && fill(root, ...parts);
   try {
     const found = absent ? { value: '', version: '0', ttl: '' } : await load(name, signal);
-    show(...view(root, name, found, signal));
+    show(...view(root, name, found, signal, news));
+    // On a narrow screen it stands below the list.
+    root.querySelector('textarea')?.scrollIntoView({ block: 'nearest' });
   } catch (error) {
-    show(heading(name), failure(error));
+    show(heading(name), news, failure(error));
   }
 }
 
@@ -74,6 +82,7 @@ async function load(name, signal) {
     value: session.hidden ? undefined : ofArray(new Uint8Array(await answer.arrayBuffer())),
     version: answer.headers.get('Version') ?? '0',
     ttl: answer.headers.get('Ttl') ?? '',
+    stale: answer.headers.has('Stale'),
   };
 }
 
@@ -87,24 +96,26 @@ function heading({ key, tb }) {
  * @param {Name} name
  * @param {Found} found
  * @param {AbortSignal} signal
+ * @param {HTMLElement} [news]
  */
-function view(root, name, found, signal) {
+function view(root, name, found, signal, news) {
   const { value, version, ttl } = found;
   const get = { path: path(name, 'get', 'hget'), query: { ...name } };
   const facts = [
     version === '0' ? 'new' : `version ${version}`,
     value !== undefined && size(value.length),
     ttl ? `expires in ${ttl} s` : 'never expires',
+    found.stale && 'perhaps outdated: no leader answers now',
   ];
   const parts = [heading(name), el('p', { class: 'quiet' }, facts.filter(Boolean).join(', '))];
   if (value === undefined) {
     return [...parts, el('p', {}, 'Values are hidden.'), commands(curl(get))];
   }
-  const message = el('div', { 'aria-live': 'polite' });
+  const message = el('div', { 'aria-live': 'polite' }, news);
   const editor = new Editor(value, mayChange('write'));
   parts.push(editor.root);
   if (!mayChange('write')) {
-    return [...parts, el('p', {}, download(name, value)), commands(curl(get))];
+    return [...parts, el('p', {}, download(name, value)), howToChange('write', 'change or delete it'), commands(curl(get))];
   }
   const expiry = el('input', { name: 'ttl', value: ttl, inputmode: 'numeric', size: 8 });
   const put = () => ({
@@ -132,8 +143,17 @@ function view(root, name, found, signal) {
     const body = await editor.value();
     await (version === '0' ? create(name, body, expiry.value.trim()) : ask({ ...put(), body: toArray(body) }));
   };
-  const save = () => make(write, () => record(root, name, signal));
-  const deleted = () => fill(root, heading(name), mark('good', 'Deleted'));
+  const saved = () => {
+    void record(root, name, signal, false, mark('good', 'Saved'));
+    if (version === '0') {
+      root.dispatchEvent(new Event(NAMES_CHANGED));
+    }
+  };
+  const save = () => make(write, saved);
+  const deleted = () => {
+    fill(root, heading(name), mark('good', 'Deleted'));
+    root.dispatchEvent(new Event(NAMES_CHANGED));
+  };
   const remove = () => confirm(`Delete ${shown(name.key)}?`) && make(() => ask(del), deleted);
   return [
     ...parts,
@@ -142,6 +162,10 @@ function view(root, name, found, signal) {
       { class: 'bar' },
       el('label', {}, 'Expires in seconds ', expiry),
       el('label', {}, 'Value from a file ', editor.file),
+    ),
+    el(
+      'div',
+      { class: 'bar' },
       button('Save', save, 'main'),
       version !== '0' && button('Delete', remove, 'danger'),
       download(name, value),
@@ -196,12 +220,11 @@ class Editor {
   constructor(value, writable) {
     const whole = value.length <= EDITED_BYTES;
     this.stored = value;
-    // A character that is cut in two would make text look like something else.
-    this.part = whole ? value : value.slice(0, EDITED_BYTES).replace(/[\xc0-\xff][\x80-\xbf]*$/, '');
+    this.part = beginning(value, EDITED_BYTES);
     this.area = el('textarea', {
       'aria-label': 'Value',
-      rows: 11,
-      spellcheck: false,
+      rows: 9,
+      spellcheck: 'false',
       readonly: !(writable && whole),
       input: () => (this.edited = true),
     });

@@ -1,5 +1,6 @@
+import { session } from './api.js';
 import { quoted, unquoted } from './bytes.js';
-import { failure } from './dom.js';
+import { el, failure } from './dom.js';
 
 /**
  * What a screen gets when it is shown.
@@ -35,6 +36,17 @@ export function place(hash) {
     params[key] = unquoted(value);
   }
   return { name, params };
+}
+
+/**
+ * Tells who could make a change, but has not switched changes on, how to do so.
+ *
+ * @param {string} role
+ * @param {string} what
+ */
+export function howToChange(role, what) {
+  const could = !session.changes && session.roles.includes(role);
+  return could && el('p', { class: 'quiet' }, `To ${what}, tick “Allow changes” at the top.`);
 }
 
 /**

@@ -2,7 +2,7 @@ import { curl, json, mayChange, session } from './api.js';
 import { ofText, shown } from './bytes.js';
 import { button, commands, el, failure, fill, table } from './dom.js';
 import { health } from './overview.js';
-import { record } from './record.js';
+import { NAMES_CHANGED, record } from './record.js';
 import { address } from './screen.js';
 
 const PAGE = 100;
@@ -16,10 +16,10 @@ const KINDS = { H: 'hash', S: 'set', Z: 'sorted set' };
  * @param {import('./screen.js').Screen} screen
  */
 export function tables(screen) {
-  const { tb, type = 'H' } = screen.params;
+  const { tb, type = 'H', key } = screen.params;
   const body = el('div');
   fill(screen.root, el('h1', {}, 'Tables'), body);
-  const shows = tb === undefined ? list(body, screen.signal) : one(body, { tb, type }, screen.signal);
+  const shows = tb === undefined ? list(body, screen.signal) : one(body, { tb, type }, screen.signal, key);
   shows.catch((error) => !screen.signal.aborted && fill(body, failure(error)));
 }
 
@@ -45,6 +45,7 @@ async function list(root, signal) {
   fill(
     root,
     table(['Table', 'Kind'], rows, 'There are no hashes, sets or sorted sets.'),
+    el('p', { class: 'quiet' }, 'Hashes, sets and sorted sets that clients of Redis have made are not shown.'),
     commands(curl({ path: '/stat_all', query: { peer: peers[0] ?? 0 } })),
   );
 }
@@ -74,8 +75,9 @@ async function hosts(signal) {
  * @param {HTMLElement} root
  * @param {Table} of
  * @param {AbortSignal} signal
+ * @param {string} [key] the chosen field
  */
-async function one(root, of, signal) {
+async function one(root, of, signal, key) {
   const detail = el('section', { class: 'detail', 'aria-label': 'Record' });
   const pages = el('div');
   const prefix = el('input', { name: 'prefix', autocomplete: 'off' });
@@ -83,6 +85,8 @@ async function one(root, of, signal) {
     fill(pages);
     return of.type === 'Z' ? ranks(pages, of.tb, 0, signal) : names(pages, detail, of, ofText(prefix.value), '', signal);
   };
+  const again = () => show().catch((error) => fill(pages, failure(error)));
+  detail.addEventListener(NAMES_CHANGED, again);
   const search = el(
     'form',
     {
@@ -90,7 +94,7 @@ async function one(root, of, signal) {
       role: 'search',
       submit: (event) => {
         event.preventDefault();
-        show().catch((error) => fill(pages, failure(error)));
+        void again();
       },
     },
     el('label', {}, 'Names that begin with ', prefix),
@@ -104,6 +108,9 @@ async function one(root, of, signal) {
     el('div', { class: 'split' }, pages, detail),
     commands(curl(of.type === 'Z' ? ranked(of.tb, 0) : { path: '/range', query: { tb: of.tb } })),
   );
+  if (key !== undefined) {
+    void record(detail, { tb: of.tb, key }, signal);
+  }
   await show();
 }
 
@@ -140,7 +147,10 @@ async function names(pages, detail, of, prefix, cursor, signal) {
   const page = await json({ path: '/range', query, signal });
   const rows = page.records.map((/** @type {{key: string, ver: number, ttl?: number}} */ { key, ver, ttl }) => {
     const name = atob(key);
-    const open = () => record(detail, { tb: of.tb, key: name }, signal);
+    const open = () => {
+      history.replaceState(null, '', address('tables', { ...of, key: name }));
+      return record(detail, { tb: of.tb, key: name }, signal);
+    };
     return [of.type === 'H' ? button(shown(name), open, 'name') : el('span', { class: 'text' }, shown(name)), ver, ttl ? `${ttl} s` : ''];
   });
   pages.append(table([of.type === 'H' ? 'Field' : 'Member', 'Version', 'Expires in'], rows, 'No records.'));
