@@ -179,7 +179,8 @@ class ConsoleIT {
 
   @Test
   @Order(7)
-  void requestsAreCountedAndSlowOnesNamed() throws IOException { post("/get?key=odd:large", "");
+  void requestsAreCountedAndSlowOnesNamed() throws IOException {
+    post("/get?key=odd:large", "");
     open("Requests");
     browser.awaitText("\nput\t");
     browser.awaitText("odd:large");
