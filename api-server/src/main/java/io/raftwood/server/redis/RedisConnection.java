@@ -13,6 +13,7 @@ import org.xnio.IoUtils;
 import org.xnio.StreamConnection;
 import org.xnio.conduits.ConduitStreamSinkChannel;
 import org.xnio.conduits.ConduitStreamSourceChannel;
+import org.xnio.ssl.SslConnection;
 
 /**
  * The bytes of one connection. Reads as long as the calls can be held, writes as fast as the client
@@ -108,11 +109,18 @@ final class RedisConnection {
           return;
         }
         inputEnded = count < 0;
+        // A socket that has left room has no more: asking again would cost a system call. TLS gives
+        // one record at a time.
+        boolean drained = input.hasRemaining() && !(connection instanceof SslConnection);
         take(input.flip());
         proceed();
         full = calls.isFull();
         if (full || inputEnded) {
           source.suspendReads();
+          return;
+        }
+        if (drained) {
+          source.resumeReads();
           return;
         }
       }

@@ -1,9 +1,14 @@
 package io.raftwood.server.redis;
 
+import io.prometheus.metrics.core.datapoints.CounterDataPoint;
+import io.prometheus.metrics.core.datapoints.DistributionDataPoint;
 import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.prometheus.metrics.core.metrics.Histogram;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import io.raftwood.server.http.call.Outcome;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 
 /** Counters of the port. Labels are bounded: commands that there are, outcomes, never keys. */
@@ -14,6 +19,11 @@ final class RedisMetrics {
   private final Histogram durations;
   private final Counter refused;
   private final LongSupplier connections;
+
+  /** By command: each call would else look them up twice, by lists of labels. */
+  private final Map<String, Points> succeeded = new ConcurrentHashMap<>();
+
+  private record Points(CounterDataPoint calls, DistributionDataPoint durations) {}
 
   /**
    * Registers in {@code registry}.
@@ -59,9 +69,17 @@ final class RedisMetrics {
 
   /** Counts a command; an empty name is that of none. */
   void answered(String command, String outcome, long nanos) {
+    Points points =
+        outcome.equals(Outcome.OK.token())
+            ? succeeded.computeIfAbsent(command, name -> points(name, outcome))
+            : points(command, outcome);
+    points.calls().inc();
+    points.durations().observe(nanos / NANOS_PER_SECOND);
+  }
+
+  private Points points(String command, String outcome) {
     String label = command.isEmpty() ? "unknown" : command;
-    calls.labelValues(label, outcome).inc();
-    durations.labelValues(label).observe(nanos / NANOS_PER_SECOND);
+    return new Points(calls.labelValues(label, outcome), durations.labelValues(label));
   }
 
   /** Counts a connection that was closed because there are too many, in all or of an address. */

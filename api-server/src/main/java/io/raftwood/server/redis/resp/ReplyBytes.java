@@ -9,7 +9,7 @@ import java.util.Deque;
 
 /** Bytes on their way to a client. Long values are not copied. For one thread. */
 final class ReplyBytes {
-  private static final int FIRST_CHUNK = 512;
+  private static final int CHUNK_MIN = 64;
   private static final int CHUNK_MAX = 16 << 10;
   private static final int COPIED_MAX = 4096;
   private static final int CHUNKS_AT_ONCE = 64;
@@ -22,6 +22,9 @@ final class ReplyBytes {
   private ByteBuffer open = NONE;
 
   private long length;
+
+  /** The next replies are likely as long as the last ones, and are best written in one piece. */
+  private int firstChunk = CHUNK_MIN;
 
   /** How many there are. */
   long length() {
@@ -55,7 +58,7 @@ final class ReplyBytes {
 
   private ByteBuffer room(int bytes) {
     if (open.remaining() < bytes) {
-      int capacity = Math.min(CHUNK_MAX, Math.max(FIRST_CHUNK, 2 * open.capacity()));
+      int capacity = Math.min(CHUNK_MAX, Math.max(firstChunk, 2 * open.capacity()));
       close();
       open = ByteBuffer.allocate(Math.max(bytes, capacity));
     }
@@ -71,6 +74,9 @@ final class ReplyBytes {
 
   /** Writes what {@code channel} takes; true if nothing is left. */
   boolean writeTo(GatheringByteChannel channel) throws IOException {
+    if (open.position() > 0) {
+      firstChunk = (int) Math.min(COPIED_MAX, length + CHUNK_MIN);
+    }
     close();
     while (!ready.isEmpty()) {
       long count = ready.size() == 1 ? channel.write(ready.peek()) : channel.write(front());
