@@ -6,6 +6,7 @@ import com.alipay.sofa.jraft.option.RpcOptions;
 import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesResponse;
 import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteRequest;
+import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteResponse;
 import com.alipay.sofa.jraft.util.Endpoint;
 import io.raftwood.fixtures.Await;
 import io.raftwood.fixtures.InProcessCluster;
@@ -36,6 +37,28 @@ class CandidateIT {
         SlowVoter.Asked first = slow.next();
         assertThat(first.request().getPreVote()).isTrue();
         assertThat(heartbeat(first.request(), cluster.peer(leader), cluster.peer(candidate)))
+            .isTrue();
+        first.grant();
+        assertThat(slow.next().request().getPreVote()).as("it asks around again").isTrue();
+      }
+    }
+  }
+
+  /** Else both would vote for themselves, and wait for the next election. */
+  @Test
+  @Timeout(120)
+  void ofTwoThatGrantEachOtherAPreVoteTheSecondDoesNotStand() throws Exception {
+    try (InProcessCluster cluster = new InProcessCluster(directory, 2, JRaftGroupIT.SETTINGS)) {
+      cluster.awaitLeader();
+      int rival = cluster.peer(0).port() < cluster.peer(1).port() ? 0 : 1;
+      cluster.stop(rival);
+      try (SlowVoter slow = new SlowVoter(cluster.peer(rival).port())) {
+        SlowVoter.Asked first = slow.next();
+        RequestVoteRequest asked = first.request();
+        RequestVoteRequest crossing =
+            asked.toBuilder().setServerId(asked.getPeerId()).setPeerId(asked.getServerId()).build();
+        ReplicaNode second = cluster.replica(1 - rival).node();
+        assertThat(((RequestVoteResponse) second.handlePreVoteRequest(crossing)).getGranted())
             .isTrue();
         first.grant();
         assertThat(slow.next().request().getPreVote()).as("it asks around again").isTrue();

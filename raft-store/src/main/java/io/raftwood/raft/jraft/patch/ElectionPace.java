@@ -34,6 +34,11 @@ final class ElectionPace {
     return electionTimeoutMillis / 5;
   }
 
+  /** How long a candidate waits for votes before it tries again. */
+  static int electionMillis(int electionTimeoutMillis) {
+    return electionTimeoutMillis / 5 * 2;
+  }
+
   /**
    * Goes on at JRaft's pace when there has been no leader for long: votes may need more time, or
    * there is no majority, and each attempt connects to who is down. Called now and then.
@@ -52,6 +57,6 @@ final class ElectionPace {
 
   private void set() {
     LOOKS.of(node).reset(slow ? timeoutMillis : timeoutMillis / 20);
-    ELECTIONS.of(node).reset(slow ? timeoutMillis : timeoutMillis / 5 * 2);
+    ELECTIONS.of(node).reset(slow ? timeoutMillis : electionMillis(timeoutMillis));
   }
 }

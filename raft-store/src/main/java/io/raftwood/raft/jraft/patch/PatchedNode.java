@@ -7,6 +7,8 @@ import com.alipay.sofa.jraft.rpc.RpcRequestClosure;
 import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.ReadIndexRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.ReadIndexResponse;
+import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteRequest;
+import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteResponse;
 import com.alipay.sofa.jraft.rpc.RpcResponseClosure;
 import com.google.protobuf.Message;
 import io.raftwood.raft.TestFault;
@@ -15,7 +17,7 @@ import java.util.Optional;
 /**
  * JRaft 1.4.1 has no way to give a node other rules for reads and elections: this one covers its
  * defects by {@link ReadConfirmation}, {@link CommittedAtStart}, {@link ElectionPace}, {@link
- * LeaderConnection} and {@link PromotedLearner}.
+ * LeaderConnection}, {@link PromotedLearner} and {@link SplitVotes}.
  *
  * <p>It overrides public methods, and what it must know besides it reads by {@link PrivateField}: a
  * version that has renamed a field is noticed when the first replica starts. A copy of JRaft's
@@ -23,11 +25,13 @@ import java.util.Optional;
  */
 public class PatchedNode extends NodeImpl {
   private final LeaderConnection connection = new LeaderConnection(this);
+  private final SplitVotes splitVotes;
   private ElectionPace pace;
 
   /** A replica of {@code groupId}, not started yet. */
   protected PatchedNode(String groupId, PeerId self) {
     super(groupId, self);
+    splitVotes = new SplitVotes(String.valueOf(self), System::nanoTime);
   }
 
   @Override
@@ -66,6 +70,23 @@ public class PatchedNode extends NodeImpl {
   @Override
   public Message handleAppendEntriesRequest(AppendEntriesRequest request, RpcRequestClosure done) {
     return super.handleAppendEntriesRequest(PatchedLog.unknown(this, request), done);
+  }
+
+  @Override
+  public Message handlePreVoteRequest(RequestVoteRequest request) {
+    Message answer = super.handlePreVoteRequest(request);
+    if (answer instanceof RequestVoteResponse vote && vote.getGranted()) {
+      splitVotes.granted(
+          request.getServerId(), request.getTerm(), getOptions().getElectionTimeoutMs());
+    }
+    return answer;
+  }
+
+  @Override
+  public void handlePreVoteResponse(PeerId voter, long term, RequestVoteResponse response) {
+    boolean yields = splitVotes.yields(term + 1);
+    super.handlePreVoteResponse(
+        voter, term, yields ? response.toBuilder().setGranted(false).build() : response);
   }
 
   @Override
