@@ -68,7 +68,7 @@ class RangeEndpointTest {
     assertThat(walk("/range?limit=1&separator=:")).containsExactly("a", "a:", "a;", "b:");
     assertThat(walk("/range?limit=1&separator=:&prefix=a:"))
         .containsExactly("a:", "a:1", "a:2:", "a::");
-    assertThat(walk("/range?separator=:2&from=a:2:y")).containsExactly("a:2", "a;", "b:1");
+    assertThat(walk("/range?separator=:2&from=a:2:y")).containsExactly("a:2", "a::x", "a;", "b:1");
     assertThat(walk("/range?separator=")).hasSize(8);
     for (String wrong : List.of(":&count=true", ":&reverse=true", "x".repeat(17))) {
       assertThat(server.ask("GET", "/range?separator=" + wrong).header("Error"))
