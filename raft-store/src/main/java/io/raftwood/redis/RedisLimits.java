@@ -14,6 +14,9 @@ public final class RedisLimits {
   public static final int CALL_BYTES_MAX =
       KvLimits.FIRST_VALUE_BYTES_MAX + KvLimits.KEY_BYTES_MAX + 1024;
 
+  /** So many keys are looked at in a moment: nobody waits long for that. */
+  public static final int FEW_KEYS = 64;
+
   /** What a word has beside its bytes, at most. */
   public static final int WORD_BYTES = 8;
 

@@ -4,6 +4,7 @@ import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisErrors;
+import io.raftwood.redis.RedisLimits;
 import io.raftwood.redis.RedisRead;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisStore;
@@ -17,8 +18,6 @@ import java.util.concurrent.CompletableFuture;
  * most are small: so the first look may only be a short one.
  */
 record PatientStore(RedisStore store, LongReads threads) implements RedisStore {
-  /** So many keys are looked at on the I/O thread. */
-  private static final int FEW_KEYS = 64;
 
   @Override
   public CompletableFuture<Replicated<RedisReply>> execute(
@@ -35,7 +34,7 @@ record PatientStore(RedisStore store, LongReads threads) implements RedisStore {
 
   /** Whether {@code command} reads so many keys that others would wait. */
   static boolean hasManyKeys(RedisCommand command) {
-    return command instanceof RedisRead read && read.keys().size() > FEW_KEYS;
+    return command instanceof RedisRead read && read.keys().size() > RedisLimits.FEW_KEYS;
   }
 
   /** Whether it looks at an object that may have many elements. */
@@ -46,7 +45,7 @@ record PatientStore(RedisStore store, LongReads threads) implements RedisStore {
   /** What writes is carried out elsewhere anyway. */
   private static boolean mayBeLong(RedisTransaction calls) {
     return !calls.writes()
-        && (calls.watched().size() + calls.calls().size() > FEW_KEYS
+        && (calls.watched().size() + calls.calls().size() > RedisLimits.FEW_KEYS
             || calls.calls().stream().anyMatch(call -> hasManyKeys(call) || isOfAnySize(call)));
   }
 

@@ -11,6 +11,7 @@ import io.raftwood.raft.machine.TransactionalMachine;
 import io.raftwood.raft.transaction.Finding;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisErrors;
+import io.raftwood.redis.RedisLimits;
 import io.raftwood.redis.RedisRead;
 import io.raftwood.redis.RedisReadCodec;
 import io.raftwood.redis.RedisReply;
@@ -91,6 +92,9 @@ public final class RedisMachine implements TransactionalMachine {
 
   /** Whether it looks at few rows, so that it may be answered twice if they change meanwhile. */
   private static boolean isShort(RedisRead read) {
+    if (read instanceof RedisRead.GetMany || read instanceof RedisRead.Exists) {
+      return read.keys().size() <= RedisLimits.FEW_KEYS;
+    }
     return read instanceof RedisRead.IfShort
         || read instanceof RedisRead.OfObjects ofObjects && ofObjects.isShort();
   }

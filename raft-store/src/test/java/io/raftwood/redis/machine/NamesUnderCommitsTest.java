@@ -121,6 +121,8 @@ class NamesUnderCommitsTest {
         assertThat(ask(tablet, query)).as(query).matches(NamesUnderCommitsTest::isOfSomething);
         answers.incrementAndGet();
       }
+      List<RedisReply> twice = ((RedisReply.Array) ask(tablet, "mget n n")).replies();
+      assertThat(twice.get(1)).as("both of one moment").isEqualTo(twice.get(0));
     }
   }
 }
