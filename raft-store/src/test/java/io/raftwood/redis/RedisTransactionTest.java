@@ -11,7 +11,6 @@ import io.raftwood.kv.KvCommand;
 import io.raftwood.kv.RecordId;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Deadline;
-import io.raftwood.raft.FeatureLevel;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.RequestOptions;
@@ -249,7 +248,7 @@ class RedisTransactionTest {
             new RedisTransaction(Map.of(), calls("set k 1")),
             RedisTransaction.revisions(List.of(K)))) {
       Bytes encoded = TransactionCodec.encode(TransactionSteps.together(calls));
-      int before = FeatureLevel.NEWEST - 1;
+      int before = RedisCommand.TRANSACTION_LEVEL - 1;
       assertThat(gate.refusal(Command.of(Transaction.FAMILY, encoded), before)).isPresent();
       assertThat(gate.refusal(new Query(Transaction.FAMILY, encoded), before)).isPresent();
     }
