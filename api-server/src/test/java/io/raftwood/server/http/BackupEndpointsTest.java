@@ -95,7 +95,7 @@ class BackupEndpointsTest {
             7,
             0,
             Bytes.wrap(new byte[KvLimits.ELEMENT_BYTES_MAX]),
-            Bytes.wrap(new byte[KvLimits.VALUE_BYTES_MAX]));
+            Bytes.wrap(new byte[KvLimits.FIRST_VALUE_BYTES_MAX]));
     byte[] page = ArchivePage.encodeItems(List.of(others, longest.encode())).toArray();
     assertThat(json("/admin/import?family=1", page).getIntValue("written")).isEqualTo(2);
   }

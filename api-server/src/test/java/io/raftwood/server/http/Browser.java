@@ -148,8 +148,9 @@ public final class Browser implements AutoCloseable {
   /** Clicks the button, link, folder or box with this text, as soon as there is one. */
   public void press(String label) {
     await(
-        "[...document.querySelectorAll('button, a, summary, label')].find(e => e.textContent.trim() === %s).click() ?? true"
-            .formatted(JSON.toJSONString(label)));
+        "[...document.querySelectorAll('button, a, summary, label')]"
+            + ".find(e => e.textContent.trim() === %s).click() ?? true"
+                .formatted(JSON.toJSONString(label)));
   }
 
   /** Replaces the text of a field, as soon as it is there. */
