@@ -55,19 +55,23 @@ final class ReadConfirmation {
       return;
     }
     ConfigurationEntry configuration = CONFIGURATION.of(leader);
-    if (!mayAsk(request, leader.getServerId(), configuration)) {
+    PeerId reader = PeerId.parsePeer(request.getServerId());
+    if (!mayAsk(reader, leader.getServerId(), configuration)) {
       done.run(
           new Status(RaftError.EPERM, "%s is not in %s", request.getServerId(), configuration));
       return;
+    }
+    if (configuration.containsLearner(reader) && !configuration.contains(reader)) {
+      // Voters learn of the newest commit from the heartbeats that confirm the read. A learner
+      // would wait for the next regular one, a tenth of an election timeout.
+      REPLICATORS.of(leader).sendHeartbeat(reader, new UncountedHeartbeat());
     }
     new ReadConfirmation(term, index, done)
         .ask(leader.getServerId(), configuration, REPLICATORS.of(leader));
   }
 
   /** Who gets no entries would wait for ever for those before the read index. */
-  private static boolean mayAsk(
-      ReadIndexRequest request, PeerId leader, ConfigurationEntry configuration) {
-    PeerId reader = PeerId.parsePeer(request.getServerId());
+  private static boolean mayAsk(PeerId reader, PeerId leader, ConfigurationEntry configuration) {
     return leader.equals(reader)
         || configuration.contains(reader)
         || configuration.containsLearner(reader);
@@ -111,6 +115,15 @@ final class ReadConfirmation {
   private void answer(boolean confirmed) {
     done.setResponse(ReadIndexResponse.newBuilder().setIndex(index).setSuccess(confirmed).build());
     done.run(Status.OK());
+  }
+
+  /** The answer of a learner. */
+  private static final class UncountedHeartbeat
+      extends RpcResponseClosureAdapter<AppendEntriesResponse> {
+    @Override
+    public void run(Status status) {
+      // A learner confirms nothing.
+    }
   }
 
   /** The answer of one voter. */

@@ -134,6 +134,14 @@ final class LeaderFixture {
     return this;
   }
 
+  /** This one gets the entries and has no vote. */
+  LeaderFixture withLearner(int letter) {
+    ConfigurationEntry entry =
+        new PrivateField<ConfigurationEntry>(NodeImpl.class, "conf").of(node);
+    entry.getConf().addLearner(peer(letter));
+    return this;
+  }
+
   /** They have nothing in their logs. */
   LeaderFixture farBehind(String peers) {
     peers.chars().forEach(letter -> farBehind.add(peer(letter)));

@@ -46,6 +46,17 @@ class ReadConfirmationTest {
     assertThat(leader.confirmsFor('a')).isTrue();
   }
 
+  /** Else it would wait for the next regular heartbeat before it knows of the newest commit. */
+  @Test
+  void aLearnerThatReadsGetsAHeartbeatWhichConfirmsNothing() {
+    LeaderFixture leader = mended("abc", "").withLearner('l').followedBy("l");
+    assertThat(leader.confirmsFor('a')).isFalse();
+    assertThat(leader.asked).noneMatch(peer -> peer.getPort() == 'l');
+    assertThat(leader.confirmsFor('l')).isFalse();
+    assertThat(leader.asked).anyMatch(peer -> peer.getPort() == 'l');
+    assertThat(leader.followedBy("b").confirmsFor('l')).isTrue();
+  }
+
   /** It may be the only other one that is up. */
   @Test
   void aVoterThatIsFarBehindConfirms() {
