@@ -1,6 +1,7 @@
 package io.raftwood.cli;
 
 import com.alibaba.fastjson2.JSONException;
+import io.raftwood.bench.compare.ColdCommand;
 import io.raftwood.bench.compare.CompareCommand;
 import io.raftwood.bench.compare.WatchCommand;
 import io.raftwood.bench.load.LoadCommand;
@@ -162,6 +163,7 @@ public final class RaftwoodMain implements Runnable {
       case "bench" ->
           new CommandLine(new LoadCommand(Encryption::contextOf))
               .addSubcommand(new CompareCommand())
+              .addSubcommand(new ColdCommand())
               .addSubcommand(new ScaleCommand())
               .addSubcommand(new WatchCommand());
       default -> throw new IllegalArgumentException(name);

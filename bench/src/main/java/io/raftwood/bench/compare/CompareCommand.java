@@ -154,6 +154,9 @@ public final class CompareCommand implements Callable<Integer> {
       if (!byRedis && otherBuild.isEmpty()) {
         peers.add(FloorPeer.start());
       }
+      if (!byRedis && otherBuild.isEmpty() && !toLeader) {
+        peers.add(FloorPeer.start(3));
+      }
       peers.forEach(peer -> notes.add(peer.name() + ": " + peer.durability()));
       notes.addAll(absent);
       progress.accept("measuring the disk");

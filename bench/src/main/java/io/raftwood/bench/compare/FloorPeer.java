@@ -5,40 +5,59 @@ import io.raftwood.bench.load.ServerProcesses;
 import io.raftwood.bench.wire.Dialect;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** An empty handler on Raftwood's HTTP library: what no request can be cheaper than. */
+/**
+ * Empty handlers on Raftwood's HTTP library: what no request can be cheaper than. Three beside one
+ * show what it costs on this machine that the requests are spread over processes.
+ */
 final class FloorPeer implements Peer {
-  private final FloorProcess server;
+  private final List<FloorProcess> servers = new ArrayList<>();
 
-  private FloorPeer(FloorProcess server) {
-    this.server = server;
+  private FloorPeer() {}
+
+  /** Starts one process. */
+  static FloorPeer start() throws IOException {
+    return start(1);
   }
 
-  /** Starts it. */
-  static FloorPeer start() throws IOException {
-    return new FloorPeer(FloorProcess.start());
+  /** Starts so many. */
+  static FloorPeer start(int processes) throws IOException {
+    FloorPeer peer = new FloorPeer();
+    try {
+      while (peer.servers.size() < processes) {
+        peer.servers.add(FloorProcess.start());
+      }
+      return peer;
+    } catch (IOException e) {
+      peer.close();
+      throw e;
+    }
   }
 
   @Override
   public String name() {
-    return "http-floor";
+    return servers.size() == 1 ? "http-floor" : "http-floor-" + servers.size();
   }
 
   @Override
   public String durability() {
-    return "one process that stores nothing";
+    return servers.size() == 1
+        ? "one process that stores nothing"
+        : servers.size() + " processes that store nothing";
   }
 
   @Override
   public List<InetSocketAddress> endpoints() {
-    return List.of(server.endpoint());
+    return servers.stream().map(FloorProcess::endpoint).toList();
   }
 
   @Override
   public ServerProcesses processes() {
-    return server.processes();
+    return new ServerProcesses(
+        servers.stream().flatMap(server -> server.processes().pids().stream()).toList());
   }
 
   @Override
@@ -63,6 +82,6 @@ final class FloorPeer implements Peer {
 
   @Override
   public void close() {
-    server.close();
+    servers.forEach(FloorProcess::close);
   }
 }

@@ -90,6 +90,16 @@ public final class RaftwoodPeer implements Peer {
     }
   }
 
+  /** Stops a node in order; they count from 1. */
+  void stopNode(int node) throws IOException, InterruptedException {
+    dev(List.of("stop", Integer.toString(node)));
+  }
+
+  /** Starts it again, and waits until it is ready. */
+  void startNode(int node) throws IOException, InterruptedException {
+    dev(List.of("start", Integer.toString(node)));
+  }
+
   @Override
   public String name() {
     return name;

@@ -1,46 +1,16 @@
 package io.raftwood.bench.compare;
 
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/** The options of commands that start servers, measure them and report. */
-public final class ReportOptions {
-  @Option(
-      names = "--directory",
-      description = "on the disk to measure; emptied afterwards (default: for temporary files)")
-  private Optional<Path> parent;
-
-  @Option(
-      names = {"-o", "--output"},
-      defaultValue = "table",
-      description = "table or json")
-  private Format format;
-
+/** The options of commands that can also write their figures as a page. */
+public final class ReportOptions extends ScratchOptions {
   @Option(
       names = "--html",
       paramLabel = "FILE",
       description = "also write a page with charts, which needs nothing beside itself")
   private Optional<Path> html;
-
-  /** How the report is printed. */
-  enum Format {
-    /** For people. */
-    table,
-    /** For programs: an object on each line. */
-    json
-  }
-
-  /** A new directory where the servers keep their data. */
-  public ScratchDirectory scratch() throws IOException {
-    return ScratchDirectory.in(parent);
-  }
-
-  /** Whether programs read the report. */
-  public boolean json() {
-    return format == Format.json;
-  }
 
   /** Where a page is to be written, if one is. */
   public Optional<Path> html() {

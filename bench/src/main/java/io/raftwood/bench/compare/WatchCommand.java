@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -82,16 +83,7 @@ public final class WatchCommand implements Callable<Integer> {
   @Option(names = "--without-etcd", description = "measure Raftwood alone")
   private boolean alone;
 
-  @Option(
-      names = "--directory",
-      description = "on the disk to use; emptied afterwards (default: for temporary files)")
-  private Optional<Path> parent;
-
-  @Option(
-      names = {"-o", "--output"},
-      defaultValue = "table",
-      description = "table or json")
-  private ReportOptions.Format format;
+  @Mixin private ScratchOptions output;
 
   @Override
   public Integer call() throws InterruptedException {
@@ -101,7 +93,7 @@ public final class WatchCommand implements Callable<Integer> {
     }
     PrintWriter err = spec.commandLine().getErr();
     Consumer<String> progress = ProgressLine.on(err);
-    try (ScratchDirectory directory = ScratchDirectory.in(parent)) {
+    try (ScratchDirectory directory = output.scratch()) {
       measure(directory.path(), progress);
       return 0;
     } catch (IOException e) {
@@ -124,7 +116,7 @@ public final class WatchCommand implements Callable<Integer> {
       if (!alone && etcd.isPresent()) {
         peers.addAll(Software.etcd.start(etcd.get(), directory));
       }
-      if (format == ReportOptions.Format.table) {
+      if (!output.json()) {
         say(progress, WatchFigures.head());
       }
       for (int round = 0; round < rounds; round++) {
@@ -149,9 +141,7 @@ public final class WatchCommand implements Callable<Integer> {
       throws IOException, InterruptedException {
     for (int count : new int[] {0, watchers}) {
       WatchFigures figures = turn.run(count);
-      say(
-          progress,
-          format == ReportOptions.Format.json ? figures.json().toString() : figures.row());
+      say(progress, output.json() ? figures.json().toString() : figures.row());
     }
   }
 

@@ -91,6 +91,11 @@ final class LoadConnection {
     openedAt = System.nanoTime();
   }
 
+  /** Where it leads. */
+  InetSocketAddress endpoint() {
+    return endpoint;
+  }
+
   /** Whether there is a socket. */
   boolean isOpen() {
     return registration.isPresent();

@@ -1,5 +1,8 @@
 package io.raftwood.bench.load;
 
+import java.net.InetSocketAddress;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
 
@@ -9,6 +12,7 @@ final class LoadControl {
   private final AtomicInteger nextPreload;
   private final LongAdder preloaded = new LongAdder();
   private final LongAdder answered = new LongAdder();
+  private final Set<InetSocketAddress> withheld = ConcurrentHashMap.newKeySet();
   private volatile long measuredFrom;
   private volatile Phase phase = Phase.UNMEASURED;
 
@@ -43,6 +47,11 @@ final class LoadControl {
   /** When the measured window began, by {@link System#nanoTime}. */
   long measuredFrom() {
     return measuredFrom;
+  }
+
+  /** The endpoints to which no new connection is made. */
+  Set<InetSocketAddress> withheld() {
+    return withheld;
   }
 
   /** The next key to preload; -1 when all are taken. */

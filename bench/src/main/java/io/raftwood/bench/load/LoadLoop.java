@@ -213,6 +213,9 @@ final class LoadLoop implements Runnable {
   }
 
   private void open(LoadConnection connection, Selector selector) {
+    if (control.withheld().contains(connection.endpoint())) {
+      return;
+    }
     try {
       connection.open(selector);
     } catch (IOException e) {

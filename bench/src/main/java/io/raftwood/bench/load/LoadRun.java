@@ -31,6 +31,19 @@ public final class LoadRun {
   private final Consumer<String> progress;
   private final LoadControl control;
   private boolean asksForPauses;
+  private Optional<Meanwhile> meanwhile = Optional.empty();
+
+  /** What is done to the servers under load. */
+  @FunctionalInterface
+  public interface Meanwhile {
+    /**
+     * Does it. Blocks.
+     *
+     * @param withheld gets the endpoints that are out of use, as at a load balancer: the
+     *     connections that such a server closes are not opened again
+     */
+    void run(Set<InetSocketAddress> withheld) throws IOException, InterruptedException;
+  }
 
   /**
    * A run.
@@ -47,6 +60,12 @@ public final class LoadRun {
   /** Also asks the servers, if they are Raftwood's, for their garbage collections. */
   public LoadRun withGcPauses() {
     asksForPauses = plan.workload().dialect() == Dialect.HUSTDB;
+    return this;
+  }
+
+  /** Has the measured window begin with {@code work}; the plan's duration follows after it. */
+  public LoadRun with(Meanwhile work) {
+    meanwhile = Optional.of(work);
     return this;
   }
 
@@ -79,6 +98,9 @@ public final class LoadRun {
       Optional<List<ProcessUsage>> before = servers.usage();
       long start = System.nanoTime();
       control.enter(LoadControl.Phase.MEASURED);
+      if (meanwhile.isPresent()) {
+        meanwhile.get().run(control.withheld());
+      }
       pass("measuring", plan.timing().duration(), running);
       control.enter(LoadControl.Phase.STOPPED);
       double seconds = (System.nanoTime() - start) / 1e9;
