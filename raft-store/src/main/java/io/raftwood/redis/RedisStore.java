@@ -1,7 +1,9 @@
 package io.raftwood.redis;
 
+import io.raftwood.bytes.Bytes;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -21,4 +23,12 @@ public interface RedisStore {
    * read of many keys.
    */
   CompletableFuture<Replicated<RedisReply>> execute(RedisCommand command, RequestOptions options);
+
+  /**
+   * What {@code GET} answers for the first of {@code keys}, as far as this node can say on the spot
+   * by its lease: perhaps for none. Each answer is at least as new as the one before.
+   */
+  default List<RedisReply> getByLease(List<Bytes> keys) {
+    return List.of();
+  }
 }

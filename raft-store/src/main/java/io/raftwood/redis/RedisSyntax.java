@@ -40,7 +40,12 @@ public final class RedisSyntax {
    * @throws RedisSyntaxException when they do not fit; it has the reply
    */
   public static Optional<RedisCommand> read(List<Bytes> words) {
-    FormReader known = BY_NAME.get(Words.lower(words.get(0)));
+    return read(Words.lower(words.get(0)), words);
+  }
+
+  /** The same for a caller that has the first word in lower case already: {@code name}. */
+  public static Optional<RedisCommand> read(String name, List<Bytes> words) {
+    FormReader known = BY_NAME.get(name);
     if (known == null) {
       return Optional.empty();
     }

@@ -1,7 +1,9 @@
 package io.raftwood.server.redis;
 
+import io.raftwood.bytes.Bytes;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisListing;
+import io.raftwood.redis.RedisRead;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisSyntax;
 import io.raftwood.redis.RedisSyntaxException;
@@ -34,7 +36,7 @@ record Call(
     }
     String name = OwnCommand.lower(request.words().get(0));
     try {
-      Optional<RedisCommand> data = RedisSyntax.read(request.words());
+      Optional<RedisCommand> data = RedisSyntax.read(name, request.words());
       if (data.isPresent()) {
         return new Call(name, request, begunNanos, data, Optional.empty(), Optional.empty());
       }
@@ -61,6 +63,13 @@ record Call(
   /** Whether it answers with data. */
   boolean reads() {
     return !writes() || data.get() instanceof RedisWrite write && write.answersWithValue();
+  }
+
+  /** Its key, if it is a {@code GET}. */
+  Optional<Bytes> getsKey() {
+    return data.isPresent() && data.get() instanceof RedisRead.Get get
+        ? Optional.of(get.key())
+        : Optional.empty();
   }
 
   /** Whether it looks at all keys. */

@@ -1,5 +1,6 @@
 package io.raftwood.server.redis;
 
+import io.raftwood.bytes.Bytes;
 import io.raftwood.raft.Bundle;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
@@ -37,6 +38,9 @@ final class CallQueue {
 
   /** Nothing more is read from the client while so much waits. */
   private static final int FULL_BYTES = 256 << 10;
+
+  /** More would gain little, and are looked at in vain when the next key is of another group. */
+  private static final int GETS_AT_ONCE = 16;
 
   private final RedisEdge edge;
   private final Session session;
@@ -195,6 +199,9 @@ final class CallQueue {
       askWatching(first);
       return;
     }
+    if (readsHere && first.getsKey().isPresent() && answerByLease(first)) {
+      return;
+    }
     boolean alone = first.isAlone() || !first.writes() && readsHere;
     List<Call> calls = alone ? List.of(first) : neighbours(first);
     if (calls.size() == 1) {
@@ -202,6 +209,26 @@ final class CallQueue {
     } else {
       askTogether(calls);
     }
+  }
+
+  /**
+   * Answers a {@code GET} and those that follow it in one go; false if not even the first can be.
+   * What allows the first allows all: no call between them can change the session.
+   */
+  private boolean answerByLease(Call first) {
+    List<Bytes> keys = new ArrayList<>(Math.min(GETS_AT_ONCE, 1 + waiting.size()));
+    keys.add(first.getsKey().orElseThrow());
+    for (Call next : waiting) {
+      if (keys.size() == GETS_AT_ONCE || next.getsKey().isEmpty()) {
+        break;
+      }
+      keys.add(next.getsKey().get());
+    }
+    List<RedisReply> replies = edge.store().getByLease(keys);
+    for (int i = 0; i < replies.size(); i++) {
+      answer(i == 0 ? first : take(), replies.get(i));
+    }
+    return !replies.isEmpty();
   }
 
   private List<Call> neighbours(Call first) {

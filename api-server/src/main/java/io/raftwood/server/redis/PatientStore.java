@@ -1,5 +1,6 @@
 package io.raftwood.server.redis;
 
+import io.raftwood.bytes.Bytes;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.redis.RedisCommand;
@@ -10,6 +11,7 @@ import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisStore;
 import io.raftwood.redis.RedisTransaction;
 import io.raftwood.server.http.call.LongReads;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -30,6 +32,11 @@ record PatientStore(RedisStore store, LongReads threads) implements RedisStore {
             .execute(new RedisRead.IfShort((RedisRead.OfObjects) command), options)
             .thenCompose(answer -> answerOf(command, answer, options))
         : store.execute(command, options);
+  }
+
+  @Override
+  public List<RedisReply> getByLease(List<Bytes> keys) {
+    return store.getByLease(keys);
   }
 
   /** Whether {@code command} reads so many keys that others would wait. */

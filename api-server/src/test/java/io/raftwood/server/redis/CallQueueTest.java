@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.raft.Replicated;
+import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.failure.OverloadedException;
+import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisErrors;
 import io.raftwood.redis.RedisRead;
 import io.raftwood.redis.RedisReply;
@@ -21,6 +23,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.GatheringByteChannel;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -135,6 +138,46 @@ class CallQueueTest {
       Taker taker = new Taker();
       replies.writeTo(taker);
       assertThat(taker.text).hasToString(":1\r\n:2\r\n:5\r\n:6\r\n:7\r\n");
+    }
+  }
+
+  @Test
+  void neighbouringGetsAreReadTogetherAndNeverAheadOfAWrite() throws IOException {
+    try (TestServer http = new TestServer(TestServer.settings())) {
+      List<Integer> asked = new ArrayList<>();
+      RedisStore leading =
+          new RedisStore() {
+            @Override
+            public CompletableFuture<Replicated<RedisReply>> execute(
+                RedisCommand command, RequestOptions options) {
+              return store.execute(command, options);
+            }
+
+            /** Two at most, and none from a key that is elsewhere. */
+            @Override
+            public List<RedisReply> getByLease(List<Bytes> keys) {
+              asked.add(keys.size());
+              return keys.stream()
+                  .limit(2)
+                  .takeWhile(key -> !key.equals(Bytes.utf8("far")))
+                  .<RedisReply>map(key -> new RedisReply.Status(key.toUtf8()))
+                  .toList();
+            }
+          };
+      CallQueue queue = queue(http, leading, session(http));
+      for (String call : List.of("GET a", "GET b", "GET c", "SET far 1", "GET far", "GET d")) {
+        queue.add(request(call.split(" ")), 0);
+      }
+      while (!queue.isIdle()) {
+        queue.run();
+        while (!tasks.isEmpty()) {
+          tasks.remove().run();
+        }
+      }
+      Taker taker = new Taker();
+      replies.writeTo(taker);
+      assertThat(taker.text).hasToString("+a\r\n+b\r\n+c\r\n+OK\r\n$1\r\n1\r\n+d\r\n");
+      assertThat(asked).containsExactly(3, 1, 2, 1);
     }
   }
 

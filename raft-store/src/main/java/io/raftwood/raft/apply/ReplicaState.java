@@ -12,6 +12,7 @@ import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.TestFault;
 import io.raftwood.raft.failure.LevelTooLowException;
 import io.raftwood.raft.machine.Machine;
+import io.raftwood.raft.machine.QueryContext;
 import io.raftwood.storage.StorageBatch;
 import io.raftwood.storage.StorageSnapshot;
 import io.raftwood.storage.StorageView;
@@ -117,13 +118,27 @@ public final class ReplicaState implements AutoCloseable {
 
   /** Answers a query from the present state. */
   public Answer query(Query query, ReadConsistency consistency) {
+    return ofPresent(
+        now -> {
+          Bytes result = queries.query(now.tablet, now.position, now.level, query);
+          return new Answer(result, now.position.index(), consistency);
+        });
+  }
+
+  /** What {@code reader} makes of the state that a query would see. It may be called again. */
+  public <T> T query(Function<QueryContext, T> reader) {
+    return ofPresent(
+        now -> reader.apply(new QueryContext(now.tablet, now.position.clockMillis(), now.level)));
+  }
+
+  private <T> T ofPresent(Function<View, T> reader) {
     while (true) {
       // Position before rows: a row may be newer than this clock, never older (see QueryRunner).
       View now = view;
       try {
-        Bytes result = queries.query(now.tablet, now.position, now.level, query);
+        T result = reader.apply(now);
         if (now.level == view.level) {
-          return new Answer(result, now.position.index(), consistency);
+          return result;
         }
       } catch (RuntimeException e) {
         if (now.tablet == view.tablet && now.level == view.level) {

@@ -28,6 +28,7 @@ import io.raftwood.raft.failure.LevelTooLowException;
 import io.raftwood.raft.failure.NotLeaderException;
 import io.raftwood.raft.jraft.snapshot.SnapshotRepair;
 import io.raftwood.raft.jraft.snapshot.SnapshotTaker.Effort;
+import io.raftwood.raft.machine.QueryContext;
 import io.raftwood.raft.queue.BatchDelay;
 import io.raftwood.raft.queue.ClusterClock;
 import io.raftwood.raft.queue.EntrySink;
@@ -188,14 +189,34 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
       if (term < 0) {
         return CompletableFuture.failedFuture(notLeader());
       }
-      if (lease.holds(term) && hasAppliedWhatFollowersMay()) {
-        renewLease(term);
+      if (usesLease(term)) {
         return answer(query, consistency);
       }
     }
     return readIndexes
         .join(deadline)
         .thenComposeAsync(applied -> answer(query, ReadConsistency.LINEARIZABLE), executor);
+  }
+
+  /**
+   * What {@code reader} makes of the state, on the calling thread, if this replica's lease holds.
+   * For many short reads at once. If it is empty, {@link #query} finds out why.
+   */
+  public <T> Optional<T> queryByLease(Function<QueryContext, T> reader) {
+    try {
+      return usesLease(role.leaderTerm()) ? Optional.of(state.query(reader)) : Optional.empty();
+    } catch (TabletClosedException | StorageException e) {
+      return Optional.empty();
+    }
+  }
+
+  /** Whether a read may be answered now without asking anybody; if so, the lease is kept alive. */
+  private boolean usesLease(long term) {
+    boolean holds = lease.holds(term) && hasAppliedWhatFollowersMay();
+    if (holds) {
+      renewLease(term);
+    }
+    return holds;
   }
 
   /**

@@ -19,6 +19,8 @@ import io.raftwood.redis.RedisReplyCodec;
 import io.raftwood.redis.RedisWriteCodec;
 import io.raftwood.storage.StorageSnapshot;
 import io.raftwood.storage.StorageView;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -88,6 +90,26 @@ public final class RedisMachine implements TransactionalMachine {
     try (StorageSnapshot moment = context.view().moment()) {
       return answer(context, moment, read);
     }
+  }
+
+  /**
+   * What {@code GET} answers for the first of {@code keys}, one after another, until the values
+   * have {@code bytesEnough}. Nothing if the group's level does not know the command.
+   */
+  public static List<RedisReply> get(QueryContext context, List<Bytes> keys, int bytesEnough) {
+    if (context.level() < RedisCommand.LEVEL) {
+      return List.of();
+    }
+    KeyReader reader = new KeyReader(context);
+    List<RedisReply> replies = new ArrayList<>(keys.size());
+    long bytes = 0;
+    while (replies.size() < keys.size() && bytes < bytesEnough) {
+      RedisRead.Get query = new RedisRead.Get(keys.get(replies.size()));
+      RedisReply reply = reply(() -> reader.get(query));
+      bytes += reply instanceof RedisReply.Bulk bulk ? bulk.value().length() : 0;
+      replies.add(reply);
+    }
+    return replies;
   }
 
   /** Whether it looks at few rows, so that it may be answered twice if they change meanwhile. */
