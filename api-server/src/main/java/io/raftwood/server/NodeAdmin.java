@@ -36,6 +36,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** What this node answers to operators, from its own replicas and what the others report. */
@@ -45,7 +46,7 @@ final class NodeAdmin implements ClusterAdmin {
   private final StatusBoard board;
   private final ReplicaHost replicas;
   private final HashCheck hashes;
-  private final Readiness readiness;
+  private final Supplier<List<HealthCheck>> readiness;
   private final MetaGroupAccess meta;
   private final VoterLag lag;
   private final DivergenceAlarms alarms;
@@ -98,7 +99,7 @@ final class NodeAdmin implements ClusterAdmin {
    */
   record Watches(
       HashCheck hashes,
-      Readiness readiness,
+      Supplier<List<HealthCheck>> readiness,
       VoterLag lag,
       DivergenceAlarms alarms,
       NodeAlarms disks,
@@ -170,7 +171,7 @@ final class NodeAdmin implements ClusterAdmin {
 
   @Override
   public List<HealthCheck> readiness() {
-    List<HealthCheck> checks = new ArrayList<>(readiness.checks());
+    List<HealthCheck> checks = new ArrayList<>(readiness.get());
     if (levels.beginning()) {
       checks.add(new HealthCheck("feature-level", false, "the new cluster is about to be raised"));
     }

@@ -176,6 +176,7 @@ final class NodeMembership implements AutoCloseable {
             new HelloService(data, wishes.plan(), cluster, board, () -> joined.isPresent()),
             newcomers::tooOld));
     runtime.serve(PeerMessageKind.REPORT, new ReportService(this::clusterId, board));
+    runtime.serve(PeerMessageKind.WARMING, board.warming());
     runtime.serve(
         PeerMessageKind.CLUSTER_COMMAND,
         new ClusterCommandService(

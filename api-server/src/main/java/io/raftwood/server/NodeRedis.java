@@ -3,12 +3,9 @@ package io.raftwood.server;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.raftwood.admin.HealthCheck;
 import io.raftwood.admin.NodeVitals;
-import io.raftwood.kv.KvGroups;
-import io.raftwood.kv.ReplicatedKvGroups;
-import io.raftwood.membership.meta.ClusterDirectory;
 import io.raftwood.membership.report.StatusBoard;
-import io.raftwood.redis.ReplicatedRedisStore;
-import io.raftwood.routing.RequestRouter;
+import io.raftwood.raft.Bundle;
+import io.raftwood.redis.RedisStore;
 import io.raftwood.server.config.ServerConfig;
 import io.raftwood.server.http.HttpEndpoint;
 import io.raftwood.server.redis.NodeView;
@@ -19,6 +16,7 @@ import io.raftwood.tls.TlsIdentity;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,8 +32,8 @@ final class NodeRedis {
       ServerConfig config,
       Optional<TlsIdentity> identity,
       HttpEndpoint http,
-      RequestRouter router,
-      ClusterDirectory cluster,
+      RedisStore store,
+      Supplier<Bundle> bundles,
       NodeView view,
       PrometheusRegistry registry) {
     RedisSettings settings = ConfigTranslation.redis(config, identity);
@@ -43,16 +41,8 @@ final class NodeRedis {
       endpoint = Optional.empty();
       return;
     }
-    KvGroups groups = new ReplicatedKvGroups(new WholeGroupClient(router, cluster));
     endpoint =
-        Optional.of(
-            new RedisEndpoint(
-                settings,
-                http.shared(),
-                new ReplicatedRedisStore(router, groups, config.redis().allowFlush()),
-                router::bundle,
-                view,
-                registry));
+        Optional.of(new RedisEndpoint(settings, http.shared(), store, bundles, view, registry));
   }
 
   /** What the node says as a Sentinel. */

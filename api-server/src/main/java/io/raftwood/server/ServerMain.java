@@ -9,6 +9,7 @@ import io.raftwood.server.config.LoadedConfig;
 import io.raftwood.server.replica.NodeEndings;
 import io.raftwood.server.settings.ConfigTranslation;
 import io.raftwood.server.settings.StartFailedException;
+import io.raftwood.server.warmup.CompilerPriority;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -74,6 +75,9 @@ public final class ServerMain {
       LOG.warn("defective on purpose, for tests of tests only: {}", TestFault.activeNames());
     }
     NodeTls.warn(config.config());
+    if (!config.config().node().warmUp().isZero()) {
+      CompilerPriority.lower();
+    }
     CompletableFuture<JoinOutcome.Refused> removal = new CompletableFuture<>();
     try (ServerNode node = new ServerNode(config, new ProcessEndings(removal))) {
       CompletableFuture<JoinOutcome> joined = node.start();

@@ -1,6 +1,7 @@
 package io.raftwood.server;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import io.raftwood.admin.HealthCheck;
 import io.raftwood.backup.BackupViews;
 import io.raftwood.backup.Backups;
 import io.raftwood.backup.ReplicatedRestoreStore;
@@ -37,8 +38,10 @@ import io.raftwood.raft.transaction.Transaction;
 import io.raftwood.raft.transaction.TransactionCodec;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisReadCodec;
+import io.raftwood.redis.RedisStore;
 import io.raftwood.redis.ReplicatedRedisStore;
 import io.raftwood.routing.ForwardService;
+import io.raftwood.routing.LocalReplicas;
 import io.raftwood.routing.RequestRouter;
 import io.raftwood.server.cache.CacheGroupClient;
 import io.raftwood.server.cache.CacheLag;
@@ -52,8 +55,10 @@ import io.raftwood.server.disk.DiskMetrics;
 import io.raftwood.server.http.HttpEndpoint;
 import io.raftwood.server.http.Stores;
 import io.raftwood.server.http.hustdb.CacheService;
+import io.raftwood.server.redis.NodeView;
 import io.raftwood.server.replica.DurationMetrics;
 import io.raftwood.server.replica.GroupMachines;
+import io.raftwood.server.replica.LeaderRedisStore;
 import io.raftwood.server.replica.LeadershipHandover;
 import io.raftwood.server.replica.NodeEndings;
 import io.raftwood.server.replica.ReplicaHost;
@@ -61,6 +66,8 @@ import io.raftwood.server.replica.ReplicaMetrics;
 import io.raftwood.server.replica.TreeMetrics;
 import io.raftwood.server.settings.ConfigTranslation;
 import io.raftwood.server.settings.StartFailedException;
+import io.raftwood.server.warmup.WarmUp;
+import io.raftwood.server.warmup.Warmth;
 import io.raftwood.storage.rocksdb.RocksDbTabletStore;
 import io.raftwood.tls.TlsIdentity;
 import io.raftwood.tree.ReplicatedTreeStore;
@@ -79,6 +86,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -86,7 +94,8 @@ import org.slf4j.LoggerFactory;
  * One node: everything that runs in a process, made and started in order, stopped in reverse.
  *
  * <p>Order of the start: data directory (identity, lock), storage, Raft port, HTTP port (answers
- * {@code /livez}, not ready yet), handshake with the other nodes, replicas.
+ * {@code /livez}, not ready yet), handshake with the other nodes, replicas. The warm-up runs beside
+ * the last two.
  */
 public final class ServerNode implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ServerNode.class);
@@ -117,6 +126,8 @@ public final class ServerNode implements AutoCloseable {
   private final DiskGuard disk;
   private final HttpEndpoint http;
   private final NodeRedis redis;
+  private final WarmUp warmUp;
+  private final LeadershipHandover handover;
 
   /**
    * Opens what the node needs; nothing is served yet.
@@ -173,6 +184,8 @@ public final class ServerNode implements AutoCloseable {
     membership.figures(disk::figures);
     serveCli(config);
     cache = new CacheMembership(config, runtime, cluster, board, replicas, endings);
+    warmUp = new WarmUp(directory, config.node().warmUp(), runtime);
+    handover = new LeadershipHandover(replicas, board.warming()::contains);
     RequestRouter router = router(config, cluster, board);
     changes = changes(config, cluster);
     show(registry, trees, lag);
@@ -180,7 +193,7 @@ public final class ServerNode implements AutoCloseable {
     new CacheMetrics(replicas, cluster, cache.activity()).register(registry);
     backups = NodeBackups.views(replicas, membership, registry);
     ProcessControls controls = new ProcessControls(loaded, identity);
-    Readiness readiness = readiness(config, cluster, board);
+    Supplier<List<HealthCheck>> readiness = readiness(config, cluster, board, registry);
     NodeAdmin admin =
         admin(controls, readiness, cluster, board, lag, alarms, hashCheck(cluster, router));
     NodeMetrics.register(admin, registry);
@@ -191,9 +204,20 @@ public final class ServerNode implements AutoCloseable {
             stores(router, cluster, alarms, cacheService(router, cluster, board)),
             admin,
             registry);
-    redis =
-        new NodeRedis(
-            config, identity, http, router, cluster, NodeRedis.view(admin, board), registry);
+    redis = redis(config, identity, router, cluster, NodeRedis.view(admin, board), registry);
+  }
+
+  private NodeRedis redis(
+      ServerConfig config,
+      Optional<TlsIdentity> identity,
+      RequestRouter router,
+      ClusterDirectory cluster,
+      NodeView view,
+      PrometheusRegistry registry) {
+    KvGroups groups = new ReplicatedKvGroups(new WholeGroupClient(router, cluster));
+    RedisStore routed = new ReplicatedRedisStore(router, groups, config.redis().allowFlush());
+    RedisStore store = new LeaderRedisStore(routed, cluster, replicas);
+    return new NodeRedis(config, identity, http, store, router::bundle, view, registry);
   }
 
   private void show(PrometheusRegistry registry, TreeMetrics trees, VoterLag lag) {
@@ -226,8 +250,9 @@ public final class ServerNode implements AutoCloseable {
 
   /** What leaves for other nodes, and what they send here. */
   private RequestRouter router(ServerConfig config, ClusterDirectory cluster, StatusBoard board) {
+    LocalReplicas here = group -> replicas.find(group).or(() -> warmUp.replica(group));
     runtime.serve(
-        PeerMessageKind.FORWARD, new ForwardService(replicas, ServerNode::isLong, longQueries));
+        PeerMessageKind.FORWARD, new ForwardService(here, ServerNode::isLong, longQueries));
     return new RequestRouter(
         new DirectoryLocator(config.node().name(), cluster, board),
         replicas,
@@ -254,7 +279,7 @@ public final class ServerNode implements AutoCloseable {
 
   private NodeAdmin admin(
       ProcessControls controls,
-      Readiness readiness,
+      Supplier<List<HealthCheck>> readiness,
       ClusterDirectory cluster,
       StatusBoard board,
       VoterLag lag,
@@ -274,6 +299,19 @@ public final class ServerNode implements AutoCloseable {
         new NodeAdmin.Operations(
             membership.changes(), new SnapshotRequests(cluster, runtime.transport()), controls);
     return new NodeAdmin(self, cluster, board, replicas, watches, operations);
+  }
+
+  private Supplier<List<HealthCheck>> readiness(
+      ServerConfig config,
+      ClusterDirectory cluster,
+      StatusBoard board,
+      PrometheusRegistry registry) {
+    Warmth warmth = new Warmth(config.node().name(), warmUp::isUnderWay, board);
+    warmth.register(registry);
+    membership.alsoTick(
+        () -> cluster.map().ifPresent(map -> warmth.tell(map.nodes(), runtime.transport())));
+    Readiness readiness = readiness(config, cluster, board);
+    return () -> warmth.addTo(readiness.checks());
   }
 
   private Readiness readiness(ServerConfig config, ClusterDirectory cluster, StatusBoard board) {
@@ -367,6 +405,7 @@ public final class ServerNode implements AutoCloseable {
     }
     LOG.info("HTTP port {} is open", http.port());
     http.encryptedPort().ifPresent(port -> LOG.info("HTTPS port {} is open", port));
+    warmUp.start(http::privatePort);
     ClusterHandshake handshake = membership.handshake();
     return handshake
         .start(runtime.ticker())
@@ -376,13 +415,17 @@ public final class ServerNode implements AutoCloseable {
 
   /** Hands leadership over and lets requests under way end. Blocks. */
   void drain() {
+    if (!warmUp.isUnderWay()) {
+      handover.awaitWarmSuccessors();
+    }
     http.drain();
-    new LeadershipHandover(replicas).run();
+    handover.run();
     membership.reportNow();
   }
 
   @Override
   public void close() {
+    warmUp.close();
     try {
       redis.stop(DRAIN_TIME);
       http.stop(DRAIN_TIME);

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,6 +29,9 @@ final class PackagedProgram {
 
   /** Of little use to a process that lives for a minute: the other compiler. */
   static final String QUICK_COMPILER = "-XX:TieredStopAtLevel=1";
+
+  /** Nodes warm up only if their environment has this variable. */
+  static final String WARM_UP = "RAFTWOOD_NODE_WARM_UP";
 
   private static final Optional<PackagedProgram> INSTANCE = find();
 
@@ -48,7 +52,12 @@ final class PackagedProgram {
   static ServerProcess server(
       List<String> program, NodeFiles node, Map<String, String> environment, boolean optimized)
       throws IOException {
-    return start(program, flags(optimized), node.log(), environment, words(node, "server"));
+    Map<String, String> all = new HashMap<>(environment);
+    if (program.equals(javaOptions())) {
+      // It would add seconds to each of hundreds of starts. Earlier builds refuse the variable.
+      all.putIfAbsent(WARM_UP, "0s");
+    }
+    return start(program, flags(optimized), node.log(), all, words(node, "server"));
   }
 
   /** Starts another command of the program with {@code node}'s configuration; does not wait. */

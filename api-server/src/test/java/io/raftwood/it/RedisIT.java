@@ -37,6 +37,7 @@ class RedisIT {
       for (int port : ports) {
         assertPipeline(port);
         assertTransaction(port);
+        assertManyGets(port);
       }
       assertThat(new PlainHttp(cluster).status(0, "GET", "/get?key=n", "", "")).isEqualTo(200);
       int leader = cluster.awaitLeader("data-0");
@@ -81,6 +82,21 @@ class RedisIT {
       assertThat(client.reply()).isEqualTo("+OK\r\n");
       assertThat(client.reply()).isEqualTo("$1\r\nv\r\n");
       assertThat(client.reply()).isEqualTo("$-1\r\n");
+    }
+  }
+
+  /** The leader answers them by a way of its own, which must give what the others give. */
+  private static void assertManyGets(int port) throws IOException {
+    String value = "v".repeat(10_000);
+    try (RespClient client = connect(port)) {
+      client.ask("SET", "long", value);
+      client.ask("HSET", "object", "f", "v");
+      client.send("GET long\r\nGET absent\r\nGET object\r\n".repeat(20));
+      for (int i = 0; i < 20; i++) {
+        assertThat(client.reply()).isEqualTo("$10000\r\n" + value + "\r\n");
+        assertThat(client.reply()).isEqualTo("$-1\r\n");
+        assertThat(client.reply()).startsWith("-WRONGTYPE");
+      }
     }
   }
 

@@ -25,7 +25,9 @@ public enum PeerMessageKind {
   /** Which feature levels a node reads. */
   FEATURE_LEVEL(15),
   /** Changes of a group that the receiver hosts, for those who watch at another node. */
-  CHANGES(16);
+  CHANGES(16),
+  /** The sender is still warming up. */
+  WARMING(17);
 
   private final int tag;
 

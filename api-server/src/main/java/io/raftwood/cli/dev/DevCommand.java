@@ -90,7 +90,7 @@ public final class DevCommand implements Runnable {
   @Option(names = "--fresh", description = "Discards the cluster in the directory first.")
   private boolean fresh;
 
-  @Option(names = "--detach", description = "Returns when the cluster is ready.")
+  @Option(names = "--detach", description = "Returns when the cluster is ready and warm.")
   private boolean detach;
 
   @Option(

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Starts nodes and waits until each says that it is ready, or knows why it will not be. */
+/** Starts nodes and waits until each is ready and warm, or knows why it will not be. */
 final class ReadyWait {
   private static final Duration POLL = Duration.ofMillis(100);
   private static final Duration ASK_TIMEOUT = Duration.ofSeconds(5);
@@ -104,9 +104,12 @@ final class ReadyWait {
     try {
       String endpoint = node.node().http().toString();
       NodeClient.Answer answer = client.ask("GET", endpoint, "/readyz", ASK_TIMEOUT);
-      return answer.status() == 200
-          ? Optional.empty()
-          : Optional.of(answer.body().strip().replace("\n", "; "));
+      if (answer.status() != 200) {
+        return Optional.of(answer.body().strip().replace("\n", "; "));
+      }
+      // A node is ready while it warms up if no other is warm, as in every new cluster.
+      String checks = client.ask("GET", endpoint, "/readyz?verbose", ASK_TIMEOUT).body();
+      return checks.lines().filter(line -> line.startsWith("[+]warm-up")).findFirst();
     } catch (IOException e) {
       return Optional.of("nothing (no answer on its HTTP port)");
     }

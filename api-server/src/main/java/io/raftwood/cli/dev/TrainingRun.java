@@ -62,7 +62,10 @@ final class TrainingRun implements AutoCloseable {
   void run(NodeLaunch recorded, NodeLaunch other, Duration load, PrintWriter err)
       throws IOException {
     DevNode first = cluster.nodes().get(0);
-    cluster.write(Map.of(), List.of("cache.directory=" + first.dataDir(), "cache.allow-disk=true"));
+    // Without a warm-up the compiler has its full priority, and learns more in the same time.
+    cluster.write(
+        Map.of(),
+        List.of("cache.directory=" + first.dataDir(), "cache.allow-disk=true", "node.warm-up=0s"));
     NodeClient client = new NodeClient();
     ReadyWait wait = new ReadyWait(client, err, false);
     try {

@@ -102,6 +102,7 @@ public final class ConfigLoader {
         new NodeConfig(
             values.of(NodeSection.NAME),
             values.of(NodeSection.DATA_DIR),
+            values.of(NodeSection.WARM_UP),
             values.of(NodeSection.INSECURE)),
         http(values),
         new HttpsConfig(values.of(HttpsSection.PORT), values.of(HttpsSection.CLIENT_CERTIFICATES)),

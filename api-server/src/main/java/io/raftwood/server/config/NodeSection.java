@@ -1,6 +1,7 @@
 package io.raftwood.server.config;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 
 /** The rows of {@link Settings} about the node itself. */
@@ -21,6 +22,16 @@ public final class NodeSection {
           "data/server",
           "Directory for everything that the node keeps. It is created if it does not exist.");
 
+  /** See {@link NodeConfig#warmUp()}. */
+  public static final Setting<Duration> WARM_UP =
+      new Setting<>(
+          "node.warm-up",
+          SettingTypes.duration(Duration.ZERO, Duration.ofMinutes(1)),
+          "12s",
+          "After its start a node runs requests on scratch data for at most this long, so that its"
+              + " code is compiled before clients come. Its optimizing compiler also yields to"
+              + " requests. 0s = neither.");
+
   /** See {@link NodeConfig#insecure()}. */
   public static final Setting<Boolean> INSECURE =
       new Setting<>(
@@ -31,7 +42,7 @@ public final class NodeSection {
               + " read and change everything.");
 
   /** All of them, in the order of the documentation. */
-  static final List<Setting<?>> ALL = List.of(NAME, DATA_DIR, INSECURE);
+  static final List<Setting<?>> ALL = List.of(NAME, DATA_DIR, WARM_UP, INSECURE);
 
   private NodeSection() {}
 }

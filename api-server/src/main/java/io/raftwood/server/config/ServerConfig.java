@@ -85,7 +85,7 @@ public record ServerConfig(
     if (!node.insecure()) {
       return false;
     }
-    NodeConfig secure = new NodeConfig(node.name(), node.dataDir(), false);
+    NodeConfig secure = new NodeConfig(node.name(), node.dataDir(), node.warmUp(), false);
     try {
       ServerConfig unused =
           new ServerConfig(

@@ -2,6 +2,8 @@ package io.raftwood.server.http;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.raftwood.admin.ClusterAdmin;
+import io.raftwood.admin.SyncStatus;
+import io.raftwood.kv.KvStore;
 import io.raftwood.server.http.access.AccessControl;
 import io.raftwood.server.http.access.CredentialCheck;
 import io.raftwood.server.http.access.ForeignPages;
@@ -76,6 +78,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.xnio.ChannelListener;
 import org.xnio.ChannelListeners;
 import org.xnio.IoUtils;
@@ -97,12 +101,14 @@ import org.xnio.conduits.ConduitStreamSourceChannel;
  * <p>Life cycle: {@link #start}, {@link #drain}, {@link #stop}; each from one thread, once.
  */
 public final class HttpEndpoint {
+  private static final Logger LOG = LoggerFactory.getLogger(HttpEndpoint.class);
   private static final int BUFFER_BYTES = 16_384;
   private static final int BACKLOG = 1024;
   private static final long SWEEP_MILLIS_MAX = 250;
   private static final long DRAIN_POLL_MILLIS = 10;
 
   private final HttpEdge edge;
+  private final SyncStatus sync;
   private final ByteBufferPool buffers = new DefaultByteBufferPool(true, BUFFER_BYTES);
   private final HttpOpenListener opener;
   private final ConnectionGate gate;
@@ -127,7 +133,8 @@ public final class HttpEndpoint {
     routes.addAll(ofGroups(settings, stores));
     routes.addAll(ofTrees(settings, stores));
     routes.addAll(new CacheHandler(new CacheRequests(stores.cache(), settings.dialect())).routes());
-    routes.addAll(new SyncHandler(admin.sync()).routes());
+    sync = admin.sync();
+    routes.addAll(new SyncHandler(sync).routes());
     routes.addAll(new InfoHandler(admin).routes());
     routes.addAll(new ServiceHandler(admin, registry, draining::get).routes());
     routes.addAll(new HealthHandler(admin).routes());
@@ -169,10 +176,12 @@ public final class HttpEndpoint {
             new ForeignPages(access.names()),
             slow,
             draining);
-    this.opener = new HttpOpenListener(buffers, options(settings));
-    opener.setRootHandler(new RootHandler());
+    this.opener = opener(edge);
     this.gate =
-        new ConnectionGate(settings.limits(), this::open, edge.metrics()::connectionRefused);
+        new ConnectionGate(
+            settings.limits(),
+            connection -> open(connection, opener),
+            edge.metrics()::connectionRefused);
     this.tls =
         settings
             .https()
@@ -183,14 +192,21 @@ public final class HttpEndpoint {
     JvmFigures.register(registry);
   }
 
-  private void open(StreamConnection connection) {
+  /** What serves the routes of {@code served} on connections that are given to {@link #open}. */
+  HttpOpenListener opener(HttpEdge served) {
+    HttpOpenListener made = new HttpOpenListener(buffers, options(served.settings()));
+    made.setRootHandler(new RootHandler(served));
+    return made;
+  }
+
+  void open(StreamConnection connection, HttpOpenListener served) {
     HttpLimits limits = edge.settings().limits();
     ConduitStreamSourceChannel source = connection.getSourceChannel();
     source.setConduit(
         new RequestConduit(source.getConduit(), limits.headBytesMax(), limits.headersMax()));
     ConduitStreamSinkChannel sink = connection.getSinkChannel();
     sink.setConduit(new JoinedWriteConduit(sink.getConduit()));
-    opener.handleEvent(connection);
+    served.handleEvent(connection);
   }
 
   private static List<Route> ofRecords(HttpSettings settings, Stores stores, ClusterAdmin admin) {
@@ -259,7 +275,7 @@ public final class HttpEndpoint {
     try {
       return worker.createStreamConnectionServer(
           new InetSocketAddress(host, port),
-          ChannelListeners.openListenerAdapter(opened),
+          waiting -> accept(waiting, opened),
           OptionMap.builder()
               .set(Options.TCP_NODELAY, true)
               .set(Options.REUSE_ADDRESSES, true)
@@ -270,9 +286,29 @@ public final class HttpEndpoint {
     }
   }
 
+  /** XNIO's own adapter logs an error for each wake-up that comes after a port was closed. */
+  private static void accept(
+      AcceptingChannel<StreamConnection> port, ChannelListener<StreamConnection> opened) {
+    try {
+      StreamConnection connection = port.accept();
+      if (connection != null) {
+        ChannelListeners.invokeChannelListener(connection, opened);
+      }
+    } catch (IOException e) {
+      if (port.isOpen()) {
+        LOG.error("cannot accept a connection on {}", port.getLocalAddress(), e);
+      }
+    }
+  }
+
   /** What the port of another protocol shares with HTTP. */
   public SharedEdge shared() {
     return new SharedEdge(this, edge, longReads);
+  }
+
+  /** A way in for this process alone, to other records than the node's; after {@link #start}. */
+  public PrivatePort privatePort(KvStore records) {
+    return new PrivatePort(this, edge, records, sync);
   }
 
   /** The port that {@link #start} bound. */
@@ -385,11 +421,17 @@ public final class HttpEndpoint {
   }
 
   private final class RootHandler implements HttpHandler {
+    private final HttpEdge served;
+
+    RootHandler(HttpEdge served) {
+      this.served = served;
+    }
+
     @Override
     public void handleRequest(HttpServerExchange exchange) {
       IoContext context = context(exchange.getIoThread());
       // Dispatched to the same thread: the exchange stays open when this returns.
-      exchange.dispatch(SameThreadExecutor.INSTANCE, new OpenRequest(exchange, edge, context));
+      exchange.dispatch(SameThreadExecutor.INSTANCE, new OpenRequest(exchange, served, context));
     }
   }
 }

@@ -1,15 +1,18 @@
 package io.raftwood.server.replica;
 
+import io.raftwood.raft.Deadline;
 import io.raftwood.raft.PeerId;
 import io.raftwood.raft.ReplicaStatus;
 import io.raftwood.raft.ReplicaStatus.Role;
 import io.raftwood.raft.jraft.JRaftGroup;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,10 +25,35 @@ public final class LeadershipHandover {
   private static final Duration LIMIT = Duration.ofSeconds(5);
   private static final long POLL_NANOS = 5_000_000;
 
-  private final ReplicaHost replicas;
+  /** Short enough for the stop to end in time; a warm-up mostly takes less. */
+  private static final Duration WARM_UP_LIMIT = Duration.ofSeconds(10);
 
-  public LeadershipHandover(ReplicaHost replicas) {
+  private final ReplicaHost replicas;
+  private final Predicate<String> warming;
+
+  /** Prefers successors on nodes that are not {@code warming} up. */
+  public LeadershipHandover(ReplicaHost replicas, Predicate<String> warming) {
     this.replicas = replicas;
+    this.warming = warming;
+  }
+
+  /** Blocks while a group that is led here has only slow successors, for at most ten seconds. */
+  public void awaitWarmSuccessors() {
+    Deadline end = Deadline.after(WARM_UP_LIMIT);
+    if (hasOnlySlowSuccessors()) {
+      LOG.info("waiting until a node that can take over has warmed up");
+    }
+    while (hasOnlySlowSuccessors() && !end.passed()) {
+      LockSupport.parkNanos(POLL_NANOS);
+    }
+  }
+
+  private boolean hasOnlySlowSuccessors() {
+    return led().stream().flatMap(group -> target(group.status()).stream()).anyMatch(this::isSlow);
+  }
+
+  private boolean isSlow(PeerId peer) {
+    return replicas.nodeName(peer).filter(warming).isPresent();
   }
 
   /** Blocks until nothing is led here any more, for at most five seconds. */
@@ -58,10 +86,13 @@ public final class LeadershipHandover {
             });
   }
 
-  /** A voter that answers; JRaft itself waits until it has the whole log. */
+  /**
+   * A voter that answers, a warm one if there is any; JRaft itself waits until it has the whole
+   * log.
+   */
   private Optional<PeerId> target(ReplicaStatus status) {
     List<PeerId> alive =
         replicas.replica(status.group()).map(JRaftGroup::aliveFollowers).orElse(List.of());
-    return status.voters().stream().filter(alive::contains).findFirst();
+    return status.voters().stream().filter(alive::contains).min(Comparator.comparing(this::isSlow));
   }
 }

@@ -65,7 +65,8 @@ class ConfigLoaderTest {
                 LogConfig.Format.TEXT,
                 Optional.empty(),
                 Duration.ofSeconds(1)));
-    assertThat(config.node()).isEqualTo(new NodeConfig("n1", Path.of("data/server"), false));
+    assertThat(config.node())
+        .isEqualTo(new NodeConfig("n1", Path.of("data/server"), Duration.ofSeconds(12), false));
     assertThat(config.initialNodes())
         .containsExactly(InitialNode.parse("n1=127.0.0.1:8082/127.0.0.1:9082"));
   }

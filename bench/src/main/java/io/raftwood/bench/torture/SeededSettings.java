@@ -29,8 +29,10 @@ record SeededSettings(Map<String, String> servers, Duration timeout) {
     servers.put("dt.inner-max", one(random, "4", "5", "8"));
     // Only one workload uses it, and its groups cost CPU time.
     servers.put("cache.enabled", "false");
-    return new SeededSettings(
-        servers, Duration.ofMillis(Long.parseLong(one(random, "700", "1500", "3000"))));
+    Duration timeout = Duration.ofMillis(Long.parseLong(one(random, "700", "1500", "3000")));
+    // Seldom and short: a run has many starts, and each warm-up takes a processor.
+    servers.put("node.warm-up", one(random, "0s", "0s", "0s", "2s"));
+    return new SeededSettings(servers, timeout);
   }
 
   /** How long servers wait for a silent leader. */

@@ -14,17 +14,30 @@ import java.util.Set;
  *     ago
  * @param appliedIndexes the applied index of every replica that runs and reports
  * @param full the replicas on disks that have no room for what adds data
+ * @param warming the replicas on nodes that were just started and are still slow
  */
 public record GroupObservation(
     GroupPlacement actual,
     PeerId leader,
     long dueIndex,
     Map<PeerId, Long> appliedIndexes,
-    Set<PeerId> full) {
-  /** Copies the map and the set. */
+    Set<PeerId> full,
+    Set<PeerId> warming) {
+  /** Copies the map and the sets. */
   public GroupObservation {
     appliedIndexes = Map.copyOf(appliedIndexes);
     full = Set.copyOf(full);
+    warming = Set.copyOf(warming);
+  }
+
+  /** Of a group whose nodes are all warm. */
+  public GroupObservation(
+      GroupPlacement actual,
+      PeerId leader,
+      long dueIndex,
+      Map<PeerId, Long> appliedIndexes,
+      Set<PeerId> full) {
+    this(actual, leader, dueIndex, appliedIndexes, full, Set.of());
   }
 
   boolean live(PeerId peer) {

@@ -101,7 +101,16 @@ public final class GroupObserver {
             peer.get(),
             board.committedEarlier(report.get().node(), group),
             appliedIndexes(map, group),
-            full(map, group)));
+            full(map, group),
+            warming(map, group)));
+  }
+
+  private Set<PeerId> warming(ClusterMap map, String group) {
+    return map.nodes().stream()
+        .map(NodeRecord::name)
+        .filter(board.warming()::contains)
+        .flatMap(node -> map.peerOf(group, node).stream())
+        .collect(Collectors.toSet());
   }
 
   private Set<PeerId> full(ClusterMap map, String group) {

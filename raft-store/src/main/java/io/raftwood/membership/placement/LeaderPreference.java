@@ -9,10 +9,10 @@ import java.util.function.LongSupplier;
 
 /**
  * When a group's leadership goes to its first voter, the first of those whose disk has room: when
- * that one has been up and caught up, under one and the same other leader and in the wanted
- * configuration, for {@link #CALM}; after each attempt that long again and twice as long, up to
- * {@link #CALM_MAX}, until the first voter has led for {@link #TRUST}. So a first voter that cannot
- * keep leadership does not make it go to and fro. For one thread.
+ * that one has been up, caught up and as warm as the leader, under one and the same other leader
+ * and in the wanted configuration, for {@link #CALM}; after each attempt that long again and twice
+ * as long, up to {@link #CALM_MAX}, until the first voter has led for {@link #TRUST}. So a first
+ * voter that cannot keep leadership does not make it go to and fro. For one thread.
  */
 public final class LeaderPreference {
   /** How long everything must have been as it is before the first attempt. */
@@ -58,7 +58,8 @@ public final class LeaderPreference {
     }
     long now = nanoClock.getAsLong();
     PeerId preferred = preferred(wanted, seen);
-    boolean ready = wanted.sameAs(seen.actual()) && seen.caughtUp(preferred, LAG);
+    boolean slower = seen.warming().contains(preferred) && !seen.warming().contains(seen.leader());
+    boolean ready = wanted.sameAs(seen.actual()) && seen.caughtUp(preferred, LAG) && !slower;
     Watch watch = watch(group, new Sight(seen.leader(), preferred, ready), now);
     Duration lasted = Duration.ofNanos(now - watch.since());
     if (preferred.equals(seen.leader())) {

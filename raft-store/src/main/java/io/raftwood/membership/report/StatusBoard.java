@@ -28,11 +28,18 @@ public final class StatusBoard {
   private final LongSupplier nanoClock;
   private final long begunNanos;
   private final Map<String, Entry> entries = new ConcurrentHashMap<>();
+  private final WarmingNodes warming;
 
   /** An empty board that measures age with {@code nanoClock}, monotonic nanoseconds. */
   public StatusBoard(LongSupplier nanoClock) {
     this.nanoClock = nanoClock;
     this.begunNanos = nanoClock.getAsLong();
+    this.warming = new WarmingNodes(nanoClock);
+  }
+
+  /** The nodes that say, beside their reports, that they are still slow. */
+  public WarmingNodes warming() {
+    return warming;
   }
 
   /** How long {@code node} has said nothing; if it never did, how long this board has waited. */

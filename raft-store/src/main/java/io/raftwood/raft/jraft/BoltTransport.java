@@ -59,6 +59,12 @@ public final class BoltTransport implements PeerTransport {
     if (address.equals(self)) {
       return services.serve(kind.tag(), request).thenApply(BoltTransport::unwrap);
     }
+    return send(address, kind, request, timeout);
+  }
+
+  /** As {@link #call}, but over the network even to this node itself. */
+  CompletableFuture<Bytes> send(
+      NodeAddress address, PeerMessageKind kind, Bytes request, Duration timeout) {
     Call call = new Call(address, kind, request, timeout);
     if (client.checkConnection(address.toString())) {
       call.send();

@@ -172,6 +172,16 @@ public final class JRaftRuntime implements AutoCloseable {
     return transport;
   }
 
+  /**
+   * Asks this node through its own port, as another node would. Empty if the node dials TLS: the
+   * port refuses whoever shows this node's certificate.
+   */
+  public Optional<PeerTransport> ownPort() {
+    return tls.filter(known -> known.pass().dialsTls()).isPresent()
+        ? Optional.empty()
+        : Optional.of(transport::send);
+  }
+
   /** Runs short periodic work of the replicas; tasks must not block. */
   public ScheduledExecutorService ticker() {
     return ticker;

@@ -49,6 +49,23 @@ class LeaderPreferenceTest {
   }
 
   @Test
+  void aFirstVoterThatWarmsUpIsNotAsked() {
+    GroupObservation cold =
+        new GroupObservation(WANTED, TWO, 5000, TWO_LEADS.appliedIndexes(), Set.of(), Set.of(ONE));
+    assertThat(secondsUntilTransfer(cold, 100)).isEqualTo(-1);
+    assertThat(secondsUntilTransfer(TWO_LEADS, 20)).isEqualTo(5);
+  }
+
+  /** As in a new cluster. */
+  @Test
+  void aLeaderThatWarmsUpItselfGivesWay() {
+    GroupObservation cold =
+        new GroupObservation(
+            WANTED, TWO, 5000, TWO_LEADS.appliedIndexes(), Set.of(), Set.of(ONE, TWO));
+    assertThat(secondsUntilTransfer(cold, 20)).isEqualTo(5);
+  }
+
+  @Test
   void nothingMovesWhileTheConfigurationIsNotAsWanted() {
     GroupPlacement less = new GroupPlacement(List.of(ONE, TWO), List.of());
     assertThat(secondsUntilTransfer(seen(less, TWO, 5000), 100)).isEqualTo(-1);

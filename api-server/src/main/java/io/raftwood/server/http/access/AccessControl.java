@@ -41,6 +41,11 @@ public final class AccessControl {
     this.check = check;
   }
 
+  /** One that admits everybody. */
+  public AccessControl open() {
+    return new AccessControl(false, users, check);
+  }
+
   private static CompletableFuture<Reply> done(Reply reply) {
     return CompletableFuture.completedFuture(reply);
   }

@@ -1,0 +1,98 @@
+package io.raftwood.server.warmup;
+
+import io.raftwood.server.http.PrivatePort;
+import java.io.EOFException;
+import java.io.IOException;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+
+/** A few connections that put, get and delete keys as clients do. For one thread. */
+final class ScratchClients implements AutoCloseable {
+  private static final int CONNECTIONS_PER_PORT = 8;
+  private static final int KEYS = 2_000;
+  private static final int VALUE_BYTES_MAX = 300;
+  private static final int ANSWER_MILLIS = 5_000;
+  private static final String HEAD =
+      " HTTP/1.1\r\nHost: localhost\r\nUser-Agent: raftwood\r\nAccept: */*\r\n";
+  private static final String HEAD_END = "\r\n\r\n";
+  private static final String LENGTH = "Content-Length: ";
+
+  private final List<Socket> sockets = new ArrayList<>();
+  private final SplittableRandom random = new SplittableRandom(1);
+  private final byte[] buffer = new byte[4096];
+
+  /** Opens some connections to {@code port}. Blocks. */
+  void connect(PrivatePort port) throws IOException, InterruptedException {
+    int first = sockets.size();
+    for (int i = 0; i < CONNECTIONS_PER_PORT; i++) {
+      Socket socket = new Socket();
+      sockets.add(socket);
+      socket.setTcpNoDelay(true);
+      socket.setSoTimeout(ANSWER_MILLIS);
+    }
+    port.connect(sockets.subList(first, sockets.size()));
+  }
+
+  /**
+   * Sends a request of one kind on each connection, and waits for the answers. With fewer of a kind
+   * than in the round before, the node would wait for the rest so that they share an entry.
+   *
+   * @return how many were answered
+   * @throws IOException when one was refused, or not answered
+   */
+  int round() throws IOException {
+    int choice = random.nextInt(20);
+    for (Socket socket : sockets) {
+      socket.getOutputStream().write(request(choice).getBytes(StandardCharsets.ISO_8859_1));
+    }
+    for (Socket socket : sockets) {
+      takeAnswer(socket);
+    }
+    return sockets.size();
+  }
+
+  private String request(int choice) {
+    String key = "?key=scratch:" + random.nextInt(KEYS);
+    if (choice < 12) {
+      String value = "v".repeat(1 + random.nextInt(VALUE_BYTES_MAX));
+      return "PUT /put" + key + HEAD + LENGTH + value.length() + HEAD_END + value;
+    }
+    String call = choice == 12 ? "/del" : "/get";
+    String consistency = choice > 16 ? "&consistency=linearizable" : "";
+    return "GET " + call + key + consistency + HEAD + "\r\n";
+  }
+
+  private void takeAnswer(Socket socket) throws IOException {
+    String answer = "";
+    while (!isComplete(answer)) {
+      int count = socket.getInputStream().read(buffer);
+      if (count < 0) {
+        throw new EOFException("a connection was closed");
+      }
+      answer = answer.concat(new String(buffer, 0, count, StandardCharsets.ISO_8859_1));
+    }
+    if (!answer.startsWith("HTTP/1.1 200") && !answer.startsWith("HTTP/1.1 404")) {
+      throw new IOException("a request got " + answer.lines().findFirst().orElseThrow());
+    }
+  }
+
+  private static boolean isComplete(String answer) {
+    int end = answer.indexOf(HEAD_END);
+    int field = answer.indexOf(LENGTH);
+    if (end < 0 || field < 0) {
+      return end >= 0;
+    }
+    int length = Integer.parseInt(answer, field + LENGTH.length(), answer.indexOf('\r', field), 10);
+    return answer.length() >= end + HEAD_END.length() + length;
+  }
+
+  @Override
+  public void close() throws IOException {
+    for (Socket socket : sockets) {
+      socket.close();
+    }
+  }
+}
