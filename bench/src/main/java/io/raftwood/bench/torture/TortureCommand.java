@@ -92,6 +92,13 @@ public final class TortureCommand implements Callable<Integer> {
       description = "of load and faults in each run (default: 30)")
   private int seconds;
 
+  @Option(
+      names = "--rest",
+      paramLabel = "SECONDS",
+      defaultValue = "0",
+      description = "more time without a fault before each one (default: 0)")
+  private int restSeconds;
+
   @Mixin private DiskOptions diskOptions = new DiskOptions();
 
   @Option(
@@ -225,6 +232,7 @@ public final class TortureCommand implements Callable<Integer> {
           names,
           kinds(),
           Duration.ofSeconds(seconds),
+          Duration.ofSeconds(restSeconds),
           diskOptions.cuts,
           diskOptions.writes,
           nodes(one),
@@ -246,6 +254,9 @@ public final class TortureCommand implements Callable<Integer> {
         || groups > 64
         || seconds < 1) {
       throw new IllegalArgumentException("--nodes, --groups or --duration is out of range");
+    }
+    if (restSeconds < 0 || restSeconds >= seconds) {
+      throw new IllegalArgumentException("--rest is 0 or more, and less than --duration");
     }
     if (diskOptions.cuts < 0 || diskOptions.cuts > 10_000 || diskOptions.writes < 1) {
       throw new IllegalArgumentException("--power-cuts or --writes is out of range");

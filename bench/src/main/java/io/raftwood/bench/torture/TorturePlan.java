@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
  * @param workloads by name
  * @param faults that may strike
  * @param duration of the load under faults, unless it ends with the last power cut
+ * @param rest more time without a fault before each one
  * @param cuts how often the power of all nodes fails instead of {@code faults}; 0 = not so
  * @param writes how many operations are answered at least before the last cut
  * @param nodes number of nodes
@@ -31,6 +32,7 @@ record TorturePlan(
     List<String> workloads,
     List<FaultKind> faults,
     Duration duration,
+    Duration rest,
     int cuts,
     int writes,
     int nodes,
@@ -128,6 +130,7 @@ record TorturePlan(
     boolean all = faults.size() == FaultKind.values().length;
     return (all ? "" : " --fault " + (kinds.isEmpty() ? "none" : kinds))
         + " --duration "
-        + duration.toSeconds();
+        + duration.toSeconds()
+        + (rest.isZero() ? "" : " --rest " + rest.toSeconds());
   }
 }

@@ -189,7 +189,7 @@ final class TortureRun {
     }
     progress.accept(plan.duration().toSeconds() + " s of load and faults");
     FaultSchedule schedule = new FaultSchedule(cluster, links, timeline, failovers, kinds, seed);
-    schedule.run(plan.duration());
+    schedule.run(plan.duration(), plan.rest());
     schedule
         .notDone()
         .forEach((kind, why) -> results.add(CheckResult.skipped("fault " + kind.word(), why)));

@@ -25,6 +25,7 @@ class TorturePlanTest {
             List.of("register", "bank"),
             List.of(FaultKind.KILL_ONE, FaultKind.DEAF),
             Duration.ofSeconds(60),
+            Duration.ofSeconds(9),
             0,
             1,
             5,
@@ -37,7 +38,7 @@ class TorturePlanTest {
     assertThat(plan.command(7))
         .isEqualTo(
             "./raftwood torture --seed 7 --workload register,bank --fault kill-one,deaf"
-                + " --duration 60 --nodes 5 --groups 3 --network loopback"
+                + " --duration 60 --rest 9 --nodes 5 --groups 3 --network loopback"
                 + " --tls --disks directories --test-fault stale-reads");
     assertThat(plan.jvmFlags()).containsExactly("-Draftwood.test-faults=stale-reads");
   }
@@ -86,6 +87,7 @@ class TorturePlanTest {
         List.of(workload),
         List.of(faults),
         Duration.ofSeconds(8),
+        Duration.ZERO,
         0,
         1,
         3,

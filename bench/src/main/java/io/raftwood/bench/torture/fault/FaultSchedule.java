@@ -62,14 +62,15 @@ public final class FaultSchedule {
   /**
    * Strikes for about {@code time}, then heals everything.
    *
+   * @param rest is added to the quiet time before each fault
    * @throws IOException if something cannot be healed
    */
-  public void run(Duration time) throws IOException, InterruptedException {
+  public void run(Duration time, Duration rest) throws IOException, InterruptedException {
     long end = System.nanoTime() + time.toNanos();
     ExecutorService second = Executors.newSingleThreadExecutor();
     try {
       while (System.nanoTime() - end < 0 && !Thread.currentThread().isInterrupted()) {
-        Waits.pause(between(QUIET_MIN_MILLIS, QUIET_MAX_MILLIS));
+        Waits.pause(between(QUIET_MIN_MILLIS, QUIET_MAX_MILLIS).plus(rest));
         if (choice.any() && System.nanoTime() - end < 0) {
           strike(second, time);
         }
