@@ -7,15 +7,23 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class HttpAnswersTest {
   private static final ByteBuffer NO_REPLIES = ByteBuffer.allocate(0);
   private static final String RESPONSE =
       "HTTP/1.1 404 Not Found\r\nVersion: 0\r\ncontent-LENGTH: 12\r\n\r\nhello\r\n\r\nabc";
 
-  @Test
-  void findsTheEndWhereverTheBytesAreCut() throws IOException {
-    byte[] bytes = RESPONSE.getBytes(StandardCharsets.US_ASCII);
+  /** As etcd's gateway sends what is longer than a few kilobytes. */
+  private static final String CHUNKED =
+      "HTTP/1.1 404 Not Found\r\nTransfer-Encoding: chunked\r\nTrailer: Grpc-Status\r\n\r\n"
+          + "3\r\n0\r\n\r\n1A;x=y\r\nabcdefghijklmnopqrstuvwxyz\r\n0\r\nGrpc-Status: 0\r\n\r\n";
+
+  @ParameterizedTest
+  @ValueSource(strings = {RESPONSE, CHUNKED})
+  void findsTheEndWhereverTheBytesAreCut(String response) throws IOException {
+    byte[] bytes = response.getBytes(StandardCharsets.US_ASCII);
     for (int cut = 1; cut < bytes.length; cut++) {
       HttpAnswers scanner = new HttpAnswers();
       ByteBuffer input = ByteBuffer.allocate(256).put(bytes, 0, cut).flip();
@@ -43,8 +51,10 @@ class HttpAnswersTest {
     assertThatThrownBy(
             () ->
                 new HttpAnswers()
-                    .scan(
-                        bytes("HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n"), NO_REPLIES))
+                    .scan(bytes("HTTP/1.1 200 OK\r\nTransfer-Encoding: gzip\r\n\r\n"), NO_REPLIES))
+        .isInstanceOf(IOException.class);
+    String noSize = "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\nxyz\r\n";
+    assertThatThrownBy(() -> new HttpAnswers().scan(bytes(noSize), NO_REPLIES))
         .isInstanceOf(IOException.class);
   }
 
