@@ -34,7 +34,13 @@ public final class ByteWriter {
 
   /** Appends {@code value}, big-endian. */
   public ByteWriter u32(int value) {
-    return u16(value >>> 16).u16(value);
+    reserve(Integer.BYTES);
+    buffer[length] = (byte) (value >>> 24);
+    buffer[length + 1] = (byte) (value >>> 16);
+    buffer[length + 2] = (byte) (value >>> 8);
+    buffer[length + 3] = (byte) value;
+    length += Integer.BYTES;
+    return this;
   }
 
   /** Appends {@code value}, big-endian. */
@@ -59,9 +65,14 @@ public final class ByteWriter {
 
   /** Appends the bytes as they are. */
   public ByteWriter raw(byte[] bytes) {
-    reserve(bytes.length);
-    System.arraycopy(bytes, 0, buffer, length, bytes.length);
-    length += bytes.length;
+    return raw(bytes, bytes.length);
+  }
+
+  /** Appends the first {@code count} of the bytes. */
+  public ByteWriter raw(byte[] bytes, int count) {
+    reserve(count);
+    System.arraycopy(bytes, 0, buffer, length, count);
+    length += count;
     return this;
   }
 

@@ -9,7 +9,25 @@ public final class DecimalText {
 
   /** {@code number} without padding; a minus sign if negative. */
   public static Bytes format(long number) {
-    return Bytes.wrap(Long.toString(number).getBytes(StandardCharsets.US_ASCII));
+    byte[] text = new byte[length(number)];
+    long rest = number;
+    for (int at = text.length - 1; at >= 0; at--) {
+      text[at] = (byte) ('0' + Math.abs(rest % 10));
+      rest /= 10;
+    }
+    if (number < 0) {
+      text[0] = '-';
+    }
+    return Bytes.wrap(text);
+  }
+
+  /** How many bytes {@link #format} makes. */
+  public static int length(long number) {
+    int length = number < 0 ? 2 : 1;
+    for (long rest = number / 10; rest != 0; rest /= 10) {
+      length++;
+    }
+    return length;
   }
 
   /** The number that {@code text} is, with one blank behind it at most; empty if it is none. */

@@ -35,13 +35,13 @@ final class RecordPlace {
   /** The record {@code id}, expired or not. The view may move on meanwhile. */
   static Optional<RecordRow> find(QueryContext context, RecordId id) {
     StorageView view = context.view();
-    Bytes bySlot = RowKeys.record(id);
-    Bytes byName = isByName(context.level()) ? RowKeys.named(id) : bySlot;
+    Bytes byName = isByName(context.level()) ? RowKeys.named(id) : RowKeys.record(id);
     Optional<RecordRow> found = row(view, byName);
-    if (found.isPresent() || byName.equals(bySlot)) {
+    if (found.isPresent()) {
       return found;
     }
-    Optional<Bytes> old = view.get(bySlot);
+    Bytes bySlot = RowKeys.record(id);
+    Optional<Bytes> old = byName.equals(bySlot) ? Optional.empty() : view.get(bySlot);
     if (old.isEmpty()) {
       return Optional.empty();
     }

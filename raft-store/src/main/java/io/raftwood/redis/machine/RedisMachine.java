@@ -100,6 +100,11 @@ public final class RedisMachine implements TransactionalMachine {
     if (context.level() < RedisCommand.LEVEL) {
       return List.of();
     }
+    if (keys.size() > 1) {
+      List<Bytes> rows = new ArrayList<>(keys.size());
+      keys.forEach(key -> rows.add(StoredKey.row(key, context.level())));
+      context.view().prefetch(rows);
+    }
     KeyReader reader = new KeyReader(context);
     List<RedisReply> replies = new ArrayList<>(keys.size());
     long bytes = 0;

@@ -99,7 +99,7 @@ final class CommittedRows {
     return Optional.ofNullable(db.get(shared.reading(), key.unsafeArray())).map(Bytes::wrap);
   }
 
-  /** Says that these are about to be read by the thread that commits. */
+  /** Says that these are about to be read; from any thread. */
   void prefetch(List<Bytes> keys) {
     cache.prefetch(unwritten.prefetch(keys));
   }

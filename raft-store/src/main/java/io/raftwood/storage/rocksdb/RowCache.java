@@ -1,6 +1,7 @@
 package io.raftwood.storage.rocksdb;
 
 import io.raftwood.bytes.Bytes;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
@@ -55,7 +56,8 @@ final class RowCache {
    * once.
    */
   void prefetch(List<Bytes> keys) {
-    int[] hashes = keys.stream().mapToInt(PackedRow::hash).toArray();
+    int[] hashes = new int[keys.size()];
+    Arrays.setAll(hashes, i -> PackedRow.hash(keys.get(i)));
     int[] starts = new int[hashes.length];
     for (int i = 0; i < hashes.length; i++) {
       starts[i] = ring(hashes[i]).start(place(hashes[i]));

@@ -107,6 +107,9 @@ final class UnwrittenRows implements ChangedRows {
    * @return the keys of those that may not be here
    */
   List<Bytes> prefetch(List<Bytes> keys) {
+    if (rows == 0) {
+      return keys;
+    }
     long[] present = places;
     int sum = 0;
     for (Bytes key : keys) {
@@ -115,7 +118,7 @@ final class UnwrittenRows implements ChangedRows {
     List<Bytes> missing = new ArrayList<>();
     for (Bytes key : keys) {
       int hash = PackedRow.hash(key);
-      long entry = present[hash & present.length - 1];
+      long entry = (long) PLACE.getAcquire(present, hash & present.length - 1);
       if (entry != 0 && (int) (entry >>> Integer.SIZE) == hash) {
         int at = (int) entry - 1;
         sum += PackedRow.touch(piece(at), offset(at));

@@ -1,5 +1,7 @@
 package io.raftwood.server.redis.resp;
 
+import java.nio.ByteBuffer;
+
 /** A whole number and the line end behind it, read byte after byte. For one thread. */
 final class NumberLine {
   private static final int DIGITS_MAX = 10;
@@ -23,8 +25,17 @@ final class NumberLine {
     ending = false;
   }
 
-  /** Takes the next byte; true if the line ends with it. */
-  boolean take(byte next) throws ProtocolException {
+  /** Takes bytes up to the end of the line; false if {@code in} is used up before. */
+  boolean take(ByteBuffer in) throws ProtocolException {
+    while (in.hasRemaining()) {
+      if (take(in.get())) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private boolean take(byte next) throws ProtocolException {
     if (ending) {
       require(next == '\n');
       return true;

@@ -1,6 +1,7 @@
 package io.raftwood.server.redis.resp;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.bytes.DecimalText;
 import io.raftwood.redis.RedisDoubles;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisReply.Shape;
@@ -140,11 +141,7 @@ public final class ReplyWriter {
 
   private void header(char kind, long number) {
     bytes.put((byte) kind);
-    if (number >= 0 && number < 10) {
-      bytes.put((byte) ('0' + number));
-    } else {
-      bytes.put(Long.toString(number).getBytes(StandardCharsets.ISO_8859_1));
-    }
+    bytes.put(DecimalText.format(number));
     bytes.put(LINE_END);
   }
 

@@ -29,6 +29,8 @@ public final class RequestReader {
   /** Up to here a request's memory is not worth counting. */
   private static final int FREE_BYTES = 16 << 10;
 
+  private static final byte[] NO_WORD = {};
+
   /** What comes next. */
   private enum Part {
     BEGINNING,
@@ -47,7 +49,7 @@ public final class RequestReader {
   private Part part = Part.BEGINNING;
   private List<Bytes> words = new ArrayList<>();
   private long missing;
-  private byte[] word = {};
+  private byte[] word = NO_WORD;
 
   /** Bytes of the word, or the line, that are there. */
   private int filled;
@@ -74,9 +76,9 @@ public final class RequestReader {
       boolean complete =
           switch (part) {
             case BEGINNING -> begin(in);
-            case COUNT -> count(in.get());
-            case PREFIX -> prefix(in.get());
-            case LENGTH -> length(in.get());
+            case COUNT -> count(in);
+            case PREFIX -> prefix(in);
+            case LENGTH -> length(in);
             case WORD -> word(in);
             case WORD_END -> carriageReturn(in.get());
             case LINE_FEED -> lineFeed(in.get());
@@ -106,8 +108,8 @@ public final class RequestReader {
     return false;
   }
 
-  private boolean count(byte next) throws ProtocolException {
-    if (!count.take(next)) {
+  private boolean count(ByteBuffer in) throws ProtocolException {
+    if (!count.take(in)) {
       return false;
     }
     missing = count.number();
@@ -119,18 +121,19 @@ public final class RequestReader {
     return false;
   }
 
-  private boolean prefix(byte next) throws ProtocolException {
+  private boolean prefix(ByteBuffer in) throws ProtocolException {
+    byte next = in.get();
     if (next != '$') {
       char shown = next > ' ' && next < 127 ? (char) next : '?';
       throw new ProtocolException("expected '$', got '" + shown + "'");
     }
     length.clear();
     part = Part.LENGTH;
-    return false;
+    return length(in);
   }
 
-  private boolean length(byte next) throws ProtocolException {
-    if (!length.take(next)) {
+  private boolean length(ByteBuffer in) throws ProtocolException {
+    if (!length.take(in)) {
       return false;
     }
     long announced = length.number();
@@ -144,8 +147,8 @@ public final class RequestReader {
     } else {
       word = new byte[(int) announced];
     }
-    part = announced > 0 ? Part.WORD : Part.WORD_END;
-    return false;
+    part = Part.WORD;
+    return word(in);
   }
 
   private void admit(long more) {
@@ -161,7 +164,8 @@ public final class RequestReader {
     }
   }
 
-  private boolean word(ByteBuffer in) {
+  /** Goes on to the end of the word's line if that is there, as it nearly always is. */
+  private boolean word(ByteBuffer in) throws ProtocolException {
     if (refusal.isPresent()) {
       int some = (int) Math.min(skipped, in.remaining());
       in.position(in.position() + some);
@@ -173,7 +177,7 @@ public final class RequestReader {
     in.get(word, filled, some);
     filled += some;
     part = filled == word.length ? Part.WORD_END : Part.WORD;
-    return false;
+    return in.remaining() >= 2 && (carriageReturn(in.get()) || lineFeed(in.get()));
   }
 
   private boolean carriageReturn(byte next) throws ProtocolException {
@@ -187,7 +191,7 @@ public final class RequestReader {
     if (refusal.isEmpty()) {
       words.add(Bytes.wrap(word));
     }
-    word = new byte[0];
+    word = NO_WORD;
     missing--;
     part = Part.PREFIX;
     return missing == 0;
@@ -216,7 +220,7 @@ public final class RequestReader {
     List<Bytes> typed = InlineWords.split(word, filled);
     typed.forEach(each -> admit(each.length() + WORD_OVERHEAD));
     words = refusal.isEmpty() ? typed : List.of();
-    word = new byte[0];
+    word = NO_WORD;
     part = Part.BEGINNING;
     return !typed.isEmpty();
   }
