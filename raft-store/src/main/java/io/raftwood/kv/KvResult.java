@@ -236,7 +236,7 @@ public sealed interface KvResult {
       Bytes name, long version, long modRevision, long millisLeft, Optional<Bytes> value) {
     /** Bytes of its name and value, which {@link KvLimits#RANGE_BYTES_MAX} counts. */
     public int bytes() {
-      return name.length() + value.map(Bytes::length).orElse(0);
+      return name.length() + (value.isPresent() ? value.get().length() : 0);
     }
   }
 

@@ -349,8 +349,7 @@ public final class KvResultCodec {
     @Override
     public Bytes range(KvResult.Range result) {
       requirePage(result.records());
-      int bytes = result.records().stream().mapToInt(Ranged::bytes).sum();
-      ByteWriter writer = start(64 + bytes + 32 * result.records().size(), RANGE);
+      ByteWriter writer = start(exactLength(result), RANGE);
       RecordFields.writeOptional(writer, result.last()).varint(result.records().size());
       for (Ranged record : result.records()) {
         RecordFields.writeVersion(writer.sized(record.name()), record.version())
@@ -359,6 +358,20 @@ public final class KvResultCodec {
         RecordFields.writeOptional(writer, record.value());
       }
       return writer.toBytes();
+    }
+
+    /** With a guess the whole page would be copied once more. */
+    private static int exactLength(KvResult.Range page) {
+      int bytes = optionalLength(page.last()) + ByteWriter.varintLength(page.records().size());
+      for (Ranged record : page.records()) {
+        bytes += ByteWriter.sizedLength(record.name()) + Integer.BYTES + Long.BYTES;
+        bytes += ByteWriter.varintLength(record.millisLeft()) + optionalLength(record.value());
+      }
+      return bytes;
+    }
+
+    private static int optionalLength(Optional<Bytes> bytes) {
+      return 1 + (bytes.isPresent() ? ByteWriter.sizedLength(bytes.get()) : 0);
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.StorageCursor;
 import io.raftwood.storage.UseGate;
+import java.util.Arrays;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 
@@ -15,6 +16,10 @@ final class RocksDbCursor implements StorageCursor {
   private final UseGate gate;
   private final boolean backward;
   private final BoundedIterator iterator;
+
+  /** Native code fills an array in half of the time that it needs to make one. */
+  private final byte[] small = new byte[256];
+
   private boolean started;
   private boolean ended;
   private boolean closed;
@@ -66,13 +71,16 @@ final class RocksDbCursor implements StorageCursor {
   @Override
   public Bytes key() {
     demandEntry();
-    return Bytes.wrap(iterator.raw().key());
+    int length = iterator.raw().key(small);
+    return Bytes.wrap(length <= small.length ? Arrays.copyOf(small, length) : iterator.raw().key());
   }
 
   @Override
   public Bytes value() {
     demandEntry();
-    return Bytes.wrap(iterator.raw().value());
+    int length = iterator.raw().value(small);
+    return Bytes.wrap(
+        length <= small.length ? Arrays.copyOf(small, length) : iterator.raw().value());
   }
 
   /** RocksDB would crash the process. */

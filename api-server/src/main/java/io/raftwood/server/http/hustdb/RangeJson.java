@@ -2,6 +2,7 @@ package io.raftwood.server.http.hustdb;
 
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
+import io.raftwood.bytes.DecimalText;
 import io.raftwood.kv.Folders;
 import io.raftwood.kv.KvResult.Ranged;
 import io.raftwood.kv.RangeWalk.Named;
@@ -25,33 +26,40 @@ final class RangeJson {
   private static final byte[] TTL = ascii(",\"ttl\":");
   private static final byte[] CURSOR = ascii("],\"cursor\":");
 
-  /** What a record has beside its name and value, at most. */
-  private static final int ELEMENT_BYTES = 72;
-
   private static final long MILLIS = 1000;
   private static final Base64.Encoder BASE64 = Base64.getEncoder();
 
-  private RangeJson() {}
+  private final ByteWriter json;
+
+  /** Takes each name and value in base64, one after the other. */
+  private byte[] encoded = new byte[256];
+
+  private RangeJson(int capacity) {
+    json = new ByteWriter(capacity);
+  }
 
   /** A page; {@code cursor} is JSON. */
   static Bytes page(List<Named> records, Optional<Folders> folders, String cursor) {
-    int bytes = START.length + CURSOR.length + cursor.length() + 1;
+    // Exact for records that are no folders: else the whole page is copied once more at the end.
+    int bytes = START.length + CURSOR.length + cursor.length() + (records.isEmpty() ? 1 : 0);
     for (Named named : records) {
-      bytes += ELEMENT_BYTES + named.record().bytes() / 3 * 4;
+      bytes += length(named);
     }
-    ByteWriter json = new ByteWriter(bytes).raw(START);
+    RangeJson page = new RangeJson(bytes);
+    page.json.raw(START);
     byte[] start = FIRST;
     for (Named named : records) {
       Bytes name = named.record().name();
+      page.json.raw(start);
+      page.base64(name);
       if (folders.isPresent() && folders.get().of(name).isPresent()) {
-        base64(json.raw(start), name);
-        json.raw(FOLDER);
+        page.json.raw(FOLDER);
       } else {
-        element(json.raw(start), named.record(), named.kind());
+        page.behindName(named.record(), named.kind());
       }
       start = FURTHER;
     }
-    return json.raw(CURSOR).raw(ascii(cursor)).u8('}').toBytes();
+    return page.json.raw(CURSOR).raw(ascii(cursor)).u8('}').toBytes();
   }
 
   /** A number of records; {@code cursor} is JSON. */
@@ -59,30 +67,55 @@ final class RangeJson {
     return Bytes.utf8("{\"count\":" + count + ",\"cursor\":" + cursor + "}");
   }
 
-  private static void element(ByteWriter json, Ranged record, RecordKind kind) {
-    base64(json, record.name());
+  /** Of a record with its comma and its closing brace. */
+  private static int length(Named named) {
+    Ranged record = named.record();
+    int bytes = FURTHER.length + base64Length(record.name()) + VERSION.length + 1;
+    if (record.value().isPresent()) {
+      Bytes value = record.value().get();
+      bytes += VALUE.length + (isPlain(named.kind()) ? value.length() : base64Length(value));
+    }
+    int ttl = record.millisLeft() > 0 ? TTL.length + DecimalText.length(secondsLeft(record)) : 0;
+    return bytes + DecimalText.length(record.version()) + ttl;
+  }
+
+  private void behindName(Ranged record, RecordKind kind) {
     if (record.value().isPresent()) {
       json.raw(VALUE);
-      value(json, record.value().get(), kind);
+      value(record.value().get(), kind);
     }
-    json.raw(VERSION).raw(ascii(Long.toString(record.version())));
+    json.raw(VERSION).raw(DecimalText.format(record.version()));
     if (record.millisLeft() > 0) {
-      long seconds = (record.millisLeft() + MILLIS - 1) / MILLIS;
-      json.raw(TTL).raw(ascii(Long.toString(seconds)));
+      json.raw(TTL).raw(DecimalText.format(secondsLeft(record)));
     }
     json.u8('}');
   }
 
-  private static void value(ByteWriter json, Bytes value, RecordKind kind) {
-    if (kind == RecordKind.SORTED_SET_MEMBER) {
+  private static long secondsLeft(Ranged record) {
+    return (record.millisLeft() + MILLIS - 1) / MILLIS;
+  }
+
+  private static boolean isPlain(RecordKind kind) {
+    return kind == RecordKind.SORTED_SET_MEMBER;
+  }
+
+  private void value(Bytes value, RecordKind kind) {
+    if (isPlain(kind)) {
       json.raw(value);
     } else {
-      base64(json, value);
+      base64(value);
     }
   }
 
-  private static void base64(ByteWriter json, Bytes bytes) {
-    json.raw(BASE64.encode(bytes.unsafeArray()));
+  private void base64(Bytes bytes) {
+    if (encoded.length < base64Length(bytes)) {
+      encoded = new byte[base64Length(bytes)];
+    }
+    json.raw(encoded, BASE64.encode(bytes.unsafeArray(), encoded));
+  }
+
+  private static int base64Length(Bytes bytes) {
+    return (bytes.length() + 2) / 3 * 4;
   }
 
   private static byte[] ascii(String text) {
