@@ -12,7 +12,9 @@ import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteResponse;
 import com.alipay.sofa.jraft.rpc.RpcResponseClosure;
 import com.google.protobuf.Message;
 import io.raftwood.raft.TestFault;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * JRaft 1.4.1 has no way to give a node other rules for reads and elections: this one covers its
@@ -26,6 +28,7 @@ import java.util.Optional;
 public class PatchedNode extends NodeImpl {
   private final LeaderConnection connection = new LeaderConnection(this);
   private final SplitVotes splitVotes;
+  private final Map<PeerId, Long> lastReadIndexes = new ConcurrentHashMap<>();
   private ElectionPace pace;
 
   /** A replica of {@code groupId}, not started yet. */
@@ -95,7 +98,7 @@ public class PatchedNode extends NodeImpl {
     readLock.lock();
     try {
       if (isLeader(false) && !TestFault.READS_BY_NEW_VOTERS.active()) {
-        ReadConfirmation.begin(this, request, done);
+        ReadConfirmation.begin(this, lastReadIndexes, request, done);
       } else {
         super.handleReadIndexRequest(request, done);
       }

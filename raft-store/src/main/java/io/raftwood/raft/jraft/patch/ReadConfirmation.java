@@ -14,7 +14,10 @@ import com.alipay.sofa.jraft.rpc.RpcRequests.ReadIndexResponse;
 import com.alipay.sofa.jraft.rpc.RpcResponseClosure;
 import com.alipay.sofa.jraft.rpc.RpcResponseClosureAdapter;
 import com.alipay.sofa.jraft.storage.LogManager;
-import java.util.Collection;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 
 /**
  * JRaft 1.4.1 asks the wrong voters to confirm a read index: while voters change only the new ones,
@@ -45,9 +48,16 @@ final class ReadConfirmation {
     this.done = done;
   }
 
-  /** Answers {@code request} for {@code leader}, whose lock the caller holds. */
+  /**
+   * Answers {@code request} for {@code leader}, whose lock the caller holds.
+   *
+   * @param lastIndexes the read index that each replica got last; thread-safe
+   */
   static void begin(
-      NodeImpl leader, ReadIndexRequest request, RpcResponseClosure<ReadIndexResponse> done) {
+      NodeImpl leader,
+      Map<PeerId, Long> lastIndexes,
+      ReadIndexRequest request,
+      RpcResponseClosure<ReadIndexResponse> done) {
     long term = TERM.of(leader);
     long index = COMMITTED.of(leader).getLastCommittedIndex();
     if (LOG.of(leader).getTerm(index) != term) {
@@ -55,19 +65,19 @@ final class ReadConfirmation {
       return;
     }
     ConfigurationEntry configuration = CONFIGURATION.of(leader);
+    PeerId self = leader.getServerId();
     PeerId reader = PeerId.parsePeer(request.getServerId());
-    if (!mayAsk(reader, leader.getServerId(), configuration)) {
+    if (!mayAsk(reader, self, configuration)) {
       done.run(
           new Status(RaftError.EPERM, "%s is not in %s", request.getServerId(), configuration));
       return;
     }
-    if (configuration.containsLearner(reader) && !configuration.contains(reader)) {
-      // Voters learn of the newest commit from the heartbeats that confirm the read. A learner
-      // would wait for the next regular one, a tenth of an election timeout.
+    if (!self.equals(reader) && !Objects.equals(lastIndexes.put(reader, index), index)) {
+      // Else it would hear of the newest commit by the next regular heartbeat, and wait for that.
       REPLICATORS.of(leader).sendHeartbeat(reader, new UncountedHeartbeat());
     }
     new ReadConfirmation(term, index, done)
-        .ask(leader.getServerId(), configuration, REPLICATORS.of(leader));
+        .ask(List.of(self, reader), configuration, REPLICATORS.of(leader));
   }
 
   /** Who gets no entries would wait for ever for those before the read index. */
@@ -77,22 +87,29 @@ final class ReadConfirmation {
         || configuration.containsLearner(reader);
   }
 
-  private void ask(PeerId leader, ConfigurationEntry configuration, ReplicatorGroup replicators) {
+  /**
+   * Asks the voters that have not {@code confirmed} yet. The replica that reads has, by asking: it
+   * asks only who leads in its term, so it had not voted in a later one when its read was there.
+   */
+  private void ask(
+      List<PeerId> confirmed, ConfigurationEntry configuration, ReplicatorGroup replicators) {
     ballot.init(
         configuration.getConf(), configuration.isStable() ? null : configuration.getOldConf());
-    ballot.grant(leader);
+    confirmed.forEach(ballot::grant);
     if (ballot.isGranted()) {
       answer(true);
       return;
     }
     // Nearly always stable: no set is made then.
-    Collection<PeerId> voters =
-        configuration.isStable() ? configuration.getConf().getPeers() : configuration.listPeers();
-    awaited = voters.contains(leader) ? voters.size() - 1 : voters.size();
-    for (PeerId voter : voters) {
-      if (!voter.equals(leader)) {
-        replicators.sendHeartbeat(voter, new Heartbeat(voter));
-      }
+    List<PeerId> others =
+        new ArrayList<>(
+            configuration.isStable()
+                ? configuration.getConf().getPeers()
+                : configuration.listPeers());
+    others.removeAll(confirmed);
+    awaited = others.size();
+    for (PeerId voter : others) {
+      replicators.sendHeartbeat(voter, new Heartbeat(voter));
     }
   }
 
@@ -117,12 +134,12 @@ final class ReadConfirmation {
     done.run(Status.OK());
   }
 
-  /** The answer of a learner. */
+  /** The answer of the replica that reads. */
   private static final class UncountedHeartbeat
       extends RpcResponseClosureAdapter<AppendEntriesResponse> {
     @Override
     public void run(Status status) {
-      // A learner confirms nothing.
+      // If it is a voter, its question has counted already.
     }
   }
 

@@ -20,7 +20,7 @@ class ReadConfirmationTest {
     "ade, abc, de, ce",
     "d, abc, '', dbc",
     "bcd, '', b, bd",
-    "bc, '', c, bc",
+    "bc, '', b, bc",
   })
   void aMajorityOfTheNewAndOfTheOldVotersConfirmsARead(
       String voters, String oldVoters, String few, String enough) {
@@ -44,6 +44,25 @@ class ReadConfirmationTest {
     assertThat(leader.confirmsFor('a')).isFalse();
     leader.answers('c', 5, false);
     assertThat(leader.confirmsFor('a')).isTrue();
+  }
+
+  /** In a group of three, the leader and the follower that asks are a majority. */
+  @Test
+  void aVoterConfirmsItsOwnReadByAskingAndIsToldOfEachCommitOnce() {
+    LeaderFixture leader = mended("abc", "");
+    assertThat(leader.confirmsFor('b')).isTrue();
+    assertThat(leader.confirmsFor('b')).isTrue();
+    assertThat(leader.asked).singleElement().matches(peer -> peer.getPort() == 'b');
+    assertThat(leader.confirmsFor('a')).as("the question counts once only").isFalse();
+  }
+
+  @Test
+  void theVoterThatAsksCountsOnceAndOnlyWhereItVotes() {
+    assertThat(mended("abcde", "").followedBy("b").confirmsFor('b')).isFalse();
+    assertThat(mended("abcde", "").followedBy("c").confirmsFor('b')).isTrue();
+    assertThat(mended("abd", "abc").followedBy("d").confirmsFor('d')).isFalse();
+    assertThat(mended("abd", "abc").followedBy("c").confirmsFor('c')).isFalse();
+    assertThat(mended("abd", "abc").confirmsFor('b')).isTrue();
   }
 
   /** Else it would wait for the next regular heartbeat before it knows of the newest commit. */
