@@ -152,10 +152,7 @@ public final class CompareCommand implements Callable<Integer> {
         }
       }
       if (!byRedis && otherBuild.isEmpty()) {
-        peers.add(FloorPeer.start());
-      }
-      if (!byRedis && otherBuild.isEmpty() && !toLeader) {
-        peers.add(FloorPeer.start(3));
+        addFloors(peers);
       }
       peers.forEach(peer -> notes.add(peer.name() + ": " + peer.durability()));
       notes.addAll(absent);
@@ -181,6 +178,13 @@ public final class CompareCommand implements Callable<Integer> {
       for (Peer peer : peers) {
         peer.close();
       }
+    }
+  }
+
+  private void addFloors(List<Peer> peers) throws IOException {
+    peers.add(FloorPeer.start());
+    if (!toLeader) {
+      peers.add(FloorPeer.start(3));
     }
   }
 

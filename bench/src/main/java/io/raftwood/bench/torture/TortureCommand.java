@@ -232,7 +232,7 @@ public final class TortureCommand implements Callable<Integer> {
           names,
           kinds(),
           Duration.ofSeconds(seconds),
-          Duration.ofSeconds(restSeconds),
+          rest(),
           diskOptions.cuts,
           diskOptions.writes,
           nodes(one),
@@ -255,15 +255,19 @@ public final class TortureCommand implements Callable<Integer> {
         || seconds < 1) {
       throw new IllegalArgumentException("--nodes, --groups or --duration is out of range");
     }
-    if (restSeconds < 0 || restSeconds >= seconds) {
-      throw new IllegalArgumentException("--rest is 0 or more, and less than --duration");
-    }
     if (diskOptions.cuts < 0 || diskOptions.cuts > 10_000 || diskOptions.writes < 1) {
       throw new IllegalArgumentException("--power-cuts or --writes is out of range");
     }
     if (diskOptions.cuts > 0 && !faults.isEmpty()) {
       throw new IllegalArgumentException("--power-cuts: no --fault beside it");
     }
+  }
+
+  private Duration rest() {
+    if (restSeconds < 0 || restSeconds >= seconds) {
+      throw new IllegalArgumentException("--rest is 0 or more, and less than --duration");
+    }
+    return Duration.ofSeconds(restSeconds);
   }
 
   private List<String> workloadNames() {

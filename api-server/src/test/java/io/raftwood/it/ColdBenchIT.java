@@ -1,0 +1,52 @@
+package io.raftwood.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.raftwood.bench.process.ServerProcess;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code bench cold} with real nodes; what it measures is not judged. */
+class ColdBenchIT {
+  private static final Duration LIMIT = Duration.ofMinutes(5);
+
+  @TempDir Path directory;
+
+  @Test
+  void eachSecondAfterAStartHasARow() throws Exception {
+    assertThat(run("--cold", "--without-etcd", "--duration=2s"))
+        .containsPattern("raftwood +1 +\\d+ +\\d+ +\\d+  ready after \\d+ s")
+        .containsPattern("raftwood +all +[1-9]");
+  }
+
+  @Test
+  void eachNodeIsRestartedInItsTurn() throws Exception {
+    assertThat(run("cold", "--restart", "--duration=1s", "-o", "json"))
+        .containsSubsequence("seconds_us", "n1 stops", "n1 is ready", "n2 stops", "n3 is ready");
+  }
+
+  private String run(String... options) throws Exception {
+    List<String> words = new ArrayList<>(List.of("bench"));
+    words.addAll(List.of(options));
+    words.addAll(List.of("--rate=100", "--directory=" + directory));
+    Map<String, String> quickNodes =
+        Map.of(
+            PackagedProgram.WARM_UP, "0s", "RAFTWOOD_SERVER_FLAGS", PackagedProgram.QUICK_COMPILER);
+    Path out = directory.resolve("out");
+    ServerProcess bench =
+        PackagedProgram.start(List.of(PackagedProgram.QUICK_COMPILER), out, quickNodes, words);
+    try {
+      int exitCode = bench.awaitExit(LIMIT);
+      assertThat(exitCode).as(Files.readString(out)).isZero();
+      return Files.readString(out);
+    } finally {
+      bench.terminate();
+    }
+  }
+}
