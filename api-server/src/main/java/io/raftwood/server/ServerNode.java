@@ -322,7 +322,7 @@ public final class ServerNode implements AutoCloseable {
         group -> replicas.replica(group).map(JRaftGroup::status),
         new Readiness.Meta(
             membership::startRecorded,
-            () -> !config.auth().enabled() || membership.meta().users().areRead()),
+            () -> !config.auth().enabled() || membership.meta().users().confirmed()),
         new Readiness.Cache(cache.takesPart(), cache::awaited),
         NodeTls.checks(config));
   }

@@ -47,12 +47,30 @@ class UsersIT {
       for (int i = 0; i < cluster.size(); i++) {
         cluster.kill(i);
       }
+      aloneANodeTakesNobodyForAStranger(cluster, http);
       cluster.startAll();
       awaitEverywhere(cluster, http, ALICE, 200);
       awaitEverywhere(cluster, http, NEW_BOB, 200);
       awaitEverywhere(cluster, http, BOB, 401);
       nothingIsLogged(cluster);
     }
+  }
+
+  /** A crash takes the newest rows with it, and without a majority the log cannot tell them. */
+  private static void aloneANodeTakesNobodyForAStranger(ProcessCluster cluster, PlainHttp http)
+      throws IOException, InterruptedException {
+    cluster.launch(0);
+    Await.until(
+        "the node's replicas run",
+        LIMIT,
+        () -> http.ask(0, "GET", "/readyz?verbose", "", "").text().contains(", applied "),
+        cluster::logs);
+    for (int i = 0; i < 20; i++) {
+      assertThat(http.status(0, "GET", "/whoami", NEW_BOB, "")).isIn(200, 503);
+      assertThat(http.status(0, "GET", "/admin/users", "", "")).isIn(401, 503);
+      Await.pause(Duration.ofMillis(100).toNanos());
+    }
+    cluster.kill(0);
   }
 
   private static int put(PlainHttp http, int node, String as, String query, String password)

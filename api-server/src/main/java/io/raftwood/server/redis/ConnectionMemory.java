@@ -34,7 +34,7 @@ final class ConnectionMemory implements RequestMemory {
   public Optional<RedisReply.Error> take(long bytes, long whole) {
     boolean modest = whole <= STRANGER_BYTES_MAX && budget.isMostlyFree();
     if (!modest && !user.isAdmitted()) {
-      return Optional.of(Refusals.UNKNOWN_USER);
+      return Optional.of(Refusals.stranger(user));
     }
     if (whole > requestBytesMax) {
       return Optional.of(

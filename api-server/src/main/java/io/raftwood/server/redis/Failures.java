@@ -17,8 +17,7 @@ final class Failures {
     return switch (failure.outcome()) {
       case OVERLOADED ->
           new RedisReply.Error("TRYAGAIN", "overloaded, nothing was done: " + detail);
-      case NOT_READY ->
-          new RedisReply.Error("TRYAGAIN", "the node is not ready yet, nothing was done");
+      case NOT_READY -> Refusals.NOT_READY;
       case NO_QUORUM ->
           new RedisReply.Error("CLUSTERDOWN", "no leader answers, nothing was done: " + detail);
       case DISK_FULL -> new RedisReply.Error("OOM", "disk full, nothing was done: " + detail);

@@ -110,7 +110,8 @@ final class LoginCommands {
 
   private static Reply greet(Session session, Greeting greeting) {
     if (!session.user().isAdmitted()) {
-      return out -> out.reply(HELLO_FIRST);
+      RedisReply.Error refusal = session.user().isUndecided() ? Refusals.NOT_READY : HELLO_FIRST;
+      return out -> out.reply(refusal);
     }
     greeting.name().ifPresent(session::call);
     session.speak(greeting.version());

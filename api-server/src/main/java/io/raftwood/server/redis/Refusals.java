@@ -8,15 +8,24 @@ import io.raftwood.server.http.access.ConnectionUser;
 /** Who may call what. Pure functions. */
 final class Refusals {
   /** What is said to whom nobody knows. */
-  static final RedisReply.Error UNKNOWN_USER =
+  private static final RedisReply.Error UNKNOWN_USER =
       new RedisReply.Error("NOAUTH", "Authentication required.");
 
+  /** What a node says that has just started. */
+  static final RedisReply.Error NOT_READY =
+      new RedisReply.Error("TRYAGAIN", "the node is not ready yet, nothing was done");
+
   private Refusals() {}
+
+  /** What is said to {@code user}, who is not admitted. */
+  static RedisReply.Error stranger(ConnectionUser user) {
+    return user.isUndecided() ? NOT_READY : UNKNOWN_USER;
+  }
 
   /** Throws unless {@code user} is known, or need not be. */
   static void requireKnown(ConnectionUser user) {
     if (!user.isAdmitted()) {
-      throw new RedisSyntaxException(UNKNOWN_USER);
+      throw new RedisSyntaxException(stranger(user));
     }
   }
 

@@ -175,6 +175,26 @@ class AccessEndpointsTest {
   }
 
   @Test
+  void usersThatACrashMayHaveSetBackAdmitButDoNotRefuse() throws IOException {
+    user("root", "pr", Role.values());
+    user("a", "pa", Role.READ);
+    server.admin.meta().keepUsersUnconfirmed();
+    user("b", "pb", Role.READ);
+    assertThat(ask("GET", "/get?key=k", "a:pa").status()).isEqualTo(404);
+    assertThat(ask("GET", "/get?key=k", "b:pb").header("Error")).isEqualTo("not-ready");
+    assertThat(ask("GET", "/get?key=k", "a:newer").header("Error")).isEqualTo("not-ready");
+    assertThat(ask("GET", "/put?key=k&val=v", "a:pa").header("Error")).isEqualTo("not-ready");
+    assertUnauthorized(server.ask("GET", "/get?key=k"), "no password");
+  }
+
+  @Test
+  void theListIsNotEmptyWhileThereMayBeUsers() throws IOException {
+    server.admin.meta().keepUsersUnconfirmed();
+    user("a", "pa", Role.values());
+    assertThat(server.ask("GET", "/admin/users").header("Error")).isEqualTo("not-ready");
+  }
+
+  @Test
   void usersAreChangedByAdmins() throws IOException {
     user("a", "pa", Role.values());
     assertThat(put("name=b&roles=read,write", "pb")).isEqualTo("200");

@@ -26,7 +26,7 @@ final class FakeMeta {
 
   private final SortedMapView store = new SortedMapView();
   private final ClusterMachine machine = new ClusterMachine();
-  private boolean usersKnown = true;
+  private Optional<Users> usersHere = Optional.empty();
   private long revision;
   private long clockMillis = START_MILLIS;
   private Optional<RuntimeException> failure = Optional.empty();
@@ -77,12 +77,17 @@ final class FakeMeta {
 
   /** From now on this node knows of no users, as just after its start. */
   synchronized void forgetUsersHere() {
-    usersKnown = false;
+    usersHere = Optional.of(Users.UNREAD);
+  }
+
+  /** From now on this node has the present users only, as after a crash without a majority. */
+  synchronized void keepUsersUnconfirmed() {
+    usersHere = Optional.of(storedUsers().unconfirmed());
   }
 
   /** As this node knows them. */
   synchronized Users users() {
-    return usersKnown ? storedUsers() : Users.UNREAD;
+    return usersHere.orElseGet(this::storedUsers);
   }
 
   /** As the meta group has them. */

@@ -121,6 +121,11 @@ public final class TestServer implements AutoCloseable {
         .join();
   }
 
+  /** From now on the node has the present users only, as after a crash without a majority. */
+  public void keepUsersUnconfirmed() {
+    admin.meta().keepUsersUnconfirmed();
+  }
+
   /** What ports of other protocols share. */
   public SharedEdge shared() {
     return endpoint.shared();

@@ -147,6 +147,18 @@ class RedisAccessTest {
   }
 
   @Test
+  void nobodyIsAStrangerWhileTheUsersAreNotConfirmed() throws IOException {
+    server.http.keepUsersUnconfirmed();
+    server.http.user("bert", "pb", Role.READ);
+    try (RespClient client = new RespClient(encrypted(TestCertificates.client("bert")))) {
+      assertThat(client.ask("GET", "k")).startsWith("-TRYAGAIN ");
+      assertThat(client.ask("HELLO", "3")).startsWith("-TRYAGAIN ");
+      assertThat(client.ask("AUTH", "bert", "pb")).startsWith("-TRYAGAIN ");
+      assertThat(client.ask("AUTH", "anna", "pa")).isEqualTo("+OK\r\n");
+    }
+  }
+
+  @Test
   void whoSpeaksInTheClearToThePortForTlsIsTold() throws IOException {
     Socket plain = new Socket(InetAddress.getLoopbackAddress(), server.encryptedPort());
     try (RespClient client = new RespClient(plain)) {

@@ -14,13 +14,15 @@ import java.util.Optional;
  *
  * @param version the meta group's revision of the last change; 0 = never changed
  * @param list in name order
+ * @param confirmed false from a node's start until it has caught up with a majority: a crash may
+ *     have taken the newest rows, so whoever is missing may be a user all the same. Not stored
  */
-public record Users(long version, List<UserRecord> list) {
+public record Users(long version, List<UserRecord> list, boolean confirmed) {
   /** Nobody yet. */
   public static final Users NONE = new Users(0, List.of());
 
   /** What a node knows before it has read them. */
-  public static final Users UNREAD = new Users(-1, List.of());
+  public static final Users UNREAD = new Users(-1, List.of(), false);
 
   /** The most users. */
   public static final int COUNT_MAX = 1_000;
@@ -32,9 +34,20 @@ public record Users(long version, List<UserRecord> list) {
     list = List.copyOf(list);
   }
 
-  /** Whether a node has read them: else whoever is missing here may be a user all the same. */
-  public boolean areRead() {
-    return version >= 0;
+  /** Confirmed ones. */
+  public Users(long version, List<UserRecord> list) {
+    this(version, list, true);
+  }
+
+  /** The same, as a node has found them on its disk. */
+  public Users unconfirmed() {
+    return new Users(version, list, false);
+  }
+
+  /** The newer of these and {@code other}; confirmed if either is. */
+  public Users orNewer(Users other) {
+    Users newer = other.version > version ? other : this;
+    return new Users(newer.version, newer.list, confirmed || other.confirmed);
   }
 
   /** The user called {@code name}. */

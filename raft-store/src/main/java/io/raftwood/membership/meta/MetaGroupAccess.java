@@ -5,7 +5,6 @@ import io.raftwood.cluster.command.ClusterCommand;
 import io.raftwood.cluster.command.ClusterResult;
 import io.raftwood.cluster.machine.ClusterMachine;
 import io.raftwood.cluster.user.Users;
-import io.raftwood.raft.Answer;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.RaftGroup;
 import io.raftwood.raft.ReadConsistency;
@@ -18,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
@@ -26,7 +26,7 @@ import java.util.function.Supplier;
  * the leader is, and knows the users by this node's own replica. Thread-safe; nothing blocks.
  */
 public final class MetaGroupAccess {
-  private static final Duration LOCAL_READ = Duration.ofSeconds(3);
+  private static final Duration READ_TIME = Duration.ofSeconds(3);
   private static final long PAUSE_MILLIS = 50;
   private static final int KEY_BYTES = 16;
 
@@ -37,6 +37,7 @@ public final class MetaGroupAccess {
   private final ScheduledExecutorService scheduler;
   private final SecureRandom random = new SecureRandom();
   private final AtomicReference<Users> users = new AtomicReference<>(Users.UNREAD);
+  private final AtomicBoolean confirming = new AtomicBoolean();
   private volatile Bytes lastUsers = Bytes.EMPTY;
 
   /**
@@ -67,7 +68,11 @@ public final class MetaGroupAccess {
 
   /** Reads the users anew; about every 500 ms, and when the replica has applied. */
   public void tick() {
-    read(ReadConsistency.LOCAL, Deadline.after(LOCAL_READ));
+    read(ReadConsistency.LOCAL, Deadline.after(READ_TIME));
+    if (!users.get().confirmed() && confirming.compareAndSet(false, true)) {
+      read(ReadConsistency.LINEARIZABLE, Deadline.after(READ_TIME))
+          .whenComplete((done, failure) -> confirming.set(false));
+    }
   }
 
   /**
@@ -120,15 +125,13 @@ public final class MetaGroupAccess {
     return replica
         .get()
         .query(ClusterMachine.usersQuery(), consistency, deadline, Runnable::run)
-        .thenAccept(this::take);
+        .thenAccept(answer -> take(answer.result(), consistency == ReadConsistency.LINEARIZABLE));
   }
 
-  private void take(Answer answer) {
-    Bytes encoded = answer.result();
-    if (!users.get().areRead() || !encoded.equals(lastUsers)) {
+  private void take(Bytes encoded, boolean confirmed) {
+    if (!users.get().confirmed() || !encoded.equals(lastUsers)) {
       Users found = Users.decode(encoded);
-      users.accumulateAndGet(
-          found, (present, offered) -> offered.version() > present.version() ? offered : present);
+      users.accumulateAndGet(confirmed ? found : found.unconfirmed(), Users::orNewer);
       lastUsers = encoded;
     }
   }

@@ -60,23 +60,15 @@ public final class AccessControl {
       return ADMITTED;
     }
     String header = exchange.getRequestHeaders().getFirst(Headers.AUTHORIZATION);
+    Users now = users.get();
     if (header == null) {
-      Optional<ClientCertificate> shown = ClientCertificate.of(exchange);
-      if (shown.isPresent()) {
-        Users now = users.get();
-        // A certificate that stands for no known user admits to nothing that is open to nobody.
-        return now.areRead()
-            ? verdict(needed, shown.get().userAt(Instant.now()).flatMap(now::find))
-            : NOT_READY;
-      }
-      boolean first = needed == Access.FIRST_USER && users.get().list().isEmpty();
-      return first && fromThisMachine(exchange) ? ADMITTED : UNAUTHORIZED;
+      return withoutPassword(needed, exchange, now);
     }
     CompletableFuture<Optional<UserRecord>> user =
         check.user(header, ClientNetwork.of(exchange.getSourceAddress()));
     return user.isDone() && !user.isCompletedExceptionally()
-        ? verdict(needed, user.join())
-        : user.thenApply(found -> verdict(needed, found).join())
+        ? verdict(needed, user.join(), now)
+        : user.thenApply(found -> verdict(needed, found, now).join())
             .exceptionally(failure -> ErrorMapper.reply(failure, id));
   }
 
@@ -89,14 +81,28 @@ public final class AccessControl {
     return new ConnectionUser(on, users, check, ClientNetwork.of(client), session);
   }
 
-  private static CompletableFuture<Reply> verdict(Access needed, Optional<UserRecord> user) {
-    if (user.isEmpty()) {
-      return UNAUTHORIZED;
+  private static CompletableFuture<Reply> withoutPassword(
+      Access needed, HttpServerExchange exchange, Users now) {
+    Optional<ClientCertificate> shown = ClientCertificate.of(exchange);
+    if (shown.isPresent()) {
+      // A certificate that stands for no known user admits to nothing that is open to nobody.
+      return verdict(needed, shown.get().userAt(Instant.now()).flatMap(now::find), now);
     }
+    // The meta group refuses a first user if it has one that this node does not know.
+    boolean first = needed == Access.FIRST_USER && now.list().isEmpty();
+    return first && fromThisMachine(exchange) ? ADMITTED : UNAUTHORIZED;
+  }
+
+  private static CompletableFuture<Reply> verdict(
+      Access needed, Optional<UserRecord> user, Users now) {
     Optional<Role> role = needed.role();
-    return role.isEmpty() || user.get().may(role.get())
-        ? ADMITTED
-        : done(Reply.of(Outcome.FORBIDDEN, role.get().token()));
+    if (user.isPresent() && (role.isEmpty() || user.get().may(role.get()))) {
+      return ADMITTED;
+    }
+    if (!now.confirmed()) {
+      return NOT_READY;
+    }
+    return user.isEmpty() ? UNAUTHORIZED : done(Reply.of(Outcome.FORBIDDEN, role.get().token()));
   }
 
   /** Who calls, of a request that was admitted; empty if nobody was asked for a name. */

@@ -60,6 +60,11 @@ public final class ConnectionUser {
     return !asked || current().isPresent();
   }
 
+  /** Whether the client has shown a certificate that this node cannot judge yet. */
+  public boolean isUndecided() {
+    return !isAdmitted() && !users.get().confirmed() && certificate().isPresent();
+  }
+
   /**
    * Whom {@code name} and {@code password} stand for; nobody if they are wrong. {@link #become}
    * makes it this connection's user. Fails as {@link CredentialCheck#user(String, Bytes)}.

@@ -92,13 +92,25 @@ public final class CredentialCheck {
   /**
    * The user that {@code header} of {@code client} names, if the password is right. Complete on
    * return if it was right before. Fails with {@link io.raftwood.raft.failure.OverloadedException},
-   * or {@link RequestRefusedException} when too many were wrong or the users are not read yet.
+   * or {@link RequestRefusedException} when too many were wrong, or when it is none of users that
+   * are not {@linkplain Users#confirmed confirmed}.
    */
   CompletableFuture<Optional<UserRecord>> user(String header, Bytes client) {
     Users now = users.get();
-    if (!now.areRead()) {
-      return CompletableFuture.failedFuture(new RequestRefusedException(Outcome.NOT_READY, ""));
+    if (now.confirmed()) {
+      return among(now, header, client);
     }
+    CompletableFuture<Optional<UserRecord>> found =
+        now.list().isEmpty() ? NOBODY : among(now, header, client);
+    return found.thenCompose(
+        user ->
+            user.isPresent()
+                ? CompletableFuture.completedFuture(user)
+                : CompletableFuture.failedFuture(
+                    new RequestRefusedException(Outcome.NOT_READY, "")));
+  }
+
+  private CompletableFuture<Optional<UserRecord>> among(Users now, String header, Bytes client) {
     Bytes digest = digest(header);
     Verified known = remembered.get(digest);
     if (known != null && known.usersVersion() == now.version()) {

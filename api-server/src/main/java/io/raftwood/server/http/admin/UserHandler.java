@@ -11,6 +11,7 @@ import io.raftwood.cluster.command.ClusterResult.UserRefusal;
 import io.raftwood.cluster.user.PasswordHash;
 import io.raftwood.cluster.user.Role;
 import io.raftwood.cluster.user.UserRecord;
+import io.raftwood.cluster.user.Users;
 import io.raftwood.server.http.access.PasswordWork;
 import io.raftwood.server.http.call.Access;
 import io.raftwood.server.http.call.Call;
@@ -59,8 +60,11 @@ public final class UserHandler {
   }
 
   private Reply list() {
-    List<Map<String, Object>> users =
-        admin.users().list().stream().map(UserHandler::shown).toList();
+    Users known = admin.users();
+    if (settings.authentication() && known.list().isEmpty() && !known.confirmed()) {
+      return Reply.of(Outcome.NOT_READY);
+    }
+    List<Map<String, Object>> users = known.list().stream().map(UserHandler::shown).toList();
     byte[] text = JSON.toJSONBytes(users, JSONWriter.Feature.PrettyFormat);
     return Reply.body(Outcome.OK, Bytes.wrap(text).concat(Bytes.utf8("\n")), JSON_TYPE);
   }
