@@ -53,10 +53,7 @@ class CallQueueTest {
       }
       long taken = 0;
       while (!queue.isIdle()) {
-        queue.run();
-        while (!tasks.isEmpty()) {
-          tasks.remove().run();
-        }
+        turn(queue);
         assertThat(replies.length()).isLessThan(2 * VALUE_BYTES);
         taken += replies.length();
         takeReplies();
@@ -97,10 +94,7 @@ class CallQueueTest {
       }
       Taker taker = new Taker();
       while (!queue.isIdle()) {
-        queue.run();
-        while (!tasks.isEmpty()) {
-          tasks.remove().run();
-        }
+        turn(queue);
         taker.room = Math.max(0, replies.length() - 3);
         replies.writeTo(taker);
         queue.untaken().count();
@@ -129,12 +123,7 @@ class CallQueueTest {
       for (String key : List.of("first", "a", "long", "b", "c")) {
         queue.add(request("GET", key), 0);
       }
-      while (!queue.isIdle()) {
-        queue.run();
-        while (!tasks.isEmpty()) {
-          tasks.remove().run();
-        }
-      }
+      runUntilIdle(queue);
       Taker taker = new Taker();
       replies.writeTo(taker);
       assertThat(taker.text).hasToString(":1\r\n:2\r\n:5\r\n:6\r\n:7\r\n");
@@ -168,12 +157,7 @@ class CallQueueTest {
       for (String call : List.of("GET a", "GET b", "GET c", "SET far 1", "GET far", "GET d")) {
         queue.add(request(call.split(" ")), 0);
       }
-      while (!queue.isIdle()) {
-        queue.run();
-        while (!tasks.isEmpty()) {
-          tasks.remove().run();
-        }
-      }
+      runUntilIdle(queue);
       Taker taker = new Taker();
       replies.writeTo(taker);
       assertThat(taker.text).hasToString("+a\r\n+b\r\n+c\r\n+OK\r\n$1\r\n1\r\n+d\r\n");
@@ -199,6 +183,19 @@ class CallQueueTest {
       queue.run();
       assertThat(replies.length()).as("OK").isEqualTo(5);
       assertThat(session.transaction().hasChanged()).isTrue();
+    }
+  }
+
+  private void runUntilIdle(CallQueue queue) {
+    while (!queue.isIdle()) {
+      turn(queue);
+    }
+  }
+
+  private void turn(CallQueue queue) {
+    queue.run();
+    while (!tasks.isEmpty()) {
+      tasks.remove().run();
     }
   }
 
