@@ -3,6 +3,7 @@ package io.raftwood.cli;
 import com.alibaba.fastjson2.JSONException;
 import io.raftwood.bench.compare.ColdCommand;
 import io.raftwood.bench.compare.CompareCommand;
+import io.raftwood.bench.compare.TlsServers;
 import io.raftwood.bench.compare.WatchCommand;
 import io.raftwood.bench.load.LoadCommand;
 import io.raftwood.bench.scale.ScaleCommand;
@@ -162,7 +163,7 @@ public final class RaftwoodMain implements Runnable {
       case "import" -> ImportCommand.line(streams, context.environment());
       case "bench" ->
           new CommandLine(new LoadCommand(Encryption::contextOf))
-              .addSubcommand(new CompareCommand())
+              .addSubcommand(new CompareCommand(tlsServers()))
               .addSubcommand(new ColdCommand())
               .addSubcommand(new ScaleCommand())
               .addSubcommand(new WatchCommand());
@@ -173,6 +174,10 @@ public final class RaftwoodMain implements Runnable {
   /** {@code kv} with those below it. */
   static LazySubcommands kv(CliContext context) {
     return KvCli.with(context.streams()).with("shell", words -> new KvShellCommand(context));
+  }
+
+  private TlsServers tlsServers() {
+    return new TlsServers(arguments -> process(List.of(), arguments), Encryption::contextOf);
   }
 
   private List<String> process(List<String> jvmFlags, List<String> arguments) {

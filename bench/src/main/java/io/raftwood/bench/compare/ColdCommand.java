@@ -126,7 +126,7 @@ public final class ColdCommand implements Callable<Integer> {
       }
     } else if (!alone) {
       progress.accept("");
-      spec.commandLine().getErr().println("etcd is absent (Debian: apt-get install etcd-server)");
+      spec.commandLine().getErr().println(Software.etcd.absence());
     }
     return turns;
   }

@@ -4,7 +4,6 @@ import io.raftwood.bench.load.DurationConverter;
 import io.raftwood.bench.load.ProgressLine;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -36,6 +35,8 @@ import picocli.CommandLine.TypeConversionException;
     },
     sortOptions = false)
 public final class CompareCommand implements Callable<Integer> {
+  private final TlsServers tlsServers;
+
   @Spec private CommandSpec spec;
 
   @Option(
@@ -52,18 +53,13 @@ public final class CompareCommand implements Callable<Integer> {
   @Option(
       names = "--peers",
       split = ",",
-      description =
-          "of etcd, zookeeper, redis (or Valkey), nats (default: all; with --other-build none)")
+      description = {
+        "of etcd, zookeeper, redis (or Valkey), nats",
+        "(default: all; with --other-build, --tls or --also-leader none)"
+      })
   private List<Software> software = new ArrayList<>();
 
-  @Option(names = "--redis", description = "ask Raftwood by its port for Redis instead of HTTP")
-  private boolean byRedis;
-
-  @Option(
-      names = "--other-build",
-      paramLabel = "LAUNCHER",
-      description = "the 'raftwood' of another checkout or installation: it takes part, by HTTP")
-  private Optional<Path> otherBuild;
+  @Mixin private RaftwoodOptions raftwood;
 
   @Option(
       names = "--connections",
@@ -109,6 +105,11 @@ public final class CompareCommand implements Callable<Integer> {
 
   @Mixin private ReportOptions output;
 
+  /** Starts nodes with TLS by {@code tlsServers}. */
+  public CompareCommand(TlsServers tlsServers) {
+    this.tlsServers = tlsServers;
+  }
+
   @Override
   public Integer call() throws InterruptedException {
     checkOptions();
@@ -137,21 +138,17 @@ public final class CompareCommand implements Callable<Integer> {
     List<String> absent = new ArrayList<>();
     Consumer<String> progress = ProgressLine.on(spec.commandLine().getErr());
     try {
-      peers.add(
-          byRedis ? RaftwoodPeer.startForRedis(directory) : RaftwoodPeer.start(directory, 3, 1));
-      if (otherBuild.isPresent()) {
-        peers.add(RaftwoodPeer.startOtherBuild(otherBuild.get(), directory));
-      }
+      raftwood.start(directory, tlsServers, peers);
       for (Software one : chosenSoftware()) {
         Optional<Path> program = one.installed();
         if (program.isPresent()) {
           progress.accept("starting " + one);
           peers.addAll(one.start(program.get(), directory));
         } else {
-          absent.add(one + ": absent (Debian: apt-get install " + one.debianPackage() + ")");
+          absent.add(one.absence());
         }
       }
-      if (!byRedis && otherBuild.isEmpty()) {
+      if (raftwood.hasFloors()) {
         addFloors(peers);
       }
       peers.forEach(peer -> notes.add(peer.name() + ": " + peer.durability()));
@@ -182,27 +179,25 @@ public final class CompareCommand implements Callable<Integer> {
   }
 
   private void addFloors(List<Peer> peers) throws IOException {
-    peers.add(FloorPeer.start());
+    // Without plain gets they stand beside the other ones.
+    ComparedWorkload reads =
+        workloads.contains(ComparedWorkload.GET_PLAIN)
+            ? ComparedWorkload.GET_PLAIN
+            : ComparedWorkload.GET_LINEARIZABLE;
+    peers.add(FloorPeer.start(1, reads));
     if (!toLeader) {
-      peers.add(FloorPeer.start(3));
+      peers.add(FloorPeer.start(3, reads));
     }
   }
 
   private List<Software> chosenSoftware() {
-    return software.isEmpty() && otherBuild.isEmpty() ? List.of(Software.values()) : software;
+    return software.isEmpty() && !raftwood.isBesideItself() ? List.of(Software.values()) : software;
   }
 
   private void checkOptions() {
-    for (ComparedWorkload workload : workloads) {
-      if (workload.calls() > 1 && !byRedis) {
-        throw new ParameterException(spec.commandLine(), workload.word() + " needs --redis");
-      }
-    }
-    if (otherBuild
-        .filter(file -> Files.isDirectory(file) || !Files.isExecutable(file))
-        .isPresent()) {
-      throw new ParameterException(
-          spec.commandLine(), "--other-build: " + otherBuild.get() + " is no program");
+    Optional<String> objection = raftwood.objection(workloads, toLeader);
+    if (objection.isPresent()) {
+      throw new ParameterException(spec.commandLine(), objection.get());
     }
   }
 

@@ -26,7 +26,7 @@ record CompareReport(
     lines.add(
         String.format(
             Locale.ROOT,
-            "%-17s %-14s %5s %18s %26s %9s %9s %7s",
+            "%-17s %-15s %5s %18s %26s %9s %9s %7s",
             "WORKLOAD",
             "SERVER",
             "CONNS",
@@ -45,7 +45,7 @@ record CompareReport(
   private static String row(CompareRun.Cell cell, List<LoadReport> rounds) {
     return String.format(
         Locale.ROOT,
-        "%-17s %-14s %5d %18s %26s %9.0f %9.0f %7d",
+        "%-17s %-15s %5d %18s %26s %9.0f %9.0f %7d",
         cell.workload().word(),
         cell.peer(),
         cell.connections(),

@@ -122,7 +122,7 @@ final class CompareRun {
     Duration warmUp =
         first && peer.compilesItself() ? settings.warmUp() : settings.duration().dividedBy(4);
     return new LoadPlan(
-        settings.toLeader() ? peer.leader() : peer.endpoints(),
+        peer.asked(settings.toLeader()),
         cell.connections(),
         1,
         1,

@@ -15,17 +15,20 @@ import java.util.Optional;
  */
 final class FloorPeer implements Peer {
   private final List<FloorProcess> servers = new ArrayList<>();
+  private final ComparedWorkload beside;
 
-  private FloorPeer() {}
+  private FloorPeer(ComparedWorkload beside) {
+    this.beside = beside;
+  }
 
   /** Starts one process. */
   static FloorPeer start() throws IOException {
-    return start(1);
+    return start(1, ComparedWorkload.GET_PLAIN);
   }
 
-  /** Starts so many. */
-  static FloorPeer start(int processes) throws IOException {
-    FloorPeer peer = new FloorPeer();
+  /** Starts so many, which have their turns in the rounds of the reads {@code beside}. */
+  static FloorPeer start(int processes, ComparedWorkload beside) throws IOException {
+    FloorPeer peer = new FloorPeer(beside);
     try {
       while (peer.servers.size() < processes) {
         peer.servers.add(FloorProcess.start());
@@ -72,7 +75,7 @@ final class FloorPeer implements Peer {
 
   @Override
   public boolean offers(ComparedWorkload workload) {
-    return workload == ComparedWorkload.GET_PLAIN;
+    return workload == beside;
   }
 
   @Override

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A peer that runs from installed programs.
+ * A peer whose servers are children of this program.
  *
  * @param consistencies for each workload that is offered what its reads ask for
  * @param servers ended with this; two peers may share them
@@ -28,7 +28,7 @@ record InstalledPeer(
 
   @Override
   public boolean compilesItself() {
-    return dialect == Dialect.ZOOKEEPER;
+    return dialect == Dialect.ZOOKEEPER || dialect == Dialect.HUSTDB;
   }
 
   @Override

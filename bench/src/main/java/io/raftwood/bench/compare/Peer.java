@@ -23,6 +23,11 @@ interface Peer extends AutoCloseable {
     return Leadership.endpoints(this);
   }
 
+  /** Where the connections of a turn go. */
+  default List<InetSocketAddress> asked(boolean toLeader) throws IOException {
+    return toLeader ? leader() : endpoints();
+  }
+
   /** Its processes, for their CPU time. */
   ServerProcesses processes();
 

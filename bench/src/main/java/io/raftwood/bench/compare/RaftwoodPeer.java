@@ -5,7 +5,6 @@ import io.raftwood.bench.wire.Dialect;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -83,11 +82,7 @@ public final class RaftwoodPeer implements Peer {
     command.add("dev");
     command.addAll(arguments);
     command.addAll(List.of("--data", data.toString()));
-    Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    if (process.waitFor() != 0) {
-      throw new IOException("raftwood dev: " + output.strip());
-    }
+    ServerGroup.run("raftwood dev", command);
   }
 
   /** Stops a node in order; they count from 1. */

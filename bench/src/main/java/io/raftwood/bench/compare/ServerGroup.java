@@ -3,6 +3,7 @@ package io.raftwood.bench.compare;
 import io.raftwood.bench.load.ServerProcesses;
 import java.io.File;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -26,6 +27,36 @@ final class ServerGroup implements AutoCloseable {
         .flatMap(name -> Stream.of(path.split(File.pathSeparator)).map(at -> Path.of(at, name)))
         .filter(Files::isExecutable)
         .findFirst();
+  }
+
+  /** Starts servers, and waits until they serve. */
+  interface Start {
+    /** A peer for each way to ask them; {@code servers} takes their processes. */
+    List<Peer> peers(ServerGroup servers) throws IOException, InterruptedException;
+  }
+
+  /** What {@code start} makes of a new group; no process is left when it fails. */
+  static List<Peer> started(Start start) throws IOException, InterruptedException {
+    ServerGroup servers = new ServerGroup();
+    try {
+      return start.peers(servers);
+    } catch (IOException | InterruptedException | RuntimeException e) {
+      servers.close();
+      throw e;
+    }
+  }
+
+  /**
+   * Runs {@code command} to its end.
+   *
+   * @throws IOException with {@code what} and its output, if it fails
+   */
+  static void run(String what, List<String> command) throws IOException, InterruptedException {
+    Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    if (process.waitFor() != 0) {
+      throw new IOException(what + ": " + output.strip());
+    }
   }
 
   /** Starts one more, which writes what it says to {@code log}. */

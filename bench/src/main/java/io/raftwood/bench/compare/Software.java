@@ -67,9 +67,9 @@ enum Software {
     this.debianPackage = debianPackage;
   }
 
-  /** What to install to have it. */
-  String debianPackage() {
-    return debianPackage;
+  /** Says that it is not installed, and what to do. */
+  String absence() {
+    return this + ": absent (Debian: apt-get install " + debianPackage + ")";
   }
 
   /** Its program, if it is here. */
@@ -86,12 +86,6 @@ enum Software {
 
   /** As {@link #start(Path, Path, ServerGroup)}; nothing is left when it fails. */
   List<Peer> start(Path program, Path directory) throws IOException, InterruptedException {
-    ServerGroup servers = new ServerGroup();
-    try {
-      return start(program, directory, servers);
-    } catch (IOException | InterruptedException | RuntimeException e) {
-      servers.close();
-      throw e;
-    }
+    return ServerGroup.started(servers -> start(program, directory, servers));
   }
 }

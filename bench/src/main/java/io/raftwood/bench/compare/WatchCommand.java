@@ -128,7 +128,7 @@ public final class WatchCommand implements Callable<Integer> {
       }
       if (!alone && etcd.isEmpty()) {
         progress.accept("");
-        spec.commandLine().getErr().println("etcd is absent (Debian: apt-get install etcd-server)");
+        spec.commandLine().getErr().println(Software.etcd.absence());
       }
     } finally {
       for (Peer peer : peers) {

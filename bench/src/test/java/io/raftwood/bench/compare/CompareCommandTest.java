@@ -1,6 +1,7 @@
 package io.raftwood.bench.compare;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
 
 import io.raftwood.bench.fixtures.LoopbackServer;
 import io.raftwood.bench.floor.SyncedWrites;
@@ -25,6 +26,8 @@ import picocli.CommandLine;
 class CompareCommandTest {
   private static final Floors FLOORS =
       new Floors(20, new SyncedWrites(1000, 50), new SyncedWrites(20_000, 10));
+  private static final TlsServers NO_TLS =
+      new TlsServers(words -> fail("nothing is started"), (ca, own, key) -> fail("nor read"));
   private static final String OK = LoopbackServer.response("200 OK\r\nVersion: 1", "");
 
   @Test
@@ -63,7 +66,7 @@ class CompareCommandTest {
   void unknownWorkloadsAreNamed() {
     StringWriter err = new StringWriter();
     int exit =
-        new CommandLine(new CompareCommand())
+        new CommandLine(new CompareCommand(NO_TLS))
             .setErr(new PrintWriter(err, true))
             .execute("--workloads=put,scan");
     assertThat(exit).isEqualTo(2);
@@ -71,11 +74,17 @@ class CompareCommandTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"--workloads=get-16, get-16 needs --redis", "--other-build=., . is no program"})
-  void whatCannotBeMeasuredIsRefusedAtOnce(String option, String reason) {
+  @CsvSource({
+    "--workloads=get-16, get-16 needs --redis",
+    "--other-build=., . is no program",
+    "--also-leader --to-leader, the same twice",
+    "--tls --redis, leave out --redis"
+  })
+  void whatCannotBeMeasuredIsRefusedAtOnce(String options, String reason) {
     StringWriter err = new StringWriter();
-    CommandLine line = new CommandLine(new CompareCommand()).setErr(new PrintWriter(err, true));
-    assertThat(line.execute(option)).isEqualTo(2);
+    CommandLine line =
+        new CommandLine(new CompareCommand(NO_TLS)).setErr(new PrintWriter(err, true));
+    assertThat(line.execute(options.split(" "))).isEqualTo(2);
     assertThat(err.toString()).contains(reason);
   }
 

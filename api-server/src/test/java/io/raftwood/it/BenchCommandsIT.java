@@ -12,8 +12,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code bench cold} with real nodes; what it measures is not judged. */
-class ColdBenchIT {
+/** The commands of {@code bench} that start nodes; what they measure is not judged. */
+class BenchCommandsIT {
   private static final Duration LIMIT = Duration.ofMinutes(5);
 
   @TempDir Path directory;
@@ -29,6 +29,24 @@ class ColdBenchIT {
   void eachNodeIsRestartedInItsTurn() throws Exception {
     assertThat(run("cold", "--restart", "--duration=1s", "-o", "json"))
         .containsSubsequence("seconds_us", "n1 stops", "n1 is ready", "n2 stops", "n3 is ready");
+  }
+
+  @Test
+  void raftwoodIsComparedWithItsLeaderAloneAndWithTls() throws Exception {
+    String table =
+        run(
+            "compare",
+            "--also-leader",
+            "--tls",
+            "--workloads=get-linearizable",
+            "--keys=10",
+            "--connections=3",
+            "--rounds=1",
+            "--warmup=2s",
+            "--duration=1s");
+    for (String server : List.of("raftwood", "raftwood-leader", "raftwood-tls", "raftwood-https")) {
+      assertThat(table).containsPattern("get-linearizable +" + server + " +3 +[1-9]");
+    }
   }
 
   private String run(String... options) throws Exception {

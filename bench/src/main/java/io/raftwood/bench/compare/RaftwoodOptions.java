@@ -1,0 +1,76 @@
+package io.raftwood.bench.compare;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Option;
+
+/** In which ways Raftwood takes part in a comparison. */
+final class RaftwoodOptions {
+  @Option(names = "--redis", description = "ask Raftwood by its port for Redis instead of HTTP")
+  private boolean byRedis;
+
+  @Option(
+      names = "--other-build",
+      paramLabel = "LAUNCHER",
+      description = "the 'raftwood' of another checkout or installation: it takes part, by HTTP")
+  private Optional<Path> otherBuild = Optional.empty();
+
+  @Option(
+      names = "--tls",
+      description = "three nodes with TLS between them take part, by plain HTTP and by HTTPS")
+  private boolean tls;
+
+  @Option(
+      names = "--also-leader",
+      description = "Raftwood has a second turn in each round, with all connections to its leader")
+  private boolean alsoLeader;
+
+  /** Why this cannot be measured; empty if it can. */
+  Optional<String> objection(List<ComparedWorkload> workloads, boolean toLeader) {
+    if (alsoLeader && toLeader) {
+      return Optional.of("--also-leader with --to-leader would measure the same twice");
+    }
+    if (tls && byRedis) {
+      return Optional.of("--tls measures HTTP and HTTPS: leave out --redis");
+    }
+    return workloads.stream()
+        .filter(workload -> workload.calls() > 1 && !byRedis)
+        .findFirst()
+        .map(workload -> workload.word() + " needs --redis")
+        .or(
+            () ->
+                otherBuild
+                    .filter(file -> Files.isDirectory(file) || !Files.isExecutable(file))
+                    .map(file -> "--other-build: " + file + " is no program"));
+  }
+
+  /** Whether Raftwood is compared with itself. */
+  boolean isBesideItself() {
+    return otherBuild.isPresent() || tls || alsoLeader;
+  }
+
+  /** Whether empty handlers of plain HTTP explain anything. */
+  boolean hasFloors() {
+    return !byRedis && otherBuild.isEmpty() && !tls;
+  }
+
+  /** Adds each to {@code peers} as soon as it runs, so that it is ended if a later one fails. */
+  void start(Path directory, TlsServers tlsServers, List<Peer> peers)
+      throws IOException, InterruptedException {
+    Peer own =
+        byRedis ? RaftwoodPeer.startForRedis(directory) : RaftwoodPeer.start(directory, 3, 1);
+    peers.add(own);
+    if (alsoLeader) {
+      peers.add(new LeaderPeer(own));
+    }
+    if (otherBuild.isPresent()) {
+      peers.add(RaftwoodPeer.startOtherBuild(otherBuild.get(), directory));
+    }
+    if (tls) {
+      peers.addAll(tlsServers.start(directory));
+    }
+  }
+}
