@@ -11,8 +11,8 @@ import java.util.SplittableRandom;
  * @param calls each is a command with the kinds of its words: {@code k} a key, {@code h} and {@code
  *     t} one that mostly is a hash or a set, {@code f} a key for decimal numbers only, {@code e} a
  *     field or member, {@code v} a value, {@code n} a number, {@code d} a decimal number, {@code s}
- *     and {@code m} a time in seconds or milliseconds, {@code o} options, {@code +} more of the
- *     same
+ *     and {@code m} seconds or milliseconds from now, {@code at-s} and {@code at-m} from 1970,
+ *     {@code o} options, {@code +} more of the same
  */
 record RandomCalls(SplittableRandom random, List<String> calls) {
   /** About strings and names. */
@@ -52,8 +52,8 @@ record RandomCalls(SplittableRandom random, List<String> calls) {
           "type k",
           "expire k s o",
           "pexpire k m o",
-          "expireat k s o",
-          "pexpireat k m o",
+          "expireat k at-s o",
+          "pexpireat k at-m o",
           "expire k s",
           "ttl k",
           "pttl k",
@@ -180,8 +180,22 @@ record RandomCalls(SplittableRandom random, List<String> calls) {
       List.of("*", "k*", "k?", "k[12]", "k[^1]", "*2*", "k1", "[", "\\k1", "nothing");
   private static final List<String> OPTIONS =
       List.of(
-          "nx", "XX", "get", "keepttl", "persist", "gt", "LT", "replace", "db 0", "db 99", "ex s",
-          "px m", "exat s", "pxat m", "ex", "what");
+          "nx",
+          "XX",
+          "get",
+          "keepttl",
+          "persist",
+          "gt",
+          "LT",
+          "replace",
+          "db 0",
+          "db 99",
+          "ex s",
+          "px m",
+          "exat at-s",
+          "pxat at-m",
+          "ex",
+          "what");
 
   private String one(List<String> choices) {
     return choices.get(random.nextInt(choices.size()));
@@ -238,18 +252,29 @@ record RandomCalls(SplittableRandom random, List<String> calls) {
       case "n" -> one(NUMBERS);
       case "d" -> one(DECIMALS);
       case "p" -> one(PATTERNS);
-      case "s" -> time(1);
-      case "m" -> time(1000);
+      case "s" -> time(1, scatter());
+      case "m" -> time(1000, scatter());
+      case "at-s" -> time(1, 0);
+      case "at-m" -> time(1000, 0);
       default -> kind;
     };
   }
 
+  /**
+   * Keeps times that count from now apart. Of two equal ones the second is later only if the clock
+   * has moved meanwhile, which {@code GT} tells. Those from 1970 may be equal.
+   */
+  private long scatter() {
+    return 100L * random.nextInt(900_000);
+  }
+
   /** Far in the future whether it counts from now or from 1970, or over; sometimes no time. */
-  private String time(long unit) {
+  private String time(long unit, long secondsMore) {
     return random.nextInt(8) == 0
         ? one(NUMBERS.subList(7, NUMBERS.size() - 1))
         : random.nextInt(8) == 0
             ? Long.toString(-random.nextInt(2))
-            : Long.toString((4_000_000_000L + 100_000_000L * random.nextInt(5)) * unit);
+            : Long.toString(
+                (4_000_000_000L + 100_000_000L * random.nextInt(5) + secondsMore) * unit);
   }
 }
