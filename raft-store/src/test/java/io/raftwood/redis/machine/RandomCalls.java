@@ -252,6 +252,12 @@ record RandomCalls(SplittableRandom random, List<String> calls) {
       case "n" -> one(NUMBERS);
       case "d" -> one(DECIMALS);
       case "p" -> one(PATTERNS);
+      default -> timeOrItself(kind);
+    };
+  }
+
+  private String timeOrItself(String kind) {
+    return switch (kind) {
       case "s" -> time(1, scatter());
       case "m" -> time(1000, scatter());
       case "at-s" -> time(1, 0);
