@@ -57,9 +57,9 @@ final class Readiness {
    * What the meta group has to do first.
    *
    * @param startRecorded whether the cluster map counts this process start
-   * @param usersRead whether this node knows who its users are, or asks for none
+   * @param usersConfirmed whether a majority has confirmed the users, or the node asks for none
    */
-  record Meta(BooleanSupplier startRecorded, BooleanSupplier usersRead) {}
+  record Meta(BooleanSupplier startRecorded, BooleanSupplier usersConfirmed) {}
 
   /**
    * This node's part in the cache.
@@ -85,7 +85,7 @@ final class Readiness {
             "start-recorded",
             recorded,
             recorded ? "" : "waits for the meta group to count this process start"));
-    if (!meta.usersRead().getAsBoolean()) {
+    if (!meta.usersConfirmed().getAsBoolean()) {
       checks.add(new HealthCheck("users", false, "waits for the meta group's list of users"));
     }
     for (GroupRecord group : map.map(ClusterMap::begunGroups).orElse(List.of())) {

@@ -80,7 +80,7 @@ final class ClientCommands {
 
   private Reply list(Session session, List<Bytes> words) {
     if (!session.user().may(Role.ADMIN)) {
-      throw Refusals.forbidden("client|list");
+      throw Refusals.forbidden(session.user(), "client|list");
     }
     if (words.size() > 2) {
       throw OwnCommand.refused("CLIENT LIST takes no options here");

@@ -97,7 +97,7 @@ final class OpenTransaction {
     }
     return Refusals.isAllowed(user, call)
         ? notWithin(call, call.data().get() instanceof RedisListing)
-        : Optional.of(Refusals.forbidden(call.name()).reply());
+        : Optional.of(Refusals.forbidden(user, call.name()).reply());
   }
 
   /** What asks all groups has no place in the log of one, nor has what must be waited for. */

@@ -33,7 +33,7 @@ final class Refusals {
   static void requireData(ConnectionUser user, Call call) {
     requireKnown(user);
     if (!isAllowed(user, call)) {
-      throw forbidden(call.name());
+      throw forbidden(user, call.name());
     }
   }
 
@@ -42,7 +42,11 @@ final class Refusals {
     return (!call.writes() || user.may(Role.WRITE)) && (!call.reads() || user.may(Role.READ));
   }
 
-  static RedisSyntaxException forbidden(String name) {
+  /** What is said to {@code user}, who lacks a role for the command {@code name}. */
+  static RedisSyntaxException forbidden(ConnectionUser user, String name) {
+    if (user.isUndecided()) {
+      return new RedisSyntaxException(NOT_READY);
+    }
     return OwnCommand.refused(
         "NOPERM", "this user has no permissions to run the '" + name + "' command");
   }

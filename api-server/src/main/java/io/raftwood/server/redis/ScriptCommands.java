@@ -112,7 +112,7 @@ final class ScriptCommands {
       throw OwnCommand.refused("a lock's script has one key, and the owner's value behind it");
     }
     if (!session.user().may(Role.READ) || !session.user().may(Role.WRITE)) {
-      throw Refusals.forbidden(OwnCommand.lower(words.get(0)));
+      throw Refusals.forbidden(session.user(), OwnCommand.lower(words.get(0)));
     }
     Bytes key = RedisSyntax.keys(words.subList(2, 4)).get(0);
     Run run = new Run(script, key, words.subList(4, words.size()));

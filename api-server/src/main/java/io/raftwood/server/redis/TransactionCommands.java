@@ -71,7 +71,7 @@ final class TransactionCommands {
       throw OwnCommand.refused("WATCH inside MULTI is not allowed");
     }
     if (!session.user().may(Role.READ)) {
-      throw Refusals.forbidden("watch");
+      throw Refusals.forbidden(session.user(), "watch");
     }
     List<Bytes> keys = RedisSyntax.keys(words);
     if (transaction.hasChanged()) {

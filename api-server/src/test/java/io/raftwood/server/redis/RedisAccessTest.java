@@ -159,6 +159,17 @@ class RedisAccessTest {
   }
 
   @Test
+  void nothingIsForbiddenWhileTheUsersAreNotConfirmed() throws IOException {
+    server.http.user("bert", "pb", Role.READ);
+    server.http.keepUsersUnconfirmed();
+    try (RespClient client = new RespClient(encrypted(TestCertificates.client("bert")))) {
+      assertThat(client.ask("GET", "k")).isEqualTo("$-1\r\n");
+      assertThat(client.ask("SET", "k", "v")).startsWith("-TRYAGAIN ");
+      assertThat(client.ask("CLIENT", "LIST")).startsWith("-TRYAGAIN ");
+    }
+  }
+
+  @Test
   void whoSpeaksInTheClearToThePortForTlsIsTold() throws IOException {
     Socket plain = new Socket(InetAddress.getLoopbackAddress(), server.encryptedPort());
     try (RespClient client = new RespClient(plain)) {

@@ -60,9 +60,9 @@ public final class ConnectionUser {
     return !asked || current().isPresent();
   }
 
-  /** Whether the client has shown a certificate that this node cannot judge yet. */
+  /** Whether the client has said who it is, and this node cannot refuse it anything yet. */
   public boolean isUndecided() {
-    return !isAdmitted() && !users.get().confirmed() && certificate().isPresent();
+    return !users.get().confirmed() && (user.isPresent() || certificate().isPresent());
   }
 
   /**
