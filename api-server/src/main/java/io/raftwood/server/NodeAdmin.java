@@ -151,7 +151,7 @@ final class NodeAdmin implements ClusterAdmin {
     List<NodeVitals> all = new ArrayList<>(board.vitals());
     all.removeIf(vitals -> !listed(vitals.node()));
     Set<String> heard = all.stream().map(NodeVitals::node).collect(Collectors.toSet());
-    cluster.map().map(ClusterMap::nodes).orElse(List.of()).stream()
+    cluster.nodes().stream()
         .filter(node -> node.registered() && !heard.contains(node.name()))
         .map(NodeRecord::name)
         .map(name -> new NodeVitals(name, board.silence(name).toMillis(), NodeFigures.UNKNOWN))

@@ -306,25 +306,28 @@ public final class ServerNode implements AutoCloseable {
       ClusterDirectory cluster,
       StatusBoard board,
       PrometheusRegistry registry) {
-    Warmth warmth = new Warmth(config.node().name(), warmUp::isUnderWay, board);
+    Warmth warmth = warmth(config.node().name(), cluster, board);
     warmth.register(registry);
-    membership.alsoTick(
-        () -> cluster.map().ifPresent(map -> warmth.tell(map.nodes(), runtime.transport())));
-    Readiness readiness = readiness(config, cluster, board);
+    Readiness readiness =
+        new Readiness(
+            config.node().name(),
+            cluster,
+            board,
+            group -> replicas.replica(group).map(JRaftGroup::status),
+            new Readiness.Meta(
+                membership::startRecorded,
+                () -> !config.auth().enabled() || membership.meta().users().confirmed()),
+            new Readiness.Cache(cache.takesPart(), cache::awaited),
+            NodeTls.checks(config));
     return () -> warmth.addTo(readiness.checks());
   }
 
-  private Readiness readiness(ServerConfig config, ClusterDirectory cluster, StatusBoard board) {
-    return new Readiness(
-        config.node().name(),
-        cluster,
-        board,
-        group -> replicas.replica(group).map(JRaftGroup::status),
-        new Readiness.Meta(
-            membership::startRecorded,
-            () -> !config.auth().enabled() || membership.meta().users().confirmed()),
-        new Readiness.Cache(cache.takesPart(), cache::awaited),
-        NodeTls.checks(config));
+  private Warmth warmth(String self, ClusterDirectory cluster, StatusBoard board) {
+    Warmth warmth = new Warmth(self, warmUp::isUnderWay, cluster::nodes, board);
+    // The first map comes before the replicas start: no leader takes them for warm successors.
+    cluster.onChange(map -> warmth.tell(runtime.transport()));
+    membership.alsoTick(() -> warmth.tell(runtime.transport()));
+    return warmth;
   }
 
   private Stores stores(

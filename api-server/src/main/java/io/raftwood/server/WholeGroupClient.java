@@ -1,7 +1,6 @@
 package io.raftwood.server;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.GroupRecord;
 import io.raftwood.cluster.NodeRecord;
 import io.raftwood.kv.KvGroups;
@@ -39,9 +38,7 @@ record WholeGroupClient(RequestRouter router, ClusterDirectory cluster)
 
   @Override
   public List<String> nodes() {
-    return cluster.map().map(ClusterMap::nodes).orElse(List.of()).stream()
-        .map(NodeRecord::name)
-        .toList();
+    return cluster.nodes().stream().map(NodeRecord::name).toList();
   }
 
   @Override

@@ -1,7 +1,6 @@
 package io.raftwood.server.cache;
 
 import io.raftwood.cache.machine.CacheActivity;
-import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.NodeRecord;
 import io.raftwood.membership.cache.CacheEpochs;
 import io.raftwood.membership.cache.CacheRegistrar;
@@ -21,7 +20,6 @@ import io.raftwood.server.replica.ReplicaHost;
 import io.raftwood.server.settings.StartFailedException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
@@ -147,8 +145,7 @@ public final class CacheMembership implements AutoCloseable {
   }
 
   private Map<String, NodeAddress> everybody() {
-    return cluster.map().map(ClusterMap::nodes).orElse(List.of()).stream()
-        .collect(Collectors.toMap(NodeRecord::name, NodeRecord::raft));
+    return cluster.nodes().stream().collect(Collectors.toMap(NodeRecord::name, NodeRecord::raft));
   }
 
   /** Stops following; the replicas must be stopped before {@link #release}. */

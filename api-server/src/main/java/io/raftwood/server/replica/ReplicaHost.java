@@ -273,7 +273,7 @@ public final class ReplicaHost implements LocalReplicas, LogPositions, AutoClose
   /** The name of the node behind a peer id. */
   public Optional<String> nodeName(PeerId peer) {
     // A loop: a follower asks this for each request that it passes on.
-    for (NodeRecord node : cluster.map().map(ClusterMap::nodes).orElse(List.of())) {
+    for (NodeRecord node : cluster.nodes()) {
       if (node.raft().port() == peer.port() && node.raft().host().equals(peer.host())) {
         return Optional.of(node.name());
       }

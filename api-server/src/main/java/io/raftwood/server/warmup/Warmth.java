@@ -3,7 +3,6 @@ package io.raftwood.server.warmup;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.raftwood.admin.HealthCheck;
-import io.raftwood.admin.NodeVitals;
 import io.raftwood.cluster.NodeRecord;
 import io.raftwood.membership.report.StatusBoard;
 import io.raftwood.membership.report.WarmingNodes;
@@ -13,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /** Who is told that this node warms up: load balancers, other nodes, monitoring. Thread-safe. */
 public final class Warmth {
@@ -20,15 +20,18 @@ public final class Warmth {
 
   private final String self;
   private final BooleanSupplier warming;
+  private final Supplier<List<NodeRecord>> nodes;
   private final StatusBoard board;
 
   /** Whether the node has called itself ready: another one that gets warm does not change that. */
   private volatile boolean serving;
 
-  /** Of the node called {@code self}, which is slow while {@code warming}. */
-  public Warmth(String self, BooleanSupplier warming, StatusBoard board) {
+  /** Of the one of {@code nodes} that is called {@code self}; it is slow while {@code warming}. */
+  public Warmth(
+      String self, BooleanSupplier warming, Supplier<List<NodeRecord>> nodes, StatusBoard board) {
     this.self = self;
     this.warming = warming;
+    this.nodes = nodes;
     this.board = board;
   }
 
@@ -40,7 +43,7 @@ public final class Warmth {
     if (!warming.getAsBoolean()) {
       return others;
     }
-    boolean needed = serving || board.vitals().stream().noneMatch(this::isAnotherWarmNode);
+    boolean needed = serving || nodes.get().stream().noneMatch(this::isAnotherWarmNode);
     if (needed && others.stream().allMatch(HealthCheck::passed)) {
       serving = true;
     }
@@ -53,14 +56,17 @@ public final class Warmth {
     return checks;
   }
 
-  private boolean isAnotherWarmNode(NodeVitals node) {
-    return node.up() && !node.node().equals(self) && !board.warming().contains(node.node());
+  /** A node can catch up before the first report reaches it: who was not heard yet may be warm. */
+  private boolean isAnotherWarmNode(NodeRecord node) {
+    return !node.name().equals(self)
+        && board.silence(node.name()).compareTo(StatusBoard.FRESH) <= 0
+        && !board.warming().contains(node.name());
   }
 
-  /** Tells {@code nodes}, while it is so; with each report. Older builds refuse the message. */
-  public void tell(List<NodeRecord> nodes, PeerTransport transport) {
+  /** Tells the nodes, while it is so. Older builds refuse the message. */
+  public void tell(PeerTransport transport) {
     if (warming.getAsBoolean()) {
-      for (NodeRecord node : nodes) {
+      for (NodeRecord node : nodes.get()) {
         var unused =
             transport.call(
                 node.raft(), PeerMessageKind.WARMING, WarmingNodes.message(self), TELL_TIME);

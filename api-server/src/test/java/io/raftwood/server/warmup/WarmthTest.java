@@ -3,9 +3,11 @@ package io.raftwood.server.warmup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.admin.HealthCheck;
+import io.raftwood.cluster.NodeRecord;
 import io.raftwood.membership.report.NodeReport;
 import io.raftwood.membership.report.StatusBoard;
 import io.raftwood.membership.report.WarmingNodes;
+import io.raftwood.peer.NodeAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -19,7 +21,8 @@ class WarmthTest {
   private long nanos;
   private boolean warming = true;
   private final StatusBoard board = new StatusBoard(() -> nanos);
-  private final Warmth warmth = new Warmth("n1", () -> warming, board);
+  private List<NodeRecord> nodes = List.of(node("n1"), node("n2"));
+  private final Warmth warmth = new Warmth("n1", () -> warming, () -> nodes, board);
 
   @Test
   void itLeavesTheClientsToAWarmNodeUntilItIsWarmItself() {
@@ -31,6 +34,7 @@ class WarmthTest {
 
   @Test
   void aNodeAloneIsReadyAtOnce() {
+    nodes = List.of(node("n1"));
     report("n1");
     assertThat(isReady()).isTrue();
   }
@@ -54,9 +58,22 @@ class WarmthTest {
     assertThat(isReady()).isTrue();
   }
 
-  /** Every node has heard of nobody at first. */
+  @Test
+  void catchingUpBeforeTheFirstReportOfAnotherNodeDoesNotMakeItReady() {
+    assertThat(isReady()).isFalse();
+    report("n2");
+    assertThat(isReady()).isFalse();
+  }
+
+  @Test
+  void itStandsInForANodeThatNeverReports() {
+    pass(Duration.ofSeconds(4));
+    assertThat(isReady()).isTrue();
+  }
+
   @Test
   void havingBeenAloneBeforeItCouldServeDoesNotMakeItReady() {
+    pass(Duration.ofSeconds(4));
     assertThat(warmth.addTo(FAILED)).containsAll(FAILED);
     report("n2");
     assertThat(isReady()).isFalse();
@@ -71,6 +88,11 @@ class WarmthTest {
 
   private boolean isReady() {
     return warmth.addTo(PASSED).stream().allMatch(HealthCheck::passed);
+  }
+
+  private static NodeRecord node(String name) {
+    NodeAddress address = new NodeAddress("127.0.0.1", 1);
+    return new NodeRecord(name, address, address, NodeRecord.NONE, 0, 1);
   }
 
   private void report(String node) {

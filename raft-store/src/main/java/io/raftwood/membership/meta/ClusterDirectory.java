@@ -34,6 +34,11 @@ public final class ClusterDirectory {
     return Optional.ofNullable(index.bySlot[slot]);
   }
 
+  /** All nodes; none before a map was offered. */
+  public List<NodeRecord> nodes() {
+    return index.map.map(ClusterMap::nodes).orElse(List.of());
+  }
+
   /** The node called {@code name}. */
   public Optional<NodeRecord> node(String name) {
     return Optional.ofNullable(index.byName.get(name));
