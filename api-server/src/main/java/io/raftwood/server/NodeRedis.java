@@ -5,7 +5,7 @@ import io.raftwood.admin.HealthCheck;
 import io.raftwood.admin.NodeVitals;
 import io.raftwood.membership.report.StatusBoard;
 import io.raftwood.raft.Bundle;
-import io.raftwood.redis.RedisStore;
+import io.raftwood.redis.store.RedisStore;
 import io.raftwood.server.config.ServerConfig;
 import io.raftwood.server.http.HttpEndpoint;
 import io.raftwood.server.redis.NodeView;

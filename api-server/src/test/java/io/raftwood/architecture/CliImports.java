@@ -80,6 +80,7 @@ final class CliImports {
           row(
               "cli.transfer",
               "redis",
+              "redis.syntax",
               "tls",
               "javax.net.ssl.",
               "json",

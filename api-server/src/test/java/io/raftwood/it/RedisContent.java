@@ -2,7 +2,7 @@ package io.raftwood.it;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.redis.RedisReply;
-import io.raftwood.redis.RespCalls;
+import io.raftwood.redis.syntax.RespCalls;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;

@@ -28,7 +28,7 @@ public record Expiry(Rule rule, long millis) {
     AT;
 
     /** Whether there is a number. */
-    boolean isTimed() {
+    public boolean isTimed() {
       return this == AFTER || this == AT;
     }
   }
@@ -45,12 +45,12 @@ public record Expiry(Rule rule, long millis) {
   }
 
   /** Whether a key cannot be given so much time. */
-  static boolean isTooLong(Rule rule, long millis) {
+  public static boolean isTooLong(Rule rule, long millis) {
     return rule == Rule.AFTER && millis > AFTER_MAX;
   }
 
   /** Whether there is a number. */
-  boolean isTimed() {
+  public boolean isTimed() {
     return rule.isTimed();
   }
 }

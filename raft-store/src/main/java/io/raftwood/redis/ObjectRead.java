@@ -8,7 +8,7 @@ import java.util.Optional;
 
 /**
  * What looks at hashes and sets, and at the elements of any object. Answered by {@code
- * redis.machine.ObjectReader}, encoded by {@link ObjectReadCodec}.
+ * redis.machine.ObjectReader}, encoded by {@code ObjectReadCodec}.
  */
 public sealed interface ObjectRead extends RedisRead.OfObjects {
   /** Calls the handler's method for this query. */

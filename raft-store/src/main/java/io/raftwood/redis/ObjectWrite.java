@@ -7,7 +7,7 @@ import java.util.List;
 
 /**
  * What changes hashes and sets, and the elements of any object. Carried out by {@code
- * redis.machine.ObjectWriter}, encoded by {@link ObjectWriteCodec}. An object comes into being with
+ * redis.machine.ObjectWriter}, encoded by {@code ObjectWriteCodec}. An object comes into being with
  * its first element, and goes with the last one.
  */
 public sealed interface ObjectWrite extends RedisWrite.OfObjects {

@@ -1,6 +1,6 @@
 package io.raftwood.redis;
 
-/** What a client of Redis asks for. Immutable; made by {@link RedisSyntax}. */
+/** What a client of Redis asks for. Immutable; made by {@code RedisSyntax}. */
 public sealed interface RedisCommand permits RedisWrite, RedisRead, RedisListing, RedisTransaction {
   /** The family of these commands and queries ({@link io.raftwood.raft.machine.Machine#family}). */
   int FAMILY = 6;

@@ -53,7 +53,7 @@ public final class RedisDoubles {
   }
 
   /** As {@link #number}, but what a double does not reach is 0 or infinite. */
-  static OptionalDouble nearest(Bytes word) {
+  public static OptionalDouble nearest(Bytes word) {
     Optional<Said> said = read(word);
     return said.isPresent() ? OptionalDouble.of(said.get().number) : OptionalDouble.empty();
   }

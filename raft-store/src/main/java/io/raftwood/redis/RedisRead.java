@@ -5,7 +5,7 @@ import java.util.List;
 
 /**
  * What looks at keys that it names. Answered by {@code redis.machine.RedisMachine}, encoded by
- * {@link RedisReadCodec}. A key that has expired counts as absent.
+ * {@code RedisReadCodec}. A key that has expired counts as absent.
  */
 public sealed interface RedisRead extends RedisCommand {
   @Override

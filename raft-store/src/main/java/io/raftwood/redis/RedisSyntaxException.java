@@ -14,7 +14,7 @@ public final class RedisSyntaxException extends RuntimeException {
   }
 
   /** Answered with an error of the code {@code ERR}. */
-  static RedisSyntaxException of(String message) {
+  public static RedisSyntaxException of(String message) {
     return new RedisSyntaxException(RedisReply.Error.of(message));
   }
 

@@ -47,7 +47,7 @@ public record RedisTransaction(Map<Bytes, Long> watched, List<RedisCommand> call
   }
 
   /** The keys that {@code command} names. */
-  static List<Bytes> keys(RedisCommand command) {
+  public static List<Bytes> keys(RedisCommand command) {
     if (command instanceof RedisWrite write) {
       return write.keys();
     }

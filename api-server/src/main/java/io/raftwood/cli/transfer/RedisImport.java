@@ -8,7 +8,7 @@ import io.raftwood.cli.call.ExitCode;
 import io.raftwood.cli.transfer.RedisKey.Piece;
 import io.raftwood.kv.KvLimits;
 import io.raftwood.redis.RedisReply;
-import io.raftwood.redis.RespCalls;
+import io.raftwood.redis.syntax.RespCalls;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

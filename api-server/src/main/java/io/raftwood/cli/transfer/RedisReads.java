@@ -10,7 +10,7 @@ import io.raftwood.kv.ObjectType;
 import io.raftwood.kv.ScoreValue;
 import io.raftwood.redis.RedisDoubles;
 import io.raftwood.redis.RedisReply;
-import io.raftwood.redis.RespCalls;
+import io.raftwood.redis.syntax.RespCalls;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;

@@ -5,7 +5,7 @@ import io.raftwood.cli.call.CommandFailedException;
 import io.raftwood.cli.call.ExitCode;
 import io.raftwood.cli.call.ShownBytes;
 import io.raftwood.redis.RedisReply;
-import io.raftwood.redis.RespCalls;
+import io.raftwood.redis.syntax.RespCalls;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetSocketAddress;

@@ -6,7 +6,7 @@ import io.raftwood.kv.KvGroups;
 import io.raftwood.kv.KvStore;
 import io.raftwood.raft.Bundle;
 import io.raftwood.raft.transaction.Transactions;
-import io.raftwood.redis.RedisStore;
+import io.raftwood.redis.store.RedisStore;
 import io.raftwood.server.http.hustdb.CacheService;
 import io.raftwood.tree.TreeStore;
 import io.raftwood.watch.ChangeFeed;

@@ -1,8 +1,8 @@
 package io.raftwood.server.redis;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.redis.CommandForm;
 import io.raftwood.redis.RedisNumbers;
+import io.raftwood.redis.syntax.CommandForm;
 import io.raftwood.server.redis.resp.Reply;
 import io.raftwood.server.redis.resp.ReplyWriter;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package io.raftwood.server.redis;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.redis.CommandForm;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisSyntaxException;
+import io.raftwood.redis.syntax.CommandForm;
 import io.raftwood.server.redis.resp.Reply;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

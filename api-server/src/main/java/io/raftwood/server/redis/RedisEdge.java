@@ -5,7 +5,7 @@ import io.raftwood.raft.Bundle;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.RequestOptions;
-import io.raftwood.redis.RedisStore;
+import io.raftwood.redis.store.RedisStore;
 import io.raftwood.server.http.SharedEdge;
 import io.raftwood.server.http.slow.SlowRequest;
 import java.time.Instant;

@@ -1,9 +1,9 @@
 package io.raftwood.server.redis;
 
 import io.raftwood.redis.RedisReply;
-import io.raftwood.redis.RedisStore;
 import io.raftwood.redis.RedisSyntaxException;
 import io.raftwood.redis.RedisTransaction;
+import io.raftwood.redis.store.RedisStore;
 import io.raftwood.server.http.SharedEdge;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

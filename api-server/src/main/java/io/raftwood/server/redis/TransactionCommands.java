@@ -2,12 +2,12 @@ package io.raftwood.server.redis;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.user.Role;
-import io.raftwood.redis.CommandForm;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisReply;
-import io.raftwood.redis.RedisSyntax;
 import io.raftwood.redis.RedisSyntaxException;
 import io.raftwood.redis.RedisTransaction;
+import io.raftwood.redis.syntax.CommandForm;
+import io.raftwood.redis.syntax.RedisSyntax;
 import io.raftwood.server.redis.OwnCommand.Within;
 import io.raftwood.server.redis.resp.Reply;
 import io.raftwood.server.redis.resp.ReplyWriter;

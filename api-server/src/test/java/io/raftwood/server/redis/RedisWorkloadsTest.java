@@ -8,7 +8,7 @@ import io.raftwood.bench.torture.workload.Endpoints;
 import io.raftwood.bench.torture.workload.Workload;
 import io.raftwood.bench.torture.workload.Workloads;
 import io.raftwood.fixtures.InMemoryRedis;
-import io.raftwood.redis.RedisStore;
+import io.raftwood.redis.store.RedisStore;
 import io.raftwood.server.http.TestServer;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -1,7 +1,7 @@
 package io.raftwood.server.redis;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
-import io.raftwood.redis.RedisStore;
+import io.raftwood.redis.store.RedisStore;
 import io.raftwood.server.http.TestServer;
 import io.raftwood.server.http.settings.HttpSettings;
 import io.raftwood.server.http.settings.HttpsSettings;

@@ -3,7 +3,7 @@ package io.raftwood.redis.machine;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.Await;
 import io.raftwood.redis.RedisReply;
-import io.raftwood.redis.RespCalls;
+import io.raftwood.redis.syntax.RespCalls;
 import java.io.File;
 import java.io.IOException;
 import java.net.UnixDomainSocketAddress;

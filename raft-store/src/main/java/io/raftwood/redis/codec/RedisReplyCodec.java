@@ -1,0 +1,159 @@
+package io.raftwood.redis.codec;
+
+import io.raftwood.bytes.ByteReader;
+import io.raftwood.bytes.ByteWriter;
+import io.raftwood.bytes.Bytes;
+import io.raftwood.bytes.MalformedBytesException;
+import io.raftwood.redis.RedisCommand;
+import io.raftwood.redis.RedisReply;
+import io.raftwood.redis.RedisReply.Shape;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Results and answers of family {@link RedisCommand#FAMILY}, format 1, byte by byte in {@code
+ * docs/formats.md}. Pure functions; thread-safe. Tags are never reused.
+ */
+public final class RedisReplyCodec {
+  private static final int NIL = 1;
+  private static final int NUMBER = 2;
+  private static final int BULK = 3;
+  private static final int STATUS = 4;
+  private static final int ARRAY = 5;
+  private static final int ERROR = 6;
+  private static final int DECIMAL = 7;
+  private static final int SHAPED = 8;
+  private static final int NO_ARRAY = 9;
+
+  /** How deep arrays stand within each other, at most. */
+  private static final int DEPTH_MAX = 8;
+
+  private static final Shape[] SHAPES = Shape.values();
+
+  /** What a reply has beside its value, at most. */
+  private static final int SPARE_BYTES = 16;
+
+  private RedisReplyCodec() {}
+
+  /** Encodes a reply. */
+  public static Bytes encode(RedisReply reply) {
+    ByteWriter writer = new ByteWriter(length(reply) + SPARE_BYTES).u8(RedisFields.FORMAT);
+    return reply.dispatch(new Encoder(writer)).toBytes();
+  }
+
+  private static int length(RedisReply reply) {
+    if (reply instanceof RedisReply.Array array) {
+      return length(array.replies());
+    }
+    if (reply instanceof RedisReply.Shaped shaped) {
+      return length(shaped.replies());
+    }
+    return reply instanceof RedisReply.Bulk bulk ? bulk.value().length() : 0;
+  }
+
+  private static int length(List<RedisReply> replies) {
+    return replies.stream().mapToInt(part -> length(part) + SPARE_BYTES).sum();
+  }
+
+  /**
+   * Decodes a reply.
+   *
+   * @throws MalformedBytesException when {@code bytes} are none; nothing else is thrown
+   */
+  public static RedisReply decode(Bytes bytes) {
+    ByteReader reader = new ByteReader(bytes);
+    RedisReply reply = read(reader, RedisFields.readTag(reader), DEPTH_MAX);
+    reader.expectEnd();
+    return reply;
+  }
+
+  private static List<RedisReply> readList(ByteReader reader, int depthLeft) {
+    if (depthLeft == 0) {
+      throw new MalformedBytesException("arrays within more than " + DEPTH_MAX + " others");
+    }
+    // Each has a byte at least.
+    int count = reader.count(reader.remaining());
+    List<RedisReply> replies = new ArrayList<>(count);
+    for (int i = 0; i < count; i++) {
+      replies.add(read(reader, reader.u8(), depthLeft - 1));
+    }
+    return replies;
+  }
+
+  private static RedisReply.Shaped readShaped(ByteReader reader, int depthLeft) {
+    Shape shape = RedisFields.readOne(reader, SHAPES);
+    List<RedisReply> replies = readList(reader, depthLeft);
+    if (shape != Shape.SET && replies.size() % 2 != 0) {
+      throw new MalformedBytesException("a name without a value");
+    }
+    return new RedisReply.Shaped(shape, replies);
+  }
+
+  private static RedisReply read(ByteReader reader, int tag, int depthLeft) {
+    return switch (tag) {
+      case NIL -> RedisReply.NIL;
+      case NO_ARRAY -> RedisReply.NO_ARRAY;
+      case NUMBER -> new RedisReply.Number(reader.u64());
+      case DECIMAL -> new RedisReply.Decimal(RedisFields.readDouble(reader));
+      case BULK -> new RedisReply.Bulk(reader.sized());
+      case STATUS -> new RedisReply.Status(reader.text());
+      case ARRAY -> new RedisReply.Array(readList(reader, depthLeft));
+      case SHAPED -> readShaped(reader, depthLeft);
+      case ERROR -> new RedisReply.Error(reader.text(), reader.text());
+      default -> throw new MalformedBytesException("reply " + tag + " is unknown");
+    };
+  }
+
+  private record Encoder(ByteWriter writer) implements RedisReply.Handler<ByteWriter> {
+    @Override
+    public ByteWriter nil(RedisReply.Nil reply) {
+      return writer.u8(NIL);
+    }
+
+    @Override
+    public ByteWriter noArray(RedisReply.NoArray reply) {
+      return writer.u8(NO_ARRAY);
+    }
+
+    @Override
+    public ByteWriter number(RedisReply.Number reply) {
+      return writer.u8(NUMBER).u64(reply.number());
+    }
+
+    @Override
+    public ByteWriter decimal(RedisReply.Decimal reply) {
+      return RedisFields.writeDouble(writer.u8(DECIMAL), reply.number());
+    }
+
+    @Override
+    public ByteWriter bulk(RedisReply.Bulk reply) {
+      return writer.u8(BULK).sized(reply.value());
+    }
+
+    @Override
+    public ByteWriter status(RedisReply.Status reply) {
+      return writer.u8(STATUS).text(reply.text());
+    }
+
+    @Override
+    public ByteWriter array(RedisReply.Array reply) {
+      return list(writer.u8(ARRAY), reply.replies());
+    }
+
+    @Override
+    public ByteWriter shaped(RedisReply.Shaped reply) {
+      return list(writer.u8(SHAPED).u8(reply.shape().ordinal()), reply.replies());
+    }
+
+    private ByteWriter list(ByteWriter begun, List<RedisReply> replies) {
+      begun.varint(replies.size());
+      replies.forEach(part -> part.dispatch(this));
+      return begun;
+    }
+
+    @Override
+    public ByteWriter error(RedisReply.Error reply) {
+      return writer.u8(ERROR).text(reply.code()).text(reply.message());
+    }
+  }
+}

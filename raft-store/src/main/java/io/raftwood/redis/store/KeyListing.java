@@ -1,0 +1,95 @@
+package io.raftwood.redis.store;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.kv.KvGroups;
+import io.raftwood.kv.KvQuery;
+import io.raftwood.kv.KvResult;
+import io.raftwood.kv.ScanCursor;
+import io.raftwood.kv.ScanWalk;
+import io.raftwood.kv.SlotRange;
+import io.raftwood.raft.GroupClient;
+import io.raftwood.raft.Replicated;
+import io.raftwood.raft.RequestOptions;
+import io.raftwood.raft.Slot;
+import io.raftwood.redis.RedisListing;
+import io.raftwood.redis.RedisReply;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadLocalRandom;
+
+/** Answers what is asked of the keys of all groups, which are known. Nothing blocks. */
+record KeyListing(GroupClient client, KvGroups groups, RequestOptions options) {
+  /** Of so many keys one is chosen. */
+  private static final int CHOICE = 100;
+
+  /** Fails as {@link KvGroups#query}. */
+  CompletableFuture<Replicated<RedisReply>> answer(RedisListing listing) {
+    if (listing instanceof RedisListing.Keys keys) {
+      return KeySearch.search(client, groups, keys.pattern(), options);
+    }
+    if (listing instanceof RedisListing.Scan scan) {
+      return SlotScan.scan(client, groups, scan, options);
+    }
+    return listing instanceof RedisListing.Size ? size() : anyKey();
+  }
+
+  private CompletableFuture<Replicated<RedisReply>> size() {
+    CompletableFuture<Replicated<RedisReply>> sum =
+        CompletableFuture.completedFuture(new Replicated<>(new RedisReply.Number(0), -1, false));
+    for (KvGroups.Group group : groups.groups()) {
+      sum =
+          sum.thenCombine(
+                  groups
+                      .query(group.name(), new KvQuery.CountAll(), options)
+                      .thenApply(KeyListing::keys),
+                  KeyListing::plus)
+              .thenCombine(
+                  ObjectWalk.count(client, group.slots().from(), options), KeyListing::plus);
+    }
+    return sum;
+  }
+
+  private static Replicated<RedisReply> keys(Replicated<KvResult> counted) {
+    long keys = ((KvResult.Totals) counted.value()).keys().count();
+    return new Replicated<>(new RedisReply.Number(keys), -1, counted.stale());
+  }
+
+  private static Replicated<RedisReply> plus(
+      Replicated<RedisReply> sum, Replicated<RedisReply> more) {
+    long all =
+        ((RedisReply.Number) sum.value()).number() + ((RedisReply.Number) more.value()).number();
+    return new Replicated<>(new RedisReply.Number(all), -1, sum.stale() || more.stale());
+  }
+
+  /** One of those that follow a random slot; if there are none, of the first ones. */
+  private CompletableFuture<Replicated<RedisReply>> anyKey() {
+    int slot = ThreadLocalRandom.current().nextInt(Slot.COUNT);
+    return anyKey(slot)
+        .thenCompose(
+            found ->
+                found.value().equals(RedisReply.NIL)
+                    ? anyKey(0)
+                    : CompletableFuture.completedFuture(found));
+  }
+
+  private CompletableFuture<Replicated<RedisReply>> anyKey(int slot) {
+    ObjectWalk objects =
+        new ObjectWalk(client, groups, options, new SlotRange(slot, Slot.COUNT), Optional.empty());
+    return ScanWalk.page(groups, ScanWalk.Request.ofKeys(ScanCursor.atSlot(slot), CHOICE), options)
+        .thenCombine(
+            objects.next(),
+            (page, names) -> {
+              List<Bytes> all = new ArrayList<>(names.subList(0, Math.min(CHOICE, names.size())));
+              page.value().records().forEach(key -> all.add(key.id().name()));
+              return new Replicated<>(oneOf(all), -1, page.stale() || objects.isStale());
+            });
+  }
+
+  private static RedisReply oneOf(List<Bytes> names) {
+    return names.isEmpty()
+        ? RedisReply.NIL
+        : new RedisReply.Bulk(names.get(ThreadLocalRandom.current().nextInt(names.size())));
+  }
+}

@@ -1,0 +1,122 @@
+package io.raftwood.redis.store;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.kv.KvGroups;
+import io.raftwood.kv.KvLimits;
+import io.raftwood.kv.KvQuery;
+import io.raftwood.kv.KvResult;
+import io.raftwood.kv.SlotRange;
+import io.raftwood.kv.StepLoop;
+import io.raftwood.raft.GroupClient;
+import io.raftwood.raft.Replicated;
+import io.raftwood.raft.RequestOptions;
+import io.raftwood.raft.Slot;
+import io.raftwood.raft.failure.ReplicationException;
+import io.raftwood.redis.RedisCommand;
+import io.raftwood.redis.RedisErrors;
+import io.raftwood.redis.RedisReply;
+import io.raftwood.redis.RedisWrite;
+import io.raftwood.redis.codec.RedisReplyCodec;
+import io.raftwood.redis.codec.RedisWriteCodec;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+
+/**
+ * Deletes the keys and objects of all groups, some with each command, so that others are served
+ * meanwhile. What is written before the end may stay. For one command.
+ */
+final class KeyRemoval {
+  private final GroupClient client;
+  private final KvGroups groups;
+  private final RequestOptions options;
+  private final Iterator<KvGroups.Group> rest;
+  private KvGroups.Group group;
+  private Optional<Bytes> place = Optional.empty();
+
+  /** Whether some keys are gone. */
+  private boolean begun;
+
+  private KeyRemoval(GroupClient client, KvGroups groups, RequestOptions options) {
+    this.client = client;
+    this.groups = groups;
+    this.options = options;
+    this.rest = groups.groups().iterator();
+    this.group = rest.next();
+  }
+
+  /** Fails as {@link KvGroups#query} and {@link GroupClient#write} if no key is gone then. */
+  static CompletableFuture<Replicated<RedisReply>> run(
+      GroupClient client, KvGroups groups, RequestOptions options) {
+    KeyRemoval removal = new KeyRemoval(client, groups, options);
+    ObjectWalk objects = new ObjectWalk(client, groups, options, SlotRange.ALL, Optional.empty());
+    return StepLoop.run(removal::step)
+        .thenCompose(done -> StepLoop.run(() -> removal.objects(objects)))
+        .handle(
+            (done, failure) ->
+                new Replicated<>(
+                    failure == null ? RedisReply.OK : removal.unfinished(failure), -1, false));
+  }
+
+  /** Failures mostly say that nothing was done. */
+  private RedisReply unfinished(Throwable thrown) {
+    Throwable failure = thrown instanceof CompletionException ? thrown.getCause() : thrown;
+    if (!begun || !(failure instanceof ReplicationException)) {
+      throw new CompletionException(failure);
+    }
+    return RedisReply.Error.of(
+        "some keys are deleted, others are not, repeat it: " + failure.getMessage());
+  }
+
+  private CompletableFuture<Boolean> step() {
+    KvQuery next =
+        new KvQuery.Scan(Bytes.EMPTY, Bytes.EMPTY, place, KvLimits.PAGE_RECORDS_MAX, false);
+    return groups
+        .query(group.name(), next, options)
+        .thenCompose(answer -> remove((KvResult.Page) answer.value()));
+  }
+
+  private CompletableFuture<Boolean> remove(KvResult.Page page) {
+    return remove(page.records().stream().map(key -> key.id().name()).toList())
+        .thenApply(done -> !done || goOn(page));
+  }
+
+  private CompletableFuture<Boolean> objects(ObjectWalk walk) {
+    return walk.next()
+        .thenCompose(names -> StepLoop.run(() -> remove(names).thenApply(done -> !done)))
+        .thenApply(done -> walk.hasNext());
+  }
+
+  /** Removes names of one group; false if that has to be asked again. */
+  private CompletableFuture<Boolean> remove(List<Bytes> names) {
+    if (names.isEmpty()) {
+      return CompletableFuture.completedFuture(true);
+    }
+    Bytes delete = RedisWriteCodec.encode(new RedisWrite.Delete(names));
+    return client
+        .write(Slot.of(names.get(0)), RedisCommand.FAMILY, delete, options)
+        .thenApply(
+            done -> {
+              begun |= !isRefused(done);
+              return !isRefused(done);
+            });
+  }
+
+  /** There was no room beside others' commands. */
+  private static boolean isRefused(Replicated<Bytes> done) {
+    return RedisReplyCodec.decode(done.value()).equals(RedisErrors.CROWDED);
+  }
+
+  /** Whether there is more to remove. */
+  private boolean goOn(KvResult.Page page) {
+    place = page.last();
+    if (!page.end()) {
+      return true;
+    }
+    boolean more = rest.hasNext();
+    group = more ? rest.next() : group;
+    return more;
+  }
+}

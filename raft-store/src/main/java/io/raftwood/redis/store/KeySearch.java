@@ -1,0 +1,91 @@
+package io.raftwood.redis.store;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.kv.KvGroups;
+import io.raftwood.kv.KvLimits;
+import io.raftwood.kv.NameRange;
+import io.raftwood.kv.RangeWalk;
+import io.raftwood.kv.SlotRange;
+import io.raftwood.kv.StepLoop;
+import io.raftwood.raft.GroupClient;
+import io.raftwood.raft.Replicated;
+import io.raftwood.raft.RequestOptions;
+import io.raftwood.redis.GlobPattern;
+import io.raftwood.redis.RedisLimits;
+import io.raftwood.redis.RedisReply;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** All names that match a pattern: keys in the order of names, then objects. For one command. */
+final class KeySearch {
+  private final KvGroups groups;
+  private final GlobPattern pattern;
+  private final RequestOptions options;
+  private final List<RedisReply> matching = new ArrayList<>();
+  private NameRange rest;
+  private long bytes;
+  private boolean stale;
+
+  private KeySearch(KvGroups groups, GlobPattern pattern, RequestOptions options) {
+    this.groups = groups;
+    this.pattern = pattern;
+    this.options = options;
+    this.rest = NameRange.prefix(pattern.prefix());
+  }
+
+  /** Fails as {@link KvGroups#query}. */
+  static CompletableFuture<Replicated<RedisReply>> search(
+      GroupClient client, KvGroups groups, GlobPattern pattern, RequestOptions options) {
+    KeySearch search = new KeySearch(groups, pattern, options);
+    ObjectWalk objects = new ObjectWalk(client, groups, options, SlotRange.ALL, Optional.empty());
+    return StepLoop.run(search::step)
+        .thenCompose(done -> StepLoop.run(() -> search.objects(objects)))
+        .thenApply(done -> new Replicated<>(search.reply(), -1, search.stale));
+  }
+
+  private CompletableFuture<Boolean> step() {
+    RangeWalk.Request page =
+        new RangeWalk.Request(Bytes.EMPTY, rest, false, KvLimits.PAGE_RECORDS_MAX, false);
+    return RangeWalk.page(groups, page, options).thenApply(this::take);
+  }
+
+  /** Takes a page; whether to ask for the next one. */
+  private boolean take(Replicated<RangeWalk.Page> page) {
+    stale |= page.stale();
+    for (RangeWalk.Named named : page.value().records()) {
+      take(named.record().name());
+    }
+    Optional<Bytes> last = page.value().last();
+    last.ifPresent(name -> rest = rest.behind(name, false));
+    return last.isPresent() && !isTooLong();
+  }
+
+  private void take(Bytes name) {
+    if (pattern.matches(name)) {
+      matching.add(new RedisReply.Bulk(name));
+      bytes += name.length() + RedisLimits.REPLY_OVERHEAD;
+    }
+  }
+
+  private CompletableFuture<Boolean> objects(ObjectWalk walk) {
+    return walk.next()
+        .thenApply(
+            names -> {
+              names.forEach(this::take);
+              stale |= walk.isStale();
+              return walk.hasNext() && !isTooLong();
+            });
+  }
+
+  private boolean isTooLong() {
+    return bytes > RedisLimits.REPLY_BYTES_MAX;
+  }
+
+  private RedisReply reply() {
+    return isTooLong()
+        ? RedisReply.Error.of("too many keys match for one reply: use SCAN")
+        : new RedisReply.Array(matching);
+  }
+}

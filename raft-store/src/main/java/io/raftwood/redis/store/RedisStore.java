@@ -1,0 +1,39 @@
+package io.raftwood.redis.store;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.raft.Replicated;
+import io.raftwood.raft.RequestOptions;
+import io.raftwood.redis.RedisCommand;
+import io.raftwood.redis.RedisListing;
+import io.raftwood.redis.RedisRead;
+import io.raftwood.redis.RedisReply;
+import io.raftwood.redis.RedisWrite;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * The store as Redis' clients see it, on any node. Thread-safe; no method blocks.
+ *
+ * <p>Futures complete on the options' executor, or are complete on return, and fail with a {@link
+ * io.raftwood.raft.failure.ReplicationException} only. What the stored state does not allow is a
+ * {@link RedisReply.Error}, not a failure.
+ */
+public interface RedisStore {
+  /**
+   * Carries out a command: a write once it is committed on a majority and applied, a read with the
+   * consistency that the options ask for.
+   *
+   * <p>A {@link RedisWrite} or {@link RedisRead} joins the options' bundle. A {@link RedisListing}
+   * asks all groups and travels alone. It can take long, also on the calling thread, and so can a
+   * read of many keys.
+   */
+  CompletableFuture<Replicated<RedisReply>> execute(RedisCommand command, RequestOptions options);
+
+  /**
+   * What {@code GET} answers for the first of {@code keys}, as far as this node can say on the spot
+   * by its lease: perhaps for none. Each answer is at least as new as the one before.
+   */
+  default List<RedisReply> getByLease(List<Bytes> keys) {
+    return List.of();
+  }
+}

@@ -1,0 +1,158 @@
+package io.raftwood.redis.store;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.kv.KvGroups;
+import io.raftwood.raft.GroupClient;
+import io.raftwood.raft.Query;
+import io.raftwood.raft.Replicated;
+import io.raftwood.raft.RequestOptions;
+import io.raftwood.raft.Slot;
+import io.raftwood.raft.failure.GroupUnavailableException;
+import io.raftwood.raft.transaction.Transaction;
+import io.raftwood.raft.transaction.TransactionCodec;
+import io.raftwood.redis.RedisCommand;
+import io.raftwood.redis.RedisErrors;
+import io.raftwood.redis.RedisListing;
+import io.raftwood.redis.RedisRead;
+import io.raftwood.redis.RedisReply;
+import io.raftwood.redis.RedisTransaction;
+import io.raftwood.redis.RedisWrite;
+import io.raftwood.redis.codec.RedisReadCodec;
+import io.raftwood.redis.codec.RedisReplyCodec;
+import io.raftwood.redis.codec.RedisWriteCodec;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/** The store of Redis' clients over replicated groups: encodes, sends by slot, decodes. */
+public final class ReplicatedRedisStore implements RedisStore {
+  private static final RedisReply NOT_CLEARED =
+      RedisReply.Error.of("this would delete all keys, those of HTTP too, and is not allowed here");
+
+  /** How often a write is sent if others leave it no room. */
+  private static final int ATTEMPTS = 10;
+
+  private final GroupClient client;
+  private final KvGroups groups;
+  private final boolean mayClear;
+
+  /**
+   * A store that reaches groups through {@code client}.
+   *
+   * @param groups which slots belong together, and listings
+   * @param mayClear whether {@link RedisListing.Clear} is carried out
+   */
+  public ReplicatedRedisStore(GroupClient client, KvGroups groups, boolean mayClear) {
+    this.client = client;
+    this.groups = groups;
+    this.mayClear = mayClear;
+  }
+
+  @Override
+  public CompletableFuture<Replicated<RedisReply>> execute(
+      RedisCommand command, RequestOptions options) {
+    List<Bytes> keys = RedisTransaction.keys(command);
+    // One key has a slot, whatever the groups are.
+    List<KvGroups.Group> all = keys.size() == 1 ? List.of() : groups.groups();
+    if (all.isEmpty() && keys.size() != 1) {
+      return CompletableFuture.failedFuture(
+          new GroupUnavailableException("this node does not know the cluster map yet"));
+    }
+    if (command instanceof RedisListing listing) {
+      return list(listing, options.alone());
+    }
+    if (all.size() > 1 && !areTogether(all, keys)) {
+      return answered(apart(all.size()));
+    }
+    int slot = Slot.of(keys.get(0));
+    if (command instanceof RedisTransaction transaction) {
+      return attempt(ATTEMPTS, () -> together(slot, transaction, options.alone()));
+    }
+    if (command instanceof RedisWrite write) {
+      // What travels with others is sent again by whoever knows their order.
+      int attempts = options.bundle().isPresent() ? 1 : ATTEMPTS;
+      return attempt(attempts, () -> write(slot, write, options));
+    }
+    return read(slot, (RedisRead) command, options);
+  }
+
+  /** Commands of strangers that share its log entry must not make a write fail. */
+  private static CompletableFuture<Replicated<RedisReply>> attempt(
+      int attempts, Supplier<CompletableFuture<Replicated<RedisReply>>> write) {
+    return attempts == 1
+        ? write.get()
+        : write
+            .get()
+            .thenCompose(
+                done ->
+                    done.value().equals(RedisErrors.CROWDED)
+                        ? attempt(attempts - 1, write)
+                        : CompletableFuture.completedFuture(done));
+  }
+
+  private CompletableFuture<Replicated<RedisReply>> list(
+      RedisListing listing, RequestOptions options) {
+    if (!(listing instanceof RedisListing.Clear)) {
+      return new KeyListing(client, groups, options).answer(listing);
+    }
+    return mayClear ? KeyRemoval.run(client, groups, options) : answered(NOT_CLEARED);
+  }
+
+  private static CompletableFuture<Replicated<RedisReply>> answered(RedisReply reply) {
+    return CompletableFuture.completedFuture(new Replicated<>(reply, -1, false));
+  }
+
+  private static boolean areTogether(List<KvGroups.Group> all, List<Bytes> keys) {
+    Optional<KvGroups.Group> group =
+        all.stream().filter(one -> one.slots().contains(Slot.of(keys.get(0)))).findFirst();
+    return group.isPresent()
+        && keys.stream().allMatch(key -> group.get().slots().contains(Slot.of(key)));
+  }
+
+  private static RedisReply apart(int groups) {
+    return new RedisReply.Error(
+        "CROSSSLOT",
+        "the keys lie in several of this cluster's %d data groups: name them one by one"
+            .formatted(groups));
+  }
+
+  private CompletableFuture<Replicated<RedisReply>> read(
+      int slot, RedisRead query, RequestOptions options) {
+    return client
+        .read(slot, new Query(RedisCommand.FAMILY, RedisReadCodec.encode(query)), options)
+        .thenApply(done -> answer(done, RedisReplyCodec.decode(done.value())));
+  }
+
+  private CompletableFuture<Replicated<RedisReply>> write(
+      int slot, RedisWrite command, RequestOptions options) {
+    Bytes payload = RedisWriteCodec.encode(command);
+    if (!command.answersWithValue()) {
+      return client
+          .write(slot, RedisCommand.FAMILY, payload, options)
+          .thenApply(done -> answer(done, RedisReplyCodec.decode(done.value())));
+    }
+    // A value may be longer than the result of a command; a transaction is undone if it is.
+    Transaction alone = TransactionSteps.alone(command);
+    return client
+        .write(slot, Transaction.FAMILY, TransactionCodec.encode(alone), options)
+        .thenApply(
+            done -> answer(done, TransactionSteps.reply(TransactionCodec.result(done.value()))));
+  }
+
+  /** What only reads needs no place in the log. */
+  private CompletableFuture<Replicated<RedisReply>> together(
+      int slot, RedisTransaction calls, RequestOptions options) {
+    Bytes payload = TransactionCodec.encode(TransactionSteps.together(calls));
+    CompletableFuture<Replicated<Bytes>> result =
+        calls.writes()
+            ? client.write(slot, Transaction.FAMILY, payload, options)
+            : client.read(slot, new Query(Transaction.FAMILY, payload), options);
+    return result.thenApply(
+        done -> answer(done, TransactionSteps.replies(TransactionCodec.result(done.value()))));
+  }
+
+  private static Replicated<RedisReply> answer(Replicated<Bytes> done, RedisReply reply) {
+    return new Replicated<>(reply, done.appliedIndex(), done.stale());
+  }
+}

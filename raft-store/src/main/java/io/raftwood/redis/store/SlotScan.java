@@ -1,0 +1,143 @@
+package io.raftwood.redis.store;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.kv.KvGroups;
+import io.raftwood.kv.KvLimits;
+import io.raftwood.kv.KvResult.Listed;
+import io.raftwood.kv.ObjectType;
+import io.raftwood.kv.ScanCursor;
+import io.raftwood.kv.ScanWalk;
+import io.raftwood.kv.SlotRange;
+import io.raftwood.kv.StepLoop;
+import io.raftwood.raft.GroupClient;
+import io.raftwood.raft.Replicated;
+import io.raftwood.raft.RequestOptions;
+import io.raftwood.raft.Slot;
+import io.raftwood.redis.RedisListing;
+import io.raftwood.redis.RedisReply;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * One step of {@code SCAN}: whole slots, so that their number is all that a client has to keep.
+ * First the keys, then the objects of the same slots. For one command.
+ */
+final class SlotScan {
+  private static final String STRING = "string";
+
+  /** More names are looked at only if one slot has them. */
+  private static final int COUNT_MAX = 10_000;
+
+  /** What is read beyond the count, to see whether the last slot has ended. */
+  private static final int SPARE = 10;
+
+  private final KvGroups groups;
+  private final RedisListing.Scan scan;
+  private final RequestOptions options;
+  private final List<Bytes> matching = new ArrayList<>();
+
+  /** The slot with which the next step begins; behind the last one if nothing follows. */
+  private int end = Slot.COUNT;
+
+  private Optional<ScanCursor> rest;
+  private boolean stale;
+  private int looked;
+  private int slot;
+
+  private SlotScan(KvGroups groups, RedisListing.Scan scan, RequestOptions options) {
+    this.groups = groups;
+    this.scan = scan;
+    this.options = options;
+    this.slot = scan.slot();
+    this.rest = Optional.of(ScanCursor.atSlot(slot));
+  }
+
+  /** Fails as {@link KvGroups#query}. */
+  static CompletableFuture<Replicated<RedisReply>> scan(
+      GroupClient client, KvGroups groups, RedisListing.Scan scan, RequestOptions options) {
+    SlotScan step = new SlotScan(groups, scan, options);
+    Optional<String> type = scan.type().map(Bytes::toUtf8);
+    Optional<ObjectType> objects = type.flatMap(ObjectType::of);
+    CompletableFuture<Void> keys =
+        type.orElse(STRING).equals(STRING)
+            ? StepLoop.run(step::page)
+            : CompletableFuture.completedFuture(null);
+    return keys.thenCompose(
+            done ->
+                type.isEmpty() || objects.isPresent()
+                    ? step.objects(client, objects)
+                    : CompletableFuture.completedFuture(null))
+        .thenApply(done -> new Replicated<>(step.reply(), -1, step.stale));
+  }
+
+  private RedisReply reply() {
+    List<RedisReply> names = new ArrayList<>(matching.size());
+    // Keys of slots that the objects did not reach come with the next step.
+    matching.stream()
+        .filter(name -> Slot.of(name) < end)
+        .forEach(name -> names.add(new RedisReply.Bulk(name)));
+    return new RedisReply.Array(
+        List.of(
+            new RedisReply.Bulk(Bytes.utf8(Integer.toString(end % Slot.COUNT))),
+            new RedisReply.Array(names)));
+  }
+
+  private long wanted() {
+    return Math.min(scan.count(), COUNT_MAX);
+  }
+
+  private CompletableFuture<Boolean> page() {
+    // The first page is to be enough; a slot that it did not end may be a long one.
+    long size = looked == 0 ? wanted() + SPARE : KvLimits.PAGE_RECORDS_MAX;
+    ScanWalk.Request page =
+        new ScanWalk.Request(
+            Bytes.EMPTY,
+            scan.pattern().prefix(),
+            rest,
+            (int) Math.min(size, KvLimits.PAGE_RECORDS_MAX),
+            false);
+    return ScanWalk.page(groups, page, options).thenApply(this::take);
+  }
+
+  /** Takes a page; whether the step goes on. */
+  private boolean take(Replicated<ScanWalk.Page> page) {
+    stale |= page.stale();
+    for (Listed key : page.value().records()) {
+      if (!take(key.id().name())) {
+        return false;
+      }
+    }
+    rest = page.value().next();
+    return rest.isPresent();
+  }
+
+  /** Takes the next name by slot; false if the next step begins there. */
+  private boolean take(Bytes name) {
+    int next = Slot.of(name);
+    if (next != slot && looked >= wanted()) {
+      end = next;
+      return false;
+    }
+    slot = next;
+    looked++;
+    if (scan.pattern().matches(name)) {
+      matching.add(name);
+    }
+    return true;
+  }
+
+  private CompletableFuture<Void> objects(GroupClient client, Optional<ObjectType> type) {
+    slot = scan.slot();
+    looked = 0;
+    ObjectWalk walk =
+        new ObjectWalk(client, groups, options, new SlotRange(scan.slot(), end), type);
+    return StepLoop.run(() -> walk.next().thenApply(names -> takeAll(names) && walk.hasNext()))
+        .thenRun(() -> stale |= walk.isStale());
+  }
+
+  private boolean takeAll(List<Bytes> names) {
+    return names.stream().allMatch(this::take);
+  }
+}

@@ -1,0 +1,88 @@
+package io.raftwood.redis.store;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.raft.Query;
+import io.raftwood.raft.transaction.Expectation;
+import io.raftwood.raft.transaction.Transaction;
+import io.raftwood.raft.transaction.Transaction.Condition;
+import io.raftwood.raft.transaction.Transaction.Step;
+import io.raftwood.raft.transaction.TransactionResult;
+import io.raftwood.redis.RedisCommand;
+import io.raftwood.redis.RedisErrors;
+import io.raftwood.redis.RedisRead;
+import io.raftwood.redis.RedisReply;
+import io.raftwood.redis.RedisTransaction;
+import io.raftwood.redis.RedisWrite;
+import io.raftwood.redis.codec.RedisReadCodec;
+import io.raftwood.redis.codec.RedisReplyCodec;
+import io.raftwood.redis.codec.RedisWriteCodec;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/** Commands of Redis as transactions of the log, and their results as replies. Pure functions. */
+final class TransactionSteps {
+  private static final RedisReply TOO_LONG =
+      RedisReply.Error.of(
+          ("the reply would have more than %d bytes, nothing was changed: read the old value by GET"
+                  + " first, or take fewer members")
+              .formatted(Transaction.RESULTS_BYTES_MAX));
+
+  private static final RedisReply TOO_MUCH =
+      RedisReply.Error.of(
+          "nothing was done: the replies are too long together, or there is too much to read or"
+              + " write at once; make several transactions of it");
+
+  private TransactionSteps() {}
+
+  /** One command that answers with a value, which may be longer than a plain result. */
+  static Transaction alone(RedisWrite command) {
+    return new Transaction(List.of(), List.of(step(command)), List.of());
+  }
+
+  /** The reply to {@link #alone}. */
+  static RedisReply reply(TransactionResult result) {
+    if (result instanceof TransactionResult.Done done) {
+      return RedisReplyCodec.decode(done.results().get(0));
+    }
+    return result instanceof TransactionResult.TooLong ? TOO_LONG : RedisErrors.CROWDED;
+  }
+
+  /** Many commands. */
+  static Transaction together(RedisTransaction calls) {
+    return Transaction.large(
+        calls.watched().entrySet().stream()
+            .map(watched -> unchanged(watched.getKey(), watched.getValue()))
+            .toList(),
+        calls.calls().stream().map(TransactionSteps::step).toList());
+  }
+
+  private static Condition unchanged(Bytes key, long revision) {
+    RedisRead query = new RedisRead.Inspect(key, RedisRead.Trait.REVISION);
+    Expectation same =
+        new Expectation(
+            OptionalLong.of(revision),
+            Optional.empty(),
+            OptionalLong.empty(),
+            OptionalLong.empty());
+    return new Condition(true, new Query(RedisCommand.FAMILY, RedisReadCodec.encode(query)), same);
+  }
+
+  private static Step step(RedisCommand command) {
+    Bytes payload =
+        command instanceof RedisWrite write
+            ? RedisWriteCodec.encode(write)
+            : RedisReadCodec.encode((RedisRead) command);
+    return new Step(command instanceof RedisWrite, RedisCommand.FAMILY, payload);
+  }
+
+  /** The reply to {@link #together}. */
+  static RedisReply replies(TransactionResult result) {
+    if (result instanceof TransactionResult.Done done) {
+      return done.unmet() > 0
+          ? RedisReply.NO_ARRAY
+          : new RedisReply.Array(done.results().stream().map(RedisReplyCodec::decode).toList());
+    }
+    return result instanceof TransactionResult.TooLong ? TOO_MUCH : RedisErrors.CROWDED;
+  }
+}

@@ -1,0 +1,134 @@
+package io.raftwood.redis.syntax;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.redis.RedisCommand;
+import io.raftwood.redis.RedisSyntaxException;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * What a script does by which a client library gives a lock back, or keeps it for longer: if the
+ * key has the value that only the lock's owner knows, it changes the key. Scripts are not run but
+ * recognised, whatever their spaces, quotes, comments and capitals.
+ */
+public enum LockScript {
+  /** Deletes the key. */
+  RELEASE,
+  /** Gives it so many seconds. */
+  SECONDS,
+  /** Gives it so many milliseconds. */
+  MILLIS,
+  /** Adds so many milliseconds, or gives them if a further argument is not 0: redis-py's way. */
+  MORE_MILLIS;
+
+  /** No lock's script is longer. */
+  private static final int BYTES_MAX = 4096;
+
+  private static final Pattern COMMENT = Pattern.compile("--\\[\\[(?s:.*?)\\]\\]|--[^\\n]*");
+  private static final Pattern TOKEN = Pattern.compile("\\w+|\"[^\"]*\"|[~=]=|[^\\s;]");
+  private static final Bytes ADD = Bytes.utf8("0");
+  private static final Map<String, LockScript> BY_DIGEST = known();
+
+  /** What the script {@code text} does; empty if it is not known. */
+  public static Optional<LockScript> of(Bytes text) {
+    return text.length() > BYTES_MAX
+        ? Optional.empty()
+        : Optional.ofNullable(BY_DIGEST.get(digest(Bytes.utf8(plain(Words.lower(text))))));
+  }
+
+  /** The name by which clients call the script {@code text} again: its SHA-1. */
+  public static String digest(Bytes text) {
+    try {
+      byte[] digest = MessageDigest.getInstance("SHA-1").digest(text.unsafeArray());
+      return HexFormat.of().formatHex(digest);
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("every Java has it", e);
+    }
+  }
+
+  private static String plain(String text) {
+    String uncommented = COMMENT.matcher(text).replaceAll(" ").replace('\'', '"');
+    return TOKEN
+        .matcher(uncommented)
+        .results()
+        .map(MatchResult::group)
+        .collect(Collectors.joining(" "));
+  }
+
+  private static Map<String, LockScript> known() {
+    Map<String, LockScript> known = new HashMap<>();
+    // redis-py has names for things, so its scripts stand here by their digests.
+    known.put("44e6da682cb0660a56fbf17f593ea4daf70a7f8c", RELEASE);
+    known.put("eb4d43e5b6542dad2563a065a6a945eba2e57b7d", MILLIS);
+    known.put("1d63bd178f88af4344c0507357f292aa4905da25", MORE_MILLIS);
+    known.put("5bdd5cb13615e776b386c6b96f4805e772011b71", MORE_MILLIS);
+    addAll(known, "redis.call('del', keys[1])", RELEASE);
+    addAll(known, "redis.call('unlink', keys[1])", RELEASE);
+    addAll(known, "redis.call('expire', keys[1], argv[2])", SECONDS);
+    addAll(known, "redis.call('pexpire', keys[1], argv[2])", MILLIS);
+    return known;
+  }
+
+  /** The ways to say: if it is the owner's, change it. */
+  private static void addAll(Map<String, LockScript> known, String change, LockScript script) {
+    String value = "redis.call('get', keys[1])";
+    for (String done : List.of("return " + change, change + " return 1")) {
+      for (String same : List.of(value + " == argv[1]", "(" + value + " == argv[1])")) {
+        add(known, "if " + same + " then " + done + " else return 0 end", script);
+        add(known, "if " + same + " then " + done + " end return 0", script);
+      }
+      add(known, "if " + value + " ~= argv[1] then return 0 end " + done, script);
+    }
+  }
+
+  private static void add(Map<String, LockScript> known, String text, LockScript script) {
+    known.put(digest(Bytes.utf8(plain(text))), script);
+  }
+
+  /**
+   * The call that the script makes of a key that has the owner's value; empty if it makes none.
+   *
+   * @param expiryMillis when the key expires; below 0 if it does not
+   * @param arguments the owner's value first
+   * @throws RedisSyntaxException when an argument is missing or no number
+   */
+  public Optional<RedisCommand> change(Bytes key, long expiryMillis, List<Bytes> arguments) {
+    if (this == RELEASE) {
+      return call("del", key);
+    }
+    if (arguments.size() < 2) {
+      throw RedisSyntaxException.of("the script needs a time as its second argument");
+    }
+    Bytes time = arguments.get(1);
+    if (this == SECONDS) {
+      return call("expire", key, time);
+    }
+    if (this == MILLIS) {
+      return call("pexpire", key, time);
+    }
+    if (expiryMillis < 0) {
+      return Optional.empty();
+    }
+    if (arguments.size() > 2 && !arguments.get(2).equals(ADD)) {
+      return call("pexpire", key, time);
+    }
+    long more = Words.number(time);
+    if (more > Long.MAX_VALUE - expiryMillis) {
+      throw RedisSyntaxException.of("invalid expire time in 'pexpire' command");
+    }
+    return call("pexpireat", key, Bytes.utf8(Long.toString(expiryMillis + more)));
+  }
+
+  private static Optional<RedisCommand> call(String name, Bytes... words) {
+    return RedisSyntax.read(Stream.concat(Stream.of(Bytes.utf8(name)), Stream.of(words)).toList());
+  }
+}

@@ -1,0 +1,62 @@
+package io.raftwood.redis.syntax;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.redis.MemberRange;
+import io.raftwood.redis.NameCut;
+import io.raftwood.redis.RedisDoubles;
+import io.raftwood.redis.RedisSyntaxException;
+import io.raftwood.redis.ScoreCut;
+import java.util.Optional;
+import java.util.OptionalDouble;
+
+/** The two ends of a range of members as clients write them. Pure functions. */
+final class RangeWords {
+  private static final Bytes LEAST = Bytes.utf8("-");
+  private static final Bytes GREATEST = Bytes.utf8("+");
+
+  private RangeWords() {}
+
+  /** {@code 0 -1}. */
+  static MemberRange ranks(Bytes first, Bytes last) {
+    return new MemberRange.ByRank(Words.number(first), Words.number(last));
+  }
+
+  /** {@code 1.5 (3}, {@code -inf +inf}. */
+  static MemberRange scores(Bytes least, Bytes greatest) {
+    boolean behindLeast = isOpen(least);
+    boolean beforeGreatest = isOpen(greatest);
+    return new MemberRange.ByScore(
+        new ScoreCut(score(least, behindLeast), behindLeast),
+        new ScoreCut(score(greatest, beforeGreatest), !beforeGreatest));
+  }
+
+  private static boolean isOpen(Bytes word) {
+    return !word.isEmpty() && word.at(0) == '(';
+  }
+
+  /** For Redis nothing is 0 here. */
+  private static double score(Bytes word, boolean open) {
+    Bytes text = word.slice(open ? 1 : 0);
+    OptionalDouble score = text.isEmpty() ? OptionalDouble.of(0) : RedisDoubles.nearest(text);
+    return score.orElseThrow(() -> RedisSyntaxException.of("min or max is not a float"));
+  }
+
+  /** {@code [a (c}, {@code - +}. */
+  static MemberRange names(Bytes least, Bytes greatest) {
+    return new MemberRange.ByName(name(least, true), name(greatest, false));
+  }
+
+  private static NameCut name(Bytes word, boolean isLeast) {
+    if (word.equals(LEAST)) {
+      return NameCut.START;
+    }
+    if (word.equals(GREATEST)) {
+      return NameCut.END;
+    }
+    int kind = word.isEmpty() ? 0 : word.at(0);
+    if (kind != '(' && kind != '[') {
+      throw RedisSyntaxException.of("min or max not valid string range item");
+    }
+    return new NameCut(Optional.of(Words.element(word.slice(1))), isLeast == (kind == '('));
+  }
+}

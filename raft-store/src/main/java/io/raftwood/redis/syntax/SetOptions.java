@@ -1,0 +1,99 @@
+package io.raftwood.redis.syntax;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.redis.Expiry;
+import io.raftwood.redis.RedisCommand;
+import io.raftwood.redis.RedisRead;
+import io.raftwood.redis.RedisWrite;
+import io.raftwood.redis.RedisWrite.SetAnswer;
+import io.raftwood.redis.RedisWrite.When;
+import java.util.Optional;
+
+/** The options behind the value of {@code SET} and the key of {@code GETEX}. For one call. */
+final class SetOptions {
+  private final Words words;
+  private When when = When.ALWAYS;
+  private SetAnswer answer = SetAnswer.STATUS;
+
+  /** The option that is about the expiry; one kind of them is allowed. */
+  private String expiring = "";
+
+  private Bytes number = Bytes.EMPTY;
+
+  private SetOptions(Words words) {
+    this.words = words;
+  }
+
+  /** {@code SET key value [NX | XX] [GET] [EX n | PX n | EXAT n | PXAT n | KEEPTTL]}. */
+  static RedisCommand set(Words words) {
+    Bytes key = words.key();
+    Bytes value = words.value();
+    SetOptions options = new SetOptions(words);
+    while (words.hasNext()) {
+      options.takeOfSet(words.option());
+    }
+    Expiry expiry = options.expiry().orElse(Expiry.NEVER);
+    return new RedisWrite.Set(key, value, expiry, options.when, options.answer);
+  }
+
+  /** {@code GETEX key [EX n | PX n | EXAT n | PXAT n | PERSIST]}. */
+  static RedisCommand getAndExpire(Words words) {
+    Bytes key = words.key();
+    SetOptions options = new SetOptions(words);
+    while (words.hasNext()) {
+      String option = words.option();
+      if (option.equals("persist")) {
+        options.expireBy(option);
+      } else {
+        options.takeTime(option);
+      }
+    }
+    Optional<Expiry> expiry = options.expiry();
+    return expiry.isPresent()
+        ? new RedisWrite.GetAndExpire(key, expiry.get())
+        : new RedisRead.Get(key);
+  }
+
+  private void takeOfSet(String option) {
+    switch (option) {
+      case "nx" -> only(When.ABSENT);
+      case "xx" -> only(When.PRESENT);
+      case "get" -> answer = SetAnswer.OLD_VALUE;
+      case "keepttl" -> expireBy(option);
+      default -> takeTime(option);
+    }
+  }
+
+  private void only(When wanted) {
+    if (when != When.ALWAYS && when != wanted) {
+      throw words.syntaxError();
+    }
+    when = wanted;
+  }
+
+  private void takeTime(String option) {
+    switch (option) {
+      case "ex", "px", "exat", "pxat" -> {
+        expireBy(option);
+        number = words.any();
+      }
+      default -> throw words.syntaxError();
+    }
+  }
+
+  private void expireBy(String option) {
+    if (!expiring.isEmpty() && !expiring.equals(option)) {
+      throw words.syntaxError();
+    }
+    expiring = option;
+  }
+
+  private Optional<Expiry> expiry() {
+    return switch (expiring) {
+      case "" -> Optional.empty();
+      case "keepttl" -> Optional.of(Expiry.KEPT);
+      case "persist" -> Optional.of(Expiry.NEVER);
+      default -> Optional.of(ExpiryWords.future(expiring, number, words.name()));
+    };
+  }
+}

@@ -1,0 +1,108 @@
+package io.raftwood.redis.syntax;
+
+import static io.raftwood.redis.syntax.FormReader.read;
+import static io.raftwood.redis.syntax.FormReader.write;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.bytes.StrictNumbers;
+import io.raftwood.kv.KvLimits;
+import io.raftwood.redis.Expiry;
+import io.raftwood.redis.RedisCommand;
+import io.raftwood.redis.RedisErrors;
+import io.raftwood.redis.RedisRead;
+import io.raftwood.redis.RedisSyntaxException;
+import io.raftwood.redis.RedisWrite;
+import io.raftwood.redis.RedisWrite.Pair;
+import io.raftwood.redis.RedisWrite.SetAnswer;
+import io.raftwood.redis.RedisWrite.When;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Commands about values. */
+final class StringForms {
+  static final List<FormReader> ALL =
+      List.of(
+          read("get", 2, words -> new RedisRead.Get(words.key())),
+          read("mget", -2, words -> new RedisRead.GetMany(words.keys())).keysTo(-1, 1),
+          read("strlen", 2, words -> new RedisRead.Inspect(words.key(), RedisRead.Trait.LENGTH)),
+          read("getrange", 4, StringForms::getRange),
+          read("substr", 4, StringForms::getRange),
+          write("set", -3, SetOptions::set),
+          write("setnx", 3, words -> set(words, Expiry.NEVER, When.ABSENT, SetAnswer.NUMBER)),
+          write("getset", 3, words -> set(words, Expiry.NEVER, When.ALWAYS, SetAnswer.OLD_VALUE)),
+          write("setex", 4, words -> setFor(words, "ex")),
+          write("psetex", 4, words -> setFor(words, "px")),
+          write("mset", -3, words -> setMany(words, false)).keysTo(-1, 2),
+          write("msetnx", -3, words -> setMany(words, true)).keysTo(-1, 2),
+          write("getdel", 2, words -> new RedisWrite.GetAndDelete(words.key())),
+          write("getex", -2, SetOptions::getAndExpire),
+          write("append", 3, words -> new RedisWrite.Append(words.key(), words.value())),
+          write("setrange", 4, StringForms::setRange),
+          write("incr", 2, words -> new RedisWrite.Increment(words.key(), 1)),
+          write("decr", 2, words -> new RedisWrite.Increment(words.key(), -1)),
+          write("incrby", 3, words -> new RedisWrite.Increment(words.key(), words.number())),
+          write("decrby", 3, StringForms::decrement),
+          write("incrbyfloat", 3, StringForms::incrementDecimal));
+
+  private StringForms() {}
+
+  private static RedisCommand set(Words words, Expiry expiry, When when, SetAnswer answer) {
+    return new RedisWrite.Set(words.key(), words.value(), expiry, when, answer);
+  }
+
+  private static RedisCommand setFor(Words words, String unit) {
+    Bytes key = words.key();
+    Expiry expiry = ExpiryWords.future(unit, words.any(), words.name());
+    return new RedisWrite.Set(key, words.value(), expiry, When.ALWAYS, SetAnswer.STATUS);
+  }
+
+  private static RedisCommand setMany(Words words, boolean ifNoneExists) {
+    if (words.left() % 2 != 0) {
+      throw words.wrongNumber();
+    }
+    Words.requireKeys(words.left() / 2);
+    List<Pair> pairs = new ArrayList<>(words.left() / 2);
+    while (words.hasNext()) {
+      pairs.add(new Pair(words.key(), words.value()));
+    }
+    return new RedisWrite.SetMany(pairs, ifNoneExists);
+  }
+
+  private static RedisCommand getRange(Words words) {
+    return new RedisRead.GetRange(words.key(), words.number(), words.number());
+  }
+
+  private static RedisCommand setRange(Words words) {
+    Bytes key = words.key();
+    long offset = words.number();
+    if (offset < 0) {
+      throw RedisSyntaxException.of("offset is out of range");
+    }
+    Bytes part = words.value();
+    if (part.isEmpty()) {
+      return new RedisWrite.SetRange(key, 0, part);
+    }
+    if (offset > KvLimits.FIRST_VALUE_BYTES_MAX - part.length()) {
+      throw new RedisSyntaxException(RedisErrors.TOO_LONG);
+    }
+    return new RedisWrite.SetRange(key, (int) offset, part);
+  }
+
+  private static RedisCommand decrement(Words words) {
+    Bytes key = words.key();
+    long by = words.number();
+    if (by == Long.MIN_VALUE) {
+      throw RedisSyntaxException.of("decrement would overflow");
+    }
+    return new RedisWrite.Increment(key, -by);
+  }
+
+  private static RedisCommand incrementDecimal(Words words) {
+    Bytes key = words.key();
+    Bytes by = words.any();
+    if (StrictNumbers.decimal(by).isEmpty()) {
+      throw new RedisSyntaxException(RedisErrors.NOT_A_NUMBER);
+    }
+    return new RedisWrite.IncrementDecimal(key, by);
+  }
+}
