@@ -48,9 +48,9 @@ final class LargeCommands {
     synchronized (this) {
       if (!waiting.isEmpty() || !hasRoom(bytes)) {
         waiting.add(command);
-        command.patience =
-            timer.schedule(
-                () -> giveUp(command), options.deadline().remainingNanos(), TimeUnit.NANOSECONDS);
+        // The other half is for carrying it out: the next one can take much longer than the last.
+        long half = options.deadline().remainingNanos() / 2;
+        command.patience = timer.schedule(() -> giveUp(command), half, TimeUnit.NANOSECONDS);
         return command.result;
       }
       bytesUnderWay += bytes;

@@ -12,8 +12,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.Delayed;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -21,7 +22,7 @@ class LargeCommandsTest {
   private static final int LONGEST = 32 << 20;
   private static final int SMALL = LargeCommands.LARGE_BYTES - 1;
 
-  private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+  private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1);
   private final LargeCommands commands = new LargeCommands(timer);
   private final List<CompletableFuture<String>> sent = new ArrayList<>();
 
@@ -60,6 +61,14 @@ class LargeCommandsTest {
     assertThat(catchThrowable(late::join)).hasCauseInstanceOf(OverloadedException.class);
     sent.get(0).complete("a");
     assertThat(sent).hasSize(1);
+  }
+
+  @Test
+  void halfOfItsTimeIsKeptForCarryingItOut() {
+    send(LONGEST, Duration.ofMinutes(10));
+    send(LONGEST, Duration.ofMinutes(10));
+    Delayed refusal = (Delayed) timer.getQueue().element();
+    assertThat(refusal.getDelay(TimeUnit.SECONDS)).isLessThanOrEqualTo(300);
   }
 
   private CompletableFuture<String> send(int bytes, Duration patience) {
