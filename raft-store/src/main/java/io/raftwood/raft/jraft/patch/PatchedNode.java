@@ -19,7 +19,7 @@ import java.util.concurrent.ConcurrentHashMap;
 /**
  * JRaft 1.4.1 has no way to give a node other rules for reads and elections: this one covers its
  * defects by {@link ReadConfirmation}, {@link CommittedAtStart}, {@link ElectionPace}, {@link
- * LeaderConnection}, {@link PromotedLearner} and {@link SplitVotes}.
+ * FirstElection}, {@link LeaderConnection}, {@link PromotedLearner} and {@link SplitVotes}.
  *
  * <p>It overrides public methods, and what it must know besides it reads by {@link PrivateField}: a
  * version that has renamed a field is noticed when the first replica starts. A copy of JRaft's
@@ -47,6 +47,7 @@ public class PatchedNode extends NodeImpl {
     writeLock.lock();
     try {
       CommittedAtStart.correct(this);
+      FirstElection.leaveToFirstVoter(this, options);
     } finally {
       writeLock.unlock();
     }

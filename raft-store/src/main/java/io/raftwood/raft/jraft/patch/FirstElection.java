@@ -1,0 +1,27 @@
+package io.raftwood.raft.jraft.patch;
+
+import com.alipay.sofa.jraft.core.NodeImpl;
+import com.alipay.sofa.jraft.entity.PeerId;
+import com.alipay.sofa.jraft.option.NodeOptions;
+import java.util.List;
+
+/**
+ * JRaft 1.4.1 can prefer a voter only by priorities, which slow every failover. Here the other
+ * founders of a new group wait one election timeout longer, once. So the first voter usually leads
+ * from the beginning, and the first clients meet no hand-over to it.
+ */
+final class FirstElection {
+  private static final PrivateField<Long> TERM = new PrivateField<>(NodeImpl.class, "currTerm");
+  private static final PrivateField<Long> SILENT_SINCE =
+      new PrivateField<>(NodeImpl.class, "lastLeaderTimestamp");
+
+  private FirstElection() {}
+
+  /** For {@code node}, which has just started with {@code options}; under its write lock. */
+  static void leaveToFirstVoter(NodeImpl node, NodeOptions options) {
+    List<PeerId> founders = options.getInitialConf().getPeers();
+    if (TERM.of(node) == 0 && founders.indexOf(node.getServerId()) > 0) {
+      SILENT_SINCE.set(node, SILENT_SINCE.of(node) + options.getElectionTimeoutMs());
+    }
+  }
+}
