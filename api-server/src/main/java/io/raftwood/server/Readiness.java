@@ -135,11 +135,7 @@ final class Readiness {
   private Optional<String> leader(ReplicaStatus status) {
     return status
         .leader()
-        .filter(
-            name ->
-                name.equals(self)
-                    ? status.role() == Role.LEADER
-                    : board.silence(name).compareTo(StatusBoard.FRESH) <= 0);
+        .filter(name -> name.equals(self) ? status.role() == Role.LEADER : board.mayBeUp(name));
   }
 
   private HealthCheck replicaCurrent(GroupRecord group) {

@@ -59,7 +59,7 @@ public final class Warmth {
   /** A node can catch up before the first report reaches it: who was not heard yet may be warm. */
   private boolean isAnotherWarmNode(NodeRecord node) {
     return !node.name().equals(self)
-        && board.silence(node.name()).compareTo(StatusBoard.FRESH) <= 0
+        && board.mayBeUp(node.name())
         && !board.warming().contains(node.name());
   }
 

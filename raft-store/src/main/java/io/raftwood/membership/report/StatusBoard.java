@@ -49,6 +49,11 @@ public final class StatusBoard {
     return Duration.ofNanos(Math.max(0, nanoClock.getAsLong() - since));
   }
 
+  /** Whether {@code node} has reported lately, or this board is too young to miss it. */
+  public boolean mayBeUp(String node) {
+    return silence(node).compareTo(FRESH) <= 0;
+  }
+
   /** Takes {@code report} down as the latest of its node. */
   public void accept(NodeReport report) {
     long now = nanoClock.getAsLong();
