@@ -2,48 +2,76 @@ package io.raftwood.storage.rocksdb;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.storage.KeyRange;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.NavigableSet;
+import java.util.Arrays;
 import java.util.Optional;
-import java.util.TreeSet;
-import java.util.function.IntFunction;
 
 /**
- * The keys of rows that are found by hash, in their order. They are sorted in when somebody asks
- * for it, so nobody pays for it who does not. Thread-safe.
+ * The numbers of rows that are found by hash, in the order of their keys. They are sorted in when
+ * somebody asks for it, so nobody pays for it who does not. Thread-safe.
  */
 final class KeyOrder {
   /** Sorting in more at once takes longer than having RocksDB do it, and commits wait meanwhile. */
   private static final int MISSING_MAX = 2048;
 
-  private final NavigableSet<Bytes> keys = new TreeSet<>();
+  private final Keys keys;
+  private int[] rows = new int[0];
   private int sorted;
 
+  /** The keys of rows that are numbered from 0 on. A key never changes, and no two are equal. */
+  interface Keys {
+    Bytes of(int row);
+
+    /** As {@code of(row).compareTo(key)}, without a copy. */
+    int compare(int row, Bytes key);
+  }
+
+  KeyOrder(Keys keys) {
+    this.keys = keys;
+  }
+
   /**
-   * The first keys in {@code range}, at most {@code most}; empty if too many are to be sorted in.
+   * The first rows in {@code range}, at most {@code most}; empty if too many are to be sorted in.
    *
-   * @param count how many there are
-   * @param key of the row with a number below {@code count}; a key never changes
+   * @param count how many rows there are
    */
-  synchronized Optional<List<Bytes>> first(
-      KeyRange range, boolean backward, int most, int count, IntFunction<Bytes> key) {
+  synchronized Optional<int[]> first(KeyRange range, boolean backward, int most, int count) {
     if (count - sorted > MISSING_MAX) {
       return Optional.empty();
     }
-    while (sorted < count) {
-      keys.add(key.apply(sorted));
-      sorted++;
-    }
-    NavigableSet<Bytes> tail = keys.tailSet(range.from(), true);
-    NavigableSet<Bytes> part = range.to().map(to -> tail.headSet(to, false)).orElse(tail);
-    List<Bytes> first = new ArrayList<>();
-    for (Bytes next : backward ? part.descendingSet() : part) {
-      if (first.size() == most) {
-        break;
-      }
-      first.add(next);
+    sortIn(count);
+    int from = before(range.from());
+    int to = range.to().isPresent() ? before(range.to().get()) : sorted;
+    int[] first = new int[Math.max(0, Math.min(most, to - from))];
+    for (int i = 0; i < first.length; i++) {
+      first[i] = rows[backward ? to - 1 - i : from + i];
     }
     return Optional.of(first);
+  }
+
+  private void sortIn(int count) {
+    if (count > rows.length) {
+      rows = Arrays.copyOf(rows, 2 * count);
+    }
+    while (sorted < count) {
+      int at = before(keys.of(sorted));
+      System.arraycopy(rows, at, rows, at + 1, sorted - at);
+      rows[at] = sorted;
+      sorted++;
+    }
+  }
+
+  /** How many of the sorted rows stand before {@code key}. */
+  private int before(Bytes key) {
+    int low = 0;
+    int high = sorted;
+    while (low < high) {
+      int middle = (low + high) >>> 1;
+      if (keys.compare(rows[middle], key) < 0) {
+        low = middle + 1;
+      } else {
+        high = middle;
+      }
+    }
+    return low;
   }
 }

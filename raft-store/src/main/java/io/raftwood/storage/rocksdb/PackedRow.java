@@ -61,6 +61,13 @@ final class PackedRow {
     return Bytes.wrap(Arrays.copyOfRange(array, from, from + (int) INT.get(array, at)));
   }
 
+  /** How the key of the row at {@code at} compares with {@code key}. */
+  static int compareKey(byte[] array, int at, Bytes key) {
+    int from = at + KEY_AT;
+    return Arrays.compareUnsigned(
+        array, from, from + keyLength(array, at), key.unsafeArray(), 0, key.length());
+  }
+
   /** How long the key of the row at {@code at} is. */
   static int keyLength(byte[] array, int at) {
     return (int) INT.get(array, at);

@@ -62,6 +62,9 @@ final class UnwrittenRows implements ChangedRows {
   /** Behind the room that a row has. */
   private static final int ROW_AT = Integer.BYTES;
 
+  /** Instead of the room, where a row lay before it grew. */
+  private static final int MOVED = 0;
+
   private final RowMemory memory;
 
   /**
@@ -82,7 +85,7 @@ final class UnwrittenRows implements ChangedRows {
   /** Where each row lay at first, in the order in which they came; its key still lies there. */
   private int[] begun = new int[PLACES_FIRST];
 
-  private final KeyOrder order = new KeyOrder();
+  private final KeyOrder order = new KeyOrder(new FirstKeys());
   private int rows;
   private long rowBytes;
   private long repetitions;
@@ -154,8 +157,11 @@ final class UnwrittenRows implements ChangedRows {
       repetitions++;
     }
     int needed = bytes(key, value);
-    int room = isNew ? 0 : (int) INT.get(piece(at), offset(at));
+    int room = isNew ? 0 : room(at);
     if (room < needed) {
+      if (!isNew) {
+        INT.set(piece(at), offset(at), MOVED);
+      }
       at = makeRoom(needed);
       rowBytes += needed - room;
     }
@@ -168,6 +174,10 @@ final class UnwrittenRows implements ChangedRows {
     if (rows > present.length / 4 * 3) {
       places = twice(present);
     }
+  }
+
+  private int room(int at) {
+    return (int) INT.get(piece(at), offset(at));
   }
 
   private int makeRoom(int needed) {
@@ -261,18 +271,41 @@ final class UnwrittenRows implements ChangedRows {
   }
 
   /**
-   * The first keys of rows here that lie in {@code range}, in their order; nobody may change rows
+   * The first rows here that lie in {@code range}, in their order; nobody may change rows
    * meanwhile.
    *
    * @return at most {@code most}; empty if that would take too long
    */
-  Optional<List<Bytes>> firstKeys(KeyRange range, boolean backward, int most) {
-    return order.first(
-        range,
-        backward,
-        most,
-        rows,
-        row -> PackedRow.key(piece(begun[row]), offset(begun[row]) + ROW_AT));
+  Optional<List<UnwrittenStart.Row>> first(KeyRange range, boolean backward, int most) {
+    return order.first(range, backward, most, rows).map(this::read);
+  }
+
+  private List<UnwrittenStart.Row> read(int[] numbers) {
+    // They lie far apart: so the processor waits for all of them at once.
+    for (int number : numbers) {
+      unusedSum += PackedRow.touch(piece(begun[number]), offset(begun[number]));
+    }
+    List<UnwrittenStart.Row> read = new ArrayList<>(numbers.length);
+    for (int number : numbers) {
+      int at = begun[number];
+      Bytes key = PackedRow.key(piece(at), offset(at) + ROW_AT);
+      at = room(at) == MOVED ? start(key) : at;
+      read.add(new UnwrittenStart.Row(key, PackedRow.value(piece(at), offset(at) + ROW_AT, key)));
+    }
+    return read;
+  }
+
+  /** The keys where the rows lay at first. */
+  private final class FirstKeys implements KeyOrder.Keys {
+    @Override
+    public Bytes of(int row) {
+      return PackedRow.key(piece(begun[row]), offset(begun[row]) + ROW_AT);
+    }
+
+    @Override
+    public int compare(int row, Bytes key) {
+      return PackedRow.compareKey(piece(begun[row]), offset(begun[row]) + ROW_AT, key);
+    }
   }
 
   /** Whether a key in {@code range} may be here. */

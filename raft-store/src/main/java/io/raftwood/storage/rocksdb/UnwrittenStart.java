@@ -3,11 +3,8 @@ package io.raftwood.storage.rocksdb;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.storage.KeyRange;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.NavigableSet;
 import java.util.Optional;
-import java.util.TreeSet;
 
 /**
  * What commits have changed at the beginning of a range, and RocksDB does not have yet.
@@ -27,41 +24,49 @@ record UnwrittenStart(KeyRange covered, List<Row> rows) {
    */
   static Optional<UnwrittenStart> read(
       KeyRange range, boolean backward, int least, UnwrittenRows older, UnwrittenRows newer) {
-    Comparator<Bytes> order = Comparator.naturalOrder();
-    NavigableSet<Bytes> keys = new TreeSet<>(backward ? order.reversed() : order);
-    Optional<Bytes> end = Optional.empty();
     int most = 2 * least;
-    for (UnwrittenRows rows : List.of(older, newer)) {
-      Optional<List<Bytes>> some = rows.firstKeys(range, backward, most);
-      if (some.isEmpty()) {
-        return Optional.empty();
-      }
-      keys.addAll(some.get());
-      if (some.get().size() == most) {
-        Bytes last = some.get().get(most - 1);
-        end =
-            end.filter(one -> keys.comparator().compare(one, last) < 0).or(() -> Optional.of(last));
-      }
+    Optional<List<Row>> below = older.first(range, backward, most);
+    Optional<List<Row>> above = newer.first(range, backward, most);
+    if (below.isEmpty() || above.isEmpty()) {
+      return Optional.empty();
     }
-    List<Row> rows = new ArrayList<>();
-    int present = 0;
-    for (Bytes key : end.isPresent() ? keys.headSet(end.get(), true) : keys) {
-      Row row =
-          new Row(key, newer.get(key, missing -> older.get(missing, none -> Optional.empty())));
-      present += row.value().isPresent() ? 1 : 0;
-      rows.add(row);
+    List<Row> rows = merged(below.get(), above.get(), backward, most);
+    if (below.get().size() < most && above.get().size() < most) {
+      return Optional.of(new UnwrittenStart(range, rows));
     }
-    return end.isPresent() && present < least
+    Bytes end = rows.get(rows.size() - 1).key();
+    return rows.stream().filter(row -> row.value().isPresent()).count() < least
         ? Optional.empty()
         : Optional.of(new UnwrittenStart(upTo(range, backward, end), rows));
   }
 
-  private static KeyRange upTo(KeyRange range, boolean backward, Optional<Bytes> end) {
-    if (end.isEmpty()) {
-      return range;
+  /** Ends with the first list that has {@code most} rows: more may follow it that are not known. */
+  private static List<Row> merged(List<Row> older, List<Row> newer, boolean backward, int most) {
+    if (older.isEmpty()) {
+      return newer;
     }
+    List<Row> rows = new ArrayList<>();
+    int o = 0;
+    int n = 0;
+    while (Math.max(o, n) < most && o + n < older.size() + newer.size()) {
+      int order = o == older.size() ? 1 : -1;
+      if (o < older.size() && n < newer.size()) {
+        order = compare(older.get(o), newer.get(n), backward);
+      }
+      rows.add(order < 0 ? older.get(o) : newer.get(n));
+      o += order <= 0 ? 1 : 0;
+      n += order >= 0 ? 1 : 0;
+    }
+    return rows;
+  }
+
+  private static int compare(Row one, Row other, boolean backward) {
+    return backward ? other.key().compareTo(one.key()) : one.key().compareTo(other.key());
+  }
+
+  private static KeyRange upTo(KeyRange range, boolean backward, Bytes end) {
     return backward
-        ? new KeyRange(end.get(), range.to())
-        : new KeyRange(range.from(), end.map(last -> last.concat(Bytes.of(0))));
+        ? new KeyRange(end, range.to())
+        : new KeyRange(range.from(), Optional.of(end.concat(Bytes.of(0))));
   }
 }

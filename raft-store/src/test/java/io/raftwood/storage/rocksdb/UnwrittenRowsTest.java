@@ -9,8 +9,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Random;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class UnwrittenRowsTest {
@@ -39,6 +41,42 @@ class UnwrittenRowsTest {
     Map<Bytes, Optional<Bytes>> handed = new HashMap<>();
     rows.forEach(handed::put);
     assertThat(handed).isEqualTo(changed);
+  }
+
+  /** Of two sets of rows, as while the older ones are being written. */
+  @Test
+  void theStartOfARangeHasEveryChangeOfWhatItCoversInOrder() {
+    Random random = new Random(6);
+    UnwrittenRows newer = new UnwrittenRows(memory);
+    NavigableMap<Bytes, Optional<Bytes>> changed = new TreeMap<>();
+    int cut = 0;
+    for (int i = 0; i < 3000; i++) {
+      Bytes key = key(random.nextInt(600));
+      Optional<Bytes> value = random.nextInt(5) == 0 ? Optional.empty() : Optional.of(any(random));
+      (i < 500 ? rows : newer).change(key, value);
+      changed.put(key, value);
+
+      KeyRange range = KeyRange.of(key(random.nextInt(600)), key(random.nextInt(600)));
+      boolean backward = random.nextBoolean();
+      int least = 1 + random.nextInt(40);
+      Optional<UnwrittenStart> start = UnwrittenStart.read(range, backward, least, rows, newer);
+      if (start.isPresent()) {
+        KeyRange covered = start.get().covered();
+        List<UnwrittenStart.Row> expected =
+            (backward ? changed.descendingMap() : changed)
+                .entrySet().stream()
+                    .filter(row -> covered.contains(row.getKey()))
+                    .map(row -> new UnwrittenStart.Row(row.getKey(), row.getValue()))
+                    .toList();
+        assertThat(start.get().rows()).as("change %d", i).isEqualTo(expected);
+        if (!covered.equals(range)) {
+          cut++;
+          assertThat(expected.stream().filter(row -> row.value().isPresent()))
+              .hasSizeGreaterThanOrEqualTo(least);
+        }
+      }
+    }
+    assertThat(cut).isGreaterThan(500);
   }
 
   private static Bytes any(Random random) {
