@@ -274,8 +274,8 @@ final class Forwarder {
           read.consistency(),
           queries.size() == 1 ? queries.get(0) : BundleCodec.ofQueries(queries));
     }
-    List<Command> commands =
-        together.stream().map(asked -> ((ForwardRequest.Write) asked.request()).command()).toList();
+    List<Command> commands = new ArrayList<>(together.size());
+    together.forEach(asked -> commands.add(((ForwardRequest.Write) asked.request()).command()));
     return new ForwardRequest.Write(
         first.group(),
         millisLeft,

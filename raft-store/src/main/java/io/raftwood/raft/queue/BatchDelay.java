@@ -42,6 +42,12 @@ public final class BatchDelay {
   private long untilNanos;
   private boolean waiting;
 
+  /** Whether the next shipment has not left yet, and waits. */
+  private boolean gathering;
+
+  /** How long the next shipment will probably wait at most; 0 if it will not, or nobody knows. */
+  private long nextWaitNanos;
+
   /** Whether an alarm is under way, and when it rings. */
   private boolean alarmed;
 
@@ -111,6 +117,7 @@ public final class BatchDelay {
       expected = waitsForStrangers ? there - there / 8 : 0;
       untilNanos = now + Math.min(nanosMax, journey);
     }
+    nextWaitNanos = waiting ? untilNanos - now : 0;
     waiting = false;
   }
 
@@ -133,6 +140,7 @@ public final class BatchDelay {
    * retry} is called when it should.
    */
   public synchronized boolean complete(int requests, Runnable retry) {
+    gathering = false;
     if (requests >= expected) {
       return true;
     }
@@ -146,27 +154,38 @@ public final class BatchDelay {
     }
     waiting = true;
     // An earlier alarm, of a shipment that left in time, does as well: then this asks again.
-    return !(alarmed && ringsAtNanos - untilNanos <= 0) && !setAlarm(left, retry);
+    gathering = (alarmed && ringsAtNanos - untilNanos <= 0) || setAlarm(untilNanos, left, retry);
+    return !gathering;
   }
 
-  /** Each alarm wakes two threads, now and then. */
-  private boolean setAlarm(long nanos, Runnable retry) {
+  private boolean setAlarm(long atNanos, long nanos, Runnable retry) {
     try {
       alarm.ring(
           nanos,
           () -> {
-            rung();
+            rung(atNanos, retry);
             retry.run();
           });
     } catch (RejectedExecutionException e) {
       return false; // the node stops, nobody would wake the queue
     }
     alarmed = true;
-    ringsAtNanos = untilNanos;
+    ringsAtNanos = atNanos;
     return true;
   }
 
-  private synchronized void rung() {
+  /**
+   * To set an alarm wakes its thread. That is awake now, so it sets the next one itself while
+   * shipments keep waiting.
+   */
+  private synchronized void rung(long atNanos, Runnable retry) {
+    if (atNanos != ringsAtNanos) {
+      return; // an earlier one was set in its place
+    }
     alarmed = false;
+    if (!gathering && nextWaitNanos > 0) {
+      setAlarm(now() + nextWaitNanos, nextWaitNanos, retry);
+      nextWaitNanos = 0;
+    }
   }
 }

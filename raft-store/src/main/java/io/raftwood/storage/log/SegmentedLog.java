@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
@@ -103,7 +104,8 @@ public final class SegmentedLog implements AutoCloseable {
     if (index != entries.last() + 1) {
       throw new IllegalArgumentException("entry " + index + " does not follow " + entries.last());
     }
-    List<StoredItem> stored = items.stream().map(StoredItem::of).toList();
+    List<StoredItem> stored = new ArrayList<>(items.size());
+    items.forEach(item -> stored.add(StoredItem.of(item)));
     int offset = write(Frame.Kind.ENTRIES, index, stored) + Frame.HEADER_BYTES;
     lock.writeLock().lock();
     try {

@@ -57,6 +57,22 @@ class BatchDelayTest {
   }
 
   @Test
+  void anAlarmSetsTheNextOneWhileShipmentsKeepWaiting() {
+    for (int i = 0; i < 2; i++) {
+      answered(returning, 16, 0);
+      assertThat(complete(returning, 15)).isFalse();
+      assertThat(complete(returning, 16)).isTrue();
+    }
+    ringing.remove().run();
+    assertThat(alarms).containsExactly(2_800_000L, 2_800_000L);
+
+    answered(returning, 1, 0);
+    answered(returning, 1, 0);
+    ringing.remove().run();
+    assertThat(ringing).as("a lone client needs none").isEmpty();
+  }
+
+  @Test
   void anAlarmThatRingsTooLateIsNotWaitedFor() {
     now += 100 * JOURNEY;
     returning.answered(1, 400, 0);
