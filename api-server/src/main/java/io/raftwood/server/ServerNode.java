@@ -252,7 +252,8 @@ public final class ServerNode implements AutoCloseable {
   private RequestRouter router(ServerConfig config, ClusterDirectory cluster, StatusBoard board) {
     LocalReplicas here = group -> replicas.find(group).or(() -> warmUp.replica(group));
     runtime.serve(
-        PeerMessageKind.FORWARD, new ForwardService(here, ServerNode::isLong, longQueries));
+        PeerMessageKind.FORWARD,
+        new ForwardService(here, ServerNode::isLong, longQueries, runtime.peerThreads()));
     return new RequestRouter(
         new DirectoryLocator(config.node().name(), cluster, board),
         replicas,

@@ -11,6 +11,9 @@ import java.util.concurrent.CompletableFuture;
  */
 @FunctionalInterface
 public interface PeerService {
+  /** How many of a request's first bytes {@link #isQuick} is shown. */
+  int HEAD_BYTES = 8;
+
   /** Answers {@code request}. */
   CompletableFuture<Bytes> serve(Bytes request);
 
@@ -31,6 +34,14 @@ public interface PeerService {
   default CompletableFuture<Bytes> serve(
       Optional<String> sender, LongAnswers unsent, Bytes request) {
     return serve(sender, request).thenApply(unsent::insist);
+  }
+
+  /**
+   * Whether a small request that begins with {@code head} takes only microseconds here, and neither
+   * the disk nor a lock that others may hold for long. Then no other thread is woken for it.
+   */
+  default boolean isQuick(Bytes head) {
+    return false;
   }
 
   /** The answer to a message in the name of {@code claimed}, if {@code sender} is another node. */

@@ -48,7 +48,8 @@ public interface RaftGroup {
   /**
    * Answers a query. With {@link ReadConsistency#LOCAL}, and with {@code LEASE} while the lease
    * holds, the future is complete on return (answered on the calling thread); else the query runs
-   * on {@code executor} once a read index is reached.
+   * on {@code executor} once a read index is reached. That must have threads of its own: read
+   * indexes arrive on network threads.
    *
    * <p>Only the leader serves {@code LEASE}: others fail with {@link NotLeaderException}. Any voter
    * serves {@code LINEARIZABLE}. Fails with {@link GroupUnavailableException} when no quorum

@@ -22,13 +22,14 @@ import java.util.function.Supplier;
 /**
  * Serves requests that other nodes forward to a replica here. Never forwards further.
  *
- * <p>A query is answered on the network thread that brought it, or, if it waits for a read index,
- * on JRaft's: all requests and acknowledgements of other nodes need these threads. So queries that
+ * <p>A query is answered on the threads that serve all messages of other nodes. So queries that
  * take long run on an executor of their own, and are refused when that is full.
  */
 public final class ForwardService implements PeerService {
   /** Each may have one of the longest values in memory, twice. */
   private static final int READ_AT_ONCE = 4;
+
+  private static final Bytes WRITE = Bytes.of(ForwardRequest.FORMAT, ForwardRequest.WRITE);
 
   private static final Bytes NO_ROOM =
       ForwardReply.encode(new OverloadedException("too many long answers are on their way"));
@@ -36,6 +37,7 @@ public final class ForwardService implements PeerService {
   private final LocalReplicas replicas;
   private final Predicate<Query> isLong;
   private final Executor longQueries;
+  private final Executor peerThreads;
   private final Executor shortQueries = new FewAtOnce(READ_AT_ONCE);
 
   /**
@@ -43,11 +45,20 @@ public final class ForwardService implements PeerService {
    *
    * @param isLong whether a query may take milliseconds or more
    * @param longQueries runs these; when full it throws {@link OverloadedException}
+   * @param peerThreads where the others go on after a read index
    */
-  public ForwardService(LocalReplicas replicas, Predicate<Query> isLong, Executor longQueries) {
+  public ForwardService(
+      LocalReplicas replicas, Predicate<Query> isLong, Executor longQueries, Executor peerThreads) {
     this.replicas = replicas;
     this.isLong = isLong;
     this.longQueries = longQueries;
+    this.peerThreads = peerThreads;
+  }
+
+  /** A command is only put into a queue. */
+  @Override
+  public boolean isQuick(Bytes head) {
+    return head.startsWith(WRITE);
   }
 
   @Override
@@ -94,7 +105,7 @@ public final class ForwardService implements PeerService {
     /** Only who has read knows how long the answer is: if there is no room, it is read again. */
     CompletableFuture<Bytes> answer(LongAnswers unsent) {
       boolean takesLong = isLong.test(read.query());
-      Executor afterwards = takesLong ? longQueries : Runnable::run;
+      Executor afterwards = takesLong ? longQueries : peerThreads;
       return on(
           takesLong ? longQueries : shortQueries,
           () ->

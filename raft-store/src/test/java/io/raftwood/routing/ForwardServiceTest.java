@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.peer.LongAnswers;
+import io.raftwood.peer.PeerService;
 import io.raftwood.raft.Answer;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Committed;
@@ -40,7 +41,8 @@ class ForwardServiceTest {
       new ForwardService(
           group -> group.equals(FakeGroup.NAME) ? Optional.of(replica) : Optional.empty(),
           query -> query.equals(LONG),
-          task -> apart.execute(task));
+          task -> apart.execute(task),
+          Runnable::run);
 
   @Test
   void proposesTheCommandWithTheTimeThatIsLeft() {
@@ -49,6 +51,17 @@ class ForwardServiceTest {
         .isEqualTo(new ForwardReply.Result(FakeGroup.RESULT, 7, ReadConsistency.LINEARIZABLE));
     assertThat(replica.proposed).containsExactly(COMMAND);
     assertThat(replica.deadlines.get(0).remainingMillis()).isBetween(1L, 60_000L);
+  }
+
+  /** A query may have to read the disk, which a network thread must not. */
+  @Test
+  void onlyCommandsAreQuick() {
+    assertThat(service.isQuick(write(FakeGroup.NAME).encode().slice(0, PeerService.HEAD_BYTES)))
+        .isTrue();
+    assertThat(
+            service.isQuick(read(ReadConsistency.LOCAL).encode().slice(0, PeerService.HEAD_BYTES)))
+        .isFalse();
+    assertThat(service.isQuick(Bytes.EMPTY)).isFalse();
   }
 
   @Test

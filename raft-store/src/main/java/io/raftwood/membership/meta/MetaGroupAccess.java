@@ -46,7 +46,7 @@ public final class MetaGroupAccess {
    * @param clusterId absent before this node belongs to a cluster
    * @param meta this node's replica, once it runs
    * @param directory told of the cluster map that a command left
-   * @param scheduler where attempts are repeated
+   * @param scheduler where attempts are repeated, and reads go on that have waited
    */
   public MetaGroupAccess(
       ClusterCommands commands,
@@ -106,7 +106,7 @@ public final class MetaGroupAccess {
     }
     return replica
         .get()
-        .query(ClusterMachine.mapQuery(), ReadConsistency.LINEARIZABLE, deadline, Runnable::run)
+        .query(ClusterMachine.mapQuery(), ReadConsistency.LINEARIZABLE, deadline, scheduler)
         .thenAccept(
             answer -> ClusterMachine.decodeAnswer(answer.result()).ifPresent(directory::offer))
         .exceptionally(failure -> null);
@@ -124,7 +124,7 @@ public final class MetaGroupAccess {
     }
     return replica
         .get()
-        .query(ClusterMachine.usersQuery(), consistency, deadline, Runnable::run)
+        .query(ClusterMachine.usersQuery(), consistency, deadline, scheduler)
         .thenAccept(answer -> take(answer.result(), consistency == ReadConsistency.LINEARIZABLE));
   }
 

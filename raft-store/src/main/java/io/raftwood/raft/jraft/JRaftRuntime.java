@@ -11,7 +11,6 @@ import com.alipay.sofa.jraft.rpc.impl.BoltRpcServer;
 import com.alipay.sofa.jraft.rpc.impl.PingRequestProcessor;
 import com.alipay.sofa.jraft.rpc.impl.core.GetFileRequestProcessor;
 import com.alipay.sofa.jraft.rpc.impl.core.InstallSnapshotRequestProcessor;
-import com.alipay.sofa.jraft.rpc.impl.core.ReadIndexRequestProcessor;
 import com.alipay.sofa.jraft.rpc.impl.core.TimeoutNowRequestProcessor;
 import com.alipay.sofa.jraft.util.Endpoint;
 import io.raftwood.peer.NodeAddress;
@@ -26,6 +25,7 @@ import io.raftwood.raft.jraft.request.AppendProcessor;
 import io.raftwood.raft.jraft.request.AppendThreads;
 import io.raftwood.raft.jraft.request.ElectionGuard;
 import io.raftwood.raft.jraft.request.GuardedVoteProcessor;
+import io.raftwood.raft.jraft.request.ReadIndexProcessor;
 import io.raftwood.raft.jraft.request.TransferAnnouncement;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -117,7 +117,7 @@ public final class JRaftRuntime implements AutoCloseable {
     raft.registerProcessor(new InstallSnapshotRequestProcessor(installs));
     raft.registerProcessor(new PingRequestProcessor(raftExecutor));
     raft.registerProcessor(new TimeoutNowRequestProcessor(raftExecutor));
-    raft.registerProcessor(new ReadIndexRequestProcessor(raftExecutor));
+    raft.registerProcessor(new ReadIndexProcessor(raftExecutor));
     return raft;
   }
 
@@ -185,6 +185,11 @@ public final class JRaftRuntime implements AutoCloseable {
   /** Runs short periodic work of the replicas; tasks must not block. */
   public ScheduledExecutorService ticker() {
     return ticker;
+  }
+
+  /** Where messages of other nodes are served; tasks may read from the disk. */
+  public Executor peerThreads() {
+    return PeerProtocol.pool();
   }
 
   /** Runs file work of the replicas (manifests, hashes). */

@@ -17,6 +17,12 @@ public final class PeerServices {
     byTag.put(kind.tag(), service);
   }
 
+  /** See {@link PeerService#isQuick}. */
+  boolean isQuick(int tag, Bytes head) {
+    PeerService service = byTag.get(tag);
+    return service != null && service.isQuick(head);
+  }
+
   /** Answers this node itself. Never fails: a failure becomes a {@code failed} response. */
   CompletableFuture<PeerFrame.Response> serve(int tag, Bytes request) {
     return serve(Optional.empty(), new LongAnswers(), tag, request);

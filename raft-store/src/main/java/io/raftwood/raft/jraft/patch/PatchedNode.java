@@ -1,5 +1,6 @@
 package io.raftwood.raft.jraft.patch;
 
+import com.alipay.sofa.jraft.closure.ReadIndexClosure;
 import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.option.NodeOptions;
@@ -12,14 +13,14 @@ import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteResponse;
 import com.alipay.sofa.jraft.rpc.RpcResponseClosure;
 import com.google.protobuf.Message;
 import io.raftwood.raft.TestFault;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 
 /**
  * JRaft 1.4.1 has no way to give a node other rules for reads and elections: this one covers its
  * defects by {@link ReadConfirmation}, {@link CommittedAtStart}, {@link ElectionPace}, {@link
- * FirstElection}, {@link LeaderConnection}, {@link PromotedLearner} and {@link SplitVotes}.
+ * FirstElection}, {@link LeaderConnection}, {@link PromotedLearner}, {@link PromptReads} and {@link
+ * SplitVotes}.
  *
  * <p>It overrides public methods, and what it must know besides it reads by {@link PrivateField}: a
  * version that has renamed a field is noticed when the first replica starts. A copy of JRaft's
@@ -28,7 +29,7 @@ import java.util.concurrent.ConcurrentHashMap;
 public class PatchedNode extends NodeImpl {
   private final LeaderConnection connection = new LeaderConnection(this);
   private final SplitVotes splitVotes;
-  private final Map<PeerId, Long> lastReadIndexes = new ConcurrentHashMap<>();
+  private final ReadConfirmation.Memory reads = new ReadConfirmation.Memory();
   private ElectionPace pace;
 
   /** A replica of {@code groupId}, not started yet. */
@@ -93,13 +94,57 @@ public class PatchedNode extends NodeImpl {
         voter, term, yields ? response.toBuilder().setGranted(false).build() : response);
   }
 
+  /** Never waits. {@code done} may be told on a network thread. */
+  @Override
+  public void readIndex(byte[] context, ReadIndexClosure done) {
+    boolean begun =
+        ifFree(
+            () -> {
+              if (!confirmsReads()) {
+                return PromptReads.askLeader(this, context, done);
+              }
+              ReadIndexRequest own = PromptReads.request(this).build();
+              return ReadConfirmation.beginAtOnce(
+                  this, reads, own, PromptReads.onceApplied(this, own, context, done));
+            });
+    if (!begun) {
+      super.readIndex(context, done);
+    }
+  }
+
+  /**
+   * As {@link #handleReadIndexRequest}, but never waits.
+   *
+   * @return false if it would have to: nothing was done
+   */
+  public final boolean handleAtOnce(
+      ReadIndexRequest request, RpcResponseClosure<ReadIndexResponse> done) {
+    return ifFree(
+        () -> confirmsReads() && ReadConfirmation.beginAtOnce(this, reads, request, done));
+  }
+
+  private boolean ifFree(BooleanSupplier attempt) {
+    if (!readLock.tryLock()) {
+      return false;
+    }
+    try {
+      return attempt.getAsBoolean();
+    } finally {
+      readLock.unlock();
+    }
+  }
+
+  private boolean confirmsReads() {
+    return isLeader(false) && !TestFault.READS_BY_NEW_VOTERS.active();
+  }
+
   @Override
   public void handleReadIndexRequest(
       ReadIndexRequest request, RpcResponseClosure<ReadIndexResponse> done) {
     readLock.lock();
     try {
-      if (isLeader(false) && !TestFault.READS_BY_NEW_VOTERS.active()) {
-        ReadConfirmation.begin(this, lastReadIndexes, request, done);
+      if (confirmsReads()) {
+        ReadConfirmation.begin(this, reads, request, done);
       } else {
         super.handleReadIndexRequest(request, done);
       }

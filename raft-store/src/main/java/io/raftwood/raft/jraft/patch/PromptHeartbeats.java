@@ -19,6 +19,8 @@ import java.util.concurrent.ExecutorService;
  * <p>A heartbeat may overtake entries: it names the last one that the follower has confirmed, so
  * that nothing is committed by it that the follower does not have, and its term is looked at like
  * that of any message.
+ *
+ * <p>{@link QuickRequests} need no other thread at all.
  */
 public final class PromptHeartbeats extends RpcRequestProcessor {
   /** Instead of the request's type when the processor of appends is asked for a thread. */
@@ -35,10 +37,12 @@ public final class PromptHeartbeats extends RpcRequestProcessor {
   public void process(RemotingContext context, RpcRequestCommand request, ExecutorService pool)
       throws Exception {
     Executor thread = isHeartbeat(request) ? thread(context, request) : null;
-    if (thread == null) {
-      super.process(context, request, pool);
-    } else {
+    if (thread != null) {
       thread.execute(() -> take(context, request));
+    } else if (QuickRequests.include(context, request)) {
+      take(context, request);
+    } else {
+      super.process(context, request, pool);
     }
   }
 
@@ -80,7 +84,7 @@ public final class PromptHeartbeats extends RpcRequestProcessor {
       sendResponseIfNecessary(
           context,
           request.getType(),
-          getCommandFactory().createExceptionResponse(request.getId(), e, "heartbeat"));
+          getCommandFactory().createExceptionResponse(request.getId(), e, "not taken"));
     }
   }
 }

@@ -18,6 +18,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
 
 /**
  * JRaft 1.4.1 asks the wrong voters to confirm a read index: while voters change only the new ones,
@@ -48,14 +50,19 @@ final class ReadConfirmation {
     this.done = done;
   }
 
-  /**
-   * Answers {@code request} for {@code leader}, whose lock the caller holds.
-   *
-   * @param lastIndexes the read index that each replica got last; thread-safe
-   */
+  /** What a leader keeps from one read index to the next. Thread-safe. */
+  static final class Memory {
+    /** The read index that each replica got last. */
+    private final Map<PeerId, Long> lastIndexes = new ConcurrentHashMap<>();
+
+    /** The last term of which an entry was seen to be committed. */
+    private volatile long committedTerm = -1;
+  }
+
+  /** Answers {@code request} for {@code leader}, whose lock the caller holds. */
   static void begin(
       NodeImpl leader,
-      Map<PeerId, Long> lastIndexes,
+      Memory memory,
       ReadIndexRequest request,
       RpcResponseClosure<ReadIndexResponse> done) {
     long term = TERM.of(leader);
@@ -64,6 +71,7 @@ final class ReadConfirmation {
       done.run(new Status(RaftError.EAGAIN, "nothing is committed in term %d yet", term));
       return;
     }
+    memory.committedTerm = term;
     ConfigurationEntry configuration = CONFIGURATION.of(leader);
     PeerId self = leader.getServerId();
     PeerId reader = PeerId.parsePeer(request.getServerId());
@@ -72,12 +80,49 @@ final class ReadConfirmation {
           new Status(RaftError.EPERM, "%s is not in %s", request.getServerId(), configuration));
       return;
     }
-    if (!self.equals(reader) && !Objects.equals(lastIndexes.put(reader, index), index)) {
+    if (!self.equals(reader) && !Objects.equals(memory.lastIndexes.put(reader, index), index)) {
       // Else it would hear of the newest commit by the next regular heartbeat, and wait for that.
       REPLICATORS.of(leader).sendHeartbeat(reader, new UncountedHeartbeat());
     }
-    new ReadConfirmation(term, index, done)
-        .ask(List.of(self, reader), configuration, REPLICATORS.of(leader));
+    ReadConfirmation confirmation = new ReadConfirmation(term, index, done);
+    confirmation.ask(
+        confirmation.missing(List.of(self, reader), configuration),
+        REPLICATORS.of(leader)::sendHeartbeat);
+  }
+
+  /**
+   * The same as {@link #begin}, if it needs neither the log nor a replicator: then it never waits.
+   *
+   * @return false if nothing was done
+   */
+  static boolean beginAtOnce(
+      NodeImpl leader,
+      Memory memory,
+      ReadIndexRequest request,
+      RpcResponseClosure<ReadIndexResponse> done) {
+    long term = TERM.of(leader);
+    if (memory.committedTerm != term) {
+      return false;
+    }
+    // Not before: it might be from a moment when nothing was committed in this term.
+    long index = COMMITTED.of(leader).getLastCommittedIndex();
+    ConfigurationEntry configuration = CONFIGURATION.of(leader);
+    PeerId self = leader.getServerId();
+    PeerId reader = PeerId.parsePeer(request.getServerId());
+    boolean own = self.equals(reader);
+    if (!mayAsk(reader, self, configuration)
+        || !(own || Objects.equals(memory.lastIndexes.get(reader), index))) {
+      return false;
+    }
+    ReadConfirmation confirmation = new ReadConfirmation(term, index, done);
+    List<PeerId> voters = confirmation.missing(List.of(self, reader), configuration);
+    voters.removeIf(voter -> !PromptReads.reaches(leader, voter));
+    // Its own reads are not answered from here: each answer would begin the next, ever deeper.
+    if (voters.isEmpty() && (own || !confirmation.ballot.isGranted())) {
+      return false;
+    }
+    confirmation.ask(voters, (voter, answer) -> PromptReads.askVoter(leader, term, voter, answer));
+    return true;
   }
 
   /** Who gets no entries would wait for ever for those before the read index. */
@@ -88,28 +133,35 @@ final class ReadConfirmation {
   }
 
   /**
-   * Asks the voters that have not {@code confirmed} yet. The replica that reads has, by asking: it
-   * asks only who leads in its term, so it had not voted in a later one when its read was there.
+   * The voters to ask beside those that have {@code confirmed}; none if these are enough. The
+   * replica that reads has, by asking: it asks only who leads in its term, so it had not voted in a
+   * later one when its read was there.
    */
-  private void ask(
-      List<PeerId> confirmed, ConfigurationEntry configuration, ReplicatorGroup replicators) {
+  private List<PeerId> missing(List<PeerId> confirmed, ConfigurationEntry configuration) {
     ballot.init(
         configuration.getConf(), configuration.isStable() ? null : configuration.getOldConf());
     confirmed.forEach(ballot::grant);
-    if (ballot.isGranted()) {
-      answer(true);
+    List<PeerId> others = new ArrayList<>();
+    if (!ballot.isGranted()) {
+      // Nearly always stable: no set is made then.
+      others.addAll(
+          configuration.isStable()
+              ? configuration.getConf().getPeers()
+              : configuration.listPeers());
+      others.removeAll(confirmed);
+    }
+    return others;
+  }
+
+  private void ask(
+      List<PeerId> voters, BiConsumer<PeerId, RpcResponseClosure<AppendEntriesResponse>> send) {
+    if (voters.isEmpty()) {
+      answer(ballot.isGranted());
       return;
     }
-    // Nearly always stable: no set is made then.
-    List<PeerId> others =
-        new ArrayList<>(
-            configuration.isStable()
-                ? configuration.getConf().getPeers()
-                : configuration.listPeers());
-    others.removeAll(confirmed);
-    awaited = others.size();
-    for (PeerId voter : others) {
-      replicators.sendHeartbeat(voter, new Heartbeat(voter));
+    awaited = voters.size();
+    for (PeerId voter : voters) {
+      send.accept(voter, new Heartbeat(voter));
     }
   }
 

@@ -12,6 +12,7 @@ import com.alipay.sofa.jraft.core.Replicator;
 import com.alipay.sofa.jraft.core.State;
 import com.alipay.sofa.jraft.entity.LogId;
 import com.alipay.sofa.jraft.entity.PeerId;
+import com.alipay.sofa.jraft.option.NodeOptions;
 import com.alipay.sofa.jraft.option.RaftOptions;
 import com.alipay.sofa.jraft.option.ReplicatorOptions;
 import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesResponse;
@@ -19,8 +20,11 @@ import com.alipay.sofa.jraft.rpc.RpcRequests.ReadIndexRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.ReadIndexResponse;
 import com.alipay.sofa.jraft.rpc.RpcResponseClosure;
 import com.alipay.sofa.jraft.rpc.RpcResponseClosureAdapter;
+import com.alipay.sofa.jraft.rpc.impl.core.DefaultRaftClientService;
 import com.alipay.sofa.jraft.storage.LogManager;
+import com.alipay.sofa.jraft.util.Endpoint;
 import com.alipay.sofa.jraft.util.ThreadId;
+import com.google.protobuf.Message;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -29,6 +33,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
 
 /** The leader {@code a} in term 5, without a network: a test says who answers its heartbeats. */
 final class LeaderFixture {
@@ -44,6 +51,7 @@ final class LeaderFixture {
   final List<PeerId> asked = new ArrayList<>();
   private final Set<PeerId> farBehind = new HashSet<>();
   private final RaftOptions options = new RaftOptions();
+  private final Set<PeerId> unconnected = new HashSet<>();
   private long committedTerm = TERM;
 
   private LeaderFixture(NodeImpl node, String voters, String oldVoters) {
@@ -58,6 +66,8 @@ final class LeaderFixture {
     set("ballotBox", ballots);
     set("fsmCaller", fake(FSMCaller.class, Map.of("getLastAppliedIndex", arguments -> 0L)));
     set("logManager", log(COMMITTED));
+    set("options", new NodeOptions());
+    set("rpcService", new Network());
     set(
         "replicatorGroup",
         fake(
@@ -128,6 +138,41 @@ final class LeaderFixture {
     return null;
   }
 
+  /** For heartbeats that pass no replicator. */
+  private final class Network extends DefaultRaftClientService {
+    Network() {
+      super(null, null);
+    }
+
+    @Override
+    public boolean checkConnection(Endpoint endpoint, boolean createIfAbsent) {
+      return !unconnected.contains(peer(endpoint.getPort()));
+    }
+
+    @Override
+    public <T extends Message> Future<Message> invokeWithDone(
+        Endpoint to, Message request, RpcResponseClosure<T> done, int millis, Executor executor) {
+      heartbeat(peer(to.getPort()), done);
+      return CompletableFuture.completedFuture(request);
+    }
+  }
+
+  /** There is no connection to these. */
+  LeaderFixture unconnected(String peers) {
+    peers.chars().forEach(letter -> unconnected.add(peer(letter)));
+    return this;
+  }
+
+  /** One more entry is committed. */
+  void commits() {
+    new PrivateField<>(BallotBox.class, "lastCommittedIndex").set(ballots, committed() + 1);
+  }
+
+  /** As if it had been deposed and elected again. */
+  void electedAgain() {
+    set("currTerm", TERM + 1);
+  }
+
   /** These will answer that they follow; the others do not answer. */
   LeaderFixture followedBy(String peers) {
     peers.chars().forEach(letter -> answers(letter, TERM, true));
@@ -165,16 +210,30 @@ final class LeaderFixture {
 
   /** Whether {@code letter} gets a read index. */
   boolean confirmsFor(int letter) {
-    ReadIndexRequest request =
-        ReadIndexRequest.newBuilder()
-            .setGroupId("data-0")
-            .setServerId(peer(letter).toString())
-            .build();
     Reply reply = new Reply();
-    node.handleReadIndexRequest(request, reply);
+    node.handleReadIndexRequest(question(letter), reply);
+    return confirms(reply);
+  }
+
+  /** The same on a thread that must not wait; empty if it is left to one that may. */
+  Optional<Boolean> confirmsAtOnceFor(int letter) {
+    Reply reply = new Reply();
+    return ((PatchedNode) node).handleAtOnce(question(letter), reply)
+        ? Optional.of(confirms(reply))
+        : reply.status.map(Status::isOk);
+  }
+
+  private static ReadIndexRequest question(int letter) {
+    return ReadIndexRequest.newBuilder()
+        .setGroupId("data-0")
+        .setServerId(peer(letter).toString())
+        .build();
+  }
+
+  private boolean confirms(Reply reply) {
     return reply.status.orElseThrow().isOk()
         && reply.getResponse().getSuccess()
-        && reply.getResponse().getIndex() == COMMITTED;
+        && reply.getResponse().getIndex() == committed();
   }
 
   private static final class Reply extends RpcResponseClosureAdapter<ReadIndexResponse> {

@@ -30,6 +30,44 @@ class ReadConfirmationTest {
     assertThat(plain(voters, oldVoters).followedBy(few).confirmsFor(reader)).isTrue();
   }
 
+  @ParameterizedTest(name = "from {1} to {0}")
+  @CsvSource({"abd, abc, d, b", "a, abc, '', b", "ade, abc, de, ce", "bcd, '', b, bd"})
+  void theSameMajoritiesConfirmAReadThatWakesNoThread(
+      String voters, String oldVoters, String few, String enough) {
+    char reader = voters.charAt(0);
+    LeaderFixture leader = mended(voters, oldVoters).followedBy(few);
+    assertThat(leader.confirmsFor(reader)).isFalse();
+    assertThat(leader.confirmsAtOnceFor(reader)).contains(false);
+    assertThat(leader.followedBy(enough).confirmsAtOnceFor(reader)).contains(true);
+  }
+
+  @Test
+  void whatNeedsTheLogOrAReplicatorIsLeftToAThreadThatMayWait() {
+    LeaderFixture leader = mended("abc", "").followedBy("bc");
+    assertThat(leader.confirmsAtOnceFor('a')).as("is anything committed in the term?").isEmpty();
+    assertThat(leader.confirmsFor('b')).isTrue();
+    assertThat(leader.confirmsAtOnceFor('a')).contains(true);
+    assertThat(leader.confirmsAtOnceFor('b')).contains(true);
+    assertThat(leader.confirmsAtOnceFor('x')).isEmpty();
+
+    leader.commits();
+    assertThat(leader.confirmsAtOnceFor('a')).contains(true);
+    assertThat(leader.confirmsAtOnceFor('b')).as("it must be told of the commit").isEmpty();
+
+    leader.electedAgain();
+    assertThat(leader.confirmsAtOnceFor('a')).isEmpty();
+  }
+
+  @Test
+  void aVoterWithoutAConnectionIsNotAskedAtOnceAndConfirmsNothing() {
+    LeaderFixture leader = mended("abcde", "").followedBy("bcde");
+    assertThat(leader.confirmsFor('b')).isTrue();
+    assertThat(leader.unconnected("cd").confirmsAtOnceFor('a')).contains(true);
+    assertThat(leader.unconnected("e").confirmsAtOnceFor('a')).contains(false);
+    assertThat(leader.confirmsAtOnceFor('b')).isEmpty();
+    assertThat(leader.unconnected("b").confirmsAtOnceFor('a')).isEmpty();
+  }
+
   @Test
   void aLeaderThatIsTheOnlyVoterAsksNobody() {
     LeaderFixture leader = mended("a", "");

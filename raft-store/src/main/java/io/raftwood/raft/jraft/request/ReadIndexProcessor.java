@@ -1,0 +1,51 @@
+package io.raftwood.raft.jraft.request;
+
+import com.alipay.sofa.jraft.Status;
+import com.alipay.sofa.jraft.rpc.RaftServerService;
+import com.alipay.sofa.jraft.rpc.RpcRequestClosure;
+import com.alipay.sofa.jraft.rpc.RpcRequests.ReadIndexRequest;
+import com.alipay.sofa.jraft.rpc.RpcRequests.ReadIndexResponse;
+import com.alipay.sofa.jraft.rpc.RpcResponseClosureAdapter;
+import com.alipay.sofa.jraft.rpc.impl.core.ReadIndexRequestProcessor;
+import com.google.protobuf.Message;
+import io.raftwood.raft.jraft.patch.PatchedNode;
+import java.util.concurrent.Executor;
+
+/** Takes a follower's question for a read index on the network thread, unless that has to wait. */
+public final class ReadIndexProcessor extends ReadIndexRequestProcessor {
+  private final Executor waiting;
+
+  /** {@code waiting} serves the questions that have to. */
+  public ReadIndexProcessor(Executor waiting) {
+    super(Runnable::run);
+    this.waiting = waiting;
+  }
+
+  @Override
+  public Message processRequest0(
+      RaftServerService replica, ReadIndexRequest request, RpcRequestClosure done) {
+    Answer answer = new Answer(done);
+    if (!(replica instanceof PatchedNode node && node.handleAtOnce(request, answer))) {
+      waiting.execute(() -> replica.handleReadIndexRequest(request, answer));
+    }
+    return null;
+  }
+
+  /** Sends the read index, or why there is none. */
+  private static final class Answer extends RpcResponseClosureAdapter<ReadIndexResponse> {
+    private final RpcRequestClosure done;
+
+    Answer(RpcRequestClosure done) {
+      this.done = done;
+    }
+
+    @Override
+    public void run(Status status) {
+      if (getResponse() == null) {
+        done.run(status);
+      } else {
+        done.sendResponse(getResponse());
+      }
+    }
+  }
+}
