@@ -3,16 +3,15 @@ package io.raftwood.cli.dev;
 import io.raftwood.cli.call.CommandFailedException;
 import io.raftwood.cli.call.ExitCode;
 import io.raftwood.server.config.ClusterConfig;
-import io.raftwood.server.config.ClusterSection;
 import io.raftwood.server.config.ConfigException;
 import io.raftwood.server.config.ConfigLoader;
 import io.raftwood.server.config.Endpoint;
-import io.raftwood.server.config.HttpSection;
+import io.raftwood.server.config.HttpConfig;
 import io.raftwood.server.config.InitialNode;
-import io.raftwood.server.config.LogSection;
-import io.raftwood.server.config.NodeSection;
-import io.raftwood.server.config.RaftSection;
-import io.raftwood.server.config.RedisSection;
+import io.raftwood.server.config.LogConfig;
+import io.raftwood.server.config.NodeConfig;
+import io.raftwood.server.config.RaftConfig;
+import io.raftwood.server.config.RedisConfig;
 import io.raftwood.server.config.Setting;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -42,16 +41,16 @@ record DevCluster(List<DevNode> nodes, int groups) {
   /** What this command decides for each node; nobody else may, by flag or by variable. */
   private static final Set<Setting<?>> OWNED =
       Set.of(
-          NodeSection.NAME,
-          NodeSection.DATA_DIR,
-          HttpSection.HOST,
-          HttpSection.PORT,
-          RaftSection.HOST,
-          RaftSection.PORT,
-          RedisSection.PORT,
-          ClusterSection.INITIAL_NODES,
-          ClusterSection.DATA_GROUPS,
-          LogSection.FILE);
+          NodeConfig.NAME,
+          NodeConfig.DATA_DIR,
+          HttpConfig.HOST,
+          HttpConfig.PORT,
+          RaftConfig.HOST,
+          RaftConfig.PORT,
+          RedisConfig.PORT,
+          ClusterConfig.INITIAL_NODES,
+          ClusterConfig.DATA_GROUPS,
+          LogConfig.FILE);
 
   /**
    * The shape of a cluster.
@@ -179,19 +178,19 @@ record DevCluster(List<DevNode> nodes, int groups) {
 
   private String yaml(DevNode node, List<String> flags, Map<String, Integer> redisPorts) {
     Map<String, String> values = new LinkedHashMap<>();
-    values.put(NodeSection.NAME.key(), node.name());
-    values.put(NodeSection.DATA_DIR.key(), node.dataDir().toString());
-    values.put(HttpSection.HOST.key(), node.node().http().host());
-    values.put(HttpSection.PORT.key(), Integer.toString(node.node().http().port()));
-    values.put(RaftSection.HOST.key(), node.node().raft().host());
-    values.put(RaftSection.PORT.key(), Integer.toString(node.node().raft().port()));
+    values.put(NodeConfig.NAME.key(), node.name());
+    values.put(NodeConfig.DATA_DIR.key(), node.dataDir().toString());
+    values.put(HttpConfig.HOST.key(), node.node().http().host());
+    values.put(HttpConfig.PORT.key(), Integer.toString(node.node().http().port()));
+    values.put(RaftConfig.HOST.key(), node.node().raft().host());
+    values.put(RaftConfig.PORT.key(), Integer.toString(node.node().raft().port()));
     if (redisPorts.containsKey(node.name())) {
-      values.put(RedisSection.PORT.key(), redisPorts.get(node.name()).toString());
+      values.put(RedisConfig.PORT.key(), redisPorts.get(node.name()).toString());
     }
     values.put(
-        ClusterSection.INITIAL_NODES.key(),
+        ClusterConfig.INITIAL_NODES.key(),
         nodes.stream().map(one -> one.node().toString()).collect(Collectors.joining(",")));
-    values.put(ClusterSection.DATA_GROUPS.key(), Integer.toString(groups));
+    values.put(ClusterConfig.DATA_GROUPS.key(), Integer.toString(groups));
     for (String flag : flags) {
       String[] parts = flag.split("=", 2);
       values.put(parts[0].strip(), parts[1].strip());

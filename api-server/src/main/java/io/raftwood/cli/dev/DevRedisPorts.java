@@ -3,7 +3,7 @@ package io.raftwood.cli.dev;
 import io.raftwood.server.config.ConfigLoader;
 import io.raftwood.server.config.Endpoint;
 import io.raftwood.server.config.LoadedConfig;
-import io.raftwood.server.config.RedisSection;
+import io.raftwood.server.config.RedisConfig;
 import java.io.PrintWriter;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,7 +19,7 @@ final class DevRedisPorts {
 
   /** The first node's: the one that is asked for, else the one of the last start. */
   static int first(Optional<Integer> asked, Optional<DevCluster> old) {
-    asked.ifPresent(RedisSection.PORT::require);
+    asked.ifPresent(RedisConfig.PORT::require);
     return asked.or(() -> old.flatMap(DevRedisPorts::last)).orElse(USUAL);
   }
 
@@ -34,7 +34,7 @@ final class DevRedisPorts {
         return Optional.of(port - i);
       }
       if (file.settings().stream()
-          .anyMatch(one -> one.setting().equals(RedisSection.PORT) && !one.isDefault())) {
+          .anyMatch(one -> one.setting().equals(RedisConfig.PORT) && !one.isDefault())) {
         return Optional.of(0);
       }
     }

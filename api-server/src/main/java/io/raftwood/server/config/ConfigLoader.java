@@ -41,7 +41,7 @@ public final class ConfigLoader {
   private void addFile(Path file) {
     given.putAll(YamlFile.read(file));
     // A node's configuration and certificates lie in one directory, which may be anywhere.
-    for (Setting<?> setting : TlsSection.FILES) {
+    for (Setting<?> setting : TlsConfig.FILES) {
       given.computeIfPresent(setting.key(), (key, value) -> value.besides(file));
     }
   }
@@ -100,98 +100,98 @@ public final class ConfigLoader {
     Values values = new Values(texts);
     return new ServerConfig(
         new NodeConfig(
-            values.of(NodeSection.NAME),
-            values.of(NodeSection.DATA_DIR),
-            values.of(NodeSection.WARM_UP),
-            values.of(NodeSection.INSECURE)),
+            values.of(NodeConfig.NAME),
+            values.of(NodeConfig.DATA_DIR),
+            values.of(NodeConfig.WARM_UP),
+            values.of(NodeConfig.INSECURE)),
         http(values),
-        new HttpsConfig(values.of(HttpsSection.PORT), values.of(HttpsSection.CLIENT_CERTIFICATES)),
+        new HttpsConfig(values.of(HttpsConfig.PORT), values.of(HttpsConfig.CLIENT_CERTIFICATES)),
         new RedisConfig(
-            values.of(RedisSection.PORT),
-            values.of(RedisSection.TLS_PORT),
-            values.of(RedisSection.ALLOW_FLUSH)),
+            values.of(RedisConfig.PORT),
+            values.of(RedisConfig.TLS_PORT),
+            values.of(RedisConfig.ALLOW_FLUSH)),
         new TlsConfig(
-            values.of(TlsSection.CA),
-            values.of(TlsSection.CERTIFICATE),
-            values.of(TlsSection.KEY),
-            values.of(TlsSection.BETWEEN_NODES)),
+            values.of(TlsConfig.CA),
+            values.of(TlsConfig.CERTIFICATE),
+            values.of(TlsConfig.KEY),
+            values.of(TlsConfig.BETWEEN_NODES)),
         raft(values),
         new StorageConfig(
-            values.of(StorageSection.BLOCK_CACHE),
-            values.of(StorageSection.WRITE_BUFFER),
-            values.of(StorageSection.MEMTABLE),
-            values.of(StorageSection.BACKGROUND_THREADS),
-            values.of(StorageSection.FLUSH_INTERVAL)),
+            values.of(StorageConfig.BLOCK_CACHE),
+            values.of(StorageConfig.WRITE_BUFFER),
+            values.of(StorageConfig.MEMTABLE),
+            values.of(StorageConfig.BACKGROUND_THREADS),
+            values.of(StorageConfig.FLUSH_INTERVAL)),
         new DiskConfig(
-            values.of(DiskSection.ALARM_FREE),
-            values.of(DiskSection.MIN_FREE),
-            values.of(DiskSection.QUOTA)),
+            values.of(DiskConfig.ALARM_FREE),
+            values.of(DiskConfig.MIN_FREE),
+            values.of(DiskConfig.QUOTA)),
         new ClusterConfig(
-            values.of(ClusterSection.NAME),
-            values.of(ClusterSection.INITIAL_NODES),
-            values.of(ClusterSection.DATA_GROUPS)),
+            values.of(ClusterConfig.NAME),
+            values.of(ClusterConfig.INITIAL_NODES),
+            values.of(ClusterConfig.DATA_GROUPS)),
         new CacheConfig(
-            values.of(CacheSection.ENABLED),
-            values.of(CacheSection.DIRECTORY),
-            values.of(CacheSection.ALLOW_DISK),
-            values.of(CacheSection.MAX_BYTES)),
+            values.of(CacheConfig.ENABLED),
+            values.of(CacheConfig.DIRECTORY),
+            values.of(CacheConfig.ALLOW_DISK),
+            values.of(CacheConfig.MAX_BYTES)),
         new WatchConfig(
-            values.of(WatchSection.MEMORY),
-            values.of(WatchSection.WATCHERS_MAX),
-            values.of(WatchSection.WATCHERS_PER_USER)),
+            values.of(WatchConfig.MEMORY),
+            values.of(WatchConfig.WATCHERS_MAX),
+            values.of(WatchConfig.WATCHERS_PER_USER)),
         hustdb(values),
-        new AuthConfig(values.of(AuthSection.ENABLED), values.of(AuthSection.ITERATIONS)),
+        new AuthConfig(values.of(AuthConfig.ENABLED), values.of(AuthConfig.ITERATIONS)),
         new DtConfig(
-            values.of(DtSection.AUTOCREATE),
-            values.of(DtSection.LEAF_MAX),
-            values.of(DtSection.INNER_MAX)),
+            values.of(DtConfig.AUTOCREATE),
+            values.of(DtConfig.LEAF_MAX),
+            values.of(DtConfig.INNER_MAX)),
         new LogConfig(
-            values.of(LogSection.LEVEL),
-            values.of(LogSection.FORMAT),
-            values.of(LogSection.FILE),
-            values.of(LogSection.SLOW_REQUESTS)));
+            values.of(LogConfig.LEVEL),
+            values.of(LogConfig.FORMAT),
+            values.of(LogConfig.FILE),
+            values.of(LogConfig.SLOW_REQUESTS)));
   }
 
   private static HustdbConfig hustdb(Values values) {
     return new HustdbConfig(
-        values.of(HustdbSection.STRICT),
-        values.of(HustdbSection.DECODE_VAL),
-        values.of(HustdbSection.PUBLIC_PEM),
-        values.of(HustdbSection.SYNC_LAG_ENTRIES),
-        values.of(HustdbSection.SYNC_LAG_TIME));
+        values.of(HustdbConfig.STRICT),
+        values.of(HustdbConfig.DECODE_VAL),
+        values.of(HustdbConfig.PUBLIC_PEM),
+        values.of(HustdbConfig.SYNC_LAG_ENTRIES),
+        values.of(HustdbConfig.SYNC_LAG_TIME));
   }
 
   private static HttpConfig http(Values values) {
-    long body = values.of(HttpSection.BODY_MAX);
-    long inFlight = values.of(HttpSection.BYTES_IN_FLIGHT_MAX);
+    long body = values.of(HttpConfig.BODY_MAX);
+    long inFlight = values.of(HttpConfig.BYTES_IN_FLIGHT_MAX);
     // A file written for builds whose longest body is one byte shorter must still start the node.
     boolean fitsOlderBuilds = body == 32 << 20 && inFlight == body - 1;
     return new HttpConfig(
-        values.of(HttpSection.HOST),
-        values.of(HttpSection.PORT),
-        values.of(HttpSection.NAMES),
-        values.of(HttpSection.IO_THREADS),
+        values.of(HttpConfig.HOST),
+        values.of(HttpConfig.PORT),
+        values.of(HttpConfig.NAMES),
+        values.of(HttpConfig.IO_THREADS),
         fitsOlderBuilds ? inFlight : body,
         inFlight,
-        values.of(HttpSection.CONNECTIONS_MAX),
-        values.of(HttpSection.CONNECTIONS_PER_ADDRESS),
-        values.of(HttpSection.REQUEST_TIMEOUT),
-        values.of(HttpSection.STALE_FALLBACK_AFTER),
-        values.of(HttpSection.PLAIN));
+        values.of(HttpConfig.CONNECTIONS_MAX),
+        values.of(HttpConfig.CONNECTIONS_PER_ADDRESS),
+        values.of(HttpConfig.REQUEST_TIMEOUT),
+        values.of(HttpConfig.STALE_FALLBACK_AFTER),
+        values.of(HttpConfig.PLAIN));
   }
 
   private static RaftConfig raft(Values values) {
     return new RaftConfig(
-        values.of(RaftSection.HOST),
-        values.of(RaftSection.PORT),
-        values.of(RaftSection.ELECTION_TIMEOUT),
-        values.of(RaftSection.SNAPSHOT_INTERVAL),
-        values.of(RaftSection.SNAPSHOT_LOG_MARGIN),
-        values.of(RaftSection.IN_FLIGHT_ENTRIES),
-        values.of(RaftSection.QUEUE_COMMANDS_MAX),
-        values.of(RaftSection.QUEUE_BYTES_MAX),
-        values.of(RaftSection.PREFER_LEADER),
-        values.of(RaftSection.CLI_RPC));
+        values.of(RaftConfig.HOST),
+        values.of(RaftConfig.PORT),
+        values.of(RaftConfig.ELECTION_TIMEOUT),
+        values.of(RaftConfig.SNAPSHOT_INTERVAL),
+        values.of(RaftConfig.SNAPSHOT_LOG_MARGIN),
+        values.of(RaftConfig.IN_FLIGHT_ENTRIES),
+        values.of(RaftConfig.QUEUE_COMMANDS_MAX),
+        values.of(RaftConfig.QUEUE_BYTES_MAX),
+        values.of(RaftConfig.PREFER_LEADER),
+        values.of(RaftConfig.CLI_RPC));
   }
 
   /** The canonical texts, read back as values. What is not offered has its default. */

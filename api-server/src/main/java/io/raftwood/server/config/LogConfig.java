@@ -2,6 +2,7 @@ package io.raftwood.server.config;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -13,6 +14,35 @@ import java.util.Optional;
  * @param slowRequests requests that take this long are kept for {@code admin slowlog}
  */
 public record LogConfig(Level level, Format format, Optional<Path> file, Duration slowRequests) {
+  public static final Setting<Level> LEVEL =
+      new Setting<>(
+          "log.level", SettingTypes.choice(Level.class), "info", "Lowest level that is logged.");
+
+  public static final Setting<Format> FORMAT =
+      new Setting<>(
+          "log.format",
+          SettingTypes.choice(Format.class),
+          "text",
+          "text = a line for each event; json = a JSON object on a line for each event.");
+
+  public static final Setting<Optional<Path>> FILE =
+      new Setting<>(
+          "log.file",
+          SettingTypes.optionalPath(),
+          "",
+          "File that the log is appended to. Empty = standard error.");
+
+  public static final Setting<Duration> SLOW_REQUESTS =
+      new Setting<>(
+          "log.slow-requests",
+          SettingTypes.duration(Duration.ofMillis(1), Duration.ofMinutes(10)),
+          "1s",
+          "Requests that take this long or longer are logged, and kept for raftwood admin"
+              + " slowlog.");
+
+  /** All of them, in the order of the documentation. */
+  static final List<Setting<?>> ALL = List.of(LEVEL, FORMAT, FILE, SLOW_REQUESTS);
+
   /** How important an event is. */
   public enum Level {
     /** Every step, for a developer of the part. */

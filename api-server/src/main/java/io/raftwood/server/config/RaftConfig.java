@@ -1,6 +1,7 @@
 package io.raftwood.server.config;
 
 import java.time.Duration;
+import java.util.List;
 
 /**
  * Replication.
@@ -27,16 +28,108 @@ public record RaftConfig(
     long queueBytesMax,
     boolean preferLeader,
     boolean cliRpc) {
-  /** Checks the ranges of {@link Settings}. */
+  private static final long MIB = 1L << 20;
+  private static final long GIB = 1L << 30;
+
+  public static final Setting<String> HOST =
+      new Setting<>(
+          "raft.host",
+          SettingTypes.text(
+              "a host name or IPv4 address, not 0.0.0.0",
+              host -> Endpoint.isHost(host) && !host.equals("0.0.0.0")),
+          "127.0.0.1",
+          "Address that the Raft port listens on and that the other nodes connect to.");
+
+  public static final Setting<Integer> PORT =
+      new Setting<>(
+          "raft.port", SettingTypes.integer(1, 65_535), "9082", "Port for traffic between nodes.");
+
+  public static final Setting<Duration> ELECTION_TIMEOUT =
+      new Setting<>(
+          "raft.election-timeout",
+          SettingTypes.duration(Duration.ofMillis(100), Duration.ofMinutes(1)),
+          "2s",
+          "Once a leader has been silent for this long, the others elect a new one. Equal on all"
+              + " nodes.");
+
+  public static final Setting<Duration> SNAPSHOT_INTERVAL =
+      new Setting<>(
+          "raft.snapshot-interval",
+          SettingTypes.duration(Duration.ofSeconds(1), Duration.ofDays(1)),
+          "5m",
+          "Time between two snapshots of a group, which let older log be deleted. After 128 MiB"
+              + " of log there is one in any case.");
+
+  public static final Setting<Integer> SNAPSHOT_LOG_MARGIN =
+      new Setting<>(
+          "raft.snapshot-log-margin",
+          SettingTypes.integer(0, 10_000_000),
+          "10000",
+          "No snapshot is taken by time alone while there are fewer new log entries than this.");
+
+  public static final Setting<Integer> IN_FLIGHT_ENTRIES =
+      new Setting<>(
+          "raft.in-flight-entries",
+          SettingTypes.integer(1, 16),
+          "2",
+          "Log entries of a group that may be under way at once. Commands that wait meanwhile"
+              + " share the next entry.");
+
+  public static final Setting<Integer> QUEUE_COMMANDS_MAX =
+      new Setting<>(
+          "raft.queue-commands-max",
+          SettingTypes.integer(1, 1_000_000),
+          "16384",
+          "Commands that may wait or be under way in one group; further ones are refused"
+              + " (overloaded).");
+
+  public static final Setting<Long> QUEUE_BYTES_MAX =
+      new Setting<>(
+          "raft.queue-bytes-max",
+          SettingTypes.bytes(MIB, 64 * GIB),
+          "100MiB",
+          "Bytes of commands that may wait or be under way in all groups of the node together;"
+              + " further ones are refused (overloaded).");
+
+  public static final Setting<Boolean> PREFER_LEADER =
+      new Setting<>(
+          "raft.prefer-leader",
+          SettingTypes.flag(),
+          "true",
+          "Whether a group's first voter (master1) becomes its leader again once it is up and has"
+              + " caught up. Equal on all nodes.");
+
+  public static final Setting<Boolean> CLI_RPC =
+      new Setting<>(
+          "raft.cli-rpc",
+          SettingTypes.flag(),
+          "false",
+          "Whether the Raft port answers clients of JRaft's CliService. They need no password.");
+
+  /** All of them, in the order of the documentation. */
+  static final List<Setting<?>> ALL =
+      List.of(
+          HOST,
+          PORT,
+          ELECTION_TIMEOUT,
+          SNAPSHOT_INTERVAL,
+          SNAPSHOT_LOG_MARGIN,
+          IN_FLIGHT_ENTRIES,
+          QUEUE_COMMANDS_MAX,
+          QUEUE_BYTES_MAX,
+          PREFER_LEADER,
+          CLI_RPC);
+
+  /** Checks the ranges. */
   public RaftConfig {
-    RaftSection.HOST.require(host);
-    RaftSection.PORT.require(port);
-    RaftSection.ELECTION_TIMEOUT.require(electionTimeout);
-    RaftSection.SNAPSHOT_INTERVAL.require(snapshotInterval);
-    RaftSection.SNAPSHOT_LOG_MARGIN.require(snapshotLogMargin);
-    RaftSection.IN_FLIGHT_ENTRIES.require(inFlightEntries);
-    RaftSection.QUEUE_COMMANDS_MAX.require(queueCommandsMax);
-    RaftSection.QUEUE_BYTES_MAX.require(queueBytesMax);
+    HOST.require(host);
+    PORT.require(port);
+    ELECTION_TIMEOUT.require(electionTimeout);
+    SNAPSHOT_INTERVAL.require(snapshotInterval);
+    SNAPSHOT_LOG_MARGIN.require(snapshotLogMargin);
+    IN_FLIGHT_ENTRIES.require(inFlightEntries);
+    QUEUE_COMMANDS_MAX.require(queueCommandsMax);
+    QUEUE_BYTES_MAX.require(queueBytesMax);
   }
 
   /** Host and port together. */

@@ -44,13 +44,13 @@ public record ServerConfig(
     if (!node.insecure()) {
       if (!auth.enabled()) {
         requireLoopback(
-            HttpSection.HOST,
+            HttpConfig.HOST,
             http.host(),
             "without auth.enabled whoever reaches the port may read and change everything");
       }
       if (tls.betweenNodes() != BetweenNodes.REQUIRE) {
         requireLoopback(
-            RaftSection.HOST,
+            RaftConfig.HOST,
             raft.host(),
             "without TLS between nodes whoever reaches the port may change everything");
       }
@@ -131,12 +131,12 @@ public record ServerConfig(
               + "' needs certificates: tls.ca, tls.certificate and tls.key");
     }
     Map<Integer, String> taken = new HashMap<>();
-    taken.put(https.port(), HttpsSection.PORT.key());
-    taken.put(http.port(), HttpSection.PORT.key());
-    taken.put(raft.port(), RaftSection.PORT.key());
-    requireFree(RedisSection.PORT, redis.port(), taken);
-    taken.put(redis.port(), RedisSection.PORT.key());
-    requireFree(RedisSection.TLS_PORT, redis.tlsPort(), taken);
+    taken.put(https.port(), HttpsConfig.PORT.key());
+    taken.put(http.port(), HttpConfig.PORT.key());
+    taken.put(raft.port(), RaftConfig.PORT.key());
+    requireFree(RedisConfig.PORT, redis.port(), taken);
+    taken.put(redis.port(), RedisConfig.PORT.key());
+    requireFree(RedisConfig.TLS_PORT, redis.tlsPort(), taken);
   }
 
   private static void requireFree(Setting<Integer> setting, int port, Map<Integer, String> taken) {

@@ -12,21 +12,21 @@ import java.util.stream.Stream;
 public final class Settings {
   private static final List<Setting<?>> ALL =
       Stream.of(
-              NodeSection.ALL,
-              HttpSection.ALL,
-              HttpsSection.ALL,
-              RedisSection.ALL,
-              TlsSection.ALL,
-              RaftSection.ALL,
-              StorageSection.ALL,
-              DiskSection.ALL,
-              ClusterSection.ALL,
-              CacheSection.ALL,
-              WatchSection.ALL,
-              HustdbSection.ALL,
-              AuthSection.ALL,
-              DtSection.ALL,
-              LogSection.ALL)
+              NodeConfig.ALL,
+              HttpConfig.ALL,
+              HttpsConfig.ALL,
+              RedisConfig.ALL,
+              TlsConfig.ALL,
+              RaftConfig.ALL,
+              StorageConfig.ALL,
+              DiskConfig.ALL,
+              ClusterConfig.ALL,
+              CacheConfig.ALL,
+              WatchConfig.ALL,
+              HustdbConfig.ALL,
+              AuthConfig.ALL,
+              DtConfig.ALL,
+              LogConfig.ALL)
           .<Setting<?>>flatMap(List::stream)
           .toList();
 

@@ -1,6 +1,7 @@
 package io.raftwood.server.config;
 
 import java.time.Duration;
+import java.util.List;
 
 /**
  * What all tablets of the node share.
@@ -17,13 +18,61 @@ public record StorageConfig(
     long memtable,
     int backgroundThreads,
     Duration flushInterval) {
-  /** Checks the ranges of {@link Settings} and that a memtable fits into the write buffer. */
+  private static final long KIB = 1024;
+  private static final long MIB = 1L << 20;
+  private static final long GIB = 1L << 30;
+
+  /**
+   * See {@link #blockCache()}. Two million small rows do not fit into 64 MiB: reads of them cost a
+   * fifth more CPU there.
+   */
+  public static final Setting<Long> BLOCK_CACHE =
+      new Setting<>(
+          "storage.block-cache",
+          SettingTypes.bytes(MIB, 1024 * GIB),
+          "256MiB",
+          "Cache for blocks read from disk, shared by all tablets; outside the Java heap.");
+
+  public static final Setting<Long> WRITE_BUFFER =
+      new Setting<>(
+          "storage.write-buffer",
+          SettingTypes.bytes(MIB, 64 * GIB),
+          "64MiB",
+          "Memory for the memtables of all tablets together; outside the Java heap.");
+
+  public static final Setting<Long> MEMTABLE =
+      new Setting<>(
+          "storage.memtable",
+          SettingTypes.bytes(64 * KIB, GIB),
+          "16MiB",
+          "A tablet's memtable is flushed at this size. At most storage.write-buffer.");
+
+  public static final Setting<Integer> BACKGROUND_THREADS =
+      new Setting<>(
+          "storage.background-threads",
+          SettingTypes.integer(1, 64),
+          "2",
+          "Threads that flush and compact, shared by all tablets.");
+
+  public static final Setting<Duration> FLUSH_INTERVAL =
+      new Setting<>(
+          "storage.flush-interval",
+          SettingTypes.duration(Duration.ofSeconds(1), Duration.ofDays(1)),
+          "30s",
+          "Longest time that a write is in a tablet's memory only. The Raft log has it on disk;"
+              + " after a crash the node applies it again from there.");
+
+  /** All of them, in the order of the documentation. */
+  static final List<Setting<?>> ALL =
+      List.of(BLOCK_CACHE, WRITE_BUFFER, MEMTABLE, BACKGROUND_THREADS, FLUSH_INTERVAL);
+
+  /** Checks the ranges and that a memtable fits into the write buffer. */
   public StorageConfig {
-    StorageSection.BLOCK_CACHE.require(blockCache);
-    StorageSection.WRITE_BUFFER.require(writeBuffer);
-    StorageSection.MEMTABLE.require(memtable);
-    StorageSection.BACKGROUND_THREADS.require(backgroundThreads);
-    StorageSection.FLUSH_INTERVAL.require(flushInterval);
+    BLOCK_CACHE.require(blockCache);
+    WRITE_BUFFER.require(writeBuffer);
+    MEMTABLE.require(memtable);
+    BACKGROUND_THREADS.require(backgroundThreads);
+    FLUSH_INTERVAL.require(flushInterval);
     if (memtable > writeBuffer) {
       throw new ConfigException(
           "storage.memtable: '"

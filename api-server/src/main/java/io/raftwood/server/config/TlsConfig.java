@@ -1,6 +1,7 @@
 package io.raftwood.server.config;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -14,6 +15,42 @@ import java.util.stream.Stream;
  */
 public record TlsConfig(
     Optional<Path> ca, Optional<Path> certificate, Optional<Path> key, BetweenNodes betweenNodes) {
+  public static final Setting<Optional<Path>> CA =
+      new Setting<>(
+          "tls.ca",
+          SettingTypes.optionalPath(),
+          "",
+          "Certificate of the cluster's authority, in PEM. In a configuration file, relative paths"
+              + " of this section start at that file.");
+
+  public static final Setting<Optional<Path>> CERTIFICATE =
+      new Setting<>(
+          "tls.certificate",
+          SettingTypes.optionalPath(),
+          "",
+          "The node's certificate, in PEM. New files are used without a restart.");
+
+  public static final Setting<Optional<Path>> KEY =
+      new Setting<>(
+          "tls.key",
+          SettingTypes.optionalPath(),
+          "",
+          "The certificate's private key, in PEM (PKCS#8), without a password.");
+
+  public static final Setting<BetweenNodes> BETWEEN_NODES =
+      new Setting<>(
+          "tls.between-nodes",
+          SettingTypes.choice(BetweenNodes.class),
+          "auto",
+          "TLS on the Raft port: off; accept = take both, open plain connections; dial = take both,"
+              + " open TLS; require = TLS only; auto = require with certificates, else off.");
+
+  /** Those whose relative paths start at the configuration file. */
+  static final List<Setting<Optional<Path>>> FILES = List.of(CA, CERTIFICATE, KEY);
+
+  /** Those that this build acts on, in the order of the documentation. */
+  static final List<Setting<?>> ALL = List.of(CA, CERTIFICATE, KEY, BETWEEN_NODES);
+
   /** Checks that the files are complete, and decides what {@code AUTO} means. */
   public TlsConfig {
     long given = Stream.of(ca, certificate, key).filter(Optional::isPresent).count();
@@ -29,7 +66,7 @@ public record TlsConfig(
     if (given == 0 && betweenNodes != BetweenNodes.OFF) {
       throw new ConfigException(
           "tls.between-nodes: '"
-              + TlsSection.BETWEEN_NODES.type().format(betweenNodes)
+              + BETWEEN_NODES.type().format(betweenNodes)
               + "' needs certificates: tls.ca, tls.certificate and tls.key");
     }
   }
@@ -41,8 +78,8 @@ public record TlsConfig(
 
   private static String missing(Optional<Path> ca, Optional<Path> certificate) {
     if (ca.isEmpty()) {
-      return TlsSection.CA.key();
+      return CA.key();
     }
-    return certificate.isEmpty() ? TlsSection.CERTIFICATE.key() : TlsSection.KEY.key();
+    return certificate.isEmpty() ? CERTIFICATE.key() : KEY.key();
   }
 }
