@@ -15,7 +15,7 @@ import java.util.concurrent.CompletableFuture;
 
 /** The way of restores to groups: those that own slots, through the router. */
 record RestoreGroupClient(RequestRouter router, ClusterDirectory cluster)
-    implements ReplicatedRestoreStore.Transit {
+    implements ReplicatedRestoreStore.Client {
   @Override
   public List<String> groups() {
     return new WholeGroupClient(router, cluster)

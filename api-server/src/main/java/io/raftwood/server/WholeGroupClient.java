@@ -18,7 +18,7 @@ import java.util.concurrent.CompletableFuture;
 
 /** The way to whole groups: those of the cluster map that own slots, through the router. */
 record WholeGroupClient(RequestRouter router, ClusterDirectory cluster)
-    implements ReplicatedKvGroups.Transit {
+    implements ReplicatedKvGroups.Client {
   @Override
   public List<KvGroups.Group> groups() {
     return cluster.map().stream()

@@ -114,6 +114,8 @@ final class PackageImports extends ArchCondition<JavaClass> {
               "raft.machine",
               "storage"),
           row("kv", "bytes", "raft", "raft.failure"),
+          row("kv.compare", "kv", "raft", "raft.failure"),
+          row("kv.walk", "bytes", "kv", "raft", "raft.failure"),
           row(
               "kv.machine",
               "backup",
@@ -133,6 +135,7 @@ final class PackageImports extends ArchCondition<JavaClass> {
               "redis.store",
               "bytes",
               "kv",
+              "kv.walk",
               "raft",
               "raft.failure",
               "raft.transaction",

@@ -21,17 +21,17 @@ public final class ReplicatedRestoreStore implements RestoreStore {
   private static final int COMMAND_ITEMS = 1000;
   private static final Bytes NO_ID = Bytes.wrap(new byte[RestoreCommand.ID_BYTES]);
 
-  private final Transit client;
+  private final Client client;
   private final List<Archive> archives;
 
   /** Restores what {@code archives} know into the groups behind {@code client}. */
-  public ReplicatedRestoreStore(Transit client, List<Archive> archives) {
+  public ReplicatedRestoreStore(Client client, List<Archive> archives) {
     this.client = client;
     this.archives = List.copyOf(archives);
   }
 
   /** The way to groups. Thread-safe; nothing blocks. */
-  public interface Transit {
+  public interface Client {
     /** The names of all groups with slots; empty while the cluster map is not known. */
     List<String> groups();
 

@@ -40,7 +40,7 @@ public enum RecordKind {
   }
 
   /** Another kind that a table can hold; asked again and again, it names all of them. */
-  RecordKind otherOfTables() {
+  public RecordKind otherOfTables() {
     return this == SORTED_SET_MEMBER ? HASH_FIELD : BY_NUMBER[number + 1];
   }
 

@@ -9,15 +9,15 @@ import java.util.concurrent.CompletableFuture;
 
 /** The groups of the record store over the cluster: encodes, sends by name, decodes. */
 public final class ReplicatedKvGroups implements KvGroups {
-  private final Transit client;
+  private final Client client;
 
   /** Groups that are reached through {@code client}. */
-  public ReplicatedKvGroups(Transit client) {
+  public ReplicatedKvGroups(Client client) {
     this.client = client;
   }
 
   /** Knows the cluster map and brings encoded queries to a group (see {@code routing}). */
-  public interface Transit {
+  public interface Client {
     /** As {@link KvGroups#groups}. */
     List<Group> groups();
 

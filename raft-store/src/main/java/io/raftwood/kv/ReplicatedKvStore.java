@@ -93,7 +93,7 @@ public final class ReplicatedKvStore implements KvStore {
       return query.id().slot();
     }
 
-    /** Asked of one replica, see {@link CompareStore}. */
+    /** Asked of one replica, see {@code kv.compare}. */
     @Override
     public Integer observe(KvQuery.Observe query) {
       throw askedOfGroup(query);

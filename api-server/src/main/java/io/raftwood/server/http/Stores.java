@@ -1,9 +1,9 @@
 package io.raftwood.server.http;
 
 import io.raftwood.backup.Backups;
-import io.raftwood.kv.CompareStore;
 import io.raftwood.kv.KvGroups;
 import io.raftwood.kv.KvStore;
+import io.raftwood.kv.compare.CompareStore;
 import io.raftwood.raft.Bundle;
 import io.raftwood.raft.transaction.Transactions;
 import io.raftwood.redis.store.RedisStore;

@@ -103,8 +103,8 @@ class ConfigLoaderTest {
 
   @Test
   void environmentVariableOfADashedKeyHasUnderscores() {
-    assertThat(HustdbSection.STRICT.variable()).isEqualTo("RAFTWOOD_HUSTDB_STRICT");
-    assertThat(HustdbSection.DECODE_VAL.variable()).isEqualTo("RAFTWOOD_HUSTDB_DECODE_VAL");
+    assertThat(HustdbConfig.STRICT.variable()).isEqualTo("RAFTWOOD_HUSTDB_STRICT");
+    assertThat(HustdbConfig.DECODE_VAL.variable()).isEqualTo("RAFTWOOD_HUSTDB_DECODE_VAL");
   }
 
   @Test

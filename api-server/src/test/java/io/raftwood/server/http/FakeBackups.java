@@ -21,7 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** One group, data-0, in memory, with the real machines and without Raft. Thread-safe. */
-final class FakeBackups implements ReplicatedRestoreStore.Transit {
+final class FakeBackups implements ReplicatedRestoreStore.Client {
   private static final List<Archive> ARCHIVES = List.of(new RecordArchive(), new TreeArchive());
 
   final InMemoryTablet tablet = new InMemoryTablet("data-0");

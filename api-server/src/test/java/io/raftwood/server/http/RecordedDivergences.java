@@ -1,8 +1,8 @@
 package io.raftwood.server.http;
 
-import io.raftwood.kv.Comparison;
-import io.raftwood.kv.DivergenceListener;
 import io.raftwood.kv.RecordId;
+import io.raftwood.kv.compare.Comparison;
+import io.raftwood.kv.compare.DivergenceListener;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 

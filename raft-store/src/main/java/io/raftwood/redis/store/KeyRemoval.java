@@ -6,7 +6,7 @@ import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.KvQuery;
 import io.raftwood.kv.KvResult;
 import io.raftwood.kv.SlotRange;
-import io.raftwood.kv.StepLoop;
+import io.raftwood.kv.walk.StepLoop;
 import io.raftwood.raft.GroupClient;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;

@@ -1,12 +1,12 @@
 package io.raftwood.server.http.hustdb;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.kv.CompareStore;
-import io.raftwood.kv.Comparison;
-import io.raftwood.kv.Comparison.Diverged;
 import io.raftwood.kv.KvResult;
 import io.raftwood.kv.KvResult.Found;
 import io.raftwood.kv.RecordId;
+import io.raftwood.kv.compare.CompareStore;
+import io.raftwood.kv.compare.Comparison;
+import io.raftwood.kv.compare.Comparison.Diverged;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.server.http.call.Call;

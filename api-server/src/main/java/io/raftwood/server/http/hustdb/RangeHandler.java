@@ -2,13 +2,13 @@ package io.raftwood.server.http.hustdb;
 
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
-import io.raftwood.kv.CountWalk;
 import io.raftwood.kv.Folders;
 import io.raftwood.kv.KvGroups;
 import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.NameRange;
-import io.raftwood.kv.RangeWalk;
-import io.raftwood.kv.ScanCursor;
+import io.raftwood.kv.walk.CountWalk;
+import io.raftwood.kv.walk.RangeWalk;
+import io.raftwood.kv.walk.ScanCursor;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.server.http.call.Call;
 import io.raftwood.server.http.call.FormBody;

@@ -1,11 +1,14 @@
-package io.raftwood.kv;
+package io.raftwood.kv.walk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.InMemoryKvGroups;
+import io.raftwood.kv.Folders;
 import io.raftwood.kv.KvResult.Listed;
+import io.raftwood.kv.NameRange;
+import io.raftwood.kv.RecordId;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.failure.GroupUnavailableException;
 import java.util.ArrayList;

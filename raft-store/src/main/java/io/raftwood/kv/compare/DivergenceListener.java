@@ -1,4 +1,6 @@
-package io.raftwood.kv;
+package io.raftwood.kv.compare;
+
+import io.raftwood.kv.RecordId;
 
 /** Is told what comparisons found. Thread-safe; called on the threads that complete them. */
 public interface DivergenceListener {

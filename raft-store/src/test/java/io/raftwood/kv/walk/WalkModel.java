@@ -1,8 +1,13 @@
-package io.raftwood.kv;
+package io.raftwood.kv.walk;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.InMemoryKvGroups;
+import io.raftwood.kv.Figures;
+import io.raftwood.kv.KvCommand;
+import io.raftwood.kv.KvResult;
 import io.raftwood.kv.KvResult.Listed;
+import io.raftwood.kv.RecordId;
+import io.raftwood.kv.RecordKind;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,6 +1,11 @@
-package io.raftwood.kv;
+package io.raftwood.kv.walk;
 
+import io.raftwood.kv.KvGroups;
+import io.raftwood.kv.KvLimits;
+import io.raftwood.kv.KvQuery;
+import io.raftwood.kv.KvResult;
 import io.raftwood.kv.KvResult.Listed;
+import io.raftwood.kv.SlotRange;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package io.raftwood.kv;
+package io.raftwood.kv.walk;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;

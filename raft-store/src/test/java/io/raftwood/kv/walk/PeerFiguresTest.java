@@ -1,11 +1,16 @@
-package io.raftwood.kv;
+package io.raftwood.kv.walk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.InMemoryKvGroups;
+import io.raftwood.kv.Figures;
+import io.raftwood.kv.KvGroups;
+import io.raftwood.kv.KvResult;
 import io.raftwood.kv.KvResult.TableFigures;
+import io.raftwood.kv.RecordId;
+import io.raftwood.kv.RecordKind;
 import io.raftwood.raft.Slot;
 import io.raftwood.raft.failure.GroupUnavailableException;
 import java.util.ArrayList;

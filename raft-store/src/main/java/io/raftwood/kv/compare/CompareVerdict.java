@@ -1,4 +1,4 @@
-package io.raftwood.kv;
+package io.raftwood.kv.compare;
 
 import io.raftwood.kv.KvResult.Found;
 import io.raftwood.kv.KvResult.Observed;

@@ -1,10 +1,17 @@
-package io.raftwood.kv;
+package io.raftwood.kv.walk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.InMemoryKvGroups;
+import io.raftwood.kv.KvCommand;
+import io.raftwood.kv.KvGroups;
+import io.raftwood.kv.KvQuery;
+import io.raftwood.kv.KvResult;
+import io.raftwood.kv.RecordId;
+import io.raftwood.kv.RecordKind;
+import io.raftwood.kv.SlotRange;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.Replicated;

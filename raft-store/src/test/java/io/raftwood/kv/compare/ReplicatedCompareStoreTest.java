@@ -1,10 +1,15 @@
-package io.raftwood.kv;
+package io.raftwood.kv.compare;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.kv.KvGroups;
+import io.raftwood.kv.KvQuery;
+import io.raftwood.kv.KvResult;
 import io.raftwood.kv.KvResult.Observed;
+import io.raftwood.kv.RecordId;
+import io.raftwood.kv.SlotRange;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.Replicated;

@@ -1,4 +1,4 @@
-package io.raftwood.kv;
+package io.raftwood.kv.walk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -9,7 +9,10 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.fixtures.InMemoryKvGroups;
 import io.raftwood.fixtures.TotalDecoder;
+import io.raftwood.kv.KvCommand;
 import io.raftwood.kv.KvResult.Listed;
+import io.raftwood.kv.RecordId;
+import io.raftwood.kv.RecordKind;
 import io.raftwood.raft.Slot;
 import io.raftwood.raft.failure.GroupUnavailableException;
 import java.util.ArrayList;

@@ -1,5 +1,7 @@
-package io.raftwood.kv;
+package io.raftwood.kv.compare;
 
+import io.raftwood.kv.KvGroups;
+import io.raftwood.kv.RecordId;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.failure.GroupUnavailableException;
 import java.util.Optional;

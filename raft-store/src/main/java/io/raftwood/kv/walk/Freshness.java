@@ -1,5 +1,6 @@
-package io.raftwood.kv;
+package io.raftwood.kv.walk;
 
+import io.raftwood.kv.KvResult;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.failure.GroupUnavailableException;

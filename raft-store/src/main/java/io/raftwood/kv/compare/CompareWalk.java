@@ -1,9 +1,12 @@
-package io.raftwood.kv;
+package io.raftwood.kv.compare;
 
-import io.raftwood.kv.Comparison.Agreed;
-import io.raftwood.kv.Comparison.Copy;
-import io.raftwood.kv.Comparison.Diverged;
+import io.raftwood.kv.KvGroups;
+import io.raftwood.kv.KvQuery;
 import io.raftwood.kv.KvResult.Observed;
+import io.raftwood.kv.RecordId;
+import io.raftwood.kv.compare.Comparison.Agreed;
+import io.raftwood.kv.compare.Comparison.Copy;
+import io.raftwood.kv.compare.Comparison.Diverged;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.RequestOptions;

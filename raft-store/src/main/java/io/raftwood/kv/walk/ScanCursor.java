@@ -1,9 +1,11 @@
-package io.raftwood.kv;
+package io.raftwood.kv.walk;
 
 import io.raftwood.bytes.ByteReader;
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
+import io.raftwood.kv.KvLimits;
+import io.raftwood.kv.KvResult;
 import io.raftwood.raft.Slot;
 import java.util.zip.CRC32C;
 

@@ -1,7 +1,13 @@
-package io.raftwood.kv;
+package io.raftwood.kv.walk;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.kv.Figures;
+import io.raftwood.kv.KvGroups;
+import io.raftwood.kv.KvQuery;
+import io.raftwood.kv.KvResult;
 import io.raftwood.kv.KvResult.TableFigures;
+import io.raftwood.kv.RecordKind;
+import io.raftwood.kv.SlotRange;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
 import java.util.ArrayList;

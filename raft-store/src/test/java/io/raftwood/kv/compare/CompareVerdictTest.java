@@ -1,12 +1,13 @@
-package io.raftwood.kv;
+package io.raftwood.kv.compare;
 
-import static io.raftwood.kv.CompareVerdict.AGREED;
-import static io.raftwood.kv.CompareVerdict.DIVERGED;
-import static io.raftwood.kv.CompareVerdict.FIRST_BEHIND;
-import static io.raftwood.kv.CompareVerdict.SECOND_BEHIND;
+import static io.raftwood.kv.compare.CompareVerdict.AGREED;
+import static io.raftwood.kv.compare.CompareVerdict.DIVERGED;
+import static io.raftwood.kv.compare.CompareVerdict.FIRST_BEHIND;
+import static io.raftwood.kv.compare.CompareVerdict.SECOND_BEHIND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.kv.KvResult;
 import io.raftwood.kv.KvResult.Observed;
 import java.util.ArrayList;
 import java.util.List;

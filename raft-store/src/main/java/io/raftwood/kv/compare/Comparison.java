@@ -1,4 +1,7 @@
-package io.raftwood.kv;
+package io.raftwood.kv.compare;
+
+import io.raftwood.kv.KvQuery;
+import io.raftwood.kv.KvResult;
 
 /** What a comparison of a record on two replicas found. */
 public sealed interface Comparison {

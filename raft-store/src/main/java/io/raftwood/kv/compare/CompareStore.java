@@ -1,5 +1,6 @@
-package io.raftwood.kv;
+package io.raftwood.kv.compare;
 
+import io.raftwood.kv.RecordId;
 import io.raftwood.raft.RequestOptions;
 import java.util.concurrent.CompletableFuture;
 
