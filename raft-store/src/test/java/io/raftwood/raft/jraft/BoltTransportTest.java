@@ -9,6 +9,7 @@ import io.raftwood.fixtures.FreePorts;
 import io.raftwood.peer.NodeAddress;
 import io.raftwood.peer.PeerException;
 import io.raftwood.peer.PeerMessageKind;
+import io.raftwood.peer.PeerService;
 import io.raftwood.raft.Deadline;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -69,6 +70,31 @@ class BoltTransportTest {
     for (int i = 0; i < answers.size(); i++) {
       assertThat(answers.get(i).join()).isEqualTo(number(i).concat(Bytes.of(1)));
     }
+  }
+
+  @Test
+  void onlySmallRequestsThatTheServiceCallsQuickStayOnTheNetworkThread() {
+    serving.serve(
+        PeerMessageKind.HELLO,
+        new PeerService() {
+          @Override
+          public CompletableFuture<Bytes> serve(Bytes request) {
+            return CompletableFuture.completedFuture(Bytes.utf8(Thread.currentThread().getName()));
+          }
+
+          @Override
+          public boolean isQuick(Bytes head) {
+            return head.startsWith(Bytes.of(0));
+          }
+        });
+    assertThat(threadOf(Bytes.wrap(new byte[1000]))).startsWith("Rpc-netty-server");
+    for (Bytes other : List.of(Bytes.of(1), Bytes.EMPTY, Bytes.wrap(new byte[1_000_000]))) {
+      assertThat(threadOf(other)).startsWith("Bolt-default-executor");
+    }
+  }
+
+  private String threadOf(Bytes request) {
+    return call(there, PATIENCE, request).join().toUtf8();
   }
 
   /** Its thread would wake a hundred times a second for as long as the process lives. */

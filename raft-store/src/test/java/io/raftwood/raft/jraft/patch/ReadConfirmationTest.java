@@ -4,6 +4,9 @@ import static io.raftwood.raft.jraft.patch.LeaderFixture.mended;
 import static io.raftwood.raft.jraft.patch.LeaderFixture.plain;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.alipay.sofa.jraft.core.NodeImpl;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.Lock;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -56,6 +59,21 @@ class ReadConfirmationTest {
 
     leader.electedAgain();
     assertThat(leader.confirmsAtOnceFor('a')).isEmpty();
+  }
+
+  @Test
+  void aNetworkThreadDoesNotWaitForTheLeadersLock() {
+    LeaderFixture leader = mended("abc", "").followedBy("bc");
+    assertThat(leader.confirmsFor('b')).isTrue();
+    Lock lock = new PrivateField<Lock>(NodeImpl.class, "writeLock").of(leader.node);
+    lock.lock();
+    try {
+      assertThat(CompletableFuture.supplyAsync(() -> leader.confirmsAtOnceFor('b')).join())
+          .isEmpty();
+    } finally {
+      lock.unlock();
+    }
+    assertThat(leader.confirmsAtOnceFor('b')).contains(true);
   }
 
   @Test
