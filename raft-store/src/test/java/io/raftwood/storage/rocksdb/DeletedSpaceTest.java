@@ -45,7 +45,9 @@ class DeletedSpaceTest {
     }
   }
 
+  /** Out of level 0 first: with two files there, RocksDB would begin to free the rows by itself. */
   private void delete(int first, int count) {
+    tablet.freeUseless();
     StorageBatch batch = tablet.newBatch();
     for (int number = first; number < first + count; number++) {
       batch.delete(key(number));
