@@ -119,6 +119,14 @@ class WatchEndpointTest {
   }
 
   @Test
+  void treesAndHashesOfTheCacheMayHaveNamesThatNoTableHas() throws IOException {
+    assertThat(poll("/watch?wait=0s&tb=a-b&kind=tree").getJSONArray("changes")).isEmpty();
+    // The name is taken; but this cluster has no group for the cache.
+    refused("/watch?wait=0s&tb=a-b&kind=cache", 503, "no-quorum");
+    refused("/watch?wait=0s&tb=a-b&kind=set", 400, "malformed-parameter:tb");
+  }
+
+  @Test
   void whoLeavesIsNoticedAtOnce() throws IOException {
     try (WatchClient stream = watch("/watch");
         RawClient waiting = server.connect()) {

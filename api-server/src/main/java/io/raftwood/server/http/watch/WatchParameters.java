@@ -98,8 +98,8 @@ final class WatchParameters {
       kinds.remove(ChangeKind.KEY);
     }
     if (table.isPresent() && !KvLimits.isTable(table.get().toUtf8())) {
-      // Only trees have such names.
-      kinds.retainAll(Set.of(ChangeKind.TREE));
+      // Only these have such names.
+      kinds.retainAll(Set.of(ChangeKind.TREE, ChangeKind.CACHE));
     }
     if (kinds.isEmpty()) {
       throw malformed("tb");
