@@ -16,6 +16,11 @@ public final class ValueOptions {
       description = "The value is this file's content, byte for byte.")
   private Optional<Path> file = Optional.empty();
 
+  /** Whether {@code --file} is given. */
+  public boolean hasFile() {
+    return file.isPresent();
+  }
+
   /**
    * The value: {@code argument}, of which {@code -} means standard input, or the file's content.
    *

@@ -19,7 +19,12 @@ final class CacheRefusals implements ApiRefusals {
         return new CommandFailedException(
             ExitCode.NOT_FOUND,
             reply.error(),
-            target.text() + " is not in the cache: never put, expired, evicted or deleted");
+            target.text() + " does not exist: never put, expired, evicted or deleted");
+      case "no-expiry":
+        return new CommandFailedException(
+            ExitCode.FAILED,
+            reply.error(),
+            target.text() + " has no time to live: nothing was changed");
       case "wrong-kind":
         return new CommandFailedException(
             ExitCode.FAILED,

@@ -68,7 +68,7 @@ final class SetCommand extends CommandGroup {
       @Parameters(paramLabel = "TABLE") String table,
       @Parameters(paramLabel = "MEMBER", arity = "0..1", description = MEMBER_TEXT)
           Optional<String> member) {
-    if (many.areGiven(options, member.isPresent())) {
+    if (many.areGiven(options, member.isPresent() || source.hasFile())) {
       Selection all = many.records(options, "members", TableName.checked(table));
       return new PrefixDeletion(session(options.call()), all, "srem", "body")
           .run(many.yes(), streams.in());

@@ -57,8 +57,11 @@ class KvCacheTest {
   void whatIsRefusedSaysWhatToDo() {
     CliRun absent = cache("get nothing");
     assertThat(absent.exitCode()).isEqualTo(7);
-    assertThat(absent.err()).contains("'nothing' of the cache is not in the cache: never put");
+    assertThat(absent.err()).contains("'nothing' of the cache does not exist: never put");
     done("hash set h f v");
+    CliRun lasting = cache("persist h");
+    assertThat(lasting.exitCode()).isEqualTo(1);
+    assertThat(lasting.err()).contains("has no time to live");
     CliRun kind = cache("get h");
     assertThat(kind.exitCode()).isEqualTo(1);
     assertThat(kind.err()).contains("kv cache hash get");

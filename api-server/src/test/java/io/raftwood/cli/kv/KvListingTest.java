@@ -151,6 +151,7 @@ class KvListingTest {
     kv("zset add z ab 1");
     assertThat(answered("y\n", "hash del h --prefix a").err()).contains("1 fields of 'h'");
     assertThat(raw("hash list h")).containsExactly("b\t1");
+    assertThat(kv("set remove s --prefix a --file one.txt --yes").exitCode()).isEqualTo(2);
     assertThat(raw("set remove s --prefix a --yes")).containsExactly("1");
     assertThat(raw("set list s")).isEmpty();
     assertThat(raw("zset remove z --prefix a --yes")).containsExactly("1");
