@@ -20,7 +20,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The developers' command, as they run it: all workloads, all faults that this machine can do. */
+/**
+ * The developers' command, as they run it: the usual workloads, all faults that this machine can
+ * do.
+ */
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 class TortureIT {
   private static final Set<FaultKind.Means> LEFT_OUT =

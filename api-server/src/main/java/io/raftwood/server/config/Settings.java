@@ -6,8 +6,8 @@ import java.util.stream.Stream;
 
 /**
  * The table of all settings: the single source for the loader, the records' checks, {@code config
- * print}, {@code docs/configuration.md} and the tests of the defaults. Its rows stand in a class
- * for each section of the configuration file.
+ * print}, {@code docs/configuration.md} and the tests of the defaults. Its rows stand in the record
+ * of each section of the configuration file.
  */
 public final class Settings {
   private static final List<Setting<?>> ALL =

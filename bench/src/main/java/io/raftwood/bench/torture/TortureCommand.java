@@ -44,7 +44,7 @@ import picocli.CommandLine.Spec;
     },
     footerHeading = "%nExamples:%n",
     footer = {
-      "  raftwood torture                                  all workloads and faults, a new seed",
+      "  raftwood torture                                  usual workloads, all faults, a new seed",
       "  raftwood torture --seed 7 --duration 60",
       "  raftwood torture --seeds 1..40 --report torture.html",
       "  raftwood torture --workload register --fault pause-leader,isolate-leader",
