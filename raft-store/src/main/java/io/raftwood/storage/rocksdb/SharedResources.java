@@ -24,10 +24,10 @@ final class SharedResources implements AutoCloseable {
   private static final int BLOOM_BITS = 10;
 
   /**
-   * A shard of the cache must be larger than any block by far: what does not fit is not kept.
-   * RocksDB's own choice would be shards of 1 MiB, the size of the filter of a million rows.
+   * A shard of the cache must be larger than any block by far: what does not fit is not kept. A
+   * value of 32 MiB is one block, and a walk over an empty range before it reads that, too.
    */
-  private static final long SHARD_BYTES_MIN = 8 << 20;
+  private static final long SHARD_BYTES_MIN = 64 << 20;
 
   private static final int SHARD_BITS_MAX = 6;
 
@@ -44,6 +44,13 @@ final class SharedResources implements AutoCloseable {
    * twice as much. A lookup that finds no block in the cache pays a twentieth for it.
    */
   private static final long BLOCK_BYTES = 16 << 10;
+
+  /**
+   * A block ends before a row that does not fit, even if so many percent of it are free; 100 would
+   * turn that off. By RocksDB's own 10, hundreds of small rows share a block with a large value,
+   * and who reads one of them from the disk unpacks all of it: up to 30 ms.
+   */
+  private static final int BLOCK_FREE_PERCENT_MAX = 99;
 
   private static final double MEMTABLE_FILTER_SHARE = 0.02;
   private static final int LEVEL_0_FILES = 2;
@@ -142,6 +149,7 @@ final class SharedResources implements AutoCloseable {
             new BlockBasedTableConfig()
                 .setFormatVersion(TABLE_FORMAT_VERSION)
                 .setBlockSize(BLOCK_BYTES)
+                .setBlockSizeDeviation(BLOCK_FREE_PERCENT_MAX)
                 .setFilterPolicy(own(new BloomFilter(BLOOM_BITS)))
                 .setBlockCache(blockCache)
                 // Otherwise indexes and filters lie outside of every budget.

@@ -2,6 +2,8 @@ package io.raftwood.storage.rocksdb;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftwood.bytes.Bytes;
+import io.raftwood.storage.KeyRange;
 import java.nio.file.Path;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -34,6 +36,47 @@ class SharedResourcesTest {
       assertThat(compressions(db)).isEqualTo(LZ4);
       assertThat(db.getPropertiesOfAllTables().values())
           .allMatch(table -> table.getFilterPolicyName().contains("bloomfilter"));
+    }
+  }
+
+  @Test
+  void smallRowsAreReadWithoutTheLargeValueBehindThem() throws RocksDBException {
+    RocksDbLibrary.load(directory.resolve("native"));
+    try (SharedResources shared = new SharedResources(RocksDbSettings.DEFAULT);
+        RocksDB db = RocksDB.open(shared.creating(), directory.resolve("db").toString())) {
+      for (byte row = 0; row < 10; row++) {
+        db.put(shared.writing(), new byte[] {1, row}, new byte[20]);
+      }
+      db.put(shared.writing(), new byte[] {2}, new byte[4 << 20]);
+      db.put(shared.writing(), new byte[] {3}, new byte[20]);
+      db.flush(shared.flushing());
+
+      assertThat(db.get(new byte[] {1, 9})).hasSize(20);
+      assertThat(db.get(new byte[] {3})).hasSize(20);
+      assertThat(shared.blockCacheUsage()).isLessThan(1 << 20);
+      assertThat(db.get(new byte[] {2})).hasSize(4 << 20);
+      assertThat(shared.blockCacheUsage()).isGreaterThan(4 << 20);
+    }
+  }
+
+  @Test
+  void theCacheKeepsTheLargestValueThatAWalkRunsInto() throws RocksDBException {
+    RocksDbLibrary.load(directory.resolve("native"));
+    try (SharedResources shared = new SharedResources(RocksDbSettings.DEFAULT);
+        RocksDB db = RocksDB.open(shared.creating(), directory.resolve("db").toString())) {
+      db.put(shared.writing(), new byte[] {1}, new byte[1000]);
+      db.put(shared.writing(), new byte[] {9}, new byte[32 << 20]);
+      db.flush(shared.flushing());
+      db.put(shared.writing(), new byte[] {2}, new byte[1000]);
+      db.flush(shared.flushing());
+      db.compactRange();
+
+      KeyRange between = KeyRange.prefix(Bytes.of(5));
+      try (BoundedIterator walk = new BoundedIterator(db, shared.reading(), between)) {
+        walk.raw().seekToFirst();
+        assertThat(walk.onEntry()).isFalse();
+      }
+      assertThat(shared.blockCacheUsage()).isGreaterThan(32 << 20);
     }
   }
 
