@@ -1,6 +1,7 @@
 package io.raftwood.raft.jraft.request;
 
 import com.alipay.sofa.jraft.Status;
+import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.rpc.RaftServerService;
 import com.alipay.sofa.jraft.rpc.RpcRequestClosure;
 import com.alipay.sofa.jraft.rpc.RpcRequests.ReadIndexRequest;
@@ -10,6 +11,7 @@ import com.alipay.sofa.jraft.rpc.impl.core.ReadIndexRequestProcessor;
 import com.google.protobuf.Message;
 import io.raftwood.raft.jraft.patch.PatchedNode;
 import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 
 /** Takes a follower's question for a read index on the network thread, unless that has to wait. */
 public final class ReadIndexProcessor extends ReadIndexRequestProcessor {
@@ -25,8 +27,14 @@ public final class ReadIndexProcessor extends ReadIndexRequestProcessor {
   public Message processRequest0(
       RaftServerService replica, ReadIndexRequest request, RpcRequestClosure done) {
     Answer answer = new Answer(done);
-    if (!(replica instanceof PatchedNode node && node.handleAtOnce(request, answer))) {
+    if (replica instanceof PatchedNode node && node.handleAtOnce(request, answer)) {
+      return null;
+    }
+    try {
       waiting.execute(() -> replica.handleReadIndexRequest(request, answer));
+    } catch (RejectedExecutionException e) {
+      // Usual during an election; JRaft would log it as an error of its own.
+      answer.run(new Status(RaftError.EBUSY, "all threads for requests of other nodes are busy"));
     }
     return null;
   }
