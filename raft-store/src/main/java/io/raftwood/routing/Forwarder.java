@@ -155,7 +155,7 @@ final class Forwarder {
       send(next);
     }
 
-    private void sendGathered() {
+    private void sendDelayed() {
       List<Asked> next;
       synchronized (this) {
         next = next();
@@ -168,7 +168,7 @@ final class Forwarder {
       int most = delay.returning() ? 1 : MESSAGES_UNDER_WAY;
       if (waiting.isEmpty()
           || (underWay >= most && now - lastSentNanos < SILENCE_NANOS)
-          || !delay.complete(waiting.size(), this::sendGathered)) {
+          || !delay.complete(waiting.size(), this::sendDelayed)) {
         return List.of();
       }
       List<Asked> next = new ArrayList<>();

@@ -69,7 +69,7 @@ public final class PeerFrameSerializer implements CustomSerializer {
       throws DeserializationException {
     byte[] content = checked(request.getContent());
     ((RpcRequestCommand) (RequestCommand) request)
-        .setRequestObject(new PeerFrame.Request(content[0] & 0xff, Bytes.wrap(tail(content))));
+        .setRequestObject(new PeerFrame.Request(kind(content), Bytes.wrap(tail(content))));
     request.setContent(NOTHING);
     return true;
   }
@@ -82,6 +82,16 @@ public final class PeerFrameSerializer implements CustomSerializer {
         .setResponseObject(new PeerFrame.Response(content[0] != 0, tail(content)));
     response.setContent(NOTHING);
     return true;
+  }
+
+  /** The kind of the request in {@code frame}, which is not empty. */
+  static int kind(byte[] frame) {
+    return frame[0] & 0xff;
+  }
+
+  /** The beginning of the content of {@code frame}: at most {@code bytes}. */
+  static Bytes head(byte[] frame, int bytes) {
+    return Bytes.wrap(Arrays.copyOfRange(frame, 1, Math.min(frame.length, 1 + bytes)));
   }
 
   private static byte[] prefixed(int first, byte[] content) {

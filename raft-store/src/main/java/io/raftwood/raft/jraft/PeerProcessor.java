@@ -7,12 +7,10 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.util.Attribute;
 import io.netty.util.AttributeKey;
-import io.raftwood.bytes.Bytes;
 import io.raftwood.peer.LongAnswers;
 import io.raftwood.peer.PeerService;
 import io.raftwood.peer.tls.BoundPeer;
 import io.raftwood.raft.jraft.patch.QuickRequests;
-import java.util.Arrays;
 
 /** Hands incoming {@link PeerFrame.Request}s to the services. */
 public final class PeerProcessor extends AsyncUserProcessor<PeerFrame.Request>
@@ -26,12 +24,12 @@ public final class PeerProcessor extends AsyncUserProcessor<PeerFrame.Request>
     this.services = services;
   }
 
-  /** A frame is its kind, then the message. */
   @Override
   public boolean isQuick(byte[] frame) {
-    int head = Math.min(frame.length, 1 + PeerService.HEAD_BYTES);
-    return head > 0
-        && services.isQuick(frame[0] & 0xff, Bytes.wrap(Arrays.copyOfRange(frame, 1, head)));
+    return frame.length > 0
+        && services.isQuick(
+            PeerFrameSerializer.kind(frame),
+            PeerFrameSerializer.head(frame, PeerService.HEAD_BYTES));
   }
 
   @Override

@@ -90,13 +90,11 @@ final class ReplicaNode extends PatchedNode {
   }
 
   private void lookIfFree(Runnable look) {
-    if (readLock.tryLock()) {
-      try {
-        look.run();
-      } finally {
-        readLock.unlock();
-      }
-    }
+    ifFree(
+        () -> {
+          look.run();
+          return true;
+        });
   }
 
   /**

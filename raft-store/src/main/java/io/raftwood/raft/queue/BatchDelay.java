@@ -43,7 +43,7 @@ public final class BatchDelay {
   private boolean waiting;
 
   /** Whether the next shipment has not left yet, and waits. */
-  private boolean gathering;
+  private boolean heldBack;
 
   /** How long the next shipment will probably wait at most; 0 if it will not, or nobody knows. */
   private long nextWaitNanos;
@@ -140,7 +140,7 @@ public final class BatchDelay {
    * retry} is called when it should.
    */
   public synchronized boolean complete(int requests, Runnable retry) {
-    gathering = false;
+    heldBack = false;
     if (requests >= expected) {
       return true;
     }
@@ -154,8 +154,8 @@ public final class BatchDelay {
     }
     waiting = true;
     // An earlier alarm, of a shipment that left in time, does as well: then this asks again.
-    gathering = (alarmed && ringsAtNanos - untilNanos <= 0) || setAlarm(untilNanos, left, retry);
-    return !gathering;
+    heldBack = (alarmed && ringsAtNanos - untilNanos <= 0) || setAlarm(untilNanos, left, retry);
+    return !heldBack;
   }
 
   private boolean setAlarm(long atNanos, long nanos, Runnable retry) {
@@ -183,7 +183,7 @@ public final class BatchDelay {
       return; // an earlier one was set in its place
     }
     alarmed = false;
-    if (!gathering && nextWaitNanos > 0) {
+    if (!heldBack && nextWaitNanos > 0) {
       setAlarm(now() + nextWaitNanos, nextWaitNanos, retry);
       nextWaitNanos = 0;
     }

@@ -102,9 +102,7 @@ public final class ReadIndexQueue {
 
   /** The next round if one may start now, else {@code null}; called with the lock held. */
   private Round nextRound() {
-    if (round != null
-        || waiting.isEmpty()
-        || !delay.complete(waiting.size(), this::startGathered)) {
+    if (round != null || waiting.isEmpty() || !delay.complete(waiting.size(), this::startDelayed)) {
       return null;
     }
     round = new Round(nanoClock.getAsLong(), waiting);
@@ -112,7 +110,7 @@ public final class ReadIndexQueue {
     return round;
   }
 
-  private void startGathered() {
+  private void startDelayed() {
     Round started;
     synchronized (this) {
       started = nextRound();

@@ -195,7 +195,7 @@ class ReadIndexQueueTest {
   @Test
   void aReadIndexWaitsForThoseWhoWereJustAnswered() {
     List<Runnable> alarms = new ArrayList<>();
-    ReadIndexQueue gathered =
+    ReadIndexQueue delayed =
         new ReadIndexQueue(
             "data-0",
             clock::get,
@@ -203,15 +203,15 @@ class ReadIndexQueueTest {
             this::start,
             BatchDelay.ofReturning(clock::get, (nanos, task) -> alarms.add(task)));
     for (int i = 0; i < 4; i++) {
-      gathered.join(LATER);
+      delayed.join(LATER);
     }
     rounds.get(0).complete(null);
     assertThat(rounds).as("three of four wait, who was answered is expected").hasSize(1);
-    CompletableFuture<Void> last = gathered.join(LATER);
+    CompletableFuture<Void> last = delayed.join(LATER);
     assertThat(rounds).hasSize(2);
     rounds.get(1).complete(null);
     assertThat(last).isCompleted();
-    gathered.join(LATER);
+    delayed.join(LATER);
     assertThat(rounds).hasSize(2);
     clock.addAndGet(5_000_000);
     alarms.get(alarms.size() - 1).run();

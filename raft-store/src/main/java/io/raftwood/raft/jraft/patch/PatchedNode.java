@@ -123,7 +123,8 @@ public class PatchedNode extends NodeImpl {
         () -> confirmsReads() && ReadConfirmation.beginAtOnce(this, reads, request, done));
   }
 
-  private boolean ifFree(BooleanSupplier attempt) {
+  /** What {@code attempt} says under JRaft's lock for reading; false if that is not free. */
+  protected final boolean ifFree(BooleanSupplier attempt) {
     if (!readLock.tryLock()) {
       return false;
     }

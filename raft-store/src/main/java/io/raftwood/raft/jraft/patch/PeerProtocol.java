@@ -24,7 +24,7 @@ public final class PeerProtocol extends RpcProtocolV2 {
   private PeerProtocol() {
     getCommandHandler().registerProcessor(RpcCommandCode.RPC_RESPONSE, new PromptAnswers());
     getCommandHandler()
-        .registerProcessor(RpcCommandCode.RPC_REQUEST, new PromptHeartbeats(getCommandFactory()));
+        .registerProcessor(RpcCommandCode.RPC_REQUEST, new RequestThreads(getCommandFactory()));
   }
 
   /** Replaces Bolt's, which it keeps in a static, for the process; before anything is connected. */

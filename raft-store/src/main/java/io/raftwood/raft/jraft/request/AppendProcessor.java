@@ -5,7 +5,7 @@ import com.alipay.sofa.jraft.rpc.RpcRequestClosure;
 import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
 import com.alipay.sofa.jraft.rpc.impl.core.AppendEntriesRequestProcessor;
 import com.google.protobuf.Message;
-import io.raftwood.raft.jraft.patch.PromptHeartbeats;
+import io.raftwood.raft.jraft.patch.RequestThreads;
 import java.util.concurrent.Executor;
 
 /**
@@ -41,7 +41,7 @@ public final class AppendProcessor extends AppendEntriesRequestProcessor {
   @Override
   public ExecutorSelector executorSelector() {
     return (type, header) ->
-        PromptHeartbeats.HEARTBEAT.equals(type)
+        RequestThreads.HEARTBEAT.equals(type)
             ? threads.selectForHeartbeat(header, executor())
             : threads.select(header, executor());
   }

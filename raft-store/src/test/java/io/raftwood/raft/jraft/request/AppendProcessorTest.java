@@ -12,7 +12,7 @@ import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequestHeader;
 import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesResponse;
 import com.google.protobuf.Message;
-import io.raftwood.raft.jraft.patch.PromptHeartbeats;
+import io.raftwood.raft.jraft.patch.RequestThreads;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
@@ -85,7 +85,7 @@ class AppendProcessorTest {
     Executor own = threads.select(header(SELF), OTHER);
     assertThat(own).isNotSameAs(OTHER).isSameAs(threads.select(header(SELF), OTHER));
     assertThat(threads.select(header(LEADER), OTHER)).isSameAs(OTHER);
-    assertThat(processor.executorSelector().select(PromptHeartbeats.HEARTBEAT, header(SELF)))
+    assertThat(processor.executorSelector().select(RequestThreads.HEARTBEAT, header(SELF)))
         .as("heartbeats do not wait for entries")
         .isNotSameAs(OTHER)
         .isNotSameAs(own);

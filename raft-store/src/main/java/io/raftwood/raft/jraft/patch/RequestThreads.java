@@ -13,8 +13,9 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 
 /**
- * Lets heartbeats have another thread than entries: JRaft 1.4.1 has a follower take both on one, so
- * that they wait behind a large value until its leader is deposed.
+ * Chooses the thread for each request of another node. Heartbeats get another one than entries:
+ * JRaft 1.4.1 has a follower take both on one, so that they wait behind a large value until its
+ * leader is deposed.
  *
  * <p>A heartbeat may overtake entries: it names the last one that the follower has confirmed, so
  * that nothing is committed by it that the follower does not have, and its term is looked at like
@@ -22,14 +23,14 @@ import java.util.concurrent.ExecutorService;
  *
  * <p>{@link QuickRequests} need no other thread at all.
  */
-public final class PromptHeartbeats extends RpcRequestProcessor {
+public final class RequestThreads extends RpcRequestProcessor {
   /** Instead of the request's type when the processor of appends is asked for a thread. */
   public static final String HEARTBEAT = "heartbeat";
 
   /** No heartbeat is longer: three names and a few numbers. */
   private static final int LENGTH_MAX = 1024;
 
-  PromptHeartbeats(CommandFactory factory) {
+  RequestThreads(CommandFactory factory) {
     super(factory);
   }
 
