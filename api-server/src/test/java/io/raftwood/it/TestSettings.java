@@ -9,9 +9,10 @@ package io.raftwood.it;
  * word-seeks} of the word list test (20,000; 0 = each word both ways), {@code torture-seconds} (40)
  * and {@code torture-seed} (a new one), {@code backup-records} (8,000) and {@code backup-entries}
  * (35 % of them), {@code import-records} (12,000), {@code upgrade-nodes} (3), {@code redis-clients}
- * with the large clients of Redis (none), {@code unread-seconds} of a watcher (0), {@code lib} with
- * the jars to run (those of this JVM), {@code jvm-options} of the servers ({@code -XX:+UseG1GC
- * -Xmx512m}).
+ * with the large clients of Redis (none), {@code unread-seconds} of a watcher (0), {@code
+ * operations} of the random test (50,000), {@code expiring} records (100,000), {@code
+ * cache-schedules} (4), {@code lib} with the jars to run (those of this JVM), {@code jvm-options}
+ * of the servers ({@code -XX:+UseG1GC -Xmx512m}).
  */
 final class TestSettings {
   private static final String PREFIX = "raftwood.it.";

@@ -98,7 +98,7 @@ class TortureIT {
    * it: {@code --seed 7 --power-cuts 20 --writes 100000}.
    */
   @Test
-  void whatWasRedOnceIsGreen() throws Exception {
+  void recordsTornByPowerCutsLoseNoWrite() throws Exception {
     TortureProcess.Ending ending =
         TortureProcess.run(directory, "--seed 7 --power-cuts 2 --writes 1000".split(" "));
     TestSettings.say(NAME, ending.text());
@@ -108,19 +108,20 @@ class TortureIT {
   }
 
   /**
-   * Whole runs that found a defect of the servers once. A seed chooses among the faults that are
-   * named: with more of them it would be another run.
+   * Whole runs whose plans reach states that few others do. A seed chooses among the faults that
+   * are named: with more of them it would be another run.
    */
   @ParameterizedTest
   @ValueSource(strings = {"7", "35"})
-  void seedsThatWereRedOnceAreGreen(String seed) throws Exception {
+  void seedsWithRareRacesAreGreen(String seed) throws Exception {
     TortureProcess.Ending ending =
-        judged(() -> TortureProcess.run(directory, "--seed", seed, "--fault", ofThatTime()));
+        judged(
+            () -> TortureProcess.run(directory, "--seed", seed, "--fault", faultsOfTheseSeeds()));
     TestSettings.say(NAME, ending.text());
     assertThat(ending.exitCode()).as(ending.text()).isZero();
   }
 
-  private static String ofThatTime() {
+  private static String faultsOfTheseSeeds() {
     return Arrays.stream(FaultKind.values())
         .filter(kind -> kind.compareTo(FaultKind.CLOCK_DRIFT) <= 0)
         .map(FaultKind::word)

@@ -4,18 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.raft.Deadline;
+import io.raftwood.fixtures.TestOptions;
 import io.raftwood.raft.Query;
-import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.failure.GroupUnavailableException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ForkJoinPool;
 import org.junit.jupiter.api.Test;
 
 class ReplicatedKvGroupsTest {
@@ -30,9 +26,9 @@ class ReplicatedKvGroupsTest {
 
   @Test
   void queriesTravelEncodedAndAnswersComeBackDecodedWithTheirFreshness() {
-    assertThat(groups.query("data-0", QUERY, options()).join())
+    assertThat(groups.query("data-0", QUERY, TestOptions.pooled()).join())
         .isEqualTo(new Replicated<>(RESULT, 9, true));
-    assertThat(groups.queryReplica("n1", "data-0", QUERY, options()).join())
+    assertThat(groups.queryReplica("n1", "data-0", QUERY, TestOptions.pooled()).join())
         .isEqualTo(new Replicated<>(RESULT, 9, true));
     assertThat(asked).containsExactly("leader data-0", "n1 data-0");
   }
@@ -40,7 +36,8 @@ class ReplicatedKvGroupsTest {
   @Test
   void failuresPassThrough() {
     answer = CompletableFuture.failedFuture(new GroupUnavailableException("x"));
-    assertThatThrownBy(() -> groups.queryReplica("n1", "data-0", QUERY, options()).join())
+    assertThatThrownBy(
+            () -> groups.queryReplica("n1", "data-0", QUERY, TestOptions.pooled()).join())
         .hasCauseInstanceOf(GroupUnavailableException.class);
   }
 
@@ -48,12 +45,6 @@ class ReplicatedKvGroupsTest {
   void theMapIsThatOfTheClient() {
     assertThat(groups.nodes()).containsExactly("n1", "n2");
     assertThat(groups.groups()).hasSize(1);
-  }
-
-  private static RequestOptions options() {
-    Deadline deadline = Deadline.after(Duration.ofMinutes(1));
-    return new RequestOptions(
-        ReadConsistency.LEASE, false, deadline, Optional.empty(), ForkJoinPool.commonPool());
   }
 
   private final class OneGroup implements ReplicatedKvGroups.Client {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.InMemoryKvGroups;
+import io.raftwood.fixtures.TestOptions;
 import io.raftwood.kv.Figures;
 import io.raftwood.kv.KvGroups;
 import io.raftwood.kv.KvResult;
@@ -33,7 +34,7 @@ class PeerFiguresTest {
     WalkModel model = new WalkModel(groups);
     model.populate(new SplittableRandom(SEED), 4000);
     groups.pass(5000);
-    KvResult totals = PeerFigures.totals(groups, "n2", PeerListingTest.options()).join().value();
+    KvResult totals = PeerFigures.totals(groups, "n2", TestOptions.pooled()).join().value();
     assertThat(totals)
         .isEqualTo(
             new KvResult.Totals(
@@ -102,32 +103,29 @@ class PeerFiguresTest {
     model.populate(new SplittableRandom(SEED), 400);
     groups.host(1, List.of("n1", "n2"));
     KvResult.Totals totals =
-        (KvResult.Totals)
-            PeerFigures.totals(groups, "n3", PeerListingTest.options()).join().value();
+        (KvResult.Totals) PeerFigures.totals(groups, "n3", TestOptions.pooled()).join().value();
     assertThat(totals.keys())
         .isEqualTo(
             model.figures(id -> id.kind() == RecordKind.KEY && groups.owner(id.slot()) == 0));
     assertThat(groups.asked).containsExactly("n3:data-0");
     groups.stop("n3");
-    assertThat(
-            catchThrowable(
-                () -> PeerFigures.tables(groups, "n3", PeerListingTest.options()).join()))
+    assertThat(catchThrowable(() -> PeerFigures.tables(groups, "n3", TestOptions.pooled()).join()))
         .hasCauseInstanceOf(GroupUnavailableException.class);
   }
 
   @Test
   void moreTablesThanMayBeListedAreRefused() {
     KvGroups endless = new EndlessTables();
-    assertThat(PeerFigures.tables(endless, "n1", PeerListingTest.options()).join().value())
+    assertThat(PeerFigures.tables(endless, "n1", TestOptions.pooled()).join().value())
         .isEqualTo(new KvResult.PageTooLarge());
   }
 
   private static List<TableFigures> tables(InMemoryKvGroups groups) {
-    KvResult all = PeerFigures.tables(groups, "n1", PeerListingTest.options()).join().value();
+    KvResult all = PeerFigures.tables(groups, "n1", TestOptions.pooled()).join().value();
     return ((KvResult.Tables) all).tables();
   }
 
   private static KvResult table(InMemoryKvGroups groups, Bytes table) {
-    return PeerFigures.table(groups, "n1", table, PeerListingTest.options()).join().value();
+    return PeerFigures.table(groups, "n1", table, TestOptions.pooled()).join().value();
   }
 }

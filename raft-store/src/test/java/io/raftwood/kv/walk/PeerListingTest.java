@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.InMemoryKvGroups;
+import io.raftwood.fixtures.TestOptions;
 import io.raftwood.kv.KvCommand;
 import io.raftwood.kv.KvGroups;
 import io.raftwood.kv.KvQuery;
@@ -13,7 +14,6 @@ import io.raftwood.kv.RecordId;
 import io.raftwood.kv.RecordKind;
 import io.raftwood.kv.SlotRange;
 import io.raftwood.raft.Deadline;
-import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.Slot;
@@ -23,7 +23,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
-import java.util.concurrent.ForkJoinPool;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -202,10 +201,10 @@ class PeerListingTest {
   void anAnswerOfOneReplicaNamesItsIndexOneOfSeveralNone() {
     InMemoryKvGroups groups = new InMemoryKvGroups(8, NODES);
     KvQuery.ListRecords file = new KvQuery.ListRecords(new SlotRange(256, 272), 0, 10, false);
-    assertThat(PeerListing.records(groups, "n1", file, options()).join().appliedIndex())
+    assertThat(PeerListing.records(groups, "n1", file, TestOptions.pooled()).join().appliedIndex())
         .isEqualTo(102);
     KvQuery.ListRecords all = new KvQuery.ListRecords(SlotRange.ALL, 0, 10, false);
-    assertThat(PeerListing.records(groups, "n1", all, options()).join().appliedIndex())
+    assertThat(PeerListing.records(groups, "n1", all, TestOptions.pooled()).join().appliedIndex())
         .isNegative();
   }
 
@@ -216,10 +215,12 @@ class PeerListingTest {
     assertThat(catchThrowable(() -> records(groups, SlotRange.ALL, 0, 10, true)))
         .hasCauseInstanceOf(GroupUnavailableException.class);
     KvQuery.ListRecords query = new KvQuery.ListRecords(SlotRange.ALL, 0, 10, true);
-    assertThat(PeerListing.records(groups, "n2", query, options()).join().value())
+    assertThat(PeerListing.records(groups, "n2", query, TestOptions.pooled()).join().value())
         .isInstanceOf(KvResult.Page.class);
     groups.forget();
-    assertThat(catchThrowable(() -> PeerListing.records(groups, "n2", query, options()).join()))
+    assertThat(
+            catchThrowable(
+                () -> PeerListing.records(groups, "n2", query, TestOptions.pooled()).join()))
         .hasCauseInstanceOf(GroupUnavailableException.class);
   }
 
@@ -227,7 +228,7 @@ class PeerListingTest {
   void nothingIsAskedWhenTheTimeIsOver() {
     InMemoryKvGroups groups = new InMemoryKvGroups(3, NODES);
     KvQuery.ListRecords query = new KvQuery.ListRecords(SlotRange.ALL, 0, 10, true);
-    RequestOptions late = options(Deadline.after(Duration.ZERO));
+    RequestOptions late = TestOptions.pooled(Deadline.after(Duration.ZERO));
     assertThat(catchThrowable(() -> PeerListing.records(groups, "n1", query, late).join()))
         .hasCauseInstanceOf(GroupUnavailableException.class);
     assertThat(groups.asked).isEmpty();
@@ -250,7 +251,7 @@ class PeerListingTest {
   private static KvResult records(
       InMemoryKvGroups groups, SlotRange slots, long offset, int size, boolean withValues) {
     KvQuery.ListRecords query = new KvQuery.ListRecords(slots, offset, size, withValues);
-    return PeerListing.records(groups, "n1", query, options()).join().value();
+    return PeerListing.records(groups, "n1", query, TestOptions.pooled()).join().value();
   }
 
   private static KvResult table(
@@ -261,17 +262,8 @@ class PeerListingTest {
       long offset,
       int size) {
     KvQuery.ListTable query = new KvQuery.ListTable(kind, table, slots, offset, size, true);
-    Replicated<KvResult> page = PeerListing.table(groups, "n1", query, options()).join();
+    Replicated<KvResult> page = PeerListing.table(groups, "n1", query, TestOptions.pooled()).join();
     assertThat(page.stale()).isFalse();
     return page.value();
-  }
-
-  static RequestOptions options() {
-    return options(Deadline.after(Duration.ofMinutes(1)));
-  }
-
-  private static RequestOptions options(Deadline deadline) {
-    return new RequestOptions(
-        ReadConsistency.LEASE, false, deadline, Optional.empty(), ForkJoinPool.commonPool());
   }
 }

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.InMemoryKvGroups;
+import io.raftwood.fixtures.TestOptions;
 import io.raftwood.kv.Folders;
 import io.raftwood.kv.KvResult.Listed;
 import io.raftwood.kv.NameRange;
 import io.raftwood.kv.RecordId;
-import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.failure.GroupUnavailableException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -44,7 +44,9 @@ class RangeWalkTest {
                 Bytes.utf8(table), names, reverse, 1 + random.nextInt(150), random.nextBoolean());
         List<Listed> expected = expected(model, request);
         assertThat(walk(groups, request, () -> {})).as("%s %s", SEED, request).isEqualTo(expected);
-        assertThat(CountWalk.count(groups, request.table(), names, Optional.empty(), options()))
+        assertThat(
+                CountWalk.count(
+                    groups, request.table(), names, Optional.empty(), TestOptions.pooled()))
             .isCompletedWithValueMatching(
                 found ->
                     found.value().equals(new CountWalk.Part(expected.size(), Optional.empty())));
@@ -147,7 +149,8 @@ class RangeWalkTest {
     }
     RangeWalk.Request request =
         new RangeWalk.Request(Bytes.EMPTY, NameRange.ALL, false, 100, false);
-    assertThat(RangeWalk.page(groups, request, options()).join().value().records()).hasSize(100);
+    assertThat(RangeWalk.page(groups, request, TestOptions.pooled()).join().value().records())
+        .hasSize(100);
     assertThat(groups.asked).hasSizeLessThan(12);
   }
 
@@ -171,10 +174,10 @@ class RangeWalkTest {
     InMemoryKvGroups groups = new InMemoryKvGroups(3, NODES);
     RangeWalk.Request request = new RangeWalk.Request(Bytes.EMPTY, NameRange.ALL, false, 9, false);
     groups.stop("data-1");
-    assertThat(catchThrowable(() -> RangeWalk.page(groups, request, options()).join()))
+    assertThat(catchThrowable(() -> RangeWalk.page(groups, request, TestOptions.pooled()).join()))
         .hasCauseInstanceOf(GroupUnavailableException.class);
     groups.forget();
-    assertThat(catchThrowable(() -> RangeWalk.page(groups, request, options()).join()))
+    assertThat(catchThrowable(() -> RangeWalk.page(groups, request, TestOptions.pooled()).join()))
         .hasCauseInstanceOf(GroupUnavailableException.class);
   }
 
@@ -197,7 +200,7 @@ class RangeWalkTest {
       RangeWalk.Request next =
           new RangeWalk.Request(
               all.table(), rest.get(), all.reverse(), all.limit(), all.withValues(), all.folders());
-      RangeWalk.Page page = RangeWalk.page(groups, next, options()).join().value();
+      RangeWalk.Page page = RangeWalk.page(groups, next, TestOptions.pooled()).join().value();
       assertThat(page.records().size()).isLessThanOrEqualTo(all.limit());
       page.records()
           .forEach(
@@ -211,9 +214,5 @@ class RangeWalkTest {
       afterPage.run();
     }
     return walked;
-  }
-
-  private static RequestOptions options() {
-    return PeerListingTest.options();
   }
 }

@@ -8,6 +8,7 @@ import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.fixtures.InMemoryKvGroups;
+import io.raftwood.fixtures.TestOptions;
 import io.raftwood.fixtures.TotalDecoder;
 import io.raftwood.kv.KvCommand;
 import io.raftwood.kv.KvResult.Listed;
@@ -236,6 +237,6 @@ class ScanWalkTest {
       int size,
       boolean withValues) {
     ScanWalk.Request request = new ScanWalk.Request(table, prefix, cursor, size, withValues);
-    return ScanWalk.page(groups, request, PeerListingTest.options()).join().value();
+    return ScanWalk.page(groups, request, TestOptions.pooled()).join().value();
   }
 }

@@ -4,16 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.InMemoryRedis;
-import io.raftwood.raft.Deadline;
-import io.raftwood.raft.ReadConsistency;
-import io.raftwood.raft.RequestOptions;
+import io.raftwood.fixtures.TestOptions;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisListing;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisSyntaxException;
 import io.raftwood.redis.RedisTransaction;
 import io.raftwood.redis.syntax.RedisSyntax;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -32,14 +29,6 @@ class CallsTogetherTest {
   /** What they choose depends on more than the calls before. */
   private static final Set<String> CHOOSING =
       Set.of("spop", "srandmember", "hrandfield", "zrandmember");
-
-  private static final RequestOptions OPTIONS =
-      new RequestOptions(
-          ReadConsistency.LEASE,
-          false,
-          Deadline.after(Duration.ofHours(1)),
-          Optional.empty(),
-          Runnable::run);
 
   private final SplittableRandom random = new SplittableRandom(SEED);
   private final RandomCalls calls =
@@ -61,8 +50,14 @@ class CallsTogetherTest {
         commands.add(next());
       }
       List<RedisReply> expected =
-          commands.stream().map(one -> alone.execute(one, OPTIONS).join().value()).toList();
-      assertThat(together.execute(new RedisTransaction(Map.of(), commands), OPTIONS).join().value())
+          commands.stream()
+              .map(one -> alone.execute(one, TestOptions.INLINE).join().value())
+              .toList();
+      assertThat(
+              together
+                  .execute(new RedisTransaction(Map.of(), commands), TestOptions.INLINE)
+                  .join()
+                  .value())
           .as("seed %d transaction %d %s", SEED, i, commands)
           .isEqualTo(new RedisReply.Array(expected));
     }

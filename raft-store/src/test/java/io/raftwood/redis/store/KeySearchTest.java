@@ -4,19 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.InMemoryRedis;
+import io.raftwood.fixtures.TestOptions;
 import io.raftwood.kv.KvGroups;
 import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.KvQuery;
 import io.raftwood.kv.KvResult;
 import io.raftwood.kv.KvResult.Ranged;
 import io.raftwood.kv.SlotRange;
-import io.raftwood.raft.Deadline;
-import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.redis.GlobPattern;
 import io.raftwood.redis.RedisReply;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -24,19 +22,15 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class KeySearchTest {
-  private static final RequestOptions OPTIONS =
-      new RequestOptions(
-          ReadConsistency.LEASE,
-          false,
-          Deadline.after(Duration.ofHours(1)),
-          Optional.empty(),
-          Runnable::run);
 
   /** The names of millions of keys, each an object, are more than a node has memory for. */
   @Test
   void aSearchEndsBeforeItsReplyFillsTheMemory() {
     EndlessKeys keys = new EndlessKeys();
-    assertThat(KeySearch.search(new InMemoryRedis(), keys, GlobPattern.ALL, OPTIONS).join().value())
+    assertThat(
+            KeySearch.search(new InMemoryRedis(), keys, GlobPattern.ALL, TestOptions.INLINE)
+                .join()
+                .value())
         .isEqualTo(RedisReply.Error.of("too many keys match for one reply: use SCAN"));
     assertThat(keys.shown).isBetween(250_000, 350_000);
   }

@@ -7,13 +7,11 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.fixtures.InMemoryKvGroups;
 import io.raftwood.fixtures.InMemoryRedis;
+import io.raftwood.fixtures.TestOptions;
 import io.raftwood.kv.KvCommand;
 import io.raftwood.kv.RecordId;
 import io.raftwood.raft.Command;
-import io.raftwood.raft.Deadline;
 import io.raftwood.raft.Query;
-import io.raftwood.raft.ReadConsistency;
-import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.apply.LevelGate;
 import io.raftwood.raft.transaction.Transaction;
 import io.raftwood.raft.transaction.TransactionCodec;
@@ -24,25 +22,16 @@ import io.raftwood.redis.RedisTransaction;
 import io.raftwood.redis.RedisWrite;
 import io.raftwood.redis.machine.RedisMachine;
 import io.raftwood.redis.syntax.RedisSyntax;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Calls that are carried out as one. */
 class RedisTransactionTest {
-  private static final RequestOptions OPTIONS =
-      new RequestOptions(
-          ReadConsistency.LEASE,
-          false,
-          Deadline.after(Duration.ofHours(1)),
-          Optional.empty(),
-          Runnable::run);
   private static final Bytes K = Bytes.utf8("k");
   private static final int LONG = 10 << 20;
 
@@ -60,7 +49,7 @@ class RedisTransactionTest {
   }
 
   private RedisReply run(Map<Bytes, Long> watched, List<RedisCommand> calls) {
-    return redis.execute(new RedisTransaction(watched, calls), OPTIONS).join().value();
+    return redis.execute(new RedisTransaction(watched, calls), TestOptions.INLINE).join().value();
   }
 
   private RedisReply run(String... calls) {
@@ -77,7 +66,7 @@ class RedisTransactionTest {
 
   private long revision(Bytes key) {
     RedisReply found =
-        redis.execute(RedisTransaction.revisions(List.of(key)), OPTIONS).join().value();
+        redis.execute(RedisTransaction.revisions(List.of(key)), TestOptions.INLINE).join().value();
     return ((RedisReply.Number) ((RedisReply.Array) found).replies().get(0)).number();
   }
 
@@ -206,12 +195,12 @@ class RedisTransactionTest {
     InMemoryKvGroups groups = new InMemoryKvGroups(4, List.of("n1"));
     ReplicatedRedisStore store = new ReplicatedRedisStore(redis, groups, false);
     RedisTransaction apart = new RedisTransaction(Map.of(), calls("set a 1", "set zzz 1"));
-    assertThat(store.execute(apart, OPTIONS).join().value())
+    assertThat(store.execute(apart, TestOptions.INLINE).join().value())
         .isInstanceOfSatisfying(
             RedisReply.Error.class, error -> assertThat(error.code()).isEqualTo("CROSSSLOT"));
     RedisTransaction watching =
         new RedisTransaction(Map.of(Bytes.utf8("zzz"), 0L), calls("set a 1"));
-    assertThat(store.execute(watching, OPTIONS).join().value())
+    assertThat(store.execute(watching, TestOptions.INLINE).join().value())
         .isInstanceOf(RedisReply.Error.class);
     assertThat(redis.call("exists", "a")).isEqualTo(number(0));
   }
@@ -265,7 +254,8 @@ class RedisTransactionTest {
     RedisTransaction writes = new RedisTransaction(Map.of(), calls("set k 1"));
     Bytes encoded = TransactionCodec.encode(TransactionSteps.together(writes));
     for (Bytes wrong : List.of(encoded, encoded.slice(0, 5), Bytes.of(9), Bytes.EMPTY)) {
-      assertThatThrownBy(() -> redis.read(0, new Query(Transaction.FAMILY, wrong), OPTIONS))
+      assertThatThrownBy(
+              () -> redis.read(0, new Query(Transaction.FAMILY, wrong), TestOptions.INLINE))
           .isInstanceOf(MalformedBytesException.class);
     }
   }

@@ -5,14 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.InMemoryKvGroups;
 import io.raftwood.fixtures.InMemoryRedis;
+import io.raftwood.fixtures.TestOptions;
 import io.raftwood.kv.KvCommand;
 import io.raftwood.kv.KvQuery;
 import io.raftwood.kv.KvResult;
 import io.raftwood.kv.RecordId;
-import io.raftwood.raft.Deadline;
 import io.raftwood.raft.GroupClient;
 import io.raftwood.raft.Query;
-import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.failure.GroupUnavailableException;
@@ -33,20 +32,12 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 class ReplicatedRedisStoreTest {
-  private static final RequestOptions OPTIONS =
-      new RequestOptions(
-          ReadConsistency.LEASE,
-          false,
-          Deadline.after(Duration.ofHours(1)),
-          Optional.empty(),
-          Runnable::run);
 
   private final InMemoryRedis redis = new InMemoryRedis();
 
@@ -107,14 +98,15 @@ class ReplicatedRedisStoreTest {
     ReplicatedRedisStore store = new ReplicatedRedisStore(redis, groups, false);
     // The slots of single letters are their codes, so these are neighbours.
     RedisCommand together = RedisSyntax.read(words("del", "a", "b")).orElseThrow();
-    assertThat(store.execute(together, OPTIONS).join().value()).isEqualTo(new RedisReply.Number(0));
+    assertThat(store.execute(together, TestOptions.INLINE).join().value())
+        .isEqualTo(new RedisReply.Number(0));
     RedisCommand apart = RedisSyntax.read(words("mget", "a", "zzz")).orElseThrow();
-    assertThat(store.execute(apart, OPTIONS).join().value())
+    assertThat(store.execute(apart, TestOptions.INLINE).join().value())
         .isInstanceOfSatisfying(
             RedisReply.Error.class, error -> assertThat(error.code()).isEqualTo("CROSSSLOT"));
     groups.forget();
     for (RedisCommand any : List.of(together, new RedisListing.Size())) {
-      assertThat(store.execute(any, OPTIONS))
+      assertThat(store.execute(any, TestOptions.INLINE))
           .failsWithin(Duration.ZERO)
           .withThrowableThat()
           .withCauseInstanceOf(GroupUnavailableException.class);
@@ -127,7 +119,7 @@ class ReplicatedRedisStoreTest {
       redis.call("set", "k" + i, "v");
     }
     ReplicatedRedisStore careful = new ReplicatedRedisStore(redis, redis, false);
-    assertThat(careful.execute(new RedisListing.Clear(), OPTIONS).join().value())
+    assertThat(careful.execute(new RedisListing.Clear(), TestOptions.INLINE).join().value())
         .isInstanceOf(RedisReply.Error.class);
     assertThat(redis.call("dbsize")).isEqualTo(new RedisReply.Number(2500));
     assertThat(redis.call("flushdb", "async")).isEqualTo(RedisReply.OK);
@@ -163,11 +155,11 @@ class ReplicatedRedisStoreTest {
           }
         };
     ReplicatedRedisStore store = new ReplicatedRedisStore(client, redis, true);
-    assertThat(store.execute(new RedisListing.Clear(), OPTIONS).join().value())
+    assertThat(store.execute(new RedisListing.Clear(), TestOptions.INLINE).join().value())
         .isEqualTo(
             RedisReply.Error.of("some keys are deleted, others are not, repeat it: no leader"));
     assertThat(redis.call("dbsize")).isEqualTo(new RedisReply.Number(1500));
-    assertThat(store.execute(new RedisListing.Clear(), OPTIONS).join().value())
+    assertThat(store.execute(new RedisListing.Clear(), TestOptions.INLINE).join().value())
         .isEqualTo(RedisReply.OK);
     assertThat(redis.call("dbsize")).isEqualTo(new RedisReply.Number(0));
   }
@@ -196,14 +188,15 @@ class ReplicatedRedisStoreTest {
     ReplicatedRedisStore store = new ReplicatedRedisStore(client, redis, true);
     RedisCommand increment = RedisSyntax.read(words("incr", "n")).orElseThrow();
     crowded.addAll(List.of(alone, alone));
-    assertThat(store.execute(increment, OPTIONS).join().value())
+    assertThat(store.execute(increment, TestOptions.INLINE).join().value())
         .isEqualTo(new RedisReply.Number(1));
     crowded.addAll(List.of(together, together));
     RedisTransaction transaction = new RedisTransaction(Map.of(), List.of(increment));
-    assertThat(store.execute(transaction, OPTIONS).join().value())
+    assertThat(store.execute(transaction, TestOptions.INLINE).join().value())
         .isEqualTo(new RedisReply.Array(List.of(new RedisReply.Number(2))));
     crowded.addAll(Collections.nCopies(10, alone));
-    assertThat(store.execute(increment, OPTIONS).join().value()).isEqualTo(RedisErrors.CROWDED);
+    assertThat(store.execute(increment, TestOptions.INLINE).join().value())
+        .isEqualTo(RedisErrors.CROWDED);
     assertThat(crowded).isEmpty();
   }
 
@@ -226,7 +219,7 @@ class ReplicatedRedisStoreTest {
     do {
       RedisCommand scan =
           RedisSyntax.read(words("scan", cursor, "match", "*:*", "count", "100")).orElseThrow();
-      List<RedisReply> step = replies(store.execute(scan, OPTIONS).join().value());
+      List<RedisReply> step = replies(store.execute(scan, TestOptions.INLINE).join().value());
       cursor = text(step.get(0));
       replies(step.get(1)).forEach(key -> met.add(text(key)));
       put(groups, "new:" + steps);
@@ -235,11 +228,15 @@ class ReplicatedRedisStoreTest {
     assertThat(met).doesNotHaveDuplicates().containsAll(staying);
     assertThat(steps).isBetween(40, 60);
     assertThat(
-            replies(store.execute(new RedisListing.Keys(GlobPattern.ALL), OPTIONS).join().value()))
+            replies(
+                store
+                    .execute(new RedisListing.Keys(GlobPattern.ALL), TestOptions.INLINE)
+                    .join()
+                    .value()))
         .hasSize(5000 + steps);
-    assertThat(store.execute(new RedisListing.Size(), OPTIONS).join().value())
+    assertThat(store.execute(new RedisListing.Size(), TestOptions.INLINE).join().value())
         .isEqualTo(new RedisReply.Number(5000 + steps));
-    assertThat(text(store.execute(new RedisListing.AnyKey(), OPTIONS).join().value()))
+    assertThat(text(store.execute(new RedisListing.AnyKey(), TestOptions.INLINE).join().value()))
         .contains(":");
   }
 
