@@ -1,5 +1,8 @@
 package io.raftwood.server.config;
 
+import static io.raftwood.server.config.Units.GIB;
+import static io.raftwood.server.config.Units.MIB;
+
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -15,8 +18,6 @@ import java.util.Optional;
  */
 public record CacheConfig(
     boolean enabled, Optional<Path> directory, boolean allowDisk, long maxBytes) {
-  private static final long MIB = 1L << 20;
-  private static final long GIB = 1L << 30;
 
   public static final Setting<Boolean> ENABLED =
       new Setting<>(

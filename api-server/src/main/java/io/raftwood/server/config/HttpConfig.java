@@ -1,5 +1,9 @@
 package io.raftwood.server.config;
 
+import static io.raftwood.server.config.Units.GIB;
+import static io.raftwood.server.config.Units.KIB;
+import static io.raftwood.server.config.Units.MIB;
+
 import java.time.Duration;
 import java.util.List;
 
@@ -30,9 +34,6 @@ public record HttpConfig(
     Duration requestTimeout,
     Duration staleFallbackAfter,
     boolean plain) {
-  private static final long KIB = 1024;
-  private static final long MIB = 1L << 20;
-  private static final long GIB = 1L << 30;
 
   public static final Setting<String> HOST =
       new Setting<>(

@@ -1,5 +1,8 @@
 package io.raftwood.server.config;
 
+import static io.raftwood.server.config.Units.GIB;
+import static io.raftwood.server.config.Units.MIB;
+
 import java.time.Duration;
 import java.util.List;
 
@@ -28,8 +31,6 @@ public record RaftConfig(
     long queueBytesMax,
     boolean preferLeader,
     boolean cliRpc) {
-  private static final long MIB = 1L << 20;
-  private static final long GIB = 1L << 30;
 
   public static final Setting<String> HOST =
       new Setting<>(

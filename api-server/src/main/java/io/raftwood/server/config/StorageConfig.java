@@ -1,5 +1,9 @@
 package io.raftwood.server.config;
 
+import static io.raftwood.server.config.Units.GIB;
+import static io.raftwood.server.config.Units.KIB;
+import static io.raftwood.server.config.Units.MIB;
+
 import java.time.Duration;
 import java.util.List;
 
@@ -18,9 +22,6 @@ public record StorageConfig(
     long memtable,
     int backgroundThreads,
     Duration flushInterval) {
-  private static final long KIB = 1024;
-  private static final long MIB = 1L << 20;
-  private static final long GIB = 1L << 30;
 
   /**
    * See {@link #blockCache()}. Two million small rows do not fit into 64 MiB: reads of them cost a

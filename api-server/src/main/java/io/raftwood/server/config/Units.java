@@ -6,6 +6,10 @@ import java.util.regex.Pattern;
 
 /** Sizes and times as text: {@code 512MiB}, {@code 500ms}. Binary units only, so none misleads. */
 public final class Units {
+  static final long KIB = 1L << 10;
+  static final long MIB = 1L << 20;
+  static final long GIB = 1L << 30;
+
   private static final Pattern NUMBER = Pattern.compile("([0-9]{1,18})\\s*([A-Za-z]*)");
   private static final String[] BYTE_UNITS = {"B", "KiB", "MiB", "GiB", "TiB"};
   private static final String[] TIME_UNITS = {"ms", "s", "m", "h", "d"};

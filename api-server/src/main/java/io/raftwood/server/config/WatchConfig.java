@@ -1,5 +1,8 @@
 package io.raftwood.server.config;
 
+import static io.raftwood.server.config.Units.GIB;
+import static io.raftwood.server.config.Units.MIB;
+
 import java.util.List;
 
 /**
@@ -10,8 +13,6 @@ import java.util.List;
  * @param watchersPerUser those of one user; 0 = nine tenths of {@code watchersMax}
  */
 public record WatchConfig(long memory, int watchersMax, int watchersPerUser) {
-  private static final long MIB = 1L << 20;
-  private static final long GIB = 1L << 30;
 
   public static final Setting<Long> MEMORY =
       new Setting<>(
