@@ -1,7 +1,7 @@
 package io.raftwood.cli;
 
 import io.raftwood.bytes.TextLines;
-import io.raftwood.cli.call.CommandFailedException;
+import io.raftwood.cli.command.CommandFailedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;

@@ -1,6 +1,6 @@
 package io.raftwood.cli;
 
-import io.raftwood.cli.call.CommandGroup;
+import io.raftwood.cli.command.CommandGroup;
 import io.raftwood.cli.node.CliContext;
 import io.raftwood.cli.node.ConfigOptions;
 import io.raftwood.server.ServerMain;

@@ -1,8 +1,8 @@
 package io.raftwood.cli;
 
 import io.raftwood.bytes.TextLines;
-import io.raftwood.cli.call.CallStreams;
-import io.raftwood.cli.call.ExitCode;
+import io.raftwood.cli.command.CallStreams;
+import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.node.CliContext;
 import java.io.IOException;
 import java.io.InputStream;
@@ -98,6 +98,12 @@ final class KvShellCommand implements Callable<Integer> {
       paramLabel = "FORM",
       description = "table, json or raw, for all lines.")
   private Optional<String> output = Optional.empty();
+
+  @Option(
+      names = "--timeout",
+      paramLabel = "SECONDS",
+      description = "How long each request may take, for all lines.")
+  private Optional<Integer> timeout = Optional.empty();
 
   @Option(names = "--keep-going", description = "Goes on after a line that fails.")
   private boolean keepGoing;
@@ -229,6 +235,7 @@ final class KvShellCommand implements Callable<Integer> {
     key.ifPresent(value -> environment.put("RAFTWOOD_KEY", value));
     clientFile.ifPresent(value -> environment.put("RAFTWOOD_CLIENT_CONFIG", value));
     output.ifPresent(value -> environment.put("RAFTWOOD_OUTPUT", value));
+    timeout.ifPresent(value -> environment.put("RAFTWOOD_TIMEOUT", value.toString()));
     return environment;
   }
 

@@ -1,9 +1,9 @@
 package io.raftwood.cli;
 
-import io.raftwood.cli.call.CommandFailedException;
 import io.raftwood.cli.call.CredentialOptions;
 import io.raftwood.cli.call.Encryption;
-import io.raftwood.cli.call.ExitCode;
+import io.raftwood.cli.command.CommandFailedException;
+import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.node.CliContext;
 import io.raftwood.cli.node.ConfigOptions;
 import io.raftwood.cli.node.NodeClient;

@@ -90,6 +90,7 @@ class ArchitectureTest {
           "io.raftwood.cli",
           "io.raftwood.cli.admin",
           "io.raftwood.cli.call",
+          "io.raftwood.cli.text",
           "io.raftwood.cli.kv",
           "io.raftwood.cli.tree",
           "io.raftwood.cli.backup",

@@ -9,8 +9,12 @@ import java.util.Map;
 final class CliImports {
   static final Map<String, List<String>> ALLOWED =
       Map.ofEntries(
+          row("cli.command", "picocli."),
+          row("cli.text", "cli.command", "bytes", "com.alibaba.fastjson2."),
           row(
               "cli.admin",
+              "cli.command",
+              "cli.text",
               "bytes",
               "cli.call",
               "cli.node",
@@ -23,18 +27,21 @@ final class CliImports {
               "picocli."),
           row(
               "cli.dev",
-              "bench.compare",
+              "bench.servers",
+              "cli.command",
               "bench.load",
               "bench.process",
               "cli.admin",
-              "cli.call",
               "cli.node",
               "server.config",
               "picocli."),
-          row("cli.manual", "cli.call", "server.config", "picocli."),
-          row("cli.node", "bytes", "cli.call", "server.config", "picocli."),
+          row("cli.manual", "cli.command", "server.config", "picocli."),
+          row("cli.node", "cli.command", "bytes", "cli.call", "server.config", "picocli."),
           row(
               "cli",
+              "cli.command",
+              "bench.servers",
+              "bench.watch",
               "cli.admin",
               "cli.dev",
               "cli.manual",
@@ -61,6 +68,8 @@ final class CliImports {
               "com.alibaba.fastjson2."),
           row(
               "cli.call",
+              "cli.command",
+              "cli.text",
               "server.config",
               "tls",
               "bytes",
@@ -69,16 +78,34 @@ final class CliImports {
               "com.alibaba.fastjson2."),
           row(
               "cli.kv",
+              "cli.command",
+              "cli.text",
               "cli.call",
               "server.config",
               "json",
               "bytes",
               "picocli.",
               "com.alibaba.fastjson2."),
-          row("cli.tree", "cli.call", "bytes", "picocli.", "com.alibaba.fastjson2."),
-          row("cli.backup", "cli.call", "backup", "bytes", "picocli.", "com.alibaba.fastjson2."),
+          row(
+              "cli.tree",
+              "cli.command",
+              "cli.text",
+              "cli.call",
+              "bytes",
+              "picocli.",
+              "com.alibaba.fastjson2."),
+          row(
+              "cli.backup",
+              "cli.command",
+              "cli.call",
+              "backup",
+              "bytes",
+              "picocli.",
+              "com.alibaba.fastjson2."),
           row(
               "cli.transfer",
+              "cli.command",
+              "cli.text",
               "redis",
               "redis.syntax",
               "tls",
@@ -93,7 +120,7 @@ final class CliImports {
               "bytes",
               "picocli.",
               "com.alibaba.fastjson2."),
-          row("cli.cluster", "cli.call", "server.config", "tls", "picocli."));
+          row("cli.cluster", "cli.command", "server.config", "tls", "picocli."));
 
   private CliImports() {}
 }

@@ -1,6 +1,6 @@
 package io.raftwood.cli;
 
-import io.raftwood.cli.call.CallStreams;
+import io.raftwood.cli.command.CallStreams;
 import io.raftwood.cli.node.CliContext;
 import io.raftwood.cli.node.NodeLaunch;
 import io.raftwood.cli.node.NodeRunner;

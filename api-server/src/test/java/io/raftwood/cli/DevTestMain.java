@@ -1,6 +1,6 @@
 package io.raftwood.cli;
 
-import io.raftwood.cli.call.CallStreams;
+import io.raftwood.cli.command.CallStreams;
 import io.raftwood.cli.node.CliContext;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;

@@ -3,7 +3,7 @@ package io.raftwood.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.raftwood.cli.call.CallStreams;
+import io.raftwood.cli.command.CallStreams;
 import io.raftwood.cli.node.CliContext;
 import io.raftwood.server.http.RunningEndpoint;
 import java.io.ByteArrayInputStream;
@@ -120,6 +120,14 @@ class KvShellTest {
     CliRun run = shell("put k v\nget k\nget k -o raw\n", "-o", "json");
 
     assertThat(run.out()).contains("\"version\":1", "\"value\":\"v\"").endsWith("}\nv\n");
+  }
+
+  @Test
+  void theTimeoutOfTheShellHoldsUnlessALineHasItsOwn() {
+    CliRun run = shell("put k v --timeout 30\nget k\n", "--timeout", "301");
+
+    assertThat(run.out()).isEqualTo("1\n");
+    assertThat(run.err()).contains("--timeout: 301 is not within 1..300", "line 2 ended with 2");
   }
 
   @Test

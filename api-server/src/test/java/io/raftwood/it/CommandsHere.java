@@ -1,7 +1,7 @@
 package io.raftwood.it;
 
 import io.raftwood.cli.RaftwoodMain;
-import io.raftwood.cli.call.CallStreams;
+import io.raftwood.cli.command.CallStreams;
 import io.raftwood.cli.node.CliContext;
 import io.raftwood.cli.node.NodeLaunch;
 import java.io.ByteArrayInputStream;

@@ -1,8 +1,8 @@
 package io.raftwood.cli.admin;
 
-import io.raftwood.cli.call.CallStreams;
-import io.raftwood.cli.call.CommandGroup;
-import io.raftwood.cli.call.ExitCode;
+import io.raftwood.cli.command.CallStreams;
+import io.raftwood.cli.command.CommandGroup;
+import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.node.CliContext;
 import io.raftwood.cli.node.TextTable;
 import java.io.PrintWriter;

@@ -3,7 +3,7 @@ package io.raftwood.cli.admin;
 import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONObject;
 import com.alibaba.fastjson2.JSONWriter;
-import io.raftwood.cli.call.CommandGroup;
+import io.raftwood.cli.command.CommandGroup;
 import io.raftwood.cli.node.TextTable;
 import java.io.PrintWriter;
 import java.util.LinkedHashMap;

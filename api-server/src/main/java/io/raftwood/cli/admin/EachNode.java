@@ -2,11 +2,11 @@ package io.raftwood.cli.admin;
 
 import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONObject;
-import io.raftwood.cli.call.CommandFailedException;
-import io.raftwood.cli.call.ExitCode;
 import io.raftwood.cli.call.Identity;
 import io.raftwood.cli.call.NodeUrl;
 import io.raftwood.cli.call.Questions;
+import io.raftwood.cli.command.CommandFailedException;
+import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.node.NodeClient;
 import java.io.PrintWriter;
 import java.util.ArrayList;

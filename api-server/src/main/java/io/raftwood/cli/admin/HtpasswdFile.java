@@ -1,8 +1,8 @@
 package io.raftwood.cli.admin;
 
 import io.raftwood.bytes.TextLines;
-import io.raftwood.cli.call.CommandFailedException;
-import io.raftwood.cli.call.ExitCode;
+import io.raftwood.cli.command.CommandFailedException;
+import io.raftwood.cli.command.ExitCode;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;

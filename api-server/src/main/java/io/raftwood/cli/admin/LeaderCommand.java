@@ -2,8 +2,8 @@ package io.raftwood.cli.admin;
 
 import static io.raftwood.cli.admin.PlacementCalls.parameter;
 
-import io.raftwood.cli.call.CallStreams;
-import io.raftwood.cli.call.CommandGroup;
+import io.raftwood.cli.command.CallStreams;
+import io.raftwood.cli.command.CommandGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;

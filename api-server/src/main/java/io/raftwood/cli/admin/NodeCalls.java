@@ -2,12 +2,12 @@ package io.raftwood.cli.admin;
 
 import io.raftwood.cli.call.Admission;
 import io.raftwood.cli.call.ClusterView;
-import io.raftwood.cli.call.CommandFailedException;
-import io.raftwood.cli.call.ExitCode;
 import io.raftwood.cli.call.HttpExchange;
 import io.raftwood.cli.call.Identity;
 import io.raftwood.cli.call.NotSentException;
 import io.raftwood.cli.call.Questions;
+import io.raftwood.cli.command.CommandFailedException;
+import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.node.NodeClient;
 import java.io.IOException;
 import java.time.Duration;

@@ -3,10 +3,10 @@ package io.raftwood.cli.admin;
 import static io.raftwood.cli.admin.PlacementCalls.parameter;
 
 import com.alibaba.fastjson2.JSONObject;
-import io.raftwood.cli.call.CallStreams;
-import io.raftwood.cli.call.CommandFailedException;
-import io.raftwood.cli.call.CommandGroup;
-import io.raftwood.cli.call.ExitCode;
+import io.raftwood.cli.command.CallStreams;
+import io.raftwood.cli.command.CommandFailedException;
+import io.raftwood.cli.command.CommandGroup;
+import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.node.TextTable;
 import io.raftwood.tls.BadCertificateException;
 import io.raftwood.tls.CertificateNames;

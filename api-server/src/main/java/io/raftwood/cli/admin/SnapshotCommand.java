@@ -1,8 +1,8 @@
 package io.raftwood.cli.admin;
 
 import com.alibaba.fastjson2.JSONObject;
-import io.raftwood.cli.call.CallStreams;
-import io.raftwood.cli.call.ExitCode;
+import io.raftwood.cli.command.CallStreams;
+import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.node.TextTable;
 import java.util.List;
 import java.util.concurrent.Callable;

@@ -1,9 +1,9 @@
 package io.raftwood.cli.admin;
 
 import io.raftwood.bytes.TextLines;
-import io.raftwood.cli.call.CallStreams;
-import io.raftwood.cli.call.CommandGroup;
-import io.raftwood.cli.call.ExitCode;
+import io.raftwood.cli.command.CallStreams;
+import io.raftwood.cli.command.CommandGroup;
+import io.raftwood.cli.command.ExitCode;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;

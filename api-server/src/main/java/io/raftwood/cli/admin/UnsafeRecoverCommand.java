@@ -1,7 +1,7 @@
 package io.raftwood.cli.admin;
 
-import io.raftwood.cli.call.CommandFailedException;
-import io.raftwood.cli.call.ExitCode;
+import io.raftwood.cli.command.CommandFailedException;
+import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.node.CliContext;
 import io.raftwood.cli.node.ConfigOptions;
 import io.raftwood.recovery.RecoveryAccount;

@@ -2,10 +2,10 @@ package io.raftwood.cli.backup;
 
 import io.raftwood.cli.call.CallOptions;
 import io.raftwood.cli.call.CallSession;
-import io.raftwood.cli.call.CallStreams;
-import io.raftwood.cli.call.CommandFailedException;
-import io.raftwood.cli.call.CommandGroup;
-import io.raftwood.cli.call.ExitCode;
+import io.raftwood.cli.command.CallStreams;
+import io.raftwood.cli.command.CommandFailedException;
+import io.raftwood.cli.command.CommandGroup;
+import io.raftwood.cli.command.ExitCode;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;

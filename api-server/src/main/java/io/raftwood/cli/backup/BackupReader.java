@@ -19,8 +19,8 @@ import java.security.MessageDigest;
 import java.util.HexFormat;
 
 /**
- * Reads a backup file. Methods throw {@link io.raftwood.cli.call.CommandFailedException} when it is
- * not whole, whatever is wrong with it. For one thread.
+ * Reads a backup file. Methods throw {@link io.raftwood.cli.command.CommandFailedException} when it
+ * is not whole, whatever is wrong with it. For one thread.
  */
 final class BackupReader implements AutoCloseable {
   private static final int BUFFER_BYTES = 1 << 16;

@@ -3,8 +3,8 @@ package io.raftwood.cli.backup;
 import io.raftwood.cli.call.ApiRefusals;
 import io.raftwood.cli.call.CallReply;
 import io.raftwood.cli.call.CallRequest;
-import io.raftwood.cli.call.CommandFailedException;
-import io.raftwood.cli.call.ExitCode;
+import io.raftwood.cli.command.CommandFailedException;
+import io.raftwood.cli.command.ExitCode;
 
 /** What is said when a node refuses a part of a backup, export, restore or import. */
 public final class BackupRefusals implements ApiRefusals {

@@ -1,7 +1,7 @@
 package io.raftwood.cli.backup;
 
-import io.raftwood.cli.call.CommandFailedException;
-import io.raftwood.cli.call.ExitCode;
+import io.raftwood.cli.command.CommandFailedException;
+import io.raftwood.cli.command.ExitCode;
 import java.io.PrintWriter;
 import java.util.Locale;
 import java.util.OptionalLong;

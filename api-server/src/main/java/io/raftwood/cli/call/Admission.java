@@ -1,5 +1,7 @@
 package io.raftwood.cli.call;
 
+import io.raftwood.cli.command.CommandFailedException;
+import io.raftwood.cli.command.ExitCode;
 import java.util.Optional;
 
 /** What is said to whom a node does not let in. */

@@ -1,5 +1,7 @@
 package io.raftwood.cli.call;
 
+import io.raftwood.cli.command.CommandFailedException;
+
 /** Knows the refusals of one part of the API. */
 public interface ApiRefusals {
   /**

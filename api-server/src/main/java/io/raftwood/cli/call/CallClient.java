@@ -1,5 +1,6 @@
 package io.raftwood.cli.call;
 
+import io.raftwood.cli.command.CommandFailedException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,6 +1,9 @@
 package io.raftwood.cli.call;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.cli.command.CommandFailedException;
+import io.raftwood.cli.text.Encoding;
+import io.raftwood.cli.text.Output;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Mixin;

@@ -1,5 +1,10 @@
 package io.raftwood.cli.call;
 
+import io.raftwood.cli.command.CallStreams;
+import io.raftwood.cli.command.CommandFailedException;
+import io.raftwood.cli.command.ExitCode;
+import io.raftwood.cli.text.Cell;
+import io.raftwood.cli.text.Results;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.Comparator;

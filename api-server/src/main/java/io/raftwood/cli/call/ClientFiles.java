@@ -1,5 +1,6 @@
 package io.raftwood.cli.call;
 
+import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.tls.BadCertificateException;
 import io.raftwood.tls.CertificateNames;
 import io.raftwood.tls.ClientContext;

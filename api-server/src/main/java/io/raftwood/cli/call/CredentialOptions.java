@@ -2,6 +2,7 @@ package io.raftwood.cli.call;
 
 import io.raftwood.bytes.TextLines;
 import io.raftwood.bytes.UnreadableTextException;
+import io.raftwood.cli.command.CommandFailedException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Base64;

@@ -1,5 +1,6 @@
 package io.raftwood.cli.call;
 
+import io.raftwood.cli.command.CommandFailedException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

@@ -1,5 +1,8 @@
 package io.raftwood.cli.call;
 
+import io.raftwood.cli.command.CommandFailedException;
+import io.raftwood.cli.command.ExitCode;
+
 /** What is said when no node has given a definite answer. */
 final class NoAnswer {
   private static final String CHECK = "'raftwood admin status' shows who leads what";

@@ -1,5 +1,6 @@
 package io.raftwood.cli.call;
 
+import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.server.config.ConfigException;
 import io.raftwood.server.config.Endpoint;
 import java.util.Collection;

@@ -1,5 +1,7 @@
 package io.raftwood.cli.call;
 
+import io.raftwood.cli.command.CommandFailedException;
+import io.raftwood.cli.command.ExitCode;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;

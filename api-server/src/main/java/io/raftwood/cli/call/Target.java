@@ -1,6 +1,7 @@
 package io.raftwood.cli.call;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.cli.text.ShownBytes;
 
 /**
  * What a request is about, for messages.

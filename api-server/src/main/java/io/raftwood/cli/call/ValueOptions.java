@@ -1,6 +1,8 @@
 package io.raftwood.cli.call;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.cli.command.CommandFailedException;
+import io.raftwood.cli.command.ExitCode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

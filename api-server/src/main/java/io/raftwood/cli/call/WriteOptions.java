@@ -1,5 +1,6 @@
 package io.raftwood.cli.call;
 
+import io.raftwood.cli.command.CommandFailedException;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package io.raftwood.cli.cluster;
 
-import io.raftwood.cli.call.CommandFailedException;
+import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.tls.BadCertificateException;
 import io.raftwood.tls.CertificateAuthority;
 import io.raftwood.tls.Validity;

@@ -1,8 +1,8 @@
 package io.raftwood.cli.cluster;
 
-import io.raftwood.cli.call.CommandFailedException;
-import io.raftwood.cli.call.CommandGroup;
-import io.raftwood.cli.call.ExitCode;
+import io.raftwood.cli.command.CommandFailedException;
+import io.raftwood.cli.command.CommandGroup;
+import io.raftwood.cli.command.ExitCode;
 import io.raftwood.server.config.ConfigException;
 import io.raftwood.tls.BadCertificateException;
 import java.io.PrintWriter;

@@ -3,8 +3,8 @@ package io.raftwood.cli.cluster;
 import static java.nio.file.attribute.PosixFilePermissions.asFileAttribute;
 import static java.nio.file.attribute.PosixFilePermissions.fromString;
 
-import io.raftwood.cli.call.CommandFailedException;
-import io.raftwood.cli.call.ExitCode;
+import io.raftwood.cli.command.CommandFailedException;
+import io.raftwood.cli.command.ExitCode;
 import io.raftwood.tls.IssuedCertificate;
 import io.raftwood.tls.PemFile;
 import java.io.IOException;

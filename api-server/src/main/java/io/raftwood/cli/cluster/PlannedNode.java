@@ -1,6 +1,6 @@
 package io.raftwood.cli.cluster;
 
-import io.raftwood.cli.call.CommandFailedException;
+import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.server.config.ConfigException;
 import io.raftwood.server.config.Endpoint;
 import io.raftwood.server.config.InitialNode;

@@ -1,7 +1,7 @@
 package io.raftwood.cli.cluster;
 
-import io.raftwood.cli.call.CommandFailedException;
-import io.raftwood.cli.call.ExitCode;
+import io.raftwood.cli.command.CommandFailedException;
+import io.raftwood.cli.command.ExitCode;
 import io.raftwood.tls.BadCertificateException;
 import io.raftwood.tls.CertificateAuthority;
 import io.raftwood.tls.CertificateNames;

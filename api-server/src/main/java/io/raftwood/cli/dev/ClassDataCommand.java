@@ -1,8 +1,8 @@
 package io.raftwood.cli.dev;
 
 import io.raftwood.bench.load.DurationConverter;
-import io.raftwood.cli.call.CommandFailedException;
-import io.raftwood.cli.call.ExitCode;
+import io.raftwood.cli.command.CommandFailedException;
+import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.node.CliContext;
 import io.raftwood.cli.node.NodeLaunch;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.raftwood.cli.dev;
 
-import io.raftwood.cli.call.CommandFailedException;
-import io.raftwood.cli.call.ExitCode;
+import io.raftwood.cli.command.CommandFailedException;
+import io.raftwood.cli.command.ExitCode;
 import io.raftwood.server.config.ClusterConfig;
 import io.raftwood.server.config.ConfigException;
 import io.raftwood.server.config.ConfigLoader;

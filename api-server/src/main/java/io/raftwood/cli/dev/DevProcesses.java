@@ -1,7 +1,7 @@
 package io.raftwood.cli.dev;
 
-import io.raftwood.cli.call.CommandFailedException;
-import io.raftwood.cli.call.ExitCode;
+import io.raftwood.cli.command.CommandFailedException;
+import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.node.NodeLaunch;
 import io.raftwood.cli.node.Pause;
 import io.raftwood.server.config.Endpoint;

@@ -1,8 +1,8 @@
 package io.raftwood.cli.dev;
 
 import io.raftwood.bench.process.ProcessUsage;
-import io.raftwood.cli.call.CommandFailedException;
-import io.raftwood.cli.call.ExitCode;
+import io.raftwood.cli.command.CommandFailedException;
+import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.node.NodeClient;
 import io.raftwood.cli.node.Pause;
 import java.io.IOException;

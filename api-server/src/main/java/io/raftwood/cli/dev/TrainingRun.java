@@ -1,8 +1,8 @@
 package io.raftwood.cli.dev;
 
-import io.raftwood.bench.compare.FreePorts;
 import io.raftwood.bench.load.LoadCommand;
-import io.raftwood.cli.call.ExitCode;
+import io.raftwood.bench.servers.FreePorts;
+import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.node.NodeClient;
 import io.raftwood.cli.node.NodeLaunch;
 import java.io.IOException;

@@ -3,9 +3,9 @@ package io.raftwood.cli.kv;
 import io.raftwood.cli.call.ApiRefusals;
 import io.raftwood.cli.call.CallReply;
 import io.raftwood.cli.call.CallRequest;
-import io.raftwood.cli.call.CommandFailedException;
-import io.raftwood.cli.call.ExitCode;
 import io.raftwood.cli.call.Target;
+import io.raftwood.cli.command.CommandFailedException;
+import io.raftwood.cli.command.ExitCode;
 
 /** What is said when a request on the cache was refused. */
 final class CacheRefusals implements ApiRefusals {

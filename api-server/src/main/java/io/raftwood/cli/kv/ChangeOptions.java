@@ -2,9 +2,9 @@ package io.raftwood.cli.kv;
 
 import io.raftwood.cli.call.CallOptions;
 import io.raftwood.cli.call.CallRequest;
-import io.raftwood.cli.call.CommandFailedException;
 import io.raftwood.cli.call.Target;
 import io.raftwood.cli.call.WriteOptions;
+import io.raftwood.cli.command.CommandFailedException;
 import java.util.Optional;
 import java.util.OptionalLong;
 import picocli.CommandLine.Mixin;

@@ -1,10 +1,10 @@
 package io.raftwood.cli.kv;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.cli.call.Cell;
-import io.raftwood.cli.call.CommandFailedException;
-import io.raftwood.cli.call.ExitCode;
-import io.raftwood.cli.call.ShownBytes;
+import io.raftwood.cli.command.CommandFailedException;
+import io.raftwood.cli.command.ExitCode;
+import io.raftwood.cli.text.Cell;
+import io.raftwood.cli.text.ShownBytes;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Map;

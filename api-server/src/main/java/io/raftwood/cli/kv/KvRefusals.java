@@ -3,9 +3,9 @@ package io.raftwood.cli.kv;
 import io.raftwood.cli.call.ApiRefusals;
 import io.raftwood.cli.call.CallReply;
 import io.raftwood.cli.call.CallRequest;
-import io.raftwood.cli.call.CommandFailedException;
-import io.raftwood.cli.call.ExitCode;
 import io.raftwood.cli.call.Target;
+import io.raftwood.cli.command.CommandFailedException;
+import io.raftwood.cli.command.ExitCode;
 import java.util.OptionalLong;
 
 /** What is said, and done by a reader, when a request on records was refused. */

@@ -2,10 +2,10 @@ package io.raftwood.cli.kv;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.call.CallOptions;
-import io.raftwood.cli.call.Cell;
-import io.raftwood.cli.call.ExitCode;
-import io.raftwood.cli.call.LimitOption;
 import io.raftwood.cli.call.Target;
+import io.raftwood.cli.command.ExitCode;
+import io.raftwood.cli.command.LimitOption;
+import io.raftwood.cli.text.Cell;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.raftwood.cli.kv;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.cli.call.CommandFailedException;
+import io.raftwood.cli.command.CommandFailedException;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 

@@ -2,8 +2,8 @@ package io.raftwood.cli.kv;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.call.CallOptions;
-import io.raftwood.cli.call.CommandFailedException;
 import io.raftwood.cli.call.ValueOptions;
+import io.raftwood.cli.command.CommandFailedException;
 import java.io.InputStream;
 import java.util.Optional;
 

@@ -7,7 +7,7 @@ import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.call.CallReply;
 import io.raftwood.cli.call.CallRequest;
-import io.raftwood.cli.call.CommandFailedException;
+import io.raftwood.cli.command.CommandFailedException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package io.raftwood.cli.kv;
 
-import io.raftwood.cli.call.CommandFailedException;
+import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.server.config.ConfigException;
 import io.raftwood.server.config.Units;
 import java.time.Duration;

@@ -4,7 +4,7 @@ import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONException;
 import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.bytes.Bytes;
-import io.raftwood.cli.call.Cell;
+import io.raftwood.cli.text.Cell;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;

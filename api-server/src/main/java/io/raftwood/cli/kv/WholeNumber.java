@@ -1,6 +1,6 @@
 package io.raftwood.cli.kv;
 
-import io.raftwood.cli.call.CommandFailedException;
+import io.raftwood.cli.command.CommandFailedException;
 import java.util.List;
 import picocli.CommandLine;
 

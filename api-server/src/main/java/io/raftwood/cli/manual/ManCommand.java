@@ -1,6 +1,6 @@
 package io.raftwood.cli.manual;
 
-import io.raftwood.cli.call.ExitCode;
+import io.raftwood.cli.command.ExitCode;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;

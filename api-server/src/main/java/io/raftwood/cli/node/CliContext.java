@@ -1,6 +1,6 @@
 package io.raftwood.cli.node;
 
-import io.raftwood.cli.call.CallStreams;
+import io.raftwood.cli.command.CallStreams;
 import java.util.Map;
 import java.util.function.Supplier;
 

@@ -1,7 +1,7 @@
 package io.raftwood.cli.node;
 
-import io.raftwood.cli.call.CommandFailedException;
-import io.raftwood.cli.call.ExitCode;
+import io.raftwood.cli.command.CommandFailedException;
+import io.raftwood.cli.command.ExitCode;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 

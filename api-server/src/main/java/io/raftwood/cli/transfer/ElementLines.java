@@ -1,7 +1,7 @@
 package io.raftwood.cli.transfer;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.cli.call.ShownBytes;
+import io.raftwood.cli.text.ShownBytes;
 import io.raftwood.json.MalformedJsonException;
 import io.raftwood.kv.ElementItem;
 import io.raftwood.kv.ObjectType;

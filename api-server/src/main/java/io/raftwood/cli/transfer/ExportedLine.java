@@ -2,7 +2,7 @@ package io.raftwood.cli.transfer;
 
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
-import io.raftwood.cli.call.ShownBytes;
+import io.raftwood.cli.text.ShownBytes;
 import io.raftwood.json.JsonMember;
 import io.raftwood.json.JsonObjectText;
 import io.raftwood.json.MalformedJsonException;

@@ -2,8 +2,8 @@ package io.raftwood.cli.transfer;
 
 import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.cli.call.CallSession;
-import io.raftwood.cli.call.CommandFailedException;
-import io.raftwood.cli.call.ExitCode;
+import io.raftwood.cli.command.CommandFailedException;
+import io.raftwood.cli.command.ExitCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -18,7 +18,7 @@ import java.util.Optional;
 /**
  * Sends records and entries of trees to a cluster, some at a time; each call may be repeated. What
  * was given is there after {@link #flush}. Methods throw {@link
- * io.raftwood.cli.call.CommandFailedException}. For one thread.
+ * io.raftwood.cli.command.CommandFailedException}. For one thread.
  */
 final class ImportSink {
   private static final int CALL_BYTES = 256 * 1024;

@@ -3,7 +3,7 @@ package io.raftwood.cli.transfer;
 import com.alibaba.fastjson2.JSON;
 import io.raftwood.bytes.ByteReader;
 import io.raftwood.bytes.Bytes;
-import io.raftwood.cli.call.ShownBytes;
+import io.raftwood.cli.text.ShownBytes;
 import io.raftwood.kv.RecordId;
 import io.raftwood.kv.RecordItem;
 import io.raftwood.kv.RecordKind;

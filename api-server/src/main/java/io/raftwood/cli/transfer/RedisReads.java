@@ -3,7 +3,7 @@ package io.raftwood.cli.transfer;
 import static io.raftwood.cli.transfer.RedisSource.call;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.cli.call.ShownBytes;
+import io.raftwood.cli.text.ShownBytes;
 import io.raftwood.cli.transfer.RedisKey.Piece;
 import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.ObjectType;
@@ -21,7 +21,7 @@ import java.util.Optional;
 /**
  * Reads keys of a Redis, many in each pipeline. A key that is missing from a result was reported to
  * the position as gone or left out; or else it has changed between two calls, and still waits
- * there. Methods throw {@link io.raftwood.cli.call.CommandFailedException}. For one thread.
+ * there. Methods throw {@link io.raftwood.cli.command.CommandFailedException}. For one thread.
  */
 final class RedisReads {
   /** Where a scan begins, and what Redis answers at its end. */

@@ -1,9 +1,9 @@
 package io.raftwood.cli.transfer;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.cli.call.CommandFailedException;
-import io.raftwood.cli.call.ExitCode;
-import io.raftwood.cli.call.ShownBytes;
+import io.raftwood.cli.command.CommandFailedException;
+import io.raftwood.cli.command.ExitCode;
+import io.raftwood.cli.text.ShownBytes;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.syntax.RespCalls;
 import java.io.EOFException;

@@ -1,9 +1,9 @@
 package io.raftwood.cli.transfer;
 
-import io.raftwood.cli.call.CommandFailedException;
 import io.raftwood.cli.call.CredentialOptions;
 import io.raftwood.cli.call.Encryption;
 import io.raftwood.cli.call.Identity;
+import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.tls.BadCertificateException;
 import io.raftwood.tls.ClientContext;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
 package io.raftwood.cli.tree;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.cli.call.Cell;
-import io.raftwood.cli.call.CommandFailedException;
 import io.raftwood.cli.call.Target;
+import io.raftwood.cli.command.CommandFailedException;
+import io.raftwood.cli.text.Cell;
 import java.util.List;
 import java.util.Optional;
 

@@ -4,7 +4,7 @@ import com.alibaba.fastjson2.JSONArray;
 import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.call.CallRequest;
-import io.raftwood.cli.call.Cell;
+import io.raftwood.cli.text.Cell;
 import java.util.List;
 
 /**

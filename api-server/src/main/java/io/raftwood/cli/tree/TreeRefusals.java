@@ -6,9 +6,9 @@ import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.cli.call.ApiRefusals;
 import io.raftwood.cli.call.CallReply;
 import io.raftwood.cli.call.CallRequest;
-import io.raftwood.cli.call.CommandFailedException;
-import io.raftwood.cli.call.ExitCode;
 import io.raftwood.cli.call.Target;
+import io.raftwood.cli.command.CommandFailedException;
+import io.raftwood.cli.command.ExitCode;
 
 /** What is said, and done by a reader, when a request on trees was refused. */
 final class TreeRefusals implements ApiRefusals {

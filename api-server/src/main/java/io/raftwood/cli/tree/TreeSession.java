@@ -8,16 +8,16 @@ import io.raftwood.cli.call.CallOptions;
 import io.raftwood.cli.call.CallReply;
 import io.raftwood.cli.call.CallRequest;
 import io.raftwood.cli.call.CallSession;
-import io.raftwood.cli.call.CallStreams;
-import io.raftwood.cli.call.Cell;
-import io.raftwood.cli.call.ExitCode;
+import io.raftwood.cli.command.CallStreams;
+import io.raftwood.cli.command.ExitCode;
+import io.raftwood.cli.text.Cell;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
  * One command on trees: sends its requests and prints what comes of them. Methods throw {@link
- * io.raftwood.cli.call.CommandFailedException}. For one thread.
+ * io.raftwood.cli.command.CommandFailedException}. For one thread.
  */
 final class TreeSession {
   private final CallSession call;

@@ -7,7 +7,7 @@ import com.alibaba.fastjson2.JSONArray;
 import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.backup.ArchivePage;
 import io.raftwood.bytes.Bytes;
-import io.raftwood.cli.call.CommandFailedException;
+import io.raftwood.cli.command.CommandFailedException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -3,7 +3,7 @@ package io.raftwood.cli.transfer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.raftwood.cli.call.CommandFailedException;
+import io.raftwood.cli.command.CommandFailedException;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -9,7 +9,7 @@ import com.alibaba.fastjson2.JSONException;
 import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
-import io.raftwood.cli.call.CommandFailedException;
+import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.kv.ElementItem;
 import io.raftwood.kv.ObjectType;
 import io.raftwood.kv.RecordId;

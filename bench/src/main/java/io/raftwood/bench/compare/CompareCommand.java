@@ -2,6 +2,13 @@ package io.raftwood.bench.compare;
 
 import io.raftwood.bench.load.DurationConverter;
 import io.raftwood.bench.load.ProgressLine;
+import io.raftwood.bench.servers.ComparedWorkload;
+import io.raftwood.bench.servers.FloorPeer;
+import io.raftwood.bench.servers.Peer;
+import io.raftwood.bench.servers.ReportOptions;
+import io.raftwood.bench.servers.ScratchDirectory;
+import io.raftwood.bench.servers.Software;
+import io.raftwood.bench.servers.TlsServers;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;

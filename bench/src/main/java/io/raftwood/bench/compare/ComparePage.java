@@ -5,6 +5,7 @@ import io.raftwood.bench.load.LoadReport;
 import io.raftwood.bench.plot.Chart;
 import io.raftwood.bench.plot.Page;
 import io.raftwood.bench.plot.Series;
+import io.raftwood.bench.servers.ComparedWorkload;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

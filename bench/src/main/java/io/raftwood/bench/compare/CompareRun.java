@@ -4,6 +4,8 @@ import io.raftwood.bench.load.KeyDistribution;
 import io.raftwood.bench.load.LoadPlan;
 import io.raftwood.bench.load.LoadReport;
 import io.raftwood.bench.load.LoadRun;
+import io.raftwood.bench.servers.ComparedWorkload;
+import io.raftwood.bench.servers.Peer;
 import io.raftwood.bench.wire.RequestShape;
 import java.io.IOException;
 import java.net.InetSocketAddress;

@@ -1,5 +1,10 @@
 package io.raftwood.bench.compare;
 
+import io.raftwood.bench.servers.ComparedWorkload;
+import io.raftwood.bench.servers.LeaderPeer;
+import io.raftwood.bench.servers.Peer;
+import io.raftwood.bench.servers.RaftwoodPeer;
+import io.raftwood.bench.servers.TlsServers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,5 +1,5 @@
 /**
- * {@code raftwood bench compare}: the same load on Raftwood and on its peers, in turn, on this
- * machine. A new peer is a {@link io.raftwood.bench.compare.Peer}.
+ * {@code raftwood bench compare} and {@code bench cold}: the same load on Raftwood and on its
+ * peers, in turn, on this machine.
  */
 package io.raftwood.bench.compare;

@@ -1,9 +1,9 @@
 package io.raftwood.bench.scale;
 
-import io.raftwood.bench.compare.ReportOptions;
-import io.raftwood.bench.compare.ScratchDirectory;
 import io.raftwood.bench.load.DurationConverter;
 import io.raftwood.bench.load.ProgressLine;
+import io.raftwood.bench.servers.ReportOptions;
+import io.raftwood.bench.servers.ScratchDirectory;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;

@@ -1,10 +1,10 @@
 package io.raftwood.bench.scale;
 
-import io.raftwood.bench.compare.RaftwoodPeer;
 import io.raftwood.bench.load.KeyDistribution;
 import io.raftwood.bench.load.LoadPlan;
 import io.raftwood.bench.load.LoadReport;
 import io.raftwood.bench.load.LoadRun;
+import io.raftwood.bench.servers.RaftwoodPeer;
 import io.raftwood.bench.wire.Dialect;
 import io.raftwood.bench.wire.LoadMix;
 import io.raftwood.bench.wire.RequestShape;

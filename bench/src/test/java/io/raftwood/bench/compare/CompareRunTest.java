@@ -3,6 +3,8 @@ package io.raftwood.bench.compare;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.raftwood.bench.load.LoadReport;
+import io.raftwood.bench.servers.ComparedWorkload;
+import io.raftwood.bench.servers.FloorPeer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -1,0 +1,46 @@
+package io.raftwood.bench.servers;
+
+import io.raftwood.bench.wire.LoadMix;
+import io.raftwood.bench.wire.LoadOperation;
+import java.util.Locale;
+import java.util.Set;
+
+/** What is compared. */
+public enum ComparedWorkload {
+  /** Writes of one record each, acknowledged when they are durable on a majority. */
+  PUT,
+  /** Reads that see every write acknowledged before. */
+  GET_LINEARIZABLE,
+  /**
+   * Reads without a round among the nodes: at Raftwood by the leader's lease (its default;
+   * linearizable while clock rates differ by less than 10 %), at etcd from any member's own state,
+   * possibly old.
+   */
+  GET_PLAIN,
+  /** Reads of the hundred records whose keys begin alike, as fresh as {@link #GET_LINEARIZABLE}. */
+  RANGE,
+  /** Sixteen of {@link #PUT} that a client of Redis sends at once. */
+  PUT_16,
+  /** The same of {@link #GET_PLAIN}. */
+  GET_16;
+
+  /** What clients of Redis can ask for. */
+  static final Set<ComparedWorkload> OF_REDIS = Set.of(PUT, GET_PLAIN, PUT_16, GET_16);
+
+  /** How many calls are one operation. */
+  public int calls() {
+    return this == PUT_16 || this == GET_16 ? 16 : 1;
+  }
+
+  /** What is done. */
+  public LoadMix mix() {
+    return this == RANGE
+        ? LoadMix.only(LoadOperation.RANGE)
+        : LoadMix.records(this == PUT || this == PUT_16 ? 100 : 0);
+  }
+
+  /** As on the command line: {@code get-plain}. */
+  public String word() {
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+}

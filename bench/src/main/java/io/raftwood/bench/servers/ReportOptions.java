@@ -1,0 +1,19 @@
+package io.raftwood.bench.servers;
+
+import java.nio.file.Path;
+import java.util.Optional;
+import picocli.CommandLine.Option;
+
+/** The options of commands that can also write their figures as a page. */
+public final class ReportOptions extends ScratchOptions {
+  @Option(
+      names = "--html",
+      paramLabel = "FILE",
+      description = "also write a page with charts, which needs nothing beside itself")
+  private Optional<Path> html;
+
+  /** Where a page is to be written, if one is. */
+  public Optional<Path> html() {
+    return html;
+  }
+}

@@ -1,0 +1,93 @@
+package io.raftwood.bench.servers;
+
+import io.raftwood.bench.load.ServerProcesses;
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/** The processes of one peer's servers. Not thread-safe. */
+final class ServerGroup implements AutoCloseable {
+  private static final long STOP_SECONDS = 10;
+
+  private final List<Process> members = new CopyOnWriteArrayList<>();
+  private final EndWithProgram end = EndWithProgram.processes(this::pids);
+
+  /** The first of {@code names} that is a program on the path. */
+  static Optional<Path> program(String... names) {
+    // Servers are where only root looks by default.
+    String path = System.getenv().getOrDefault("PATH", "") + File.pathSeparator + "/usr/sbin";
+    return Stream.of(names)
+        .flatMap(name -> Stream.of(path.split(File.pathSeparator)).map(at -> Path.of(at, name)))
+        .filter(Files::isExecutable)
+        .findFirst();
+  }
+
+  /** Starts servers, and waits until they serve. */
+  interface Start {
+    /** A peer for each way to ask them; {@code servers} takes their processes. */
+    List<Peer> peers(ServerGroup servers) throws IOException, InterruptedException;
+  }
+
+  /** What {@code start} makes of a new group; no process is left when it fails. */
+  static List<Peer> started(Start start) throws IOException, InterruptedException {
+    ServerGroup servers = new ServerGroup();
+    try {
+      return start.peers(servers);
+    } catch (IOException | InterruptedException | RuntimeException e) {
+      servers.close();
+      throw e;
+    }
+  }
+
+  /**
+   * Runs {@code command} to its end.
+   *
+   * @throws IOException with {@code what} and its output, if it fails
+   */
+  static void run(String what, List<String> command) throws IOException, InterruptedException {
+    Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    if (process.waitFor() != 0) {
+      throw new IOException(what + ": " + output.strip());
+    }
+  }
+
+  /** Starts one more, which writes what it says to {@code log}. */
+  void start(List<String> command, Path log) throws IOException {
+    members.add(
+        new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile()).start());
+  }
+
+  /** For their CPU time. */
+  ServerProcesses processes() {
+    return new ServerProcesses(pids());
+  }
+
+  private List<Long> pids() {
+    return members.stream().map(Process::pid).toList();
+  }
+
+  /** Ends all that still run. */
+  @Override
+  public void close() {
+    end.close();
+    members.forEach(Process::destroy);
+    try {
+      for (Process member : members) {
+        if (!member.waitFor(STOP_SECONDS, TimeUnit.SECONDS)) {
+          member.destroyForcibly();
+        }
+      }
+    } catch (InterruptedException e) {
+      members.forEach(Process::destroyForcibly);
+      Thread.currentThread().interrupt();
+    }
+  }
+}

@@ -1,0 +1,91 @@
+package io.raftwood.bench.servers;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/** The servers that take part beside Raftwood when they are installed. */
+public enum Software {
+  /** By its JSON gateway, and by gRPC. */
+  etcd("etcd-server") {
+    @Override
+    public Optional<Path> installed() {
+      return ServerGroup.program("etcd");
+    }
+
+    @Override
+    List<Peer> start(Path program, Path directory, ServerGroup servers)
+        throws IOException, InterruptedException {
+      return EtcdServers.start(program, directory, servers);
+    }
+  },
+  /** A Java program. */
+  zookeeper("zookeeper") {
+    @Override
+    public Optional<Path> installed() {
+      return Optional.of(Path.of("/usr/share/java/zookeeper.jar")).filter(Files::isReadable);
+    }
+
+    @Override
+    List<Peer> start(Path program, Path directory, ServerGroup servers)
+        throws IOException, InterruptedException {
+      return ZooKeeperServers.start(program, directory, servers);
+    }
+  },
+  /** Or Valkey, which speaks the same. */
+  redis("redis-server or valkey-server") {
+    @Override
+    public Optional<Path> installed() {
+      return ServerGroup.program("valkey-server", "redis-server");
+    }
+
+    @Override
+    List<Peer> start(Path program, Path directory, ServerGroup servers)
+        throws IOException, InterruptedException {
+      return RedisServers.start(program, directory, servers);
+    }
+  },
+  /** JetStream, its storage. */
+  nats("nats-server") {
+    @Override
+    public Optional<Path> installed() {
+      return ServerGroup.program("nats-server");
+    }
+
+    @Override
+    List<Peer> start(Path program, Path directory, ServerGroup servers)
+        throws IOException, InterruptedException {
+      return NatsServers.start(program, directory, servers);
+    }
+  };
+
+  private final String debianPackage;
+
+  Software(String debianPackage) {
+    this.debianPackage = debianPackage;
+  }
+
+  /** Says that it is not installed, and what to do. */
+  public String absence() {
+    return this + ": absent (Debian: apt-get install " + debianPackage + ")";
+  }
+
+  /** Its program, if it is here. */
+  public abstract Optional<Path> installed();
+
+  /**
+   * Starts a fresh cluster in {@code directory} and waits until it stores values.
+   *
+   * @param servers takes its processes, whatever happens
+   * @return a peer for each protocol that it speaks
+   */
+  abstract List<Peer> start(Path program, Path directory, ServerGroup servers)
+      throws IOException, InterruptedException;
+
+  /** As {@link #start(Path, Path, ServerGroup)}; nothing is left when it fails. */
+  public List<Peer> start(Path program, Path directory) throws IOException, InterruptedException {
+    return ServerGroup.started(servers -> start(program, directory, servers));
+  }
+}
