@@ -14,8 +14,8 @@ import java.util.List;
 
 /**
  * JRaft 1.4.1 has no way to give a node another log manager: this one takes the place of its own,
- * does all by it, and covers defects by {@link LogCuts}, {@link UnappliedEntries} and {@link
- * EntriesInSnapshot}.
+ * does all by it, and covers defects by {@link LogCuts}, {@link UnappliedEntries}, {@link
+ * AppliedTerms} and {@link EntriesInSnapshot}.
  */
 public final class PatchedLog implements LogManager {
   private static final PrivateField<LogManager> LOG =
@@ -24,6 +24,7 @@ public final class PatchedLog implements LogManager {
   private final LogManagerImpl log;
   private final LogCuts cuts;
   private final UnappliedEntries unapplied;
+  private final AppliedTerms terms;
   private volatile LogId snapshot = new LogId(0, 0);
 
   /** {@code cuts} is what the log's storage cuts by. */
@@ -31,6 +32,7 @@ public final class PatchedLog implements LogManager {
     this.log = log;
     this.cuts = cuts;
     unapplied = new UnappliedEntries(log);
+    terms = new AppliedTerms(log);
   }
 
   /**
@@ -113,7 +115,7 @@ public final class PatchedLog implements LogManager {
 
   @Override
   public long getTerm(long index) {
-    return log.getTerm(index);
+    return terms.term(index);
   }
 
   @Override
@@ -159,6 +161,7 @@ public final class PatchedLog implements LogManager {
   @Override
   public void setAppliedId(LogId applied) {
     log.setAppliedId(applied);
+    terms.applied(applied.getIndex());
   }
 
   @Override
