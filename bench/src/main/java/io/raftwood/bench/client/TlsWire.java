@@ -56,7 +56,7 @@ final class TlsWire implements Wire {
   @Override
   public int read(ByteBuffer bytes) throws IOException {
     int before = bytes.position();
-    while (bytes.hasRemaining() && (clear.hasRemaining() || advance())) {
+    while (bytes.hasRemaining() && hasClear(bytes.position() == before)) {
       int count = Math.min(bytes.remaining(), clear.remaining());
       bytes.put(bytes.position(), clear, clear.position(), count);
       bytes.position(bytes.position() + count);
@@ -64,6 +64,14 @@ final class TlsWire implements Wire {
     }
     int count = bytes.position() - before;
     return count == 0 && ended ? -1 : count;
+  }
+
+  /**
+   * Whether a step has brought bytes, or may have. The socket is asked only for the {@code first}
+   * ones or the rest of a record: to find it empty would cost each answer a system call more.
+   */
+  private boolean hasClear(boolean first) throws IOException {
+    return clear.hasRemaining() || ((first || received.position() > 0) && advance());
   }
 
   @Override
@@ -97,7 +105,7 @@ final class TlsWire implements Wire {
       engine.wrap(NOTHING, sending);
       return sent();
     }
-    return !ended && decrypt();
+    return !ended && (received.position() > 0 ? decrypt() : receive());
   }
 
   private boolean decrypt() throws IOException {
@@ -111,9 +119,10 @@ final class TlsWire implements Wire {
       clear.flip();
     }
     ended |= result.getStatus() == SSLEngineResult.Status.CLOSED;
-    if (result.getStatus() != SSLEngineResult.Status.BUFFER_UNDERFLOW) {
-      return !ended;
-    }
+    return result.getStatus() == SSLEngineResult.Status.BUFFER_UNDERFLOW ? receive() : !ended;
+  }
+
+  private boolean receive() throws IOException {
     int count = socket.read(received);
     ended |= count < 0;
     return count > 0;
