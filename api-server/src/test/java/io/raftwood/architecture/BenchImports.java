@@ -31,7 +31,6 @@ final class BenchImports {
           row(
               "bench.servers",
               "bench.client",
-              "bench.floor",
               "bench.load",
               "bench.wire",
               "javax.net.ssl.",
