@@ -1,6 +1,7 @@
 package io.raftwood.bench.compare;
 
 import io.raftwood.bench.load.DurationConverter;
+import io.raftwood.bench.load.LoadReport;
 import io.raftwood.bench.load.ProgressLine;
 import io.raftwood.bench.servers.ComparedWorkload;
 import io.raftwood.bench.servers.FloorPeer;
@@ -15,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
@@ -53,6 +55,7 @@ public final class CompareCommand implements Callable<Integer> {
       converter = WorkloadConverter.class,
       description = {
         "of put, get-linearizable, get-plain, range (default: these four);",
+        "range-plain: as fresh as get-plain; put-range: nine puts to one range-plain;",
         "put-16, get-16: an operation is a pipeline of 16 calls of Redis"
       })
   private List<ComparedWorkload> workloads;
@@ -83,6 +86,11 @@ public final class CompareCommand implements Callable<Integer> {
 
   @Option(names = "--rounds", defaultValue = "3", description = "turns of each server (3)")
   private int rounds;
+
+  @Option(
+      names = "--alternate",
+      description = "each round has all workloads (default: one workload after the other)")
+  private boolean alternate;
 
   @Option(
       names = "--warmup",
@@ -176,8 +184,11 @@ public final class CompareCommand implements Callable<Integer> {
       CompareRun.Settings settings =
           new CompareRun.Settings(
               connections, keys, valueBytes, rounds, warmUp, duration, rate, toLeader);
-      return new CompareReport(
-          new CompareRun(settings, progress).run(workloads, peers), floors, notes);
+      CompareRun run = new CompareRun(settings, progress);
+      Map<CompareRun.Cell, List<LoadReport>> reports =
+          alternate ? run.alternate(workloads, peers) : run.run(workloads, peers);
+      notes.addAll(CpuRatios.of(reports).notes(alternate));
+      return new CompareReport(reports, floors, notes);
     } finally {
       for (Peer peer : peers) {
         peer.close();
@@ -221,7 +232,7 @@ public final class CompareCommand implements Callable<Integer> {
                       "'"
                           + text
                           + "' is not put, get-linearizable, get-plain or range,"
-                          + " nor put-16 or get-16"));
+                          + " nor range-plain, put-range, put-16 or get-16"));
     }
   }
 }

@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.function.ToDoubleFunction;
 
 /**
  * What a comparison found: of several rounds the median, with the lowest and the highest beside it.
@@ -49,18 +48,11 @@ record CompareReport(
         cell.workload().word(),
         cell.peer(),
         cell.connections(),
-        spread(rounds, LoadReport::perSecond, 0),
-        spread(rounds, CompareReport::cpu, 1),
+        Spread.of(rounds, LoadReport::perSecond).text(0),
+        Spread.of(rounds, CompareReport::cpu).text(1),
         Spread.of(rounds, report -> report.micros(P50)).median(),
         Spread.of(rounds, report -> report.micros(P99)).median(),
         rounds.stream().mapToLong(LoadReport::failed).sum());
-  }
-
-  private static String spread(
-      List<LoadReport> rounds, ToDoubleFunction<LoadReport> figure, int digits) {
-    Spread spread = Spread.of(rounds, figure);
-    String format = "%." + digits + "f (%." + digits + "f..%." + digits + "f)";
-    return String.format(Locale.ROOT, format, spread.median(), spread.lowest(), spread.highest());
   }
 
   private static double cpu(LoadReport report) {
@@ -80,13 +72,5 @@ record CompareReport(
                     .put("rounds", rounds.stream().map(LoadReport::json).toList())));
     JsonObject json = new JsonObject().put("results", cells).put("floors", floors.json());
     return json.put("notes", String.join("\n", notes)).toString();
-  }
-
-  /** The middle and the ends of some figures. */
-  private record Spread(double lowest, double median, double highest) {
-    static Spread of(List<LoadReport> rounds, ToDoubleFunction<LoadReport> figure) {
-      double[] sorted = rounds.stream().mapToDouble(figure).sorted().toArray();
-      return new Spread(sorted[0], sorted[sorted.length / 2], sorted[sorted.length - 1]);
-    }
   }
 }

@@ -64,7 +64,7 @@ final class CompareRun {
   }
 
   /**
-   * Runs all workloads.
+   * Runs all rounds of one workload, then those of the next.
    *
    * @return the reports of each cell, one for each round, in the order of the workloads and peers
    */
@@ -72,33 +72,37 @@ final class CompareRun {
       throws IOException, InterruptedException {
     Map<Cell, List<LoadReport>> reports = new LinkedHashMap<>();
     for (ComparedWorkload workload : workloads) {
-      loads(workload, peers, reports);
+      reports.putAll(alternate(List.of(workload), peers));
     }
     return reports;
   }
 
-  /** One number of connections after the other, each in all rounds. */
-  private void loads(
-      ComparedWorkload workload, List<Peer> peers, Map<Cell, List<LoadReport>> reports)
+  /**
+   * As {@link #run}, but each round has all workloads: so they can be compared with each other. One
+   * number of connections comes after the other, each in all rounds.
+   */
+  Map<Cell, List<LoadReport>> alternate(List<ComparedWorkload> workloads, List<Peer> peers)
       throws IOException, InterruptedException {
+    Map<Cell, List<LoadReport>> reports = new LinkedHashMap<>();
     boolean first = true;
     for (int connections : settings.connections()) {
       for (int round = 0; round < settings.rounds(); round++) {
-        turns(workload, connections, first, peers, reports);
+        round(workloads, connections, first, peers, reports);
         first = false;
       }
     }
+    return reports;
   }
 
-  private void turns(
-      ComparedWorkload workload,
+  private void round(
+      List<ComparedWorkload> workloads,
       int connections,
       boolean first,
       List<Peer> peers,
       Map<Cell, List<LoadReport>> reports)
       throws IOException, InterruptedException {
-    for (Peer peer : peers) {
-      if (peer.offers(workload)) {
+    for (ComparedWorkload workload : workloads) {
+      for (Peer peer : peers.stream().filter(one -> one.offers(workload)).toList()) {
         Cell cell = new Cell(workload, peer.name(), connections);
         List<LoadReport> rounds = reports.computeIfAbsent(cell, key -> new ArrayList<>());
         String what =

@@ -17,7 +17,7 @@ final class MixConverter implements ITypeConverter<LoadMix> {
           Map.entry("get", LoadMix.records(0)),
           Map.entry("get2", LoadMix.only(LoadOperation.GET2)),
           Map.entry("range", LoadMix.only(LoadOperation.RANGE)),
-          Map.entry("put-range", new LoadMix(LoadOperation.PUT, LoadOperation.RANGE, 90)),
+          Map.entry("put-range", LoadMix.PUT_RANGE),
           Map.entry("hset", LoadMix.only(LoadOperation.HSET)),
           Map.entry("zadd", LoadMix.only(LoadOperation.ZADD)),
           Map.entry("cache-put", LoadMix.only(LoadOperation.CACHE_PUT)),

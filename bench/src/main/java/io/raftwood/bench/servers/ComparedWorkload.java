@@ -3,6 +3,7 @@ package io.raftwood.bench.servers;
 import io.raftwood.bench.wire.LoadMix;
 import io.raftwood.bench.wire.LoadOperation;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 
 /** What is compared. */
@@ -19,6 +20,10 @@ public enum ComparedWorkload {
   GET_PLAIN,
   /** Reads of the hundred records whose keys begin alike, as fresh as {@link #GET_LINEARIZABLE}. */
   RANGE,
+  /** The same, as fresh as {@link #GET_PLAIN}. */
+  RANGE_PLAIN,
+  /** Nine of {@link #PUT} to one of {@link #RANGE_PLAIN}, over the same keys. */
+  PUT_RANGE,
   /** Sixteen of {@link #PUT} that a client of Redis sends at once. */
   PUT_16,
   /** The same of {@link #GET_PLAIN}. */
@@ -34,9 +39,19 @@ public enum ComparedWorkload {
 
   /** What is done. */
   public LoadMix mix() {
-    return this == RANGE
-        ? LoadMix.only(LoadOperation.RANGE)
-        : LoadMix.records(this == PUT || this == PUT_16 ? 100 : 0);
+    return switch (this) {
+      case PUT, PUT_16 -> LoadMix.records(100);
+      case GET_LINEARIZABLE, GET_PLAIN, GET_16 -> LoadMix.records(0);
+      case RANGE, RANGE_PLAIN -> LoadMix.only(LoadOperation.RANGE);
+      case PUT_RANGE -> LoadMix.PUT_RANGE;
+    };
+  }
+
+  /** The consistency that its reads ask Raftwood for; empty: none is asked for. */
+  Optional<String> raftwoodConsistency() {
+    return this == GET_LINEARIZABLE || this == RANGE
+        ? Optional.of("linearizable")
+        : Optional.empty();
   }
 
   /** As on the command line: {@code get-plain}. */

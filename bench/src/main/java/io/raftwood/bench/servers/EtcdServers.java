@@ -24,7 +24,11 @@ final class EtcdServers {
           ComparedWorkload.GET_PLAIN,
           Optional.of("local"),
           ComparedWorkload.RANGE,
-          Optional.empty());
+          Optional.empty(),
+          ComparedWorkload.RANGE_PLAIN,
+          Optional.of("local"),
+          ComparedWorkload.PUT_RANGE,
+          Optional.of("local"));
 
   private EtcdServers() {}
 

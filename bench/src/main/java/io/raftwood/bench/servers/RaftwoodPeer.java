@@ -132,8 +132,7 @@ public final class RaftwoodPeer implements Peer {
 
   @Override
   public Optional<String> consistency(ComparedWorkload workload) {
-    boolean plain = workload == ComparedWorkload.PUT || workload == ComparedWorkload.GET_PLAIN;
-    return plain ? Optional.empty() : Optional.of("linearizable");
+    return workload.raftwoodConsistency();
   }
 
   @Override

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 
 /**
@@ -29,15 +30,9 @@ public record TlsServers(UnaryOperator<List<String>> program, TlsOptions.Context
   private static final Duration ANSWER_TIME = Duration.ofSeconds(3);
   private static final String DURABILITY = "as raftwood, with TLS between the nodes; asked by ";
   private static final Map<ComparedWorkload, Optional<String>> READS =
-      Map.of(
-          ComparedWorkload.PUT,
-          Optional.empty(),
-          ComparedWorkload.GET_PLAIN,
-          Optional.empty(),
-          ComparedWorkload.GET_LINEARIZABLE,
-          Optional.of("linearizable"),
-          ComparedWorkload.RANGE,
-          Optional.of("linearizable"));
+      Stream.of(ComparedWorkload.values())
+          .filter(workload -> workload.calls() == 1)
+          .collect(Collectors.toMap(workload -> workload, ComparedWorkload::raftwoodConsistency));
 
   /** Starts them in {@code directory}; nothing is left when that fails. */
   public List<Peer> start(Path directory) throws IOException, InterruptedException {

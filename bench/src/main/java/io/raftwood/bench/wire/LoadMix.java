@@ -10,6 +10,9 @@ import java.util.Locale;
  * @param percent 0..100
  */
 public record LoadMix(LoadOperation first, LoadOperation second, int percent) {
+  /** Nine puts to one page. */
+  public static final LoadMix PUT_RANGE = new LoadMix(LoadOperation.PUT, LoadOperation.RANGE, 90);
+
   /** Puts and gets. */
   public static LoadMix records(int putPercent) {
     return new LoadMix(LoadOperation.PUT, LoadOperation.GET, putPercent);
@@ -47,6 +50,9 @@ public record LoadMix(LoadOperation first, LoadOperation second, int percent) {
 
   /** For people. */
   public String text() {
+    if (equals(PUT_RANGE)) {
+      return "put-range";
+    }
     boolean records = first == LoadOperation.PUT;
     return records ? percent + " % put" : first.name().toLowerCase(Locale.ROOT).replace('_', '-');
   }

@@ -15,9 +15,11 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -62,6 +64,29 @@ class CompareCommandTest {
           .contains("<h2>put</h2>", "<td>two</td><td>2</td>", "p99 at a throughput", "a note")
           .doesNotContain("src=", "href=", "<script");
       assertThat(report.toJson()).contains("\"workload\":\"get-plain\"", "\"notes\":\"a note\"");
+    }
+  }
+
+  @Test
+  void workloadsThatAlternateHaveTheirTurnsInEachRound() throws Exception {
+    try (LoopbackServer one = new LoopbackServer(request -> OK)) {
+      CompareRun.Settings settings =
+          new CompareRun.Settings(
+              List.of(1), 200, 10, 2, Duration.ZERO, Duration.ofMillis(100), 0, false);
+      Set<String> turns = new LinkedHashSet<>();
+      Map<CompareRun.Cell, List<LoadReport>> reports =
+          new CompareRun(settings, line -> turns.add(line.substring(0, line.indexOf(':'))))
+              .alternate(
+                  List.of(ComparedWorkload.PUT, ComparedWorkload.PUT_RANGE),
+                  List.of(new FakePeer("one", one, true)));
+      assertThat(turns)
+          .containsExactly(
+              "put of one, round 1",
+              "put-range of one, round 1",
+              "put of one, round 2",
+              "put-range of one, round 2");
+      assertThat(new CompareReport(reports, FLOORS, List.of()).toJson())
+          .contains("\"mix\":\"100 % put\"", "\"mix\":\"put-range\"");
     }
   }
 

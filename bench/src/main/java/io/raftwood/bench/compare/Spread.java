@@ -1,0 +1,20 @@
+package io.raftwood.bench.compare;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.function.ToDoubleFunction;
+
+/** The middle and the ends of some figures; of two in the middle the higher one counts. */
+record Spread(double lowest, double median, double highest) {
+  /** Of one figure of each round. */
+  static <T> Spread of(List<T> rounds, ToDoubleFunction<T> figure) {
+    double[] sorted = rounds.stream().mapToDouble(figure).sorted().toArray();
+    return new Spread(sorted[0], sorted[sorted.length / 2], sorted[sorted.length - 1]);
+  }
+
+  /** {@code 1.5 (1.2..1.9)}, with so many digits behind the point. */
+  String text(int digits) {
+    String format = "%." + digits + "f (%." + digits + "f..%." + digits + "f)";
+    return String.format(Locale.ROOT, format, median, lowest, highest);
+  }
+}
