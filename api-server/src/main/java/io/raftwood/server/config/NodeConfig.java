@@ -26,7 +26,8 @@ public record NodeConfig(String name, Path dataDir, Duration warmUp, boolean ins
           "node.data-dir",
           SettingTypes.path(),
           "data/server",
-          "Directory for everything that the node keeps. It is created if it does not exist.");
+          "Directory for everything that the node keeps. It is created if it does not exist."
+              + " A relative path starts at the working directory.");
 
   public static final Setting<Duration> WARM_UP =
       new Setting<>(

@@ -50,8 +50,8 @@ public record RaftConfig(
           "raft.election-timeout",
           SettingTypes.duration(Duration.ofMillis(100), Duration.ofMinutes(1)),
           "2s",
-          "Once a leader has been silent for this long, the others elect a new one. Equal on all"
-              + " nodes.");
+          "Once a leader has been silent for this long, the others elect a new one. Each waits up"
+              + " to a quarter longer, at random. Equal on all nodes.");
 
   public static final Setting<Duration> SNAPSHOT_INTERVAL =
       new Setting<>(
@@ -59,7 +59,7 @@ public record RaftConfig(
           SettingTypes.duration(Duration.ofSeconds(1), Duration.ofDays(1)),
           "5m",
           "Time between two snapshots of a group, which let older log be deleted. After 128 MiB"
-              + " of log there is one in any case.");
+              + " of log there is one in any case; for the cache after 32 MiB.");
 
   public static final Setting<Integer> SNAPSHOT_LOG_MARGIN =
       new Setting<>(

@@ -32,14 +32,15 @@ public record StorageConfig(
           "storage.block-cache",
           SettingTypes.bytes(MIB, 1024 * GIB),
           "256MiB",
-          "Cache for blocks read from disk, shared by all tablets; outside the Java heap.");
+          "Memory for blocks read from disk, shared by all tablets on disk; outside the Java heap."
+              + " Below 64 MiB a large value is read from disk each time.");
 
   public static final Setting<Long> WRITE_BUFFER =
       new Setting<>(
           "storage.write-buffer",
           SettingTypes.bytes(MIB, 64 * GIB),
           "64MiB",
-          "Memory for the memtables of all tablets together; outside the Java heap.");
+          "Memory for the memtables of all tablets on disk; outside the Java heap.");
 
   public static final Setting<Long> MEMTABLE =
       new Setting<>(

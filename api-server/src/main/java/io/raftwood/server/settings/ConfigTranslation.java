@@ -211,7 +211,7 @@ public final class ConfigTranslation {
     return config.http().staleFallbackAfter();
   }
 
-  /** Replicas wait for a leader for the election timeout and, at random, up to half a second. */
+  /** By then a dead leader has a successor, with the usual timeout; asking sooner does no harm. */
   public static Duration leaderSilence(ServerConfig config) {
     return config.raft().electionTimeout().plusMillis(500);
   }
