@@ -4,12 +4,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.ToDoubleFunction;
 
-/** The middle and the ends of some figures; of two in the middle the higher one counts. */
+/** The middle and the ends of some figures; of two in the middle their mean counts. */
 record Spread(double lowest, double median, double highest) {
   /** Of one figure of each round. */
   static <T> Spread of(List<T> rounds, ToDoubleFunction<T> figure) {
     double[] sorted = rounds.stream().mapToDouble(figure).sorted().toArray();
-    return new Spread(sorted[0], sorted[sorted.length / 2], sorted[sorted.length - 1]);
+    int last = sorted.length - 1;
+    return new Spread(sorted[0], (sorted[last / 2] + sorted[sorted.length / 2]) / 2, sorted[last]);
   }
 
   /** {@code 1.5 (1.2..1.9)}, with so many digits behind the point. */

@@ -32,6 +32,10 @@ public enum ComparedWorkload {
   /** What clients of Redis can ask for. */
   static final Set<ComparedWorkload> OF_REDIS = Set.of(PUT, GET_PLAIN, PUT_16, GET_16);
 
+  /** What Raftwood can be asked for over HTTP, which has no pipelines. */
+  static final Set<ComparedWorkload> OF_HTTP =
+      Set.of(PUT, GET_LINEARIZABLE, GET_PLAIN, RANGE, RANGE_PLAIN, PUT_RANGE);
+
   /** How many calls are one operation. */
   public int calls() {
     return this == PUT_16 || this == GET_16 ? 16 : 1;

@@ -127,7 +127,7 @@ public final class RaftwoodPeer implements Peer {
 
   @Override
   public boolean offers(ComparedWorkload workload) {
-    return workload.calls() == 1;
+    return ComparedWorkload.OF_HTTP.contains(workload);
   }
 
   @Override

@@ -15,7 +15,6 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 
 /**
@@ -30,8 +29,7 @@ public record TlsServers(UnaryOperator<List<String>> program, TlsOptions.Context
   private static final Duration ANSWER_TIME = Duration.ofSeconds(3);
   private static final String DURABILITY = "as raftwood, with TLS between the nodes; asked by ";
   private static final Map<ComparedWorkload, Optional<String>> READS =
-      Stream.of(ComparedWorkload.values())
-          .filter(workload -> workload.calls() == 1)
+      ComparedWorkload.OF_HTTP.stream()
           .collect(Collectors.toMap(workload -> workload, ComparedWorkload::raftwoodConsistency));
 
   /** Starts them in {@code directory}; nothing is left when that fails. */

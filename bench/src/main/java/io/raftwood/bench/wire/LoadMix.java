@@ -1,7 +1,5 @@
 package io.raftwood.bench.wire;
 
-import java.util.Locale;
-
 /**
  * Which operations, and how often.
  *
@@ -18,9 +16,13 @@ public record LoadMix(LoadOperation first, LoadOperation second, int percent) {
     return new LoadMix(LoadOperation.PUT, LoadOperation.GET, putPercent);
   }
 
-  /** One operation alone. */
+  /** One operation alone; a put or a get is the same as its share of {@link #records}. */
   public static LoadMix only(LoadOperation operation) {
-    return new LoadMix(operation, operation, 100);
+    return switch (operation) {
+      case PUT -> records(100);
+      case GET -> records(0);
+      default -> new LoadMix(operation, operation, 100);
+    };
   }
 
   /** The operation for a number of 0..99 that was drawn. */
@@ -54,6 +56,6 @@ public record LoadMix(LoadOperation first, LoadOperation second, int percent) {
       return "put-range";
     }
     boolean records = first == LoadOperation.PUT;
-    return records ? percent + " % put" : first.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    return records ? percent + " % put" : first.word();
   }
 }

@@ -1,5 +1,7 @@
 package io.raftwood.bench.wire;
 
+import java.util.Locale;
+
 /** What one request does. */
 public enum LoadOperation {
   /** Stores a record. */
@@ -33,6 +35,11 @@ public enum LoadOperation {
 
   /** Commands of one {@link #BATCH}. */
   static final int BATCH_COMMANDS = 50;
+
+  /** As on the command line: {@code tree-get}. */
+  public String word() {
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
 
   /** How many commands one request has. */
   int commands() {

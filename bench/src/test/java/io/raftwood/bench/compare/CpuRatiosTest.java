@@ -31,6 +31,15 @@ class CpuRatiosTest {
   }
 
   @Test
+  void theMedianOfAnEvenNumberOfRoundsLiesBetweenTheTwoInTheMiddle() {
+    measured(PUT, "one", 10.0, 10.0, 10.0, 10.0);
+    measured(PUT, "two", 90.0, 10.0, 30.0, 20.0);
+
+    assertThat(new CpuRatios(micros).notes(false))
+        .containsExactly("put, 64 connections: two takes 2.50 (1.00..9.00) times the CPU of one");
+  }
+
+  @Test
   void whatAMixCostsBeyondItsPagesIsLaidOnItsPuts() {
     measured(PUT, "one", 50.0);
     measured(RANGE_PLAIN, "one", 200.0);
