@@ -39,6 +39,16 @@ final class LoopRemoting extends RpcClientRemoting {
   }
 
   @Override
+  protected Connection getConnectionAndInitInvokeContext(Url url, InvokeContext context)
+      throws RemotingException, InterruptedException {
+    Connection connection = super.getConnectionAndInitInvokeContext(url, context);
+    if (connection == null) {
+      DeadPools.forget(connectionManager, url);
+    }
+    return connection;
+  }
+
+  @Override
   public Object invokeSync(Url url, Object request, InvokeContext context, int millis)
       throws RemotingException, InterruptedException {
     if (client.secured()) {

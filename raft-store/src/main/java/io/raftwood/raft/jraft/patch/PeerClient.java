@@ -25,6 +25,7 @@ import java.util.concurrent.TimeoutException;
  *       its turn; whoever sends bounds what is under way.
  *   <li>Each connection that cannot be made in the background is logged with a stack trace. Here
  *       {@link Reachability} speaks.
+ *   <li>A peer that hangs up at once is not dialed for ten minutes, see {@link DeadPools}.
  *   <li>A timer wakes a hundred times a second, see {@link LoopRemoting}.
  * </ul>
  */
@@ -148,7 +149,9 @@ public final class PeerClient extends RpcClient {
       throws RemotingException, InterruptedException {
     Url url = getAddressParser().parse(address);
     try {
-      getConnection(url, millis);
+      if (getConnection(url, millis) == null) {
+        DeadPools.forget(getConnectionManager(), url);
+      }
     } catch (RemotingException e) {
       Throwable cause = deepest(e);
       if (!(cause instanceof PeerRefusedException)) {
