@@ -25,8 +25,6 @@ import java.util.function.Consumer;
 final class CompareRun {
   private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(5);
 
-  private static final long SEED = 1;
-
   private final Settings settings;
   private final Consumer<String> progress;
 
@@ -105,23 +103,29 @@ final class CompareRun {
       for (Peer peer : peers.stream().filter(one -> one.offers(workload)).toList()) {
         Cell cell = new Cell(workload, peer.name(), connections);
         List<LoadReport> rounds = reports.computeIfAbsent(cell, key -> new ArrayList<>());
-        String what =
-            workload.word() + " of " + peer.name() + ", round " + (rounds.size() + 1) + ": ";
-        rounds.add(
-            new LoadRun(
-                    plan(peer, cell, first), peer.processes(), line -> progress.accept(what + line))
-                .run());
+        int round = rounds.size() + 1;
+        String what = workload.word() + " of " + peer.name() + ", round " + round + ": ";
+        LoadPlan plan = plan(peer, cell, first, round);
+        rounds.add(new LoadRun(plan, peer.processes(), line -> progress.accept(what + line)).run());
       }
     }
   }
 
-  private LoadPlan plan(Peer peer, Cell cell, boolean first) throws IOException {
+  /**
+   * The round is the seed: a short turn asks for a small part of many keys, and would find them all
+   * in a cache if they were those of the last turn.
+   */
+  private LoadPlan plan(Peer peer, Cell cell, boolean first, int round) throws IOException {
     ComparedWorkload what = cell.workload();
     LoadPlan.Workload workload =
         new LoadPlan.Workload(
             what.mix(),
             new RequestShape(
-                peer.consistency(what), settings.keys(), settings.valueBytes(), SEED, what.calls()),
+                peer.consistency(what),
+                settings.keys(),
+                settings.valueBytes(),
+                round,
+                what.calls()),
             KeyDistribution.uniform,
             peer.offers(ComparedWorkload.PUT) && loaded.add(peer.endpoints()),
             peer.dialect());

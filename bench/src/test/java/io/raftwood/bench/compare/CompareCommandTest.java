@@ -91,6 +91,26 @@ class CompareCommandTest {
   }
 
   @Test
+  void eachRoundAsksForOtherKeysAndAllPeersForTheSame() throws Exception {
+    try (LoopbackServer one = new LoopbackServer(request -> OK);
+        LoopbackServer two = new LoopbackServer(request -> OK)) {
+      CompareRun.Settings settings =
+          new CompareRun.Settings(
+              List.of(1), 20, 10, 3, Duration.ZERO, Duration.ofMillis(100), 0, false);
+      List<Peer> peers = List.of(new FakePeer("one", one, true), new FakePeer("two", two, true));
+      Map<CompareRun.Cell, List<LoadReport>> reports =
+          new CompareRun(settings, line -> {}).run(List.of(ComparedWorkload.GET_PLAIN), peers);
+      assertThat(reports.values())
+          .hasSize(2)
+          .allSatisfy(
+              rounds ->
+                  assertThat(rounds)
+                      .extracting(round -> round.plan().workload().shape().seed())
+                      .containsExactly(1L, 2L, 3L));
+    }
+  }
+
+  @Test
   void unknownWorkloadsAreNamed() {
     StringWriter err = new StringWriter();
     int exit =
