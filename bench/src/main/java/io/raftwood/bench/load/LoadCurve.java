@@ -31,6 +31,11 @@ final class LoadCurve {
         steps.add(last.with(timing(last.timing(), last.timing().warmUp(), part)));
       }
     }
+    // Keys that an earlier step has read would be in a cache. Each thread takes a seed.
+    for (int i = 0; i < steps.size(); i++) {
+      long seed = last.workload().shape().seed() + (long) (steps.size() - i) * last.threads();
+      steps.set(i, steps.get(i).withSeed(seed));
+    }
     steps.add(last);
     for (int i = 1; i < steps.size(); i++) {
       LoadPlan step = steps.get(i).withoutPreload();

@@ -49,6 +49,17 @@ public record LoadPlan(
     return new LoadPlan(endpoints, connections, pipeline, threads, workload, other);
   }
 
+  /** This with other keys and values drawn. */
+  LoadPlan withSeed(long seed) {
+    RequestShape old = workload.shape();
+    RequestShape shape =
+        new RequestShape(old.consistency(), old.keys(), old.valueBytes(), seed, old.calls());
+    Workload drawn =
+        new Workload(
+            workload.mix(), shape, workload.distribution(), workload.preload(), workload.dialect());
+    return new LoadPlan(endpoints, connections, pipeline, threads, drawn, timing);
+  }
+
   /** This, when the keys are there. */
   LoadPlan withoutPreload() {
     Workload there =

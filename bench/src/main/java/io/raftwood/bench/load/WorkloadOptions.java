@@ -40,7 +40,10 @@ final class WorkloadOptions {
   @Option(names = "--value-bytes", defaultValue = "100", description = "size of a value (100)")
   private int valueBytes;
 
-  @Option(names = "--seed", defaultValue = "1", description = "of keys and values (1)")
+  @Option(
+      names = "--seed",
+      defaultValue = "1",
+      description = "of keys and values; the same seed draws the same keys again (1)")
   private long seed;
 
   @Option(names = "--no-preload", description = "keys are there: neither put nor load them first")

@@ -37,6 +37,9 @@ final class ScaleRun implements AutoCloseable {
   private final Consumer<String> progress;
   private Optional<Warm> usual = Optional.empty();
 
+  /** Of the last load. The next has another one, or it would find its keys in a cache. */
+  private long seed;
+
   /**
    * A cluster that has been under load.
    *
@@ -140,10 +143,11 @@ final class ScaleRun implements AutoCloseable {
   private LoadReport load(
       RaftwoodPeer cluster, LoadMix mix, Size size, Duration before, Duration length, String what)
       throws IOException, InterruptedException {
+    seed++;
     LoadPlan.Workload workload =
         new LoadPlan.Workload(
             mix,
-            new RequestShape(Optional.empty(), size.records, size.valueBytes, 1),
+            new RequestShape(Optional.empty(), size.records, size.valueBytes, seed),
             KeyDistribution.uniform,
             mix.needsKeys(),
             Dialect.HUSTDB);
