@@ -88,7 +88,8 @@ final class ConnectionGate implements ChannelListener<StreamConnection> {
     ConduitStreamSourceChannel raw = socket.getSourceChannel();
     raw.setConduit(
         new LazySuspendConduit(
-            raw.getConduit(), new ReadReadyHandler.ChannelListenerHandler<>(raw)));
+            new FairReadsConduit(raw.getConduit()),
+            new ReadReadyHandler.ChannelListenerHandler<>(raw)));
     StreamConnection connection = layer.apply(socket);
     inside.handleEvent(connection);
     ChannelListener<? super StreamConnection> before = socket.getCloseListener();

@@ -13,7 +13,6 @@ import org.xnio.IoUtils;
 import org.xnio.StreamConnection;
 import org.xnio.conduits.ConduitStreamSinkChannel;
 import org.xnio.conduits.ConduitStreamSourceChannel;
-import org.xnio.ssl.SslConnection;
 
 /**
  * The bytes of one connection. Reads as long as the calls can be held, writes as fast as the client
@@ -22,9 +21,6 @@ import org.xnio.ssl.SslConnection;
  */
 final class RedisConnection {
   private static final int INPUT_BYTES = 64 << 10;
-
-  /** Then the other connections of the thread have their turn. */
-  private static final int READS_AT_ONCE = 16;
 
   private static final long LOOK_MILLIS = 250;
 
@@ -98,34 +94,23 @@ final class RedisConnection {
     calls.untaken().close();
   }
 
+  /** Reads until the socket seems empty, as it does when this connection has had its turn. */
   private void read() {
     ConduitStreamSourceChannel source = connection.getSourceChannel();
     ByteBuffer input = INPUT.get();
     try {
-      for (int i = 0; i < READS_AT_ONCE; i++) {
+      do {
         int count = source.read(input.clear().limit(inputBytes()));
         if (count == 0) {
           source.resumeReads();
           return;
         }
         inputEnded = count < 0;
-        // A socket that has left room has no more: asking again would cost a system call. TLS gives
-        // one record at a time.
-        boolean drained = input.hasRemaining() && !(connection instanceof SslConnection);
         take(input.flip());
         proceed();
         full = calls.isFull();
-        if (full || inputEnded) {
-          source.suspendReads();
-          return;
-        }
-        if (drained) {
-          source.resumeReads();
-          return;
-        }
-      }
+      } while (!full && !inputEnded);
       source.suspendReads();
-      session.executor().execute(this::read);
     } catch (IOException e) {
       close();
     }
