@@ -32,6 +32,12 @@ final class CompareRun {
   private final Set<List<InetSocketAddress>> loaded = new HashSet<>();
 
   /**
+   * Another one whenever a workload has its turn, the same for all peers. A short turn asks for a
+   * small part of many keys, and would find them in a cache if they were those of the last turn.
+   */
+  private long seed;
+
+  /**
    * What is the same for all.
    *
    * @param connections of each load; several are measured one after another
@@ -100,32 +106,25 @@ final class CompareRun {
       Map<Cell, List<LoadReport>> reports)
       throws IOException, InterruptedException {
     for (ComparedWorkload workload : workloads) {
+      seed++;
       for (Peer peer : peers.stream().filter(one -> one.offers(workload)).toList()) {
         Cell cell = new Cell(workload, peer.name(), connections);
         List<LoadReport> rounds = reports.computeIfAbsent(cell, key -> new ArrayList<>());
         int round = rounds.size() + 1;
         String what = workload.word() + " of " + peer.name() + ", round " + round + ": ";
-        LoadPlan plan = plan(peer, cell, first, round);
+        LoadPlan plan = plan(peer, cell, first);
         rounds.add(new LoadRun(plan, peer.processes(), line -> progress.accept(what + line)).run());
       }
     }
   }
 
-  /**
-   * The round is the seed: a short turn asks for a small part of many keys, and would find them all
-   * in a cache if they were those of the last turn.
-   */
-  private LoadPlan plan(Peer peer, Cell cell, boolean first, int round) throws IOException {
+  private LoadPlan plan(Peer peer, Cell cell, boolean first) throws IOException {
     ComparedWorkload what = cell.workload();
     LoadPlan.Workload workload =
         new LoadPlan.Workload(
             what.mix(),
             new RequestShape(
-                peer.consistency(what),
-                settings.keys(),
-                settings.valueBytes(),
-                round,
-                what.calls()),
+                peer.consistency(what), settings.keys(), settings.valueBytes(), seed, what.calls()),
             KeyDistribution.uniform,
             peer.offers(ComparedWorkload.PUT) && loaded.add(peer.endpoints()),
             peer.dialect());

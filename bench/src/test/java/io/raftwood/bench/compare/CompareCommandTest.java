@@ -111,6 +111,24 @@ class CompareCommandTest {
   }
 
   @Test
+  void noTwoTurnsOfAPeerAskForTheSameKeys() throws Exception {
+    try (LoopbackServer one = new LoopbackServer(request -> OK)) {
+      CompareRun.Settings settings =
+          new CompareRun.Settings(
+              List.of(1, 2), 20, 10, 2, Duration.ZERO, Duration.ofMillis(50), 0, false);
+      Map<CompareRun.Cell, List<LoadReport>> reports =
+          new CompareRun(settings, line -> {})
+              .alternate(
+                  List.of(ComparedWorkload.PUT, ComparedWorkload.GET_PLAIN),
+                  List.of(new FakePeer("one", one, true)));
+      assertThat(reports.values().stream().flatMap(List::stream))
+          .extracting(turn -> turn.plan().workload().shape().seed())
+          .hasSize(8)
+          .doesNotHaveDuplicates();
+    }
+  }
+
+  @Test
   void unknownWorkloadsAreNamed() {
     StringWriter err = new StringWriter();
     int exit =
