@@ -9,6 +9,7 @@ import io.raftwood.raft.transaction.Finding;
 import io.raftwood.storage.StorageSnapshot;
 import io.raftwood.storage.StorageView;
 import io.raftwood.tree.model.TreeCommand;
+import io.raftwood.tree.model.TreeQuery;
 import io.raftwood.tree.model.TreeResult;
 import io.raftwood.tree.structure.KnownInnerRows;
 import java.util.Optional;
@@ -55,20 +56,34 @@ public final class TreeMachine implements TransactionalMachine {
 
   @Override
   public Bytes query(QueryContext context, Bytes query) {
+    TreeQuery decoded = TreeQueryCodec.decode(query);
+    if (decoded instanceof TreeQuery.Get) {
+      // A snapshot would have all rows that wait in memory written, and not use their cache.
+      return context.view().readTogether(view -> answer(view, known, decoded)).ofOneMoment();
+    }
     try (StorageSnapshot moment = context.view().moment()) {
-      return answer(moment, known, query);
+      return answer(moment, known, decoded).ofOneMoment();
     }
   }
 
-  private static Bytes answer(StorageView view, KnownInnerRows known, Bytes query) {
-    return TreeResultCodec.encode(
-        TreeQueryCodec.decode(query).dispatch(new TreeAnswers(view, known)));
+  private static Answer answer(StorageView view, KnownInnerRows known, TreeQuery query) {
+    KnownInnerRows.Lookup lookup = known.lookup();
+    return new Answer(query.dispatch(new TreeAnswers(view, lookup)), lookup);
+  }
+
+  /** A result, and the inner nodes that were read for it. */
+  private record Answer(TreeResult result, KnownInnerRows.Lookup lookup) {
+    /** The result to send, once it is sure that all rows were of one moment. */
+    Bytes ofOneMoment() {
+      lookup.share();
+      return TreeResultCodec.encode(result);
+    }
   }
 
   /** A tree that is undone leaves its number and structure to another one. */
   @Override
   public Bytes queryWithin(QueryContext context, Bytes query) {
-    return answer(context.view(), new KnownInnerRows(), query);
+    return answer(context.view(), new KnownInnerRows(), TreeQueryCodec.decode(query)).ofOneMoment();
   }
 
   @Override

@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.InMemoryTablet;
 import io.raftwood.raft.machine.QueryContext;
+import io.raftwood.storage.KeyRange;
+import io.raftwood.storage.StorageCursor;
 import io.raftwood.storage.StorageSnapshot;
+import io.raftwood.storage.StorageView;
 import io.raftwood.storage.Tablet;
 import io.raftwood.tree.model.Fanout;
 import io.raftwood.tree.model.TreeCommand;
@@ -17,6 +20,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** One machine is asked about several moments of a tree whose nodes come and go. */
@@ -52,7 +57,7 @@ class TreeMomentsTest {
       if (!moments.isEmpty()) {
         Moment moment = moments.get(random.nextInt(moments.size()));
         Bytes key = key(random);
-        TreeResult result = ask(moment, key);
+        TreeResult result = ask(moment.view, key);
         if (result instanceof TreeResult.Found found) {
           answered++;
           assertThat(found.leaf())
@@ -65,9 +70,64 @@ class TreeMomentsTest {
     moments.forEach(moment -> moment.view.close());
   }
 
-  private TreeResult ask(Moment moment, Bytes key) {
+  @Test
+  void nodesThatAGetReadsAcrossACommitAreNotRemembered() {
+    replica.apply(new TreeCommand.Create(TREE, new Fanout(4, 4)));
+    List<Bytes> keys = IntStream.range(10, 99).mapToObj(i -> Bytes.utf8("k" + i)).toList();
+    keys.subList(0, 8).forEach(this::insert);
+    try (StorageSnapshot before = tablet.snapshot()) {
+      keys.subList(8, keys.size()).forEach(this::insert);
+      RowChecker.Structure structure = RowChecker.check(before).get(TREE);
+      for (Bytes key : keys.subList(0, 8)) {
+        for (StorageView view : List.of(new TornView(before, tablet), before)) {
+          assertThat(((TreeResult.Found) ask(view, key)).leaf()).isEqualTo(structure.leafOf(key));
+        }
+      }
+    }
+  }
+
+  private void insert(Bytes key) {
+    replica.apply(new TreeCommand.Insert(TREE, key, key, Optional.empty()));
+    replica.commit();
+  }
+
+  /** A reader's first try finds one row of {@code state}, and all others of a {@code later} one. */
+  private static final class TornView implements StorageView {
+    private final StorageView state;
+    private final StorageView later;
+    private int reads;
+
+    TornView(StorageView state, StorageView later) {
+      this.state = state;
+      this.later = later;
+    }
+
+    @Override
+    public <T> T readTogether(Function<StorageView, T> reader) {
+      assertThat(reader.apply(this)).isNotNull();
+      return reader.apply(state);
+    }
+
+    @Override
+    public Optional<Bytes> get(Bytes key) {
+      reads++;
+      return (reads == 1 ? state : later).get(key);
+    }
+
+    @Override
+    public StorageCursor scan(KeyRange range) {
+      throw new AssertionError("a get scans nothing");
+    }
+
+    @Override
+    public StorageCursor scanBackward(KeyRange range) {
+      return scan(range);
+    }
+  }
+
+  private TreeResult ask(StorageView view, Bytes key) {
     Bytes query = TreeQueryCodec.encode(new TreeQuery.Get(TREE, key));
-    return TreeResultCodec.decode(machine.query(new QueryContext(moment.view, 0), query));
+    return TreeResultCodec.decode(machine.query(new QueryContext(view, 0), query));
   }
 
   private void change(SplittableRandom random, boolean grows) {

@@ -1,5 +1,7 @@
 package io.raftwood.tree.structure;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -16,7 +18,7 @@ public final class KnownInnerRows {
   private final ConcurrentHashMap<Long, OfTree> trees = new ConcurrentHashMap<>();
 
   /** Those of one tree in one structure. */
-  static final class OfTree {
+  private static final class OfTree {
     private final long structure;
     private final ConcurrentHashMap<Long, InnerRow> rows = new ConcurrentHashMap<>();
     private final AtomicLong bytes = new AtomicLong();
@@ -37,8 +39,40 @@ public final class KnownInnerRows {
     }
   }
 
+  /**
+   * One reader's use of the known rows. What it reads may be of several moments, so others learn of
+   * that by {@link #share} only. Not thread-safe.
+   */
+  public final class Lookup {
+    private final List<Read> reads = new ArrayList<>();
+
+    private Lookup() {}
+
+    /** The inner node of that number, if it is known in the tree at {@code place}. */
+    Optional<InnerRow> find(TreePlace place, long node) {
+      return of(place).find(node);
+    }
+
+    /** Notes an inner node that had to be read. */
+    void note(TreePlace place, long node, InnerRow row) {
+      reads.add(new Read(place, node, row));
+    }
+
+    /** Makes known what was read; all of it must have been of one moment. */
+    public void share() {
+      reads.forEach(read -> of(read.place()).keep(read.node(), read.row()));
+    }
+  }
+
+  private record Read(TreePlace place, long node, InnerRow row) {}
+
+  /** A new use. */
+  public Lookup lookup() {
+    return new Lookup();
+  }
+
   /** Those of the tree at {@code place}; for a moment that is past, an empty set of its own. */
-  OfTree of(TreePlace place) {
+  private OfTree of(TreePlace place) {
     OfTree known = trees.get(place.tree());
     if (known != null && known.structure == place.structure()) {
       return known;

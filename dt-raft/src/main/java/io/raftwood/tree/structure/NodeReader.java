@@ -59,25 +59,25 @@ record NodeReader(StorageView view, long tree) {
   /**
    * The leaf whose range holds {@code key}; reads only inner nodes that are not in {@code known}.
    */
-  long leafOf(Bytes key, KnownInnerRows.OfTree known) {
-    Optional<InnerRow> root = known.find(TreeRecord.ROOT);
+  long leafOf(Bytes key, TreePlace place, KnownInnerRows.Lookup known) {
+    Optional<InnerRow> root = known.find(place, TreeRecord.ROOT);
     if (root.isEmpty()) {
       if (!(node(TreeRecord.ROOT) instanceof InnerRow inner)) {
         return TreeRecord.ROOT;
       }
-      known.keep(TreeRecord.ROOT, inner);
+      known.note(place, TreeRecord.ROOT, inner);
       root = Optional.of(inner);
     }
-    return descend(root.get(), key, node -> inner(node, known)).leaf();
+    return descend(root.get(), key, node -> inner(node, place, known)).leaf();
   }
 
-  private InnerRow inner(long node, KnownInnerRows.OfTree known) {
-    Optional<InnerRow> kept = known.find(node);
+  private InnerRow inner(long node, TreePlace place, KnownInnerRows.Lookup known) {
+    Optional<InnerRow> kept = known.find(place, node);
     if (kept.isPresent()) {
       return kept.get();
     }
     InnerRow row = inner(node);
-    known.keep(node, row);
+    known.note(place, node, row);
     return row;
   }
 

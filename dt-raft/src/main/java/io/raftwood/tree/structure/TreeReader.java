@@ -26,10 +26,9 @@ public record TreeReader(StorageView view, TreePlace place) {
     return view.get(TreeRowKeys.entry(place.tree(), key)).map(EntryRow::decode);
   }
 
-  /** The leaf whose range holds {@code key}; adds the inner nodes it reads to {@code known}. */
-  public NodeId leafOf(Bytes key, KnownInnerRows known) {
-    KnownInnerRows.OfTree rows = known.of(place);
-    return new NodeId(place.tree(), new NodeReader(view, place.tree()).leafOf(key, rows));
+  /** The leaf whose range holds {@code key}; notes the inner nodes it reads in {@code known}. */
+  public NodeId leafOf(Bytes key, KnownInnerRows.Lookup known) {
+    return new NodeId(place.tree(), new NodeReader(view, place.tree()).leafOf(key, place, known));
   }
 
   /** The keys next to a point, which may be empty: then it lies before all keys. */
