@@ -51,6 +51,12 @@ final class CommittedRows {
   /** Of the present state; another one after each commit. */
   private volatile ReadMemo memo = new ReadMemo();
 
+  /**
+   * Names what RocksDB has, for the {@link RangeCache}; guarded by the lock of commits. While rows
+   * are leaving, a walk may find them in RocksDB or not: they are laid over it either way.
+   */
+  private long storedState;
+
   /** Those of {@code db}, which was just opened; {@code garbage} is told of deletes. */
   CommittedRows(RocksDB db, SharedResources shared, DeletedSpace garbage) {
     this.db = db;
@@ -61,6 +67,7 @@ final class CommittedRows {
     unwritten = new UnwrittenRows(shared.unwritten());
     none = new UnwrittenRows(shared.unwritten());
     leaving = none;
+    storedState = shared.ranges().newState();
   }
 
   /** The row under {@code key} after the last commit. */
@@ -147,6 +154,7 @@ final class CommittedRows {
         write(changes, bytes);
       } finally {
         memo = new ReadMemo();
+        storedState = shared.ranges().newState();
         commits.unlockWrite(stamp);
         passing = false;
       }
@@ -204,6 +212,7 @@ final class CommittedRows {
     // Whoever still reads them has to notice: their memory will be another tablet's.
     long stamp = commits.writeLock();
     leaving = none;
+    storedState = shared.ranges().newState();
     boolean complete = unwritten.changes() == 0;
     long now = commits.tryConvertToOptimisticRead(stamp);
     written.release();
@@ -231,10 +240,17 @@ final class CommittedRows {
     long reading = commits.readLock();
     try {
       return UnwrittenStart.read(range, backward, least, leaving, unwritten)
-          .map(start -> above(stored.apply(start.covered()), start, backward));
+          .map(start -> above(walk(start.covered(), backward, stored), start, backward));
     } finally {
       commits.unlockRead(reading);
     }
+  }
+
+  private StorageCursor walk(
+      KeyRange range, boolean backward, Function<KeyRange, StorageCursor> stored) {
+    return shared
+        .ranges()
+        .open(new RangeCache.Walk(storedState, range, backward), () -> stored.apply(range));
   }
 
   private static StorageCursor above(StorageCursor walk, UnwrittenStart start, boolean backward) {

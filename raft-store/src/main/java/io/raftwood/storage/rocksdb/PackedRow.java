@@ -73,6 +73,12 @@ final class PackedRow {
     return (int) INT.get(array, at);
   }
 
+  /** Where the row at {@code at} ends, which nobody may be writing. */
+  static int end(byte[] array, int at) {
+    int valueLength = (int) INT.get(array, at + VALUE_LENGTH_AT);
+    return at + KEY_AT + keyLength(array, at) + Math.max(0, valueLength);
+  }
+
   /** The value of the row at {@code at}, which is under {@code key}. */
   static Optional<Bytes> value(byte[] array, int at, Bytes key) {
     int length = (int) INT.get(array, at + VALUE_LENGTH_AT);
@@ -101,8 +107,12 @@ final class PackedRow {
    * one multiplication puts one in five of 20,000 into a place that another one uses.
    */
   static int hash(Bytes key) {
-    int hash = key.hashCode();
-    hash = (hash ^ hash >>> 16) * 0x85EBCA6B;
+    return mix(key.hashCode());
+  }
+
+  /** As {@link #hash}, of any hash code. */
+  static int mix(int code) {
+    int hash = (code ^ code >>> 16) * 0x85EBCA6B;
     hash = (hash ^ hash >>> 13) * 0xC2B2AE35;
     return hash ^ hash >>> 16;
   }

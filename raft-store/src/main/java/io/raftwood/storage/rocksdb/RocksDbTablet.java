@@ -95,20 +95,17 @@ final class RocksDbTablet implements Tablet {
     if (range.isEmpty()) {
       return cursor(range, backward);
     }
-    return open(
-        () -> {
-          Optional<StorageCursor> merged =
-              rows.first(
-                  range,
-                  backward,
-                  least,
-                  part -> new RocksDbCursor(gate, db, shared.reading(), part, backward));
-          if (merged.isPresent()) {
-            return merged.get();
-          }
-          rows.write(range);
-          return new RocksDbCursor(gate, db, shared.reading(), range, backward);
-        });
+    return using("read from", () -> rows.first(range, backward, least, stored(backward)))
+        .orElseGet(() -> cursor(range, backward));
+  }
+
+  /** Walks over what RocksDB has; for a thread that is using the tablet. */
+  private Function<KeyRange, StorageCursor> stored(boolean backward) {
+    return range -> {
+      StorageCursor cursor = new RocksDbCursor(gate, db, shared.reading(), range, backward);
+      gate.share();
+      return cursor;
+    };
   }
 
   @Override

@@ -83,6 +83,7 @@ final class SharedResources implements AutoCloseable {
   private final FlushOptions relieving;
   private final long writeBufferBytes;
   private final RowCache rows = new RowCache();
+  private final RangeCache ranges = new RangeCache();
   private final RowMemory unwritten = new RowMemory();
 
   SharedResources(RocksDbSettings settings) {
@@ -226,6 +227,11 @@ final class SharedResources implements AutoCloseable {
   /** Rows on the heap. */
   RowCache rows() {
     return rows;
+  }
+
+  /** Short ranges on the heap. */
+  RangeCache ranges() {
+    return ranges;
   }
 
   /** On the heap, for rows that RocksDB does not have yet. */

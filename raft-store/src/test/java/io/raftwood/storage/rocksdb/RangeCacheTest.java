@@ -1,0 +1,161 @@
+package io.raftwood.storage.rocksdb;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.storage.KeyRange;
+import io.raftwood.storage.StorageBatch;
+import io.raftwood.storage.StorageCursor;
+import io.raftwood.storage.Tablet;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Random;
+import java.util.TreeMap;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Ranges that are asked for again come from memory, and never show an earlier state. */
+class RangeCacheTest {
+  private static final int PREFIXES = 3;
+  private static final int KEYS_PER_PREFIX = 12;
+  private static final KeyRange SEVENS = KeyRange.prefix(Bytes.of(7));
+
+  private final RangeCache cache = new RangeCache();
+  private RocksDbTabletStore store;
+  private Tablet tablet;
+  private Tablet other;
+  private int walks;
+
+  @BeforeEach
+  void open(@TempDir Path directory) {
+    store = new RocksDbTabletStore(directory, RocksDbSettings.DEFAULT);
+    tablet = store.open("g");
+    other = store.open("h");
+  }
+
+  @AfterEach
+  void close() {
+    tablet.close();
+    other.close();
+    store.close();
+  }
+
+  @Test
+  void aRangeIsKeptWhenItIsAskedForTheSecondTime() {
+    List<Map.Entry<Bytes, Bytes>> rows = List.of(put(1, 10), put(2, 0));
+    assertThat(drain(walk(1))).isEqualTo(rows);
+    assertThat(cache.bytes()).isZero();
+    for (int i = 0; i < 3; i++) {
+      assertThat(drain(walk(1))).isEqualTo(rows);
+    }
+    assertThat(walks).isEqualTo(2);
+  }
+
+  @Test
+  void aWalkThatWasGivenUpIsNotTakenForTheWholeRange() {
+    List<Map.Entry<Bytes, Bytes>> rows = List.of(put(1, 10), put(2, 10));
+    for (int i = 0; i < 3; i++) {
+      StorageCursor cursor = walk(1);
+      assertThat(cursor.next()).isTrue();
+      cursor.close();
+      assertThat(cursor.next()).isFalse();
+    }
+    assertThat(drain(walk(1))).isEqualTo(rows);
+  }
+
+  @Test
+  void aLongRangeIsWholeAndNotKept() {
+    List<Map.Entry<Bytes, Bytes>> rows =
+        List.of(put(1, 10), put(2, RangeCache.RANGE_BYTES_MAX), put(3, 10));
+    for (int i = 0; i < 3; i++) {
+      assertThat(drain(walk(1))).isEqualTo(rows);
+    }
+    assertThat(cache.bytes()).isZero();
+  }
+
+  @Test
+  void newRangesFindRoomWithinTheLimit() {
+    put(1, RangeCache.RANGE_BYTES_MAX / 2);
+    int states = 5 * RangeCache.BYTES_MAX / RangeCache.RANGE_BYTES_MAX;
+    for (int state = 1; state <= states; state++) {
+      for (int i = 0; i < 3; i++) {
+        assertThat(drain(walk(state))).hasSize(1);
+      }
+      assertThat(cache.bytes()).isBetween(1L, (long) RangeCache.BYTES_MAX);
+    }
+    assertThat(walks).isEqualTo(2 * states);
+  }
+
+  @Test
+  void tabletsThatListTheSamePrefixesAgainAndAgainAgreeWithSortedMaps() {
+    long seed = new Random().nextLong();
+    Random random = new Random(seed);
+    List<Tablet> tablets = List.of(tablet, other);
+    List<NavigableMap<Bytes, Bytes>> models = List.of(new TreeMap<>(), new TreeMap<>());
+    for (int round = 0; round < 20_000; round++) {
+      int which = random.nextInt(2);
+      NavigableMap<Bytes, Bytes> model = models.get(which);
+      if (random.nextInt(8) == 0) {
+        change(random, tablets.get(which), model);
+      }
+      KeyRange range = KeyRange.prefix(Bytes.of(random.nextInt(PREFIXES)));
+      boolean backward = random.nextBoolean();
+      NavigableMap<Bytes, Bytes> part =
+          model.subMap(range.from(), true, range.to().orElseThrow(), false);
+      assertThat(drain(tablets.get(which).first(range, backward, KEYS_PER_PREFIX)))
+          .as("seed %d round %d", seed, round)
+          .isEqualTo(List.copyOf((backward ? part.descendingMap() : part).entrySet()));
+    }
+  }
+
+  /** A row waits in memory, or reaches RocksDB by a scan, or at once because it is large. */
+  private static void change(Random random, Tablet changed, Map<Bytes, Bytes> model) {
+    Bytes key = Bytes.of(random.nextInt(PREFIXES), random.nextInt(KEYS_PER_PREFIX));
+    StorageBatch batch = changed.newBatch();
+    if (random.nextInt(3) == 0) {
+      batch.delete(key);
+      model.remove(key);
+    } else {
+      byte[] value = new byte[random.nextInt(10) == 0 ? UnwrittenRows.ROW_BYTES_MAX : 4];
+      random.nextBytes(value);
+      batch.put(key, Bytes.wrap(value));
+      model.put(key, Bytes.wrap(value));
+    }
+    changed.commit(batch);
+    if (random.nextInt(4) == 0) {
+      changed.scan(KeyRange.ALL).close();
+    }
+  }
+
+  private Map.Entry<Bytes, Bytes> put(int number, int valueBytes) {
+    Map.Entry<Bytes, Bytes> row = Map.entry(Bytes.of(7, number), Bytes.wrap(new byte[valueBytes]));
+    StorageBatch batch = tablet.newBatch();
+    batch.put(row.getKey(), row.getValue());
+    tablet.commit(batch);
+    return row;
+  }
+
+  private StorageCursor walk(long state) {
+    return cache.open(
+        new RangeCache.Walk(state, SEVENS, false),
+        () -> {
+          walks++;
+          return tablet.scan(SEVENS);
+        });
+  }
+
+  private static List<Map.Entry<Bytes, Bytes>> drain(StorageCursor cursor) {
+    List<Map.Entry<Bytes, Bytes>> entries = new ArrayList<>();
+    try (cursor) {
+      while (cursor.next()) {
+        entries.add(Map.entry(cursor.key(), cursor.value()));
+      }
+    }
+    return entries;
+  }
+}
