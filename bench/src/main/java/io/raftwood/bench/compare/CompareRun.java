@@ -112,31 +112,47 @@ final class CompareRun {
         List<LoadReport> rounds = reports.computeIfAbsent(cell, key -> new ArrayList<>());
         int round = rounds.size() + 1;
         String what = workload.word() + " of " + peer.name() + ", round " + round + ": ";
-        LoadPlan plan = plan(peer, cell, first);
+        if (first && peer.compilesItself()) {
+          warmUp(peer, cell, what);
+        }
+        LoadPlan plan =
+            plan(peer, cell, seed, settings.duration().dividedBy(4), settings.duration());
         rounds.add(new LoadRun(plan, peer.processes(), line -> progress.accept(what + line)).run());
       }
     }
   }
 
-  private LoadPlan plan(Peer peer, Cell cell, boolean first) throws IOException {
+  /**
+   * In short parts, each with new connections as a turn has them. On connections that stay open a
+   * server would not compile its handshakes of TLS, and would do that while it is measured.
+   */
+  private void warmUp(Peer peer, Cell cell, String what) throws IOException, InterruptedException {
+    Duration length = settings.duration().dividedBy(2);
+    long parts = settings.warmUp().dividedBy(length);
+    for (long part = 1; part <= parts; part++) {
+      String where = what + "part " + part + " of " + parts + " before it: ";
+      LoadPlan plan = plan(peer, cell, -part, length, LoadPlan.Timing.DURATION_MIN);
+      new LoadRun(plan, peer.processes(), line -> progress.accept(where + line)).run();
+    }
+  }
+
+  private LoadPlan plan(Peer peer, Cell cell, long draw, Duration unmeasured, Duration measured)
+      throws IOException {
     ComparedWorkload what = cell.workload();
     LoadPlan.Workload workload =
         new LoadPlan.Workload(
             what.mix(),
             new RequestShape(
-                peer.consistency(what), settings.keys(), settings.valueBytes(), seed, what.calls()),
+                peer.consistency(what), settings.keys(), settings.valueBytes(), draw, what.calls()),
             KeyDistribution.uniform,
             peer.offers(ComparedWorkload.PUT) && loaded.add(peer.endpoints()),
             peer.dialect());
-    Duration warmUp =
-        first && peer.compilesItself() ? settings.warmUp() : settings.duration().dividedBy(4);
     return new LoadPlan(
         peer.asked(settings.toLeader()),
         cell.connections(),
         1,
         1,
         workload,
-        new LoadPlan.Timing(
-            warmUp, settings.duration(), REQUEST_TIMEOUT, settings.ratePerSecond()));
+        new LoadPlan.Timing(unmeasured, measured, REQUEST_TIMEOUT, settings.ratePerSecond()));
   }
 }

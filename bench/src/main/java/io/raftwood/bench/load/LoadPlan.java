@@ -113,10 +113,13 @@ public record LoadPlan(
    *     each connection sends when its answer is there (closed loop)
    */
   public record Timing(Duration warmUp, Duration duration, Duration timeout, long ratePerSecond) {
+    /** The shortest load that is measured. */
+    public static final Duration DURATION_MIN = Duration.ofMillis(10);
+
     /** Checks the ranges. */
     public Timing {
       require(!warmUp.isNegative(), "warmup: not negative");
-      require(duration.compareTo(Duration.ofMillis(10)) >= 0, "duration: at least 10ms");
+      require(duration.compareTo(DURATION_MIN) >= 0, "duration: at least 10ms");
       require(timeout.compareTo(Duration.ofMillis(10)) >= 0, "timeout: at least 10ms");
       require(ratePerSecond >= 0 && ratePerSecond <= 10_000_000, "rate: 0..10000000");
     }

@@ -129,6 +129,20 @@ class CompareCommandTest {
   }
 
   @Test
+  void theWarmUpConnectsAgainAndAgainAsTheTurnsDo() throws Exception {
+    try (LoopbackServer one = new LoopbackServer(request -> OK)) {
+      CompareRun.Settings settings =
+          new CompareRun.Settings(
+              List.of(4), 20, 10, 1, Duration.ofMillis(500), Duration.ofMillis(100), 0, false);
+      Map<CompareRun.Cell, List<LoadReport>> reports =
+          new CompareRun(settings, line -> {})
+              .run(List.of(ComparedWorkload.GET_PLAIN), List.of(new FakePeer("one", one, true)));
+      assertThat(reports.values()).singleElement().satisfies(turns -> assertThat(turns).hasSize(1));
+      assertThat(one.connections()).isGreaterThan(10);
+    }
+  }
+
+  @Test
   void unknownWorkloadsAreNamed() {
     StringWriter err = new StringWriter();
     int exit =
