@@ -1,6 +1,7 @@
 package io.raftwood.bench.compare;
 
 import io.raftwood.bench.load.DurationConverter;
+import io.raftwood.bench.load.LoadPlan;
 import io.raftwood.bench.load.LoadReport;
 import io.raftwood.bench.load.ProgressLine;
 import io.raftwood.bench.servers.ComparedWorkload;
@@ -213,6 +214,9 @@ public final class CompareCommand implements Callable<Integer> {
   }
 
   private void checkOptions() {
+    if (duration.compareTo(LoadPlan.Timing.DURATION_MIN) < 0) {
+      throw new ParameterException(spec.commandLine(), "--duration: at least 10ms");
+    }
     Optional<String> objection = raftwood.objection(workloads, toLeader);
     if (objection.isPresent()) {
       throw new ParameterException(spec.commandLine(), objection.get());

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,6 +25,9 @@ import java.util.function.Consumer;
  */
 final class CompareRun {
   private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(5);
+
+  /** Shorter parts of a warm-up would be spent on connecting. */
+  private static final Duration PART_MIN = Duration.ofMillis(250);
 
   private final Settings settings;
   private final Consumer<String> progress;
@@ -127,8 +131,8 @@ final class CompareRun {
    * server would not compile its handshakes of TLS, and would do that while it is measured.
    */
   private void warmUp(Peer peer, Cell cell, String what) throws IOException, InterruptedException {
-    Duration length = settings.duration().dividedBy(2);
-    long parts = settings.warmUp().dividedBy(length);
+    Duration length = Collections.max(List.of(PART_MIN, settings.duration().dividedBy(2)));
+    long parts = settings.warmUp().plus(length).minusNanos(1).dividedBy(length);
     for (long part = 1; part <= parts; part++) {
       String where = what + "part " + part + " of " + parts + " before it: ";
       LoadPlan plan = plan(peer, cell, -part, length, LoadPlan.Timing.DURATION_MIN);

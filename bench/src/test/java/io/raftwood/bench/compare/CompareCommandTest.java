@@ -133,7 +133,7 @@ class CompareCommandTest {
     try (LoopbackServer one = new LoopbackServer(request -> OK)) {
       CompareRun.Settings settings =
           new CompareRun.Settings(
-              List.of(4), 20, 10, 1, Duration.ofMillis(500), Duration.ofMillis(100), 0, false);
+              List.of(4), 20, 10, 1, Duration.ofSeconds(1), Duration.ofMillis(100), 0, false);
       Map<CompareRun.Cell, List<LoadReport>> reports =
           new CompareRun(settings, line -> {})
               .run(List.of(ComparedWorkload.GET_PLAIN), List.of(new FakePeer("one", one, true)));
@@ -156,6 +156,7 @@ class CompareCommandTest {
   @ParameterizedTest
   @CsvSource({
     "--workloads=get-16, get-16 needs --redis",
+    "--duration=0s, --duration: at least 10ms",
     "--other-build=., . is no program",
     "--also-leader --to-leader, the same twice",
     "--tls --redis, leave out --redis"
