@@ -13,7 +13,7 @@ public final class FeatureLevel {
   public static final int FIRST = 1;
 
   /** The highest level that this build knows. */
-  public static final int NEWEST = 5;
+  public static final int NEWEST = 6;
 
   private FeatureLevel() {}
 }
