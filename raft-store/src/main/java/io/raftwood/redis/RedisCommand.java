@@ -11,6 +11,9 @@ public sealed interface RedisCommand permits RedisWrite, RedisRead, RedisListing
   /** The level of groups that have transactions of them, too. */
   int TRANSACTION_LEVEL = 4;
 
+  /** The level from which every empty range of ranks removes nothing, instead of being refused. */
+  int RANGES_LEVEL = 6;
+
   /** Whether it may change data: not every user may do that. */
   boolean writes();
 }

@@ -52,16 +52,22 @@ final class SortedSet {
     return Math.max(0, end - order.rank(from.get()));
   }
 
-  /**
-   * Places in the order, from 0.
-   *
-   * @param count how many, from 0
-   */
-  private record Ranks(long first, long count) {
+  /** The length of {@code range} in arithmetic that overflows, as the lower levels compute it. */
+  long wrappedCount(MemberRange.ByRank range) {
+    Ranks ranks = Ranks.of(range, object.size());
+    return ranks.last() - ranks.first() + 1;
+  }
+
+  /** Places in the order, from 0; both ends are included. Empty if they are the wrong way round. */
+  private record Ranks(long first, long last) {
+    long count() {
+      return first > last ? 0 : last - first + 1;
+    }
+
     static Ranks of(MemberRange.ByRank range, long size) {
-      long first = Math.max(0, fromStart(range.first(), size));
-      long last = Math.min(size - 1, fromStart(range.last(), size));
-      return new Ranks(first, Math.max(0, last - first + 1));
+      return new Ranks(
+          Math.max(0, fromStart(range.first(), size)),
+          Math.min(size - 1, fromStart(range.last(), size)));
     }
 
     private static long fromStart(long rank, long size) {

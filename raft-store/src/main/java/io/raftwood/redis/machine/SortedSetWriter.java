@@ -7,6 +7,7 @@ import io.raftwood.kv.machine.FoundObject;
 import io.raftwood.kv.machine.StoredObject;
 import io.raftwood.redis.MemberRange;
 import io.raftwood.redis.MemberSelection;
+import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisLimits;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisWrite.When;
@@ -112,13 +113,20 @@ record SortedSetWriter(StoredNames names) implements SortedSetWrite.Handler<Redi
     long count = members.count(range);
     if (count == found.size()) {
       set.drop();
-    } else if (count > RedisLimits.KEYS_MAX) {
+    } else if (count > RedisLimits.KEYS_MAX || seemsTooLarge(members, range)) {
       return TOO_MANY;
     } else if (count > 0) {
       MemberSelection all = new MemberSelection(Bytes.EMPTY, range, false, 0, -1);
       remove(set, members.members(all, names.effort()));
     }
     return new RedisReply.Number(count);
+  }
+
+  /** Replicas of earlier builds refuse such an empty range, and all have to reply the same. */
+  private boolean seemsTooLarge(SortedSet members, MemberRange range) {
+    return names.context().level() < RedisCommand.RANGES_LEVEL
+        && range instanceof MemberRange.ByRank ranks
+        && members.wrappedCount(ranks) > RedisLimits.KEYS_MAX;
   }
 
   private static void remove(StoredObject set, List<Scored> members) {

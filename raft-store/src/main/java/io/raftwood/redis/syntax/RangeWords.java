@@ -14,11 +14,21 @@ final class RangeWords {
   private static final Bytes LEAST = Bytes.utf8("-");
   private static final Bytes GREATEST = Bytes.utf8("+");
 
+  /**
+   * No sorted set is so large, so ranks beyond it mean the same. Nodes that know feature level 5 at
+   * most end when the distance between two ranks overflows; within this bound it cannot.
+   */
+  private static final long RANK_MAX = 1L << 61;
+
   private RangeWords() {}
 
   /** {@code 0 -1}. */
   static MemberRange ranks(Bytes first, Bytes last) {
-    return new MemberRange.ByRank(Words.number(first), Words.number(last));
+    return new MemberRange.ByRank(rank(first), rank(last));
+  }
+
+  private static long rank(Bytes word) {
+    return Math.max(-RANK_MAX, Math.min(RANK_MAX, Words.number(word)));
   }
 
   /** {@code 1.5 (3}, {@code -inf +inf}. */
