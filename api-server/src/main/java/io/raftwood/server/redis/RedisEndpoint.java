@@ -85,6 +85,11 @@ public final class RedisEndpoint {
     return Map.copyOf(byName);
   }
 
+  /** What its connections share. */
+  RedisEdge edge() {
+    return edge;
+  }
+
   private Collection<Session> sessions() {
     return connections.values().stream().map(RedisConnection::session).toList();
   }

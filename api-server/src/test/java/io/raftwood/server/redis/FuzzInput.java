@@ -1,0 +1,113 @@
+package io.raftwood.server.redis;
+
+import io.raftwood.kv.KvLimits;
+import io.raftwood.redis.syntax.CommandForm;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Turns a fuzzer's bytes into what a client sends. Input that begins with an ASCII character is
+ * sent as it is, and tries the protocol. In other input a byte stands for a whole command name or
+ * argument, so that most mutations get past the syntax and reach the machine.
+ */
+final class FuzzInput {
+  /** Gives {@link #KEYS} their types. */
+  private static final String PRELUDE =
+      "MSET s text n 10\r\nHSET h a 1 b 2.5 c x\r\nSADD t a b c 1\r\nSADD u c d\r\n"
+          + "ZADD z 1 a 2 b 2 c inf d -inf e\r\nZADD y 0 a 0 b 0 x\r\nPEXPIRE y 20\r\n";
+
+  private static final List<String> KEYS = words("s n h t u z y absent");
+
+  private static final List<String> NUMBERS =
+      words(
+          "0 1 -1 2 -2 3 100 -100 2147483647 2147483648 -2147483648 -2147483649 4294967295"
+              + " 4294967296 4611686018427387904 -4611686018427387904 9223372036854775"
+              + " 9223372036854775806 9223372036854775807 -9223372036854775807"
+              + " -9223372036854775808 9223372036854775808 1700000000010 inf -inf nan -0 0.5"
+              + " 1.7976931348623157e308 -1.7976931348623157e308 4.9e-324 1e4000");
+
+  private static final List<String> OPTIONS =
+      words(
+          "aggregate bylex byscore ch count ex exat get gt incr keepttl limit lt match max min"
+              + " novalues nx persist px pxat rev sum type weights withscores withvalues xx");
+
+  private static final List<String> OTHERS =
+      Stream.concat(
+              words("a b c x - + (1 (inf [a (b [ ( * *a* [^a-]?\\ zset").stream(),
+              Stream.of(
+                  "",
+                  "\0",
+                  "\u00ff",
+                  "\r\n",
+                  "k".repeat(KvLimits.KEY_BYTES_MAX),
+                  "if redis.call('get',KEYS[1]) == ARGV[1] then"
+                      + " return redis.call('pexpire',KEYS[1],ARGV[2]) else return 0 end"))
+          .toList();
+
+  private static final List<String> ARGUMENTS =
+      Stream.of(NUMBERS, NUMBERS, KEYS, OPTIONS, OTHERS).flatMap(List::stream).toList();
+
+  /** From here on a byte announces an argument that is spelled out. */
+  private static final int LITERAL = 232;
+
+  private static final int OPTIONAL_ARGUMENTS_MAX = 11;
+
+  private final List<CommandForm> forms;
+
+  /** Draws its commands from {@code forms}. */
+  FuzzInput(List<CommandForm> forms) {
+    this.forms = forms;
+  }
+
+  /** What is sent for {@code input}. */
+  byte[] sent(byte[] input) {
+    if (input.length == 0 || input[0] >= 0) {
+      return input;
+    }
+    ByteBuffer in = ByteBuffer.wrap(input);
+    int flags = next(in);
+    boolean transaction = (flags & 1) != 0;
+    StringBuilder sent = new StringBuilder(PRELUDE);
+    sent.append((flags & 2) == 0 ? "" : "HELLO 3\r\n").append(transaction ? "MULTI\r\n" : "");
+    while (in.hasRemaining()) {
+      sent.append(request(in));
+    }
+    sent.append(transaction ? "EXEC\r\n" : "");
+    return sent.toString().getBytes(StandardCharsets.ISO_8859_1);
+  }
+
+  private String request(ByteBuffer in) {
+    CommandForm form = pick(forms, next(in));
+    int optional = form.arity() < 0 ? next(in) % (OPTIONAL_ARGUMENTS_MAX + 1) : 0;
+    List<String> words = new ArrayList<>(List.of(form.name()));
+    while (words.size() < Math.abs(form.arity()) + optional) {
+      words.add(argument(in, words.size() == form.firstKey() ? KEYS : ARGUMENTS));
+    }
+    return RespClient.request(words.toArray(String[]::new));
+  }
+
+  private static String argument(ByteBuffer in, List<String> likely) {
+    int choice = next(in);
+    if (choice < LITERAL) {
+      return pick(likely, choice);
+    }
+    byte[] literal = new byte[Math.min(in.remaining(), choice - LITERAL)];
+    in.get(literal);
+    return new String(literal, StandardCharsets.ISO_8859_1);
+  }
+
+  private static <T> T pick(List<T> all, int choice) {
+    return all.get(choice % all.size());
+  }
+
+  private static int next(ByteBuffer in) {
+    return in.hasRemaining() ? Byte.toUnsignedInt(in.get()) : 0;
+  }
+
+  private static List<String> words(String text) {
+    return List.of(text.split(" "));
+  }
+}
