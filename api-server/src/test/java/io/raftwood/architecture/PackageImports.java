@@ -128,7 +128,7 @@ final class PackageImports extends ArchCondition<JavaClass> {
               "raft.transaction",
               "storage",
               "net.jpountz."),
-          row("redis", "bytes", "kv", "raft.transaction"),
+          row("redis", "bytes", "kv", "raft", "raft.transaction"),
           row("redis.syntax", "bytes", "kv", "raft", "redis"),
           row("redis.codec", "bytes", "kv", "raft", "redis"),
           row(

@@ -148,6 +148,7 @@ final class ServerImports {
               "raft",
               "raft.entry",
               "raft.failure",
+              "raft.transaction",
               "redis",
               "redis.store",
               "redis.syntax",

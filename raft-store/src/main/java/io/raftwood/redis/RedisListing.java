@@ -16,12 +16,12 @@ public sealed interface RedisListing extends RedisCommand {
   /**
    * One part of all keys: {@code SCAN}.
    *
-   * @param slot with which to begin, 0..1023: the cursor
+   * @param from where to begin: the cursor
    * @param pattern what the keys match
    * @param count how many keys to look at, from 1; then the last one's slot is finished
    * @param type the type to list; empty = all
    */
-  record Scan(int slot, GlobPattern pattern, long count, Optional<Bytes> type)
+  record Scan(ScanPosition from, GlobPattern pattern, long count, Optional<Bytes> type)
       implements RedisListing {}
 
   /** How many keys there are, those that have just expired included: {@code DBSIZE}. */

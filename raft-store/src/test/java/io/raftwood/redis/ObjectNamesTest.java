@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.InMemoryRedis;
+import io.raftwood.raft.Slot;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -17,6 +18,7 @@ class ObjectNamesTest {
 
   private final InMemoryRedis redis = new InMemoryRedis();
   private final Set<String> all = new TreeSet<>();
+  private int longestStep;
 
   private void fill() {
     for (int i = 0; i < NAMES; i++) {
@@ -43,7 +45,9 @@ class ObjectNamesTest {
       List.of(options).forEach(word -> call.add(Bytes.utf8(word)));
       RedisReply.Array step = (RedisReply.Array) redis.call(call);
       cursor = ((RedisReply.Bulk) step.replies().get(0)).value().toUtf8();
-      met.addAll(texts(step.replies().get(1)));
+      List<String> names = texts(step.replies().get(1));
+      longestStep = Math.max(longestStep, names.size());
+      met.addAll(names);
     } while (!cursor.equals("0"));
     return met;
   }
@@ -58,6 +62,24 @@ class ObjectNamesTest {
     assertThat(scan("type", "SET", "match", "n1*")).allMatch(name -> at(name) % 3 == 2);
     assertThat(scan("type", "string", "count", "50")).hasSize(NAMES / 3);
     assertThat(scan("type", "stream")).isEmpty();
+  }
+
+  /** The names of one slot may be more than a reply can hold: clients choose them. */
+  @Test
+  void longNamesComeInShortSteps() {
+    String stem = "x".repeat(65_000);
+    for (int i = 0; all.size() < 600; i++) {
+      boolean crowd = all.size() < 400;
+      if (!crowd || Slot.of(Bytes.utf8(Integer.toString(1_000_000 + i))) == 7) {
+        String name = stem + (1_000_000 + i);
+        all.add(name);
+        redis.call(all.size() % 2 == 0 ? "setnx" : "sadd", name, "v");
+      }
+    }
+    List<String> met = scan("count", "10000");
+    assertThat(met.size()).isEqualTo(all.size());
+    assertThat(new TreeSet<>(met).equals(all)).isTrue();
+    assertThat(longestStep).isLessThanOrEqualTo((8 << 20) / stem.length());
   }
 
   private static int at(String name) {

@@ -1,6 +1,7 @@
 package io.raftwood.server.http;
 
 import io.raftwood.server.http.call.ByteBudget;
+import io.raftwood.server.http.call.Reservation;
 
 /**
  * What an answer has of the memory for answers, until its client has taken it: else a few who ask
@@ -11,16 +12,24 @@ final class AnswerRoom {
   private static final int FREE_BYTES = 16 << 10;
 
   private final ByteBudget budget;
+  private final Reservation work;
   private long held;
   private long missing;
 
   /** Takes from {@code budget}, which is for answers alone. */
   AnswerRoom(ByteBudget budget) {
     this.budget = budget;
+    this.work = new Reservation(budget);
+  }
+
+  /** What the request holds until its answer is there. */
+  Reservation work() {
+    return work;
   }
 
   /** Whether there was room for an answer of {@code bytes}; else it is {@link #isMissing}. */
   boolean take(long bytes) {
+    work.release();
     if (bytes > FREE_BYTES) {
       if (!budget.tryAcquireLarge(bytes)) {
         missing = bytes;
@@ -32,13 +41,18 @@ final class AnswerRoom {
     return true;
   }
 
-  /** Takes room for an answer of {@code bytes} that cannot be given up, even if there is none. */
-  void insist(long bytes) {
+  /**
+   * Takes room for an answer of {@code bytes} that cannot be read again, even if there is none.
+   * False if the heap is in danger: then the connection has to be closed.
+   */
+  boolean insist(long bytes) {
+    work.release();
     missing = 0;
     if (bytes > FREE_BYTES) {
       budget.acquire(bytes);
       held = bytes;
     }
+    return held == 0 || !budget.isOverdrawn();
   }
 
   /** Whether an answer was given up for want of room. */
@@ -57,6 +71,7 @@ final class AnswerRoom {
 
   /** The client has taken the answer, or has gone. */
   void release() {
+    work.close();
     budget.release(held);
     held = 0;
   }

@@ -156,7 +156,8 @@ public final class HttpEndpoint {
     OutcomeTable table = OutcomeTable.load(settings.dialect().strict());
     HttpMetrics metrics = new HttpMetrics(registry);
     List<Route> calls = List.copyOf(routes);
-    ByteBudget answers = new ByteBudget(settings.limits().bytesInFlightMax());
+    ByteBudget account = ByteBudget.ofHeap(Runtime.getRuntime().maxMemory());
+    ByteBudget answers = account.part(settings.limits().bytesInFlightMax());
     BooleanSupplier crowded = () -> !answers.hasRoom(1);
     routes.addAll(new BatchHandler(calls, stores.bundles(), table, metrics, crowded).routes());
     routes.addAll(
@@ -169,7 +170,7 @@ public final class HttpEndpoint {
             new Routes(routes),
             table,
             new Responder(settings.dialect()),
-            new ByteBudget(settings.limits().bytesInFlightMax()),
+            account.part(settings.limits().bytesInFlightMax()),
             answers,
             metrics,
             new AccessControl(access.authentication(), admin::users, credentials),
@@ -387,6 +388,11 @@ public final class HttpEndpoint {
         "raftwood_http_answer_bytes",
         "Long answers that clients have not taken yet, in bytes.",
         edge.answers()::used);
+    ByteBudget account = edge.budget().account();
+    metrics.gauge(
+        "raftwood_client_memory_bytes", "Heap held for requests and replies.", account::used);
+    metrics.gauge(
+        "raftwood_client_memory_max_bytes", "Heap for requests and replies.", account::limit);
   }
 
   /** The endpoints. */

@@ -5,6 +5,7 @@ import io.raftwood.raft.Bundle;
 import io.raftwood.raft.Deadline;
 import io.raftwood.server.http.call.Access;
 import io.raftwood.server.http.call.AnswerStream;
+import io.raftwood.server.http.call.ByteBudget;
 import io.raftwood.server.http.call.Call;
 import io.raftwood.server.http.call.ErrorMapper;
 import io.raftwood.server.http.call.Holder;
@@ -16,6 +17,7 @@ import io.raftwood.server.http.call.RawQuery;
 import io.raftwood.server.http.call.Reply;
 import io.raftwood.server.http.call.RequestHead;
 import io.raftwood.server.http.call.RequestId;
+import io.raftwood.server.http.call.Reservation;
 import io.raftwood.server.http.call.Route;
 import io.raftwood.server.http.settings.HttpTimeouts;
 import io.raftwood.server.http.slow.SlowRequest;
@@ -189,6 +191,10 @@ final class OpenRequest implements Runnable, Call, BodyReader.Sink, ExchangeComp
 
   private void ask() {
     try {
+      // Whatever a body says is copied once at least, into a command.
+      if (body().length() > ByteBudget.SHORT_BYTES) {
+        memory().add(body().length());
+      }
       route.handler().accept(this);
     } catch (RuntimeException e) {
       answer(ErrorMapper.reply(e, id));
@@ -215,6 +221,11 @@ final class OpenRequest implements Runnable, Call, BodyReader.Sink, ExchangeComp
     return name.equals(IdempotencyKey.HEADER)
         ? RequestHead.conduit(exchange).idempotencyKey()
         : Optional.ofNullable(exchange.getRequestHeaders().getFirst(name));
+  }
+
+  @Override
+  public Reservation memory() {
+    return room.work();
   }
 
   @Override
@@ -300,7 +311,7 @@ final class OpenRequest implements Runnable, Call, BodyReader.Sink, ExchangeComp
       return;
     }
     if (!hasRoom(reply)) {
-      // It is read again when other clients have taken theirs.
+      // Unless its connection is closed, it is read again when other clients have taken theirs.
       return;
     }
     if (held != null) {
@@ -328,8 +339,11 @@ final class OpenRequest implements Runnable, Call, BodyReader.Sink, ExchangeComp
     if (phase == Phase.ASKING && route.family().readsOnly()) {
       return room.take(bytes);
     }
-    room.insist(bytes);
-    return true;
+    boolean kept = room.insist(bytes);
+    if (!kept) {
+      abort();
+    }
+    return kept;
   }
 
   /**

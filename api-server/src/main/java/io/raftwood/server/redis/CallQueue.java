@@ -9,6 +9,7 @@ import io.raftwood.raft.failure.DiskFullException;
 import io.raftwood.raft.failure.OverloadedException;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisErrors;
+import io.raftwood.redis.RedisListing;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisSyntaxException;
 import io.raftwood.redis.RedisTransaction;
@@ -38,6 +39,9 @@ final class CallQueue {
 
   /** Nothing more is read from the client while so much waits. */
   private static final int FULL_BYTES = 256 << 10;
+
+  /** What a call takes beside its request, about: a few bytes on the wire make one. */
+  private static final int CALL_OVERHEAD = 200;
 
   /** More would gain little, and are looked at in vain when the next key is of another group. */
   private static final int GETS_AT_ONCE = 16;
@@ -75,7 +79,7 @@ final class CallQueue {
   /** Takes a request. */
   void add(Request request, long nanos) {
     waiting.add(Call.of(request, edge.commands(), nanos));
-    waitingBytes += request.bytes();
+    waitingBytes += request.bytes() + CALL_OVERHEAD;
   }
 
   /** Takes note that nothing further can be understood: {@code error} is the last reply. */
@@ -90,6 +94,7 @@ final class CallQueue {
             });
     Request nothing = new Request(List.of(), Optional.empty(), 0, 0);
     waiting.add(new Call("", nothing, nanos, Optional.empty(), Optional.of(end), Optional.empty()));
+    waitingBytes += CALL_OVERHEAD;
   }
 
   /** Whether enough waits. */
@@ -142,6 +147,8 @@ final class CallQueue {
       runOwn(call);
     } else {
       Refusals.requireData(session.user(), call);
+      UntakenReplies.requireRoomFor(call, edge.shared().answers());
+      session.memory().reserveCopy(call.request().bytes());
       runData(call);
     }
   }
@@ -159,7 +166,7 @@ final class CallQueue {
 
   private Call take() {
     Call call = waiting.remove();
-    waitingBytes -= call.request().bytes();
+    waitingBytes -= call.request().bytes() + CALL_OVERHEAD;
     return call;
   }
 
@@ -247,14 +254,19 @@ final class CallQueue {
 
   /** What the user may not do is refused when its turn comes. */
   private boolean joins(Call next, Call first) {
-    return next.joins(first) && Refusals.isAllowed(session.user(), next);
+    return next.joins(first)
+        && Refusals.isAllowed(session.user(), next)
+        && UntakenReplies.hasRoomFor(next, edge.shared().answers());
   }
 
   /** Listings take long, so they have threads of their own, and there are so many at a time. */
   private CompletableFuture<Replicated<RedisReply>> list(Call call) {
     LongReads threads = edge.shared().longReads();
     RequestOptions options = options(threads.executor(), Optional.empty());
-    return threads.start(options.deadline(), () -> execute(call, options));
+    RedisListing listing = (RedisListing) call.data().orElseThrow();
+    return threads.start(
+        options.deadline(),
+        () -> edge.store().list(listing, options, session.memory().work()::add));
   }
 
   private void ask(Call call) {
@@ -306,23 +318,24 @@ final class CallQueue {
     if (!calls.get(0).writes()) {
       readsHere = all.isDone();
     }
-    await(all, () -> answerFrom(0, calls, answers));
+    await(all, () -> answerAll(calls, answers));
   }
 
   /**
    * Answers in order. What failed only because of its neighbours is asked again, alone. So is every
-   * read behind it: its answer is older by now.
+   * read behind it: its answer is older by now, and is not kept.
    *
-   * @param from the first call; if that is not 0, the one before was asked again
+   * @param answers of the first calls
    */
-  private void answerFrom(
-      int from, List<Call> calls, List<CompletableFuture<Replicated<RedisReply>>> answers) {
-    for (int i = from; i < calls.size(); i++) {
+  private void answerAll(
+      List<Call> calls, List<CompletableFuture<Replicated<RedisReply>>> answers) {
+    for (int i = 0; i < calls.size(); i++) {
       Call call = calls.get(i);
-      boolean isOld = from > 0 && !call.writes();
-      if (isOld || isOfNeighbours(call, answers.get(i))) {
-        int next = i + 1;
-        rest = Optional.of(() -> askAgain(call, () -> answerFrom(next, calls, answers)));
+      if (i >= answers.size() || isOfNeighbours(call, answers.get(i))) {
+        List<Call> behind = List.copyOf(calls.subList(i + 1, calls.size()));
+        List<CompletableFuture<Replicated<RedisReply>>> kept =
+            call.writes() ? List.copyOf(answers.subList(i + 1, calls.size())) : List.of();
+        rest = Optional.of(() -> askAgain(call, () -> answerAll(behind, kept)));
         return;
       }
       answer(call, answers.get(i));
@@ -413,6 +426,7 @@ final class CallQueue {
   }
 
   private void answer(Call call, RedisReply reply) {
+    session.memory().work().release();
     RedisReply said =
         call.writes() ? reply : UntakenReplies.admitted(reply, edge.shared().answers());
     out.reply(said);
@@ -421,6 +435,7 @@ final class CallQueue {
 
   private void answered(Call call, String outcome) {
     session.memory().release(call.request().granted());
+    session.memory().work().release();
     session.transaction().settle();
     edge.answered(session, call, outcome);
   }

@@ -13,6 +13,9 @@ import java.util.stream.Collectors;
 final class ClientCommands {
   private static final Reply OK = out -> out.reply(RedisReply.OK);
 
+  /** Each of thousands of connections keeps three such texts. */
+  private static final int NAME_BYTES_MAX = 1024;
+
   private final Supplier<Collection<Session>> sessions;
 
   private ClientCommands(Supplier<Collection<Session>> sessions) {
@@ -66,6 +69,9 @@ final class ClientCommands {
   }
 
   private static String checked(Bytes text, String what) {
+    if (text.length() > NAME_BYTES_MAX) {
+      throw OwnCommand.refused(what + " cannot be longer than " + NAME_BYTES_MAX + " bytes.");
+    }
     for (int i = 0; i < text.length(); i++) {
       if (text.at(i) <= ' ' || text.at(i) > '~') {
         throw OwnCommand.refused(what + " cannot contain spaces, newlines or special characters.");

@@ -4,6 +4,7 @@ import io.raftwood.redis.RedisReply;
 import io.raftwood.server.http.SharedEdge;
 import io.raftwood.server.http.access.ConnectionUser;
 import io.raftwood.server.http.call.ByteBudget;
+import io.raftwood.server.http.call.Reservation;
 import io.raftwood.server.redis.resp.RequestMemory;
 import java.util.Optional;
 
@@ -15,6 +16,7 @@ final class ConnectionMemory implements RequestMemory {
   private final ByteBudget budget;
   private final long requestBytesMax;
   private final ConnectionUser user;
+  private final Reservation work;
   private long held;
   private boolean closed;
 
@@ -28,6 +30,19 @@ final class ConnectionMemory implements RequestMemory {
     this.budget = budget;
     this.requestBytesMax = requestBytesMax;
     this.user = user;
+    this.work = new Reservation(budget);
+  }
+
+  /** What the command that is being carried out holds; given back with its reply. */
+  Reservation work() {
+    return work;
+  }
+
+  /** Reserves the copy that the log or a query makes of a request of so many bytes. */
+  void reserveCopy(long bytes) {
+    if (bytes > ByteBudget.SHORT_BYTES) {
+      work.add(bytes);
+    }
   }
 
   @Override
@@ -65,6 +80,7 @@ final class ConnectionMemory implements RequestMemory {
   /** Gives back everything. */
   void close() {
     release(held);
+    work.close();
     closed = true;
   }
 }

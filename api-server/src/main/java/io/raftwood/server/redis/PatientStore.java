@@ -6,6 +6,7 @@ import io.raftwood.raft.RequestOptions;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisErrors;
 import io.raftwood.redis.RedisLimits;
+import io.raftwood.redis.RedisListing;
 import io.raftwood.redis.RedisRead;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisTransaction;
@@ -13,6 +14,7 @@ import io.raftwood.redis.store.RedisStore;
 import io.raftwood.server.http.call.LongReads;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongConsumer;
 
 /**
  * A store that reads much where nobody waits for the thread. Each connection has one such read at
@@ -32,6 +34,12 @@ record PatientStore(RedisStore store, LongReads threads) implements RedisStore {
             .execute(new RedisRead.IfShort((RedisRead.OfObjects) command), options)
             .thenCompose(answer -> answerOf(command, answer, options))
         : store.execute(command, options);
+  }
+
+  @Override
+  public CompletableFuture<Replicated<RedisReply>> list(
+      RedisListing listing, RequestOptions options, LongConsumer memory) {
+    return store.list(listing, options, memory);
   }
 
   @Override

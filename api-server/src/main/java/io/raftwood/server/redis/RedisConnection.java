@@ -22,6 +22,8 @@ import org.xnio.conduits.ConduitStreamSourceChannel;
 final class RedisConnection {
   private static final int INPUT_BYTES = 64 << 10;
 
+  private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
+
   private static final long LOOK_MILLIS = 250;
 
   private static final ThreadLocal<ByteBuffer> INPUT =
@@ -31,11 +33,13 @@ final class RedisConnection {
   private final RedisEdge edge;
   private final NodeView view;
   private final Session session;
-  private final ConnectionMemory memory;
   private final RequestReader requests;
   private final ReplyWriter replies = new ReplyWriter();
   private final CallQueue calls;
   private long lastMoveNanos = System.nanoTime();
+
+  /** What was read when enough calls were waiting: as calls it would take a hundred times more. */
+  private ByteBuffer unparsed = NOTHING;
 
   /** Whether the client sends no more. */
   private boolean inputEnded;
@@ -61,8 +65,7 @@ final class RedisConnection {
     this.edge = edge;
     this.view = view;
     this.session = session;
-    this.memory = session.memory();
-    this.requests = new RequestReader(memory);
+    this.requests = new RequestReader(session.memory());
     this.calls = new CallQueue(edge, session, replies, this::proceed);
   }
 
@@ -90,23 +93,22 @@ final class RedisConnection {
 
   /** Gives back what the connection held; once it is closed. */
   void closed() {
-    memory.close();
+    session.memory().close();
     calls.untaken().close();
   }
 
   /** Reads until the socket seems empty, as it does when this connection has had its turn. */
   private void read() {
     ConduitStreamSourceChannel source = connection.getSourceChannel();
-    ByteBuffer input = INPUT.get();
     try {
       do {
-        int count = source.read(input.clear().limit(inputBytes()));
-        if (count == 0) {
+        if (unparsed.hasRemaining()) {
+          take(unparsed);
+          unparsed = unparsed.hasRemaining() ? unparsed : NOTHING;
+        } else if (!receive(source)) {
           source.resumeReads();
           return;
         }
-        inputEnded = count < 0;
-        take(input.flip());
         proceed();
         full = calls.isFull();
       } while (!full && !inputEnded);
@@ -116,6 +118,21 @@ final class RedisConnection {
     }
   }
 
+  /** Reads once; false if nothing has arrived. */
+  private boolean receive(ConduitStreamSourceChannel source) throws IOException {
+    ByteBuffer input = INPUT.get();
+    int count = source.read(input.clear().limit(inputBytes()));
+    if (count == 0) {
+      return false;
+    }
+    inputEnded = count < 0;
+    take(input.flip());
+    if (input.hasRemaining()) {
+      unparsed = ByteBuffer.allocate(input.remaining()).put(input).flip();
+    }
+    return true;
+  }
+
   /** Of a long word every byte takes one, however many connections there are. */
   private int inputBytes() {
     return requests.granted() > 0 ? INPUT_BYTES : Math.min(INPUT_BYTES, edge.share().inputBytes());
@@ -123,6 +140,7 @@ final class RedisConnection {
 
   private void take(ByteBuffer input) {
     if (broken || session.isEnded()) {
+      input.position(input.limit());
       return;
     }
     lastMoveNanos = System.nanoTime();
@@ -130,7 +148,7 @@ final class RedisConnection {
       Optional<Request> next = requests.next(input);
       while (next.isPresent()) {
         calls.add(next.get(), lastMoveNanos);
-        next = requests.next(input);
+        next = calls.isFull() ? Optional.empty() : requests.next(input);
       }
     } catch (ProtocolException e) {
       broken = true;
@@ -181,6 +199,9 @@ final class RedisConnection {
       sink.suspendWrites();
     }
     calls.untaken().count();
+    if (calls.untaken().isTooMuch(edge.share().replyBytes())) {
+      throw new IOException("the client leaves replies while the memory for them is overdrawn");
+    }
     return taken;
   }
 

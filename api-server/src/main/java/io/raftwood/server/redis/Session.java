@@ -51,6 +51,16 @@ final class Session {
     this.executor = executor;
   }
 
+  /** One like this, on which commands can be tried without effect. */
+  Session scratch() {
+    Session copy = new Session(id, client, node, user, memory, executor);
+    copy.call(name);
+    copy.library(library, libraryVersion);
+    copy.speak(protocol);
+    copy.noteUser();
+    return copy;
+  }
+
   long id() {
     return id;
   }

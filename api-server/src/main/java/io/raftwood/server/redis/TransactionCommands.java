@@ -2,6 +2,7 @@ package io.raftwood.server.redis;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.user.Role;
+import io.raftwood.raft.transaction.Transaction;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisSyntaxException;
@@ -19,6 +20,9 @@ import java.util.concurrent.CompletableFuture;
 /** {@code MULTI EXEC DISCARD WATCH UNWATCH}. */
 final class TransactionCommands {
   private static final Reply OK = out -> out.reply(RedisReply.OK);
+
+  /** Most bytes of the replies to commands about the connection or the node. */
+  private static final int OWN_REPLIES_BYTES_MAX = 33 << 20;
 
   private final TransactionCaller caller;
 
@@ -102,7 +106,7 @@ final class TransactionCommands {
     if (ended.changed()) {
       return CompletableFuture.completedFuture(ReplyWriter::noArray);
     }
-    UntakenReplies.requireRoom(echoed(ended.calls()), caller.shared().answers());
+    reserve(session, ended.calls());
     List<Call> ofData = ended.calls().stream().filter(call -> call.data().isPresent()).toList();
     // The user may have lost a role since.
     ofData.forEach(call -> Refusals.requireData(session.user(), call));
@@ -119,12 +123,34 @@ final class TransactionCommands {
                     : out -> out.reply(done));
   }
 
-  /** How much commands about the connection may say again of what they were told. */
-  private static long echoed(List<Call> calls) {
-    return calls.stream()
-        .filter(call -> call.own().isPresent())
-        .mapToLong(call -> call.request().bytes())
-        .sum();
+  /** Finds the memory for a transaction and its replies, or refuses it before anything is done. */
+  private void reserve(Session session, List<Call> calls) {
+    long own = ownReplyBytes(session.scratch(), calls);
+    boolean mixed =
+        calls.stream().anyMatch(Call::writes)
+            && calls.stream().anyMatch(call -> call.data().isPresent() && call.reads());
+    long unrefusable = own + (mixed ? Transaction.LARGE_RESULTS_BYTES_MAX : 0);
+    UntakenReplies.requireRoom(unrefusable, caller.shared().answers());
+    session.memory().reserveCopy(calls.stream().mapToLong(call -> call.request().bytes()).sum());
+    session.memory().reserveCopy(own);
+  }
+
+  /** A few bytes can ask for long replies, and only trying them tells how long. */
+  private static long ownReplyBytes(Session scratch, List<Call> calls) {
+    long bytes = 0;
+    for (Call call : calls) {
+      if (call.own().isPresent()) {
+        ReplyWriter out = new ReplyWriter();
+        out.use(scratch.protocol());
+        answerOwn(scratch, call, out);
+        bytes += out.length();
+      }
+      if (bytes > OWN_REPLIES_BYTES_MAX) {
+        throw OwnCommand.refused(
+            "nothing was done: the replies are too long together; make several transactions of it");
+      }
+    }
+    return bytes;
   }
 
   /**

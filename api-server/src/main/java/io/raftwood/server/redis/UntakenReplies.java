@@ -1,5 +1,6 @@
 package io.raftwood.server.redis;
 
+import io.raftwood.raft.transaction.Transaction;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisSyntaxException;
 import io.raftwood.server.http.call.ByteBudget;
@@ -48,6 +49,18 @@ final class UntakenReplies {
     }
   }
 
+  /** Whether {@code call} may be carried out: a write's reply cannot be given up afterwards. */
+  static boolean hasRoomFor(Call call, ByteBudget answers) {
+    return !call.writes() || !call.reads() || answers.hasRoom(Transaction.RESULTS_BYTES_MAX);
+  }
+
+  /** Refuses {@code call} unless it {@link #hasRoomFor has room}. */
+  static void requireRoomFor(Call call, ByteBudget answers) {
+    if (!hasRoomFor(call, answers)) {
+      throw new RedisSyntaxException(NO_ROOM);
+    }
+  }
+
   private static boolean hasRoom(long bytes, ByteBudget answers) {
     return bytes <= FREE_BYTES || answers.hasRoom(bytes);
   }
@@ -82,6 +95,11 @@ final class UntakenReplies {
       answers.release(counted - bytes);
     }
     counted = bytes;
+  }
+
+  /** Whether the heap is in danger, and this client leaves more than its {@code share}. */
+  boolean isTooMuch(int share) {
+    return counted > Math.min(ALWAYS_BYTES, share) && answers.isOverdrawn();
   }
 
   /** The client takes no more. */

@@ -7,12 +7,14 @@ import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.Slot;
 import io.raftwood.redis.RedisCommand;
+import io.raftwood.redis.RedisListing;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.machine.RedisMachine;
 import io.raftwood.redis.store.RedisStore;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongConsumer;
 
 /**
  * Reads strings straight from the replicas that lead on this node. A pipeline of {@code GET} then
@@ -29,6 +31,12 @@ public record LeaderRedisStore(RedisStore routed, ClusterDirectory cluster, Repl
   public CompletableFuture<Replicated<RedisReply>> execute(
       RedisCommand command, RequestOptions options) {
     return routed.execute(command, options);
+  }
+
+  @Override
+  public CompletableFuture<Replicated<RedisReply>> list(
+      RedisListing listing, RequestOptions options, LongConsumer memory) {
+    return routed.list(listing, options, memory);
   }
 
   @Override

@@ -71,6 +71,33 @@ class RedisPortTest {
   }
 
   @Test
+  void whoLeavesRepliesWhileTheMemoryIsOverdrawnIsDisconnected() throws IOException {
+    try (TestRedis server = new TestRedis(TestServer.settings());
+        RespClient lazy = server.connect();
+        RespClient other = server.connect()) {
+      int held = 30_000_000;
+      assertThat(lazy.ask("SET", "k", "v".repeat(held))).isEqualTo("+OK\r\n");
+      ByteBudget account = server.http.shared().budget().account();
+      account.acquire(2 * account.limit());
+      assertThat(other.ask("SET", "long", "v".repeat(100_000))).startsWith("-TRYAGAIN ");
+      assertThat(other.ask("SET", "short", "v")).isEqualTo("+OK\r\n");
+      assertThat(lazy.send("GET k\r\n").endInput().rest().length()).isLessThan(held);
+    }
+  }
+
+  @Test
+  void namesOfConnectionsAreShort() throws IOException {
+    try (TestRedis server = new TestRedis(TestServer.settings());
+        RespClient client = server.connect()) {
+      String name = "n".repeat(1025);
+      assertThat(client.ask("CLIENT", "SETNAME", name.substring(1))).isEqualTo("+OK\r\n");
+      assertThat(client.ask("CLIENT", "SETNAME", name)).contains("longer than 1024 bytes");
+      assertThat(client.ask("CLIENT", "SETINFO", "lib-ver", name)).contains("longer than 1024");
+      assertThat(client.ask("HELLO", "2", "SETNAME", name)).contains("longer than 1024 bytes");
+    }
+  }
+
+  @Test
   void manyConnectionsHaveNoMoreWaitingThanAFew() {
     assertThat(new ConnectionShare(0).callBytes()).isEqualTo(16 << 20);
     assertThat(new ConnectionShare(1024).callBytes()).isEqualTo(16 << 10);

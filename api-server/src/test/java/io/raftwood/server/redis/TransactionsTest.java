@@ -187,6 +187,32 @@ class TransactionsTest {
     assertThat(last(client, "MULTI", "INCR n", "PING", "EXEC")).isEqualTo("*2\r\n:1\r\n+PONG\r\n");
   }
 
+  @Test
+  void repliesAboutTheNodeCountInTheLimitOfReplies() throws IOException {
+    int fitting = (33 << 20) / client.ask("COMMAND").length();
+    String begin = "MULTI\r\nINCR n\r\nCLIENT SETNAME other\r\n";
+    client.send(begin + "COMMAND\r\n".repeat(fitting + 1) + "EXEC\r\n");
+    client.bytes(OK.length() + (fitting + 3) * QUEUED.length());
+    assertThat(client.bytes(21)).isEqualTo("-ERR nothing was done");
+    client.reply();
+    assertThat(last(client, "CLIENT GETNAME")).isEqualTo("$-1\r\n");
+    assertThat(last(client, "MULTI", "INCR n", "CLIENT SETNAME a", "CLIENT GETNAME", "EXEC"))
+        .isEqualTo("*3\r\n:1\r\n+OK\r\n$1\r\na\r\n");
+    assertThat(server.http.shared().budget().account().used()).isZero();
+  }
+
+  /** Afterwards its reply could not be refused. */
+  @Test
+  void aWriteThatAnswersWithValuesNeedsRoomBeforeItIsDone() throws IOException {
+    assertThat(client.ask("SET", "k", "v")).isEqualTo(OK);
+    ByteBudget answers = server.http.shared().answers();
+    answers.acquire(answers.limit());
+    assertThat(last(client, "SET other 1", "GETDEL k")).startsWith("-TRYAGAIN ");
+    assertThat(last(client, "MULTI", "GET k", "DEL k", "EXEC")).startsWith("-TRYAGAIN ");
+    answers.release(answers.limit());
+    assertThat(last(client, "GETDEL k")).isEqualTo("$1\r\nv\r\n");
+  }
+
   /** Others need the memory. */
   @Test
   void whoLeavesALongTransactionOpenIsDisconnected() throws IOException {

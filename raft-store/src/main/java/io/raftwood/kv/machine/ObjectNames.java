@@ -1,6 +1,7 @@
 package io.raftwood.kv.machine;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.ObjectType;
 import io.raftwood.kv.SlotRange;
 import io.raftwood.raft.machine.QueryContext;
@@ -33,7 +34,7 @@ public final class ObjectNames {
    *
    * @param after goes on behind this name; empty = from the beginning
    * @param type the type that is wanted; empty = all
-   * @param limit how many objects to look at
+   * @param limit how many objects to look at; fewer if their names are long
    */
   public static Page page(
       QueryContext context, SlotRange slots, Bytes after, Optional<ObjectType> type, int limit) {
@@ -46,11 +47,13 @@ public final class ObjectNames {
       return new Page(names, Optional.empty());
     }
     try (StorageCursor heads = context.view().scan(left)) {
+      long bytes = 0;
       for (int looked = 0; heads.next(); looked++) {
-        if (looked == limit) {
+        if (looked == limit || bytes >= KvLimits.RANGE_BYTES_MAX) {
           return new Page(names, Optional.of(last));
         }
         last = ObjectKeys.name(heads.key());
+        bytes += last.length();
         ObjectRow row = ObjectRow.decode(heads.value());
         if (row.liveAt(context.clockMillis()) && type.orElse(row.type()) == row.type()) {
           names.add(last);

@@ -18,19 +18,21 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.LongConsumer;
 
 /** Answers what is asked of the keys of all groups, which are known. Nothing blocks. */
-record KeyListing(GroupClient client, KvGroups groups, RequestOptions options) {
+record KeyListing(
+    GroupClient client, KvGroups groups, RequestOptions options, LongConsumer memory) {
   /** Of so many keys one is chosen. */
   private static final int CHOICE = 100;
 
   /** Fails as {@link KvGroups#query}. */
   CompletableFuture<Replicated<RedisReply>> answer(RedisListing listing) {
     if (listing instanceof RedisListing.Keys keys) {
-      return KeySearch.search(client, groups, keys.pattern(), options);
+      return KeySearch.search(client, groups, keys.pattern(), options, memory);
     }
     if (listing instanceof RedisListing.Scan scan) {
-      return SlotScan.scan(client, groups, scan, options);
+      return SlotScan.scan(client, groups, scan, options, memory);
     }
     return listing instanceof RedisListing.Size ? size() : anyKey();
   }

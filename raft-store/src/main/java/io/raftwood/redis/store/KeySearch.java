@@ -17,18 +17,22 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongConsumer;
 
 /** All names that match a pattern: keys in the order of names, then objects. For one command. */
 final class KeySearch {
   private final KvGroups groups;
   private final GlobPattern pattern;
   private final RequestOptions options;
+  private final LongConsumer memory;
   private final List<RedisReply> matching = new ArrayList<>();
   private NameRange rest;
   private long bytes;
   private boolean stale;
 
-  private KeySearch(KvGroups groups, GlobPattern pattern, RequestOptions options) {
+  private KeySearch(
+      KvGroups groups, GlobPattern pattern, RequestOptions options, LongConsumer memory) {
+    this.memory = memory;
     this.groups = groups;
     this.pattern = pattern;
     this.options = options;
@@ -37,8 +41,12 @@ final class KeySearch {
 
   /** Fails as {@link KvGroups#query}. */
   static CompletableFuture<Replicated<RedisReply>> search(
-      GroupClient client, KvGroups groups, GlobPattern pattern, RequestOptions options) {
-    KeySearch search = new KeySearch(groups, pattern, options);
+      GroupClient client,
+      KvGroups groups,
+      GlobPattern pattern,
+      RequestOptions options,
+      LongConsumer memory) {
+    KeySearch search = new KeySearch(groups, pattern, options, memory);
     ObjectWalk objects = new ObjectWalk(client, groups, options, SlotRange.ALL, Optional.empty());
     return StepLoop.run(search::step)
         .thenCompose(done -> StepLoop.run(() -> search.objects(objects)))
@@ -64,6 +72,7 @@ final class KeySearch {
 
   private void take(Bytes name) {
     if (pattern.matches(name)) {
+      memory.accept(name.length() + RedisLimits.REPLY_OVERHEAD);
       matching.add(new RedisReply.Bulk(name));
       bytes += name.length() + RedisLimits.REPLY_OVERHEAD;
     }

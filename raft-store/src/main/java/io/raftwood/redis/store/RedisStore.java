@@ -10,6 +10,7 @@ import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisWrite;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongConsumer;
 
 /**
  * The store as Redis' clients see it, on any node. Thread-safe; no method blocks.
@@ -28,6 +29,16 @@ public interface RedisStore {
    * read of many keys.
    */
   CompletableFuture<Replicated<RedisReply>> execute(RedisCommand command, RequestOptions options);
+
+  /**
+   * As {@link #execute} for a listing, which may collect many names.
+   *
+   * @param memory is told their bytes as they come; what it throws fails the listing
+   */
+  default CompletableFuture<Replicated<RedisReply>> list(
+      RedisListing listing, RequestOptions options, LongConsumer memory) {
+    return execute(listing, options);
+  }
 
   /**
    * What {@code GET} answers for the first of {@code keys}, as far as this node can say on the spot

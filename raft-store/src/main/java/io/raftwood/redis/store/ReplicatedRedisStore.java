@@ -23,6 +23,7 @@ import io.raftwood.redis.codec.RedisWriteCodec;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 
 /** The store of Redis' clients over replicated groups: encodes, sends by slot, decodes. */
@@ -52,15 +53,14 @@ public final class ReplicatedRedisStore implements RedisStore {
   @Override
   public CompletableFuture<Replicated<RedisReply>> execute(
       RedisCommand command, RequestOptions options) {
+    if (command instanceof RedisListing listing) {
+      return list(listing, options, bytes -> {});
+    }
     List<Bytes> keys = RedisTransaction.keys(command);
     // One key has a slot, whatever the groups are.
     List<KvGroups.Group> all = keys.size() == 1 ? List.of() : groups.groups();
     if (all.isEmpty() && keys.size() != 1) {
-      return CompletableFuture.failedFuture(
-          new GroupUnavailableException("this node does not know the cluster map yet"));
-    }
-    if (command instanceof RedisListing listing) {
-      return list(listing, options.alone());
+      return withoutMap();
     }
     if (all.size() > 1 && !areTogether(all, keys)) {
       return answered(apart(all.size()));
@@ -91,12 +91,21 @@ public final class ReplicatedRedisStore implements RedisStore {
                         : CompletableFuture.completedFuture(done));
   }
 
-  private CompletableFuture<Replicated<RedisReply>> list(
-      RedisListing listing, RequestOptions options) {
-    if (!(listing instanceof RedisListing.Clear)) {
-      return new KeyListing(client, groups, options).answer(listing);
+  @Override
+  public CompletableFuture<Replicated<RedisReply>> list(
+      RedisListing listing, RequestOptions options, LongConsumer memory) {
+    if (groups.groups().isEmpty()) {
+      return withoutMap();
     }
-    return mayClear ? KeyRemoval.run(client, groups, options) : answered(NOT_CLEARED);
+    if (!(listing instanceof RedisListing.Clear)) {
+      return new KeyListing(client, groups, options.alone(), memory).answer(listing);
+    }
+    return mayClear ? KeyRemoval.run(client, groups, options.alone()) : answered(NOT_CLEARED);
+  }
+
+  private static CompletableFuture<Replicated<RedisReply>> withoutMap() {
+    return CompletableFuture.failedFuture(
+        new GroupUnavailableException("this node does not know the cluster map yet"));
   }
 
   private static CompletableFuture<Replicated<RedisReply>> answered(RedisReply reply) {

@@ -15,14 +15,15 @@ import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.Slot;
 import io.raftwood.redis.RedisListing;
 import io.raftwood.redis.RedisReply;
-import java.util.ArrayList;
+import io.raftwood.redis.ScanPosition;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongConsumer;
 
 /**
- * One step of {@code SCAN}: whole slots, so that their number is all that a client has to keep.
- * First the keys, then the objects of the same slots. For one command.
+ * One step of {@code SCAN}: whole slots, unless one has too many names for a reply. First the keys,
+ * then the objects of the same slots. For one command.
  */
 final class SlotScan {
   private static final String STRING = "string";
@@ -36,28 +37,31 @@ final class SlotScan {
   private final KvGroups groups;
   private final RedisListing.Scan scan;
   private final RequestOptions options;
-  private final List<Bytes> matching = new ArrayList<>();
-
-  /** The slot with which the next step begins; behind the last one if nothing follows. */
-  private int end = Slot.COUNT;
-
+  private final ScannedNames matching;
   private Optional<ScanCursor> rest;
   private boolean stale;
   private int looked;
+  private long lookedBytes;
   private int slot;
 
-  private SlotScan(KvGroups groups, RedisListing.Scan scan, RequestOptions options) {
+  private SlotScan(
+      KvGroups groups, RedisListing.Scan scan, RequestOptions options, LongConsumer memory) {
+    this.matching = new ScannedNames(scan.from(), memory);
     this.groups = groups;
     this.scan = scan;
     this.options = options;
-    this.slot = scan.slot();
+    this.slot = scan.from().slot();
     this.rest = Optional.of(ScanCursor.atSlot(slot));
   }
 
   /** Fails as {@link KvGroups#query}. */
   static CompletableFuture<Replicated<RedisReply>> scan(
-      GroupClient client, KvGroups groups, RedisListing.Scan scan, RequestOptions options) {
-    SlotScan step = new SlotScan(groups, scan, options);
+      GroupClient client,
+      KvGroups groups,
+      RedisListing.Scan scan,
+      RequestOptions options,
+      LongConsumer memory) {
+    SlotScan step = new SlotScan(groups, scan, options, memory);
     Optional<String> type = scan.type().map(Bytes::toUtf8);
     Optional<ObjectType> objects = type.flatMap(ObjectType::of);
     CompletableFuture<Void> keys =
@@ -69,19 +73,7 @@ final class SlotScan {
                 type.isEmpty() || objects.isPresent()
                     ? step.objects(client, objects)
                     : CompletableFuture.completedFuture(null))
-        .thenApply(done -> new Replicated<>(step.reply(), -1, step.stale));
-  }
-
-  private RedisReply reply() {
-    List<RedisReply> names = new ArrayList<>(matching.size());
-    // Keys of slots that the objects did not reach come with the next step.
-    matching.stream()
-        .filter(name -> Slot.of(name) < end)
-        .forEach(name -> names.add(new RedisReply.Bulk(name)));
-    return new RedisReply.Array(
-        List.of(
-            new RedisReply.Bulk(Bytes.utf8(Integer.toString(end % Slot.COUNT))),
-            new RedisReply.Array(names)));
+        .thenApply(done -> new Replicated<>(step.matching.reply(), -1, step.stale));
   }
 
   private long wanted() {
@@ -116,23 +108,28 @@ final class SlotScan {
   /** Takes the next name by slot; false if the next step begins there. */
   private boolean take(Bytes name) {
     int next = Slot.of(name);
-    if (next != slot && looked >= wanted()) {
-      end = next;
+    if (next != slot && (looked >= wanted() || lookedBytes >= KvLimits.RANGE_BYTES_MAX)) {
+      matching.endAt(ScanPosition.at(next));
+    }
+    if (next >= matching.end().slotBehind()) {
       return false;
     }
     slot = next;
     looked++;
+    lookedBytes += name.length();
     if (scan.pattern().matches(name)) {
-      matching.add(name);
+      matching.add(name, next);
     }
     return true;
   }
 
   private CompletableFuture<Void> objects(GroupClient client, Optional<ObjectType> type) {
-    slot = scan.slot();
+    slot = scan.from().slot();
     looked = 0;
+    lookedBytes = 0;
     ObjectWalk walk =
-        new ObjectWalk(client, groups, options, new SlotRange(scan.slot(), end), type);
+        new ObjectWalk(
+            client, groups, options, new SlotRange(slot, matching.end().slotBehind()), type);
     return StepLoop.run(() -> walk.next().thenApply(names -> takeAll(names) && walk.hasNext()))
         .thenRun(() -> stale |= walk.isStale());
   }

@@ -5,7 +5,6 @@ import static io.raftwood.redis.syntax.FormReader.read;
 import static io.raftwood.redis.syntax.FormReader.write;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.raft.Slot;
 import io.raftwood.redis.Expiry.Rule;
 import io.raftwood.redis.GlobPattern;
 import io.raftwood.redis.RedisCommand;
@@ -16,6 +15,7 @@ import io.raftwood.redis.RedisRead.Trait;
 import io.raftwood.redis.RedisSyntaxException;
 import io.raftwood.redis.RedisWrite;
 import io.raftwood.redis.RedisWrite.ExpireWhen;
+import io.raftwood.redis.ScanPosition;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -108,7 +108,9 @@ final class KeyForms {
   }
 
   private static RedisCommand scan(Words words) {
-    int slot = slot(words.any());
+    ScanPosition from =
+        ScanPosition.ofCursor(RedisNumbers.whole(words.any()).orElse(-1))
+            .orElseThrow(() -> RedisSyntaxException.of("invalid cursor"));
     GlobPattern pattern = GlobPattern.ALL;
     long count = 10;
     Optional<Bytes> type = Optional.empty();
@@ -123,7 +125,7 @@ final class KeyForms {
     if (count < 1) {
       throw words.syntaxError();
     }
-    return new RedisListing.Scan(slot, pattern, count, type);
+    return new RedisListing.Scan(from, pattern, count, type);
   }
 
   /** Whether to wait is Redis' question; here the keys are gone when the answer comes. */
@@ -132,13 +134,5 @@ final class KeyForms {
       throw words.syntaxError();
     }
     return new RedisListing.Clear();
-  }
-
-  private static int slot(Bytes cursor) {
-    long slot = RedisNumbers.whole(cursor).orElse(-1);
-    if (slot < 0 || slot >= Slot.COUNT) {
-      throw RedisSyntaxException.of("invalid cursor");
-    }
-    return (int) slot;
   }
 }

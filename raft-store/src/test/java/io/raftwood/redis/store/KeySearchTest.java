@@ -28,7 +28,8 @@ class KeySearchTest {
   void aSearchEndsBeforeItsReplyFillsTheMemory() {
     EndlessKeys keys = new EndlessKeys();
     assertThat(
-            KeySearch.search(new InMemoryRedis(), keys, GlobPattern.ALL, TestOptions.INLINE)
+            KeySearch.search(
+                    new InMemoryRedis(), keys, GlobPattern.ALL, TestOptions.INLINE, bytes -> {})
                 .join()
                 .value())
         .isEqualTo(RedisReply.Error.of("too many keys match for one reply: use SCAN"));

@@ -21,6 +21,7 @@ import io.raftwood.redis.RedisWrite;
 import io.raftwood.redis.RedisWrite.ExpireWhen;
 import io.raftwood.redis.RedisWrite.SetAnswer;
 import io.raftwood.redis.RedisWrite.When;
+import io.raftwood.redis.ScanPosition;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -100,10 +101,12 @@ class RedisSyntaxTest {
 
   @Test
   void scansBeginAtASlot() {
-    means("scan 0", new RedisListing.Scan(0, GlobPattern.ALL, 10, Optional.empty()));
+    means(
+        "scan 0", new RedisListing.Scan(ScanPosition.at(0), GlobPattern.ALL, 10, Optional.empty()));
     means(
         "scan 1023 match k count 5 type String",
-        new RedisListing.Scan(1023, new GlobPattern(KEY), 5, Optional.of(Bytes.utf8("string"))));
+        new RedisListing.Scan(
+            ScanPosition.at(1023), new GlobPattern(KEY), 5, Optional.of(Bytes.utf8("string"))));
     refuses("scan 1024", "invalid cursor");
     refuses("scan x", "invalid cursor");
     refuses("scan 0 count 0", "syntax error");

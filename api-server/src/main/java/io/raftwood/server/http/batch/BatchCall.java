@@ -8,6 +8,7 @@ import io.raftwood.server.http.call.Call;
 import io.raftwood.server.http.call.ErrorMapper;
 import io.raftwood.server.http.call.RawQuery;
 import io.raftwood.server.http.call.Reply;
+import io.raftwood.server.http.call.Reservation;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -71,6 +72,11 @@ final class BatchCall implements Call {
       default:
         return Optional.empty();
     }
+  }
+
+  @Override
+  public Reservation memory() {
+    return batch.memory();
   }
 
   @Override

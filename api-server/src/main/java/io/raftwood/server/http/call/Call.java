@@ -20,6 +20,9 @@ public interface Call {
   /** The first value of a header, one character for each byte. */
   Optional<String> header(String name);
 
+  /** For what is kept beside the body and one copy of it; given back with the answer. */
+  Reservation memory();
+
   /** Until when the answer must be known. */
   Deadline deadline();
 

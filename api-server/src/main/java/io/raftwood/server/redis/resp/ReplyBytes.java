@@ -5,7 +5,9 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.GatheringByteChannel;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
+import java.util.List;
 
 /** Bytes on their way to a client. Long values are not copied. For one thread. */
 final class ReplyBytes {
@@ -13,6 +15,10 @@ final class ReplyBytes {
   private static final int CHUNK_MAX = 16 << 10;
   private static final int COPIED_MAX = 4096;
   private static final int CHUNKS_AT_ONCE = 64;
+
+  /** The JDK copies all that it is given to native memory, however little the socket takes. */
+  private static final int WRITTEN_MAX = 256 << 10;
+
   private static final ByteBuffer NONE = ByteBuffer.allocate(0);
 
   /** Ready to be read from. */
@@ -79,7 +85,7 @@ final class ReplyBytes {
     }
     close();
     while (!ready.isEmpty()) {
-      long count = ready.size() == 1 ? channel.write(ready.peek()) : channel.write(front());
+      long count = writeFront(channel);
       if (count == 0) {
         return false;
       }
@@ -91,7 +97,28 @@ final class ReplyBytes {
     return true;
   }
 
+  private long writeFront(GatheringByteChannel channel) throws IOException {
+    ByteBuffer first = ready.element();
+    if (ready.size() > 1 && first.remaining() < WRITTEN_MAX) {
+      return channel.write(front());
+    }
+    int end = first.limit();
+    int count = channel.write(first.limit(Math.min(end, first.position() + WRITTEN_MAX)));
+    first.limit(end);
+    return count;
+  }
+
+  /** The first chunks, as far as they may be written at once. */
   private ByteBuffer[] front() {
-    return ready.stream().limit(CHUNKS_AT_ONCE).toArray(ByteBuffer[]::new);
+    List<ByteBuffer> front = new ArrayList<>();
+    int bytes = 0;
+    for (ByteBuffer chunk : ready) {
+      bytes += chunk.remaining();
+      if (bytes > WRITTEN_MAX || front.size() == CHUNKS_AT_ONCE) {
+        break;
+      }
+      front.add(chunk);
+    }
+    return front.toArray(ByteBuffer[]::new);
   }
 }

@@ -1,0 +1,72 @@
+package io.raftwood.redis;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.raft.Slot;
+import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Optional;
+
+/**
+ * Where a step of {@code SCAN} begins. Clients keep one number, which has no room for a name. So
+ * names are ordered by slot, and within a slot by a hash. The hash counts only if a slot has too
+ * many for one reply.
+ *
+ * @param slot 0..1024; the last one is behind all names
+ * @param hash 32 bits, unsigned; 0 = the beginning of the slot
+ */
+public record ScanPosition(int slot, long hash) implements Comparable<ScanPosition> {
+  /** Behind all names. */
+  public static final ScanPosition END = at(Slot.COUNT);
+
+  /** Marks a cursor that lies within a slot. JavaScript's numbers still hold it. */
+  private static final long WITHIN = 1L << 52;
+
+  /** The beginning of {@code slot}. */
+  public static ScanPosition at(int slot) {
+    return new ScanPosition(slot, 0);
+  }
+
+  /** Where {@code name} stands. Nobody can choose many names that share a position. */
+  public static ScanPosition of(Bytes name) {
+    try {
+      byte[] digest = MessageDigest.getInstance("SHA-256").digest(name.unsafeArray());
+      return new ScanPosition(
+          Slot.of(name), Integer.toUnsignedLong(ByteBuffer.wrap(digest).getInt()));
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("every JVM has SHA-256", e);
+    }
+  }
+
+  /** What {@link #cursor} gave; empty for any other number. */
+  public static Optional<ScanPosition> ofCursor(long cursor) {
+    if (cursor >= 0 && cursor < Slot.COUNT) {
+      return Optional.of(at((int) cursor));
+    }
+    long bits = cursor ^ WITHIN;
+    return bits >>> Integer.SIZE < Slot.COUNT
+        ? Optional.of(
+            new ScanPosition((int) (bits >>> Integer.SIZE), Integer.toUnsignedLong((int) bits)))
+        : Optional.empty();
+  }
+
+  /** The number that the client keeps; 0 at the beginning and at the end. */
+  public long cursor() {
+    return hash == 0 ? slot % Slot.COUNT : WITHIN | (long) slot << Integer.SIZE | hash;
+  }
+
+  /** Whether {@code name}, whose slot is {@code itsSlot}, stands before this. */
+  public boolean isBehind(Bytes name, int itsSlot) {
+    return itsSlot < slot || itsSlot == slot && hash > 0 && of(name).hash < hash;
+  }
+
+  /** The first slot that has no name before this. */
+  public int slotBehind() {
+    return hash == 0 ? slot : slot + 1;
+  }
+
+  @Override
+  public int compareTo(ScanPosition other) {
+    return slot == other.slot ? Long.compare(hash, other.hash) : Integer.compare(slot, other.slot);
+  }
+}
