@@ -82,6 +82,7 @@ final class CliImports {
               "cli.text",
               "cli.call",
               "server.config",
+              "server.http.call",
               "json",
               "bytes",
               "picocli.",

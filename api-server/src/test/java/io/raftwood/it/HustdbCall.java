@@ -81,7 +81,7 @@ record HustdbCall(String method, String target, byte[] body) {
   private static final class OfCommand implements KvCommand.Handler<HustdbCall> {
     @Override
     public HustdbCall put(KvCommand.Put command) {
-      String more = conditions(command.expectedVersion(), command.ttlSeconds());
+      String more = conditions(command.expectedVersion(), command.ttl().seconds());
       if (command.id().kind() == RecordKind.SET_MEMBER) {
         return named("/sadd", command.id(), more);
       }
@@ -94,13 +94,13 @@ record HustdbCall(String method, String target, byte[] body) {
     public HustdbCall setScore(KvCommand.SetScore command) {
       int opt = new int[] {0, 1, -1}[command.change().ordinal()];
       String score = "&score=" + command.score() + "&opt=" + opt;
-      String more = conditions(command.expectedVersion(), command.ttlSeconds());
+      String more = conditions(command.expectedVersion(), command.ttl().seconds());
       return named("/zadd", command.id(), score + more);
     }
 
     @Override
     public HustdbCall increment(KvCommand.Increment command) {
-      String more = conditions(command.expectedVersion(), command.ttlSeconds());
+      String more = conditions(command.expectedVersion(), command.ttl().seconds());
       return named("/hincrby", command.id(), "&val=" + command.delta() + more);
     }
 

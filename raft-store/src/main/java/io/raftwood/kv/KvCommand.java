@@ -7,8 +7,7 @@ import io.raftwood.bytes.Bytes;
  * kv.machine.KvMachine}.
  *
  * <p>{@code expectedVersion} 0 = unconditional; else the command changes something only if the
- * record exists and has exactly this version. {@code ttlSeconds} 0 = never expires; it replaces the
- * record's earlier expiry.
+ * record exists and has exactly this version.
  */
 public sealed interface KvCommand {
   /** The family of records in log entries ({@link io.raftwood.raft.machine.Machine#family}). */
@@ -21,11 +20,16 @@ public sealed interface KvCommand {
    * Stores a key's or field's value, or makes a set contain a member.
    *
    * @param id of any kind but a sorted set's member
-   * @param value 1..{@link KvLimits#VALUE_BYTES_MAX} bytes; empty for a set's member
-   * @param ttlSeconds 0 or more
+   * @param value 1..{@link KvLimits#VALUE_BYTES_MAX} bytes; empty for a set's member, and may be
+   *     for a key
    * @param expectedVersion u32
    */
-  record Put(RecordId id, Bytes value, long ttlSeconds, long expectedVersion) implements KvCommand {
+  record Put(RecordId id, Bytes value, Ttl ttl, long expectedVersion) implements KvCommand {
+    /** With a time to live by hustdb's rule. */
+    public Put(RecordId id, Bytes value, long ttlSeconds, long expectedVersion) {
+      this(id, value, Ttl.capped(ttlSeconds), expectedVersion);
+    }
+
     @Override
     public <R> R dispatch(Handler<R> handler) {
       return handler.put(this);
@@ -46,12 +50,16 @@ public sealed interface KvCommand {
    * Gives a sorted set's member a score.
    *
    * @param id a sorted set's member
-   * @param ttlSeconds 0 or more
    * @param expectedVersion u32
    */
-  record SetScore(
-      RecordId id, ScoreChange change, long score, long ttlSeconds, long expectedVersion)
+  record SetScore(RecordId id, ScoreChange change, long score, Ttl ttl, long expectedVersion)
       implements KvCommand {
+    /** With a time to live by hustdb's rule. */
+    public SetScore(
+        RecordId id, ScoreChange change, long score, long ttlSeconds, long expectedVersion) {
+      this(id, change, score, Ttl.capped(ttlSeconds), expectedVersion);
+    }
+
     @Override
     public <R> R dispatch(Handler<R> handler) {
       return handler.setScore(this);
@@ -63,11 +71,14 @@ public sealed interface KvCommand {
    * one in decimal text; one blank behind it is tolerated. A result out of range is refused.
    *
    * @param id a hash field
-   * @param ttlSeconds 0 or more
    * @param expectedVersion u32
    */
-  record Increment(RecordId id, long delta, long ttlSeconds, long expectedVersion)
-      implements KvCommand {
+  record Increment(RecordId id, long delta, Ttl ttl, long expectedVersion) implements KvCommand {
+    /** With a time to live by hustdb's rule. */
+    public Increment(RecordId id, long delta, long ttlSeconds, long expectedVersion) {
+      this(id, delta, Ttl.capped(ttlSeconds), expectedVersion);
+    }
+
     @Override
     public <R> R dispatch(Handler<R> handler) {
       return handler.increment(this);

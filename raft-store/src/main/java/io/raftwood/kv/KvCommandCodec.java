@@ -16,7 +16,9 @@ import java.util.Optional;
  * docs/formats.md}. Pure functions; thread-safe.
  *
  * <p>Tags are never reused. 16 for each kind of record: 1 write, 2 delete, 3 increment; among those
- * of keys 3 is the purge of expired records, 4 the move of records.
+ * of keys 3 is the purge of expired records, 4 the move of records. 9 and 11 are the extended forms
+ * of 1 and 3: their time to live has a rule, and a key's value may be empty. They are written only
+ * where the plain form cannot say it.
  */
 public final class KvCommandCodec {
   /** The format that is written, and the only one that is read. */
@@ -26,6 +28,7 @@ public final class KvCommandCodec {
   private static final int WRITE = 1;
   private static final int DELETE = 2;
   private static final int INCREMENT = 3;
+  private static final int EXTENDED = 8;
   private static final int PURGE_EXPIRED = 3;
   private static final int MOVE_RECORDS = 4;
   private static final int TAGS = RecordKind.values().length * RecordFields.TAGS_PER_KIND;
@@ -74,6 +77,9 @@ public final class KvCommandCodec {
 
   /** The lowest feature level at which {@code bytes} may be in a log. */
   public static int level(Bytes bytes) {
+    if (isExtended(tagOf(bytes))) {
+      return Ttl.LEVEL;
+    }
     if (bytes.length() > KvLimits.FIRST_VALUE_BYTES_MAX
         && decode(bytes) instanceof KvCommand.Put put
         && put.value().length() > KvLimits.FIRST_VALUE_BYTES_MAX) {
@@ -88,14 +94,15 @@ public final class KvCommandCodec {
    */
   public static Optional<RecordId> written(Bytes bytes) {
     int tag = tagOf(bytes);
-    if (!isOfRecord(tag, WRITE) || RecordFields.kindOf(tag) == RecordKind.SORTED_SET_MEMBER) {
+    if (!isOfRecord(tag & ~EXTENDED, WRITE)
+        || RecordFields.kindOf(tag) == RecordKind.SORTED_SET_MEMBER) {
       return Optional.empty();
     }
     ByteReader reader = new ByteReader(bytes);
     try {
       reader.u16();
       RecordFields.readVersion(reader);
-      RecordFields.readTtl(reader);
+      RecordFields.readTtl(reader, isExtended(tag));
       return Optional.of(RecordFields.readId(reader, RecordFields.kindOf(tag)));
     } catch (MalformedBytesException e) {
       return Optional.empty();
@@ -111,6 +118,10 @@ public final class KvCommandCodec {
     return tag < TAGS && tag % RecordFields.TAGS_PER_KIND == operation;
   }
 
+  private static boolean isExtended(int tag) {
+    return isOfRecord(tag, WRITE + EXTENDED) || isOfRecord(tag, INCREMENT + EXTENDED);
+  }
+
   private static KvCommand read(ByteReader reader, int tag) {
     if (tag == PURGE_EXPIRED) {
       return new KvCommand.PurgeExpired(readLimit(reader, KvLimits.PURGE_RECORDS_MAX));
@@ -121,14 +132,14 @@ public final class KvCommandCodec {
     if (tag < TAGS) {
       RecordKind kind = RecordFields.kindOf(tag);
       switch (tag % RecordFields.TAGS_PER_KIND) {
-        case WRITE:
-          return readWrite(reader, kind);
+        case WRITE, WRITE + EXTENDED:
+          return readWrite(reader, kind, isExtended(tag));
         case DELETE:
           long expected = RecordFields.readVersion(reader);
           return new KvCommand.Delete(RecordFields.readId(reader, kind), expected);
-        case INCREMENT:
+        case INCREMENT, INCREMENT + EXTENDED:
           if (kind == RecordKind.HASH_FIELD) {
-            return readIncrement(reader);
+            return readIncrement(reader, isExtended(tag));
           }
           break;
         default:
@@ -138,9 +149,9 @@ public final class KvCommandCodec {
     throw new MalformedBytesException("tag " + tag + " is unknown");
   }
 
-  private static KvCommand readWrite(ByteReader reader, RecordKind kind) {
+  private static KvCommand readWrite(ByteReader reader, RecordKind kind, boolean extended) {
     long expected = RecordFields.readVersion(reader);
-    long ttlSeconds = RecordFields.readTtl(reader);
+    Ttl ttl = RecordFields.readTtl(reader, extended);
     switch (kind) {
       case SORTED_SET_MEMBER:
         int change = reader.u8();
@@ -149,22 +160,22 @@ public final class KvCommandCodec {
         }
         long score = reader.u64();
         RecordId scored = RecordFields.readId(reader, kind);
-        return new KvCommand.SetScore(scored, SCORE_CHANGES[change], score, ttlSeconds, expected);
+        return new KvCommand.SetScore(scored, SCORE_CHANGES[change], score, ttl, expected);
       case SET_MEMBER:
-        return new KvCommand.Put(
-            RecordFields.readId(reader, kind), Bytes.EMPTY, ttlSeconds, expected);
+        return new KvCommand.Put(RecordFields.readId(reader, kind), Bytes.EMPTY, ttl, expected);
       default:
         RecordId id = RecordFields.readId(reader, kind);
-        return new KvCommand.Put(id, RecordFields.readValue(reader), ttlSeconds, expected);
+        Bytes value = RecordFields.readValue(reader, extended && kind == RecordKind.KEY);
+        return new KvCommand.Put(id, value, ttl, expected);
     }
   }
 
-  private static KvCommand readIncrement(ByteReader reader) {
+  private static KvCommand readIncrement(ByteReader reader, boolean extended) {
     long expected = RecordFields.readVersion(reader);
-    long ttlSeconds = RecordFields.readTtl(reader);
+    Ttl ttl = RecordFields.readTtl(reader, extended);
     long delta = reader.u64();
     RecordId id = RecordFields.readId(reader, RecordKind.HASH_FIELD);
-    return new KvCommand.Increment(id, delta, ttlSeconds, expected);
+    return new KvCommand.Increment(id, delta, ttl, expected);
   }
 
   private static int readLimit(ByteReader reader, int most) {
@@ -180,25 +191,33 @@ public final class KvCommandCodec {
     public Bytes put(KvCommand.Put command) {
       RecordId id = command.id();
       Bytes value = command.value();
-      int payload = conditionLength(command.ttlSeconds()) + ByteWriter.sizedLength(value);
-      ByteWriter writer = start(id, WRITE, payload);
-      RecordFields.writeCondition(writer, command.expectedVersion(), command.ttlSeconds());
+      boolean emptyKey = id.kind() == RecordKind.KEY && value.isEmpty();
+      int operation = emptyKey ? WRITE + EXTENDED : formOf(WRITE, command.ttl());
+      ByteWriter writer =
+          start(
+              id,
+              operation,
+              command.expectedVersion(),
+              command.ttl(),
+              ByteWriter.sizedLength(value));
       RecordFields.writeId(writer, id);
       if (id.kind() == RecordKind.SET_MEMBER) {
         require(value.isEmpty(), "a set member's value");
         return writer.toBytes();
       }
       require(id.kind() != RecordKind.SORTED_SET_MEMBER, "a value in a sorted set");
-      require(!value.isEmpty() && value.length() <= KvLimits.VALUE_BYTES_MAX, "value length");
+      require(
+          (emptyKey || !value.isEmpty()) && value.length() <= KvLimits.VALUE_BYTES_MAX,
+          "value length");
       return writer.sized(value).toBytes();
     }
 
     @Override
     public Bytes setScore(KvCommand.SetScore command) {
       require(command.id().kind() == RecordKind.SORTED_SET_MEMBER, "a score of this kind");
-      int payload = conditionLength(command.ttlSeconds()) + 1 + Long.BYTES;
-      ByteWriter writer = start(command.id(), WRITE, payload);
-      RecordFields.writeCondition(writer, command.expectedVersion(), command.ttlSeconds());
+      int operation = formOf(WRITE, command.ttl());
+      ByteWriter writer =
+          start(command.id(), operation, command.expectedVersion(), command.ttl(), 1 + Long.BYTES);
       writer.u8(command.change().ordinal()).u64(command.score());
       return RecordFields.writeId(writer, command.id()).toBytes();
     }
@@ -206,9 +225,9 @@ public final class KvCommandCodec {
     @Override
     public Bytes increment(KvCommand.Increment command) {
       require(command.id().kind() == RecordKind.HASH_FIELD, "an increment of this kind");
-      int payload = conditionLength(command.ttlSeconds()) + Long.BYTES;
-      ByteWriter writer = start(command.id(), INCREMENT, payload);
-      RecordFields.writeCondition(writer, command.expectedVersion(), command.ttlSeconds());
+      int operation = formOf(INCREMENT, command.ttl());
+      ByteWriter writer =
+          start(command.id(), operation, command.expectedVersion(), command.ttl(), Long.BYTES);
       return RecordFields.writeId(writer.u64(command.delta()), command.id()).toBytes();
     }
 
@@ -234,8 +253,16 @@ public final class KvCommandCodec {
       return new ByteWriter(6).u8(FORMAT).u8(tag).varint(limit).toBytes();
     }
 
-    private static int conditionLength(long ttlSeconds) {
-      return Integer.BYTES + ByteWriter.varintLength(ttlSeconds);
+    private static int formOf(int operation, Ttl ttl) {
+      return ttl.rule() == Ttl.Rule.CAPPED ? operation : operation + EXTENDED;
+    }
+
+    private static ByteWriter start(
+        RecordId id, int operation, long expectedVersion, Ttl ttl, int payloadBytes) {
+      boolean extended = operation > EXTENDED;
+      int condition = Integer.BYTES + ByteWriter.varintLength(ttl.seconds()) + (extended ? 1 : 0);
+      ByteWriter writer = start(id, operation, condition + payloadBytes);
+      return RecordFields.writeCondition(writer, expectedVersion, ttl, extended);
     }
 
     private static ByteWriter start(RecordId id, int operation, int payloadBytes) {

@@ -71,6 +71,9 @@ public final class KvLimits {
    */
   public static final int SHORT_PURGE_LEVEL = 4;
 
+  /** The {@link io.raftwood.raft.FeatureLevel} from which on transactions see objects. */
+  public static final int OBJECT_GUARD_LEVEL = 6;
+
   /** Longest field or member of an object, in bytes; it may be empty. */
   public static final int ELEMENT_BYTES_MAX = MEMBER_BYTES_MAX;
 

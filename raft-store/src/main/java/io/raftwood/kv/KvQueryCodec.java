@@ -75,6 +75,14 @@ public final class KvQueryCodec {
     return tag < LIST_RECORDS && (ofKind <= EXIST || ofKind == OBSERVE);
   }
 
+  /** The key that {@code bytes} get, or ask whether it exists; empty for other queries. */
+  public static Optional<Bytes> keyOf(Bytes bytes) {
+    int tag = bytes.length() < 2 ? 0 : bytes.at(1);
+    return tag == GET || tag == EXIST
+        ? Optional.of(RecordFields.readId(new ByteReader(bytes.slice(2)), RecordKind.KEY).name())
+        : Optional.empty();
+  }
+
   /**
    * Whether {@code bytes} are a query whose answer takes as long as its page: milliseconds, in rare
    * cases a second. Never throws.

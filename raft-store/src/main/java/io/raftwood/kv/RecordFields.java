@@ -15,6 +15,8 @@ final class RecordFields {
   /** Each kind has the tags from its number times this on. */
   static final int TAGS_PER_KIND = 16;
 
+  private static final Ttl.Rule[] TTL_RULES = Ttl.Rule.values();
+
   private RecordFields() {}
 
   /** The kind whose tags {@code tag} is among; {@code tag} is below 64. */
@@ -118,9 +120,11 @@ final class RecordFields {
     return !table.isEmpty() && table.length() <= KvLimits.TABLE_BYTES_MAX;
   }
 
-  static ByteWriter writeCondition(ByteWriter writer, long expectedVersion, long ttlSeconds) {
-    require(ttlSeconds >= 0, "time to live");
-    return writeVersion(writer, expectedVersion).varint(ttlSeconds);
+  static ByteWriter writeCondition(
+      ByteWriter writer, long expectedVersion, Ttl ttl, boolean withRule) {
+    require(ttl.isValid(), "time to live");
+    writeVersion(writer, expectedVersion).varint(ttl.seconds());
+    return withRule ? writer.u8(ttl.rule().ordinal()) : writer;
   }
 
   static ByteWriter writeVersion(ByteWriter writer, long version) {
@@ -132,17 +136,19 @@ final class RecordFields {
     return Integer.toUnsignedLong(reader.u32());
   }
 
-  static long readTtl(ByteReader reader) {
-    long ttlSeconds = reader.varint();
-    if (ttlSeconds < 0) {
-      throw new MalformedBytesException("a negative time to live");
+  static Ttl readTtl(ByteReader reader, boolean withRule) {
+    long seconds = reader.varint();
+    Ttl.Rule rule = withRule ? TTL_RULES[reader.count(TTL_RULES.length - 1)] : Ttl.Rule.CAPPED;
+    Ttl ttl = new Ttl(rule, seconds);
+    if (!ttl.isValid()) {
+      throw new MalformedBytesException("a time to live of " + seconds + " by rule " + rule);
     }
-    return ttlSeconds;
+    return ttl;
   }
 
-  static Bytes readValue(ByteReader reader) {
+  static Bytes readValue(ByteReader reader, boolean mayBeEmpty) {
     Bytes value = reader.sized();
-    if (value.isEmpty() || value.length() > KvLimits.VALUE_BYTES_MAX) {
+    if (value.isEmpty() && !mayBeEmpty || value.length() > KvLimits.VALUE_BYTES_MAX) {
       throw new MalformedBytesException("a value of " + value.length() + " bytes");
     }
     return value;

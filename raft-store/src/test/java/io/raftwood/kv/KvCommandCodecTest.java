@@ -18,6 +18,7 @@ import io.raftwood.fixtures.TotalDecoder;
 import io.raftwood.kv.KvCommand.ScoreChange;
 import io.raftwood.raft.CorruptEntryException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -79,6 +80,26 @@ class KvCommandCodecTest {
     keeps("scored-delete", new KvCommand.Delete(SCORED, 9));
   }
 
+  @Test
+  void whatThePlainFormsCannotSayWaitsForLevelSix() {
+    Map<String, KvCommand> extended =
+        Map.of(
+            "put-empty", new KvCommand.Put(RecordId.key(KEY), Bytes.EMPTY, 300, 7),
+            "field-put-keep", new KvCommand.Put(FIELD, VALUE, Ttl.KEEP, 7),
+            "field-increment-keep", new KvCommand.Increment(FIELD, -2, Ttl.KEEP, 7),
+            "member-put-exact", new KvCommand.Put(MEMBER, Bytes.EMPTY, Ttl.after(1 << 22), 7),
+            "score-add-keep", new KvCommand.SetScore(SCORED, ScoreChange.ADD, 5, Ttl.KEEP, 0));
+    extended.forEach(
+        (name, command) -> {
+          keeps(name, command);
+          assertThat(KvCommandCodec.level(GOLDEN.get(name))).as(name).isEqualTo(6);
+        });
+    KvCommand month = new KvCommand.Put(FIELD, VALUE, Ttl.after(KvLimits.TTL_SECONDS_MAX), 0);
+    assertThat(KvCommandCodec.level(KvCommandCodec.encode(month))).isEqualTo(1);
+    notWritten(new KvCommand.Put(FIELD, VALUE, Ttl.after(Ttl.EXACT_SECONDS_MAX + 1), 0));
+    notWritten(new KvCommand.Put(FIELD, Bytes.EMPTY, Ttl.KEEP, 0));
+  }
+
   private void keeps(String name, KvCommand command) {
     assertThat(KvCommandCodec.encode(command)).as(name).isEqualTo(GOLDEN.get(name));
     assertThat(KvCommandCodec.decode(GOLDEN.get(name))).isEqualTo(command);
@@ -88,7 +109,7 @@ class KvCommandCodecTest {
   void commandsOfUnknownFormatOrTagAreRefused() {
     Bytes put = GOLDEN.get("put");
     DECODER.refuses(Bytes.of(2).concat(put.slice(1)));
-    List<Integer> known = List.of(1, 2, 3, 4, 17, 18, 19, 33, 34, 49, 50);
+    List<Integer> known = List.of(1, 2, 3, 4, 9, 17, 18, 19, 25, 27, 33, 34, 41, 49, 50, 57);
     for (int tag = 0; tag < 256; tag++) {
       if (!known.contains(tag)) {
         DECODER.refuses(Bytes.of(1, tag).concat(put.slice(2)));
@@ -125,7 +146,6 @@ class KvCommandCodecTest {
     Bytes longValue = Bytes.wrap(new byte[KvLimits.VALUE_BYTES_MAX + 1]);
     notWritten(new KvCommand.Put(RecordId.key(Bytes.EMPTY), VALUE, 0, 0));
     notWritten(new KvCommand.Put(RecordId.key(longKey), VALUE, 0, 0));
-    notWritten(new KvCommand.Put(RecordId.key(KEY), Bytes.EMPTY, 0, 0));
     notWritten(new KvCommand.Put(RecordId.key(KEY), longValue, 0, 0));
     notWritten(new KvCommand.Put(RecordId.key(KEY), VALUE, -1, 0));
     notWritten(new KvCommand.Put(RecordId.key(KEY), VALUE, 0, -1));

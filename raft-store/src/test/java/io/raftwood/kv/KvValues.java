@@ -225,8 +225,12 @@ final class KvValues {
     return least + random.nextInt(KvLimits.PAGE_RECORDS_MAX + 1 - least);
   }
 
-  private long ttl() {
-    return random.nextLong(Long.MAX_VALUE) >>> random.nextInt(63);
+  private Ttl ttl() {
+    return switch (random.nextInt(4)) {
+      case 0 -> Ttl.KEEP;
+      case 1 -> Ttl.after(1 + random.nextLong(Ttl.EXACT_SECONDS_MAX));
+      default -> Ttl.capped(random.nextLong(Long.MAX_VALUE) >>> random.nextInt(63));
+    };
   }
 
   private long version() {

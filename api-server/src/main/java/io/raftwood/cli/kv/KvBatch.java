@@ -14,6 +14,7 @@ import io.raftwood.cli.command.ExitCode;
 import io.raftwood.json.JsonMember;
 import io.raftwood.json.JsonObjectText;
 import io.raftwood.json.MalformedJsonException;
+import io.raftwood.server.http.call.Guard;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -130,8 +131,7 @@ final class KvBatch implements Callable<Integer> {
   private String keyed(String line, long number) {
     try {
       List<JsonMember> call = JsonObjectText.members(line);
-      // In base64 its name is longer.
-      if (call.isEmpty() || call.stream().anyMatch(member -> member.name().startsWith(KEY))) {
+      if (call.isEmpty() || call.stream().map(JsonMember::name).anyMatch(KvBatch::namesKey)) {
         return line;
       }
       String open = line.substring(0, line.lastIndexOf('}'));
@@ -139,6 +139,11 @@ final class KvBatch implements Callable<Integer> {
     } catch (MalformedJsonException e) {
       throw malformed("", number, e.getMessage());
     }
+  }
+
+  /** Also in base64, or misspelled: a key of ours would keep the node from refusing that. */
+  private static boolean namesKey(String field) {
+    return Guard.IDEMPOTENCY_KEY.isMeantBy(field.replaceFirst("64$", ""));
   }
 
   private void send(CallSession session) {

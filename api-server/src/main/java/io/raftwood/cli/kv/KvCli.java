@@ -126,8 +126,10 @@ public final class KvCli extends CommandGroup {
           Optional<String> value) {
     Bytes name = key(options.call(), key);
     CallRequest request = options.request("/put", KvTarget.key(name)).with("key", name);
-    Bytes content = RecordValue.of(source, value, options.call(), streams.in());
-    return session(options.call()).version(request.withBody(content), Cell.of("key", name));
+    Bytes content = RecordValue.ofKey(source, value, options.call(), streams.in());
+    CallRequest put =
+        content.isEmpty() ? request.with("allow-empty", "true") : request.withBody(content);
+    return session(options.call()).version(put, Cell.of("key", name));
   }
 
   @Command(

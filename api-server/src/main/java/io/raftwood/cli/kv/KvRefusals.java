@@ -66,6 +66,9 @@ final class KvRefusals implements ApiRefusals {
   }
 
   private static String text(CallRequest request, CallReply reply, String token, String detail) {
+    if (isUnknownToNode(request, reply)) {
+      return "not before the whole cluster is upgraded: " + reply.endpoint() + " is older";
+    }
     switch (token) {
       case "wrong-kind":
         return "the table holds records of another kind; 'raftwood kv stat --tables' shows kinds";
@@ -90,6 +93,17 @@ final class KvRefusals implements ApiRefusals {
       default:
         return ApiRefusals.unexplained(request, reply);
     }
+  }
+
+  /**
+   * How a node that does not know the parameter refuses a long or kept expiry, or an empty value.
+   */
+  private static boolean isUnknownToNode(CallRequest request, CallReply reply) {
+    return switch (reply.error()) {
+      case "malformed-parameter:ttl" -> request.query().contains("ttl=" + StoreOptions.UNREAD_TTL);
+      case "missing-parameter:val" -> request.query().contains("&allow-empty=");
+      default -> false;
+    };
   }
 
   /** Of the request line the node says its limit itself. */

@@ -13,16 +13,23 @@ final class RecordValue {
 
   private RecordValue() {}
 
+  /** The value of a key that {@code source} names; it may be empty. */
+  static Bytes ofKey(
+      ValueOptions source, Optional<String> argument, CallOptions options, InputStream in) {
+    return source.value(argument, options, in, BYTES_MAX);
+  }
+
   /**
-   * The value that {@code source} names.
+   * The value or member of another record that {@code source} names.
    *
    * @throws CommandFailedException when there is none, or no record can have it
    */
   static Bytes of(
       ValueOptions source, Optional<String> argument, CallOptions options, InputStream in) {
-    Bytes value = source.value(argument, options, in, BYTES_MAX);
+    Bytes value = ofKey(source, argument, options, in);
     if (value.isEmpty()) {
-      throw CommandFailedException.usage("an empty value cannot be stored: give at least one byte");
+      throw CommandFailedException.usage(
+          "give at least one byte: only 'kv put' takes an empty value");
     }
     return value;
   }

@@ -3,16 +3,27 @@ package io.raftwood.cli.kv;
 import io.raftwood.cli.call.CallOptions;
 import io.raftwood.cli.call.CallRequest;
 import io.raftwood.cli.call.Target;
+import io.raftwood.cli.command.CommandFailedException;
+import java.time.Duration;
 import java.util.Optional;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Options of every command that stores a record. */
 final class StoreOptions {
+  /** Stands in {@code ttl} when another parameter takes its place. */
+  static final String UNREAD_TTL = "unread";
+
+  /** Above this {@code ttl} means never. */
+  private static final long TTL_SECONDS_MAX = Duration.ofDays(30).toSeconds();
+
   @Mixin private ChangeOptions change;
 
   @Option(names = "--ttl", paramLabel = "TIME", description = TimeToLive.DESCRIPTION)
   private Optional<String> ttl = Optional.empty();
+
+  @Option(names = "--keep-ttl", description = "The record keeps the expiry that it has.")
+  private boolean keepTtl;
 
   /** Those of every command. */
   CallOptions call() {
@@ -22,6 +33,20 @@ final class StoreOptions {
   /** A write to {@code path} with the wishes. */
   CallRequest request(String path, Target target) {
     CallRequest request = change.request(path, target);
-    return ttl.map(text -> request.with("ttl", TimeToLive.seconds("--ttl", text))).orElse(request);
+    if (keepTtl && ttl.isPresent()) {
+      throw CommandFailedException.usage("--ttl and --keep-ttl exclude each other");
+    }
+    if (ttl.isEmpty()) {
+      return keepTtl ? inPlaceOfTtl(request.with("keep-ttl", "true")) : request;
+    }
+    long seconds = TimeToLive.seconds("--ttl", ttl.get());
+    return seconds <= TTL_SECONDS_MAX
+        ? request.with("ttl", seconds)
+        : inPlaceOfTtl(request.with("expires-in", seconds));
+  }
+
+  /** An older node would store the record for ever: it is given a {@code ttl} that it refuses. */
+  private static CallRequest inPlaceOfTtl(CallRequest request) {
+    return request.with("ttl", UNREAD_TTL);
   }
 }

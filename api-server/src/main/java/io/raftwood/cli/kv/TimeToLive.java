@@ -8,14 +8,11 @@ import java.time.Duration;
 /** Times after which records expire, as arguments. */
 final class TimeToLive {
   /** What can be given. */
-  static final String FORM = "30s, 5m, 12h, 7d; whole seconds, 1s to 30d";
+  static final String FORM = "30s, 5m, 12h, 7d; whole seconds, 1s or more";
 
   /** What an option with such a time does. */
   static final String DESCRIPTION =
       "The record expires after this time: " + FORM + " (default: never).";
-
-  /** What is above never expires, says the API: not what somebody means who gives a time. */
-  private static final Duration MAX = Duration.ofDays(30);
 
   private TimeToLive() {}
 
@@ -27,8 +24,8 @@ final class TimeToLive {
   static long seconds(String what, String text) {
     try {
       Duration time = Units.parseDuration(text);
-      if (time.isZero() || time.toMillisPart() != 0 || time.compareTo(MAX) > 0) {
-        throw new ConfigException("not whole seconds within 1s..30d");
+      if (time.isZero() || time.toMillisPart() != 0) {
+        throw new ConfigException("not whole seconds, 1s or more");
       }
       return time.toSeconds();
     } catch (ConfigException e) {

@@ -50,6 +50,13 @@ class KvBatchTest {
   }
 
   @Test
+  void aMisspelledIdempotencyKeyIsNotCoveredUpByOneOfTheCommand() {
+    CliRun run = batch("{\"call\":\"put\",\"key\":\"k\",\"val\":\"v\",\"idempotency_key\":\"a\"}");
+    assertThat(run.exitCode()).isEqualTo(1);
+    assertThat(run.out()).contains("misspelled-guard:idempotency_key");
+  }
+
+  @Test
   void moreLinesThanARequestHoldsAreAllAnswered() {
     CliRun run = batch(puts(2500));
     assertThat(run.exitCode()).as(run.err()).isZero();

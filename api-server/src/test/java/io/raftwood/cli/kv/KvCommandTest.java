@@ -167,7 +167,7 @@ class KvCommandTest {
     done("put k --file " + file);
     assertThat(done("get k").out()).isEqualTo("from\r\na file");
     assertThat(kv("put k --file " + dir.resolve("none")).exitCode()).isEqualTo(1);
-    for (String wrong : List.of("put k", "put k v --file " + file, "put k -")) {
+    for (String wrong : List.of("put k", "put k v --file " + file)) {
       CliRun run = kv(wrong);
       assertThat(run.exitCode()).as(wrong).isEqualTo(2);
       assertThat(run.err()).contains("Try 'raftwood kv put --help'");
@@ -182,11 +182,29 @@ class KvCommandTest {
     assertThat(done("exist k -o json").out()).contains("\"ttl\":1,");
     node.passTime(2000);
     assertThat(kv("get k").exitCode()).isEqualTo(7);
-    for (String wrong : List.of("30", "500ms", "0s", "31d", "1w", "-1s")) {
+    for (String wrong : List.of("30", "500ms", "0s", "1w", "-1s", "1s --keep-ttl")) {
       CliRun run = kv("put k v --ttl=" + wrong);
       assertThat(run.exitCode()).as(wrong).isEqualTo(2);
       assertThat(run.err()).contains("--ttl");
     }
+  }
+
+  @Test
+  void aTimeToLiveHasAnyLengthAndCanBeKept() {
+    done("put k v --ttl 90d");
+    node.passTime(1000);
+    done("put k w --keep-ttl");
+    assertThat(done("get k -o json").out()).contains("\"ttl\":7775999,", "\"value\":\"w\"");
+    done("cache put k v --ttl 90d");
+    assertThat(Long.parseLong(done("cache ttl k").out().strip())).isGreaterThan(7_000_000);
+  }
+
+  @Test
+  void aKeyTakesAnEmptyValue() {
+    assertThat(CliRun.of(args(new String[] {"put", "k", ""})).out()).isEqualTo("1\n");
+    assertThat(done("get k -o json").out()).contains("\"value\":\"\"");
+    assertThat(done("put k -").out()).isEqualTo("2\n");
+    assertThat(kv("hash set h f -").exitCode()).isEqualTo(2);
   }
 
   @Test

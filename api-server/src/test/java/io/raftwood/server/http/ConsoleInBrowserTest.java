@@ -89,6 +89,28 @@ class ConsoleInBrowserTest {
   }
 
   @Test
+  void saveKeepsALongExpiryAndTakesAnEmptyValue() throws IOException {
+    server.ask("POST", "/put?key=licence&val=old&expires-in=7776000");
+    open("keys?by=");
+    browser.await(button("licence"));
+    browser.run(
+        "{ const box = document.querySelector('#session input'); box.checked || box.click(); }");
+    browser.press("licence");
+    browser.await(button("Save"));
+    server.store.passTime(5000);
+    browser.type("textarea", "");
+    browser.press("Save");
+    browser.await("document.querySelector('.detail').textContent.includes('version 2')");
+    assertThat(server.ask("GET", "/get?key=licence").text()).isEmpty();
+    assertThat(server.ask("GET", "/get?key=licence").header("Ttl")).isEqualTo("7775995");
+
+    browser.type("input[name=ttl]", "31536000");
+    browser.press("Save");
+    browser.await("document.querySelector('.detail').textContent.includes('version 3')");
+    assertThat(server.ask("GET", "/get?key=licence").header("Ttl")).isEqualTo("31536000");
+  }
+
+  @Test
   void aLateAnswerDoesNotReplaceWhatWasChosenSince() {
     server.store.record(Bytes.utf8("late"), Bytes.utf8("late value"), 1);
     server.store.record(Bytes.utf8("prompt"), Bytes.utf8("prompt value"), 1);

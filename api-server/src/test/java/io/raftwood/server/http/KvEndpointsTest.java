@@ -128,8 +128,9 @@ class KvEndpointsTest {
   void timeToLiveAboveThirtyDaysIsNever() throws IOException {
     server.ask("GET", "/put?key=a&val=x&ttl=2592000");
     server.ask("GET", "/put?key=b&val=x&ttl=2592001");
-    assertThat(((KvCommand.Put) server.store.commands().get(0)).ttlSeconds()).isEqualTo(2_592_000);
-    assertThat(((KvCommand.Put) server.store.commands().get(1)).ttlSeconds()).isZero();
+    assertThat(((KvCommand.Put) server.store.commands().get(0)).ttl().seconds())
+        .isEqualTo(2_592_000);
+    assertThat(((KvCommand.Put) server.store.commands().get(1)).ttl().seconds()).isZero();
   }
 
   @Test

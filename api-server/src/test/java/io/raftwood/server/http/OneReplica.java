@@ -20,6 +20,10 @@ import io.raftwood.raft.transaction.Transaction;
 import io.raftwood.raft.transaction.TransactionCodec;
 import io.raftwood.raft.transaction.TransactionResult;
 import io.raftwood.raft.transaction.Transactions;
+import io.raftwood.redis.RedisCommand;
+import io.raftwood.redis.RedisWrite;
+import io.raftwood.redis.codec.RedisWriteCodec;
+import io.raftwood.redis.machine.RedisMachine;
 import io.raftwood.tree.ReplicatedTreeStore;
 import io.raftwood.tree.TreeMachine;
 import java.util.List;
@@ -35,7 +39,7 @@ final class OneReplica implements GroupClient, Transactions {
       new ReplicaState(
           "data-0",
           new InMemoryTablets(),
-          List.of(new KvMachine(), new TreeMachine()),
+          List.of(new KvMachine(), new TreeMachine(), new RedisMachine()),
           new BarrierHashes(Runnable::run));
   private long index;
 
@@ -45,6 +49,16 @@ final class OneReplica implements GroupClient, Transactions {
   /** At the level of transactions. */
   OneReplica() {
     apply(new KernelCommand.RaiseLevel(Transaction.LEVEL).toCommand());
+  }
+
+  /** Goes on to a higher feature level. */
+  void raise(int level) {
+    apply(new KernelCommand.RaiseLevel(level).toCommand());
+  }
+
+  /** Carries out a command of Redis. */
+  void redis(RedisWrite write) {
+    apply(Command.of(RedisCommand.FAMILY, RedisWriteCodec.encode(write)));
   }
 
   /** {@code stores} with records, trees and transactions here. */

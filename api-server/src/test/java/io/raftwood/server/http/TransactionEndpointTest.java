@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.raftwood.bytes.ByteReader;
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
+import io.raftwood.kv.KvLimits;
+import io.raftwood.kv.Ttl;
+import io.raftwood.redis.ObjectWrite;
 import io.raftwood.server.http.RawClient.Response;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -88,6 +91,10 @@ class TransactionEndpointTest {
             "{\"then\":\"get\",\"key\":\"a\",\"idempotency-key\":\"k\"}",
             "a transaction has one key, in the header"
           },
+          {
+            "{\"then\":\"put\",\"key\":\"a\",\"val\":\"x\",\"version\":77}",
+            "misspelled-guard:version, use ver"
+          },
           {"{\"then\":\"get\"}", "missing-parameter:key"},
           {"{\"then\":\"put\",\"key\":\"a\",\"val\":\"x\",\"ttl\":-1}", "malformed-parameter:ttl"},
           {"{\"then\":\"dt/get\",\"tree_id\":\"t\"}", "missing-parameter:key"}
@@ -120,6 +127,51 @@ class TransactionEndpointTest {
         409,
         "call-refused:line 4: no-such-tree");
     assertThat(server.ask("GET", "/get?key=a").status()).isEqualTo(404);
+  }
+
+  @Test
+  void anObjectOfRedisExistsButHasNeitherVersionNorValue() throws IOException {
+    replica.raise(KvLimits.OBJECT_GUARD_LEVEL);
+    replica.redis(new ObjectWrite.AddMembers(Bytes.utf8("a"), List.of(Bytes.utf8("m"))));
+    for (String unmet :
+        List.of(
+            "\"if-not\":\"exist\"",
+            "\"if-not\":\"get\"",
+            "\"if\":\"exist\",\"ver\":0",
+            "\"if\":\"get\",\"ver\":0",
+            "\"if\":\"get\",\"ver\":1",
+            "\"if\":\"get\",\"val\":\"\"",
+            "\"if\":\"get\",\"max\":0")) {
+      assertThat(answers("{" + unmet + ",\"key\":\"a\"}", PUT, "{\"else\":\"get\",\"key\":\"a\"}"))
+          .as(unmet)
+          .containsExactly(
+              "{\"status\":200,\"branch\":\"else\",\"unmet-line\":1}",
+              "{\"status\":404,\"version\":0,\"error\":\"wrong-kind\"}");
+    }
+    assertThat(server.ask("GET", "/exist?key=a").header("Error")).isEqualTo("not-found");
+    assertThat(answers("{\"if\":\"exist\",\"key\":\"a\"}", PUT).get(0)).contains("then");
+    assertThat(server.ask("GET", "/get?key=a").text()).isEqualTo("1");
+  }
+
+  @Test
+  void belowItsLevelAConditionSeesNoObjectAsOnOlderReplicas() throws IOException {
+    replica.raise(KvLimits.OBJECT_GUARD_LEVEL - 1);
+    replica.redis(new ObjectWrite.AddMembers(Bytes.utf8("a"), List.of(Bytes.utf8("m"))));
+    assertThat(answers("{\"if-not\":\"exist\",\"key\":\"a\"}", "{\"then\":\"get\",\"key\":\"a\"}"))
+        .containsExactly(
+            "{\"status\":200,\"branch\":\"then\"}",
+            "{\"status\":404,\"version\":0,\"error\":\"not-found\"}");
+  }
+
+  @Test
+  void aLineKeepsAnExpiryOrGivesALongOne() throws IOException {
+    replica.raise(Ttl.LEVEL);
+    answers(
+        "{\"then\":\"put\",\"key\":\"a\",\"val\":\"1\",\"expires-in\":7776000}",
+        "{\"then\":\"put\",\"key\":\"a\",\"val\":\"\",\"allow-empty\":true,\"keep-ttl\":true}");
+    Response kept = server.ask("GET", "/get?key=a");
+    assertThat(List.of(kept.header("Version"), kept.header("Ttl"), kept.text()))
+        .containsExactly("2", "7776000", "");
   }
 
   @Test

@@ -3,6 +3,7 @@ package io.raftwood.kv.machine;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.KvCommand;
 import io.raftwood.kv.KvCommandCodec;
+import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.KvQueryCodec;
 import io.raftwood.kv.KvResult;
 import io.raftwood.kv.KvResultCodec;
@@ -80,6 +81,27 @@ public final class KvMachine implements TransactionalMachine {
 
   private static Bytes answer(QueryContext context, Bytes query) {
     return KvResultCodec.encode(KvQueryCodec.decode(query).dispatch(new RecordReader(context)));
+  }
+
+  /** Outside of transactions an object is absent, as hustdb's clients expect. */
+  @Override
+  public Bytes queryWithin(QueryContext context, Bytes query) {
+    return isOfObject(context, query)
+        ? KvResultCodec.encode(new KvResult.WrongKind())
+        : query(context, query);
+  }
+
+  @Override
+  public Optional<Finding> find(QueryContext context, Bytes query) {
+    return isOfObject(context, query)
+        ? Optional.of(Finding.OTHER_TYPE)
+        : finding(query(context, query));
+  }
+
+  /** Whether {@code query} asks for a key whose name an object has. */
+  private static boolean isOfObject(QueryContext context, Bytes query) {
+    return context.level() >= KvLimits.OBJECT_GUARD_LEVEL
+        && KvQueryCodec.keyOf(query).flatMap(key -> FoundObject.find(context, key)).isPresent();
   }
 
   @Override

@@ -8,6 +8,7 @@ import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.KvResult;
 import io.raftwood.kv.RecordId;
 import io.raftwood.kv.RecordKind;
+import io.raftwood.kv.Ttl;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.storage.StorageCursor;
 import java.util.Optional;
@@ -24,7 +25,7 @@ record RecordWriter(ApplyContext context) implements KvCommand.Handler<KvResult>
     long current = liveVersion(record);
     Optional<KvResult> refusal = refusal(command.id(), record, current, command.expectedVersion());
     return refusal.orElseGet(
-        () -> new KvResult.Stored(write(record, current, command.ttlSeconds(), command.value())));
+        () -> new KvResult.Stored(write(record, current, command.ttl(), command.value())));
   }
 
   @Override
@@ -42,7 +43,7 @@ record RecordWriter(ApplyContext context) implements KvCommand.Handler<KvResult>
     try {
       long next = changed(score.orElse(0), command.change(), command.score());
       Bytes value = StoredRecord.scoreValue(next);
-      return new KvResult.Stored(write(record, current, command.ttlSeconds(), value));
+      return new KvResult.Stored(write(record, current, command.ttl(), value));
     } catch (ArithmeticException e) {
       return new KvResult.OutOfRange();
     }
@@ -83,7 +84,7 @@ record RecordWriter(ApplyContext context) implements KvCommand.Handler<KvResult>
     try {
       long sum = Math.addExact(number.getAsLong(), command.delta());
       Bytes value = DecimalText.format(sum);
-      return new KvResult.Incremented(sum, write(record, current, command.ttlSeconds(), value));
+      return new KvResult.Incremented(sum, write(record, current, command.ttl(), value));
     } catch (ArithmeticException e) {
       return new KvResult.OutOfRange();
     }
@@ -156,9 +157,11 @@ record RecordWriter(ApplyContext context) implements KvCommand.Handler<KvResult>
     return kind.isPresent() && kind.get() != id.kind();
   }
 
-  private long write(StoredRecord record, long current, long ttlSeconds, Bytes value) {
+  private long write(StoredRecord record, long current, Ttl ttl, Bytes value) {
     long version = KvLimits.versionAfter(current);
-    record.write(RecordRow.of(version, context.revision(), expiryOf(ttlSeconds), value));
+    long now = context.clockMillis();
+    long expiry = ttl.expiryMillis(now, record.liveAt(now).map(RecordRow::expiryMillis).orElse(0L));
+    record.write(RecordRow.of(version, context.revision(), expiry, value));
     return version;
   }
 
@@ -172,10 +175,5 @@ record RecordWriter(ApplyContext context) implements KvCommand.Handler<KvResult>
   /** The version of a record that exists now, else 0. */
   private long liveVersion(StoredRecord record) {
     return record.liveAt(context.clockMillis()).map(RecordRow::version).orElse(0L);
-  }
-
-  private long expiryOf(long ttlSeconds) {
-    boolean never = ttlSeconds == 0 || ttlSeconds > KvLimits.TTL_SECONDS_MAX;
-    return never ? 0 : context.clockMillis() + ttlSeconds * 1000;
   }
 }

@@ -7,6 +7,7 @@ import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.machine.EntryRoom;
 import io.raftwood.raft.machine.QueryContext;
 import io.raftwood.raft.machine.TransactionalMachine;
+import io.raftwood.raft.transaction.Finding;
 import io.raftwood.raft.transaction.Transaction;
 import io.raftwood.raft.transaction.Transaction.Condition;
 import io.raftwood.raft.transaction.Transaction.Step;
@@ -115,8 +116,8 @@ final class TransactionRun {
     for (int i = 0; i < conditions.size(); i++) {
       Condition condition = conditions.get(i);
       TransactionalMachine machine = machine(condition.query().family());
-      Bytes answer = machine.queryWithin(view(), condition.query().payload());
-      if (condition.expected().isMetBy(machine.finding(answer)) != condition.holds()) {
+      Optional<Finding> found = machine.find(view(), condition.query().payload());
+      if (condition.expected().isMetBy(found) != condition.holds()) {
         return i + 1;
       }
     }

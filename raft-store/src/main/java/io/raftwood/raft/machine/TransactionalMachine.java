@@ -19,6 +19,11 @@ public interface TransactionalMachine extends Machine {
     return query(context, query);
   }
 
+  /** What a condition finds of the record that {@code query} is about; empty if there is none. */
+  default Optional<Finding> find(QueryContext context, Bytes query) {
+    return finding(queryWithin(context, query));
+  }
+
   /**
    * What the answer to a query about one record says of it; empty if there is none.
    *

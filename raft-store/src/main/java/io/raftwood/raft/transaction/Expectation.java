@@ -27,6 +27,9 @@ public record Expectation(
       return equals(absence());
     }
     Finding record = found.get();
+    if (record.equals(Finding.OTHER_TYPE)) {
+      return equals(EXISTS);
+    }
     return (version.isEmpty() || version.getAsLong() == record.version())
         && (value.isEmpty() || value.get().equals(record.value()))
         && (min.isEmpty() && max.isEmpty() || isBetween(DecimalText.parse(record.value())));

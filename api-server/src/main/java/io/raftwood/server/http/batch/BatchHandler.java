@@ -4,6 +4,7 @@ import io.raftwood.raft.Bundle;
 import io.raftwood.server.http.call.Access;
 import io.raftwood.server.http.call.Call;
 import io.raftwood.server.http.call.ErrorMapper;
+import io.raftwood.server.http.call.Guard;
 import io.raftwood.server.http.call.HttpMetrics;
 import io.raftwood.server.http.call.Outcome;
 import io.raftwood.server.http.call.OutcomeGroup;
@@ -87,6 +88,7 @@ public final class BatchHandler {
 
   private void batch(Call call) {
     boolean atomic = atomic(call.query());
+    Guard.IDEMPOTENCY_KEY.refuseMisspelled(call.query().names());
     if (call.body().isEmpty()) {
       throw new RequestRefusedException(Outcome.MISSING_PARAMETER, "body");
     }
@@ -107,6 +109,9 @@ public final class BatchHandler {
   }
 
   private static boolean atomic(RawQuery query) {
+    if (query.first("atomic").isEmpty()) {
+      Guard.ATOMIC.refuseMisspelled(query.names());
+    }
     String text = query.first("atomic").orElse("false");
     if (query.repeats("atomic") || !text.equals("true") && !text.equals("false")) {
       throw new RequestRefusedException(Outcome.MALFORMED_PARAMETER, "atomic");

@@ -4,7 +4,9 @@ import io.raftwood.raft.transaction.Transaction;
 import io.raftwood.raft.transaction.Transactions;
 import io.raftwood.server.http.call.Call;
 import io.raftwood.server.http.call.ErrorMapper;
+import io.raftwood.server.http.call.Guard;
 import io.raftwood.server.http.call.HttpMetrics;
+import io.raftwood.server.http.call.IdempotencyKey;
 import io.raftwood.server.http.call.Outcome;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.OutcomeTable;
@@ -62,6 +64,9 @@ public final class TransactionHandler {
   private void transaction(Call call) {
     if (call.body().isEmpty()) {
       throw new RequestRefusedException(Outcome.MISSING_PARAMETER, "body");
+    }
+    if (call.header(IdempotencyKey.HEADER).isEmpty()) {
+      Guard.IDEMPOTENCY_KEY.refuseMisspelled(call.query().names());
     }
     BatchForm form = BatchForm.of(call.header("Content-Type"));
     List<TransactionLine> lines = form.read(call.body(), () -> new TransactionFields(calls));

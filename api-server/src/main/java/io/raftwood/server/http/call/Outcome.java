@@ -40,6 +40,8 @@ public enum Outcome {
   MALFORMED_ENCODING,
   /** A parameter is given more than once; the detail names it. */
   DUPLICATE_PARAMETER,
+  /** A write lacks a {@link Guard}, and has a name that means it; the detail names both. */
+  MISSPELLED_GUARD,
   /** A parameter or header is over its limit; the detail names it. */
   TOO_LONG,
   /** A member in the body is over its limit. */

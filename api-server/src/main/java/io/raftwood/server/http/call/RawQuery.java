@@ -1,5 +1,7 @@
 package io.raftwood.server.http.call;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -50,6 +52,24 @@ public final class RawQuery {
       }
     }
     return false;
+  }
+
+  /** The names of the parameters that have a value. */
+  public List<String> names() {
+    List<String> names = new ArrayList<>();
+    int start = 0;
+    while (start < text.length()) {
+      int end = next(start) - 1;
+      int nameEnd = start;
+      while (nameEnd < end && text.charAt(nameEnd) != '=') {
+        nameEnd++;
+      }
+      if (nameEnd + 1 < end) {
+        names.add(text.substring(start, nameEnd));
+      }
+      start = end + 1;
+    }
+    return names;
   }
 
   /** Whether there are at most {@code parametersMax} parameters. */

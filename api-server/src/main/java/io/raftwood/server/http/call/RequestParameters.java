@@ -142,6 +142,31 @@ public final class RequestParameters {
         call.bundle());
   }
 
+  /** How a write is done: under the {@code Idempotency-Key}, if there is one. */
+  public RequestOptions writeOptions(Call call) {
+    Optional<Bytes> idempotencyKey = IdempotencyKey.of(call);
+    if (idempotencyKey.isEmpty()) {
+      refuseMisspelled(call, Guard.IDEMPOTENCY_KEY);
+    }
+    return new RequestOptions(
+        ReadConsistency.LINEARIZABLE,
+        false,
+        call.deadline(),
+        idempotencyKey,
+        call.executor(),
+        call.bundle());
+  }
+
+  /**
+   * For a write that lacks {@code guard}. Strict mode ignores unknown parameters as the original
+   * does, but that has no batches.
+   */
+  public void refuseMisspelled(Call call, Guard guard) {
+    if (!dialect.strict() || call.bundle().isPresent()) {
+      guard.refuseMisspelled(call.query().names());
+    }
+  }
+
   /**
    * The original's front end gives up on a parameter that is not there, and lets one that is empty
    * pass; then its node refuses.

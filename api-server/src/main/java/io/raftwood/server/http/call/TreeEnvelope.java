@@ -43,6 +43,7 @@ public final class TreeEnvelope {
             Outcome.MALFORMED_PARAMETER,
             Outcome.MALFORMED_ENCODING,
             Outcome.DUPLICATE_PARAMETER,
+            Outcome.MISSPELLED_GUARD,
             Outcome.TOO_LONG,
             Outcome.MALFORMED_LINE)) {
       codes.put(refusal, 805);
@@ -113,6 +114,8 @@ public final class TreeEnvelope {
         return "bad request: " + detail + " is not percent-encoded UTF-8";
       case DUPLICATE_PARAMETER:
         return "bad request: " + detail + " is given more than once";
+      case MISSPELLED_GUARD:
+        return "bad request: this call does not read " + detail;
       case TOO_LONG:
         return "bad request: " + detail + " is too long";
       case MALFORMED_LINE:

@@ -125,7 +125,7 @@ public final class CacheRequests {
 
   /** Has the cache carry out {@code command}, and answers. */
   void write(Call call, CacheCommand command) {
-    RequestOptions options = RecordRequests.writeOptions(call);
+    RequestOptions options = parameters.writeOptions(call);
     call.answerWhen(
         service.store().execute(command, options),
         done -> done.value().dispatch(REPLIES).lagging(service.lagging().ofCache()));

@@ -4,6 +4,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.KvCommand;
 import io.raftwood.kv.KvQuery;
 import io.raftwood.kv.RecordId;
+import io.raftwood.kv.Ttl;
 import io.raftwood.server.http.call.Call;
 import io.raftwood.server.http.call.Outcome;
 import io.raftwood.server.http.call.OutcomeGroup;
@@ -44,7 +45,7 @@ public final class HashHandler {
   private void set(Call call) {
     RecordId id = id(call);
     Bytes value = requests.value(call);
-    long ttl = requests.ttl(call);
+    Ttl ttl = requests.ttl(call);
     requests.write(call, id, new KvCommand.Put(id, value, ttl, requests.expectedVersion(call)));
   }
 
@@ -57,7 +58,7 @@ public final class HashHandler {
     INCREMENT_PARAMETERS.forEach(name -> refuseIfEmpty(call.query(), name));
     RecordId id = id(call);
     long delta = requests.parameters().requiredSigned64(call.query(), "val");
-    long ttl = requests.ttl(call);
+    Ttl ttl = requests.ttl(call);
     requests.write(
         call, id, new KvCommand.Increment(id, delta, ttl, requests.expectedVersion(call)));
   }

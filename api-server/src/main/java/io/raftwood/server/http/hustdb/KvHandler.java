@@ -4,6 +4,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.KvCommand;
 import io.raftwood.kv.KvQuery;
 import io.raftwood.kv.RecordId;
+import io.raftwood.kv.Ttl;
 import io.raftwood.server.http.call.Call;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.Route;
@@ -37,8 +38,8 @@ public final class KvHandler {
 
   private void put(Call call) {
     RecordId id = id(call);
-    Bytes value = requests.value(call);
-    long ttl = requests.ttl(call);
+    Bytes value = requests.keyValue(call);
+    Ttl ttl = requests.ttl(call);
     requests.write(call, id, new KvCommand.Put(id, value, ttl, requests.expectedVersion(call)));
   }
 

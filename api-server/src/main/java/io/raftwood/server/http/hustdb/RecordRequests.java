@@ -8,10 +8,11 @@ import io.raftwood.kv.KvQuery;
 import io.raftwood.kv.KvResult;
 import io.raftwood.kv.KvStore;
 import io.raftwood.kv.RecordId;
-import io.raftwood.raft.ReadConsistency;
+import io.raftwood.kv.Ttl;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.server.http.call.Call;
-import io.raftwood.server.http.call.IdempotencyKey;
+import io.raftwood.server.http.call.Guard;
+import io.raftwood.server.http.call.NumberText;
 import io.raftwood.server.http.call.Outcome;
 import io.raftwood.server.http.call.PercentCode;
 import io.raftwood.server.http.call.Reply;
@@ -19,6 +20,7 @@ import io.raftwood.server.http.call.RequestParameters;
 import io.raftwood.server.http.call.RequestRefusedException;
 import io.raftwood.server.http.settings.HttpSettings;
 import io.raftwood.server.http.settings.HustdbDialect;
+import java.util.Optional;
 
 /**
  * What the endpoints of all kinds of records have in common: the parts of a request, and how a
@@ -66,13 +68,20 @@ public final class RecordRequests {
 
   /** The value: the body, else {@code val}. */
   Bytes value(Call call) {
-    if (!call.body().isEmpty()) {
-      return call.body();
+    Bytes value = anyValue(call);
+    if (value.isEmpty()) {
+      throw new RequestRefusedException(Outcome.MISSING_PARAMETER, "val");
     }
-    return parameters
-        .value(call.query())
-        .filter(value -> !value.isEmpty())
-        .orElseThrow(() -> new RequestRefusedException(Outcome.MISSING_PARAMETER, "val"));
+    return value;
+  }
+
+  /** The value of a key. hustdb refuses an empty one, so that takes {@code allow-empty}. */
+  Bytes keyValue(Call call) {
+    return parameters.flag(call.query(), "allow-empty", false) ? anyValue(call) : value(call);
+  }
+
+  private Bytes anyValue(Call call) {
+    return call.body().isEmpty() ? parameters.value(call.query()).orElse(Bytes.EMPTY) : call.body();
   }
 
   /** The member of a set: the body, byte for byte. */
@@ -106,14 +115,32 @@ public final class RecordRequests {
     return member;
   }
 
-  /** {@code ttl} in seconds; 0 = never expires, which more than the maximum means too. */
-  long ttl(Call call) {
+  /**
+   * {@code keep-ttl} or {@code expires-in}, else {@code ttl}. That is not read beside the others,
+   * so a client can say in it what a node that ignores them is to do.
+   */
+  Ttl ttl(Call call) {
+    boolean keep = parameters.flag(call.query(), "keep-ttl", false);
+    Optional<String> exact = parameters.raw(call.query(), "expires-in");
+    if (exact.isPresent()) {
+      long seconds = NumberText.signed64(exact.get()).orElse(0);
+      if (keep || seconds < 1 || seconds > Ttl.EXACT_SECONDS_MAX) {
+        throw new RequestRefusedException(Outcome.MALFORMED_PARAMETER, "expires-in");
+      }
+      return Ttl.after(seconds);
+    }
+    if (keep) {
+      return Ttl.KEEP;
+    }
     long seconds = parameters.unsigned32(call.query(), "ttl");
-    return seconds > KvLimits.TTL_SECONDS_MAX ? 0 : seconds;
+    return Ttl.capped(seconds > KvLimits.TTL_SECONDS_MAX ? 0 : seconds);
   }
 
   /** {@code ver}; 0 = unconditional. */
   long expectedVersion(Call call) {
+    if (parameters.raw(call.query(), "ver").isEmpty()) {
+      parameters.refuseMisspelled(call, Guard.VERSION);
+    }
     long version = parameters.unsigned32(call.query(), "ver");
     if (dialect.strict() && version > VERSION_MAX_STRICT) {
       throw new RequestRefusedException(Outcome.MALFORMED_PARAMETER, "ver");
@@ -131,20 +158,9 @@ public final class RecordRequests {
 
   /** Has the store carry out {@code command} on {@code id}, and answers. */
   void write(Call call, RecordId id, KvCommand command) {
-    RequestOptions options = writeOptions(call);
+    RequestOptions options = parameters.writeOptions(call);
     call.answerWhen(
         store.execute(command, options),
         done -> done.value().dispatch(REPLIES).lagging(sync.lagging(id.slot())));
-  }
-
-  /** How a change is done: under the {@code Idempotency-Key}, if there is one. */
-  static RequestOptions writeOptions(Call call) {
-    return new RequestOptions(
-        ReadConsistency.LINEARIZABLE,
-        false,
-        call.deadline(),
-        IdempotencyKey.of(call),
-        call.executor(),
-        call.bundle());
   }
 }

@@ -4,6 +4,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.KvCommand;
 import io.raftwood.kv.KvQuery;
 import io.raftwood.kv.RecordId;
+import io.raftwood.kv.Ttl;
 import io.raftwood.server.http.call.Call;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.Route;
@@ -37,7 +38,7 @@ public final class SetHandler {
 
   private void add(Call call) {
     RecordId id = id(call);
-    long ttl = requests.ttl(call);
+    Ttl ttl = requests.ttl(call);
     requests.write(
         call, id, new KvCommand.Put(id, Bytes.EMPTY, ttl, requests.expectedVersion(call)));
   }

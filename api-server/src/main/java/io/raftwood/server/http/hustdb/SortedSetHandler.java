@@ -4,6 +4,7 @@ import io.raftwood.kv.KvCommand;
 import io.raftwood.kv.KvCommand.ScoreChange;
 import io.raftwood.kv.KvQuery;
 import io.raftwood.kv.RecordId;
+import io.raftwood.kv.Ttl;
 import io.raftwood.server.http.call.Call;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.Route;
@@ -42,7 +43,7 @@ public final class SortedSetHandler {
     RecordId id = id(call);
     long score = requests.parameters().requiredSigned64(call.query(), "score");
     ScoreChange change = change(requests.parameters().signed64(call.query(), "opt").orElse(0));
-    long ttl = requests.ttl(call);
+    Ttl ttl = requests.ttl(call);
     long expected = requests.expectedVersion(call);
     requests.write(call, id, new KvCommand.SetScore(id, change, score, ttl, expected));
   }

@@ -37,13 +37,13 @@ public final class TreeExtensionHandler {
   }
 
   private void create(Call call) {
-    TreeForm form = TreeForm.of(call);
+    TreeForm form = TreeForm.ofWrite(call);
     requests.write(
         call, new TreeCommand.Create(TreeRequests.tree(form), requests.settings().fanout()));
   }
 
   private void drop(Call call) {
-    requests.write(call, new TreeCommand.Drop(TreeRequests.tree(TreeForm.of(call))));
+    requests.write(call, new TreeCommand.Drop(TreeRequests.tree(TreeForm.ofWrite(call))));
   }
 
   private void get(Call call) {

@@ -3,22 +3,26 @@ package io.raftwood.server.http.tree;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.server.http.call.Call;
 import io.raftwood.server.http.call.FormBody;
+import io.raftwood.server.http.call.Guard;
+import io.raftwood.server.http.call.IdempotencyKey;
 import io.raftwood.server.http.call.Outcome;
 import io.raftwood.server.http.call.PercentCode;
 import io.raftwood.server.http.call.RequestRefusedException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
 /**
  * A form: {@code name=value} pairs separated by {@code &}, both percent-encoded UTF-8 with {@code
- * +} for a blank. Names that no call knows are ignored, whatever they are worth. Immutable. Methods
- * throw {@link RequestRefusedException}.
+ * +} for a blank. Names that no call knows are ignored, unless they are a misspelled {@link Guard}.
+ * Immutable. Methods throw {@link RequestRefusedException}.
  */
 final class TreeForm {
   private static final int PAIRS_MAX = 1000;
@@ -38,6 +42,9 @@ final class TreeForm {
 
   private final Map<String, String> values = new HashMap<>();
   private final Set<String> repeated = new HashSet<>();
+
+  /** Names that are not read: unknown ones, and of a write those in its query. */
+  private final List<String> ignored = new ArrayList<>();
 
   private TreeForm(String text) {
     int at = 0;
@@ -62,6 +69,16 @@ final class TreeForm {
     return new TreeForm(text);
   }
 
+  /** The form in the body of {@code call}, which writes. */
+  static TreeForm ofWrite(Call call) {
+    TreeForm form = of(call);
+    form.ignored.addAll(call.query().names());
+    if (call.header(IdempotencyKey.HEADER).isEmpty()) {
+      Guard.IDEMPOTENCY_KEY.refuseMisspelled(form.ignored);
+    }
+    return form;
+  }
+
   private void add(String text, int start, int end) {
     int nameEnd = start;
     while (nameEnd < end && text.charAt(nameEnd) != '=') {
@@ -69,6 +86,7 @@ final class TreeForm {
     }
     Optional<String> name = decoded(text.substring(start, nameEnd)).map(Bytes::toUtf8);
     if (name.isEmpty() || !NAMES.contains(name.get())) {
+      name.ifPresent(ignored::add);
       return;
     }
     String value = text.substring(Math.min(nameEnd + 1, end), end);
@@ -85,6 +103,15 @@ final class TreeForm {
     Optional<Bytes> value = Optional.ofNullable(values.get(name)).map(text -> decode(name, text));
     if (value.isPresent() && value.get().length() > bytesMax) {
       throw new RequestRefusedException(Outcome.TOO_LONG, name);
+    }
+    return value;
+  }
+
+  /** {@code old_value}, 0..{@code bytesMax} bytes; empty when absent. */
+  Optional<Bytes> oldValue(int bytesMax) {
+    Optional<Bytes> value = find("old_value", bytesMax);
+    if (value.isEmpty()) {
+      Guard.OLD_VALUE.refuseMisspelled(ignored);
     }
     return value;
   }

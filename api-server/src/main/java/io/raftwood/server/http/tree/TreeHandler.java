@@ -27,7 +27,7 @@ public final class TreeHandler {
   }
 
   private void insert(Call call) {
-    TreeForm form = TreeForm.of(call);
+    TreeForm form = TreeForm.ofWrite(call);
     requests.write(
         call,
         new TreeCommand.Insert(
@@ -38,7 +38,7 @@ public final class TreeHandler {
   }
 
   private void delete(Call call) {
-    TreeForm form = TreeForm.of(call);
+    TreeForm form = TreeForm.ofWrite(call);
     requests.write(
         call,
         new TreeCommand.Delete(
@@ -46,7 +46,7 @@ public final class TreeHandler {
   }
 
   private void setCas(Call call) {
-    TreeForm form = TreeForm.of(call);
+    TreeForm form = TreeForm.ofWrite(call);
     requests.write(
         call,
         new TreeCommand.SetCas(

@@ -7,6 +7,7 @@ import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.failure.OutcomeUnknownException;
 import io.raftwood.raft.failure.ReplicationException;
 import io.raftwood.server.http.call.Call;
+import io.raftwood.server.http.call.Guard;
 import io.raftwood.server.http.call.IdempotencyKey;
 import io.raftwood.server.http.call.LongReads;
 import io.raftwood.server.http.call.Outcome;
@@ -63,7 +64,9 @@ public final class TreeLoadHandler {
   /** Shorter than others: each command of the load gets it with its number behind. */
   private static Optional<Bytes> idempotencyKey(Call call) {
     Optional<Bytes> key = IdempotencyKey.of(call);
-    if (key.isPresent() && key.get().length() > KEY_BYTES_MAX) {
+    if (key.isEmpty()) {
+      Guard.IDEMPOTENCY_KEY.refuseMisspelled(call.query().names());
+    } else if (key.get().length() > KEY_BYTES_MAX) {
       throw new RequestRefusedException(Outcome.TOO_LONG, "Idempotency-Key");
     }
     return key;

@@ -61,13 +61,13 @@ public final class TreeNodeHandler {
   }
 
   private void casMetaProp(Call call) {
-    TreeForm form = TreeForm.of(call);
+    TreeForm form = TreeForm.ofWrite(call);
     Optional<NodeId> node = TreeRequests.node(form);
     Bytes name = propertyName(form);
     if (TreeLimits.isSystemProperty(name)) {
       throw new RequestRefusedException(Outcome.MALFORMED_PARAMETER, "prop_name");
     }
-    Optional<Bytes> expected = form.find("old_value", TreeLimits.PROPERTY_VALUE_BYTES_MAX);
+    Optional<Bytes> expected = form.oldValue(TreeLimits.PROPERTY_VALUE_BYTES_MAX);
     Bytes value = form.require("value", TreeLimits.PROPERTY_VALUE_BYTES_MAX);
     TreeRequests.withNode(
         call,

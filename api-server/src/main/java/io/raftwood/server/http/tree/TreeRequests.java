@@ -109,7 +109,7 @@ public final class TreeRequests {
 
   /** {@code old_value}. */
   static Optional<Bytes> oldValue(TreeForm form) {
-    return form.find("old_value", TreeLimits.VALUE_BYTES_MAX);
+    return form.oldValue(TreeLimits.VALUE_BYTES_MAX);
   }
 
   /** {@code limit}. */

@@ -1,4 +1,4 @@
-import { ask, curl, mayChange, session } from './api.js';
+import { ask, curl, mayChange, Refusal, session } from './api.js';
 import { beginning, indented, ofArray, ofHex, ofText, shown, size, toArray, toHex, toText } from './bytes.js';
 import { button, commands, el, failure, fill, mark } from './dom.js';
 import { howToChange } from './screen.js';
@@ -23,6 +23,8 @@ export const NAMES_CHANGED = 'names-changed';
  * @property {string} ttl seconds left; empty: it never expires
  * @property {boolean} [stale]
  */
+
+/** @typedef {Record<string, string | boolean | undefined>} Options further parameters of a write */
 
 /** Beyond this a value is shown in part, and replaced by files only. */
 const EDITED_BYTES = 256 * 1024;
@@ -118,10 +120,13 @@ function view(root, name, found, signal, news) {
     return [...parts, el('p', {}, download(name, value)), howToChange('write', 'change or delete it'), commands(curl(get))];
   }
   const expiry = el('input', { name: 'ttl', value: ttl, inputmode: 'numeric', size: 8 });
-  const put = () => ({
+  const typed = () => ({ 'expires-in': expiry.value.trim().replace(/^0+$/, '') || undefined });
+  const chosen = () => (version !== '0' && expiry.value.trim() === ttl ? { 'keep-ttl': true } : typed());
+  /** @param {Options} options */
+  const put = (options) => ({
     method: 'PUT',
     path: path(name, 'put', 'hset'),
-    query: { ...name, ver: version === '0' ? undefined : version, ttl: expiry.value.trim() },
+    query: { ...name, ver: version === '0' ? undefined : version, ...options },
   });
   const del = { method: 'POST', path: path(name, 'del', 'hdel'), query: { ...name, ver: version } };
   /**
@@ -141,7 +146,21 @@ function view(root, name, found, signal, news) {
   };
   const write = async () => {
     const body = await editor.value();
-    await (version === '0' ? create(name, body, expiry.value.trim()) : ask({ ...put(), body: toArray(body) }));
+    if (body === '' && name.tb !== undefined) {
+      throw new Error('A field of a hash needs a value.');
+    }
+    const empty = { 'allow-empty': body === '' || undefined };
+    if (version === '0') {
+      return create(name, body, { ...typed(), ...empty });
+    }
+    const send = (/** @type {Options} */ options) => ask({ ...put({ ...options, ...empty }), body: toArray(body) });
+    return send(chosen()).catch((error) => {
+      // A cluster that is being upgraded cannot keep an expiry, but can set one of up to 30 days anew.
+      if (error instanceof Refusal && error.error.startsWith('level-too-low') && 'keep-ttl' in chosen()) {
+        return send(typed());
+      }
+      throw error;
+    });
   };
   const saved = () => {
     void record(root, name, signal, false, mark('good', 'Saved'));
@@ -171,7 +190,7 @@ function view(root, name, found, signal, news) {
       download(name, value),
     ),
     message,
-    commands(curl(get), curl(put(), '@value'), curl(del)),
+    commands(curl(get), curl(put(chosen()), '@value'), curl(del)),
   ];
 }
 
@@ -180,19 +199,25 @@ function view(root, name, found, signal, news) {
  *
  * @param {Name} name
  * @param {string} value
- * @param {string} ttl
+ * @param {Options} options
  */
-async function create({ key, tb }, value, ttl) {
+async function create({ key, tb }, value, options) {
   const [exist, put] = tb === undefined ? ['exist', 'put'] : ['hexist', 'hset'];
   const named = { tb, key64: btoa(key) };
   const lines = [
     { 'if-not': exist, ...named },
-    { then: put, ...named, body64: btoa(value), ttl: ttl || undefined },
+    { then: put, ...named, body64: btoa(value), ...options },
+    { else: exist, ...named },
   ];
   const body = lines.map((line) => JSON.stringify(line)).join('\n');
   const answer = await (await ask({ method: 'POST', path: '/txn', body })).text();
-  if (JSON.parse(answer.split('\n', 1)[0] ?? '').branch !== 'then') {
-    throw new Error('It exists already. Open it to change it.');
+  const [{ branch }, { error }] = answer.split('\n', 2).map((line) => JSON.parse(line));
+  if (branch !== 'then') {
+    throw new Error(
+      error === 'wrong-kind'
+        ? 'A hash, set or sorted set of Redis has this name.'
+        : 'It exists already. Open it to change it.',
+    );
   }
 }
 
