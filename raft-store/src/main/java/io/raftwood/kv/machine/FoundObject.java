@@ -53,9 +53,8 @@ public final class FoundObject {
     return row.modRevision();
   }
 
-  /** Stands before the rows of its elements. */
-  long number() {
-    return row.number();
+  ObjectRow row() {
+    return row;
   }
 
   StorageView view() {

@@ -76,6 +76,11 @@ final class ObjectKeys {
     return KeyRange.prefix(start(number, 0).toBytes());
   }
 
+  /** The key of one of those rows, for the object {@code number}. */
+  static Bytes renumbered(Bytes key, long number) {
+    return start(number, key.length()).raw(key.slice(1 + Long.BYTES)).toBytes();
+  }
+
   /** Before rows that have an object's elements in another order; {@code order} from 1. */
   static Bytes order(long number, int order) {
     return start(number, 1).u8(order).toBytes();

@@ -29,9 +29,15 @@ final class RankTree {
 
   private final Bytes rows;
   private final Bytes branches;
+  private final Bytes floor;
 
-  /** Counts the rows whose keys begin with {@code rows}, in rows whose keys do with the other. */
-  RankTree(Bytes rows, Bytes branches) {
+  /**
+   * Counts the rows whose keys begin with {@code rows}, in rows whose keys do with the other.
+   *
+   * @param floor a place before which there are no rows: walks in the first part begin there
+   */
+  RankTree(Bytes rows, Bytes branches, Bytes floor) {
+    this.floor = floor;
     this.rows = rows;
     this.branches = branches;
   }
@@ -69,7 +75,7 @@ final class RankTree {
       put(batch, ROOT, new RankBranch(1, List.of(new RankBranch.Part(Bytes.EMPTY, 0, 1))));
       return;
     }
-    RankBranch root = insert(batch, present.get(), Bytes.EMPTY, place);
+    RankBranch root = insert(batch, present.get(), floor, place);
     if (root.isFull()) {
       long left = create(batch, root.firstHalf());
       long right = create(batch, root.secondHalf());
@@ -165,7 +171,7 @@ final class RankTree {
     }
     RankBranch branch = root.get();
     int at = branch.find(place);
-    Bytes from = Bytes.EMPTY;
+    Bytes from = floor;
     long rank = branch.rowsBefore(at);
     while (branch.level() > 1) {
       from = at == 0 ? from : branch.parts().get(at).separator();
@@ -190,7 +196,7 @@ final class RankTree {
   Start find(StorageView view, long rank) {
     RankBranch branch = branch(view, ROOT);
     int at = branch.findRank(rank);
-    Bytes from = Bytes.EMPTY;
+    Bytes from = floor;
     long skip = rank - branch.rowsBefore(at);
     while (branch.level() > 1) {
       from = at == 0 ? from : branch.parts().get(at).separator();

@@ -24,7 +24,7 @@ public final class ScoreOrder {
 
   private ScoreOrder(FoundObject object) {
     this.view = object.view();
-    this.rows = new ScoreRows(object.number());
+    this.rows = new ScoreRows(object.row());
     this.size = object.size();
   }
 
@@ -42,7 +42,7 @@ public final class ScoreOrder {
    * How many members stand before {@code place}. Takes 256 steps at most, however many there are.
    */
   public long rank(Bytes place) {
-    return rows.ranks().rank(view, place);
+    return rows.ranks().rank(view, rows.capped(place));
   }
 
   /**

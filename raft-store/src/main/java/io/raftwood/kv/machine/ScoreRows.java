@@ -6,6 +6,9 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.ScoreValue;
 import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.StorageBatch;
+import io.raftwood.storage.StorageCursor;
+import io.raftwood.storage.StorageException;
+import io.raftwood.storage.StorageView;
 import java.util.Optional;
 
 /**
@@ -18,12 +21,14 @@ final class ScoreRows {
   private static final int RANKS = 2;
 
   private final Bytes prefix;
+  private final Tombstones bounds;
   private final RankTree ranks;
 
-  /** Those of the object {@code number}. */
-  ScoreRows(long number) {
-    this.prefix = ObjectKeys.order(number, BY_SCORE);
-    this.ranks = new RankTree(prefix, ObjectKeys.order(number, RANKS));
+  /** Those of the object with this head. */
+  ScoreRows(ObjectRow head) {
+    this.prefix = ObjectKeys.order(head.number(), BY_SCORE);
+    this.bounds = head.tombstones();
+    this.ranks = new RankTree(prefix, ObjectKeys.order(head.number(), RANKS), bounds.floor());
   }
 
   /** Where members with the next greater score begin. */
@@ -54,10 +59,32 @@ final class ScoreRows {
     return ranks;
   }
 
-  /** The rows from one place to another. */
+  /** The rows from one place to another, without the tombstones outside the set's bounds. */
   KeyRange rows(Bytes from, Optional<Bytes> to) {
-    Optional<Bytes> end = to.map(prefix::concat);
-    return new KeyRange(prefix.concat(from), end.isPresent() ? end : prefix.behindPrefix());
+    Bytes start = from.compareTo(bounds.floor()) < 0 ? bounds.floor() : from;
+    Optional<Bytes> end =
+        to.map(this::capped)
+            .or(() -> Optional.of(bounds.ceiling()).filter(ceiling -> !ceiling.isEmpty()))
+            .map(prefix::concat);
+    return new KeyRange(prefix.concat(start), end.isPresent() ? end : prefix.behindPrefix());
+  }
+
+  /** The ceiling, if {@code place} is above it: the same members stand before both. */
+  Bytes capped(Bytes place) {
+    Bytes ceiling = bounds.ceiling();
+    return !ceiling.isEmpty() && place.compareTo(ceiling) > 0 ? ceiling : place;
+  }
+
+  /** The closest bounds around the members, of which there is one at least. */
+  Tombstones ends(StorageView view) {
+    KeyRange all = rows(Bytes.EMPTY, Optional.empty());
+    try (StorageCursor first = view.first(all, false, 1);
+        StorageCursor last = view.first(all, true, 1)) {
+      if (!first.next() || !last.next()) {
+        throw new StorageException("a sorted set without members at " + prefix);
+      }
+      return bounds.around(place(first.key()), place(last.key()));
+    }
   }
 
   /** The place in the key of a row. */

@@ -35,6 +35,9 @@ public final class StoredObject {
   /** The object with the changes of this command. */
   private Optional<ObjectRow> present;
 
+  /** How many elements were removed, or got another score, since the last {@link #save}. */
+  private long removals;
+
   /** The object {@code name} as it is for the command of {@code context}. */
   public StoredObject(ApplyContext context, Bytes name) {
     this.context = context;
@@ -86,10 +89,16 @@ public final class StoredObject {
 
   void begin(ObjectType type, long created) {
     clearName();
+    present =
+        Optional.of(new ObjectRow(type, nextNumber(batch), created, 0, 0, 0, Tombstones.NONE));
+  }
+
+  /** A number that no object of the group has had. */
+  static long nextNumber(StorageBatch batch) {
     long number = batch.get(ObjectKeys.LAST_NUMBER).map(StoredObject::number).orElse(0L) + 1;
     batch.put(
         ObjectKeys.LAST_NUMBER, new ByteWriter(1 + Long.BYTES).u8(FORMAT).u64(number).toBytes());
-    present = Optional.of(new ObjectRow(type, number, created, 0, 0, 0));
+    return number;
   }
 
   private static long number(Bytes row) {
@@ -120,10 +129,12 @@ public final class StoredObject {
         row.type() == ObjectType.SET
             ? Bytes.EMPTY
             : new ByteWriter(1 + value.length()).u8(FORMAT).raw(value).toBytes());
-    order(row, element, old, Optional.of(value));
-    if (old.isEmpty()) {
-      present = Optional.of(row.plus(1));
+    if (row.type() == ObjectType.SORTED_SET) {
+      row = row.with(row.tombstones().including(value.concat(element)));
+      removals += old.isPresent() ? 1 : 0;
     }
+    order(row, element, old, Optional.of(value));
+    present = Optional.of(row.plus(old.isEmpty() ? 1 : 0));
     return old.isEmpty();
   }
 
@@ -135,6 +146,7 @@ public final class StoredObject {
     if (old.isPresent()) {
       batch.delete(key);
       present = Optional.of(row.plus(-1));
+      removals++;
     }
     order(row, element, old, Optional.empty());
     return old.isPresent();
@@ -143,7 +155,7 @@ public final class StoredObject {
   /** Keeps the members of a sorted set in the order of their scores. */
   private void order(ObjectRow row, Bytes element, Optional<Bytes> old, Optional<Bytes> value) {
     if (row.type() == ObjectType.SORTED_SET) {
-      new ScoreRows(row.number()).move(batch, element, old.map(FoundObject::value), value);
+      new ScoreRows(row).move(batch, element, old.map(FoundObject::value), value);
     }
   }
 
@@ -163,6 +175,10 @@ public final class StoredObject {
       return;
     }
     ObjectRow next = present.get().written(modRevision);
+    if (removals > 0 && context.level() >= Tombstones.LEVEL) {
+      next = new ObjectCompaction(batch, context.room()).after(next, removals);
+    }
+    removals = 0;
     long elements = next.size() - stored.map(ObjectRow::size).orElse(0L);
     Catalogue.changeObjects(batch, stored.isPresent() ? 0 : 1, elements);
     forgetExpiry();

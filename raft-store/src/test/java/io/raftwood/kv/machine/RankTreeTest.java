@@ -25,7 +25,7 @@ class RankTreeTest {
 
   private final Random random = new Random(35);
   private final InMemoryTablet tablet = new InMemoryTablet("g");
-  private final RankTree tree = new RankTree(ROWS, BRANCHES);
+  private final RankTree tree = new RankTree(ROWS, BRANCHES, Bytes.EMPTY);
   private final TreeSet<Bytes> places = new TreeSet<>();
 
   private void insert(List<Bytes> added) {

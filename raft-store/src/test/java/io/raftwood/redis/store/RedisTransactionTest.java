@@ -35,7 +35,7 @@ class RedisTransactionTest {
   private static final Bytes K = Bytes.utf8("k");
   private static final int LONG = 10 << 20;
 
-  private final InMemoryRedis redis = new InMemoryRedis();
+  private InMemoryRedis redis = new InMemoryRedis();
 
   /** Each call is a line, its words are separated by spaces. */
   private static List<RedisCommand> calls(String... calls) {
@@ -130,9 +130,22 @@ class RedisTransactionTest {
     assertThat(replies).hasSize(RedisTransaction.PARTS_MAX).endsWith(number(10_000));
   }
 
-  /** Each looks for the first member behind all that are gone. */
+  @Test
+  void popsOfOneSortedSetDoNotReadWhatThoseBeforeThemRemoved() {
+    List<Bytes> add = new ArrayList<>(words("zadd", "z"));
+    for (int i = 0; i < 5000; i++) {
+      add.addAll(words("1", "m" + i));
+    }
+    redis.call(add);
+    List<RedisCommand> pops = Collections.nCopies(4999, calls("zpopmin z").get(0));
+    assertThat(run(Map.of(), pops)).isInstanceOf(RedisReply.Array.class);
+    assertThat(redis.call("zcard", "z")).isEqualTo(number(1));
+  }
+
+  /** At level 5 each looks for the first member behind all that are gone. */
   @Test
   void tooManyRemovalsAtTheStartOfASortedSetAreRefused() {
+    redis = new InMemoryRedis(5);
     List<Bytes> add = new ArrayList<>(words("zadd", "z"));
     for (int i = 0; i < 5000; i++) {
       add.addAll(words("1", "m" + i));
