@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /** What each query answers, from one moment. */
-record TreeAnswers(StorageView view, KnownInnerRows.Lookup known)
+record TreeAnswers(StorageView view, KnownInnerRows known)
     implements TreeQuery.Handler<TreeResult> {
   @Override
   public TreeResult get(TreeQuery.Get query) {

@@ -59,31 +59,21 @@ public final class TreeMachine implements TransactionalMachine {
     TreeQuery decoded = TreeQueryCodec.decode(query);
     if (decoded instanceof TreeQuery.Get) {
       // A snapshot would have all rows that wait in memory written, and not use their cache.
-      return context.view().readTogether(view -> answer(view, known, decoded)).ofOneMoment();
+      return answer(context.view(), known, decoded);
     }
     try (StorageSnapshot moment = context.view().moment()) {
-      return answer(moment, known, decoded).ofOneMoment();
+      return answer(moment, known, decoded);
     }
   }
 
-  private static Answer answer(StorageView view, KnownInnerRows known, TreeQuery query) {
-    KnownInnerRows.Lookup lookup = known.lookup();
-    return new Answer(query.dispatch(new TreeAnswers(view, lookup)), lookup);
-  }
-
-  /** A result, and the inner nodes that were read for it. */
-  private record Answer(TreeResult result, KnownInnerRows.Lookup lookup) {
-    /** The result to send, once it is sure that all rows were of one moment. */
-    Bytes ofOneMoment() {
-      lookup.share();
-      return TreeResultCodec.encode(result);
-    }
+  private static Bytes answer(StorageView view, KnownInnerRows known, TreeQuery query) {
+    return TreeResultCodec.encode(query.dispatch(new TreeAnswers(view, known)));
   }
 
   /** A tree that is undone leaves its number and structure to another one. */
   @Override
   public Bytes queryWithin(QueryContext context, Bytes query) {
-    return answer(context.view(), new KnownInnerRows(), TreeQueryCodec.decode(query)).ofOneMoment();
+    return answer(context.view(), new KnownInnerRows(), TreeQueryCodec.decode(query));
   }
 
   @Override

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.InMemoryTablet;
+import io.raftwood.fixtures.InMemoryTablets;
+import io.raftwood.fixtures.LocalReplica;
+import io.raftwood.raft.Command;
+import io.raftwood.raft.Query;
 import io.raftwood.raft.machine.QueryContext;
-import io.raftwood.storage.KeyRange;
-import io.raftwood.storage.StorageCursor;
 import io.raftwood.storage.StorageSnapshot;
 import io.raftwood.storage.StorageView;
 import io.raftwood.storage.Tablet;
@@ -20,7 +22,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
-import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -72,57 +73,37 @@ class TreeMomentsTest {
 
   @Test
   void nodesThatAGetReadsAcrossACommitAreNotRemembered() {
-    replica.apply(new TreeCommand.Create(TREE, new Fanout(4, 4)));
     List<Bytes> keys = IntStream.range(10, 99).mapToObj(i -> Bytes.utf8("k" + i)).toList();
-    keys.subList(0, 8).forEach(this::insert);
-    try (StorageSnapshot before = tablet.snapshot()) {
-      keys.subList(8, keys.size()).forEach(this::insert);
-      RowChecker.Structure structure = RowChecker.check(before).get(TREE);
-      for (Bytes key : keys.subList(0, 8)) {
-        for (StorageView view : List.of(new TornView(before, tablet), before)) {
-          assertThat(((TreeResult.Found) ask(view, key)).leaf()).isEqualTo(structure.leafOf(key));
+    for (Bytes key : keys.subList(0, 8)) {
+      TreeMachine fresh = new TreeMachine();
+      try (LocalReplica moving = new LocalReplica(new InMemoryTablets(), 1, List.of(fresh))) {
+        apply(moving, new TreeCommand.Create(TREE, new Fanout(4, 4)));
+        insert(moving, keys.subList(0, 8));
+        try (StorageSnapshot before = moving.state().hold()) {
+          moving.afterEachLook(
+              () -> {
+                moving.afterEachLook(() -> {});
+                insert(moving, keys.subList(8, keys.size()));
+              });
+          Bytes get = TreeQueryCodec.encode(new TreeQuery.Get(TREE, key));
+          assertLeaf(moving.ask(new Query(TreeMachine.FAMILY, get)), moving.state().tablet(), key);
+          assertLeaf(fresh.query(new QueryContext(before, 0), get), before, key);
         }
       }
     }
   }
 
-  private void insert(Bytes key) {
-    replica.apply(new TreeCommand.Insert(TREE, key, key, Optional.empty()));
-    replica.commit();
+  private static void assertLeaf(Bytes answer, StorageView view, Bytes key) {
+    assertThat(((TreeResult.Found) TreeResultCodec.decode(answer)).leaf())
+        .isEqualTo(RowChecker.check(view).get(TREE).leafOf(key));
   }
 
-  /** A reader's first try finds one row of {@code state}, and all others of a {@code later} one. */
-  private static final class TornView implements StorageView {
-    private final StorageView state;
-    private final StorageView later;
-    private int reads;
+  private static void insert(LocalReplica moving, List<Bytes> keys) {
+    keys.forEach(key -> apply(moving, new TreeCommand.Insert(TREE, key, key, Optional.empty())));
+  }
 
-    TornView(StorageView state, StorageView later) {
-      this.state = state;
-      this.later = later;
-    }
-
-    @Override
-    public <T> T readTogether(Function<StorageView, T> reader) {
-      assertThat(reader.apply(this)).isNotNull();
-      return reader.apply(state);
-    }
-
-    @Override
-    public Optional<Bytes> get(Bytes key) {
-      reads++;
-      return (reads == 1 ? state : later).get(key);
-    }
-
-    @Override
-    public StorageCursor scan(KeyRange range) {
-      throw new AssertionError("a get scans nothing");
-    }
-
-    @Override
-    public StorageCursor scanBackward(KeyRange range) {
-      return scan(range);
-    }
+  private static void apply(LocalReplica moving, TreeCommand command) {
+    moving.apply(1, List.of(Command.of(TreeMachine.FAMILY, TreeCommandCodec.encode(command))));
   }
 
   private TreeResult ask(StorageView view, Bytes key) {

@@ -7,6 +7,7 @@ import io.raftwood.bytes.Bytes;
  *
  * @param result encoded by the query's family
  * @param appliedIndex the log index up to which the answering replica had applied
- * @param consistency the guarantee it was really read with
+ * @param consistency the guarantee it was really read with. {@code LOCAL} for a linearizable read
+ *     says that a follower has met a record which may have ended by the leader's clock
  */
 public record Answer(Bytes result, long appliedIndex, ReadConsistency consistency) {}

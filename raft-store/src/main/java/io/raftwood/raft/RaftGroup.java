@@ -54,6 +54,10 @@ public interface RaftGroup {
    * <p>Only the leader serves {@code LEASE}: others fail with {@link NotLeaderException}. Any voter
    * serves {@code LINEARIZABLE}. Fails with {@link GroupUnavailableException} when no quorum
    * answers before the deadline.
+   *
+   * <p>A leader that meets a record which has ended by its clock first commits an entry that moves
+   * the time, and answers on {@code executor}. A follower cannot; it says so in {@link
+   * Answer#consistency}.
    */
   CompletableFuture<Answer> query(
       Query query, ReadConsistency consistency, Deadline deadline, Executor executor);

@@ -10,6 +10,7 @@ import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.TestFault;
 import io.raftwood.raft.failure.GroupUnavailableException;
+import io.raftwood.raft.failure.NotLeaderException;
 import io.raftwood.raft.failure.OverloadedException;
 import io.raftwood.raft.failure.ReplicationException;
 import java.time.Duration;
@@ -45,7 +46,18 @@ final class ReadAttempts extends Attempts {
   CompletableFuture<Replicated<Bytes>> askHere(RaftGroup replica) {
     return replica
         .query(query, consistency, deadline(), options.executor())
-        .thenApply(answer -> new Replicated<>(answer.result(), answer.appliedIndex(), isStale()));
+        .thenApply(
+            answer -> {
+              if (isOutdated(answer.consistency())) {
+                throw new NotLeaderException(replica.group(), replica.leader());
+              }
+              return new Replicated<>(answer.result(), answer.appliedIndex(), isStale());
+            });
+  }
+
+  /** Whether a follower has met a record that may have ended: then it is for the leader to say. */
+  private boolean isOutdated(ReadConsistency given) {
+    return consistency == ReadConsistency.LINEARIZABLE && given == ReadConsistency.LOCAL;
   }
 
   @Override
@@ -63,6 +75,9 @@ final class ReadAttempts extends Attempts {
 
   @Override
   Replicated<Bytes> answer(ForwardReply.Result reply) {
+    if (isOutdated(reply.consistency())) {
+      throw new GroupUnavailableException("the node that was asked does not lead");
+    }
     return new Replicated<>(reply.result(), reply.index(), isStale());
   }
 

@@ -2,6 +2,7 @@ package io.raftwood.routing;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.peer.NodeAddress;
+import io.raftwood.raft.Answer;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.RaftGroup;
 import io.raftwood.raft.ReadConsistency;
@@ -20,7 +21,22 @@ import java.util.concurrent.CompletableFuture;
  */
 record ReplicaRead(
     RequestRouter router, String node, String group, Query query, RequestOptions options) {
+  /**
+   * A follower that has met a record which may have ended is asked again after the leader has had
+   * the same query, and so has moved the time if it has ended.
+   */
   CompletableFuture<Replicated<Bytes>> run() {
+    return ask()
+        .thenCompose(
+            first ->
+                consistency() == ReadConsistency.LINEARIZABLE
+                        && first.consistency() == ReadConsistency.LOCAL
+                    ? router.read(group, query, options).thenCompose(leaders -> ask())
+                    : CompletableFuture.completedFuture(first))
+        .thenApply(answer -> new Replicated<>(answer.result(), answer.appliedIndex(), false));
+  }
+
+  private CompletableFuture<Answer> ask() {
     try {
       return node.equals(router.locator().self()) ? here() : there();
     } catch (RuntimeException e) {
@@ -28,15 +44,12 @@ record ReplicaRead(
     }
   }
 
-  private CompletableFuture<Replicated<Bytes>> here() {
+  private CompletableFuture<Answer> here() {
     Optional<RaftGroup> replica = router.replicas().find(group);
     if (replica.isEmpty()) {
       return CompletableFuture.failedFuture(unavailable("no replica runs here"));
     }
-    return replica
-        .get()
-        .query(query, consistency(), options.deadline(), options.executor())
-        .thenApply(answer -> new Replicated<>(answer.result(), answer.appliedIndex(), false));
+    return replica.get().query(query, consistency(), options.deadline(), options.executor());
   }
 
   /** A lease is the leader's, and it is not the leader that is asked. */
@@ -46,7 +59,7 @@ record ReplicaRead(
         : ReadConsistency.LOCAL;
   }
 
-  private CompletableFuture<Replicated<Bytes>> there() {
+  private CompletableFuture<Answer> there() {
     Optional<NodeAddress> address = router.locator().raftAddressOf(node);
     if (address.isEmpty()) {
       return CompletableFuture.failedFuture(unavailable("no such node"));
@@ -64,9 +77,9 @@ record ReplicaRead(
         : sent.handleAsync(this::answer, options.executor());
   }
 
-  private Replicated<Bytes> answer(ForwardReply.Result result, Throwable failure) {
+  private Answer answer(ForwardReply.Result result, Throwable failure) {
     if (failure == null) {
-      return new Replicated<>(result.result(), result.index(), false);
+      return new Answer(result.result(), result.index(), result.consistency());
     }
     Throwable cause = Forwarder.cause(failure);
     // A replica that does not run, a node that stops, a reply that is none: all one to the asker.

@@ -3,7 +3,6 @@ package io.raftwood.storage;
 import io.raftwood.bytes.Bytes;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 
 /** Read access to ordered byte keys. A reader cannot write, by type. */
 public interface StorageView {
@@ -50,18 +49,5 @@ public interface StorageView {
    */
   default StorageSnapshot moment() {
     return new StillView(this);
-  }
-
-  /**
-   * What {@code reader} makes of a few rows of one and the same moment; cheaper than {@link
-   * #moment} when little is written meanwhile.
-   *
-   * @param reader may be called twice, the first time with rows of different moments: what it makes
-   *     of them, or throws then, does not count. It must do nothing but read, and come to an end
-   */
-  default <T> T readTogether(Function<StorageView, T> reader) {
-    try (StorageSnapshot moment = moment()) {
-      return reader.apply(moment);
-    }
   }
 }

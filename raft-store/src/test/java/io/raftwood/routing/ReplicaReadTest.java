@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.peer.PeerException;
+import io.raftwood.raft.Answer;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.ReadConsistency;
@@ -29,7 +30,8 @@ import org.junit.jupiter.api.Test;
 class ReplicaReadTest {
   private static final Query QUERY = new Query(1, Bytes.utf8("query"));
   private static final Bytes REPLY =
-      ForwardReply.encode(new ForwardReply.Result(FakeGroup.RESULT, 9, ReadConsistency.LOCAL));
+      ForwardReply.encode(
+          new ForwardReply.Result(FakeGroup.RESULT, 9, ReadConsistency.LINEARIZABLE));
 
   private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
   private final ExecutorService executor =
@@ -76,6 +78,34 @@ class ReplicaReadTest {
     assertThat(sent.group()).isEqualTo(FakeGroup.NAME);
     assertThat(sent.query()).isEqualTo(QUERY);
     assertThat(replica.queries).isEmpty();
+  }
+
+  @Test
+  void aFollowerThatMayHaveShownWhatHasEndedIsAskedAgainAfterTheLeader() {
+    Bytes ended = Bytes.utf8("ended");
+    network.answers(
+        "node2",
+        request -> {
+          Bytes result = replica.queries.isEmpty() ? ended : FakeGroup.RESULT;
+          return CompletableFuture.completedFuture(
+              ForwardReply.encode(new ForwardReply.Result(result, 9, ReadConsistency.LOCAL)));
+        });
+    assertThat(read("node2").join()).isEqualTo(new Replicated<>(FakeGroup.RESULT, 9, false));
+    assertThat(replica.queries).containsExactly(ReadConsistency.LINEARIZABLE);
+    assertThat(network.asked).containsExactly("node2", "node2");
+  }
+
+  @Test
+  void aReadOfTheGroupThatItsFollowerCannotVouchForIsAnsweredByTheLeader() {
+    replica.leads = false;
+    replica.onQuery =
+        asked ->
+            CompletableFuture.completedFuture(
+                new Answer(Bytes.utf8("ended"), 7, ReadConsistency.LOCAL));
+    network.leader = Optional.of("node2");
+    network.answers("node2", REPLY);
+    assertThat(router.read(FakeGroup.NAME, QUERY, options(ReadConsistency.LINEARIZABLE)).join())
+        .isEqualTo(new Replicated<>(FakeGroup.RESULT, 9, false));
   }
 
   @Test

@@ -1,7 +1,5 @@
 package io.raftwood.tree.structure;
 
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -39,36 +37,14 @@ public final class KnownInnerRows {
     }
   }
 
-  /**
-   * One reader's use of the known rows. What it reads may be of several moments, so others learn of
-   * that by {@link #share} only. Not thread-safe.
-   */
-  public final class Lookup {
-    private final List<Read> reads = new ArrayList<>();
-
-    private Lookup() {}
-
-    /** The inner node of that number, if it is known in the tree at {@code place}. */
-    Optional<InnerRow> find(TreePlace place, long node) {
-      return of(place).find(node);
-    }
-
-    /** Notes an inner node that had to be read. */
-    void note(TreePlace place, long node, InnerRow row) {
-      reads.add(new Read(place, node, row));
-    }
-
-    /** Makes known what was read; all of it must have been of one moment. */
-    public void share() {
-      reads.forEach(read -> of(read.place()).keep(read.node(), read.row()));
-    }
+  /** The inner node of that number, if it is known in the tree at {@code place}. */
+  Optional<InnerRow> find(TreePlace place, long node) {
+    return of(place).find(node);
   }
 
-  private record Read(TreePlace place, long node, InnerRow row) {}
-
-  /** A new use. */
-  public Lookup lookup() {
-    return new Lookup();
+  /** Keeps an inner node that had to be read, at the same position as {@code place}. */
+  void note(TreePlace place, long node, InnerRow row) {
+    of(place).keep(node, row);
   }
 
   /** Those of the tree at {@code place}; for a moment that is past, an empty set of its own. */

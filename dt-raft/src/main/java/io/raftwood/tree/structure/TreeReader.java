@@ -27,7 +27,7 @@ public record TreeReader(StorageView view, TreePlace place) {
   }
 
   /** The leaf whose range holds {@code key}; notes the inner nodes it reads in {@code known}. */
-  public NodeId leafOf(Bytes key, KnownInnerRows.Lookup known) {
+  public NodeId leafOf(Bytes key, KnownInnerRows known) {
     return new NodeId(place.tree(), new NodeReader(view, place.tree()).leafOf(key, place, known));
   }
 

@@ -11,7 +11,6 @@ import io.raftwood.cache.CacheResultCodec;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.machine.Machine;
 import io.raftwood.raft.machine.QueryContext;
-import io.raftwood.storage.StorageSnapshot;
 
 /**
  * Applies commands on the cache and answers queries. All state is in the tablet; beside it the
@@ -44,15 +43,12 @@ public final class CacheMachine implements Machine {
   @Override
   public Bytes query(QueryContext context, Bytes bytes) {
     CacheQuery query = CacheQueryCodec.decode(bytes);
-    try (StorageSnapshot moment = context.view().moment()) {
-      CacheResult result =
-          query.dispatch(
-              new CacheReader(new QueryContext(moment, context.clockMillis(), context.level())));
-      if (query instanceof CacheQuery.Get get) {
-        note(get.id(), result);
-      }
-      return CacheResultCodec.encode(result);
+    CacheResult result = query.dispatch(new CacheReader(context));
+    // An answer that is outdated is made again, and counts then.
+    if (query instanceof CacheQuery.Get get && !context.clock().isOutdated()) {
+      note(get.id(), result);
     }
+    return CacheResultCodec.encode(result);
   }
 
   private void note(CacheId id, CacheResult result) {

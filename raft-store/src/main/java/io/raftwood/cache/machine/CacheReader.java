@@ -61,7 +61,7 @@ record CacheReader(QueryContext context) implements CacheQuery.Handler<CacheResu
     }
     long expiry = row.get().expiryMillis();
     return new CacheResult.TimeLeft(
-        expiry == 0 ? NEVER : (expiry - context.clockMillis() + MILLIS / 2) / MILLIS);
+        expiry == 0 ? NEVER : (context.clock().millisLeft(expiry) + MILLIS / 2) / MILLIS);
   }
 
   @Override
@@ -76,6 +76,6 @@ record CacheReader(QueryContext context) implements CacheQuery.Handler<CacheResu
         .view()
         .get(CacheRowKeys.name(name))
         .map(NameRow::decode)
-        .filter(row -> row.liveAt(context.clockMillis()));
+        .filter(row -> context.clock().isLive(row.expiryMillis()));
   }
 }

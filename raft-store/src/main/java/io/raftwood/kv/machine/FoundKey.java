@@ -13,10 +13,10 @@ public final class FoundKey {
     this.row = row;
   }
 
-  /** The key {@code name}, unless it is absent or has expired. The view may move on meanwhile. */
+  /** The key {@code name}, unless it is absent or has expired. */
   public static Optional<FoundKey> find(QueryContext context, Bytes name) {
     return RecordPlace.find(context, RecordId.key(name))
-        .filter(row -> row.liveAt(context.clockMillis()))
+        .filter(row -> row.liveAt(context.clock()))
         .map(FoundKey::new);
   }
 

@@ -7,10 +7,7 @@ import io.raftwood.raft.machine.QueryContext;
 import io.raftwood.storage.StorageView;
 import java.util.Optional;
 
-/**
- * An object that exists, and its elements as its view shows them. Whoever reads several rows of it
- * needs a view of one moment.
- */
+/** An object that exists, and its elements as its view shows them. */
 public final class FoundObject {
   /** So many elements are a short walk. */
   private static final int SHORT_WALK = 1000;
@@ -29,7 +26,7 @@ public final class FoundObject {
       return Optional.empty();
     }
     return ObjectRow.find(context.view(), name)
-        .filter(row -> row.liveAt(context.clockMillis()))
+        .filter(row -> context.clock().isLive(row.expiryMillis()))
         .map(row -> new FoundObject(context.view(), row));
   }
 

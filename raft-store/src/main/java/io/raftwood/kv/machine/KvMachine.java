@@ -64,11 +64,11 @@ public final class KvMachine implements TransactionalMachine {
   @Override
   public Bytes query(QueryContext context, Bytes query) {
     if (KvQueryCodec.isOfOneRecord(query) || isOneWalk(context, query)) {
-      // One walk, or what is found of one record; the look at a table may be of another moment.
+      // So few looks are cheaper than a snapshot.
       return answer(context, query);
     }
     try (StorageSnapshot moment = context.view().moment()) {
-      return answer(new QueryContext(moment, context.clockMillis(), context.level()), query);
+      return answer(context.with(moment), query);
     }
   }
 

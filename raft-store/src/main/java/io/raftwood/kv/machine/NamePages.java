@@ -40,7 +40,7 @@ record NamePages(QueryContext context) {
   }
 
   private KvResult walk(KeyRange named, KvQuery.Range query) {
-    RangePage page = new RangePage(query, context.clockMillis());
+    RangePage page = new RangePage(query, context.clock());
     KeyRange rest = named;
     while (!page.isFull() && !rest.isEmpty()) {
       rest = takeFirst(page, rest, query);
@@ -71,7 +71,7 @@ record NamePages(QueryContext context) {
 
   /** Of each folder only the first living record is read, however many it has. */
   private KvResult level(KeyRange named, KvQuery.Range query) {
-    RangePage page = new RangePage(query, context.clockMillis());
+    RangePage page = new RangePage(query, context.clock());
     if (named.isEmpty()) {
       return page.result();
     }
@@ -107,7 +107,7 @@ record NamePages(QueryContext context) {
     Comparator<Bytes> order = Comparator.naturalOrder();
     TreeMap<Bytes, Bytes> rowKeys = new TreeMap<>(query.reverse() ? order.reversed() : order);
     ranges.forEach(range -> collect(rowKeys, range, query));
-    RangePage page = new RangePage(query, context.clockMillis());
+    RangePage page = new RangePage(query, context.clock());
     for (Bytes name : rowKeys.keySet()) {
       if (page.isFull()) {
         break;
@@ -143,7 +143,7 @@ record NamePages(QueryContext context) {
   }
 
   private boolean isLive(Bytes row) {
-    return !row.equals(RecordPlace.BY_NAME) && new RecordRow(row).liveAt(context.clockMillis());
+    return !row.equals(RecordPlace.BY_NAME) && new RecordRow(row).liveAt(context.clock());
   }
 
   /** How many there are. */

@@ -55,7 +55,7 @@ public final class ObjectNames {
         last = ObjectKeys.name(heads.key());
         bytes += last.length();
         ObjectRow row = ObjectRow.decode(heads.value());
-        if (row.liveAt(context.clockMillis()) && type.orElse(row.type()) == row.type()) {
+        if (type.orElse(row.type()) == row.type() && context.clock().isLive(row.expiryMillis())) {
           names.add(last);
         }
       }

@@ -6,6 +6,7 @@ import io.raftwood.kv.KvResult;
 import io.raftwood.kv.KvResult.Listed;
 import io.raftwood.kv.RecordId;
 import io.raftwood.kv.RecordKind;
+import io.raftwood.raft.machine.QueryClock;
 import io.raftwood.storage.StorageCursor;
 import io.raftwood.storage.StorageView;
 import java.util.ArrayList;
@@ -14,7 +15,7 @@ import java.util.Optional;
 
 /** Collects one page while rows pass by. Used by one thread, within one query. */
 final class PageWalk {
-  private final long clockMillis;
+  private final QueryClock clock;
   private final long offset;
   private final int size;
   private final boolean withValues;
@@ -25,8 +26,8 @@ final class PageWalk {
   private Bytes last = Bytes.EMPTY;
 
   /** A page of {@code size} records behind {@code offset} positions. */
-  PageWalk(long clockMillis, long offset, int size, boolean withValues) {
-    this.clockMillis = clockMillis;
+  PageWalk(QueryClock clock, long offset, int size, boolean withValues) {
+    this.clock = clock;
     this.offset = offset;
     this.size = size;
     this.withValues = withValues;
@@ -75,7 +76,7 @@ final class PageWalk {
    * @return whether the page had room for its bytes; if not, it is not passed
    */
   boolean take(Bytes rowKey, RecordId id, RecordRow row) {
-    if (row.liveAt(clockMillis)) {
+    if (row.liveAt(clock)) {
       boolean valued = withValues && id.kind() != RecordKind.SET_MEMBER;
       Optional<Bytes> value =
           valued ? Optional.of(RecordReader.shownValue(id.kind(), row)) : Optional.empty();

@@ -6,6 +6,7 @@ import io.raftwood.kv.KvQuery;
 import io.raftwood.kv.KvResult;
 import io.raftwood.kv.KvResult.Ranged;
 import io.raftwood.kv.RecordKind;
+import io.raftwood.raft.machine.QueryClock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -13,22 +14,22 @@ import java.util.Optional;
 /** Collects one page of a range while records pass by. Used by one thread, within one query. */
 final class RangePage {
   private final KvQuery.Range query;
-  private final long clockMillis;
+  private final QueryClock clock;
   private final boolean valued;
   private final List<Ranged> records = new ArrayList<>();
   private long bytes;
   private boolean full;
 
-  /** Of what lives at {@code clockMillis}. */
-  RangePage(KvQuery.Range query, long clockMillis) {
+  /** Of what lives at {@code clock}. */
+  RangePage(KvQuery.Range query, QueryClock clock) {
     this.query = query;
-    this.clockMillis = clockMillis;
+    this.clock = clock;
     valued = query.withValues() && query.kind() != RecordKind.SET_MEMBER;
   }
 
   /** Takes the next record, unless it has expired or the page is full. */
   void take(Bytes name, RecordRow row) {
-    if (full || !row.liveAt(clockMillis)) {
+    if (full || !row.liveAt(clock)) {
       return;
     }
     full = records.size() == query.limit();
@@ -58,7 +59,7 @@ final class RangePage {
         name,
         row.version(),
         row.modRevision(),
-        expiry == 0 ? 0 : expiry - clockMillis,
+        expiry == 0 ? 0 : clock.millisLeft(expiry),
         valued ? Optional.of(RecordReader.shownValue(query.kind(), row)) : Optional.empty());
   }
 

@@ -22,8 +22,7 @@ import java.util.Optional;
 record RecordPages(QueryContext context) {
   /** Records of all kinds. */
   KvResult listRecords(KvQuery.ListRecords query) {
-    PageWalk walk =
-        new PageWalk(context.clockMillis(), query.offset(), query.size(), query.withValues());
+    PageWalk walk = new PageWalk(context.clock(), query.offset(), query.size(), query.withValues());
     for (int slot = query.slots().from(); slot < query.slots().to(); slot++) {
       if (takeSlot(walk, slot)) {
         return walk.page(false);
@@ -50,8 +49,7 @@ record RecordPages(QueryContext context) {
     if (table.get().kind() != query.kind()) {
       return new KvResult.WrongKind();
     }
-    PageWalk walk =
-        new PageWalk(context.clockMillis(), query.offset(), query.size(), query.withValues());
+    PageWalk walk = new PageWalk(context.clock(), query.offset(), query.size(), query.withValues());
     return walk.page(!takeTable(walk, query));
   }
 
@@ -75,7 +73,7 @@ record RecordPages(QueryContext context) {
 
   /** A scan from a place on. */
   KvResult scan(KvQuery.Scan query) {
-    PageWalk walk = new PageWalk(context.clockMillis(), 0, query.size(), query.withValues());
+    PageWalk walk = new PageWalk(context.clock(), 0, query.size(), query.withValues());
     for (KeyRange range : scanned(query)) {
       KeyRange rest = query.after().isPresent() ? behind(range, query.after().get()) : range;
       if (!rest.isEmpty() && take(walk, rest)) {

@@ -32,7 +32,7 @@ final class RecordPlace {
         : Optional.of(new RecordRow(row.get()));
   }
 
-  /** The record {@code id}, expired or not. The view may move on meanwhile. */
+  /** The record {@code id}, expired or not. */
   static Optional<RecordRow> find(QueryContext context, RecordId id) {
     StorageView view = context.view();
     Bytes byName = isByName(context.level()) ? RowKeys.named(id) : RowKeys.record(id);
@@ -42,11 +42,7 @@ final class RecordPlace {
     }
     Bytes bySlot = RowKeys.record(id);
     Optional<Bytes> old = byName.equals(bySlot) ? Optional.empty() : view.get(bySlot);
-    if (old.isEmpty()) {
-      return Optional.empty();
-    }
-    // It may have been moved since the first look.
-    return old.get().equals(BY_NAME) ? row(view, byName) : Optional.of(new RecordRow(old.get()));
+    return old.filter(row -> !row.equals(BY_NAME)).map(RecordRow::new);
   }
 
   /**

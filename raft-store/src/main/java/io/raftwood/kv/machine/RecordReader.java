@@ -9,7 +9,6 @@ import io.raftwood.kv.RecordId;
 import io.raftwood.kv.RecordKind;
 import io.raftwood.raft.apply.Position;
 import io.raftwood.raft.machine.QueryContext;
-import io.raftwood.storage.StorageView;
 import java.util.Optional;
 
 /** Answers one query. */
@@ -39,19 +38,13 @@ record RecordReader(QueryContext context) implements KvQuery.Handler<KvResult> {
   private KvResult timed(RecordRow row, KvResult result) {
     return row.expiryMillis() == 0 || context.level() < KvLimits.TIME_LEFT_LEVEL
         ? result
-        : new KvResult.Expiring(row.expiryMillis() - context.clockMillis(), result);
+        : new KvResult.Expiring(context.clock().millisLeft(row.expiryMillis()), result);
   }
 
-  /** From the view's own position: what may have been applied since plays no part. */
   @Override
   public KvResult observe(KvQuery.Observe query) {
-    return context.view().readTogether(view -> observe(view, context.level(), query));
-  }
-
-  private static KvResult observe(StorageView view, int level, KvQuery.Observe query) {
-    Position position = Position.read(view);
-    QueryContext there = new QueryContext(view, position.clockMillis(), level);
-    KvResult found = new RecordReader(there).get(new KvQuery.Get(query.id()));
+    Position position = Position.read(context.view());
+    KvResult found = get(new KvQuery.Get(query.id()));
     // Replicas at different points of the log differ in the time that is left.
     KvResult record = found instanceof KvResult.Expiring expiring ? expiring.record() : found;
     return new KvResult.Observed(position.index(), position.revision(), record);
@@ -125,6 +118,6 @@ record RecordReader(QueryContext context) implements KvQuery.Handler<KvResult> {
 
   private Optional<RecordRow> live(RecordId id) {
     Optional<RecordRow> row = RecordPlace.find(context, id);
-    return row.isPresent() && row.get().liveAt(context.clockMillis()) ? row : Optional.empty();
+    return row.isPresent() && row.get().liveAt(context.clock()) ? row : Optional.empty();
   }
 }

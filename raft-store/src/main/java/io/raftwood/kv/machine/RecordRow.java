@@ -5,6 +5,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.change.ChangeSink;
 import io.raftwood.change.Subject;
 import io.raftwood.kv.KvLimits;
+import io.raftwood.raft.machine.QueryClock;
 import io.raftwood.storage.StorageException;
 
 /**
@@ -87,6 +88,11 @@ record RecordRow(Bytes encoded) {
   boolean liveAt(long clockMillis) {
     long expiry = expiryMillis();
     return expiry == 0 || clockMillis < expiry;
+  }
+
+  /** Whether the record exists for a query. */
+  boolean liveAt(QueryClock clock) {
+    return clock.isLive(expiryMillis());
   }
 
   private long number(int from, int to) {

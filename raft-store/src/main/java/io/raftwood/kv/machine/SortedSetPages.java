@@ -39,7 +39,7 @@ record SortedSetPages(QueryContext context) {
   }
 
   private PageWalk walk(long offset, int size, boolean withScores) {
-    return new PageWalk(context.clockMillis(), offset, size, withScores);
+    return new PageWalk(context.clock(), offset, size, withScores);
   }
 
   private Optional<KvResult> refusal(Bytes table) {

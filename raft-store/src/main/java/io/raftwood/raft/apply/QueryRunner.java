@@ -9,6 +9,7 @@ import io.raftwood.raft.Query;
 import io.raftwood.raft.entry.BundleCodec;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.machine.Machine;
+import io.raftwood.raft.machine.QueryClock;
 import io.raftwood.raft.machine.QueryContext;
 import io.raftwood.raft.transaction.Transaction;
 import io.raftwood.raft.transaction.TransactionCodec;
@@ -35,30 +36,34 @@ public final class QueryRunner {
   }
 
   /**
-   * Answers {@code query} from {@code view}.
+   * Answers {@code query} from {@code view}, which stands still.
    *
-   * @param position read from {@code view} before; entries applied since then may show in the
-   *     answer if the view is a tablet, none if it is a snapshot
-   * @param level the group's {@link FeatureLevel}, read from {@code view} before
+   * @param position of {@code view}
+   * @param level the group's {@link FeatureLevel} there
    * @throws MalformedBytesException when the query has no machine or cannot be decoded: the asker's
    *     mistake, not a fault
    * @throws io.raftwood.storage.StorageException when the store fails; a fault
    */
   public Bytes query(StorageView view, Position position, int level, Query query) {
+    return query(new QueryReads(view, position, level, () -> 0, QueryClock.APPLIED_ONLY), query);
+  }
+
+  /** The queries of a bundle are read one after another, each at a position of its own. */
+  Bytes query(QueryReads reads, Query query) {
     return query.family() == BundleCodec.FAMILY
-        ? bundle(new QueryContext(view, position.clockMillis(), level), query)
-        : one(new QueryContext(view, position.clockMillis(), level), query);
+        ? bundle(reads, query)
+        : reads.read(context -> one(context, query));
   }
 
   /** Answers in order until they are long enough; the asker sees how many there are. */
-  private Bytes bundle(QueryContext context, Query query) {
+  private Bytes bundle(QueryReads reads, Query query) {
     List<Bytes> answers = new ArrayList<>();
     long bytes = 0;
     for (Query part : BundleCodec.queries(query.payload())) {
       if (bytes >= BundleCodec.ANSWERS_BYTES_MAX) {
         break;
       }
-      Bytes answer = one(context, part);
+      Bytes answer = reads.read(context -> one(context, part));
       answers.add(answer);
       bytes += answer.length();
     }
@@ -86,8 +91,10 @@ public final class QueryRunner {
         throw new MalformedBytesException("this transaction is no query");
       }
       ApplyContext still =
-          new ApplyContext(new OverlayBatch(moment), 0, context.clockMillis(), context.level());
+          new ApplyContext(
+              new OverlayBatch(moment), 0, context.clock().appliedMillis(), context.level());
       TransactionRun run = new TransactionRun(machines, still, PendingChanges.unwanted());
+      run.readsBy(context.clock());
       return TransactionCodec.encode(run.run(transaction, Integer.MAX_VALUE));
     } catch (CorruptEntryException e) {
       // Out of the log it would be a fault; here it is the asker's mistake.

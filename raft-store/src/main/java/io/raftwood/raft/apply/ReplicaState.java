@@ -12,6 +12,7 @@ import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.TestFault;
 import io.raftwood.raft.failure.LevelTooLowException;
 import io.raftwood.raft.machine.Machine;
+import io.raftwood.raft.machine.QueryClock;
 import io.raftwood.raft.machine.QueryContext;
 import io.raftwood.storage.StorageBatch;
 import io.raftwood.storage.StorageSnapshot;
@@ -23,6 +24,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 
 /**
  * A replica's applied state: its tablet, and what turns entries into it. Entries come from one
@@ -46,6 +48,9 @@ public final class ReplicaState implements AutoCloseable {
   private final ChangeRing ring;
 
   private volatile View view;
+
+  /** The index of the last commit that has begun: it is set before any of its rows shows. */
+  private volatile long committing;
 
   /** The same for a group that nobody watches. */
   public ReplicaState(
@@ -116,27 +121,48 @@ public final class ReplicaState implements AutoCloseable {
     }
   }
 
-  /** Answers a query from the present state. */
+  /** Answers a query from the present state, by its replicated time alone. */
   public Answer query(Query query, ReadConsistency consistency) {
+    return query(query, consistency, QueryClock.APPLIED_ONLY);
+  }
+
+  /**
+   * Answers a query from the present state.
+   *
+   * @param leaderMillis see {@link QueryClock}
+   * @return of {@link ReadConsistency#LOCAL} if it is outdated by that clock
+   */
+  public Answer query(Query query, ReadConsistency consistency, LongSupplier leaderMillis) {
     return ofPresent(
-        now -> {
-          Bytes result = queries.query(now.tablet, now.position, now.level, query);
-          return new Answer(result, now.position.index(), consistency);
+        leaderMillis,
+        reads -> {
+          Bytes result = queries.query(reads, query);
+          return new Answer(
+              result, reads.index(), reads.isOutdated() ? ReadConsistency.LOCAL : consistency);
         });
   }
 
-  /** What {@code reader} makes of the state that a query would see. It may be called again. */
-  public <T> T query(Function<QueryContext, T> reader) {
+  /**
+   * What {@code reader} makes of the state that a query would see. It may be called again.
+   *
+   * @return empty if that is outdated by {@code leaderMillis}
+   */
+  public <T> Optional<T> query(Function<QueryContext, T> reader, LongSupplier leaderMillis) {
     return ofPresent(
-        now -> reader.apply(new QueryContext(now.tablet, now.position.clockMillis(), now.level)));
+        leaderMillis,
+        reads -> {
+          T result = reads.read(reader);
+          return reads.isOutdated() ? Optional.empty() : Optional.of(result);
+        });
   }
 
-  private <T> T ofPresent(Function<View, T> reader) {
+  private <T> T ofPresent(LongSupplier leaderMillis, Function<QueryReads, T> reader) {
     while (true) {
-      // Position before rows: a row may be newer than this clock, never older (see QueryRunner).
       View now = view;
+      QueryReads reads =
+          new QueryReads(now.tablet, now.position, now.level, () -> committing, leaderMillis);
       try {
-        T result = reader.apply(now);
+        T result = reader.apply(reads);
         if (now.level == view.level) {
           return result;
         }
@@ -251,6 +277,7 @@ public final class ReplicaState implements AutoCloseable {
     /** Makes all changes of the round so far visible. */
     public void commit() {
       if (batch.changes() > 0) {
+        committing = applier.position().index();
         tablet.commit(batch);
         batch = tablet.newBatch();
       }

@@ -5,6 +5,7 @@ import io.raftwood.change.PendingChanges;
 import io.raftwood.raft.CorruptEntryException;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.machine.EntryRoom;
+import io.raftwood.raft.machine.QueryClock;
 import io.raftwood.raft.machine.QueryContext;
 import io.raftwood.raft.machine.TransactionalMachine;
 import io.raftwood.raft.transaction.Finding;
@@ -31,6 +32,7 @@ final class TransactionRun {
   private final int level;
   private final EntryRoom room;
   private long revision;
+  private QueryClock queryClock;
 
   /** How the machines see {@link #changes}. */
   private StorageBatch seen;
@@ -51,6 +53,12 @@ final class TransactionRun {
     this.level = start.level();
     this.room = start.room();
     this.revision = start.revision();
+    this.queryClock = new QueryClock(clockMillis, QueryClock.APPLIED_ONLY);
+  }
+
+  /** Has its queries judged by {@code clock}: for a transaction that is not in the log. */
+  void readsBy(QueryClock clock) {
+    queryClock = clock;
   }
 
   /**
@@ -137,7 +145,7 @@ final class TransactionRun {
   }
 
   private QueryContext view() {
-    return new QueryContext(seen, clockMillis, level);
+    return new QueryContext(seen, queryClock, level);
   }
 
   private TransactionalMachine machine(int family) {

@@ -1,7 +1,5 @@
 package io.raftwood.raft.jraft;
 
-import com.alipay.sofa.jraft.Status;
-import com.alipay.sofa.jraft.closure.ReadIndexClosure;
 import com.alipay.sofa.jraft.conf.Configuration;
 import com.alipay.sofa.jraft.entity.Task;
 import io.raftwood.bytes.Bytes;
@@ -35,7 +33,7 @@ import io.raftwood.raft.queue.EntrySink;
 import io.raftwood.raft.queue.LeaderLease;
 import io.raftwood.raft.queue.ProposalQueue;
 import io.raftwood.raft.queue.ReadIndexQueue;
-import io.raftwood.storage.StorageException;
+import io.raftwood.raft.queue.ReadTime;
 import io.raftwood.storage.StorageSnapshot;
 import io.raftwood.storage.StorageView;
 import io.raftwood.storage.TabletClosedException;
@@ -49,30 +47,23 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
-import org.rocksdb.RocksDBException;
 
 /** One replica over a JRaft node. */
 public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable {
   private static final long TICK_MILLIS = 100;
-  private static final Duration RENEWAL_TIME = Duration.ofSeconds(1);
-  private static final byte[] NO_CONTEXT = new byte[0];
 
   private final ReplicaSpec spec;
   private final ReplicaState state;
   private final ReplicaRole role;
-  private final LeaderLease lease;
   private final ProposalQueue proposals;
   private final RoomGate gate;
-  private final ReadIndexQueue readIndexes;
-  private final Durations readIndexTimes = new Durations();
+  private final GroupReads reads;
   private final BarrierHashes hashes;
   private final JRaftGroupControl control;
   private final Housekeeping housekeeping;
   private final StalledReplicators stalled;
   private final JRaftNodeHandle handle;
-  private final AtomicBoolean renewing = new AtomicBoolean();
   private final ScheduledFuture<?> ticking;
 
   /**
@@ -83,8 +74,8 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
   public JRaftGroup(JRaftRuntime runtime, ReplicaSpec spec, JRaftGroupSettings settings) {
     this.spec = spec;
     long electionNanos = settings.electionTimeout().toNanos();
-    hashes = new BarrierHashes(runtime.background(), this::damaged);
-    lease = new LeaderLease(System::nanoTime, electionNanos);
+    hashes = new BarrierHashes(runtime.background(), failure -> GroupReads.damaged(spec, failure));
+    LeaderLease lease = new LeaderLease(System::nanoTime, electionNanos);
     state = new ReplicaState(spec.group(), spec.tablets(), spec.machines(), hashes, spec.changes());
     ClusterClock clock = new ClusterClock(System::nanoTime, System::currentTimeMillis);
     clock.observe(state.applied().clockMillis());
@@ -101,13 +92,19 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
             clock,
             this::append,
             BatchDelay.ofAll(System::nanoTime, alarm));
-    readIndexes =
-        new ReadIndexQueue(
-            spec.group(),
-            System::nanoTime,
-            electionNanos * 2,
-            this::startReadIndex,
-            BatchDelay.ofReturning(System::nanoTime, alarm));
+    Duration lostAfter = settings.electionTimeout().multipliedBy(2);
+    BatchDelay returning = BatchDelay.ofReturning(System::nanoTime, alarm);
+    reads =
+        new GroupReads(
+            spec,
+            state,
+            role,
+            node(),
+            lease,
+            new ReadTime(spec.group(), clock, proposals, lostAfter),
+            source ->
+                new ReadIndexQueue(
+                    spec.group(), System::nanoTime, lostAfter.toNanos(), source, returning));
     control =
         new JRaftGroupControl(
             runtime, spec, handle, role, lease, proposals, settings.electionTimeout());
@@ -182,122 +179,30 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
   public CompletableFuture<Answer> query(
       Query query, ReadConsistency consistency, Deadline deadline, Executor executor) {
     if (consistency == ReadConsistency.LOCAL || TestFault.STALE_READS.active()) {
-      return answer(query, consistency);
+      return reads.local(query, consistency);
     }
-    if (consistency == ReadConsistency.LEASE) {
-      long term = role.leaderTerm();
-      if (term < 0) {
-        return CompletableFuture.failedFuture(notLeader());
-      }
-      if (usesLease(term)) {
-        return answer(query, consistency);
-      }
+    if (consistency == ReadConsistency.LINEARIZABLE) {
+      return reads.linearizable(query, deadline, executor);
     }
-    return readIndexes
-        .join(deadline)
-        .thenComposeAsync(applied -> answer(query, ReadConsistency.LINEARIZABLE), executor);
+    long term = role.leaderTerm();
+    return term < 0
+        ? CompletableFuture.failedFuture(notLeader())
+        : reads.byLease(query, term, deadline, executor);
   }
 
   /**
-   * What {@code reader} makes of the state, on the calling thread, if this replica's lease holds.
-   * For many short reads at once. If it is empty, {@link #query} finds out why.
+   * What {@code reader} makes of the state, on the calling thread, if this replica's lease holds
+   * and it meets no record that has just ended. For many short reads at once. If it is empty,
+   * {@link #query} finds out why.
    */
   public <T> Optional<T> queryByLease(Function<QueryContext, T> reader) {
-    try {
-      return usesLease(role.leaderTerm()) ? Optional.of(state.query(reader)) : Optional.empty();
-    } catch (TabletClosedException | StorageException e) {
-      return Optional.empty();
-    }
-  }
-
-  /** Whether a read may be answered now without asking anybody; if so, the lease is kept alive. */
-  private boolean usesLease(long term) {
-    boolean holds = lease.holds(term) && hasAppliedWhatFollowersMay();
-    if (holds) {
-      renewLease(term);
-    }
-    return holds;
-  }
-
-  /**
-   * A follower may apply an entry before the leader does, and show it to a linearizable read; after
-   * that no lease read may be without it. None can before it was told that the entry is committed.
-   */
-  private boolean hasAppliedWhatFollowersMay() {
-    long told = node().toldCommitted();
-    return state.applied().index() >= told || node().knownApplied() >= told;
-  }
-
-  private CompletableFuture<Answer> answer(Query query, ReadConsistency consistency) {
-    try {
-      return CompletableFuture.completedFuture(state.query(query, consistency));
-    } catch (TabletClosedException e) {
-      return CompletableFuture.failedFuture(
-          new GroupUnavailableException(spec.group() + ": stopped"));
-    } catch (StorageException e) {
-      damaged(e);
-      return CompletableFuture.failedFuture(e);
-    }
-  }
-
-  /**
-   * Whoever cannot read its disk must not answer, nor lead those who can. What a machine finds
-   * strange in what it has read is not damage: it may have looked while entries were applied.
-   */
-  private void damaged(RuntimeException failure) {
-    if (failure.getCause() instanceof RocksDBException) {
-      spec.faults().fault(spec.group() + ": its tablet cannot be read", failure);
-    }
-  }
-
-  private void renewLease(long term) {
-    if (lease.wantsRenewal(term) && renewing.compareAndSet(false, true)) {
-      readIndexes
-          .join(Deadline.after(RENEWAL_TIME))
-          .whenComplete((done, failure) -> renewing.set(false));
-    }
-  }
-
-  /**
-   * A read index grants the lease if this replica led in one term from its start to its end. The
-   * role is told on the apply thread and may lag behind JRaft's own state; it is still right at the
-   * end: a read index confirmed by the leader of a later term is complete only once an entry of
-   * that term is applied here, and the end of our leadership was queued on the apply thread before
-   * it.
-   */
-  private CompletableFuture<Void> startReadIndex() {
-    CompletableFuture<Void> done = new CompletableFuture<>();
-    long term = role.leaderTerm();
-    long startNanos = System.nanoTime();
-    ReadIndexClosure closure =
-        new ReadIndexClosure(-1) {
-          @Override
-          public void run(Status status, long index, byte[] context) {
-            if (!status.isOk()) {
-              done.completeExceptionally(
-                  new GroupUnavailableException(spec.group() + ": " + status.getErrorMsg()));
-              return;
-            }
-            readIndexTimes.add(System.nanoTime() - startNanos);
-            if (term >= 0 && role.leaderTerm() == term) {
-              lease.granted(term, startNanos);
-            }
-            done.complete(null);
-          }
-        };
-    try {
-      node().readIndex(NO_CONTEXT, closure);
-    } catch (RuntimeException e) {
-      done.completeExceptionally(
-          new GroupUnavailableException(spec.group() + ": " + e.getMessage()));
-    }
-    return done;
+    return reads.byLease(reader);
   }
 
   private void tick() {
     try {
       proposals.tick();
-      readIndexes.tick();
+      reads.tick();
       housekeeping.run(this);
       node().watchElections();
       stalled.look(handle.durableIndex());
@@ -366,7 +271,7 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
    * @param executor where the future completes
    */
   public CompletableFuture<StorageSnapshot> hold(Deadline deadline, Executor executor) {
-    return readIndexes.join(deadline).thenApplyAsync(applied -> held(), executor);
+    return reads.readIndex(deadline).thenApplyAsync(applied -> held(), executor);
   }
 
   private StorageSnapshot held() {
@@ -384,7 +289,7 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
 
   /** How long read indexes took that were confirmed; reads that arrive together share one. */
   public Durations readIndexTimes() {
-    return readIndexTimes;
+    return reads.readIndexTimes();
   }
 
   /** What {@code reader} makes of the rows that are applied here; more come while it reads. */
@@ -442,7 +347,7 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
     ticking.cancel(false);
     proposals.failWaiting(notLeader());
     handle.stop();
-    readIndexes.close();
+    reads.close();
     state.close();
   }
 }

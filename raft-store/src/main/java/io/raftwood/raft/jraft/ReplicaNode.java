@@ -10,18 +10,21 @@ import com.alipay.sofa.jraft.rpc.impl.AbstractClientService;
 import com.alipay.sofa.jraft.util.ThreadId;
 import io.raftwood.raft.jraft.patch.PatchedNode;
 import io.raftwood.raft.jraft.request.ElectionGuard;
+import io.raftwood.raft.jraft.request.ReadIndexClock;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * JRaft's node. While it leads, it can give a follower a new replicator; and it says what it knows
  * without waiting for its lock. JRaft holds that while it connects, for a second if a host is cut
  * off, and who asks may serve other groups, too.
  */
-final class ReplicaNode extends PatchedNode {
+final class ReplicaNode extends PatchedNode implements ReadIndexClock.Source {
   private volatile Optional<PeerId> leader = Optional.empty();
   private volatile Configuration configuration = new Configuration();
   private volatile long applied;
   private volatile ReplicationClient client;
+  private volatile ReadIndexClock.Source clock = OptionalLong::empty;
 
   ReplicaNode(String groupId, PeerId self) {
     super(groupId, self);
@@ -68,6 +71,26 @@ final class ReplicaNode extends PatchedNode {
   /** The last index that others have heard from this node to be committed. */
   long toldCommitted() {
     return client.toldCommitted();
+  }
+
+  /** Has followers told what {@code source} says, with each read index. */
+  void tells(ReadIndexClock.Source source) {
+    clock = source;
+  }
+
+  @Override
+  public OptionalLong leaderMillis() {
+    return clock.leaderMillis();
+  }
+
+  /** See {@link ReplicationClient#toldClock}. */
+  long toldClock() {
+    return client.toldClock();
+  }
+
+  /** See {@link ReplicationClient#forgetToldClock}. */
+  void forgetToldClock() {
+    client.forgetToldClock();
   }
 
   /** The configuration of now or of a moment ago; to be read only. Never waits. */

@@ -12,6 +12,7 @@ import com.alipay.sofa.jraft.rpc.RpcRequests.GetFileRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.InstallSnapshotRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.PingRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.ReadIndexRequest;
+import com.alipay.sofa.jraft.rpc.RpcRequests.ReadIndexResponse;
 import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteRequest;
 import com.alipay.sofa.jraft.rpc.impl.BoltRpcClient;
 import com.alipay.sofa.jraft.rpc.impl.core.ClientServiceConnectionEventProcessor;
@@ -20,6 +21,8 @@ import io.raftwood.raft.TestFault;
 import io.raftwood.raft.jraft.patch.AppendLimits;
 import io.raftwood.raft.jraft.patch.PeerClient;
 import io.raftwood.raft.jraft.request.ElectionGuard;
+import io.raftwood.raft.jraft.request.ReadIndexClock;
+import io.raftwood.raft.machine.QueryClock;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -42,6 +45,7 @@ final class ReplicationClient extends BoltRpcClient {
   private final Map<Endpoint, Endpoint> bulk = new ConcurrentHashMap<>();
   private final SendQueue sends = new SendQueue();
   private final AtomicLong toldCommitted = new AtomicLong();
+  private volatile AtomicLong toldClock = new AtomicLong(QueryClock.UNKNOWN);
   private volatile ReplicatorGroup replicators;
   private volatile Predicate<RequestVoteRequest> mayStand = request -> false;
   private volatile AppendLimits limits = new AppendLimits();
@@ -74,6 +78,19 @@ final class ReplicationClient extends BoltRpcClient {
   /** The last index that any follower was told to be committed. */
   long toldCommitted() {
     return toldCommitted.get();
+  }
+
+  /**
+   * The leader's clock as it came with a read index that was asked for since {@link
+   * #forgetToldClock}; else {@link QueryClock#UNKNOWN}.
+   */
+  long toldClock() {
+    return toldClock.get();
+  }
+
+  /** Responses to earlier requests count for nothing, however late they come. */
+  void forgetToldClock() {
+    toldClock = new AtomicLong(QueryClock.UNKNOWN);
   }
 
   /** Whether {@code follower} has a snapshot to install, and has not answered yet. */
@@ -142,7 +159,7 @@ final class ReplicationClient extends BoltRpcClient {
     } else if (request instanceof GetFileRequest) {
       super.invokeAsync(bulk(endpoint), request, context, callback, timeoutMillis);
     } else if (request instanceof ReadIndexRequest) {
-      ask(endpoint, request, context, callback, timeoutMillis);
+      ask(endpoint, request, context, new ReadIndex(toldClock, callback), timeoutMillis);
     } else {
       super.invokeAsync(endpoint, request, context, callback, timeoutMillis);
     }
@@ -284,6 +301,24 @@ final class ReplicationClient extends BoltRpcClient {
       } else {
         callback.complete(result, failure);
       }
+    }
+  }
+
+  /** One with a read index, and perhaps the leader's clock. */
+  private static final class ReadIndex extends Answer {
+    private final AtomicLong clock;
+
+    ReadIndex(AtomicLong clock, InvokeCallback callback) {
+      super(callback);
+      this.clock = clock;
+    }
+
+    @Override
+    public void complete(Object result, Throwable failure) {
+      if (result instanceof ReadIndexResponse response) {
+        ReadIndexClock.of(response).ifPresent(clock::set);
+      }
+      callback.complete(result, failure);
     }
   }
 

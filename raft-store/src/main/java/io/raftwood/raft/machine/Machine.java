@@ -72,9 +72,10 @@ public interface Machine {
   }
 
   /**
-   * Answers a query. Called from any thread, several at a time; changes nothing. Entries may be
-   * applied meanwhile: an answer made of several reads takes them from the view's {@link
-   * io.raftwood.storage.StorageView#moment}.
+   * Answers a query. Called from any thread, several at a time; changes nothing. All that the
+   * context shows is of one position: a look at its view that a commit has overtaken throws, and
+   * the query begins again. One that looks often asks for the view's {@link
+   * io.raftwood.storage.StorageView#moment} first, which no commit disturbs.
    *
    * @return the encoded result
    * @throws io.raftwood.bytes.MalformedBytesException when the query cannot be decoded

@@ -4,17 +4,26 @@ import io.raftwood.raft.FeatureLevel;
 import io.raftwood.storage.StorageView;
 
 /**
- * What a machine may know while it answers a query.
+ * What a machine may know while it answers a query. Rows and time are of one position.
  *
- * @param view the group's applied state, which may move on between two reads
- * @param clockMillis replicated time of that state. Expiry is judged by it alone, so a record that
- *     one answer called expired never comes back in a later one
+ * @param view the group's applied state
+ * @param clock judges every expiry that the query meets
  * @param level the group's {@link FeatureLevel}. Should it be raised meanwhile, the query is
  *     answered again
  */
-public record QueryContext(StorageView view, long clockMillis, int level) {
+public record QueryContext(StorageView view, QueryClock clock, int level) {
+  /** By the replicated time {@code clockMillis} alone. */
+  public QueryContext(StorageView view, long clockMillis, int level) {
+    this(view, new QueryClock(clockMillis, QueryClock.APPLIED_ONLY), level);
+  }
+
   /** In a group of the first level. */
   public QueryContext(StorageView view, long clockMillis) {
     this(view, clockMillis, FeatureLevel.FIRST);
+  }
+
+  /** The same, with another view of the same rows. */
+  public QueryContext with(StorageView sameRows) {
+    return new QueryContext(sameRows, clock, level);
   }
 }

@@ -1,7 +1,6 @@
 package io.raftwood.redis.machine;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.ObjectType;
 import io.raftwood.kv.machine.FoundKey;
 import io.raftwood.kv.machine.FoundObject;
@@ -35,21 +34,8 @@ record FoundNames(QueryContext context) {
     }
   }
 
-  /** What is called {@code name}. The elements of an object cannot be read any more. */
+  /** What is called {@code name}. */
   Name find(Bytes name) {
-    Optional<FoundKey> key = FoundKey.find(context, name);
-    return key.isPresent() || context.level() < KvLimits.OBJECT_LEVEL
-        ? new Name(key, Optional.empty())
-        // An object may become a key between two looks, and the name would seem to be nothing.
-        : context
-            .view()
-            .readTogether(
-                view ->
-                    new FoundNames(new QueryContext(view, context.clockMillis(), context.level()))
-                        .findBoth(name));
-  }
-
-  private Name findBoth(Bytes name) {
     Optional<FoundKey> key = FoundKey.find(context, name);
     return new Name(key, key.isPresent() ? Optional.empty() : FoundObject.find(context, name));
   }
@@ -63,10 +49,7 @@ record FoundNames(QueryContext context) {
     return found.key();
   }
 
-  /**
-   * The object {@code name}, if there is one; refuses what is not of {@code type}. The context has
-   * a view of one moment.
-   */
+  /** The object {@code name}, if there is one; refuses what is not of {@code type}. */
   Optional<FoundObject> object(Bytes name, ObjectType type) {
     return object(name, EnumSet.of(type));
   }

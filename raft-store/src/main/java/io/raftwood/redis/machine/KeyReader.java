@@ -106,8 +106,8 @@ record KeyReader(QueryContext context) implements RedisRead.Handler<RedisReply> 
     return switch (trait) {
       case TYPE -> new RedisReply.Status(found.type());
       case LENGTH -> throw new IllegalArgumentException("objects have no length");
-      case MILLIS_LEFT -> time(expiry, expiry - context.clockMillis(), 1);
-      case SECONDS_LEFT -> time(expiry, expiry - context.clockMillis(), SECOND);
+      case MILLIS_LEFT -> time(expiry, millisLeft(expiry), 1);
+      case SECONDS_LEFT -> time(expiry, millisLeft(expiry), SECOND);
       case EXPIRY_MILLIS -> time(expiry, expiry, 1);
       case EXPIRY_SECONDS -> time(expiry, expiry, SECOND);
       case ENCODING -> new RedisReply.Bulk(Bytes.utf8(encoding(found)));
@@ -115,6 +115,10 @@ record KeyReader(QueryContext context) implements RedisRead.Handler<RedisReply> 
       case IDLE_SECONDS -> new RedisReply.Number(0);
       case REVISION -> new RedisReply.Number(found.modRevision());
     };
+  }
+
+  private long millisLeft(long expiry) {
+    return expiry == 0 ? 0 : context.clock().millisLeft(expiry);
   }
 
   private static RedisReply time(long expiry, long millis, long unit) {

@@ -18,7 +18,6 @@ import io.raftwood.redis.codec.RedisReadCodec;
 import io.raftwood.redis.codec.RedisReplyCodec;
 import io.raftwood.redis.codec.RedisWriteCodec;
 import io.raftwood.storage.StorageSnapshot;
-import io.raftwood.storage.StorageView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -81,14 +80,11 @@ public final class RedisMachine implements TransactionalMachine {
   @Override
   public Bytes query(QueryContext context, Bytes query) {
     RedisRead read = RedisReadCodec.decode(query);
-    if (RedisReadCodec.isOfOneKey(query)) {
-      return answer(context, context.view(), read);
-    }
-    if (isShort(read)) {
-      return context.view().readTogether(view -> answer(context, view, read));
+    if (RedisReadCodec.isOfOneKey(query) || isShort(read)) {
+      return answer(context, read);
     }
     try (StorageSnapshot moment = context.view().moment()) {
-      return answer(context, moment, read);
+      return answer(context.with(moment), read);
     }
   }
 
@@ -126,9 +122,8 @@ public final class RedisMachine implements TransactionalMachine {
         || read instanceof RedisRead.OfObjects ofObjects && ofObjects.isShort();
   }
 
-  private static Bytes answer(QueryContext context, StorageView view, RedisRead read) {
-    QueryContext there = new QueryContext(view, context.clockMillis(), context.level());
-    return RedisReplyCodec.encode(reply(() -> read.dispatch(new KeyReader(there))));
+  private static Bytes answer(QueryContext context, RedisRead read) {
+    return RedisReplyCodec.encode(reply(() -> read.dispatch(new KeyReader(context))));
   }
 
   /** Conditions are about the revision of a key, which stands for its version. */

@@ -111,12 +111,10 @@ final class CommittedRows {
     cache.prefetch(unwritten.prefetch(keys));
   }
 
-  /** Something that changes with each commit: see {@link #isUnchangedSince}. */
-  long stamp() {
-    return commits.tryOptimisticRead();
-  }
-
-  /** Whether there was no commit since {@code stamp}; {@code false} for 0. */
+  /**
+   * Whether there was no commit since {@code stamp}, which {@link #write()} gave; {@code false} for
+   * 0.
+   */
   boolean isUnchangedSince(long stamp) {
     return commits.validate(stamp);
   }
@@ -184,7 +182,7 @@ final class CommittedRows {
   /**
    * Has RocksDB know all commits so far.
    *
-   * @return the {@link #stamp} of a moment when RocksDB knew all; 0 if there were more meanwhile
+   * @return the stamp of a moment when RocksDB knew all; 0 if there were more meanwhile
    */
   long write() throws RocksDBException {
     long reading = commits.readLock();

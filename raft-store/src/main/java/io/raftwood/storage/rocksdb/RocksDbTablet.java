@@ -7,7 +7,6 @@ import io.raftwood.storage.StorageBatch;
 import io.raftwood.storage.StorageCursor;
 import io.raftwood.storage.StorageException;
 import io.raftwood.storage.StorageSnapshot;
-import io.raftwood.storage.StorageView;
 import io.raftwood.storage.Tablet;
 import io.raftwood.storage.TabletClosedException;
 import io.raftwood.storage.TabletFigures;
@@ -137,25 +136,6 @@ final class RocksDbTablet implements Tablet {
         gate.leave();
       }
     }
-  }
-
-  @Override
-  public <T> T readTogether(Function<StorageView, T> reader) {
-    long before = rows.stamp();
-    if (before != 0) {
-      try {
-        T found = reader.apply(this);
-        if (rows.isUnchangedSince(before)) {
-          return found;
-        }
-      } catch (RuntimeException e) {
-        // Rows of two states need not fit together.
-        if (rows.isUnchangedSince(before)) {
-          throw e;
-        }
-      }
-    }
-    return Tablet.super.readTogether(reader);
   }
 
   @Override

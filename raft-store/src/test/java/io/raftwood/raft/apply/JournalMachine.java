@@ -41,7 +41,7 @@ final class JournalMachine implements Machine {
 
   @Override
   public Bytes query(QueryContext context, Bytes query) {
-    return answer(query.at(0), context.clockMillis())
+    return answer(query.at(0), context.clock().appliedMillis())
         .concat(context.view().get(row(query.at(0))).orElse(Bytes.EMPTY));
   }
 

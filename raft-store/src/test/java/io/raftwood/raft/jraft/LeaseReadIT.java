@@ -5,14 +5,26 @@ import static io.raftwood.raft.jraft.ReplicaCalls.command;
 import static io.raftwood.raft.jraft.ReplicaCalls.deadline;
 import static io.raftwood.raft.jraft.ReplicaCalls.get;
 import static io.raftwood.raft.jraft.ReplicaCalls.put;
+import static io.raftwood.raft.jraft.ReplicaCalls.query;
 import static io.raftwood.raft.jraft.ReplicaCalls.value;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.Await;
 import io.raftwood.fixtures.InProcessCluster;
+import io.raftwood.kv.KvCommand;
+import io.raftwood.kv.KvCommandCodec;
+import io.raftwood.kv.KvResult;
+import io.raftwood.kv.KvResultCodec;
+import io.raftwood.kv.RecordId;
+import io.raftwood.kv.machine.FoundKey;
 import io.raftwood.raft.Answer;
+import io.raftwood.raft.Command;
 import io.raftwood.raft.Committed;
 import io.raftwood.raft.ReadConsistency;
+import io.raftwood.raft.Room;
+import io.raftwood.raft.entry.KernelCommand;
+import io.raftwood.raft.jraft.request.ReadIndexClock;
 import io.raftwood.raft.queue.ProposalQueue;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -67,6 +79,76 @@ class LeaseReadIT {
       }
       assertThat(cluster.faults).isEmpty();
     }
+  }
+
+  /** The disks have no room for a purge, so only reads can move the time. */
+  @Test
+  void whatHasEndedByTheLeadersClockIsNotShownAndDoesNotComeBack() {
+    try (InProcessCluster cluster = new InProcessCluster(directory, 3, SETTINGS)) {
+      int leader = cluster.awaitLeader();
+      int follower = (leader + 1) % 3;
+      raise(cluster, leader, ReadIndexClock.LEVEL - 1);
+      put(cluster, leader, "plain", "v");
+      putFor(cluster, leader, "long", 3600).join();
+      assertThat(linearizable(cluster, follower, "plain")).isEqualTo(ReadConsistency.LINEARIZABLE);
+      assertThat(linearizable(cluster, follower, "long")).isEqualTo(ReadConsistency.LOCAL);
+      raise(cluster, leader, ReadIndexClock.LEVEL);
+      assertThat(linearizable(cluster, follower, "long")).isEqualTo(ReadConsistency.LINEARIZABLE);
+
+      CompletableFuture<Committed> admitted = putFor(cluster, leader, "short", 2);
+      cluster.leave(Room.EXHAUSTED);
+      long written = admitted.join().index();
+      Await.until(
+          InProcessCluster.PATIENCE,
+          cluster::describe,
+          () -> linearizable(cluster, follower, "short") == ReadConsistency.LOCAL);
+      assertThat(
+              ((KvResult.Expiring) result(cluster, leader, "long", ReadConsistency.LEASE))
+                  .millisLeft())
+          .isLessThanOrEqualTo(3_598_000);
+      assertThat(result(cluster, leader, "short", ReadConsistency.LOCAL))
+          .isInstanceOf(KvResult.Expiring.class);
+      assertThat(
+              cluster
+                  .replica(leader)
+                  .queryByLease(state -> FoundKey.find(state, Bytes.utf8("short"))))
+          .isEmpty();
+      assertThat(query(cluster, leader, "long", ReadConsistency.LINEARIZABLE).appliedIndex())
+          .as("nothing was written")
+          .isEqualTo(written);
+
+      assertThat(result(cluster, leader, "short", ReadConsistency.LEASE))
+          .isEqualTo(new KvResult.Absent());
+      assertThat(result(cluster, follower, "short", ReadConsistency.LINEARIZABLE))
+          .isEqualTo(new KvResult.Absent());
+      assertThat(query(cluster, leader, "short", ReadConsistency.LINEARIZABLE).appliedIndex())
+          .isEqualTo(written + 1);
+      assertThat(cluster.faults).isEmpty();
+    }
+  }
+
+  private static void raise(InProcessCluster cluster, int leader, int level) {
+    cluster
+        .replica(leader)
+        .propose(new KernelCommand.RaiseLevel(level).toCommand(), deadline())
+        .join();
+  }
+
+  private static CompletableFuture<Committed> putFor(
+      InProcessCluster cluster, int leader, String key, long seconds) {
+    KvCommand put = new KvCommand.Put(RecordId.key(Bytes.utf8(key)), Bytes.utf8("v"), seconds, 0);
+    Command command = Command.of(KvCommand.FAMILY, KvCommandCodec.encode(put));
+    return cluster.replica(leader).propose(command, deadline());
+  }
+
+  /** The guarantee that a linearizable read of this replica gets. */
+  private static ReadConsistency linearizable(InProcessCluster cluster, int number, String key) {
+    return query(cluster, number, key, ReadConsistency.LINEARIZABLE).consistency();
+  }
+
+  private static KvResult result(
+      InProcessCluster cluster, int number, String key, ReadConsistency consistency) {
+    return KvResultCodec.decode(query(cluster, number, key, consistency).result());
   }
 
   private static CompletableFuture<Committed> write(

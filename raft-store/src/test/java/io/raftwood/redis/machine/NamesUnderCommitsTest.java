@@ -3,9 +3,11 @@ package io.raftwood.redis.machine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.fixtures.LocalReplica;
 import io.raftwood.kv.KvLimits;
-import io.raftwood.raft.machine.ApplyContext;
-import io.raftwood.raft.machine.QueryContext;
+import io.raftwood.raft.Command;
+import io.raftwood.raft.Query;
+import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisErrors;
 import io.raftwood.redis.RedisRead;
 import io.raftwood.redis.RedisReply;
@@ -14,8 +16,6 @@ import io.raftwood.redis.codec.RedisReadCodec;
 import io.raftwood.redis.codec.RedisReplyCodec;
 import io.raftwood.redis.codec.RedisWriteCodec;
 import io.raftwood.redis.syntax.RedisSyntax;
-import io.raftwood.storage.StorageBatch;
-import io.raftwood.storage.Tablet;
 import io.raftwood.storage.rocksdb.RocksDbSettings;
 import io.raftwood.storage.rocksdb.RocksDbTabletStore;
 import java.nio.file.Path;
@@ -56,23 +56,18 @@ class NamesUnderCommitsTest {
     return Stream.of(call.split(" ")).map(Bytes::utf8).toList();
   }
 
-  private void write(Tablet tablet, long revision, String call) {
-    StorageBatch batch = tablet.newBatch();
+  private static void write(LocalReplica replica, String call) {
     RedisWrite command = (RedisWrite) RedisSyntax.read(words(call)).orElseThrow();
-    machine.apply(
-        new ApplyContext(batch, revision, 1, KvLimits.OBJECT_LEVEL),
-        RedisWriteCodec.encode(command));
-    tablet.commit(batch);
+    replica.apply(1, List.of(Command.of(RedisCommand.FAMILY, RedisWriteCodec.encode(command))));
   }
 
-  private RedisReply ask(Tablet tablet, String call) {
+  private RedisReply ask(LocalReplica replica, String call) {
     RedisRead read = (RedisRead) RedisSyntax.read(words(call)).orElseThrow();
     if (read instanceof RedisRead.OfObjects ofObjects && !ofObjects.isShort()) {
       read = new RedisRead.IfShort(ofObjects);
     }
     return RedisReplyCodec.decode(
-        machine.query(
-            new QueryContext(tablet, 1, KvLimits.OBJECT_LEVEL), RedisReadCodec.encode(read)));
+        replica.ask(new Query(RedisCommand.FAMILY, RedisReadCodec.encode(read))));
   }
 
   private static boolean isOfSomething(RedisReply reply) {
@@ -97,17 +92,17 @@ class NamesUnderCommitsTest {
     AtomicBoolean ended = new AtomicBoolean();
     AtomicLong answers = new AtomicLong();
     try (RocksDbTabletStore store = new RocksDbTabletStore(directory, RocksDbSettings.DEFAULT);
-        Tablet tablet = store.open("g")) {
+        LocalReplica replica = new LocalReplica(store, KvLimits.OBJECT_LEVEL, List.of(machine))) {
       for (int i = 0; i < 20; i++) {
-        write(tablet, i, "sadd s m" + i);
+        write(replica, "sadd s m" + i);
       }
-      write(tablet, 20, "set n v");
+      write(replica, "set n v");
       List<CompletableFuture<Void>> readers = new ArrayList<>();
       for (int i = 0; i < READERS; i++) {
-        readers.add(CompletableFuture.runAsync(() -> read(tablet, ended, answers)));
+        readers.add(CompletableFuture.runAsync(() -> read(replica, ended, answers)));
       }
       for (int i = 0; i < COMMITS && readers.stream().noneMatch(CompletableFuture::isDone); i++) {
-        write(tablet, 21 + i, i % 2 == 0 ? "sunionstore n s" : "set n v");
+        write(replica, i % 2 == 0 ? "sunionstore n s" : "set n v");
       }
       ended.set(true);
       readers.forEach(CompletableFuture::join);
@@ -115,13 +110,13 @@ class NamesUnderCommitsTest {
     assertThat(answers.get()).isGreaterThan(100);
   }
 
-  private void read(Tablet tablet, AtomicBoolean ended, AtomicLong answers) {
+  private void read(LocalReplica replica, AtomicBoolean ended, AtomicLong answers) {
     while (!ended.get()) {
       for (String query : QUERIES) {
-        assertThat(ask(tablet, query)).as(query).matches(NamesUnderCommitsTest::isOfSomething);
+        assertThat(ask(replica, query)).as(query).matches(NamesUnderCommitsTest::isOfSomething);
         answers.incrementAndGet();
       }
-      List<RedisReply> twice = ((RedisReply.Array) ask(tablet, "mget n n")).replies();
+      List<RedisReply> twice = ((RedisReply.Array) ask(replica, "mget n n")).replies();
       assertThat(twice.get(1)).as("both of one moment").isEqualTo(twice.get(0));
     }
   }

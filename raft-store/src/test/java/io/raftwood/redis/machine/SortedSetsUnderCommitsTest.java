@@ -3,8 +3,10 @@ package io.raftwood.redis.machine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.raft.machine.ApplyContext;
-import io.raftwood.raft.machine.QueryContext;
+import io.raftwood.fixtures.LocalReplica;
+import io.raftwood.raft.Command;
+import io.raftwood.raft.Query;
+import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisErrors;
 import io.raftwood.redis.RedisRead;
 import io.raftwood.redis.RedisReply;
@@ -13,8 +15,6 @@ import io.raftwood.redis.codec.RedisReadCodec;
 import io.raftwood.redis.codec.RedisReplyCodec;
 import io.raftwood.redis.codec.RedisWriteCodec;
 import io.raftwood.redis.syntax.RedisSyntax;
-import io.raftwood.storage.StorageBatch;
-import io.raftwood.storage.Tablet;
 import io.raftwood.storage.rocksdb.RocksDbSettings;
 import io.raftwood.storage.rocksdb.RocksDbTabletStore;
 import java.nio.file.Path;
@@ -42,22 +42,21 @@ class SortedSetsUnderCommitsTest {
     return Stream.of(call.split(" ")).map(Bytes::utf8).toList();
   }
 
-  private void write(Tablet tablet, long revision, String... calls) {
-    StorageBatch batch = tablet.newBatch();
-    for (String call : calls) {
-      RedisWrite command = (RedisWrite) RedisSyntax.read(words(call)).orElseThrow();
-      Bytes reply =
-          machine.apply(
-              new ApplyContext(batch, revision, CLOCK, LEVEL), RedisWriteCodec.encode(command));
-      assertThat(RedisReplyCodec.decode(reply)).as(call).isEqualTo(new RedisReply.Number(1));
-    }
-    tablet.commit(batch);
+  private static void write(LocalReplica replica, String... calls) {
+    List<Command> commands =
+        Stream.of(calls)
+            .map(call -> (RedisWrite) RedisSyntax.read(words(call)).orElseThrow())
+            .map(write -> Command.of(RedisCommand.FAMILY, RedisWriteCodec.encode(write)))
+            .toList();
+    assertThat(replica.apply(CLOCK, commands))
+        .map(RedisReplyCodec::decode)
+        .containsOnly(new RedisReply.Number(1));
   }
 
-  private RedisReply ask(Tablet tablet, String call) {
+  private RedisReply ask(LocalReplica replica, String call) {
     RedisRead.OfObjects query = (RedisRead.OfObjects) RedisSyntax.read(words(call)).orElseThrow();
     Bytes asked = RedisReadCodec.encode(query.isShort() ? query : new RedisRead.IfShort(query));
-    return RedisReplyCodec.decode(machine.query(new QueryContext(tablet, CLOCK, LEVEL), asked));
+    return RedisReplyCodec.decode(replica.ask(new Query(RedisCommand.FAMILY, asked)));
   }
 
   /** As a window that moves: the set has the same size after each commit. */
@@ -66,9 +65,9 @@ class SortedSetsUnderCommitsTest {
     AtomicBoolean ended = new AtomicBoolean();
     AtomicLong answers = new AtomicLong();
     try (RocksDbTabletStore store = new RocksDbTabletStore(directory, RocksDbSettings.DEFAULT);
-        Tablet tablet = store.open("g")) {
+        LocalReplica replica = new LocalReplica(store, LEVEL, List.of(machine))) {
       for (int i = 0; i < SIZE; i++) {
-        write(tablet, i, "zadd z " + i + " m" + i);
+        write(replica, "zadd z " + i + " m" + i);
       }
       List<CompletableFuture<Void>> readers = new ArrayList<>();
       for (int i = 0; i < 2; i++) {
@@ -76,13 +75,13 @@ class SortedSetsUnderCommitsTest {
             CompletableFuture.runAsync(
                 () -> {
                   while (!ended.get()) {
-                    read(tablet);
+                    read(replica);
                     answers.incrementAndGet();
                   }
                 }));
       }
       for (int i = SIZE; i < SIZE + COMMITS; i++) {
-        write(tablet, i, "zadd z " + i + " m" + i, "zrem z m" + (i - SIZE));
+        write(replica, "zadd z " + i + " m" + i, "zrem z m" + (i - SIZE));
       }
       ended.set(true);
       readers.forEach(CompletableFuture::join);
@@ -90,14 +89,14 @@ class SortedSetsUnderCommitsTest {
     assertThat(answers.get()).isGreaterThan(100);
   }
 
-  private void read(Tablet tablet) {
-    assertThat(ask(tablet, "zcount z -inf +inf")).isEqualTo(new RedisReply.Number(SIZE));
+  private void read(LocalReplica replica) {
+    assertThat(ask(replica, "zcount z -inf +inf")).isEqualTo(new RedisReply.Number(SIZE));
     int middle = SIZE / 2;
-    RedisReply one = ask(tablet, "zrange z " + middle + " " + middle);
+    RedisReply one = ask(replica, "zrange z " + middle + " " + middle);
     assertThat(one)
         .isInstanceOfSatisfying(
             RedisReply.Array.class, array -> assertThat(array.replies()).hasSize(1));
     assertThat(one).isNotEqualTo(RedisErrors.LONG);
-    ask(tablet, "zrevrank z m" + SIZE);
+    ask(replica, "zrevrank z m" + SIZE);
   }
 }

@@ -1,7 +1,6 @@
 package io.raftwood.storage.rocksdb;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.raftwood.bytes.ByteReader;
 import io.raftwood.bytes.ByteWriter;
@@ -9,9 +8,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.StorageBatch;
 import io.raftwood.storage.StorageCursor;
-import io.raftwood.storage.StorageException;
 import io.raftwood.storage.StorageSnapshot;
-import io.raftwood.storage.StorageView;
 import io.raftwood.storage.Tablet;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,13 +16,12 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Snapshots share what they have read, but only with those of the same state. Rows that are read
- * together are of one state, too, and no read finds an older state than one that has ended before.
+ * Snapshots share what they have read, but only with those of the same state. And no read finds an
+ * older state than one that has ended before.
  */
 class SnapshotsUnderCommitsTest {
   private static final Bytes ROW = Bytes.utf8("row");
@@ -70,31 +66,6 @@ class SnapshotsUnderCommitsTest {
     assertThat(snapshots.get()).isGreaterThan(100);
   }
 
-  /** A reader of rows that do not fit together may fail in any way. */
-  @Test
-  void whatReadersOfTwoStatesThrowDoesNotCount() {
-    try (RocksDbTabletStore store = new RocksDbTabletStore(directory, RocksDbSettings.DEFAULT);
-        Tablet tablet = store.open("g")) {
-      commit(tablet, 0);
-      AtomicBoolean again = new AtomicBoolean();
-      Function<StorageView, Bytes> reader =
-          view -> {
-            if (!again.getAndSet(true)) {
-              commit(tablet, 1);
-              throw new StorageException("two states");
-            }
-            return view.get(ROW).orElseThrow();
-          };
-      assertThat(new ByteReader(tablet.readTogether(reader)).u64()).isEqualTo(1);
-      StorageException failure = new StorageException("one state");
-      Function<StorageView, Bytes> failing =
-          view -> {
-            throw failure;
-          };
-      assertThatThrownBy(() -> tablet.readTogether(failing)).isSameAs(failure);
-    }
-  }
-
   private static void commit(Tablet tablet, long number) {
     Bytes value = new ByteWriter().u64(number).toBytes();
     StorageBatch batch = tablet.newBatch();
@@ -109,7 +80,6 @@ class SnapshotsUnderCommitsTest {
   private static void read(Tablet tablet, long atLeast) {
     Bytes present = tablet.get(ROW).orElseThrow();
     assertThat(new ByteReader(present).u64()).isGreaterThanOrEqualTo(atLeast);
-    assertThat(tablet.<Boolean>readTogether(view -> view.get(ROW).equals(view.get(TWIN)))).isTrue();
     try (StorageCursor first = tablet.first(KeyRange.ALL, false, 3)) {
       assertThat(first.next()).isTrue();
       Bytes row = first.value();

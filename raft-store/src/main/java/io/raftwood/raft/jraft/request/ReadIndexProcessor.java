@@ -10,6 +10,7 @@ import com.alipay.sofa.jraft.rpc.RpcResponseClosureAdapter;
 import com.alipay.sofa.jraft.rpc.impl.core.ReadIndexRequestProcessor;
 import com.google.protobuf.Message;
 import io.raftwood.raft.jraft.patch.PatchedNode;
+import java.util.OptionalLong;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 
@@ -26,7 +27,9 @@ public final class ReadIndexProcessor extends ReadIndexRequestProcessor {
   @Override
   public Message processRequest0(
       RaftServerService replica, ReadIndexRequest request, RpcRequestClosure done) {
-    Answer answer = new Answer(done);
+    Answer answer =
+        new Answer(
+            done, replica instanceof ReadIndexClock.Source source ? source : OptionalLong::empty);
     if (replica instanceof PatchedNode node && node.handleAtOnce(request, answer)) {
       return null;
     }
@@ -42,8 +45,10 @@ public final class ReadIndexProcessor extends ReadIndexRequestProcessor {
   /** Sends the read index, or why there is none. */
   private static final class Answer extends RpcResponseClosureAdapter<ReadIndexResponse> {
     private final RpcRequestClosure done;
+    private final ReadIndexClock.Source clock;
 
-    Answer(RpcRequestClosure done) {
+    Answer(RpcRequestClosure done, ReadIndexClock.Source clock) {
+      this.clock = clock;
       this.done = done;
     }
 
@@ -52,7 +57,11 @@ public final class ReadIndexProcessor extends ReadIndexRequestProcessor {
       if (getResponse() == null) {
         done.run(status);
       } else {
-        done.sendResponse(getResponse());
+        OptionalLong millis = clock.leaderMillis();
+        done.sendResponse(
+            millis.isPresent()
+                ? ReadIndexClock.add(getResponse(), millis.getAsLong())
+                : getResponse());
       }
     }
   }

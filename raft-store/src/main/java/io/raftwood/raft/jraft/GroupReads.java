@@ -1,0 +1,226 @@
+package io.raftwood.raft.jraft;
+
+import com.alipay.sofa.jraft.Status;
+import com.alipay.sofa.jraft.closure.ReadIndexClosure;
+import io.raftwood.raft.Answer;
+import io.raftwood.raft.Deadline;
+import io.raftwood.raft.Durations;
+import io.raftwood.raft.Query;
+import io.raftwood.raft.ReadConsistency;
+import io.raftwood.raft.apply.ReplicaState;
+import io.raftwood.raft.failure.GroupUnavailableException;
+import io.raftwood.raft.jraft.request.ReadIndexClock;
+import io.raftwood.raft.machine.QueryClock;
+import io.raftwood.raft.machine.QueryContext;
+import io.raftwood.raft.queue.LeaderLease;
+import io.raftwood.raft.queue.ReadIndexQueue;
+import io.raftwood.raft.queue.ReadTime;
+import io.raftwood.storage.StorageException;
+import io.raftwood.storage.TabletClosedException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import org.rocksdb.RocksDBException;
+
+/**
+ * The reads of one replica: by its lease, after a read index, or as it stands. Thread-safe, never
+ * blocks.
+ */
+final class GroupReads {
+  private static final Duration RENEWAL_TIME = Duration.ofSeconds(1);
+  private static final byte[] NO_CONTEXT = new byte[0];
+
+  private final ReplicaSpec spec;
+  private final ReplicaState state;
+  private final ReplicaRole role;
+  private final ReplicaNode node;
+  private final LeaderLease lease;
+  private final ReadTime time;
+  private final ReadIndexQueue readIndexes;
+  private final Durations readIndexTimes = new Durations();
+  private final AtomicBoolean renewing = new AtomicBoolean();
+
+  /** The leader's clock as it came with the last read index. */
+  private volatile long toldMillis = QueryClock.UNKNOWN;
+
+  /** {@code queue} makes the queue for the read indexes of a source. */
+  GroupReads(
+      ReplicaSpec spec,
+      ReplicaState state,
+      ReplicaRole role,
+      ReplicaNode node,
+      LeaderLease lease,
+      ReadTime time,
+      Function<ReadIndexQueue.Source, ReadIndexQueue> queue) {
+    this.spec = spec;
+    this.state = state;
+    this.role = role;
+    this.node = node;
+    this.lease = lease;
+    this.time = time;
+    readIndexes = queue.apply(this::startReadIndex);
+    node.tells(this::clockForFollowers);
+  }
+
+  /** From the state as it stands, which is said to be of {@code consistency}. */
+  CompletableFuture<Answer> local(Query query, ReadConsistency consistency) {
+    return answer(query, consistency, QueryClock.APPLIED_ONLY);
+  }
+
+  /** By the lease of {@code term} if it holds, else as {@link #linearizable}. */
+  CompletableFuture<Answer> byLease(Query query, long term, Deadline deadline, Executor executor) {
+    return usesLease(term)
+        ? current(query, ReadConsistency.LEASE, deadline, executor)
+        : linearizable(query, deadline, executor);
+  }
+
+  /** See {@link JRaftGroup#queryByLease}. */
+  <T> Optional<T> byLease(Function<QueryContext, T> reader) {
+    try {
+      return usesLease(role.leaderTerm()) ? state.query(reader, time) : Optional.empty();
+    } catch (TabletClosedException | StorageException e) {
+      return Optional.empty();
+    }
+  }
+
+  /** After a read index. */
+  CompletableFuture<Answer> linearizable(Query query, Deadline deadline, Executor executor) {
+    return readIndex(deadline)
+        .thenComposeAsync(
+            applied ->
+                role.leaderTerm() >= 0
+                    ? current(query, ReadConsistency.LINEARIZABLE, deadline, executor)
+                    : answer(query, ReadConsistency.LINEARIZABLE, () -> toldMillis),
+            executor);
+  }
+
+  /** Completes once a read index that is asked for now is applied here. */
+  CompletableFuture<Void> readIndex(Deadline deadline) {
+    return readIndexes.join(deadline);
+  }
+
+  /**
+   * The leader's answer. One that is outdated cannot be corrected, only made again once the time
+   * has moved: an entry under way may still give the record a longer life.
+   */
+  private CompletableFuture<Answer> current(
+      Query query, ReadConsistency consistency, Deadline deadline, Executor executor) {
+    return answer(query, consistency, time)
+        .thenCompose(
+            first ->
+                first.consistency() == consistency
+                    ? CompletableFuture.completedFuture(first)
+                    : time.advance(deadline)
+                        .thenComposeAsync(moved -> local(query, consistency), executor));
+  }
+
+  private CompletableFuture<Answer> answer(
+      Query query, ReadConsistency consistency, LongSupplier leaderMillis) {
+    try {
+      return CompletableFuture.completedFuture(state.query(query, consistency, leaderMillis));
+    } catch (TabletClosedException e) {
+      return CompletableFuture.failedFuture(
+          new GroupUnavailableException(spec.group() + ": stopped"));
+    } catch (StorageException e) {
+      damaged(spec, e);
+      return CompletableFuture.failedFuture(e);
+    }
+  }
+
+  /** Whoever cannot read its disk must not answer, nor lead those who can. */
+  static void damaged(ReplicaSpec spec, RuntimeException failure) {
+    if (failure.getCause() instanceof RocksDBException) {
+      spec.faults().fault(spec.group() + ": its tablet cannot be read", failure);
+    }
+  }
+
+  private OptionalLong clockForFollowers() {
+    return role.leaderTerm() >= 0 && state.level() >= ReadIndexClock.LEVEL
+        ? OptionalLong.of(time.getAsLong())
+        : OptionalLong.empty();
+  }
+
+  /** Whether a read may be answered now without asking anybody; if so, the lease is kept alive. */
+  private boolean usesLease(long term) {
+    boolean holds = lease.holds(term) && hasAppliedWhatFollowersMay();
+    if (holds) {
+      renewLease(term);
+    }
+    return holds;
+  }
+
+  /**
+   * A follower may apply an entry before the leader does, and show it to a linearizable read; after
+   * that no lease read may be without it. None can before it was told that the entry is committed.
+   */
+  private boolean hasAppliedWhatFollowersMay() {
+    long told = node.toldCommitted();
+    return state.applied().index() >= told || node.knownApplied() >= told;
+  }
+
+  private void renewLease(long term) {
+    if (lease.wantsRenewal(term) && renewing.compareAndSet(false, true)) {
+      readIndex(Deadline.after(RENEWAL_TIME)).whenComplete((done, failure) -> renewing.set(false));
+    }
+  }
+
+  /**
+   * A read index grants the lease if this replica led in one term from its start to its end. The
+   * role is told on the apply thread and may lag behind JRaft's own state; it is still right at the
+   * end: a read index confirmed by the leader of a later term is complete only once an entry of
+   * that term is applied here, and the end of our leadership was queued on the apply thread before
+   * it.
+   */
+  private CompletableFuture<Void> startReadIndex() {
+    CompletableFuture<Void> done = new CompletableFuture<>();
+    long term = role.leaderTerm();
+    long startNanos = System.nanoTime();
+    node.forgetToldClock();
+    ReadIndexClosure closure =
+        new ReadIndexClosure(-1) {
+          @Override
+          public void run(Status status, long index, byte[] context) {
+            if (!status.isOk()) {
+              done.completeExceptionally(
+                  new GroupUnavailableException(spec.group() + ": " + status.getErrorMsg()));
+              return;
+            }
+            readIndexTimes.add(System.nanoTime() - startNanos);
+            if (term >= 0 && role.leaderTerm() == term) {
+              lease.granted(term, startNanos);
+            }
+            toldMillis = node.toldClock();
+            done.complete(null);
+          }
+        };
+    try {
+      node.readIndex(NO_CONTEXT, closure);
+    } catch (RuntimeException e) {
+      done.completeExceptionally(
+          new GroupUnavailableException(spec.group() + ": " + e.getMessage()));
+    }
+    return done;
+  }
+
+  /** How long read indexes took that were confirmed. */
+  Durations readIndexTimes() {
+    return readIndexTimes;
+  }
+
+  /** Fails reads whose deadline has passed. Called now and then. */
+  void tick() {
+    readIndexes.tick();
+    time.tick();
+  }
+
+  /** Fails every read under way, and all later ones that would wait. */
+  void close() {
+    readIndexes.close();
+    time.close();
+  }
+}

@@ -1,0 +1,65 @@
+package io.raftwood.raft.machine;
+
+import java.util.function.LongSupplier;
+
+/**
+ * The time of one query. What has expired is decided by the replicated time of the rows alone, so a
+ * record that one answer called expired never comes back in a later one. That time stands still
+ * between two entries; the leader's clock does not. An answer that shows a record which has ended
+ * by the leader's clock is {@link #isOutdated outdated}, and must not be given to a linearizable or
+ * lease read. For one thread.
+ */
+public final class QueryClock {
+  /** For the leader's clock if it plays no part: at apply, and in local reads. */
+  public static final LongSupplier APPLIED_ONLY = () -> 0;
+
+  /** For the leader's clock if it is not known: any record with an expiry may have ended. */
+  public static final long UNKNOWN = Long.MAX_VALUE;
+
+  private final long appliedMillis;
+  private final LongSupplier leaderMillis;
+  private long presentMillis = -1;
+  private boolean outdated;
+
+  /**
+   * A clock for rows whose replicated time is {@code appliedMillis}.
+   *
+   * @param leaderMillis asked once, and only if the query meets a live record with an expiry
+   */
+  public QueryClock(long appliedMillis, LongSupplier leaderMillis) {
+    this.appliedMillis = appliedMillis;
+    this.leaderMillis = leaderMillis;
+  }
+
+  /** The replicated time of the rows. */
+  public long appliedMillis() {
+    return appliedMillis;
+  }
+
+  /** Whether a record that ends at {@code expiryMillis} exists; 0 = it never ends. */
+  public boolean isLive(long expiryMillis) {
+    if (expiryMillis == 0 || expiryMillis <= appliedMillis) {
+      return expiryMillis == 0;
+    }
+    outdated |= expiryMillis <= presentMillis();
+    return true;
+  }
+
+  /** How long a live record that ends at {@code expiryMillis} has left; at least 1. */
+  public long millisLeft(long expiryMillis) {
+    long present = presentMillis();
+    return expiryMillis - (present < expiryMillis ? present : appliedMillis);
+  }
+
+  /** Whether {@link #isLive} has said yes of a record that has ended by the leader's clock. */
+  public boolean isOutdated() {
+    return outdated;
+  }
+
+  private long presentMillis() {
+    if (presentMillis < 0) {
+      presentMillis = Math.max(appliedMillis, leaderMillis.getAsLong());
+    }
+    return presentMillis;
+  }
+}
