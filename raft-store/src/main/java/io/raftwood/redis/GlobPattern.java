@@ -1,5 +1,7 @@
 package io.raftwood.redis;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.KvLimits;
@@ -7,6 +9,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Locale;
+import java.util.function.LongConsumer;
 
 /**
  * A pattern of names as {@code KEYS} takes it: {@code *} stands for any bytes, {@code ?} for one,
@@ -48,9 +52,18 @@ public final class GlobPattern {
     int[] read = new int[text.length()];
     int count = 0;
     while (at < text.length()) {
-      read[count++] = token();
+      int token = token();
+      if (token != ANY_BYTES || count == 0 || read[count - 1] != ANY_BYTES) {
+        read[count++] = token;
+      }
     }
     tokens = Arrays.copyOf(read, count);
+  }
+
+  /** For names in lower case, such as those of commands, whatever the case of {@code text}. */
+  public static GlobPattern ignoringCase(Bytes text) {
+    String lower = new String(text.unsafeArray(), ISO_8859_1).toLowerCase(Locale.ROOT);
+    return new GlobPattern(Bytes.wrap(lower.getBytes(ISO_8859_1)));
   }
 
   private int token() {
@@ -120,31 +133,47 @@ public final class GlobPattern {
     return prefix.toBytes();
   }
 
-  /** Whether {@code name} matches as a whole. */
+  /**
+   * Whether {@code name}, which is short, matches: that takes up to its length squared in steps.
+   */
   public boolean matches(Bytes name) {
+    return matches(name, steps -> {});
+  }
+
+  /**
+   * Whether {@code name} matches as a whole.
+   *
+   * @param meter is told the steps, at the latest after one pass over the pattern; it ends the
+   *     match by throwing
+   */
+  public boolean matches(Bytes name, LongConsumer meter) {
     int token = 0;
     int byteAt = 0;
     // Where to go on after a mismatch: the last star takes one byte more. Earlier ones need not.
     int star = -1;
     int taken = 0;
-    while (byteAt < name.length()) {
+    while (byteAt < name.length() && !isLastStar(token)) {
       if (token < tokens.length && tokens[token] == ANY_BYTES) {
         star = token++;
         taken = byteAt;
       } else if (token < tokens.length && accepts(tokens[token], name.at(byteAt))) {
         token++;
         byteAt++;
-      } else if (star >= 0) {
+      } else {
+        meter.accept(token - star);
+        if (star < 0) {
+          return false;
+        }
         token = star + 1;
         byteAt = ++taken;
-      } else {
-        return false;
       }
     }
-    while (token < tokens.length && tokens[token] == ANY_BYTES) {
-      token++;
-    }
-    return token == tokens.length;
+    meter.accept(token);
+    return token == tokens.length || isLastStar(token);
+  }
+
+  private boolean isLastStar(int token) {
+    return token == tokens.length - 1 && tokens[token] == ANY_BYTES;
   }
 
   private boolean accepts(int token, int next) {

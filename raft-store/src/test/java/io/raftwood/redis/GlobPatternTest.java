@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.raft.WorkAccount;
+import java.util.concurrent.atomic.LongAdder;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -50,6 +52,28 @@ class GlobPatternTest {
   void manyStarsAreNoTrap() {
     GlobPattern pattern = new GlobPattern(Bytes.utf8("a*".repeat(60) + "b"));
     assertThat(pattern.matches(Bytes.utf8("a".repeat(20_000)))).isFalse();
+  }
+
+  @Test
+  void theMeterIsToldTheStepsAndCanEndAMatch() {
+    GlobPattern pattern = new GlobPattern(Bytes.utf8("*" + "a".repeat(100) + "b"));
+    Bytes name = Bytes.utf8("a".repeat(1100));
+    LongAdder steps = new LongAdder();
+
+    assertThat(pattern.matches(name, steps::add)).isFalse();
+
+    assertThat(steps.sum()).isBetween(100_000L, 110_000L);
+    WorkAccount account = WorkAccount.of(1000);
+    assertThatThrownBy(() -> pattern.matches(name, account::steps))
+        .isInstanceOf(WorkAccount.ExceededException.class);
+  }
+
+  @Test
+  void aLastStarTakesNoSteps() {
+    LongAdder steps = new LongAdder();
+    assertThat(new GlobPattern(Bytes.utf8("a***")).matches(Bytes.utf8("a".repeat(999)), steps::add))
+        .isTrue();
+    assertThat(steps.sum()).isEqualTo(1);
   }
 
   /** A set of bytes becomes an object, and a request has room for millions. */

@@ -1,8 +1,10 @@
 package io.raftwood.server.redis;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.redis.GlobPattern;
 import io.raftwood.redis.RedisNumbers;
 import io.raftwood.redis.syntax.CommandForm;
+import io.raftwood.redis.syntax.RedisSyntax;
 import io.raftwood.server.redis.resp.Reply;
 import io.raftwood.server.redis.resp.ReplyWriter;
 import java.util.ArrayList;
@@ -11,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 
 /**
  * {@code COMMAND}: which commands there are, and where their keys stand. There is no {@code COMMAND
@@ -34,7 +37,7 @@ final class CommandList {
             false,
             OwnCommand.of("command|count", 2, list::count),
             OwnCommand.of("command|info", -2, list::info),
-            OwnCommand.of("command|list", 2, list::names),
+            OwnCommand.of("command|list", -2, list::names),
             OwnCommand.of("command|getkeys", -3, list::keys));
     return new OwnCommand(
         OwnCommand.form("command", -1),
@@ -73,10 +76,37 @@ final class CommandList {
   }
 
   private Reply names(Session session, List<Bytes> words) {
+    List<String> names =
+        forms.values().stream().filter(filter(words)).map(CommandForm::name).toList();
     return out -> {
-      out.array(forms.size());
-      forms.keySet().forEach(out::bulk);
+      out.array(names.size());
+      names.forEach(out::bulk);
     };
+  }
+
+  /** {@code [FILTERBY MODULE name | ACLCAT category | PATTERN pattern]}. */
+  private static Predicate<CommandForm> filter(List<Bytes> words) {
+    if (words.size() == 2) {
+      return form -> true;
+    }
+    if (words.size() != 5 || !OwnCommand.lower(words.get(2)).equals("filterby")) {
+      throw OwnCommand.refused("syntax error");
+    }
+    return switch (OwnCommand.lower(words.get(3))) {
+      case "module" -> form -> false;
+      case "aclcat" -> category(OwnCommand.lower(words.get(4)));
+      case "pattern" -> {
+        GlobPattern pattern = GlobPattern.ignoringCase(words.get(4));
+        yield form -> pattern.matches(Bytes.utf8(form.name()));
+      }
+      default -> throw OwnCommand.refused("syntax error");
+    };
+  }
+
+  /** Roles know two categories of commands; the others have no members here. */
+  private static Predicate<CommandForm> category(String name) {
+    return form ->
+        RedisSyntax.forms().contains(form) && name.equals(form.writes() ? "write" : "read");
   }
 
   private Reply keys(Session session, List<Bytes> words) {

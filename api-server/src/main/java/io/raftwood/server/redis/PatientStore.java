@@ -3,6 +3,7 @@ package io.raftwood.server.redis;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
+import io.raftwood.redis.ObjectRead;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisErrors;
 import io.raftwood.redis.RedisLimits;
@@ -61,7 +62,15 @@ record PatientStore(RedisStore store, LongReads threads) implements RedisStore {
   private static boolean mayBeLong(RedisTransaction calls) {
     return !calls.writes()
         && (calls.watched().size() + calls.calls().size() > RedisLimits.FEW_KEYS
-            || calls.calls().stream().anyMatch(call -> hasManyKeys(call) || isOfAnySize(call)));
+            || calls.calls().stream().anyMatch(call -> hasManyKeys(call) || isOfAnySize(call))
+            || calls.calls().stream().filter(PatientStore::readsMoreThanItReplies).count() > 1);
+  }
+
+  /** The limit on a transaction's replies does not bound these: a long value gives a short one. */
+  private static boolean readsMoreThanItReplies(RedisCommand call) {
+    return call instanceof RedisRead.GetRange
+        || call instanceof ObjectRead.FieldLength
+        || call instanceof ObjectRead.HasElements;
   }
 
   private CompletableFuture<Replicated<RedisReply>> answerOf(

@@ -67,7 +67,7 @@ public final class RedisEndpoint {
   }
 
   private Map<String, OwnCommand> commands(RedisStore store, SharedEdge shared) {
-    List<OwnCommand> own = new ArrayList<>(ServerCommands.all());
+    List<OwnCommand> own = new ArrayList<>(ServerCommands.all(view));
     own.addAll(LoginCommands.all());
     own.add(ClientCommands.command(this::sessions));
     own.add(InfoCommand.command(settings.version(), this::sessions));

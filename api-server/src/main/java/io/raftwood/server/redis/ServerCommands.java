@@ -38,8 +38,9 @@ final class ServerCommands {
 
   private ServerCommands() {}
 
-  static List<OwnCommand> all() {
+  static List<OwnCommand> all(NodeView node) {
     return List.of(
+        OwnCommand.of("wait", 3, (session, words) -> replicas(node, words)),
         OwnCommand.of("ping", -1, ServerCommands::ping),
         OwnCommand.of("echo", 2, (session, words) -> out -> out.bulk(words.get(1))),
         OwnCommand.open("quit", -1, ServerCommands::quit),
@@ -110,6 +111,25 @@ final class ServerCommands {
     return OK;
   }
 
+  /**
+   * A write that was answered is on a majority of up to three voters: on one replica beside the
+   * leader, unless the node is alone. So there is nothing to wait for, and no more is promised.
+   */
+  private static Reply replicas(NodeView node, List<Bytes> words) {
+    if (RedisNumbers.whole(words.get(1)).isEmpty()) {
+      throw OwnCommand.refused("value is not an integer or out of range");
+    }
+    OptionalLong timeout = RedisNumbers.whole(words.get(2));
+    if (timeout.isEmpty()) {
+      throw OwnCommand.refused("timeout is not an integer or out of range");
+    }
+    if (timeout.getAsLong() < 0) {
+      throw OwnCommand.refused("timeout is negative");
+    }
+    int replicas = node.heard().get().size() > 1 ? 1 : 0;
+    return out -> out.number(replicas);
+  }
+
   private static Reply time(Session session, List<Bytes> words) {
     Instant now = Instant.now();
     return out -> {
@@ -130,10 +150,10 @@ final class ServerCommands {
   }
 
   private static Reply setting(Session session, List<Bytes> words) {
-    if (words.stream().mapToLong(Bytes::length).sum() > PATTERNS_BYTES_MAX) {
+    if (words.stream().mapToLong(word -> Math.max(1, word.length())).sum() > PATTERNS_BYTES_MAX) {
       throw OwnCommand.refused("CONFIG GET takes patterns of " + PATTERNS_BYTES_MAX + " bytes");
     }
-    List<GlobPattern> patterns = words.stream().skip(2).map(ServerCommands::pattern).toList();
+    List<GlobPattern> patterns = words.stream().skip(2).map(GlobPattern::ignoringCase).toList();
     List<Map.Entry<String, String>> found =
         SETTINGS.entrySet().stream()
             .filter(
@@ -148,10 +168,6 @@ final class ServerCommands {
         out.bulk(each.getValue());
       }
     };
-  }
-
-  private static GlobPattern pattern(Bytes word) {
-    return new GlobPattern(Bytes.utf8(OwnCommand.lower(word)));
   }
 
   private static Reply refuseSetting(Session session, List<Bytes> words) {

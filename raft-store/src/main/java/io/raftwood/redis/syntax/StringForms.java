@@ -8,6 +8,7 @@ import io.raftwood.bytes.StrictNumbers;
 import io.raftwood.kv.KvLimits;
 import io.raftwood.redis.Expiry;
 import io.raftwood.redis.RedisCommand;
+import io.raftwood.redis.RedisDoubles;
 import io.raftwood.redis.RedisErrors;
 import io.raftwood.redis.RedisRead;
 import io.raftwood.redis.RedisSyntaxException;
@@ -101,7 +102,8 @@ final class StringForms {
     Bytes key = words.key();
     Bytes by = words.any();
     if (StrictNumbers.decimal(by).isEmpty()) {
-      throw new RedisSyntaxException(RedisErrors.NOT_A_NUMBER);
+      boolean infinite = RedisDoubles.number(by).stream().anyMatch(Double::isInfinite);
+      throw new RedisSyntaxException(infinite ? RedisErrors.INFINITE : RedisErrors.NOT_A_NUMBER);
     }
     return new RedisWrite.IncrementDecimal(key, by);
   }
