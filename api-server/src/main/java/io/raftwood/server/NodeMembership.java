@@ -44,6 +44,7 @@ import io.raftwood.raft.RaftGroup;
 import io.raftwood.raft.apply.StateHash;
 import io.raftwood.raft.jraft.JRaftGroup;
 import io.raftwood.raft.jraft.JRaftRuntime;
+import io.raftwood.server.replica.LifecycleThread;
 import io.raftwood.server.replica.NodeEndings;
 import io.raftwood.server.replica.NodeTasks;
 import io.raftwood.server.replica.ReplicaHost;
@@ -55,8 +56,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -81,14 +80,7 @@ final class NodeMembership implements AutoCloseable {
   private final ReplicaHost replicas;
   private final NodeEndings endings;
   private final MetaGroupAccess meta;
-  private final ExecutorService lifecycle =
-      Executors.newSingleThreadExecutor(
-          task -> {
-            Thread thread = new Thread(task, "replica-lifecycle");
-            thread.setDaemon(true);
-            return thread;
-          });
-
+  private final LifecycleThread lifecycle = new LifecycleThread("replica-lifecycle");
   private final List<Runnable> watches = new CopyOnWriteArrayList<>();
   private final NodeTasks tasks;
   private volatile Supplier<NodeFigures> figures = () -> NodeFigures.UNKNOWN;
@@ -370,6 +362,6 @@ final class NodeMembership implements AutoCloseable {
   @Override
   public void close() {
     tasks.close();
-    lifecycle.shutdown();
+    lifecycle.close();
   }
 }

@@ -1,5 +1,6 @@
 package io.raftwood.server.cache;
 
+import io.raftwood.server.replica.LifecycleThread;
 import io.raftwood.cache.machine.CacheActivity;
 import io.raftwood.cluster.NodeRecord;
 import io.raftwood.membership.cache.CacheEpochs;
@@ -35,7 +36,6 @@ public final class CacheMembership implements AutoCloseable {
   private static final long EPOCHS_TICK_MILLIS = 500;
   private static final long REGISTRAR_TICK_MILLIS = 100;
   private static final long RETIREMENT_TICK_MILLIS = 2_000;
-  private static final long STOP_SECONDS = 30;
 
   /** So long a node that starts holds its readiness back for a cache that has not begun. */
   private static final Duration PATIENCE = Duration.ofSeconds(10);
@@ -48,14 +48,7 @@ public final class CacheMembership implements AutoCloseable {
   private final Optional<Path> root;
   private final CacheActivity activity = new CacheActivity();
   private final NodeTasks tasks;
-  private final ExecutorService lifecycle =
-      Executors.newSingleThreadExecutor(
-          task -> {
-            Thread thread = new Thread(task, "cache-lifecycle");
-            thread.setDaemon(true);
-            return thread;
-          });
-
+  private final LifecycleThread lifecycle = new LifecycleThread("cache-lifecycle");
   private volatile Optional<Deadline> patience = Optional.empty();
   private Optional<CacheMemory> memory = Optional.empty();
 
@@ -86,7 +79,7 @@ public final class CacheMembership implements AutoCloseable {
       patience = Optional.of(Deadline.after(PATIENCE));
       tasks.every(EPOCHS_TICK_MILLIS, epochs()::tick);
       root.ifPresent(
-          directory -> lifecycle.execute(() -> tasks.run(() -> begin(directory, joined))));
+          directory -> later(() -> begin(directory, joined)));
     }
     return outcome;
   }
@@ -152,12 +145,7 @@ public final class CacheMembership implements AutoCloseable {
   @Override
   public void close() {
     tasks.close();
-    lifecycle.shutdown();
-    try {
-      lifecycle.awaitTermination(STOP_SECONDS, TimeUnit.SECONDS);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+    lifecycle.close();
   }
 
   /** Gives the memory up for the next process; its content stays. */

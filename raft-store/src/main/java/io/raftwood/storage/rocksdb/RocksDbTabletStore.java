@@ -10,7 +10,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.rocksdb.Options;
@@ -31,7 +32,14 @@ public final class RocksDbTabletStore implements TabletStore {
   private final SharedResources shared;
   private final Set<Generation> open = ConcurrentHashMap.newKeySet();
   private final Map<String, Object> groupLocks = new ConcurrentHashMap<>();
-  private final AtomicBoolean closed = new AtomicBoolean();
+
+  /**
+   * Whoever opens or installs a tablet shares it, and the close needs it alone: RocksDB crashes the
+   * process if its options or caches are freed while it opens a database.
+   */
+  private final ReadWriteLock inUse = new ReentrantReadWriteLock();
+
+  private boolean closed;
 
   /**
    * Makes {@code root} if it is missing, deletes what crashes left in it, and loads the native
@@ -133,15 +141,19 @@ public final class RocksDbTabletStore implements TabletStore {
   }
 
   /**
-   * {@inheritDoc}
+   * {@inheritDoc} Waits for tablets that are being opened or installed.
    *
    * @throws IllegalStateException when a tablet is open; then nothing is closed
    */
   @Override
   public void close() {
-    demandClosed(List.copyOf(open));
-    if (closed.compareAndSet(false, true)) {
+    inUse.writeLock().lock();
+    try {
+      demandClosed(List.copyOf(open));
+      closed = true;
       shared.close();
+    } finally {
+      inUse.writeLock().unlock();
     }
   }
 
@@ -196,13 +208,16 @@ public final class RocksDbTabletStore implements TabletStore {
   private <T> T exclusively(String group, String what, Task<T> task) {
     Generation checked = new Generation(group, 0);
     synchronized (groupLocks.computeIfAbsent(checked.group(), name -> new Object())) {
-      if (closed.get()) {
-        throw new IllegalStateException("the tablet store is closed");
-      }
+      inUse.readLock().lock();
       try {
+        if (closed) {
+          throw new IllegalStateException("the tablet store is closed");
+        }
         return task.run();
       } catch (IOException e) {
         throw new StorageException("cannot " + what + " group " + group, e);
+      } finally {
+        inUse.readLock().unlock();
       }
     }
   }

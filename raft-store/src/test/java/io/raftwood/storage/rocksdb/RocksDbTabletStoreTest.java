@@ -16,6 +16,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
@@ -45,6 +47,35 @@ class RocksDbTabletStoreTest {
       assertThat(store.groups()).containsExactly("data-0");
     }
     assertThat(names()).containsExactlyInAnyOrder("data-0@0", ".native");
+  }
+
+  /** RocksDB would open the tablet with options that are freed. */
+  @Test
+  void aCloseDuringAnInstallWaitsForItAndFreesNothing() throws IOException {
+    Path checkpoint = checkpoint();
+    AtomicReference<TabletStore> store = new AtomicReference<>();
+    FutureTask<Void> closing = new FutureTask<>(() -> store.get().close(), null);
+    Thread closer = new Thread(closing);
+    Consumer<InstallStep> closeMeanwhile =
+        step -> {
+          if (step == InstallStep.SYNCED) {
+            closer.start();
+            Await.until(
+                Duration.ofMinutes(1),
+                () -> "the close neither waits nor ends",
+                () -> closer.getState() == Thread.State.WAITING || closing.isDone());
+            assertThat(closing).isNotDone();
+          }
+        };
+    store.set(
+        new RocksDbTabletStore(
+            directory.resolve("closed"), RocksDbSettings.DEFAULT, closeMeanwhile));
+    try (TabletStore opened = store.get();
+        Tablet installed = opened.install("g", checkpoint)) {
+      assertThatThrownBy(closing::get).cause().hasMessageContaining("g@0 is open");
+      assertThat(Prefix.verified(installed)).isEqualTo(NEW);
+    }
+    assertThatThrownBy(() -> store.get().open("g")).hasMessage("the tablet store is closed");
   }
 
   @Test
