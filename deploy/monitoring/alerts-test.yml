@@ -230,6 +230,20 @@ tests:
               summary: The nodes have been running different releases for an hour
               runbook: docs/runbook.md#raftwoodversionsmixed
 
+  - name: too few nodes have memory for the cache
+    interval: 1m
+    input_series:
+      - {series: 'raftwood_alarms{instance="a", kind="cache"}', values: "1x10"}
+    alert_rule_test:
+      - {alertname: RaftwoodCacheMissing, eval_time: 2m, exp_alerts: []}
+      - alertname: RaftwoodCacheMissing
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations:
+              summary: Too few nodes have memory for the cache
+              runbook: docs/runbook.md#raftwoodcachemissing
+
   - name: one node was not upgraded
     interval: 4m
     input_series:

@@ -158,6 +158,14 @@ groups:
           summary: "The cache has begun anew, empty"
           runbook: docs/runbook.md#raftwoodcachelost
 
+      - alert: RaftwoodCacheMissing
+        expr: max(raftwood_alarms{kind="cache"}) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Too few nodes have memory for the cache"
+          runbook: docs/runbook.md#raftwoodcachemissing
+
       - alert: RaftwoodWatcherFallsBehind
         expr: raftwood_changes_reach_used_ratio > 0.7
         for: 30s

@@ -2,6 +2,9 @@ package io.raftwood.server;
 
 import io.raftwood.admin.Alarm;
 import io.raftwood.admin.NodeVitals;
+import io.raftwood.cluster.CacheGroup;
+import io.raftwood.cluster.CacheRoster;
+import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.GroupRecord;
 import io.raftwood.membership.meta.ClusterDirectory;
 import io.raftwood.raft.ReplicaStatus.Role;
@@ -12,18 +15,25 @@ import io.raftwood.server.replica.ReplicaHost;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
 /**
- * Nodes that are down, disks with little room, as the nodes' reports tell, and the groups that
- * refuse writes here for it.
+ * Nodes that are down, disks with little room, as the nodes' reports tell, the groups that refuse
+ * writes here for it, and a cache that cannot begin.
  *
  * @param cluster whose nodes they are
  * @param replicas of this node
  * @param self this node
  * @param disk of this node
+ * @param cacheExpected whether there should be a cache by now
  */
-record NodeAlarms(ClusterDirectory cluster, ReplicaHost replicas, String self, DiskGuard disk) {
+record NodeAlarms(
+    ClusterDirectory cluster,
+    ReplicaHost replicas,
+    String self,
+    DiskGuard disk,
+    BooleanSupplier cacheExpected) {
   /** Those of this moment; {@code nodes} is all that is known of each. */
   List<Alarm> alarms(List<NodeVitals> nodes) {
     List<Alarm> alarms = new ArrayList<>();
@@ -40,6 +50,28 @@ record NodeAlarms(ClusterDirectory cluster, ReplicaHost replicas, String self, D
       Room room = group.gate().room();
       if (room.atMost(Room.FULL) && group.status().role() == Role.LEADER) {
         alarms.add(new Alarm("writes:" + group.group(), refused(room, full(group.group(), nodes))));
+      }
+    }
+    if (cacheExpected.getAsBoolean()) {
+      cluster.map().map(NodeAlarms::cache).ifPresent(alarms::addAll);
+    }
+    return alarms;
+  }
+
+  /** Cache groups that do not run, and for which too few voters have registered a memory. */
+  static List<Alarm> cache(ClusterMap map) {
+    CacheRoster roster = map.cache();
+    List<Alarm> alarms = new ArrayList<>();
+    for (CacheGroup group : roster.groups()) {
+      List<String> voters = map.group(group.name()).map(GroupRecord::voters).orElse(List.of());
+      if (roster.lost(group) && roster.founders(voters).isEmpty()) {
+        List<String> without =
+            voters.stream().filter(node -> roster.member(node).isEmpty()).toList();
+        alarms.add(
+            new Alarm(
+                "cache:" + group.base(),
+                "cannot begin, its calls are refused: no memory for it on "
+                    + String.join(", ", without)));
       }
     }
     return alarms;

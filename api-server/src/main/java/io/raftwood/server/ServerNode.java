@@ -293,7 +293,7 @@ public final class ServerNode implements AutoCloseable {
             readiness,
             lag,
             alarms,
-            new NodeAlarms(cluster, replicas, self, disk),
+            new NodeAlarms(cluster, replicas, self, disk, cache::expected),
             membership.meta(),
             levels.control());
     NodeAdmin.Operations operations =

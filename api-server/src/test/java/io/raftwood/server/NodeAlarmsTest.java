@@ -2,8 +2,14 @@ package io.raftwood.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftwood.admin.Alarm;
 import io.raftwood.admin.NodeFigures;
 import io.raftwood.admin.NodeVitals;
+import io.raftwood.cluster.CacheMember;
+import io.raftwood.cluster.CacheRoster;
+import io.raftwood.cluster.ClusterMap;
+import io.raftwood.cluster.formation.InitialPlacement;
+import io.raftwood.fixtures.Formations;
 import io.raftwood.raft.Room;
 import io.raftwood.raft.RoomThresholds;
 import io.raftwood.raft.RoomThresholds.Disk;
@@ -44,6 +50,27 @@ class NodeAlarmsTest {
     NodeFigures full = new NodeFigures("1", 0, 9, Room.FULL);
     assertThat(NodeAlarms.down(new NodeVitals("n2", 25_300, full), "full: x"))
         .hasToString("Alarm[name=down:n2, detail=no report for 25 s; its disk was full: x]");
+  }
+
+  @Test
+  void aCacheWithoutMemoryOnAMajorityNamesTheNodesThatLackIt() {
+    assertThat(NodeAlarms.cache(withMemory(2)))
+        .containsExactly(
+            new Alarm(
+                "cache:cache-0",
+                "cannot begin, its calls are refused: no memory for it on n1, n3"));
+    assertThat(NodeAlarms.cache(withMemory())).hasSize(1);
+    assertThat(NodeAlarms.cache(withMemory(1, 2))).isEmpty();
+  }
+
+  /** Three nodes, of which those with these numbers have memory for the cache. */
+  private static ClusterMap withMemory(int... numbers) {
+    ClusterMap map = InitialPlacement.of(Formations.of(3, 1));
+    CacheRoster roster = map.cache();
+    for (int number : numbers) {
+      roster = roster.with(new CacheMember("n" + number, Formations.incarnation(number), 1));
+    }
+    return new ClusterMap(map.clusterId(), map.epoch(), map.nodes(), map.groups(), roster);
   }
 
   @Test

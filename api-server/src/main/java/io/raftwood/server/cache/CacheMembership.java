@@ -1,6 +1,5 @@
 package io.raftwood.server.cache;
 
-import io.raftwood.server.replica.LifecycleThread;
 import io.raftwood.cache.machine.CacheActivity;
 import io.raftwood.cluster.NodeRecord;
 import io.raftwood.membership.cache.CacheEpochs;
@@ -15,6 +14,7 @@ import io.raftwood.peer.NodeAddress;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.jraft.JRaftRuntime;
 import io.raftwood.server.config.ServerConfig;
+import io.raftwood.server.replica.LifecycleThread;
 import io.raftwood.server.replica.NodeEndings;
 import io.raftwood.server.replica.NodeTasks;
 import io.raftwood.server.replica.ReplicaHost;
@@ -23,9 +23,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
@@ -78,8 +75,7 @@ public final class CacheMembership implements AutoCloseable {
     if (outcome instanceof JoinOutcome.Joined joined) {
       patience = Optional.of(Deadline.after(PATIENCE));
       tasks.every(EPOCHS_TICK_MILLIS, epochs()::tick);
-      root.ifPresent(
-          directory -> later(() -> begin(directory, joined)));
+      root.ifPresent(directory -> later(() -> begin(directory, joined)));
     }
     return outcome;
   }
@@ -121,6 +117,11 @@ public final class CacheMembership implements AutoCloseable {
   /** Whether the cache is about to begin, so that this node would be ready too early. */
   public boolean awaited() {
     return takesPart() && patience.filter(time -> !time.passed()).isPresent();
+  }
+
+  /** Whether there should be a cache by now: it is enabled here, and has had its time to begin. */
+  public boolean expected() {
+    return config.cache().enabled() && patience.isPresent() && !awaited();
   }
 
   /** Whether this node keeps the cache, too. */
