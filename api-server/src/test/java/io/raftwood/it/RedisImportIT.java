@@ -22,6 +22,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -271,6 +273,89 @@ class RedisImportIT {
     restart("--cluster-enabled", "yes", "--cluster-port", "" + FreePorts.take(1).get(0));
     assertThat(run(1)).contains("other masters of this Redis Cluster");
     assertThat(from("redis://127.0.0.1:" + targetPort, 1)).contains("is a Raftwood");
+  }
+
+  @Test
+  void aRedisNearItsLimitLosesNoKey() throws IOException {
+    fillWithLongValues();
+    limit("allkeys-lru", 800_000);
+    run(0);
+    assertThat(info("evicted_keys")).isZero();
+    assertSameContent();
+  }
+
+  @Test
+  void aFullRedisIsReadThoughItRefusesTransactions() throws IOException {
+    fillWithLongValues();
+    limit("volatile-lru", -1_000_000);
+    run(0, "--match", "1*");
+    source("CONFIG SET maxmemory-policy noeviction", "PEXPIRE 2 7654321", "PEXPIRE long 7654321");
+    run(0);
+    assertSameContent();
+  }
+
+  @Test
+  void withoutATransactionNoValueGetsTheExpiryOfAnother() throws IOException {
+    restart("--rename-command", "MULTI", "");
+    source("SET k old PX 7654321");
+    String get = RespClient.request("GET", "k");
+    relay.at(
+        "GET",
+        time -> time == 2,
+        calls ->
+            calls.replace(get, "EVAL 'redis.call(\"SET\", \"k\", \"new\") return \"new\"' 0\r\n"));
+    assertAllArrives("1 key written");
+    assertThat(target("PTTL k")).isEqualTo(":-1");
+  }
+
+  @Test
+  void aRedisThatWouldEvictIsReadOnlyIfThatIsAllowed() throws IOException {
+    fillWithLongValues();
+    limit("allkeys-lru", 120_000);
+    assertThat(run(1)).contains("reading would make it evict keys", "--allow-eviction");
+    assertThat(info("evicted_keys")).isZero();
+    assertThat(run(0, "--allow-eviction"))
+        .containsPattern("lacks up to \\d+ keys? that Redis evicted");
+  }
+
+  @Test
+  void keysThatRedisEvictsMeanwhileAreNoSuccess() throws IOException {
+    fill("'SET', i, string.rep('v', 1000)");
+    relay.at(
+        "SCAN",
+        time -> time == 2,
+        calls -> {
+          limit("allkeys-random", -100_000);
+          source("PING", "CONFIG SET maxmemory 0");
+          return calls;
+        });
+    assertThat(run(1)).containsPattern("has evicted \\d+ keys meanwhile");
+    assertThat(run(1)).contains("up to " + info("evicted_keys") + " keys that Redis evicted");
+  }
+
+  /** Each type has more than the headroom of any test. */
+  private void fillWithLongValues() throws IOException {
+    fill(
+        "'SET', i, string.rep(i, 500)",
+        "'HSET', 'hash', i, string.rep(i, 500)",
+        "'APPEND', 'long', string.rep(i, 500)");
+  }
+
+  private void limit(String policy, long headroom) throws IOException {
+    // The first use of a command takes memory itself.
+    source("INFO", "CONFIG SET maxmemory 0 maxmemory-policy " + policy);
+    source("CONFIG SET maxmemory " + (info("used_memory") + headroom));
+  }
+
+  private long info(String field) throws IOException {
+    Matcher line = Pattern.compile("\n" + field + ":(\\d+)").matcher(send(port, "INFO\r\n", 1));
+    assertThat(line.find()).as(field).isTrue();
+    return Long.parseLong(line.group(1));
+  }
+
+  private void assertSameContent() throws IOException {
+    source("CONFIG SET maxmemory 0");
+    assertThat(RedisContent.of(targetPort)).isEqualTo(RedisContent.of(port));
   }
 
   private void restart(String... settings) throws IOException {

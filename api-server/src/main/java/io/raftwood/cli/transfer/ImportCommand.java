@@ -151,8 +151,7 @@ public final class ImportCommand implements Callable<Integer> {
         LeftOutKeys leftOut = new LeftOutKeys(kept)) {
       redis.connect(from, options.timeoutSeconds());
       RedisPosition position = new RedisPosition(session, new TransferState(kept), leftOut);
-      List<String> gaps =
-          new RedisImport(redis, session, position, pace, overwrite, from.pattern()).run();
+      List<String> gaps = new RedisImport(redis, session, position, pace, overwrite, from).run();
       pace.end();
       say(position.counts(), pace);
       if (!gaps.isEmpty()) {

@@ -11,6 +11,7 @@ import java.util.regex.Pattern;
 /** What a Redis says of itself in {@code INFO}, at one moment. */
 final class RedisFacts {
   private static final Pattern KEYS = Pattern.compile("keys=(\\d+)");
+  private static final Pattern EXPIRING = Pattern.compile("keys=\\d+,expires=[1-9]");
   private static final long CLOCKS_APART_MILLIS = 2000;
 
   private final Map<String, String> fields = new LinkedHashMap<>();
@@ -59,6 +60,34 @@ final class RedisFacts {
   /** Its count of writes, which begins at 0 again whenever it saves. */
   String writes() {
     return field("rdb_changes_since_last_save");
+  }
+
+  /** How many keys it has evicted since its start, of all databases. */
+  long evictedKeys() {
+    return number("evicted_keys");
+  }
+
+  /** Bytes that it has left below its limit; negative above it, and without one very many. */
+  long headroom() {
+    long limit = number("maxmemory");
+    return limit == 0
+        ? Long.MAX_VALUE
+        : limit - number("used_memory") + number("mem_not_counted_for_evict");
+  }
+
+  /** Whether it evicts keys at its limit. A replica leaves that to its master. */
+  boolean evicts() {
+    String policy = field("maxmemory_policy");
+    boolean candidates =
+        policy.startsWith("allkeys")
+            || policy.startsWith("volatile")
+                && fields.values().stream().anyMatch(value -> EXPIRING.matcher(value).lookingAt());
+    return candidates && number("maxmemory") > 0 && !field("role").equals("slave");
+  }
+
+  /** 0 if it does not say. */
+  private long number(String name) {
+    return field(name).matches("\\d{1,18}") ? Long.parseLong(field(name)) : 0;
   }
 
   boolean isInCluster() {

@@ -14,7 +14,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * Copies the keys of a running Redis, one step of {@code SCAN} after the other. A key arrives as it
@@ -22,6 +21,9 @@ import java.util.stream.Stream;
  */
 final class RedisImport {
   private static final int STEP_KEYS = 1000;
+
+  /** What a name has in a reply beside its bytes. */
+  private static final int NAME_OVERHEAD = 16;
 
   /** How often a key is read that changes meanwhile. */
   private static final int ATTEMPTS = 3;
@@ -35,6 +37,9 @@ final class RedisImport {
   private final TransferProgress pace;
   private final boolean overwrite;
   private final String pattern;
+  private final boolean evictionAllowed;
+  private final RedisFacts before;
+  private final RedisHeadroom headroom;
   private final RedisReads reads;
   private final TargetKeys target;
   private final ImportSink sink;
@@ -42,27 +47,32 @@ final class RedisImport {
   /** When Redis shrinks its table, a step shows keys of the one before again. */
   private Set<RedisReply> lastStep = Set.of();
 
+  /** The longest name so far, or what the first step takes it to be. */
+  private int nameBytes = 64;
+
   RedisImport(
       RedisSource source,
       CallSession session,
       RedisPosition position,
       TransferProgress pace,
       boolean overwrite,
-      String pattern) {
+      SourceOptions from) {
     this.source = source;
     this.session = session;
     this.position = position;
     this.pace = pace;
     this.overwrite = overwrite;
-    this.pattern = pattern;
-    this.reads = new RedisReads(source, position);
+    this.pattern = from.pattern();
+    this.evictionAllowed = from.allowsEviction();
+    this.before = new RedisFacts(source);
+    this.headroom = new RedisHeadroom(source, before, evictionAllowed);
+    this.reads = new RedisReads(source, headroom, position);
     this.target = new TargetKeys(session);
     this.sink = new ImportSink(session, overwrite);
   }
 
   /** Imports what the position does not say is in already; what is missing then, for people. */
   List<String> run() {
-    RedisFacts before = new RedisFacts(source);
     if (before.isInCluster()) {
       // Else a replica sends its readers to the master.
       source.ask("READONLY");
@@ -84,7 +94,19 @@ final class RedisImport {
       session.warn(
           "raftwood: warning: Redis was written to meanwhile: the copy may lack these changes");
     }
-    return Stream.concat(position.gaps().stream(), after.gaps().stream()).toList();
+    List<String> gaps = new ArrayList<>(position.gaps());
+    gaps.addAll(after.gaps());
+    if (position.evicted(after) > 0) {
+      String lost =
+          "up to " + LeftOutKeys.counted(position.evicted(after)) + " that Redis evicted meanwhile";
+      if (evictionAllowed) {
+        pace.end();
+        session.warn("raftwood: warning: the copy lacks " + lost);
+      } else {
+        gaps.add(lost);
+      }
+    }
+    return gaps;
   }
 
   private RedisFacts copyAll() {
@@ -106,8 +128,10 @@ final class RedisImport {
   }
 
   private void scan(String cursor) {
+    headroom.measure();
+    long count = Math.max(1, Math.min(STEP_KEYS, headroom.budget() / (nameBytes + NAME_OVERHEAD)));
     List<RedisReply> step =
-        source.parts(source.ask("SCAN", cursor, "MATCH", pattern, "COUNT", STEP_KEYS));
+        source.parts(headroom.ask("SCAN", cursor, "MATCH", pattern, "COUNT", count));
     Set<RedisReply> shown = new LinkedHashSet<>(source.parts(step.get(1)));
     List<Bytes> names = new ArrayList<>();
     for (RedisReply reply : shown) {
@@ -118,6 +142,7 @@ final class RedisImport {
       }
     }
     lastStep = shown;
+    nameBytes = names.stream().mapToInt(Bytes::length).reduce(nameBytes, Math::max);
     position.scanned(source.text(step.get(0)), names);
     names.stream()
         .filter(name -> name.isEmpty() || name.length() > KvLimits.KEY_BYTES_MAX)
@@ -152,18 +177,27 @@ final class RedisImport {
       }
     }
     copyTogether(together);
-    keys.stream().filter(RedisKey::isLarge).forEach(this::copyInPieces);
+    for (RedisKey key : keys.stream().filter(RedisKey::isLarge).toList()) {
+      if (key.type().isPresent()) {
+        copyInPieces(key);
+      } else {
+        write(reads.inRanges(key).stream().toList());
+      }
+    }
   }
 
   private void copyTogether(List<RedisKey> keys) {
     List<Piece> pieces = reads.first(keys);
-    List<Piece> whole = pieces.stream().filter(Piece::isLast).toList();
+    write(pieces.stream().filter(Piece::isLast).toList());
+    pieces.stream().filter(piece -> !piece.isLast()).map(Piece::key).forEach(this::copyInPieces);
+  }
+
+  private void write(List<Piece> whole) {
     if (!whole.isEmpty()) {
       begin(whole.stream().map(Piece::key).toList());
       send(whole);
       position.written(whole);
     }
-    pieces.stream().filter(piece -> !piece.isLast()).map(Piece::key).forEach(this::copyInPieces);
   }
 
   private void copyInPieces(RedisKey key) {

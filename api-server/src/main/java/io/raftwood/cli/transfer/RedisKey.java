@@ -14,21 +14,36 @@ import java.util.Optional;
  * @param type empty if it is a string
  * @param elements 1 if it is a string
  * @param bytes about how much it holds
+ * @param budget how many bytes a reply may have
  */
-record RedisKey(Bytes name, Optional<ObjectType> type, long elements, long bytes) {
-  /** About so much is asked for at once: Redis holds all replies of a pipeline in its memory. */
+record RedisKey(Bytes name, Optional<ObjectType> type, long elements, long bytes, long budget) {
+  /**
+   * At most about so much is asked for at once: Redis holds all replies of a pipeline in its
+   * memory.
+   */
   static final int PIPELINE_BYTES = 4 << 20;
 
   /** So many elements are asked for in one call, while Redis serves nobody else. */
   static final int PIECE_ELEMENTS = 1000;
 
+  /** What an element has in a reply beside what it has in memory: framing, a number as text. */
+  private static final int ELEMENT_REPLY_BYTES = 40;
+
+  /** About what Redis needs to answer a read of all of it, with its expiry. */
+  long readBytes() {
+    return bytes
+        + elements * ELEMENT_REPLY_BYTES
+        + 4L * (name.length() + RedisHeadroom.COMMAND_BYTES);
+  }
+
   /** Whether it is read in several pieces. */
   boolean isLarge() {
-    return type.isPresent() && elements >= pieceElements();
+    return type.isPresent() ? elements >= pieceElements() : bytes > budget;
   }
 
   long pieceElements() {
-    return Math.max(1, Math.min(PIECE_ELEMENTS, PIPELINE_BYTES * elements / Math.max(1, bytes)));
+    long fitting = Math.min(PIPELINE_BYTES, budget) * elements / readBytes();
+    return Math.max(1, Math.min(PIECE_ELEMENTS, fitting));
   }
 
   /**

@@ -28,6 +28,7 @@ final class RedisPosition {
   private static final String WHAT = "what";
   private static final String RUN = "run";
   private static final String WRITES = "writes";
+  private static final String EVICTED = "evicted";
   private static final String CURSOR = "cursor";
   private static final String WAITING = "waiting";
   private static final String STRINGS = "stringsUnderWay";
@@ -89,6 +90,7 @@ final class RedisPosition {
     waiting.addAll(names(WAITING));
     kept.putAll(Map.of(INTO, cluster, WHAT, what, RUN, source.runId()));
     kept.putIfAbsent(WRITES, source.writes());
+    kept.putIfAbsent(EVICTED, source.evictedKeys());
     kept.putIfAbsent(WITNESSES, new JSONObject());
     save();
   }
@@ -210,6 +212,11 @@ final class RedisPosition {
   /** Whether the source was certainly written to since the first run began. */
   boolean sawWrites(RedisFacts now) {
     return !now.writes().equals("0") && !now.writes().equals(kept.getString(WRITES));
+  }
+
+  /** How many keys the source has evicted since the first run began. */
+  long evicted(RedisFacts now) {
+    return Math.max(0, now.evictedKeys() - kept.getLongValue(EVICTED));
   }
 
   /** What became of the keys, in all runs. */

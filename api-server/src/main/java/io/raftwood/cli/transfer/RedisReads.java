@@ -2,6 +2,7 @@ package io.raftwood.cli.transfer;
 
 import static io.raftwood.cli.transfer.RedisSource.call;
 
+import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.text.ShownBytes;
 import io.raftwood.cli.transfer.RedisKey.Piece;
@@ -33,15 +34,21 @@ final class RedisReads {
   /** What an element is taken to have if Redis does not say. */
   private static final int ELEMENT_BYTES = 16 << 10;
 
+  /** By so much the time that a key has left may go down while it is read. */
+  private static final int READ_MILLIS_MAX = 100;
+
   private static final String LONG_VALUE = "a value or element is too long";
 
   private final RedisSource source;
+  private final RedisHeadroom headroom;
   private final RedisPosition position;
   private final boolean saysMoments;
   private final boolean fieldsExpire;
+  private boolean refusesMulti;
 
-  RedisReads(RedisSource source, RedisPosition position) {
+  RedisReads(RedisSource source, RedisHeadroom headroom, RedisPosition position) {
     this.source = source;
+    this.headroom = headroom;
     this.position = position;
     this.saysMoments = source.knows("PEXPIRETIME");
     this.fieldsExpire = source.knows("HPTTL");
@@ -58,7 +65,7 @@ final class RedisReads {
             calls.add(call("MEMORY", "USAGE", name, "SAMPLES", RedisKey.PIECE_ELEMENTS));
           }
         });
-    Iterator<RedisReply> replies = source.pipeline(calls);
+    Iterator<RedisReply> replies = headroom.pipeline(calls);
     List<RedisKey> keys = new ArrayList<>();
     types.forEach(
         (name, type) -> {
@@ -73,7 +80,8 @@ final class RedisReads {
           if (type.isEmpty() && bytes > KvLimits.FIRST_VALUE_BYTES_MAX) {
             position.leftOut(name, LONG_VALUE);
           } else {
-            keys.add(new RedisKey(name, type, type.isPresent() ? count : 1, bytes));
+            keys.add(
+                new RedisKey(name, type, type.isPresent() ? count : 1, bytes, headroom.budget()));
           }
         });
     return keys;
@@ -81,7 +89,7 @@ final class RedisReads {
 
   private Map<Bytes, Optional<ObjectType>> types(List<Bytes> names) {
     Iterator<RedisReply> replies =
-        source.pipeline(names.stream().map(name -> call("TYPE", name)).toList());
+        headroom.pipeline(names.stream().map(name -> call("TYPE", name)).toList());
     Map<Bytes, Optional<ObjectType>> types = new LinkedHashMap<>();
     for (Bytes name : names) {
       RedisReply reply = replies.next();
@@ -128,39 +136,102 @@ final class RedisReads {
 
   /** The first piece of each key, with the expiry that it had at the same moment. */
   List<Piece> first(List<RedisKey> keys) {
+    List<Piece> pieces = new ArrayList<>();
+    for (List<RedisKey> run : headroom.split(keys, RedisKey::readBytes)) {
+      Optional<List<Piece>> read = refusesMulti ? Optional.empty() : inTransactions(run);
+      refusesMulti = read.isEmpty();
+      pieces.addAll(read.orElseGet(() -> betweenExpiries(run)));
+    }
+    return withLastingFields(pieces);
+  }
+
+  /** Empty if Redis refuses transactions. A full one does so also for those that only read. */
+  private Optional<List<Piece>> inTransactions(List<RedisKey> keys) {
     List<List<Bytes>> calls = new ArrayList<>();
     for (RedisKey key : keys) {
       calls.addAll(List.of(call("MULTI"), expiry(key), reading(key, FIRST_CURSOR), call("EXEC")));
     }
-    Iterator<RedisReply> replies = source.pipeline(calls);
+    List<RedisReply> replies = new ArrayList<>();
+    headroom.pipeline(calls).forEachRemaining(replies::add);
+    if (replies.get(0) instanceof RedisReply.Error
+        || replies.stream().anyMatch(RedisReads::isOutOfMemory)) {
+      return Optional.empty();
+    }
     List<Piece> pieces = new ArrayList<>();
-    for (RedisKey key : keys) {
-      List<RedisReply> four =
-          List.of(replies.next(), replies.next(), replies.next(), replies.next());
+    for (int i = 0; i < keys.size(); i++) {
+      RedisKey key = keys.get(i);
+      List<RedisReply> four = replies.subList(4 * i, 4 * i + 4);
       if (four.stream().noneMatch(reply -> isRefused(key.name(), reply))) {
         four.subList(0, 3).forEach(source::text);
         piece(key, source.parts(four.get(3)).iterator()).ifPresent(pieces::add);
       }
     }
-    return withLastingFields(pieces);
+    return Optional.of(pieces);
+  }
+
+  private static boolean isOutOfMemory(RedisReply reply) {
+    return reply instanceof RedisReply.Error error && error.code().equals("OOM");
+  }
+
+  /** Without a transaction, a piece counts if the key had the same expiry before and after it. */
+  private List<Piece> betweenExpiries(List<RedisKey> keys) {
+    List<List<Bytes>> calls = new ArrayList<>();
+    keys.forEach(
+        key -> calls.addAll(List.of(expiry(key), reading(key, FIRST_CURSOR), expiry(key))));
+    Iterator<RedisReply> replies = headroom.pipeline(calls);
+    List<Piece> pieces = new ArrayList<>();
+    for (RedisKey key : keys) {
+      List<RedisReply> three = List.of(replies.next(), replies.next(), replies.next());
+      if (three.stream().noneMatch(reply -> isRefused(key.name(), reply))
+          && isSameExpiry(source.number(three.get(0)), source.number(three.get(2)))) {
+        piece(key, three.iterator()).ifPresent(pieces::add);
+      }
+    }
+    return pieces;
+  }
+
+  private boolean isSameExpiry(long before, long after) {
+    boolean countsDown = !saysMoments && after >= 0;
+    return before >= after && before - after <= (countsDown ? READ_MILLIS_MAX : 0);
+  }
+
+  /** A string that is longer than a reply may be, in ranges. */
+  Optional<Piece> inRanges(RedisKey key) {
+    if (!watch(key)) {
+      return Optional.empty();
+    }
+    Iterator<RedisReply> head = headroom.pipeline(List.of(expiry(key), call("STRLEN", key.name())));
+    RedisReply expiry = head.next();
+    boolean whole = head.next().equals(new RedisReply.Number(key.bytes()));
+    ByteWriter value = new ByteWriter((int) key.bytes());
+    for (long at = 0; whole && at < key.bytes(); at += key.budget()) {
+      long end = Math.min(at + key.budget(), key.bytes());
+      RedisReply range = headroom.ask("GETRANGE", key.name(), at, end - 1);
+      whole = !isRefused(key.name(), range) && source.bytes(range).length() == end - at;
+      value.raw(whole ? source.bytes(range) : Bytes.EMPTY);
+    }
+    return endWatch() && whole
+        ? piece(key, List.of(expiry, new RedisReply.Bulk(value.toBytes())).iterator())
+        : Optional.empty();
   }
 
   /** From now on Redis notes whether {@code key} changes. */
   boolean watch(RedisKey key) {
-    RedisReply reply = source.ask("WATCH", key.name());
+    RedisReply reply = headroom.ask("WATCH", key.name());
     return !isRefused(key.name(), reply) && source.text(reply).equals("OK");
   }
 
   /** A piece of the key that is watched. */
   Optional<Piece> at(RedisKey key, String cursor) {
-    Optional<Piece> piece = piece(key, source.pipeline(List.of(expiry(key), reading(key, cursor))));
+    Optional<Piece> piece =
+        piece(key, headroom.pipeline(List.of(expiry(key), reading(key, cursor))));
     return withLastingFields(piece.stream().toList()).stream().findFirst();
   }
 
   /** Ends the watch; whether the key has stayed as it was. */
   boolean endWatch() {
-    source.text(source.ask("MULTI"));
-    RedisReply done = source.ask("EXEC");
+    source.text(headroom.ask("MULTI"));
+    RedisReply done = headroom.ask("EXEC");
     return !done.equals(RedisReply.NO_ARRAY) && source.parts(done).isEmpty();
   }
 
@@ -219,7 +290,7 @@ final class RedisReads {
   /** Without hashes of which a field expires by itself: here it would stay for ever. */
   private List<Piece> withLastingFields(List<Piece> pieces) {
     Iterator<RedisReply> replies =
-        source.pipeline(
+        headroom.pipeline(
             pieces.stream().filter(this::hasFieldsToAsk).map(RedisReads::expiryOfFields).toList());
     List<Piece> lasting = new ArrayList<>();
     for (Piece piece : pieces) {

@@ -55,6 +55,11 @@ final class SourceOptions {
       description = "Only these keys of Redis, as for SCAN: 'user:*'.")
   private Optional<String> pattern = Optional.empty();
 
+  @Option(
+      names = "--allow-eviction",
+      description = "Go on though Redis evicts keys; they may be in neither store then.")
+  private boolean evictionAllowed;
+
   SourceOptions(Map<String, String> environment) {
     this.environment = environment;
   }
@@ -63,6 +68,9 @@ final class SourceOptions {
   void requireFit(Optional<RedisAddress> redis) {
     if (pattern.isPresent() && redis.isEmpty()) {
       throw CommandFailedException.usage("--match is for an import from redis://");
+    }
+    if (evictionAllowed && redis.isEmpty()) {
+      throw CommandFailedException.usage("--allow-eviction is for an import from redis://");
     }
     if (pattern().isEmpty()) {
       throw CommandFailedException.usage("--match: the pattern is empty");
@@ -79,6 +87,10 @@ final class SourceOptions {
 
   String pattern() {
     return pattern.orElse("*");
+  }
+
+  boolean allowsEviction() {
+    return evictionAllowed;
   }
 
   /** As whom to ask a hustdb. */

@@ -1,0 +1,121 @@
+package io.raftwood.cli.transfer;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.cli.command.CommandFailedException;
+import io.raftwood.redis.RedisReply;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Set;
+import java.util.function.ToLongFunction;
+
+/**
+ * Keeps an import within the memory that its source has left. Requests and replies count against
+ * Redis' {@code maxmemory}, so a long pipeline makes it evict keys, or refuse its writers. Methods
+ * throw {@link CommandFailedException}. For one thread.
+ */
+final class RedisHeadroom {
+  /** What a short reply takes, and the framing of its request. */
+  static final int COMMAND_BYTES = 64;
+
+  /** Redis 7 makes a latency histogram for each command that it runs for the first time. */
+  private static final int HISTOGRAM_BYTES = 25 << 10;
+
+  /** Kept free for the histograms of all commands of an import. */
+  private static final int RESERVE_BYTES = 512 << 10;
+
+  /** The smallest budget: about this fits the buffers that a connection has anyway. */
+  private static final int BUDGET_MIN = 16 << 10;
+
+  /** What these buffers can grow by under the smallest budget. */
+  private static final int HEADROOM_MIN = 96 << 10;
+
+  /** The smallest budget where no key is at stake. */
+  private static final int HARMLESS_BUDGET_MIN = 256 << 10;
+
+  private static final String ADVICE =
+      ": raise its maxmemory by a few MiB, or set its maxmemory-policy to noeviction."
+          + " If the keys may be lost, give --allow-eviction";
+
+  private final RedisSource source;
+  private final boolean evictionAllowed;
+  private final RedisFacts start;
+  private final Set<Bytes> commandsRun = new HashSet<>();
+  private RedisFacts facts;
+
+  /** For a source that has said {@code start}. */
+  RedisHeadroom(RedisSource source, RedisFacts start, boolean evictionAllowed) {
+    this.source = source;
+    this.evictionAllowed = evictionAllowed;
+    this.start = start;
+    this.facts = start;
+    require(0);
+  }
+
+  /** Asks the source again, and fails if it has evicted keys or is about to. */
+  void measure() {
+    facts = new RedisFacts(source);
+    require(0);
+  }
+
+  private void require(int newCommands) {
+    if (evictionAllowed) {
+      return;
+    }
+    long evicted = facts.evictedKeys() - start.evictedKeys();
+    if (evicted > 0) {
+      throw source.failure("has evicted " + LeftOutKeys.counted(evicted) + " meanwhile" + ADVICE);
+    }
+    if (facts.evicts() && facts.headroom() < HEADROOM_MIN + (long) newCommands * HISTOGRAM_BYTES) {
+      throw source.failure(
+          "has %d KiB left below its maxmemory, so reading would make it evict keys%s"
+              .formatted(Math.max(0, facts.headroom()) >> 10, ADVICE));
+    }
+  }
+
+  /** How many bytes may be under way at once. A quarter: allocations are rounded up. */
+  long budget() {
+    long least = facts.evicts() ? BUDGET_MIN : HARMLESS_BUDGET_MIN;
+    return Math.max(least, (facts.headroom() - RESERVE_BYTES) / 4);
+  }
+
+  /** {@code all} in runs that each fit the budget, or have one item only. */
+  <T> List<List<T>> split(List<T> all, ToLongFunction<T> bytesOf) {
+    List<List<T>> runs = new ArrayList<>();
+    long left = 0;
+    for (T item : all) {
+      long bytes = bytesOf.applyAsLong(item);
+      if (runs.isEmpty() || bytes > left) {
+        runs.add(new ArrayList<>());
+        left = budget();
+      }
+      runs.get(runs.size() - 1).add(item);
+      left -= bytes;
+    }
+    return runs;
+  }
+
+  /** The replies to {@code calls}. That long replies fit the budget is up to the caller. */
+  Iterator<RedisReply> pipeline(List<List<Bytes>> calls) {
+    int known = commandsRun.size();
+    calls.forEach(call -> commandsRun.add(call.get(0)));
+    if (commandsRun.size() > known && facts.evicts()) {
+      facts = new RedisFacts(source);
+      require(commandsRun.size() - known);
+    }
+    List<RedisReply> replies = new ArrayList<>();
+    for (List<List<Bytes>> run : split(calls, RedisHeadroom::bytesOf)) {
+      source.pipeline(run).forEachRemaining(replies::add);
+    }
+    return replies.iterator();
+  }
+
+  RedisReply ask(Object... words) {
+    return pipeline(List.of(RedisSource.call(words))).next();
+  }
+
+  private static long bytesOf(List<Bytes> call) {
+    return COMMAND_BYTES + call.stream().mapToLong(Bytes::length).sum();
+  }
+}
