@@ -191,6 +191,7 @@ tests:
     input_series:
       - {series: 'raftwood_alarms{instance="a", kind="divergence"}', values: "0x90"}
       - {series: 'raftwood_alarms{instance="b", kind="divergence"}', values: "1x90"}
+      - {series: 'raftwood_alarms{instance="a", kind="exception"}', values: "1x90"}
       - {series: 'raftwood_raft_log_sync_seconds_bucket{instance="a", group="data-0", le="0.25"}', values: "0+90x90"}
       - {series: 'raftwood_raft_log_sync_seconds_bucket{instance="a", group="data-0", le="1.0"}', values: "0+100x90"}
       - {series: 'raftwood_raft_log_sync_seconds_bucket{instance="a", group="data-0", le="+Inf"}', values: "0+100x90"}
@@ -208,6 +209,13 @@ tests:
             exp_annotations:
               summary: b found two replicas that hold different copies of a record
               runbook: docs/runbook.md#raftwooddivergence
+      - alertname: RaftwoodExceptionContained
+        eval_time: 1m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a}
+            exp_annotations:
+              summary: a command met a bug on a and was undone
+              runbook: docs/runbook.md#raftwoodexceptioncontained
       - alertname: RaftwoodLogSyncSlow
         eval_time: 20m
         exp_alerts:

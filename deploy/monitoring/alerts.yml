@@ -79,6 +79,13 @@ groups:
           summary: "{{ $labels.instance }} found two replicas that hold different copies of a record"
           runbook: docs/runbook.md#raftwooddivergence
 
+      - alert: RaftwoodExceptionContained
+        expr: max by (instance) (raftwood_alarms{kind="exception"}) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "a command met a bug on {{ $labels.instance }} and was undone"
+          runbook: docs/runbook.md#raftwoodexceptioncontained
+
       - alert: RaftwoodElections
         expr: max by (group) (changes(raftwood_raft_term[15m])) > 3
         labels: {severity: warning}

@@ -15,12 +15,14 @@ import io.raftwood.server.replica.ReplicaHost;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
 /**
  * Nodes that are down, disks with little room, as the nodes' reports tell, the groups that refuse
- * writes here for it, and a cache that cannot begin.
+ * writes here for it, a cache that cannot begin, and replicas that have contained an exception or
+ * are quarantined.
  *
  * @param cluster whose nodes they are
  * @param replicas of this node
@@ -51,6 +53,13 @@ record NodeAlarms(
       if (room.atMost(Room.FULL) && group.status().role() == Role.LEADER) {
         alarms.add(new Alarm("writes:" + group.group(), refused(room, full(group.group(), nodes))));
       }
+      exception(group).ifPresent(alarms::add);
+    }
+    for (String group : replicas.quarantined()) {
+      alarms.add(
+          new Alarm(
+              "divergence:" + group,
+              self + " differs from the majority and does not serve this group: empty its disk"));
     }
     if (cacheExpected.getAsBoolean()) {
       cluster.map().map(NodeAlarms::cache).ifPresent(alarms::addAll);
@@ -75,6 +84,17 @@ record NodeAlarms(
       }
     }
     return alarms;
+  }
+
+  private static Optional<Alarm> exception(JRaftGroup group) {
+    List<String> said = new ArrayList<>();
+    group.contained().recent().ifPresent(said::add);
+    if (group.contained().isUnverified()) {
+      said.add("this replica is not yet known to be equal to a majority");
+    }
+    return said.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new Alarm("exception:" + group.group(), String.join("; ", said)));
   }
 
   /** The room is told, too, if there was little: it may be why the node ended. */

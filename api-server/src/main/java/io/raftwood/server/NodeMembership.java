@@ -330,7 +330,8 @@ final class NodeMembership implements AutoCloseable {
     later(() -> cluster.map().ifPresent(map -> replicas.startWanted(map, member)));
   }
 
-  private void later(Runnable task) {
+  /** Has {@code task} done by the thread that starts and stops replicas. */
+  void later(Runnable task) {
     tasks.run(lifecycle, task);
   }
 

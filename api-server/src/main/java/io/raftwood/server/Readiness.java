@@ -142,7 +142,7 @@ final class Readiness {
     String name = "replica:" + group.name();
     Optional<ReplicaStatus> replica = replicas.apply(group.name());
     if (replica.isEmpty()) {
-      return new HealthCheck(name, false, "is not started yet");
+      return new HealthCheck(name, false, "is not started yet, or quarantined");
     }
     ReplicaStatus status = replica.get();
     long commit =

@@ -287,6 +287,8 @@ public final class ServerNode implements AutoCloseable {
       DivergenceAlarms alarms,
       HashCheck hashes) {
     String self = controls.node();
+    membership.alsoTick(
+        new ReplicaAudits(self, cluster, replicas, hashes, membership::later)::tick);
     NodeAdmin.Watches watches =
         new NodeAdmin.Watches(
             hashes,

@@ -1,5 +1,7 @@
 package io.raftwood.admin;
 
+import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -20,6 +22,25 @@ public record GroupCheck(String group, long index, List<ReplicaHash> replicas) {
   public boolean equal() {
     return replicas.stream().allMatch(replica -> replica.hash().isPresent())
         && replicas.stream().map(ReplicaHash::hash).distinct().count() == 1;
+  }
+
+  /**
+   * Whether the replica on {@code node} is equal to a majority of {@code voters}; empty if it has
+   * no hash, or no majority has one in common.
+   */
+  public Optional<Boolean> agreesWithMajority(String node, Collection<String> voters) {
+    List<String> hashes = voters.stream().flatMap(voter -> hashOf(voter).stream()).toList();
+    return hashes.stream()
+        .filter(hash -> 2 * Collections.frequency(hashes, hash) > voters.size())
+        .findAny()
+        .flatMap(majority -> hashOf(node).map(majority::equals));
+  }
+
+  private Optional<String> hashOf(String node) {
+    return replicas.stream()
+        .filter(replica -> replica.node().equals(node))
+        .findAny()
+        .flatMap(ReplicaHash::hash);
   }
 
   /**

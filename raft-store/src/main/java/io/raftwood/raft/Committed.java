@@ -8,4 +8,10 @@ import io.raftwood.bytes.Bytes;
  * @param result encoded by the command's family
  * @param index the log index of the entry that carried it; a read that waits for it sees it
  */
-public record Committed(Bytes result, long index) {}
+public record Committed(Bytes result, long index) {
+  /**
+   * The result of a command that threw and was undone on the leader. It is a result and no failure,
+   * so that it can stand among those of a bundle. No family's results begin with this byte.
+   */
+  public static final Bytes UNDONE = Bytes.of(0xff);
+}

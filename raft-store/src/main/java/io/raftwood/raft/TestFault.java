@@ -37,6 +37,10 @@ public enum TestFault {
   HEARTBEATS_QUEUED,
   /** Now and then those who watch are not told of a change. */
   DROP_CHANGE,
+  /**
+   * A command that holds the text {@code planted-exception} throws once it has made its changes.
+   */
+  APPLY_THROWS,
   /** A new cluster stays at the first feature level until it is raised, as an upgraded one does. */
   FOUNDED_AT_FIRST_LEVEL;
 
@@ -53,6 +57,13 @@ public enum TestFault {
   /** The time that machines are told when the replicated one is {@code clockMillis}. */
   public static long machineTime(long clockMillis) {
     return WALL_CLOCK.active() ? System.currentTimeMillis() : clockMillis;
+  }
+
+  /** What a machine does when it has applied {@code command}. */
+  public static void afterApply(Command command) {
+    if (APPLY_THROWS.active() && command.payload().toUtf8().contains("planted-exception")) {
+      throw new IllegalStateException("planted by " + PROPERTY);
+    }
   }
 
   /** For controls within one process: it has {@code faults} and no others from now on. */

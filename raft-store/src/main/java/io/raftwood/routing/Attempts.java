@@ -3,12 +3,14 @@ package io.raftwood.routing;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.peer.NodeAddress;
 import io.raftwood.peer.PeerException;
+import io.raftwood.raft.Committed;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.RaftGroup;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.failure.GroupUnavailableException;
 import io.raftwood.raft.failure.NotLeaderException;
+import io.raftwood.raft.failure.OutcomeUnknownException;
 import io.raftwood.raft.failure.ReplicationException;
 import java.time.Duration;
 import java.util.Optional;
@@ -121,7 +123,7 @@ abstract class Attempts {
   /** Takes what the local replica said; {@code asked} is complete. */
   private void finish(String group, CompletableFuture<Replicated<Bytes>> asked) {
     try {
-      result.complete(asked.join());
+      complete(result, asked.join());
     } catch (CompletionException e) {
       ReplicationException failure = ForwardService.known(e);
       if (failure instanceof NotLeaderException) {
@@ -129,6 +131,17 @@ abstract class Attempts {
       } else {
         retryOrFail(failure);
       }
+    }
+  }
+
+  /** A command that was undone is not sent again, even with a key: it would throw again. */
+  static void complete(CompletableFuture<Replicated<Bytes>> result, Replicated<Bytes> answer) {
+    if (answer.value().equals(Committed.UNDONE)) {
+      result.completeExceptionally(
+          new OutcomeUnknownException(
+              "the command met a bug in the server and was undone on the leader; see its log"));
+    } else {
+      result.complete(answer);
     }
   }
 
@@ -177,7 +190,7 @@ abstract class Attempts {
 
   private void forwarded(Replicated<Bytes> answer, Throwable failure) {
     if (failure == null) {
-      result.complete(answer);
+      complete(result, answer);
       return;
     }
     ReplicationException known = ForwardService.known(failure);

@@ -175,9 +175,9 @@ final class RoutedBundle implements Bundle {
 
   private static <T> void answer(List<Asked<T>> part, List<Bytes> results, Replicated<Bytes> done) {
     for (int i = 0; i < results.size(); i++) {
-      part.get(i)
-          .answer()
-          .complete(new Replicated<>(results.get(i), done.appliedIndex(), done.stale()));
+      Attempts.complete(
+          part.get(i).answer(),
+          new Replicated<>(results.get(i), done.appliedIndex(), done.stale()));
     }
     fail(
         part.subList(results.size(), part.size()),

@@ -35,6 +35,11 @@ public final class OverlayBatch implements StorageBatch, ChangedRows {
   /** The same by key, once a cursor wanted that: most batches see none, and sorting is dear. */
   private Optional<NavigableMap<Bytes, Row>> sorted = Optional.empty();
 
+  /** The undo log of rows that were changed both before the savepoint and after it. */
+  private final List<Overwritten> overwritten = new ArrayList<>();
+
+  private long savepoint = 1;
+  private int changesAtSavepoint;
   private long changedBytes;
   private long bytesKept;
   private long removedPassed;
@@ -43,13 +48,17 @@ public final class OverlayBatch implements StorageBatch, ChangedRows {
   private static final class Row {
     private final Bytes key;
     private Optional<Bytes> value;
-    private boolean changed;
+
+    /** The number of the savepoint behind which it was last changed; 0 if it was only read. */
+    private long savepoint;
 
     Row(Bytes key, Optional<Bytes> value) {
       this.key = key;
       this.value = value;
     }
   }
+
+  private record Overwritten(Row row, Optional<Bytes> value) {}
 
   /** An empty batch above {@code base}, which must not change while the batch is in use. */
   public OverlayBatch(StorageView base) {
@@ -69,12 +78,32 @@ public final class OverlayBatch implements StorageBatch, ChangedRows {
   private void change(Bytes key, Optional<Bytes> value) {
     changedBytes += key.length() + (long) value.map(Bytes::length).orElse(0);
     Row row = rows.computeIfAbsent(key, absent -> new Row(absent, value));
-    row.value = value;
-    if (!row.changed) {
-      row.changed = true;
+    if (row.savepoint == 0) {
       changes.add(row);
       sorted.ifPresent(byKey -> byKey.put(key, row));
+    } else if (row.savepoint != savepoint) {
+      overwritten.add(new Overwritten(row, row.value));
     }
+    row.savepoint = savepoint;
+    row.value = value;
+  }
+
+  @Override
+  public Runnable savepoint() {
+    savepoint++;
+    changesAtSavepoint = changes.size();
+    overwritten.clear();
+    return this::rollBack;
+  }
+
+  private void rollBack() {
+    overwritten.forEach(old -> old.row().value = old.value());
+    List<Row> later = changes.subList(changesAtSavepoint, changes.size());
+    for (Row row : later) {
+      rows.remove(row.key);
+      sorted.ifPresent(byKey -> byKey.remove(row.key));
+    }
+    later.clear();
   }
 
   @Override

@@ -23,4 +23,11 @@ public interface StorageBatch extends StorageView {
 
   /** Bytes of the keys and values of all changes, also of those that were replaced since. */
   long changedBytes();
+
+  /**
+   * Marks the batch as it is now, in place of any earlier savepoint.
+   *
+   * @return takes back all changes made since; no cursor may be open then
+   */
+  Runnable savepoint();
 }

@@ -48,6 +48,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -69,6 +70,7 @@ public final class ReplicaHost implements LocalReplicas, LogPositions, AutoClose
   private final AdmissionBudget budget;
   private final FaultHandler faults;
   private final Map<String, JRaftGroup> running = new ConcurrentHashMap<>();
+  private final Set<String> quarantined = new ConcurrentSkipListSet<>();
 
   /**
    * Where replicas keep what they have.
@@ -177,13 +179,33 @@ public final class ReplicaHost implements LocalReplicas, LogPositions, AutoClose
     return new ChangeRing(() -> disk.changeBytes() / Math.max(1, running.size() - 1));
   }
 
-  /** Starts a replica. */
+  /** Starts a replica, unless it is quarantined. */
   public synchronized void run(ReplicaSpec spec, JRaftGroupSettings itsSettings) {
-    running.put(spec.group(), new JRaftGroup(runtime, spec, itsSettings));
+    if (spec.directory().has(ReplicaDirectory.Mark.DIVERGED)) {
+      quarantined.add(spec.group());
+    } else {
+      quarantined.remove(spec.group());
+      running.put(spec.group(), new JRaftGroup(runtime, spec, itsSettings));
+    }
+  }
+
+  /** Stops {@code replica}, which differs from the others, until it is deleted. */
+  public synchronized void quarantine(JRaftGroup replica) {
+    if (running.containsValue(replica)) {
+      stop(replica.group());
+      quarantined.add(replica.group());
+      replica.directory().set(ReplicaDirectory.Mark.DIVERGED, true);
+    }
+  }
+
+  /** The groups whose replicas here are quarantined. */
+  public Set<String> quarantined() {
+    return Collections.unmodifiableSet(quarantined);
   }
 
   /** Stops the replica of {@code group}, if it runs. */
   public synchronized void stop(String group) {
+    quarantined.remove(group);
     Optional.ofNullable(running.remove(group)).ifPresent(JRaftGroup::close);
   }
 

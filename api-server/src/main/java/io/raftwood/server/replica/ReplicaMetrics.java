@@ -1,5 +1,6 @@
 package io.raftwood.server.replica;
 
+import io.prometheus.metrics.core.metrics.CounterWithCallback;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.raftwood.raft.ReplicaStatus;
@@ -29,6 +30,14 @@ public final class ReplicaMetrics {
     gauge(registry, "store_disk_bytes", "Size on disk.", g -> g.figures().diskBytes());
     gauge(registry, "store_memtable_bytes", "Not yet flushed.", g -> g.figures().memtableBytes());
     gauge(registry, "store_rows", "Rows, estimated.", g -> g.figures().estimatedKeys());
+    CounterWithCallback.builder()
+        .name("raftwood_contained_exceptions_total")
+        .help("Exceptions of state machines that were contained; each is a bug.")
+        .labelNames("group")
+        .callback(
+            callback ->
+                replicas.replicas().forEach(g -> callback.call(g.contained().count(), g.group())))
+        .register(registry);
   }
 
   private void status(

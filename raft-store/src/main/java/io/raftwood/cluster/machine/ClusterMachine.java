@@ -64,6 +64,12 @@ public final class ClusterMachine implements Machine {
     return ClusterCommandCodec.level(command);
   }
 
+  /** Who compares replicas, and takes one out of service, relies on the cluster map. */
+  @Override
+  public boolean failsFatally() {
+    return true;
+  }
+
   @Override
   public Bytes apply(ApplyContext context, Bytes command) {
     ClusterCommand decoded;

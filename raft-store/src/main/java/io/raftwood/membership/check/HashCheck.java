@@ -9,6 +9,7 @@ import io.raftwood.membership.meta.ClusterDirectory;
 import io.raftwood.peer.PeerMessageKind;
 import io.raftwood.peer.PeerTransport;
 import io.raftwood.raft.Deadline;
+import io.raftwood.raft.entry.KernelCommand;
 import io.raftwood.raft.failure.GroupUnavailableException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -71,6 +72,16 @@ public final class HashCheck {
       all = all.thenCombine(check(map.get(), group, deadline, 1), HashCheck::append);
     }
     return all;
+  }
+
+  /** Has every replica of {@code group} compare itself with the others when it gets there. */
+  public CompletableFuture<Long> requestAudit(String group, Deadline deadline) {
+    return barriers.barrier(group, KernelCommand.Barrier.AUDIT.id(), deadline);
+  }
+
+  /** As {@link #check(Deadline)}, for one group of {@code map}. */
+  public CompletableFuture<GroupCheck> check(ClusterMap map, GroupRecord group, Deadline deadline) {
+    return check(map, group, deadline, 1);
   }
 
   private CompletableFuture<GroupCheck> check(

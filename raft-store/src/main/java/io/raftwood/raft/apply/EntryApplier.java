@@ -3,6 +3,7 @@ package io.raftwood.raft.apply;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.change.PendingChanges;
 import io.raftwood.raft.Command;
+import io.raftwood.raft.Committed;
 import io.raftwood.raft.CorruptEntryException;
 import io.raftwood.raft.FeatureLevel;
 import io.raftwood.raft.TestFault;
@@ -27,6 +28,9 @@ import java.util.OptionalLong;
  * The deterministic kernel of a group: turns committed entries into changes of a batch. Equal
  * entries in equal order give equal rows and results on every replica, however they are split into
  * batches and wherever a restart falls.
+ *
+ * <p>A command on which its machine throws is undone and has the result {@link Committed#UNDONE};
+ * the other commands of its entry go on.
  *
  * <p>Used by one thread at a time, the group's apply thread. Batches are committed in the order in
  * which they were filled. When {@link #apply} throws, or a batch is not committed, the node stops;
@@ -57,23 +61,25 @@ public final class EntryApplier {
 
   private final MachineTable machines;
   private final PendingChanges changes;
+  private final Containment containment;
   private final IdempotencyTable idempotency = new IdempotencyTable();
   private Position position = Position.ZERO;
   private int level = FeatureLevel.FIRST;
 
   /**
-   * An applier of an empty group that nobody watches.
+   * An applier of an empty group that nobody watches, and that throws what its machines throw.
    *
    * @throws IllegalArgumentException when two machines have the same family, or one has family 0
    */
   public EntryApplier(List<Machine> machines) {
-    this(machines, PendingChanges.unwanted());
+    this(machines, PendingChanges.unwanted(), Containment.NONE);
   }
 
   /**
    * The same; {@code changes} is told what the commands change, also if that is never committed.
    */
-  EntryApplier(List<Machine> machines, PendingChanges changes) {
+  EntryApplier(List<Machine> machines, PendingChanges changes, Containment containment) {
+    this.containment = containment;
     this.machines = new MachineTable(machines);
     this.changes = changes;
   }
@@ -108,7 +114,6 @@ public final class EntryApplier {
    * @param index the entry's log index
    * @param term the entry's term
    * @throws CorruptEntryException when the entry or a command cannot be decoded or has no machine
-   * @throws IllegalStateException when a machine breaks its contract
    */
   public AppliedEntry apply(StorageBatch batch, long index, long term, Bytes bytes) {
     if (index <= position.index()) {
@@ -149,10 +154,14 @@ public final class EntryApplier {
     }
     List<Bytes> rows = new ArrayList<>(commands.size());
     for (Command command : commands) {
-      machines
-          .find(command.family())
-          .flatMap(machine -> machine.replaces(command.payload(), level))
-          .ifPresent(rows::add);
+      try {
+        machines
+            .find(command.family())
+            .flatMap(machine -> machine.replaces(command.payload(), level))
+            .ifPresent(rows::add);
+      } catch (RuntimeException e) {
+        // Only a hint: what is wrong with the command shows when it is applied.
+      }
     }
     batch.prefetch(rows);
   }
@@ -198,13 +207,25 @@ public final class EntryApplier {
       if (known.isPresent()) {
         return known.get();
       }
-      if (command.family() == Transaction.FAMILY) {
-        return applyTransaction(command);
+      Runnable rollBack = batch.savepoint();
+      int reported = changes.mark();
+      long before = revision;
+      try {
+        Bytes result =
+            command.family() == Transaction.FAMILY ? applyTransaction(command) : applyNew(command);
+        TestFault.afterApply(command);
+        return result;
+      } catch (RuntimeException e) {
+        if (Containment.isFault(e)
+            || machines.find(command.family()).filter(Machine::failsFatally).isPresent()) {
+          throw e;
+        }
+        rollBack.run();
+        changes.dropBehind(reported);
+        revision = before;
+        containment.undone(start.index(), command.family(), e);
+        return Committed.UNDONE;
       }
-      revision++;
-      changes.begin(revision, start.clockMillis());
-      return applyNew(
-          new ApplyContext(batch, revision, start.clockMillis(), level, changes, room), command);
     }
 
     private Optional<Bytes> remembered(Command command) {
@@ -214,7 +235,11 @@ public final class EntryApplier {
               batch, command.family(), command.idempotencyKey().get(), start.clockMillis());
     }
 
-    private Bytes applyNew(ApplyContext context, Command command) {
+    private Bytes applyNew(Command command) {
+      revision++;
+      changes.begin(revision, start.clockMillis());
+      ApplyContext context =
+          new ApplyContext(batch, revision, start.clockMillis(), level, changes, room);
       int family = command.family();
       Optional<Machine> machine = machines.find(family);
       if (machine.isEmpty()) {
@@ -275,6 +300,10 @@ public final class EntryApplier {
     @Override
     public AppliedEntry barrier(KernelCommand.Barrier command) {
       advance(batch, next);
+      if (command.equals(KernelCommand.Barrier.AUDIT)) {
+        containment.auditRequested(next.index());
+        return new AppliedEntry(List.of(Bytes.EMPTY), OptionalLong.empty());
+      }
       return new AppliedEntry(List.of(Bytes.EMPTY), OptionalLong.of(command.id()));
     }
 

@@ -86,6 +86,11 @@ final class ReadLimit implements StorageBatch {
   }
 
   @Override
+  public Runnable savepoint() {
+    return batch.savepoint();
+  }
+
+  @Override
   public int changes() {
     return batch.changes();
   }

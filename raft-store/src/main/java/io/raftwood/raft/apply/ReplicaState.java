@@ -58,21 +58,33 @@ public final class ReplicaState implements AutoCloseable {
     this(group, store, machines, hashes, new ChangeRing(() -> 0));
   }
 
-  /**
-   * Opens the group's tablet, or creates an empty one.
-   *
-   * @param ring gets what is changed from now on, once it is visible
-   */
+  /** The same for a replica that throws what its machines throw. */
   public ReplicaState(
       String group,
       TabletStore store,
       List<Machine> machines,
       BarrierHashes hashes,
       ChangeRing ring) {
+    this(group, store, machines, hashes, ring, Containment.NONE);
+  }
+
+  /**
+   * Opens the group's tablet, or creates an empty one.
+   *
+   * @param ring gets what is changed from now on, once it is visible
+   * @param containment is told of commands that were undone
+   */
+  public ReplicaState(
+      String group,
+      TabletStore store,
+      List<Machine> machines,
+      BarrierHashes hashes,
+      ChangeRing ring,
+      Containment containment) {
     this.group = group;
     this.store = store;
     this.ring = ring;
-    this.applier = new EntryApplier(machines, changes);
+    this.applier = new EntryApplier(machines, changes, containment);
     this.queries = new QueryRunner(machines);
     this.levels = new LevelGate(group, machines);
     this.hashes = hashes;

@@ -32,6 +32,12 @@ public sealed interface KernelCommand {
    * @param id chosen by whoever asks for the comparison
    */
   record Barrier(long id) implements KernelCommand {
+    /**
+     * Has every replica compare itself with the others. It is in the log, so that it also reaches
+     * one that applies the entries before it later, or with another build.
+     */
+    public static final Barrier AUDIT = new Barrier(0x6175_6469_7400_0000L);
+
     private static final int TAG = 1;
 
     @Override

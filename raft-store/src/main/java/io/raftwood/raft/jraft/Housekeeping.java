@@ -7,6 +7,7 @@ import io.raftwood.raft.Deadline;
 import io.raftwood.raft.PeerId;
 import io.raftwood.raft.ReplicaStatus;
 import io.raftwood.raft.Room;
+import io.raftwood.raft.apply.Containment;
 import io.raftwood.raft.apply.ReplicaState;
 import io.raftwood.raft.jraft.snapshot.SnapshotTaker;
 import io.raftwood.raft.jraft.snapshot.SnapshotTaker.Effort;
@@ -29,7 +30,7 @@ final class Housekeeping {
   private static final int STAGGER_STEPS = 16;
   private static final Duration PROPOSAL_TIME = Duration.ofSeconds(5);
 
-  /** Between two snapshots that are only taken to free space. */
+  /** Between two snapshots that are only taken to free space, or for an undone command. */
   private static final Duration FREEING_PAUSE = Duration.ofSeconds(5);
 
   /** What is deleted where room is scarce must not wait long to be freed. */
@@ -44,6 +45,7 @@ final class Housekeeping {
   private final ReplicaRole role;
   private final ClusterClock clock;
   private final SnapshotTaker snapshots;
+  private final ContainedExceptions contained;
   private volatile boolean proposing;
   private boolean begun;
   private long snapshotNanos;
@@ -56,7 +58,9 @@ final class Housekeeping {
       ReplicaState state,
       ReplicaRole role,
       ClusterClock clock,
-      SnapshotTaker snapshots) {
+      SnapshotTaker snapshots,
+      ContainedExceptions contained) {
+    this.contained = contained;
     this.spec = spec;
     this.settings = settings;
     this.state = state;
@@ -68,6 +72,10 @@ final class Housekeeping {
     // The replicas of a node must not all take their snapshots at the same moment.
     int stagger = Math.floorMod(spec.group().hashCode(), STAGGER_STEPS);
     snapshotNanos = now - settings.snapshotInterval().toNanos() / STAGGER_STEPS / 2 * stagger;
+  }
+
+  ContainedExceptions contained() {
+    return contained;
   }
 
   /** One round, on the ticker; does not block. */
@@ -145,6 +153,10 @@ final class Housekeeping {
     if (role.bytesSinceSnapshot().get() >= bytesMax) {
       return true;
     }
+    if (contained.undoneIndex() > group.snapshotIndex()) {
+      // A later build may have mended the bug: it must not apply that entry again.
+      return now - snapshotNanos >= FREEING_PAUSE.toNanos();
+    }
     if (!less && now - snapshotNanos < settings.snapshotInterval().toNanos()) {
       return false; // ten times a second: the status, which takes JRaft's lock, can wait
     }
@@ -161,7 +173,7 @@ final class Housekeeping {
 
   private void propose(JRaftGroup group) {
     for (Housekeeper keeper : spec.housekeepers()) {
-      Optional<Command> command = keeper.next(state.tablet(), clock.stamp());
+      Optional<Command> command = next(keeper);
       if (command.isPresent()) {
         proposing = true;
         group
@@ -169,6 +181,19 @@ final class Housekeeping {
             .whenComplete((done, failure) -> proposing = false);
         return;
       }
+    }
+  }
+
+  private Optional<Command> next(Housekeeper keeper) {
+    try {
+      return keeper.next(state.tablet(), clock.stamp());
+    } catch (RuntimeException e) {
+      if (Containment.isFault(e)) {
+        throw e;
+      }
+      // It reads replicated rows, so it would end each leader in turn.
+      contained.note(keeper.getClass().getSimpleName() + " has failed", e);
+      return Optional.empty();
     }
   }
 }

@@ -76,7 +76,10 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
     long electionNanos = settings.electionTimeout().toNanos();
     hashes = new BarrierHashes(runtime.background(), failure -> GroupReads.damaged(spec, failure));
     LeaderLease lease = new LeaderLease(System::nanoTime, electionNanos);
-    state = new ReplicaState(spec.group(), spec.tablets(), spec.machines(), hashes, spec.changes());
+    ContainedExceptions contained = new ContainedExceptions(spec.group(), spec.directory());
+    state =
+        new ReplicaState(
+            spec.group(), spec.tablets(), spec.machines(), hashes, spec.changes(), contained);
     ClusterClock clock = new ClusterClock(System::nanoTime, System::currentTimeMillis);
     clock.observe(state.applied().clockMillis());
     role = new ReplicaRole(spec, state, clock);
@@ -112,7 +115,8 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
         .addReplicatorStateListener(
             new SnapshotRepair(
                 spec.group(), handle.snapshots(), proposals, control, runtime.background()));
-    housekeeping = new Housekeeping(spec, settings, state, role, clock, handle.snapshotTaker());
+    housekeeping =
+        new Housekeeping(spec, settings, state, role, clock, handle.snapshotTaker(), contained);
     stalled = new StalledReplicators(spec.group(), handle.node(), runtime.background());
     ticking =
         runtime
@@ -249,6 +253,20 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
     } catch (IllegalStateException e) {
       return List.of(); // JRaft's way to say that this replica does not lead
     }
+  }
+
+  /** The exceptions that were contained here. */
+  public ContainedExceptions contained() {
+    return housekeeping.contained();
+  }
+
+  long snapshotIndex() {
+    return handle.snapshotIndex();
+  }
+
+  /** Where it keeps its Raft state. */
+  public ReplicaDirectory directory() {
+    return spec.directory();
   }
 
   /** The state hashes taken at barriers. */

@@ -21,6 +21,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -39,6 +40,40 @@ public record ReplicaDirectory(Path path) {
   private static final String SNAPSHOT_META = "__raft_snapshot_meta";
   private static final String RETIRING = "retiring";
   private static final String RETIRED = "retired";
+
+  /** What is known of the replica's state; each is an empty file of that name. */
+  public enum Mark {
+    /** It may differ from that of the other replicas, and is to be compared with them. */
+    UNVERIFIED,
+    /** It differs from the majority's: the replica must not run. */
+    DIVERGED
+  }
+
+  /** Whether the replica has {@code mark}. */
+  public boolean has(Mark mark) {
+    return Files.exists(file(mark));
+  }
+
+  /**
+   * Sets {@code mark} durably, or removes it.
+   *
+   * @throws UncheckedIOException when the file cannot be written
+   */
+  public void set(Mark mark, boolean present) {
+    try {
+      if (present) {
+        DurableFiles.write(file(mark), new byte[0]);
+      } else {
+        Files.deleteIfExists(file(mark));
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private Path file(Mark mark) {
+    return path.resolve(mark.name().toLowerCase(Locale.ROOT));
+  }
 
   Path log() {
     return path.resolve("log");
@@ -94,6 +129,9 @@ public record ReplicaDirectory(Path path) {
     try {
       DurableFiles.deleteTree(log());
       DurableFiles.deleteTree(snapshot());
+      for (Mark mark : Mark.values()) {
+        set(mark, false);
+      }
       DurableFiles.rename(path.resolve(RETIRING), path.resolve(RETIRED));
     } catch (IOException e) {
       throw new UncheckedIOException(e);

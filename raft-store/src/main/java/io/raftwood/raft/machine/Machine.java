@@ -23,9 +23,15 @@ public interface Machine {
    *
    * @return the encoded result, at most 64 KiB
    * @throws CorruptEntryException when the command cannot be decoded: a fault, the node stops. Any
-   *     other throwable is a fault too
+   *     other exception is a bug, for which the kernel undoes the command; so a machine keeps
+   *     nothing of it outside the batch
    */
   Bytes apply(ApplyContext context, Bytes command);
+
+  /** Whether the node must stop when {@link #apply} throws, instead of undoing the command. */
+  default boolean failsFatally() {
+    return false;
+  }
 
   /**
    * Takes note that the entry that is being applied has raised the group to the {@link

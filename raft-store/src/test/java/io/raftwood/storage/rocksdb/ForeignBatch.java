@@ -15,6 +15,11 @@ final class ForeignBatch implements StorageBatch {
   public void delete(Bytes key) {}
 
   @Override
+  public Runnable savepoint() {
+    return () -> {};
+  }
+
+  @Override
   public int changes() {
     return 0;
   }

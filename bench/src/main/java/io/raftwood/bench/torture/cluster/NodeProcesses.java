@@ -11,6 +11,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * The servers of a cluster's nodes: started, killed, frozen, and how they ended. Thread-safe:
@@ -20,6 +21,7 @@ import java.util.Optional;
 public final class NodeProcesses {
   private static final Duration WIPE_LIMIT = Duration.ofSeconds(30);
   private static final Duration STILL_LIMIT = Duration.ofSeconds(30);
+  private static final Pattern CONTAINED = Pattern.compile("CONTAINED EXCEPTION .*");
 
   private final NodeCommands commands;
   private final List<TortureNode> nodes;
@@ -130,7 +132,8 @@ public final class NodeProcesses {
         ? Optional.empty()
         : Optional.of(
             new NodeEnd(
-                process.server().exitCode(), nodes.get(node).lastReason(process.logStart())));
+                process.server().exitCode(),
+                nodes.get(node).lastLine(NodeEnd.REASON, process.logStart())));
   }
 
   /** Notes something about a node that must not be; the end of its log is added. */
@@ -138,12 +141,19 @@ public final class NodeProcesses {
     surprises.add(nodes.get(node).name() + " " + what + "\n" + nodes.get(node).logTail());
   }
 
-  /** Processes that ended although nobody had told them to, a line each with the end of the log. */
+  /**
+   * Processes that ended although nobody had told them to, with the end of the log, or that
+   * contained an exception.
+   */
   public synchronized List<String> surprises() {
     for (int i = 0; i < processes.length; i++) {
       noteSurprise(i);
     }
-    return List.copyOf(surprises);
+    List<String> all = new ArrayList<>(surprises);
+    for (TortureNode node : nodes) {
+      node.lastLine(CONTAINED, 0).ifPresent(line -> all.add(node.name() + " logged " + line));
+    }
+    return all;
   }
 
   /** Whether a node that should run has ended, and was not started again. */

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -82,13 +83,13 @@ record TortureNode(String name, NodePorts address, Path directory, Path disk) {
     Files.writeString(config(), yaml);
   }
 
-  /** The last line of its log behind {@code start} that says why it ended, from there on. */
-  Optional<String> lastReason(long start) {
+  /** The last line of its log behind {@code start} that has {@code what}, from there on. */
+  Optional<String> lastLine(Pattern what, long start) {
     try (SeekableByteChannel log = Files.newByteChannel(log())) {
       InputStream tail = Channels.newInputStream(log.position(start));
       String text = new String(tail.readAllBytes(), StandardCharsets.ISO_8859_1);
       return text.lines()
-          .map(NodeEnd.REASON::matcher)
+          .map(what::matcher)
           .filter(Matcher::find)
           .map(found -> found.group())
           .reduce((first, second) -> second);

@@ -35,10 +35,10 @@ class NodeStatementsTest {
     TortureNode node = node();
     Files.writeString(node.log(), "12:00 ERROR ServerMain: FAULT, the node ends: old\n");
     long start = Files.size(node.log());
-    assertThat(node.lastReason(start)).isEmpty();
+    assertThat(node.lastLine(NodeEnd.REASON, start)).isEmpty();
     Files.writeString(
         node.log(), "old line\n12:01 ERROR ServerMain: refused (LOG_ROLLED_BACK): new\n\tat x\n");
-    assertThat(node.lastReason(3)).contains("refused (LOG_ROLLED_BACK): new");
+    assertThat(node.lastLine(NodeEnd.REASON, 3)).contains("refused (LOG_ROLLED_BACK): new");
   }
 
   @Test
