@@ -48,12 +48,14 @@ final class FuzzInput {
           .toList();
 
   private static final List<String> ARGUMENTS =
-      Stream.of(NUMBERS, NUMBERS, KEYS, OPTIONS, OTHERS).flatMap(List::stream).toList();
+      Stream.of(NUMBERS, KEYS, OPTIONS, OPTIONS, OTHERS).flatMap(List::stream).toList();
 
   /** From here on a byte announces an argument that is spelled out. */
   private static final int LITERAL = 232;
 
-  private static final int OPTIONAL_ARGUMENTS_MAX = 11;
+  private static final List<String> KEY_COUNTS = words("1 2 3");
+  private static final List<Integer> OPTIONAL_ARGUMENTS =
+      List.of(0, 0, 0, 0, 1, 1, 2, 2, 3, 3, 4, 5, 6, 7, 9, 12);
 
   private final List<CommandForm> forms;
 
@@ -81,12 +83,27 @@ final class FuzzInput {
 
   private String request(ByteBuffer in) {
     CommandForm form = pick(forms, next(in));
-    int optional = form.arity() < 0 ? next(in) % (OPTIONAL_ARGUMENTS_MAX + 1) : 0;
+    int style = next(in);
+    List<String> likely = style % 2 == 0 ? NUMBERS : ARGUMENTS;
+    int optional = form.arity() < 0 ? pick(OPTIONAL_ARGUMENTS, style / 2) : 0;
     List<String> words = new ArrayList<>(List.of(form.name()));
-    while (words.size() < Math.abs(form.arity()) + optional) {
-      words.add(argument(in, words.size() == form.firstKey() ? KEYS : ARGUMENTS));
+    int countedKeysEnd = 0;
+    for (int at = 1; at < Math.max(countedKeysEnd, Math.abs(form.arity()) + optional); at++) {
+      if (at == form.keyCount()) {
+        words.add(argument(in, KEY_COUNTS));
+        countedKeysEnd = at + 2 + KEY_COUNTS.indexOf(words.get(at));
+      } else {
+        words.add(argument(in, at < countedKeysEnd || isKey(form, at) ? KEYS : likely));
+      }
     }
     return RespClient.request(words.toArray(String[]::new));
+  }
+
+  private static boolean isKey(CommandForm form, int at) {
+    return form.firstKey() > 0
+        && at >= form.firstKey()
+        && (form.lastKey() < 0 || at <= form.lastKey())
+        && (at - form.firstKey()) % form.keyStep() == 0;
   }
 
   private static String argument(ByteBuffer in, List<String> likely) {
