@@ -8,6 +8,8 @@ import io.raftwood.cluster.command.ClusterCommand;
 import io.raftwood.cluster.command.ClusterCommand.UserRule;
 import io.raftwood.cluster.user.PasswordHash;
 import io.raftwood.cluster.user.Role;
+import io.raftwood.raft.FeatureLevel;
+import io.raftwood.redis.ObjectWrite;
 import io.raftwood.server.http.settings.AccessSettings;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -15,6 +17,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
@@ -108,6 +111,32 @@ class ConsoleInBrowserTest {
     browser.press("Save");
     browser.await("document.querySelector('.detail').textContent.includes('version 3')");
     assertThat(server.ask("GET", "/get?key=licence").header("Ttl")).isEqualTo("31536000");
+  }
+
+  @Test
+  void aNewKeyDoesNotReplaceAnObjectOfRedis() throws IOException {
+    OneReplica replica = new OneReplica();
+    replica.raise(FeatureLevel.NEWEST);
+    replica.redis(new ObjectWrite.AddMembers(Bytes.utf8("taken"), List.of(KEY)));
+    try (TestServer own = new TestServer(TestServer.settings(), replica::in)) {
+      browser.open("http://127.0.0.1:" + own.port() + "/console#/keys");
+      browser.await("document.querySelector('#session input')");
+      browser.run("document.querySelector('#session input').click()");
+      saveNewKey("taken");
+      assertThat(browser.await("document.querySelector('.detail [role=alert]')?.textContent"))
+          .contains("of Redis has this name");
+      saveNewKey("free");
+      browser.awaitText("Saved");
+      assertThat(own.ask("GET", "/exist?key=taken").status()).isEqualTo(404);
+      assertThat(own.ask("GET", "/exist?key=free").status()).isEqualTo(200);
+    }
+  }
+
+  private void saveNewKey(String name) {
+    browser.press("New key");
+    browser.type("[name=key]", name);
+    browser.press("Go on");
+    browser.press("Save");
   }
 
   @Test
