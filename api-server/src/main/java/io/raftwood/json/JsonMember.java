@@ -1,5 +1,6 @@
 package io.raftwood.json;
 
+import io.raftwood.bytes.Bytes;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -8,9 +9,9 @@ import java.util.Map;
  * A member of a JSON object.
  *
  * @param kind of its value
- * @param text the characters of a string; any other value as it is written
+ * @param utf8 the characters of a string; any other value as it is written
  */
-public record JsonMember(String name, Kind kind, String text) {
+public record JsonMember(String name, Kind kind, Bytes utf8) {
   /** What a value can be. */
   public enum Kind {
     /** Characters in double quotes. */
@@ -23,6 +24,16 @@ public record JsonMember(String name, Kind kind, String text) {
     NULL,
     /** An array or object. */
     NESTED
+  }
+
+  /** A member whose value is {@code text}. */
+  public JsonMember(String name, Kind kind, String text) {
+    this(name, kind, Bytes.utf8(text));
+  }
+
+  /** The value as characters. */
+  public String text() {
+    return utf8.toUtf8();
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.raftwood.json;
 
+import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.json.JsonMember.Kind;
 import java.util.ArrayList;
@@ -8,17 +9,27 @@ import java.util.List;
 /**
  * Reads a JSON object as RFC 8259 has it: no comments, no single quotes, no comma too many, no
  * numbers of other kinds. What parsers forgive they also guess at, and what is read here is stored.
- * Only control characters may stand in strings as they are: they mean nothing else there.
+ * Only control characters may stand in strings as they are: they mean nothing else there. It reads
+ * UTF-8 where it stands: as characters a long value would be in memory many times.
  */
 public final class JsonObjectText {
+  /** Most members of all objects of a text: each takes forty times its shortest spelling. */
+  public static final int MEMBERS_MAX = 100_000;
+
   private static final int DEPTH_MAX = 64;
   private static final int SHOWN_MAX = 0x7e;
 
-  private final String text;
+  private final Bytes text;
+  private final int first;
+  private final int end;
   private int at;
+  private int membersRead;
 
-  private JsonObjectText(String text) {
+  private JsonObjectText(Bytes text, int first, int end) {
     this.text = text;
+    this.first = first;
+    this.end = end;
+    this.at = first;
   }
 
   /**
@@ -27,16 +38,7 @@ public final class JsonObjectText {
    * @throws MalformedJsonException when it is none
    */
   public static List<JsonMember> members(String text) {
-    JsonObjectText reader = new JsonObjectText(text);
-    if (reader.next() != '{') {
-      throw notAnObject();
-    }
-    List<JsonMember> members = reader.object(1);
-    reader.blanks();
-    if (reader.at < text.length()) {
-      throw new MalformedJsonException("something behind the object");
-    }
-    return members;
+    return members(Bytes.utf8(text));
   }
 
   /**
@@ -45,7 +47,24 @@ public final class JsonObjectText {
    * @throws MalformedJsonException when {@code utf8} is none, too
    */
   public static List<JsonMember> members(Bytes utf8) {
-    return members(utf8.text().orElseThrow(() -> new MalformedJsonException("not UTF-8")));
+    return members(utf8, 0, utf8.length());
+  }
+
+  /** As {@link #members(Bytes)}, of the bytes from {@code from} to before {@code to}. */
+  public static List<JsonMember> members(Bytes utf8, int from, int to) {
+    if (!utf8.isUtf8(from, to)) {
+      throw new MalformedJsonException("not UTF-8");
+    }
+    JsonObjectText reader = new JsonObjectText(utf8, from, to);
+    if (reader.next() != '{') {
+      throw notAnObject();
+    }
+    List<JsonMember> members = reader.object(1);
+    reader.blanks();
+    if (reader.at < to) {
+      throw new MalformedJsonException("something behind the object");
+    }
+    return members;
   }
 
   private static MalformedJsonException notAnObject() {
@@ -54,10 +73,10 @@ public final class JsonObjectText {
 
   /** The next character is not {@code wanted}. */
   private MalformedJsonException unexpected(String wanted) {
-    if (at >= text.length()) {
+    if (at >= end) {
       return notAnObject();
     }
-    char found = text.charAt(at);
+    char found = text.slice(at, Math.min(end, at + 4)).toUtf8().charAt(0);
     String shown =
         found > ' ' && found <= SHOWN_MAX
             ? String.valueOf(found)
@@ -68,14 +87,19 @@ public final class JsonObjectText {
 
   /** Most texts are a single line, and then it is not named. */
   private String place() {
-    int lineStart = text.lastIndexOf('\n', at - 1) + 1;
-    String character = "character " + (at + 1 - lineStart);
-    long lines = text.substring(0, lineStart).lines().count();
+    int lines = 0;
+    int characters = 0;
+    for (int i = first; i < at; i++) {
+      boolean continues = (text.at(i) & 0xc0) == 0x80;
+      lines += text.at(i) == '\n' ? 1 : 0;
+      characters = text.at(i) == '\n' ? 0 : characters + (continues ? 0 : 1);
+    }
+    String character = "character " + (characters + 1);
     return lines == 0 ? character : "line " + (lines + 1) + ", " + character;
   }
 
   private void blanks() {
-    while (at < text.length() && isBlank(text.charAt(at))) {
+    while (isBlank(current())) {
       at++;
     }
   }
@@ -98,7 +122,7 @@ public final class JsonObjectText {
   }
 
   private char current() {
-    return at < text.length() ? text.charAt(at) : 0;
+    return at < end ? (char) text.at(at) : 0;
   }
 
   /** The members up to the closing brace; the opening one is passed. */
@@ -112,7 +136,10 @@ public final class JsonObjectText {
       if (ahead() != '"') {
         throw unexpected("a name in double quotes");
       }
-      String name = string();
+      if (++membersRead > MEMBERS_MAX) {
+        throw new MalformedJsonException("more than " + MEMBERS_MAX + " members");
+      }
+      String name = string().toUtf8();
       expect(':', "a colon");
       members.add(value(name, depth));
       if (ahead() == '}') {
@@ -131,14 +158,14 @@ public final class JsonObjectText {
   }
 
   private JsonMember value(String name, int depth) {
-    char first = ahead();
+    char opening = ahead();
     int start = at;
-    switch (first) {
+    switch (opening) {
       case '"':
         return new JsonMember(name, Kind.STRING, string());
       case '{', '[':
-        nested(first, depth + 1);
-        return new JsonMember(name, Kind.NESTED, text.substring(start, at));
+        nested(opening, depth + 1);
+        return new JsonMember(name, Kind.NESTED, text.slice(start, at));
       case 't':
         return word(name, Kind.BOOLEAN, "true");
       case 'f':
@@ -147,24 +174,28 @@ public final class JsonObjectText {
         return word(name, Kind.NULL, "null");
       default:
         number();
-        return new JsonMember(name, Kind.NUMBER, text.substring(start, at));
+        return new JsonMember(name, Kind.NUMBER, text.slice(start, at));
     }
   }
 
   private JsonMember word(String name, Kind kind, String word) {
-    if (!text.startsWith(word, at)) {
+    if (!follows(word)) {
       throw unexpected("a value");
     }
     at += word.length();
     return new JsonMember(name, kind, word);
   }
 
-  private void nested(char first, int depth) {
+  private boolean follows(String ascii) {
+    return text.slice(at, Math.min(end, at + ascii.length())).equals(Bytes.utf8(ascii));
+  }
+
+  private void nested(char opening, int depth) {
     if (depth > DEPTH_MAX) {
       throw new MalformedJsonException("arrays and objects within more than " + DEPTH_MAX);
     }
     at++;
-    if (first == '{') {
+    if (opening == '{') {
       JsonMember.byName(object(depth));
       return;
     }
@@ -215,47 +246,56 @@ public final class JsonObjectText {
   }
 
   /** The characters of the string that begins here. */
-  private String string() {
+  private Bytes string() {
     int start = ++at;
-    int end = plain();
+    plain();
     if (current() == '"') {
-      at++;
-      return text.substring(start, end);
+      return text.slice(start, at++);
     }
-    StringBuilder all = new StringBuilder(2 * (end - start) + 16).append(text, start, end);
+    ByteWriter all = new ByteWriter(closingQuote() - start);
+    at = start;
     while (current() != '"') {
-      if (at >= text.length()) {
+      if (at >= end) {
         throw notAnObject();
       }
+      char next = current();
       at++;
-      escaped(all);
-      int from = at;
-      all.append(text, from, plain());
+      if (next == '\\') {
+        escaped(all);
+      } else {
+        all.u8(next);
+      }
     }
     at++;
-    return all.toString();
+    return all.toBytes();
   }
 
-  /** Passes characters that mean themselves; where they end. */
-  private int plain() {
-    int end = at;
-    while (end < text.length() && text.charAt(end) != '"' && text.charAt(end) != '\\') {
-      end++;
+  /** Passes characters that mean themselves. */
+  private void plain() {
+    while (at < end && text.at(at) != '"' && text.at(at) != '\\') {
+      at++;
     }
-    at = end;
-    return end;
+  }
+
+  /** Where the string ends that goes on here, or the text. */
+  private int closingQuote() {
+    int i = at;
+    while (i < end && text.at(i) != '"') {
+      i += text.at(i) == '\\' ? 2 : 1;
+    }
+    return i;
   }
 
   /** Adds what the escape means whose backslash is passed. */
-  private void escaped(StringBuilder into) {
+  private void escaped(ByteWriter into) {
     char code = current();
     switch (code) {
-      case '"', '\\', '/' -> into.append(code);
-      case 'b' -> into.append('\b');
-      case 'f' -> into.append('\f');
-      case 'n' -> into.append('\n');
-      case 'r' -> into.append('\r');
-      case 't' -> into.append('\t');
+      case '"', '\\', '/' -> into.u8(code);
+      case 'b' -> into.u8('\b');
+      case 'f' -> into.u8('\f');
+      case 'n' -> into.u8('\n');
+      case 'r' -> into.u8('\r');
+      case 't' -> into.u8('\t');
       case 'u' -> {
         unicode(into);
         return;
@@ -266,21 +306,21 @@ public final class JsonObjectText {
   }
 
   /** Half of a pair alone is no character, and has no UTF-8. */
-  private void unicode(StringBuilder into) {
-    char first = unit();
-    into.append(first);
-    if (!Character.isSurrogate(first)) {
+  private void unicode(ByteWriter into) {
+    char high = unit();
+    if (!Character.isSurrogate(high)) {
+      into.raw(Bytes.utf8(String.valueOf(high)));
       return;
     }
-    boolean followed = Character.isHighSurrogate(first) && text.startsWith("\\u", at);
+    boolean followed = Character.isHighSurrogate(high) && follows("\\u");
     if (followed) {
       at++;
     }
-    char second = followed ? unit() : 0;
-    if (!Character.isLowSurrogate(second)) {
+    char low = followed ? unit() : 0;
+    if (!Character.isLowSurrogate(low)) {
       throw new MalformedJsonException("half a character");
     }
-    into.append(second);
+    into.raw(Bytes.utf8(Character.toString(Character.toCodePoint(high, low))));
   }
 
   /** The UTF-16 unit that four hexadecimal digits say; the {@code u} before them is passed. */

@@ -1,5 +1,9 @@
 package io.raftwood.bytes;
 
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.CharsetDecoder;
+import java.nio.charset.CoderResult;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -128,6 +132,25 @@ public final class Bytes implements Comparable<Bytes> {
   /** The text that these bytes are in UTF-8; none if they are not UTF-8. */
   public Optional<String> text() {
     return TextEncoding.UTF_8.decode(array, 0, array.length);
+  }
+
+  /** Whether the bytes from {@code from} to before {@code to} are UTF-8; they are not copied. */
+  public boolean isUtf8(int from, int to) {
+    int at = from;
+    while (at < to && array[at] >= 0) {
+      at++;
+    }
+    if (at == to) {
+      return true;
+    }
+    CharsetDecoder decoder = StandardCharsets.UTF_8.newDecoder();
+    ByteBuffer in = ByteBuffer.wrap(array, at, to - at);
+    CharBuffer out = CharBuffer.allocate(256);
+    CoderResult result;
+    do {
+      result = decoder.decode(in, out.clear(), true);
+    } while (result.isOverflow());
+    return result.isUnderflow();
   }
 
   /** Lower-case hexadecimal digits. */

@@ -70,6 +70,11 @@ abstract class Attempts {
     return options.deadline();
   }
 
+  /** Runs {@code task} when the request has its outcome. */
+  final void atEnd(Runnable task) {
+    result.whenComplete((answer, failure) -> task.run());
+  }
+
   final CompletableFuture<Replicated<Bytes>> run() {
     attempt();
     return result;

@@ -29,6 +29,9 @@ final class ForwardReply {
   /** Only who sends what needs a later feature level gets this answer. */
   private static final int LEVEL_TOO_LOW = 6;
 
+  /** What stands before a result. Exact, so that a long one is not copied twice. */
+  private static final int HEAD_BYTES = 3 + Long.BYTES;
+
   private ForwardReply() {}
 
   /**
@@ -41,7 +44,7 @@ final class ForwardReply {
   record Result(Bytes result, long index, ReadConsistency consistency) {}
 
   static Bytes encode(Result result) {
-    return new ByteWriter(result.result.length() + 16)
+    return new ByteWriter(HEAD_BYTES + result.result.length())
         .u8(FORMAT)
         .u8(OK)
         .u64(result.index)

@@ -78,6 +78,8 @@ final class ReadAttempts extends Attempts {
     if (isOutdated(reply.consistency())) {
       throw new GroupUnavailableException("the node that was asked does not lead");
     }
+    int bytes = router.arrived().admit(reply).result().length();
+    atEnd(() -> router.arrived().taken(bytes));
     return new Replicated<>(reply.result(), reply.index(), isStale());
   }
 

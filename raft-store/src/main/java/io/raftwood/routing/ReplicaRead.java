@@ -71,7 +71,8 @@ record ReplicaRead(
             .send(
                 address.get(),
                 new ForwardRequest.Read(group, timeLeft, consistency(), query),
-                Duration.ofMillis(timeLeft));
+                Duration.ofMillis(timeLeft))
+            .thenApply(router.arrived()::admit);
     return sent.isDone()
         ? sent.handle(this::answer)
         : sent.handleAsync(this::answer, options.executor());
@@ -79,6 +80,7 @@ record ReplicaRead(
 
   private Answer answer(ForwardReply.Result result, Throwable failure) {
     if (failure == null) {
+      router.arrived().taken(result.result().length());
       return new Answer(result.result(), result.index(), result.consistency());
     }
     Throwable cause = Forwarder.cause(failure);

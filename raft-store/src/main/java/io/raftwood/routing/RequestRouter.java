@@ -35,6 +35,7 @@ public final class RequestRouter implements GroupClient, Transactions {
   private final RequestRules rules;
   private final Forwarder forwarder;
   private final LargeCommands largeCommands;
+  private final ArrivedAnswers arrived = new ArrivedAnswers();
   private final ScheduledExecutorService timer;
   private final long staleAfterNanos;
   private final Duration leaderSilence;
@@ -166,6 +167,10 @@ public final class RequestRouter implements GroupClient, Transactions {
 
   LocalReplicas replicas() {
     return replicas;
+  }
+
+  ArrivedAnswers arrived() {
+    return arrived;
   }
 
   Forwarder forwarder() {

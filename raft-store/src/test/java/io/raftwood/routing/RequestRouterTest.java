@@ -1,6 +1,7 @@
 package io.raftwood.routing;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.raftwood.bytes.Bytes;
@@ -13,6 +14,7 @@ import io.raftwood.raft.Query;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
+import io.raftwood.raft.entry.BundleCodec;
 import io.raftwood.raft.failure.DiskFullException;
 import io.raftwood.raft.failure.GroupUnavailableException;
 import io.raftwood.raft.failure.NotLeaderException;
@@ -22,6 +24,7 @@ import io.raftwood.raft.transaction.Transaction;
 import io.raftwood.raft.transaction.Transaction.Step;
 import io.raftwood.raft.transaction.TransactionResult;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -312,6 +315,34 @@ class RequestRouterTest {
     local.complete(REPLY);
     noted.join();
     assertThat(thread).hasValue("answers");
+  }
+
+  @Test
+  void longAnswersThatWaitForTheirThreadAreBounded() {
+    here = Optional.empty();
+    network.leader = Optional.of("node1");
+    Bytes value = Bytes.wrap(new byte[32 << 20]);
+    Bytes reply = ForwardReply.encode(new ForwardReply.Result(value, 9, ReadConsistency.LEASE));
+    for (int round = 0; round < 2; round++) {
+      List<Runnable> tasks = new ArrayList<>();
+      List<CompletableFuture<?>> reads = new ArrayList<>();
+      for (int i = 0; i < 3; i++) {
+        CompletableFuture<Bytes> sent = new CompletableFuture<>();
+        network.answers("node1", request -> sent);
+        RequestOptions options =
+            new RequestOptions(
+                ReadConsistency.LEASE,
+                false,
+                Deadline.after(PATIENCE),
+                Optional.empty(),
+                tasks::add);
+        reads.add(router.read(0, new Query(BundleCodec.FAMILY, QUERY.payload()), options));
+        sent.complete(reply);
+      }
+      tasks.forEach(Runnable::run);
+      assertThat(reads.subList(0, 2)).allSatisfy(read -> assertThat(read).isCompleted());
+      assertThatThrownBy(reads.get(2)::join).hasCauseInstanceOf(OverloadedException.class);
+    }
   }
 
   @Test

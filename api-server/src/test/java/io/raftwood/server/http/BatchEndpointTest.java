@@ -2,6 +2,7 @@ package io.raftwood.server.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.alibaba.fastjson2.JSON;
 import io.raftwood.bytes.ByteReader;
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
@@ -12,6 +13,7 @@ import io.raftwood.cluster.user.Role;
 import io.raftwood.server.http.RawClient.Response;
 import io.raftwood.server.http.access.CredentialCheckTest;
 import io.raftwood.server.http.batch.BatchLine;
+import io.raftwood.server.http.call.ByteBudget;
 import io.raftwood.server.http.settings.AccessSettings;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -19,6 +21,7 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -305,6 +308,52 @@ class BatchEndpointTest {
     Response refused = binary(server, "/batch", body);
     assertThat(refused.status()).as(body.toHex()).isEqualTo(400);
     assertThat(refused.header("Error")).as(body.toHex()).isEqualTo("malformed-line:line 2: " + why);
+  }
+
+  @Test
+  void longValuesAreWrittenInSlicesThatFitTogether() throws IOException {
+    try (TestServer server = new TestServer(TestServer.settings())) {
+      String text = "a\u20ac\"\n\u0001\ud83d\ude00".repeat(50_000);
+      byte[] binary = new byte[300_001];
+      Arrays.fill(binary, (byte) 0xfe);
+      answers(server, JSON.toJSONString(Map.of("call", "put", "key", "text", "val", text)));
+      server.ask("POST", "/put?key=binary", binary);
+      server.ask("POST", "/put?key=zeros", new byte[12 << 20]);
+      List<String> lines = answers(server, get("text"), get("binary"), get("zeros"));
+      assertThat(JSON.parseObject(lines.get(0)).getString("body").equals(text)).isTrue();
+      assertThat(Base64.getDecoder().decode(JSON.parseObject(lines.get(1)).getString("body64")))
+          .isEqualTo(binary);
+      assertThat(JSON.parseObject(lines.get(2)).getString("body64").length()).isEqualTo(16 << 20);
+    }
+  }
+
+  @Test
+  void whatLinesReadTakesOfTheMemoryForClients() throws IOException {
+    try (TestServer server = new TestServer(TestServer.settings())) {
+      server.ask("POST", "/put?key=long", "v".repeat(1 << 20).getBytes(StandardCharsets.UTF_8));
+      ByteBudget account = server.shared().budget().account();
+      account.acquire(account.limit() - (5 << 20));
+      assertThat(answers(server, get("long"), get("long"), FIRST))
+          .extracting(line -> JSON.parseObject(line).getString("error"))
+          .containsExactly(null, "overloaded", null);
+    }
+  }
+
+  @Test
+  void aLineHasNoMoreFieldsAndParametersThanAnyCallCouldTake() throws IOException {
+    try (TestServer server = new TestServer(TestServer.settings())) {
+      String call = "{\"call\":\"get\"";
+      assertThat(post(server, "/batch", call + ",\"a\":1".repeat(100_000) + "}").header("Error"))
+          .isEqualTo("malformed-line:line 1: more than 100000 members");
+      String parameter = ",\"a\":\"" + " ".repeat(2 << 20) + "\"";
+      assertThat(post(server, "/batch", call + parameter.repeat(5) + "}").header("Error"))
+          .isEqualTo("malformed-line:line 1: parameters of more than 8388608 bytes");
+      assertThat(answers(server, get(" ".repeat(10 << 20))).get(0)).contains("too-long:key");
+    }
+  }
+
+  private static String get(String key) {
+    return "{\"call\":\"get\",\"key\":\"" + key + "\"}";
   }
 
   @Test

@@ -34,6 +34,11 @@ final class BatchAnswers {
     return fields.length();
   }
 
+  /** What {@code reply} takes until all have left: itself, its piece, and its part of the whole. */
+  long memoryOf(Reply reply) {
+    return reply.body().length() + 2 * fields.lengthOf(reply.body());
+  }
+
   /** The {@code Error} that {@code reply} of {@code route} would have. */
   String error(Route route, Reply reply) {
     return table.row(route.family(), reply.outcome()).errorToken(reply.detail());

@@ -15,6 +15,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /** A line of a batch as its endpoint sees it. Answered from any thread. */
 final class BatchCall implements Call {
@@ -23,6 +24,7 @@ final class BatchCall implements Call {
   private final Call batch;
   private final BatchLine line;
   private final Bundle bundle;
+  private final UnaryOperator<Reply> kept;
   private final Runnable answered;
   private final AtomicReference<Reply> reply = new AtomicReference<>();
 
@@ -32,6 +34,13 @@ final class BatchCall implements Call {
    * @param answered is told once that there is a {@link #reply}
    */
   BatchCall(Call batch, BatchLine line, Bundle bundle, Runnable answered) {
+    this(batch, line, bundle, UnaryOperator.identity(), answered);
+  }
+
+  /** The same; {@code kept} says what is kept of an answer, as soon as it is there. */
+  BatchCall(
+      Call batch, BatchLine line, Bundle bundle, UnaryOperator<Reply> kept, Runnable answered) {
+    this.kept = kept;
     this.batch = batch;
     this.line = line;
     this.bundle = bundle;
@@ -101,7 +110,7 @@ final class BatchCall implements Call {
 
   @Override
   public void answer(Reply said) {
-    if (reply.compareAndSet(null, said)) {
+    if (reply.compareAndSet(null, kept.apply(said))) {
       answered.run();
     }
   }

@@ -19,6 +19,12 @@ final class BatchFields implements LineFields<BatchLine> {
   private static final String CALL = "call";
   private static final String TREES = "dt/";
 
+  /** Of a longer value no more is kept: so much is enough for its call to refuse it. */
+  private static final int PARAMETER_BYTES_MAX = (2 << 20) + 1;
+
+  /** No call takes as much, and percent-encoded it may be three times more. */
+  private static final int PARAMETERS_BYTES_MAX = 8 << 20;
+
   private final Map<String, Route> calls;
   private final List<Parameter> parameters = new ArrayList<>();
   private Optional<String> call = Optional.empty();
@@ -112,8 +118,16 @@ final class BatchFields implements LineFields<BatchLine> {
 
   private String text(boolean form) {
     StringBuilder text = new StringBuilder();
+    long bytes = 0;
     for (Parameter parameter : parameters) {
-      QueryText.append(text, Bytes.utf8(parameter.name()), parameter.value(), form);
+      Bytes value = parameter.value();
+      Bytes kept =
+          value.length() > PARAMETER_BYTES_MAX ? value.slice(0, PARAMETER_BYTES_MAX) : value;
+      bytes += parameter.name().length() + kept.length();
+      if (bytes > PARAMETERS_BYTES_MAX) {
+        throw new MalformedException("parameters of more than " + PARAMETERS_BYTES_MAX + " bytes");
+      }
+      QueryText.append(text, Bytes.utf8(parameter.name()), kept, form);
     }
     return text.toString();
   }

@@ -1,6 +1,8 @@
 package io.raftwood.server.http.batch;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.server.http.call.ByteBudget;
+import io.raftwood.server.http.call.Call;
 import io.raftwood.server.http.call.Outcome;
 import io.raftwood.server.http.call.RequestRefusedException;
 import java.util.List;
@@ -23,6 +25,15 @@ interface BatchForm {
    * @throws RequestRefusedException naming the first line that has not the form
    */
   <T> List<T> read(Bytes body, Supplier<LineFields<T>> fields);
+
+  /** The lines in the body of {@code call}, once there is memory for them. */
+  default <T> List<T> read(Call call, Supplier<LineFields<T>> fields) {
+    // They hold a copy of the body, whose parameters are percent-encoded.
+    if (call.body().length() > ByteBudget.SHORT_BYTES) {
+      call.memory().add(2L * call.body().length());
+    }
+    return read(call.body(), fields);
+  }
 
   /** Takes the answers. */
   AnswerFields answers();

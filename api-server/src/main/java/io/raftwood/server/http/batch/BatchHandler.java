@@ -93,7 +93,7 @@ public final class BatchHandler {
       throw new RequestRefusedException(Outcome.MISSING_PARAMETER, "body");
     }
     BatchForm form = BatchForm.of(call.header("Content-Type"));
-    List<BatchLine> lines = form.read(call.body(), () -> new BatchFields(calls));
+    List<BatchLine> lines = form.read(call, () -> new BatchFields(calls));
     BatchAnswers answers = new BatchAnswers(table, metrics, form.answers());
     admitted(call, lines)
         .whenComplete(

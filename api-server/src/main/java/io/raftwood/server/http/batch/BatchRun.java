@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
@@ -28,6 +29,7 @@ final class BatchRun {
   private final List<BatchLine> lines;
   private final BatchAnswers answers;
   private final BooleanSupplier crowded;
+  private final AtomicLong bytesRead = new AtomicLong();
   private int done;
 
   /**
@@ -65,7 +67,8 @@ final class BatchRun {
           }
         };
     for (BatchLine line : next) {
-      BatchCall one = new BatchCall(call, line, bundle, answered);
+      BatchCall one =
+          new BatchCall(call, line, bundle, reply -> writes(line) ? reply : kept(reply), answered);
       calls.add(one);
       Reply refusal = refusals.get(line.route().access());
       if (refusal != null) {
@@ -78,6 +81,17 @@ final class BatchRun {
     }
     bundle.send();
     answered.run();
+  }
+
+  /** Only who has read knows how long an answer is. From any thread. */
+  private Reply kept(Reply read) {
+    if (read.body().isEmpty()) {
+      return read;
+    }
+    boolean fits =
+        bytesRead.getAndAdd(read.body().length()) < ANSWERS_BYTES_MAX
+            && call.memory().tryAdd(answers.memoryOf(read));
+    return fits ? read : Reply.of(Outcome.OVERLOADED);
   }
 
   private boolean isFull() {

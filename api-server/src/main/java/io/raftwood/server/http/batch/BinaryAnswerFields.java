@@ -1,11 +1,10 @@
 package io.raftwood.server.http.batch;
 
-import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 
 /** An answer is its status, then names and values of its fields, then an empty name. */
 final class BinaryAnswerFields implements AnswerFields {
-  private final ByteWriter out = new ByteWriter(1024);
+  private final AnswerBytes out = new AnswerBytes();
 
   @Override
   public String type() {
@@ -24,7 +23,7 @@ final class BinaryAnswerFields implements AnswerFields {
 
   @Override
   public void begin(int status) {
-    out.varint(status);
+    out.writer().varint(status);
   }
 
   @Override
@@ -34,7 +33,7 @@ final class BinaryAnswerFields implements AnswerFields {
 
   @Override
   public void text(String name, String value) {
-    out.text(name).text(value);
+    out.writer().text(name).text(value);
   }
 
   @Override
@@ -44,11 +43,17 @@ final class BinaryAnswerFields implements AnswerFields {
 
   @Override
   public void bytes(String name, Bytes value) {
-    out.text(name).sized(value);
+    out.writer().text(name).varint(value.length());
+    out.add(value);
+  }
+
+  @Override
+  public long lengthOf(Bytes value) {
+    return value.length();
   }
 
   @Override
   public void end() {
-    out.varint(0);
+    out.writer().varint(0);
   }
 }

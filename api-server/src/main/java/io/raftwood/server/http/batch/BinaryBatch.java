@@ -3,6 +3,7 @@ package io.raftwood.server.http.batch;
 import io.raftwood.bytes.ByteReader;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
+import io.raftwood.json.JsonObjectText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -34,7 +35,12 @@ final class BinaryBatch implements BatchForm {
 
   private static <T> T line(ByteReader reader, LineFields<T> fields, int number) {
     fields.call("", reader.text());
+    int count = 0;
     for (String name = reader.text(); !name.isEmpty(); name = reader.text()) {
+      if (++count > JsonObjectText.MEMBERS_MAX) {
+        throw new BatchFields.MalformedException(
+            "more than " + JsonObjectText.MEMBERS_MAX + " fields");
+      }
       fields.take(name, reader.sized());
     }
     return fields.line(number);

@@ -1,12 +1,7 @@
 package io.raftwood.server.http.batch;
 
 import com.alibaba.fastjson2.JSON;
-import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
-import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
-import java.nio.charset.CharsetDecoder;
-import java.nio.charset.CoderResult;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 
@@ -16,8 +11,13 @@ import java.util.Base64;
 final class JsonAnswerFields implements AnswerFields {
   private static final Base64.Encoder BASE64 = Base64.getEncoder();
 
-  private final CharsetDecoder utf8 = StandardCharsets.UTF_8.newDecoder();
-  private final ByteWriter out = new ByteWriter(1024);
+  /** So much is encoded at a time; base64 takes three bytes together. */
+  private static final int SLICE_BYTES = 3 << 15;
+
+  /** A text of control characters takes six times its length: beyond this it stands in base64. */
+  private static final int TEXT_BYTES_MAX = 64 << 20;
+
+  private final AnswerBytes out = new AnswerBytes();
 
   @Override
   public String type() {
@@ -47,27 +47,55 @@ final class JsonAnswerFields implements AnswerFields {
   @Override
   public void text(String name, String value) {
     ascii(",\"" + name + "\":");
-    out.raw(JSON.toJSONBytes(value));
+    out.writer().raw(JSON.toJSONBytes(value));
   }
 
   @Override
   public void json(String name, Bytes value) {
     ascii(",\"" + name + "\":");
-    out.raw(value);
+    out.add(value);
   }
 
   @Override
   public void bytes(String name, Bytes value) {
-    CharBuffer characters = CharBuffer.allocate(value.length());
-    utf8.reset();
-    CoderResult result = utf8.decode(ByteBuffer.wrap(value.unsafeArray()), characters, true);
-    if (result.isError()) {
-      ascii(",\"" + name + "64\":\"");
-      out.raw(BASE64.encode(value.unsafeArray()));
-      ascii("\"");
-    } else {
-      text(name, characters.flip().toString());
+    boolean text = isText(value);
+    ascii(",\"" + name + (text ? "\":\"" : "64\":\""));
+    int at = 0;
+    while (at < value.length()) {
+      int end = Math.min(value.length(), at + SLICE_BYTES);
+      while (text && end < value.length() && (value.at(end) & 0xc0) == 0x80) {
+        end++;
+      }
+      Bytes slice = value.slice(at, end);
+      out.add(text ? escaped(slice) : Bytes.wrap(BASE64.encode(slice.unsafeArray())));
+      at = end;
     }
+    ascii("\"");
+  }
+
+  private static Bytes escaped(Bytes text) {
+    byte[] quoted = JSON.toJSONBytes(text.toUtf8());
+    return Bytes.wrap(quoted).slice(1, quoted.length - 1);
+  }
+
+  @Override
+  public long lengthOf(Bytes value) {
+    return isText(value) ? escapedLength(value) : value.length() / 3 * 4L;
+  }
+
+  private static boolean isText(Bytes value) {
+    return value.isUtf8(0, value.length())
+        && (value.length() < SLICE_BYTES || escapedLength(value) <= TEXT_BYTES_MAX);
+  }
+
+  private static long escapedLength(Bytes text) {
+    long length = text.length();
+    for (byte next : text.unsafeArray()) {
+      if (next == '"' || next == '\\' || next >= 0 && next < ' ') {
+        length += "\"\\\b\f\n\r\t".indexOf(next) < 0 ? 5 : 1;
+      }
+    }
+    return length;
   }
 
   @Override
@@ -76,6 +104,6 @@ final class JsonAnswerFields implements AnswerFields {
   }
 
   private void ascii(String text) {
-    out.raw(text.getBytes(StandardCharsets.ISO_8859_1));
+    out.writer().raw(text.getBytes(StandardCharsets.ISO_8859_1));
   }
 }

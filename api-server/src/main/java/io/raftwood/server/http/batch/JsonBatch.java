@@ -34,7 +34,7 @@ final class JsonBatch implements BatchForm {
       }
       if (!blank) {
         BatchForm.requireRoom(lines);
-        lines.add(line(text.slice(at, end), number, fields.get()));
+        lines.add(line(text, at, end, number, fields.get()));
       }
       at = end + 1;
     }
@@ -44,9 +44,9 @@ final class JsonBatch implements BatchForm {
     return lines;
   }
 
-  private static <T> T line(Bytes text, int number, LineFields<T> fields) {
+  private static <T> T line(Bytes text, int from, int to, int number, LineFields<T> fields) {
     try {
-      for (JsonMember member : JsonObjectText.members(text)) {
+      for (JsonMember member : JsonObjectText.members(text, from, to)) {
         take(fields, member.name(), value(member));
       }
       return fields.line(number);
@@ -55,7 +55,7 @@ final class JsonBatch implements BatchForm {
     }
   }
 
-  private static void take(LineFields<?> fields, String name, String value) {
+  private static void take(LineFields<?> fields, String name, Bytes value) {
     if (name.isEmpty()) {
       throw new BatchFields.MalformedException("a field without a name");
     }
@@ -63,24 +63,24 @@ final class JsonBatch implements BatchForm {
       String plain = name.substring(0, name.length() - BASE64_SUFFIX.length());
       fields.take(plain, base64(value));
     } else if (fields.isCall(name)) {
-      fields.call(name, value);
+      fields.call(name, value.toUtf8());
     } else {
-      fields.take(name, Bytes.utf8(value));
+      fields.take(name, value);
     }
   }
 
-  private static String value(JsonMember member) {
+  private static Bytes value(JsonMember member) {
     switch (member.kind()) {
       case STRING, NUMBER, BOOLEAN:
-        return member.text();
+        return member.utf8();
       default:
         throw new BatchFields.MalformedException("a value that is no string, number or boolean");
     }
   }
 
-  private static Bytes base64(String text) {
+  private static Bytes base64(Bytes text) {
     try {
-      return Bytes.wrap(Base64.getDecoder().decode(text));
+      return Bytes.wrap(Base64.getDecoder().decode(text.unsafeArray()));
     } catch (IllegalArgumentException e) {
       throw new BatchFields.MalformedException("a value that is not base64");
     }

@@ -69,7 +69,7 @@ public final class TransactionHandler {
       Guard.IDEMPOTENCY_KEY.refuseMisspelled(call.query().names());
     }
     BatchForm form = BatchForm.of(call.header("Content-Type"));
-    List<TransactionLine> lines = form.read(call.body(), () -> new TransactionFields(calls));
+    List<TransactionLine> lines = form.read(call, () -> new TransactionFields(calls));
     if (lines.size() > Transaction.PARTS_MAX) {
       throw new RequestRefusedException(Outcome.TOO_LONG, "body");
     }

@@ -1,5 +1,6 @@
 package io.raftwood.server.http.call;
 
+import io.raftwood.kv.KvLimits;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
@@ -20,6 +21,10 @@ public final class FormBody {
     if (!nothing && !type.map(FormBody::isForm).orElse(false)) {
       throw new RequestRefusedException(Outcome.MALFORMED_PARAMETER, "Content-Type");
     }
+    // Names and values are cut out of the text, and decoded.
+    if (call.body().length() > ByteBudget.SHORT_BYTES) {
+      call.memory().add(2L * call.body().length());
+    }
     return new String(call.body().unsafeArray(), StandardCharsets.ISO_8859_1);
   }
 
@@ -33,8 +38,12 @@ public final class FormBody {
       return call.query();
     }
     // In a form a plus sign is a blank; in the request line it is itself.
-    String form = text(call).replace("+", "%20");
-    RawQuery all = new RawQuery(call.query() + "&" + form);
+    String form = text(call);
+    if (form.length() + 2 * form.chars().filter(next -> next == '+').count()
+        > KvLimits.VALUE_BYTES_MAX) {
+      throw new RequestRefusedException(Outcome.TOO_LONG, "body");
+    }
+    RawQuery all = new RawQuery(call.query() + "&" + form.replace("+", "%20"));
     if (!all.isWithin(most)) {
       throw new RequestRefusedException(Outcome.TOO_LONG, "body");
     }

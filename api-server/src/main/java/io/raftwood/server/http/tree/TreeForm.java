@@ -8,9 +8,6 @@ import io.raftwood.server.http.call.IdempotencyKey;
 import io.raftwood.server.http.call.Outcome;
 import io.raftwood.server.http.call.PercentCode;
 import io.raftwood.server.http.call.RequestRefusedException;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -141,11 +138,6 @@ final class TreeForm {
 
   /** Whether {@code bytes} are UTF-8: no stray byte, nothing overlong, no surrogate. */
   static boolean isUtf8(Bytes bytes) {
-    try {
-      StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes.unsafeArray()));
-      return true;
-    } catch (CharacterCodingException e) {
-      return false;
-    }
+    return bytes.isUtf8(0, bytes.length());
   }
 }

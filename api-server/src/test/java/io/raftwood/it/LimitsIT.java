@@ -1,0 +1,203 @@
+package io.raftwood.it;
+
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.raftwood.fixtures.FreePorts;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.IntUnaryOperator;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Each limit of the manual, just below and just above, on nodes with the default heap. Alone, a
+ * request below its limit succeeds and one above is refused. From 16 connections at once it may
+ * also be refused as overloaded; no node runs out of memory, the leader stays, and another client's
+ * small writes succeed.
+ *
+ * <p>{@code -Draftwood.it.limits=all} tries all; any other value is a pattern for their names.
+ */
+class LimitsIT {
+  private static final String QUICK = "http value|batch get|multi replies about the node";
+  private static final String GROUP = "data-0";
+  private static final int CONNECTIONS = 16;
+  private static final long WRITE_EVERY_MILLIS = 100;
+
+  /** What a node may say to one of many. */
+  private static final Pattern BUSY =
+      Pattern.compile("overloaded|TRYAGAIN|no-quorum|CLUSTERDOWN|outcome.unknown");
+
+  /** The launcher's size of the young generation: large arrays have the rest of the heap. */
+  private static final String AS_LAUNCHED =
+      "-XX:+UnlockExperimentalVMOptions -XX:G1MaxNewSizePercent=5";
+
+  private final String chosen = TestSettings.text("limits", QUICK);
+  private final int nodes = TestSettings.number("limits-nodes", 3);
+  private final ExecutorService threads = Executors.newCachedThreadPool();
+  private final Probe smallWrite = Probe.http("/put?key=small", "v");
+  private List<Integer> redisPorts;
+  private ProcessCluster cluster;
+
+  @TempDir Path directory;
+
+  @AfterEach
+  void stop() {
+    threads.shutdownNow();
+    if (cluster != null) {
+      cluster.close();
+    }
+  }
+
+  @TestFactory
+  Stream<DynamicTest> noLimitEndangersTheNodes() throws IOException {
+    redisPorts = FreePorts.take(nodes);
+    cluster = ProcessCluster.start(spec(), directory);
+    return Stream.concat(StatedHttpLimits.all().stream(), StatedRedisLimits.all().stream())
+        .filter(limit -> chosen.equals("all") || limit.name().matches(chosen))
+        .map(limit -> DynamicTest.dynamicTest(limit.name(), () -> check(limit)));
+  }
+
+  /** The whole run has the settings and the compiler of production, unless the machine is busy. */
+  private ClusterSpec spec() {
+    int patience = TestSettings.number("patience", 1);
+    ClusterSpec spec =
+        chosen.equals("all") && patience == 1
+            ? new ClusterSpec(nodes, 1, Map.of(), Map.of(), true)
+            : ClusterSpec.calm()
+                .withNodes(nodes)
+                .with("raft.election-timeout", 3 * patience + "s")
+                .with("http.request-timeout", 10 * patience + "s");
+    for (int i = 0; i < nodes; i++) {
+      String port = redisPorts.get(i).toString();
+      spec =
+          spec.withEnvironment(
+              i, Map.of("RAFTWOOD_REDIS_PORT", port, "JDK_JAVA_OPTIONS", AS_LAUNCHED));
+    }
+    return spec.with("raft.prefer-leader", "false");
+  }
+
+  /** A node that was harmed starts anew, so that one limit does not fail those behind it. */
+  private void check(StatedLimit limit) throws Exception {
+    List<Integer> logged = IntStream.range(0, nodes).mapToObj(i -> log(i).size()).toList();
+    try {
+      int leader = cluster.awaitLeader(GROUP);
+      long term = term(leader);
+      tryBelow(limit, leader);
+      if (limit.above().isPresent()) {
+        tryAbove(limit, leader);
+      }
+      assertThat(term(leader)).as("the term after %s", limit.name()).isEqualTo(term);
+    } finally {
+      List<String> harm = new ArrayList<>();
+      for (int i = 0; i < nodes; i++) {
+        String news = String.join("\n", log(i).stream().skip(logged.get(i)).limit(200).toList());
+        if (log(i).stream().skip(logged.get(i)).anyMatch(line -> line.contains("OutOfMemory"))
+            || !cluster.process(i).running()) {
+          harm.add(news);
+          cluster.kill(i);
+          cluster.launch(i);
+        }
+      }
+      IntStream.range(0, nodes).forEach(cluster::awaitReady);
+      assertThat(harm).as("nodes that ended or ran out of memory by %s", limit.name()).isEmpty();
+    }
+  }
+
+  private void tryBelow(StatedLimit limit, int leader) throws Exception {
+    int follower = (leader + 1) % nodes;
+    Probe below = prepared(limit.probe().apply(limit.below()), leader);
+    assertThat(ask(below, follower)).as("%s, below, alone", limit.name()).isEqualTo(Probe.OK);
+    crowd(limit.name() + ", at the leader", below, i -> leader, Probe.OK);
+    if (follower != leader) {
+      crowd(limit.name() + ", at a follower", below, i -> follower, Probe.OK);
+    }
+  }
+
+  private void tryAbove(StatedLimit limit, int leader) throws Exception {
+    Probe above = prepared(limit.probe().apply(limit.above().getAsInt()), leader);
+    assertThat(ask(above, leader)).as("%s, above, alone", limit.name()).contains(limit.refusal());
+    crowd(limit.name() + ", above", above, i -> i % nodes, limit.refusal());
+  }
+
+  private long term(int node) throws IOException {
+    return cluster.status(node).replica(GROUP, cluster.node(node).name()).orElseThrow().term();
+  }
+
+  private List<String> log(int node) {
+    return cluster.node(node).logLines();
+  }
+
+  /** {@code probe}, once what it needs is there. */
+  private Probe prepared(Probe probe, int node) {
+    for (Probe step : probe.setup()) {
+      assertThat(ask(prepared(step, node), node)).as("a step of the setup").isEqualTo(Probe.OK);
+    }
+    return probe;
+  }
+
+  /** Sends {@code probe} from all connections, and small writes until these are answered. */
+  private void crowd(String what, Probe probe, IntUnaryOperator nodeOf, String expected)
+      throws Exception {
+    long begun = System.nanoTime();
+    List<CompletableFuture<String>> asked =
+        IntStream.range(0, CONNECTIONS)
+            .map(nodeOf)
+            .mapToObj(node -> CompletableFuture.supplyAsync(() -> ask(probe, node), threads))
+            .toList();
+    CompletableFuture<Void> all = CompletableFuture.allOf(asked.toArray(CompletableFuture[]::new));
+    List<String> writes = new ArrayList<>();
+    long slowest = 0;
+    do {
+      long sent = System.nanoTime();
+      writes.add(ask(smallWrite, nodeOf.applyAsInt(writes.size())));
+      slowest = Math.max(slowest, System.nanoTime() - sent);
+    } while (!endsSoon(all));
+    // Whatever has outlived its request is applied before this one.
+    writes.add(ask(smallWrite, nodeOf.applyAsInt(0)));
+
+    Map<String, Integer> outcomes = new TreeMap<>();
+    asked.forEach(one -> outcomes.merge(one.join(), 1, Integer::sum));
+    long millis = NANOSECONDS.toMillis(System.nanoTime() - begun);
+    TestSettings.say(
+        "LimitsIT",
+        "%s: %d ms, slowest small write %d ms, %s"
+            .formatted(what, millis, NANOSECONDS.toMillis(slowest), outcomes));
+    assertThat(outcomes.keySet())
+        .as(what)
+        .allMatch(outcome -> outcome.contains(expected) || BUSY.matcher(outcome).find());
+    assertThat(Set.copyOf(writes)).as("small writes beside %s", what).containsOnly(Probe.OK);
+  }
+
+  private static boolean endsSoon(CompletableFuture<Void> all) throws Exception {
+    try {
+      all.get(WRITE_EVERY_MILLIS, TimeUnit.MILLISECONDS);
+      return true;
+    } catch (TimeoutException e) {
+      return false;
+    }
+  }
+
+  private String ask(Probe probe, int node) {
+    try {
+      return probe.ask(cluster.node(node).httpPort(), redisPorts.get(node), threads);
+    } catch (IOException e) {
+      return e.toString();
+    }
+  }
+}

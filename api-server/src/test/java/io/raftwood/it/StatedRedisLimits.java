@@ -1,0 +1,221 @@
+package io.raftwood.it;
+
+import static io.raftwood.it.Probe.redis;
+import static io.raftwood.it.StatedLimit.KIB;
+import static io.raftwood.it.StatedLimit.MIB;
+import static io.raftwood.it.StatedLimit.between;
+import static io.raftwood.it.StatedLimit.each;
+import static io.raftwood.it.StatedLimit.exact;
+import static io.raftwood.it.StatedLimit.largest;
+import static io.raftwood.it.StatedLimit.steps;
+import static io.raftwood.it.StatedLimit.text;
+import static io.raftwood.server.redis.RespClient.request;
+
+import java.util.List;
+import java.util.function.IntFunction;
+import java.util.stream.Stream;
+
+/** The limits of {@code docs/redis.md}. */
+final class StatedRedisLimits {
+  private static final int VALUE = 32 * MIB - 1;
+  private static final int MANY = 100_000;
+  private static final String TOO_MUCH = "ERR nothing was done";
+  private static final String TOO_LONG = "nothing was changed";
+
+  private StatedRedisLimits() {}
+
+  static List<StatedLimit> all() {
+    return Stream.of(strings(), objects(), transactions(), listings())
+        .flatMap(List::stream)
+        .toList();
+  }
+
+  private static List<StatedLimit> strings() {
+    return List.of(
+        exact("redis key", 64 * KIB, "a key has", n -> redis("SET", text(n), "v")),
+        exact("redis value", VALUE, "ERR", n -> set("value", n)),
+        exact(
+            "redis SETRANGE", VALUE, "exceeds", n -> redis("SETRANGE", "value", "" + (n - 1), "v")),
+        largest("redis GET", () -> redis("GET", "value").after(set("value", VALUE))),
+        largest("redis pipeline of GET", () -> repeated(50, "GET mib\r\n").after(set("mib", MIB))),
+        largest("redis pipeline of PING", () -> repeated(MANY, "PING\r\n")),
+        between(
+            "redis old value",
+            MIB - 100,
+            MIB + 1,
+            TOO_LONG,
+            n -> redis("GETEX", "old", "PERSIST").after(set("old", n))),
+        exact("redis keys of MGET", MANY, "at most", n -> many("MGET", n, i -> "m" + i)),
+        exact("redis keys of MSET", MANY, "at most", n -> many("MSET", n, i -> "m" + i + " v")),
+        exact(
+            "redis bytes of MGET",
+            32,
+            "fewer keys",
+            n -> many("MGET", n, i -> "mib").after(set("mib", MIB - 1))),
+        exact("redis client name", KIB, "longer than", n -> redis("CLIENT", "SETNAME", text(n))));
+  }
+
+  private static List<StatedLimit> objects() {
+    return List.of(
+        exact("redis member", 2 * MIB, "at most", n -> redis("SADD", "member", text(n))),
+        largest(
+            "redis HGETALL",
+            () -> redis("HGETALL", "field").after(redis("HSET", "field", "f", text(VALUE)))),
+        exact("redis elements of HSET", MANY, "at most", n -> many("HSET hash", n, i -> i + " v")),
+        exact("redis elements of ZADD", MANY, "at most", n -> scores("scores", 0, n)),
+        exact(
+            "redis elements of SUNIONSTORE",
+            MANY,
+            "ERR",
+            n -> redis("SUNIONSTORE", "union", "part").after(members("part", n))),
+        exact(
+            "redis elements of ZREMRANGE",
+            MANY,
+            "ERR",
+            n ->
+                redis("ZREMRANGEBYSCORE", "cut", "1", "" + n)
+                    .after(scores("cut", 0, MANY), scores("cut", MANY, 3))),
+        between(
+            "redis elements returned",
+            300_000,
+            350_000,
+            "too many",
+            n -> redis("SMEMBERS", "set").after(members("set", n))),
+        between(
+            "redis bytes returned",
+            16,
+            18,
+            "too many",
+            n -> redis("SRANDMEMBER", "long", "-" + n).after(redis("SADD", "long", text(2 * MIB)))),
+        between(
+            "redis elements looked at",
+            9,
+            11,
+            "ERR",
+            n -> many("SINTERCARD " + n, n, i -> "seen").after(members("seen", MANY))),
+        between(
+            "redis bytes of SPOP",
+            MIB - 100,
+            MIB + 1,
+            TOO_LONG,
+            n -> redis("SPOP", "popped").after(redis("SADD", "popped", text(n)))),
+        between(
+            "redis bytes of ZPOPMIN",
+            MIB - 100,
+            MIB + 1,
+            TOO_LONG,
+            n -> redis("ZPOPMIN", "queue").after(redis("ZADD", "queue", "1", text(n)))));
+  }
+
+  private static List<StatedLimit> transactions() {
+    String peek = "GETRANGE value 0 0\r\n";
+    String search = request("SSCAN", "none", "0", "MATCH", "[]".repeat(32 * KIB));
+    return List.of(
+        exact("multi calls", MANY, "at most", n -> multi(n, each(n, i -> "SET t" + i + " v\r\n"))),
+        exact("multi watched keys", MANY, "at most", n -> many("WATCH", n, i -> "w" + i)),
+        exact("multi bytes", 33_620_991, "at most", StatedRedisLimits::twoSets),
+        exact("multi bytes in many calls", 303, "at most", StatedRedisLimits::manySets),
+        exact(
+            "multi replies if it writes",
+            8,
+            TOO_MUCH,
+            n -> multi(n + 1, "INCR n\r\n" + "GET mib\r\n".repeat(n)).after(set("mib", MIB - 100))),
+        exact(
+            "multi replies",
+            33,
+            TOO_MUCH,
+            n -> multi(n, "GET mib\r\n".repeat(n)).after(set("mib", MIB - 100))),
+        between(
+            "multi replies about the node",
+            1000,
+            MANY,
+            TOO_MUCH,
+            n -> multi(n, "COMMAND\r\n".repeat(n))),
+        largest("multi patterns", () -> multi(500, search.repeat(500))),
+        between(
+            "multi bytes read if it writes",
+            11,
+            13,
+            TOO_MUCH,
+            n -> multi(n + 1, "INCR n\r\n" + peek.repeat(n)).after(set("value", VALUE))),
+        between(
+            "multi bytes read",
+            31,
+            33,
+            TOO_MUCH,
+            n -> multi(n, peek.repeat(n)).after(set("value", VALUE))),
+        between(
+            "multi bytes rewritten",
+            31,
+            34,
+            TOO_MUCH,
+            n -> multi(n, each(n, i -> "COPY mib c" + i + " REPLACE\r\n")).after(set("mib", MIB))));
+  }
+
+  private static List<StatedLimit> listings() {
+    return List.of(
+        exact(
+            "redis pattern",
+            64 * KIB,
+            "a pattern has",
+            n -> redis("KEYS", "no" + "?".repeat(n - 2))),
+        exact(
+            "redis KEYS",
+            3,
+            "use SCAN",
+            n -> redis("KEYS", "k:*").after(steps(n, StatedRedisLimits::keys))),
+        largest(
+            "redis SCAN of long keys",
+            () ->
+                redis("SCAN", "0", "MATCH", "long:*", "COUNT", "10000")
+                    .after(longNames("SET"), longNames("SADD"))),
+        largest("redis RANDOMKEY", () -> redis("RANDOMKEY")));
+  }
+
+  private static Probe set(String key, int bytes) {
+    return redis("SET", key, text(bytes));
+  }
+
+  private static Probe repeated(int times, String command) {
+    return Probe.pipeline(times, command.repeat(times));
+  }
+
+  /** {@code command} with so many {@code parts} behind it; blanks separate arguments. */
+  private static Probe many(String command, int count, IntFunction<String> part) {
+    return redis((command + each(count, i -> " " + part.apply(i))).split(" ", -1));
+  }
+
+  private static Probe keys(int round) {
+    return many("MSET", MANY, i -> "k:" + (round * MANY + i) + " v");
+  }
+
+  private static Probe scores(String set, int first, int count) {
+    return many("ZADD " + set, count, i -> (first + i) + " " + (first + i));
+  }
+
+  private static Probe[] members(String set, int count) {
+    return steps(
+        (count + MANY - 1) / MANY,
+        k -> many("SADD " + set, Math.min(MANY, count - k * MANY), i -> "" + (k * MANY + i)));
+  }
+
+  private static Probe multi(int commands, String text) {
+    return Probe.pipeline(commands + 2, "MULTI\r\n" + text + "EXEC\r\n");
+  }
+
+  private static Probe twoSets(int bytes) {
+    int rest = bytes - VALUE - 2 * ("SET".length() + "a".length() + 3 * 8);
+    return multi(2, request("SET", "a", text(VALUE)) + request("SET", "b", text(rest)));
+  }
+
+  /** The largest entry of the log, with the most rows. */
+  private static Probe manySets(int valueBytes) {
+    return multi(MANY, each(MANY, i -> request("SET", "t%05d".formatted(i), text(valueBytes))));
+  }
+
+  private static Probe longNames(String command) {
+    int names = 1000;
+    return Probe.pipeline(
+        names, each(names, i -> request(command, "long:" + command + text(65_000) + i, "v")));
+  }
+}
