@@ -9,6 +9,7 @@ import io.raftwood.cluster.GroupRecord;
 import io.raftwood.membership.meta.ClusterDirectory;
 import io.raftwood.raft.ReplicaStatus.Role;
 import io.raftwood.raft.Room;
+import io.raftwood.raft.jraft.ContainedExceptions.Step;
 import io.raftwood.raft.jraft.JRaftGroup;
 import io.raftwood.server.disk.DiskGuard;
 import io.raftwood.server.replica.ReplicaHost;
@@ -89,8 +90,8 @@ record NodeAlarms(
   private static Optional<Alarm> exception(JRaftGroup group) {
     List<String> said = new ArrayList<>();
     group.contained().recent().ifPresent(said::add);
-    if (group.contained().isUnverified()) {
-      said.add("this replica is not yet known to be equal to a majority");
+    if (group.contained().step() != Step.NONE) {
+      said.add("the audit of this replica is under way");
     }
     return said.isEmpty()
         ? Optional.empty()

@@ -6,6 +6,7 @@ import io.raftwood.cluster.GroupRecord;
 import io.raftwood.membership.check.HashCheck;
 import io.raftwood.membership.meta.ClusterDirectory;
 import io.raftwood.raft.Deadline;
+import io.raftwood.raft.jraft.ContainedExceptions.Step;
 import io.raftwood.raft.jraft.JRaftGroup;
 import io.raftwood.server.replica.ReplicaHost;
 import java.time.Duration;
@@ -66,7 +67,8 @@ final class ReplicaAudits {
   /** Begins the audits that are due; does not block. */
   void tick() {
     for (JRaftGroup replica : replicas.replicas()) {
-      if (replica.contained().isUnverified()) {
+      Step step = replica.contained().step();
+      if (step == Step.ANNOUNCE || step == Step.COMPARE) {
         CompletableFuture<Next> last = audits.get(replica.group());
         Optional.ofNullable(last == null ? Next.FIRST : last.getNow(null))
             .filter(next -> next.start().passed())
@@ -79,7 +81,7 @@ final class ReplicaAudits {
     long begun = System.nanoTime();
     Deadline deadline = Deadline.after(timeout);
     CompletableFuture<?> announced =
-        replica.contained().isUnannounced()
+        replica.contained().step() == Step.ANNOUNCE
             ? hashes.requestAudit(replica.group(), deadline)
             : CompletableFuture.completedFuture(null);
     return announced

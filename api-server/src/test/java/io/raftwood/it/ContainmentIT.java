@@ -42,7 +42,7 @@ class ContainmentIT {
       cluster.awaitEqualReplicas();
       assertThat(ask(2, "/get?key=k").text()).isEqualTo("before");
 
-      thrownInTheLeaderAlone();
+      thrownInTheLeaderAlone(defective);
     }
   }
 
@@ -64,8 +64,8 @@ class ContainmentIT {
     for (int i = 0; i < 3; i++) {
       int node = i;
       await("n" + (i + 1) + " is verified", () -> isVerifiedAfterAnException(node));
-      await("its snapshot", () -> !metrics(node).contains("snapshot_index{group=\"data-0\"} 0.0"));
       assertThat(metrics(i))
+          .doesNotContain("snapshot_index{group=\"data-0\"} 0.0")
           .contains("raftwood_contained_exceptions_total{group=\"data-0\"} 2.0")
           .contains("raftwood_alarms{kind=\"exception\"} 1.0");
       assertThat(cluster.node(i).logLines()).filteredOn(l -> l.contains("CONTAINED")).hasSize(1);
@@ -79,20 +79,25 @@ class ContainmentIT {
     HttpReply ready = ask(node, "/readyz?verbose");
     return ready.status() == 200
         && ready.text().contains("[!]exception:data-0 a command of family 1")
-        && !ready.text().contains("not yet known");
+        && !ready.text().contains("under way");
   }
 
-  private void thrownInTheLeaderAlone() throws Exception {
+  private void thrownInTheLeaderAlone(List<String> defective) throws Exception {
     await("n1 leads", () -> cluster.awaitLeader(GROUP) == 0);
     assertThat(ask(1, PLANTED).header("Error")).contains("outcome-unknown");
     await("n1 is quarantined", this::isQuarantined);
     assertTheOthersGoOn("one");
 
     cluster.kill(0);
+    cluster.install(defective);
     cluster.launch(0);
     await("n1 stays quarantined", this::isQuarantined);
     assertTheOthersGoOn("two");
 
+    for (int other : List.of(1, 2)) {
+      await("the audit ends", () -> !ask(other, "/readyz?verbose").text().contains("under way"));
+    }
+    // It is as defective as before, so it must not get the entry again.
     cluster.kill(0);
     cluster.wipe(0);
     cluster.start(0);

@@ -12,8 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The exceptions that one replica has contained, and whether it has been found equal to the others
- * since. That it has not is marked on disk, so a restart does not end the doubt. Thread-safe.
+ * The exceptions that one replica has contained, and how far the audit is that follows them. That
+ * one is under way is marked on disk, so it begins again after a restart. Thread-safe.
  */
 public final class ContainedExceptions implements Containment {
   private static final Logger LOG = LoggerFactory.getLogger(ContainedExceptions.class);
@@ -26,24 +26,34 @@ public final class ContainedExceptions implements Containment {
   private long count;
   private String last = "";
   private long lastNanos;
-  private long undoneIndex;
   private long suspectIndex;
-  private boolean unverified;
-  private boolean unannounced;
+  private Step step;
+
+  /** The steps of an audit, in their order. */
+  public enum Step {
+    /** To propose {@link KernelCommand.Barrier#AUDIT}. */
+    ANNOUNCE,
+    /** To compare the replica with the others. */
+    COMPARE,
+    /**
+     * To take snapshots until the log has lost the entry: a new replica, or a later build, could
+     * apply it with another outcome. Not before, or a wrong state could spread by its snapshot.
+     */
+    COMPACT,
+    /** There is no doubt. */
+    NONE
+  }
 
   ContainedExceptions(String group, ReplicaDirectory directory) {
     this.group = group;
     this.directory = directory;
-    unverified = directory.has(ReplicaDirectory.Mark.UNVERIFIED);
-    unannounced = unverified;
+    step = directory.has(ReplicaDirectory.Mark.UNVERIFIED) ? Step.ANNOUNCE : Step.NONE;
   }
 
   @Override
   public synchronized void undone(long index, int family, RuntimeException exception) {
     note("a command of family " + family + " in entry " + index + " was undone", exception);
-    undoneIndex = index;
-    unannounced = true;
-    suspect(index);
+    suspect(index, Step.ANNOUNCE);
   }
 
   /** Counts {@code exception}; it is logged unless one from the same place was. */
@@ -63,19 +73,18 @@ public final class ContainedExceptions implements Containment {
 
   @Override
   public synchronized void auditRequested(long index) {
-    unannounced = false;
-    suspect(index);
+    suspect(index, Step.COMPARE);
   }
 
-  private void suspect(long index) {
-    suspectIndex = index;
-    if (!unverified) {
+  private void suspect(long index, Step next) {
+    if (step == Step.NONE) {
       mark(true);
     }
+    suspectIndex = index;
+    step = next;
   }
 
   private void mark(boolean set) {
-    unverified = set;
     try {
       directory.set(ReplicaDirectory.Mark.UNVERIFIED, set);
     } catch (UncheckedIOException e) {
@@ -84,26 +93,25 @@ public final class ContainedExceptions implements Containment {
     }
   }
 
-  /** Whether the replica is yet to be found equal to the others. */
-  public synchronized boolean isUnverified() {
-    return unverified;
-  }
-
-  /** Whether no {@link KernelCommand.Barrier#AUDIT} has followed the last undone command. */
-  public synchronized boolean isUnannounced() {
-    return unannounced;
+  /** What is to be done next. */
+  public synchronized Step step() {
+    return step;
   }
 
   /** The replica was equal to a majority at the log index {@code index}. */
   public synchronized void verified(long index) {
-    if (unverified && !unannounced && index > suspectIndex) {
-      mark(false);
+    if (step == Step.COMPARE && index > suspectIndex) {
+      step = Step.COMPACT;
     }
   }
 
-  /** The log index of the last undone command; 0 if there was none since the start. */
-  synchronized long undoneIndex() {
-    return undoneIndex;
+  /** Whether a snapshot is wanted, now that the log begins at {@code firstIndex}. */
+  synchronized boolean wantsCompaction(long firstIndex) {
+    if (step == Step.COMPACT && firstIndex > suspectIndex) {
+      step = Step.NONE;
+      mark(false);
+    }
+    return step == Step.COMPACT;
   }
 
   /** How many exceptions there were since the start. */

@@ -30,7 +30,7 @@ final class Housekeeping {
   private static final int STAGGER_STEPS = 16;
   private static final Duration PROPOSAL_TIME = Duration.ofSeconds(5);
 
-  /** Between two snapshots that are only taken to free space, or for an undone command. */
+  /** Between two snapshots that are only taken to free space, or for an audit. */
   private static final Duration FREEING_PAUSE = Duration.ofSeconds(5);
 
   /** What is deleted where room is scarce must not wait long to be freed. */
@@ -153,8 +153,7 @@ final class Housekeeping {
     if (role.bytesSinceSnapshot().get() >= bytesMax) {
       return true;
     }
-    if (contained.undoneIndex() > group.snapshotIndex()) {
-      // A later build may have mended the bug: it must not apply that entry again.
+    if (contained.wantsCompaction(group.firstLogIndex())) {
       return now - snapshotNanos >= FREEING_PAUSE.toNanos();
     }
     if (!less && now - snapshotNanos < settings.snapshotInterval().toNanos()) {

@@ -260,8 +260,8 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
     return housekeeping.contained();
   }
 
-  long snapshotIndex() {
-    return handle.snapshotIndex();
+  long firstLogIndex() {
+    return handle.firstLogIndex();
   }
 
   /** Where it keeps its Raft state. */

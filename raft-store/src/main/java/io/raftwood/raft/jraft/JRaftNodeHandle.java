@@ -91,6 +91,10 @@ final class JRaftNodeHandle {
     return node;
   }
 
+  long firstLogIndex() {
+    return log.getFirstLogIndex();
+  }
+
   /** The last log index on stable storage. */
   long durableIndex() {
     return log.durableIndex();

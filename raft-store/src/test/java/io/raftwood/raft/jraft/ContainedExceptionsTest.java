@@ -2,6 +2,7 @@ package io.raftwood.raft.jraft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftwood.raft.jraft.ContainedExceptions.Step;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -10,26 +11,28 @@ class ContainedExceptionsTest {
   @TempDir Path directory;
 
   @Test
-  void onlyAComparisonBehindTheRequestForAnAuditVerifies() {
+  void anAuditIsAnnouncedThenComparesThenCompactsTheLog() {
     ContainedExceptions contained = start();
     contained.undone(5, 1, new IllegalStateException("a user's value"));
     assertThat(contained.recent())
         .contains("a command of family 1 in entry 5 was undone (IllegalStateException)");
     contained.verified(6);
-    assertThat(contained.isUnverified()).as("the others have not been asked").isTrue();
+    assertThat(contained.step()).isEqualTo(Step.ANNOUNCE);
     contained.auditRequested(8);
     contained.verified(7);
-    assertThat(contained.isUnverified()).isTrue();
+    assertThat(contained.wantsCompaction(1)).isFalse();
+    assertThat(contained.step()).isEqualTo(Step.COMPARE);
     contained.verified(9);
-    assertThat(contained.isUnverified()).isFalse();
-    assertThat(start().isUnverified()).isFalse();
+    assertThat(contained.wantsCompaction(8)).isTrue();
+    assertThat(contained.wantsCompaction(9)).isFalse();
+    assertThat(contained.step()).isEqualTo(Step.NONE);
+    assertThat(start().step()).isEqualTo(Step.NONE);
   }
 
   @Test
   void theDoubtOutlastsARestart() {
     start().undone(5, 1, new IllegalStateException());
-    assertThat(start().isUnverified()).isTrue();
-    assertThat(start().isUnannounced()).isTrue();
+    assertThat(start().step()).isEqualTo(Step.ANNOUNCE);
   }
 
   @Test
@@ -37,7 +40,7 @@ class ContainedExceptionsTest {
     ContainedExceptions contained =
         new ContainedExceptions("g", new ReplicaDirectory(directory.resolve("missing")));
     contained.undone(5, 1, new IllegalStateException());
-    assertThat(contained.isUnverified()).isTrue();
+    assertThat(contained.step()).isEqualTo(Step.ANNOUNCE);
   }
 
   private ContainedExceptions start() {
