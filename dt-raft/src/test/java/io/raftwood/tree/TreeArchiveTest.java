@@ -1,6 +1,7 @@
 package io.raftwood.tree;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.raftwood.backup.ArchivePage;
 import io.raftwood.backup.RestoreCommand;
@@ -22,6 +23,8 @@ import io.raftwood.tree.model.NodeId;
 import io.raftwood.tree.model.TreeCommand;
 import io.raftwood.tree.model.TreeId;
 import io.raftwood.tree.model.TreeResult;
+import io.raftwood.storage.StorageException;
+import io.raftwood.tree.structure.TreeCounters;
 import io.raftwood.tree.structure.TreeItem;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -165,6 +168,21 @@ class TreeArchiveTest {
     Map<Bytes, Bytes> rows = target.rows();
     restore(items, 3);
     assertThat(target.rows()).isEqualTo(rows);
+  }
+
+  /** A restore does not check the structure. An exception is contained; a full heap is not. */
+  @Test
+  void aRootThatIsItsOwnChildEndsTheDescent() {
+    NodeId root = new NodeId(1024, 1);
+    TreeId id = TreeId.of("loop");
+    TreeItem.Inner loop = new TreeItem.Inner(root, 2, List.of(new TreeItem.Child(1, Bytes.EMPTY)));
+    TreeItem.Tree end = new TreeItem.Tree(root, true, id, SMALL, 1, new TreeCounters(2, 2, 0, 1, 0));
+    target.apply(new RestoreCommand.Begin(ID));
+    restore(List.of(loop.encode(), end.encode()), 2);
+    TreeCommand insert = new TreeCommand.Insert(id, Bytes.of(1), Bytes.of(2), Optional.empty());
+    assertThatThrownBy(() -> target.apply(insert))
+        .isInstanceOf(StorageException.class)
+        .hasMessageContaining("cycle");
   }
 
   @Test

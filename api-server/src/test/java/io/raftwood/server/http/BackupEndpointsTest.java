@@ -138,6 +138,11 @@ class BackupEndpointsTest {
         "malformed-parameter:clock",
         "/admin/restore/begin?id=" + ID + "&revision=1&clock=-1",
         NOTHING);
+    refused(
+        400,
+        "malformed-parameter:revision",
+        "/admin/restore/begin?id=" + ID + "&clock=1&revision=" + Long.MAX_VALUE,
+        NOTHING);
     refused(400, "malformed-parameter:body", "/admin/import/present", new byte[] {2, 1, 9});
     refused(400, "malformed-parameter:key", "/admin/import/remove", new byte[] {1, 0});
     refused(400, "malformed-parameter:rule", "/admin/import?family=1&rule=x", items(1));

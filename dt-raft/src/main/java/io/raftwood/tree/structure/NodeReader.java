@@ -15,6 +15,9 @@ import java.util.function.LongFunction;
  * @param tree the tree's number
  */
 record NodeReader(StorageView view, long tree) {
+  /** A level is stored in a byte. Only a damaged or forged backup makes a longer way down. */
+  private static final int LEVELS_MAX = 255;
+
   /** The node of that number, if the tree has one. */
   Optional<NodeRow> find(long node) {
     return view.get(TreeRowKeys.node(tree, node)).map(NodeRow::decode);
@@ -81,11 +84,11 @@ record NodeReader(StorageView view, long tree) {
     return row;
   }
 
-  private static Descent descend(InnerRow root, Bytes key, LongFunction<InnerRow> inner) {
+  private Descent descend(InnerRow root, Bytes key, LongFunction<InnerRow> inner) {
     List<Descent.Step> steps = new ArrayList<>();
     long node = TreeRecord.ROOT;
     InnerRow row = root;
-    while (true) {
+    while (steps.size() < LEVELS_MAX) {
       Descent.Step step = new Descent.Step(node, row, row.indexOf(key));
       steps.add(step);
       node = step.child();
@@ -94,5 +97,6 @@ record NodeReader(StorageView view, long tree) {
       }
       row = inner.apply(node);
     }
+    throw new StorageException("the nodes of tree " + tree + " form a cycle");
   }
 }

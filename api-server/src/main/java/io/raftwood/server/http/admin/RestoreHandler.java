@@ -35,6 +35,9 @@ import java.util.function.Supplier;
  * groups of the cluster. Every call may be repeated. Answered by {@link LongReads}.
  */
 public final class RestoreHandler {
+  /** Revisions go on from that of a backup, and must never overflow. */
+  private static final long REVISION_MAX = 1L << 62;
+
   private static final int RECORDS = 1;
   private static final Bytes NO_ID = Bytes.wrap(new byte[RestoreCommand.ID_BYTES]);
 
@@ -62,7 +65,7 @@ public final class RestoreHandler {
 
   private void begin(Call call) {
     Bytes id = id(call);
-    long revision = AdminParameters.number(call, "revision", Long.MAX_VALUE);
+    long revision = AdminParameters.number(call, "revision", REVISION_MAX);
     long clock = AdminParameters.number(call, "clock", EntryCodec.STAMP_MILLIS_MAX);
     answer(call, () -> restores.begin(id, revision, clock, options(call)));
   }
