@@ -15,13 +15,11 @@ import io.raftwood.membership.level.MemberLevels;
 import io.raftwood.membership.level.Newcomers;
 import io.raftwood.membership.meta.ClusterDirectory;
 import io.raftwood.peer.PeerMessageKind;
-import io.raftwood.raft.Command;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.FeatureLevel;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.RaftGroup;
 import io.raftwood.raft.apply.LevelGate;
-import io.raftwood.raft.failure.LevelTooLowException;
 import io.raftwood.raft.jraft.JRaftRuntime;
 import io.raftwood.raft.machine.Machine;
 import io.raftwood.routing.RequestRules;
@@ -44,6 +42,7 @@ final class NodeLevels {
   private final Newcomers newcomers;
   private final LevelRaiser raiser;
   private final LevelControl control;
+  private final int notedAtStart;
   private volatile int known = FeatureLevel.FIRST;
   private volatile Optional<Deadline> begun = Optional.empty();
 
@@ -55,6 +54,7 @@ final class NodeLevels {
       NodeEndings endings) {
     this.data = data;
     this.replicas = replicas;
+    this.notedAtStart = data.level();
     MemberLevels members = new MemberLevels(runtime.transport());
     newcomers = new Newcomers(cluster::map, members, this::highest);
     raiser = new LevelRaiser(cluster::map, replicas::replicas, members, newcomers);
@@ -123,22 +123,12 @@ final class NodeLevels {
     List<Machine> machines = new ArrayList<>(GroupMachines.ofAllFamilies());
     machines.add(new CacheMachine(new CacheActivity()));
     LevelGate gate = new LevelGate("the cluster", machines);
-    return new RequestRules() {
-      @Override
-      public boolean isShort(Query query) {
-        return isShort.test(query);
-      }
+    return new LevelRules(gate, isShort, this::level, this::expectedLevel);
+  }
 
-      @Override
-      public Optional<LevelTooLowException> refusal(Command command) {
-        return gate.refusal(command, level());
-      }
-
-      @Override
-      public Optional<LevelTooLowException> refusal(Query query) {
-        return gate.refusal(query, level());
-      }
-    };
+  /** Not for ever: the raise that was noted may have been given up. */
+  private int expectedLevel() {
+    return begun.filter(Deadline::passed).isPresent() ? FeatureLevel.FIRST : notedAtStart;
   }
 
   /** What operators ask and do. */

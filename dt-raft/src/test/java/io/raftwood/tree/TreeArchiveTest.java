@@ -18,12 +18,12 @@ import io.raftwood.raft.entry.EntryCodec;
 import io.raftwood.storage.Keyspace;
 import io.raftwood.storage.StorageBatch;
 import io.raftwood.storage.StorageCursor;
+import io.raftwood.storage.StorageException;
 import io.raftwood.tree.model.Fanout;
 import io.raftwood.tree.model.NodeId;
 import io.raftwood.tree.model.TreeCommand;
 import io.raftwood.tree.model.TreeId;
 import io.raftwood.tree.model.TreeResult;
-import io.raftwood.storage.StorageException;
 import io.raftwood.tree.structure.TreeCounters;
 import io.raftwood.tree.structure.TreeItem;
 import java.util.ArrayList;
@@ -176,7 +176,8 @@ class TreeArchiveTest {
     NodeId root = new NodeId(1024, 1);
     TreeId id = TreeId.of("loop");
     TreeItem.Inner loop = new TreeItem.Inner(root, 2, List.of(new TreeItem.Child(1, Bytes.EMPTY)));
-    TreeItem.Tree end = new TreeItem.Tree(root, true, id, SMALL, 1, new TreeCounters(2, 2, 0, 1, 0));
+    TreeItem.Tree end =
+        new TreeItem.Tree(root, true, id, SMALL, 1, new TreeCounters(2, 2, 0, 1, 0));
     target.apply(new RestoreCommand.Begin(ID));
     restore(List.of(loop.encode(), end.encode()), 2);
     TreeCommand insert = new TreeCommand.Insert(id, Bytes.of(1), Bytes.of(2), Optional.empty());

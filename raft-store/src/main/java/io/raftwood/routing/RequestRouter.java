@@ -8,7 +8,7 @@ import io.raftwood.raft.GroupClient;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
-import io.raftwood.raft.failure.LevelTooLowException;
+import io.raftwood.raft.failure.ReplicationException;
 import io.raftwood.raft.transaction.Transaction;
 import io.raftwood.raft.transaction.TransactionCodec;
 import io.raftwood.raft.transaction.TransactionResult;
@@ -104,7 +104,7 @@ public final class RequestRouter implements GroupClient, Transactions {
 
   private CompletableFuture<Replicated<Bytes>> attempt(
       Supplier<Optional<String>> owner, Command command, RequestOptions options) {
-    Optional<LevelTooLowException> refusal = rules.refusal(command);
+    Optional<ReplicationException> refusal = rules.refusal(command);
     if (refusal.isPresent()) {
       return CompletableFuture.failedFuture(refusal.get());
     }
@@ -124,7 +124,7 @@ public final class RequestRouter implements GroupClient, Transactions {
 
   private CompletableFuture<Replicated<Bytes>> attempt(
       Supplier<Optional<String>> owner, Query query, RequestOptions options) {
-    Optional<LevelTooLowException> refusal = rules.refusal(query);
+    Optional<ReplicationException> refusal = rules.refusal(query);
     return refusal.isPresent()
         ? CompletableFuture.failedFuture(refusal.get())
         : new ReadAttempts(this, owner, query, options).run();
@@ -150,7 +150,7 @@ public final class RequestRouter implements GroupClient, Transactions {
    */
   public CompletableFuture<Replicated<Bytes>> readReplica(
       String node, String group, Query query, RequestOptions options) {
-    Optional<LevelTooLowException> refusal = rules.refusal(query);
+    Optional<ReplicationException> refusal = rules.refusal(query);
     return refusal.isPresent()
         ? CompletableFuture.failedFuture(refusal.get())
         : new ReplicaRead(this, node, group, query, options).run();

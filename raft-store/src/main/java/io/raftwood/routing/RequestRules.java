@@ -2,7 +2,7 @@ package io.raftwood.routing;
 
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Query;
-import io.raftwood.raft.failure.LevelTooLowException;
+import io.raftwood.raft.failure.ReplicationException;
 import java.util.Optional;
 
 /** What the router has to know of requests, which it carries as bytes. Thread-safe, cheap. */
@@ -12,12 +12,12 @@ public interface RequestRules {
   boolean isShort(Query query);
 
   /** Why {@code command} must not be sent to any node now: one of them may be unable to read it. */
-  default Optional<LevelTooLowException> refusal(Command command) {
+  default Optional<ReplicationException> refusal(Command command) {
     return Optional.empty();
   }
 
   /** Why {@code query} must not be sent to any node now. */
-  default Optional<LevelTooLowException> refusal(Query query) {
+  default Optional<ReplicationException> refusal(Query query) {
     return Optional.empty();
   }
 }
