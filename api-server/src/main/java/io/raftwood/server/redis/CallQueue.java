@@ -139,7 +139,9 @@ final class CallQueue {
   }
 
   private void begin(Call call) {
-    if (session.transaction().isOpen() && !call.isAtOnce()) {
+    if (session.transaction().isOpen() && !session.user().isAdmitted()) {
+      runLoggedOut(call);
+    } else if (session.transaction().isOpen() && !call.isAtOnce()) {
       putOff(call);
     } else if (call.refusal().isPresent()) {
       answer(call, call.refusal().get());
@@ -151,6 +153,23 @@ final class CallQueue {
       session.memory().reserveCopy(call.request().bytes());
       runData(call);
     }
+  }
+
+  /**
+   * A client that was logged out behind {@code MULTI} may log in at once. Its transaction fails,
+   * but stays open up to {@code EXEC} or {@code DISCARD}: no call of it may be carried out alone.
+   */
+  private void runLoggedOut(Call call) {
+    session.transaction().refuse();
+    if (LoginCommands.NAMES.contains(call.name()) && call.own().isPresent()
+        || call.isAtOnce() && call.own().orElseThrow().open()) {
+      runOwn(call);
+      return;
+    }
+    if (call.name().equals("exec") || call.name().equals("discard")) {
+      session.transaction().end();
+    }
+    answer(call, Refusals.stranger(session.user()));
   }
 
   /** Leaves {@code call} to {@code EXEC}, with its memory. */

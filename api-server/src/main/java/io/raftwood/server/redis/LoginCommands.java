@@ -13,12 +13,16 @@ import io.raftwood.server.redis.resp.ReplyWriter;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 
 /** {@code HELLO AUTH}: which protocol, and who. */
 final class LoginCommands {
+  /** What the commands are called. */
+  static final Set<String> NAMES = Set.of("hello", "auth");
+
   /** Whom a password without a name is for. */
   private static final String DEFAULT_USER = "default";
 

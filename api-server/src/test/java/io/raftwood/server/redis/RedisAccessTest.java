@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.raftwood.cluster.user.Role;
 import io.raftwood.fixtures.TestCertificates;
 import io.raftwood.server.http.TestServer;
+import io.raftwood.server.http.call.ByteBudget;
 import io.raftwood.server.http.settings.AccessSettings;
 import io.raftwood.tls.TlsFiles;
 import io.raftwood.tls.TlsIdentity;
@@ -113,6 +114,50 @@ class RedisAccessTest {
       assertThat(client.ask("GET", "k")).isEqualTo("$-1\r\n");
       server.http.user("anna", "other", Role.READ);
       assertThat(client.ask("GET", "k")).isEqualTo(UNKNOWN);
+    }
+  }
+
+  @Test
+  void whoIsLoggedOutInsideATransactionCanLogInAndNoPartOfItIsDone() throws IOException {
+    try (RespClient client = server.connect()) {
+      client.ask("AUTH", "pd");
+      client.ask("MULTI");
+      assertThat(client.ask("SET", "a", "1")).isEqualTo("+QUEUED\r\n");
+      server.http.user("default", "new", Role.READ, Role.WRITE, Role.ADMIN);
+
+      assertThat(client.ask("SET", "b", "1")).isEqualTo(UNKNOWN);
+      assertThat(client.ask("AUTH", "pd")).isEqualTo(WRONG);
+      assertThat(client.ask("AUTH", "new")).isEqualTo("+OK\r\n");
+      assertThat(client.ask("SET", "c", "1")).isEqualTo("+QUEUED\r\n");
+      assertThat(client.ask("EXEC")).startsWith("-EXECABORT ");
+      for (String key : List.of("a", "b", "c")) {
+        assertThat(client.ask("GET", key)).isEqualTo("$-1\r\n");
+      }
+    }
+  }
+
+  @Test
+  void theEndOfATransactionEndsItForWhoWasLoggedOut() throws IOException {
+    try (RespClient client = server.connect()) {
+      for (String end : List.of("EXEC", "DISCARD")) {
+        assertThat(client.ask("AUTH", "anna", "pa")).isEqualTo("+OK\r\n");
+        client.ask("WATCH", "k");
+        client.ask("MULTI");
+        server.http.user("anna", "pa", Role.READ);
+
+        assertThat(client.ask(end)).isEqualTo(UNKNOWN);
+        assertThat(client.ask("HELLO", "2", "AUTH", "anna", "pa")).startsWith("*14\r\n");
+        assertThat(client.ask("GET", "k")).isEqualTo("$-1\r\n");
+      }
+    }
+  }
+
+  @Test
+  void aLoginNeedsNoneOfTheMemoryThatOthersHave() throws IOException {
+    ByteBudget budget = server.http.shared().budget();
+    budget.acquire(2 * budget.limit());
+    try (RespClient client = server.connect()) {
+      assertThat(client.ask("AUTH", "anna", "pa")).isEqualTo("+OK\r\n");
     }
   }
 
