@@ -19,6 +19,7 @@ import java.util.Optional;
  * @param expiryMillis in the group's time, milliseconds since 1970; 0 = never
  * @param timeMillis the group's time at the change
  * @param next the place behind this change: who has seen it goes on there
+ * @param more whether a later change for the same reader belongs to the same command or transaction
  */
 public record Change(
     ChangeType type,
@@ -30,9 +31,25 @@ public record Change(
     int valueBytes,
     long expiryMillis,
     long timeMillis,
-    Place next) {
+    Place next,
+    boolean more) {
   /** Longer values are not kept with the change. */
   public static final int VALUE_BYTES_MAX = 64 << 10;
+
+  /** The feature level from which changes say whether {@link #more} follow. */
+  public static final int MORE_LEVEL = 6;
+
+  /** This change with another {@link #value}. */
+  public Change withValue(Optional<Bytes> other) {
+    return new Change(
+        type, kind, table, name, version, other, valueBytes, expiryMillis, timeMillis, next, more);
+  }
+
+  /** This change with another {@link #more}. */
+  public Change withMore(boolean other) {
+    return new Change(
+        type, kind, table, name, version, value, valueBytes, expiryMillis, timeMillis, next, other);
+  }
 
   /** Whether the value is too long to be here: it is to be read where the record is. */
   public boolean valueApart() {

@@ -25,6 +25,9 @@ final class ChangeLayout {
   private static final int TABLE_BYTES = 46;
   private static final int NAME_BYTES = 50;
 
+  /** The bit of the type's byte for {@link Change#more}. */
+  private static final int MORE = 0x40;
+
   private ChangeLayout() {}
 
   /** Longer values are read where the record is. */
@@ -90,7 +93,7 @@ final class ChangeLayout {
     int table = in.getInt(at + TABLE_BYTES);
     int name = in.getInt(at + NAME_BYTES);
     int value = in.getInt(at + VALUE_BYTES);
-    boolean known = ChangeKind.isKnown(in.get(at + KIND)) && ChangeType.isKnown(in.get(at + TYPE));
+    boolean known = ChangeKind.isKnown(in.get(at + KIND)) && ChangeType.isKnown(type(in, at));
     boolean positive = table >= 0 && name >= 0 && value >= 0;
     long content = HEAD_BYTES + (long) table + name + kept(value);
     if (!known
@@ -112,6 +115,18 @@ final class ChangeLayout {
     return in.getLong(at + TIME);
   }
 
+  private static byte type(ByteBuffer in, int at) {
+    return (byte) (in.get(at + TYPE) & ~MORE);
+  }
+
+  static boolean more(ByteBuffer in, int at) {
+    return (in.get(at + TYPE) & MORE) != 0;
+  }
+
+  static void setMore(ByteBuffer out, int at, boolean more) {
+    out.put(at + TYPE, (byte) (type(out, at) | (more ? MORE : 0)));
+  }
+
   static ChangeKind kind(ByteBuffer in, int at) {
     return ChangeKind.of(in.get(at + KIND));
   }
@@ -126,7 +141,7 @@ final class ChangeLayout {
 
   /** All of the change at {@code at}. */
   static Change read(ByteBuffer in, int at) {
-    ChangeType type = ChangeType.of(in.get(at + TYPE));
+    ChangeType type = ChangeType.of(type(in, at));
     ChangeKind kind = kind(in, at);
     int valueBytes = in.getInt(at + VALUE_BYTES);
     return new Change(
@@ -141,7 +156,8 @@ final class ChangeLayout {
         valueBytes,
         in.getLong(at + EXPIRY),
         timeMillis(in, at),
-        place(in, at).following());
+        place(in, at).following(),
+        more(in, at));
   }
 
   private static boolean hasValue(ByteBuffer in, int at, ChangeKind kind, int valueBytes) {

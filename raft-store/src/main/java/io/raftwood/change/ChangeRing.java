@@ -120,7 +120,7 @@ public final class ChangeRing {
   /**
    * Adds changes as another ring has them.
    *
-   * @param next behind them
+   * @param next up to where they are shown; the rest is shown when a later call passes it
    */
   public void add(EncodedChanges changes, Place next) {
     add(changes.buffer(), changes.encoded().length(), next);

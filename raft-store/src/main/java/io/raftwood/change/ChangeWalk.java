@@ -1,7 +1,6 @@
 package io.raftwood.change;
 
 import io.raftwood.bytes.ByteWriter;
-import io.raftwood.bytes.Bytes;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 
@@ -75,10 +74,37 @@ public final class ChangeWalk {
     return ChangeLayout.read(changes, at);
   }
 
-  /** Writes the present change as {@link EncodedChanges} has them. */
-  public void copyTo(ByteWriter out) {
-    byte[] copy = new byte[bytes()];
-    changes.get(at, copy);
-    out.raw(Bytes.wrap(copy));
+  /** Whether the next change belongs to the same command or transaction as the present one. */
+  public boolean more() {
+    return ChangeLayout.more(changes, at);
+  }
+
+  /** The present change; it stays valid when the walk goes on. */
+  public Stored current() {
+    return new Stored(changes, at);
+  }
+
+  /** A change where it stands in the ring. */
+  public static final class Stored {
+    private final ByteBuffer changes;
+    private final int at;
+
+    private Stored(ByteBuffer changes, int at) {
+      this.changes = changes;
+      this.at = at;
+    }
+
+    /** The change, with {@code more} as its {@link Change#more}. */
+    public Change change(boolean more) {
+      return ChangeLayout.read(changes, at).withMore(more);
+    }
+
+    /** Writes the same as {@link EncodedChanges} has them. */
+    public void copyTo(ByteWriter out, boolean more) {
+      byte[] copy = new byte[ChangeLayout.length(changes, at)];
+      changes.get(at, copy);
+      ChangeLayout.setMore(ByteBuffer.wrap(copy), 0, more);
+      out.raw(copy);
+    }
   }
 }

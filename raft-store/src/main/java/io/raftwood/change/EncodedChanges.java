@@ -48,6 +48,23 @@ public record EncodedChanges(Bytes encoded) {
     return new EncodedChanges(encoded.slice(0, at));
   }
 
+  /**
+   * Up to where commands and transactions are whole, of a page that has all changes.
+   *
+   * @param before the same of the pages before
+   * @param next behind this page
+   */
+  public Place wholeUpTo(Place before, Place next) {
+    ByteBuffer changes = buffer();
+    Place whole = before;
+    boolean more = false;
+    for (int at = 0; at < encoded.length(); at += ChangeLayout.length(changes, at)) {
+      more = ChangeLayout.more(changes, at);
+      whole = more ? whole : ChangeLayout.place(changes, at).following();
+    }
+    return more ? whole : next;
+  }
+
   ByteBuffer buffer() {
     return ByteBuffer.wrap(encoded.unsafeArray());
   }

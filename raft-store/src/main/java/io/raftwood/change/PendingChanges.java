@@ -95,6 +95,22 @@ public final class PendingChanges implements ChangeSink {
     }
   }
 
+  /**
+   * Marks what was reported since {@code mark} as the changes of one command or transaction.
+   *
+   * @param level the group's feature level: nodes below {@link Change#MORE_LEVEL} refuse such marks
+   */
+  public void join(int mark, int level) {
+    if (tooMany || level < Change.MORE_LEVEL) {
+      return;
+    }
+    for (int at = mark; at < length; ) {
+      int next = at + ChangeLayout.length(buffer, at);
+      ChangeLayout.setMore(buffer, at, next < length);
+      at = next;
+    }
+  }
+
   /** Forgets all. */
   public void clear() {
     length = 0;

@@ -42,6 +42,12 @@ public interface ChangeFeed {
   CompletableFuture<Placed> query(String group, Query query);
 
   /**
+   * Whether {@code filter} takes a change of {@code group} from {@code from} on and before {@code
+   * until}. Fails as {@link #end}, also while no replica has come so far.
+   */
+  CompletableFuture<Boolean> hasChanged(String group, ChangeFilter filter, Place from, Place until);
+
+  /**
    * What a query found.
    *
    * @param result as the machine encoded it

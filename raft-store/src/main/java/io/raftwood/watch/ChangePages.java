@@ -4,7 +4,7 @@ import io.raftwood.change.ChangeFilter;
 import io.raftwood.change.ChangeWalk;
 import io.raftwood.change.Place;
 import io.raftwood.change.Subject;
-import java.util.function.Consumer;
+import java.util.Optional;
 
 /** Takes pages from a ring. Pure functions. */
 final class ChangePages {
@@ -20,22 +20,60 @@ final class ChangePages {
    */
   record End(Place next, boolean last) {}
 
-  /** Gives what {@code filter} takes to {@code found} until that has {@code bytesMax}. */
-  static End take(ChangeWalk walk, ChangeFilter filter, int bytesMax, Consumer<ChangeWalk> found) {
+  /** Gets the changes of a page. */
+  @FunctionalInterface
+  interface Found {
+    /** Takes the next one; {@code more} is its {@code Change.more} for this filter. */
+    void accept(ChangeWalk.Stored change, boolean more);
+  }
+
+  /**
+   * Gives what {@code filter} takes to {@code found} until that has {@code bytesMax}. Whether more
+   * of a transaction follows is known only at the next change that is taken, or at the end of the
+   * transaction: so far it looks ahead.
+   */
+  static End take(ChangeWalk walk, ChangeFilter filter, int bytesMax, Found found) {
     long taken = 0;
     long looked = 0;
+    Optional<ChangeWalk.Stored> undecided = Optional.empty();
     while (walk.next()) {
-      Subject subject = walk.subject();
-      looked += walk.bytes();
-      if (filter.takes(subject.kind(), subject.table(), subject.name())) {
-        found.accept(walk);
+      if (takes(filter, walk)) {
+        undecided.ifPresent(before -> found.accept(before, true));
+        if (isFull(taken, bytesMax, looked)) {
+          return new End(walk.place(), false);
+        }
+        undecided = Optional.of(walk.current());
         taken += walk.bytes();
       }
-      boolean full = taken > 0 && taken >= bytesMax;
-      if (full || looked >= LOOKED_BYTES_MAX) {
+      looked += walk.bytes();
+      if (!walk.more()) {
+        undecided.ifPresent(last -> found.accept(last, false));
+        undecided = Optional.empty();
+      }
+      if (undecided.isEmpty() && isFull(taken, bytesMax, looked)) {
         return new End(walk.place().following(), false);
       }
     }
+    // A ring never ends inside a transaction, so nothing is undecided here.
     return new End(walk.end(), true);
+  }
+
+  /** Whether {@code filter} takes a change of {@code walk} before {@code until}. */
+  static boolean any(ChangeWalk walk, ChangeFilter filter, Place until) {
+    while (walk.next() && walk.place().compareTo(until) < 0) {
+      if (takes(filter, walk)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static boolean takes(ChangeFilter filter, ChangeWalk walk) {
+    Subject subject = walk.subject();
+    return filter.takes(subject.kind(), subject.table(), subject.name());
+  }
+
+  private static boolean isFull(long taken, int bytesMax, long looked) {
+    return taken > 0 && taken >= bytesMax || looked >= LOOKED_BYTES_MAX;
   }
 }

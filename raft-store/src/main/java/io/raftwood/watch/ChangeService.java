@@ -62,7 +62,10 @@ public final class ChangeService implements PeerService {
     ByteWriter changes = new ByteWriter();
     ChangePages.End end =
         ChangePages.take(
-            walk.get(), read.filter(), read.bytesMax(), found -> found.copyTo(changes));
+            walk.get(),
+            read.filter(),
+            read.bytesMax(),
+            (found, more) -> found.copyTo(changes, more));
     return new ChangeReply.Page(end.next(), end.last(), new EncodedChanges(changes.toBytes()));
   }
 }

@@ -2,6 +2,7 @@ package io.raftwood.watch;
 
 import io.raftwood.change.ChangeFilter;
 import io.raftwood.change.ChangeRing;
+import io.raftwood.change.Place;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -25,6 +26,9 @@ final class Mirror {
   private volatile boolean begun;
   private volatile boolean closed;
   private volatile int quiet;
+
+  /** Behind what was fetched. The ring ends earlier while a transaction is fetched in part. */
+  private volatile Place fetched = Place.FIRST;
 
   /**
    * An empty one.
@@ -52,7 +56,7 @@ final class Mirror {
   void follow() {
     ChangeQuestion question =
         begun
-            ? new ChangeQuestion.Read(group, ring.end(), ChangeFilter.ALL, PAGE_BYTES)
+            ? new ChangeQuestion.Read(group, fetched, ChangeFilter.ALL, PAGE_BYTES)
             : new ChangeQuestion.End(group);
     boolean anyWillDo = quiet < QUIET_ANSWERS;
     others
@@ -73,7 +77,7 @@ final class Mirror {
   }
 
   private boolean isNew(ChangeReply reply) {
-    return reply instanceof ChangeReply.Page page && page.next().compareTo(ring.end()) > 0;
+    return reply instanceof ChangeReply.Page page && page.next().compareTo(fetched) > 0;
   }
 
   /** After how many milliseconds to ask again. */
@@ -88,11 +92,13 @@ final class Mirror {
     quiet = isNew(page) ? 0 : (quiet + 1) % (QUIET_ANSWERS + 1);
     if (!begun) {
       ring.restart(page.next());
+      fetched = page.next();
       begun = true;
       return 0;
     }
     if (isNew(page)) {
-      ring.add(page.changes(), page.next());
+      ring.add(page.changes(), page.changes().wholeUpTo(ring.end(), page.next()));
+      fetched = page.next();
     }
     return page.end() ? SOON_MILLIS : 0;
   }

@@ -10,6 +10,7 @@ import io.raftwood.peer.PeerTransport;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.apply.ChangeSource;
 import io.raftwood.raft.failure.GroupUnavailableException;
+import io.raftwood.raft.failure.OverloadedException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
@@ -36,6 +38,9 @@ public final class NodeChanges implements ChangeFeed, AutoCloseable {
   /** Half a second of a busy group. */
   private static final long FAR_REVISIONS = 10_000;
 
+  /** Pages on their way from other nodes; one can have a name of 2 MiB. */
+  private static final int FETCHES_MAX = 16;
+
   private final Supplier<Optional<ClusterMap>> cluster;
   private final Function<String, Optional<ChangeSource>> replicas;
   private final RemoteChanges others;
@@ -43,6 +48,7 @@ public final class NodeChanges implements ChangeFeed, AutoCloseable {
   private final Waker waker;
   private final Mirrors mirrors;
   private final Refill refill;
+  private final Semaphore fetches = new Semaphore(FETCHES_MAX);
   private final LongAdder read = new LongAdder();
   private final LongAdder fetched = new LongAdder();
   private volatile List<String> known = List.of();
@@ -169,6 +175,42 @@ public final class NodeChanges implements ChangeFeed, AutoCloseable {
   }
 
   @Override
+  public CompletableFuture<Boolean> hasChanged(
+      String group, ChangeFilter filter, Place from, Place until) {
+    if (from.compareTo(until) >= 0) {
+      return CompletableFuture.completedFuture(false);
+    }
+    Optional<ChangeWalk> walk =
+        ring(group)
+            .filter(here -> here.end().compareTo(until) >= 0)
+            .flatMap(here -> here.walk(from));
+    if (walk.isPresent()) {
+      return CompletableFuture.completedFuture(ChangePages.any(walk.get(), filter, until));
+    }
+    return others
+        .ask(new ChangeQuestion.Read(group, from, filter, 0), reply -> passes(reply, from))
+        .thenCompose(
+            reply -> {
+              if (!passes(reply, from)) {
+                throw unavailable(group, from);
+              }
+              ChangeReply.Page page = (ChangeReply.Page) reply;
+              return page.changes().before(until).encoded().isEmpty()
+                  ? hasChanged(group, filter, page.next(), until)
+                  : CompletableFuture.completedFuture(true);
+            });
+  }
+
+  private static boolean passes(ChangeReply reply, Place place) {
+    return reply instanceof ChangeReply.Page page && page.next().compareTo(place) > 0;
+  }
+
+  private static GroupUnavailableException unavailable(String group, Place from) {
+    return new GroupUnavailableException(
+        group + ": no node that answers has the changes from " + from);
+  }
+
+  @Override
   public Watcher watch(ChangeFilter filter, Runnable wake) {
     boolean first = !waker.isWatched();
     if (first) {
@@ -225,7 +267,10 @@ public final class NodeChanges implements ChangeFeed, AutoCloseable {
     List<Change> changes = new ArrayList<>();
     ChangePages.End end =
         ChangePages.take(
-            walk, subscription.filter(), bytesMax, found -> changes.add(found.change()));
+            walk,
+            subscription.filter(),
+            bytesMax,
+            (found, more) -> changes.add(found.change(more)));
     read.add(changes.size());
     return new ChangeRead.Page(
         changes, end.next(), end.last() && subscription.sleeps(group, end.next()));
@@ -238,12 +283,13 @@ public final class NodeChanges implements ChangeFeed, AutoCloseable {
    */
   private CompletableFuture<ChangeRead> fetch(
       Subscription subscription, ChangeQuestion.Read question, boolean hasRing) {
+    if (!fetches.tryAcquire()) {
+      return CompletableFuture.failedFuture(
+          new OverloadedException("too many watchers wait for changes from other nodes"));
+    }
     return others
-        .ask(
-            question,
-            reply ->
-                reply instanceof ChangeReply.Page page
-                    && page.next().compareTo(question.from()) > 0)
+        .ask(question, reply -> passes(reply, question.from()))
+        .whenComplete((reply, failure) -> fetches.release())
         .thenApply(reply -> fetched(subscription, question, hasRing, reply));
   }
 
@@ -253,10 +299,8 @@ public final class NodeChanges implements ChangeFeed, AutoCloseable {
       return new ChangeRead.Gone(ChangeRead.Reason.TOO_OLD);
     }
     ChangeReply.Page page = page(question.group(), reply);
-    boolean moved = page.next().compareTo(question.from()) > 0;
-    if (hasRing && !moved) {
-      throw new GroupUnavailableException(
-          question.group() + ": no node that answers has the changes from " + question.from());
+    if (hasRing && !passes(page, question.from())) {
+      throw unavailable(question.group(), question.from());
     }
     List<Change> changes = page.changes().decode();
     fetched.add(changes.size());

@@ -10,7 +10,9 @@ public interface Watcher extends AutoCloseable {
    *
    * <p>Complete on return if this node has them, else they come from another node. Fails with a
    * {@link io.raftwood.raft.failure.ReplicationException} only, when no node that might have them
-   * answers: try again with the same place.
+   * answers: try again with the same place. So does {@link
+   * io.raftwood.raft.failure.OverloadedException}, when too many pages are on their way from other
+   * nodes.
    *
    * @param bytesMax the page ends behind the change that reaches this; one is always there
    */

@@ -150,7 +150,7 @@ class ChangeRingTest {
     ByteWriter out = new ByteWriter();
     ChangeWalk walk = ring.walk(from).orElseThrow();
     while (walk.next()) {
-      walk.copyTo(out);
+      walk.current().copyTo(out, walk.more());
     }
     return new EncodedChanges(out.toBytes());
   }

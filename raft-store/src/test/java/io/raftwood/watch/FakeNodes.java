@@ -54,14 +54,29 @@ final class FakeNodes implements PeerTransport, AutoCloseable {
     }
 
     void put(String... keys) {
+      report(keys);
+      show();
+    }
+
+    private void report(String... keys) {
       for (String key : keys) {
         revision++;
         pending.begin(revision, revision);
         Subject subject = new Subject(ChangeKind.KEY, Bytes.EMPTY, Bytes.utf8(key));
         pending.put(subject, revision, 0, Bytes.utf8("value"));
       }
+    }
+
+    private void show() {
       ring.add(pending, revision);
       pending.clear();
+    }
+
+    /** The same as one transaction, at a feature level. */
+    void transact(int level, String... keys) {
+      report(keys);
+      pending.join(0, level);
+      show();
     }
 
     /** A snapshot of that revision has come. */

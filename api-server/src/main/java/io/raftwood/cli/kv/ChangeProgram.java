@@ -83,6 +83,9 @@ final class ChangeProgram {
         .ifPresent(value -> variables.put(VARIABLES + "VALUE", value));
     change.version().ifPresent(number -> variables.put(VARIABLES + "VERSION", "" + number));
     change.why().ifPresent(why -> variables.put(VARIABLES + "WHY", why));
+    if (change.more()) {
+      variables.put(VARIABLES + "MORE", "true");
+    }
   }
 
   /** What can stand in a variable. */

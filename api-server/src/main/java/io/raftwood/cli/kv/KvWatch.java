@@ -24,8 +24,8 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     description = {
       "Prints every change of KEY, of what begins with --prefix, or of everything, as it happens.",
-      "If a node ends, the next one goes on behind the last change: none is missing, none comes"
-          + " twice."
+      "If a node ends or reaches no majority, the next one goes on behind the last change: none is"
+          + " missing, none comes twice."
     },
     footer = {
       "",
@@ -35,9 +35,10 @@ import picocli.CommandLine.Spec;
       "  raftwood kv watch lock --limit 1                    waits for one change",
       "",
       "CMD finds the change as JSON in its standard input, and in the variables RAFTWOOD_CHANGE_OP,"
-          + " _KIND, _TABLE, _KEY, _VALUE, _VERSION and _WHY; the next change waits for it.",
+          + " _KIND, _TABLE, _KEY, _VALUE, _VERSION and _WHY; the next change waits for it."
+          + " _MORE is set if the next change belongs to the same transaction.",
       "Exit codes: 1 also if CMD fails, or if changes behind CURSOR are gone; 3 if all nodes are"
-          + " away for --timeout."
+          + " away or without a majority for --timeout."
     })
 final class KvWatch implements Callable<Integer> {
   private final CallStreams streams;

@@ -19,6 +19,7 @@ import java.util.Optional;
  * @param key empty if all of the table has changed
  * @param value empty if it has none, or none was wanted
  * @param why why it went, or came
+ * @param more whether the next change belongs to the same transaction
  */
 record WatchedLine(
     String operation,
@@ -29,6 +30,7 @@ record WatchedLine(
     Optional<Long> version,
     Optional<Long> ttl,
     Optional<String> why,
+    boolean more,
     Optional<String> cursor) {
   /** The score of a sorted set's member is a number already. */
   private static final String SCORED = "zset";
@@ -57,6 +59,7 @@ record WatchedLine(
         Optional.ofNullable(object.getLong("ttl")),
         Optional.ofNullable(object.getString("why"))
             .or(() -> Optional.ofNullable(object.getString("reason"))),
+        object.getBooleanValue("more"),
         Optional.ofNullable(object.getString("cursor")));
   }
 
@@ -86,6 +89,9 @@ record WatchedLine(
     ttl.ifPresent(seconds -> cells.add(Cell.of("ttl", seconds)));
     value.ifPresent(bytes -> cells.add(Cell.of("value", bytes)));
     why.ifPresent(word -> cells.add(Cell.word("why", word)));
+    if (more) {
+      cells.add(Cell.of("more", true));
+    }
     cursor.ifPresent(text -> cells.add(Cell.word("cursor", text)));
     return cells;
   }

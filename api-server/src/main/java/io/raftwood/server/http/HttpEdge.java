@@ -4,10 +4,16 @@ import io.raftwood.server.http.access.AccessControl;
 import io.raftwood.server.http.access.ForeignPages;
 import io.raftwood.server.http.call.ByteBudget;
 import io.raftwood.server.http.call.HttpMetrics;
+import io.raftwood.server.http.call.Outcome;
+import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.OutcomeTable;
+import io.raftwood.server.http.call.Reply;
+import io.raftwood.server.http.call.RequestHead;
+import io.raftwood.server.http.call.Route;
 import io.raftwood.server.http.call.Routes;
 import io.raftwood.server.http.settings.HttpSettings;
 import io.raftwood.server.http.slow.SlowLog;
+import io.undertow.server.HttpServerExchange;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
@@ -36,4 +42,21 @@ record HttpEdge(
     AccessControl access,
     ForeignPages pages,
     SlowLog slow,
-    AtomicBoolean draining) {}
+    AtomicBoolean draining) {
+  /** The other methods; who asks for one that is refused everywhere is told those. */
+  private static final Reply NO_TRACE =
+      Reply.of(Outcome.METHOD_NOT_ALLOWED, "GET, HEAD, POST, PUT, DELETE, OPTIONS");
+
+  /** Where the request of {@code exchange} for {@code path} leads. */
+  Route route(HttpServerExchange exchange, String path) {
+    if (RequestHead.refusesMethod(exchange)) {
+      return Route.none(Outcome.METHOD_NOT_ALLOWED).refusing(NO_TRACE);
+    }
+    Route found = routes.find(path);
+    boolean strictly = settings.dialect().strict() && found.family() == OutcomeGroup.READ;
+    if (strictly && !RequestHead.isOriginals(exchange)) {
+      return found.refusing(Reply.of(Outcome.NOT_FOUND));
+    }
+    return found.allows(exchange.getRequestMethod().toString()) ? found : found.refused();
+  }
+}

@@ -162,7 +162,7 @@ public final class HttpEndpoint {
     routes.addAll(new BatchHandler(calls, stores.bundles(), table, metrics, crowded).routes());
     routes.addAll(
         new TransactionHandler(calls, stores.transactions(), table, metrics, crowded).routes());
-    routes.addAll(new WatchHandler(stores.changes(), stores.groups(), settings, registry).routes());
+    routes.addAll(ofChanges(settings, stores, account, registry));
     CredentialCheck credentials = new CredentialCheck(admin::users, passwords, access.iterations());
     this.edge =
         new HttpEdge(
@@ -227,6 +227,13 @@ public final class HttpEndpoint {
     routes.addAll(new ScanHandler(stores.groups(), longReads, settings).routes());
     routes.addAll(new RangeHandler(stores.groups(), longReads, settings).routes());
     return routes;
+  }
+
+  private static List<Route> ofChanges(
+      HttpSettings settings, Stores stores, ByteBudget account, PrometheusRegistry registry) {
+    return new WatchHandler(
+            stores.changes(), stores.groups(), stores.cache().store(), settings, account, registry)
+        .routes();
   }
 
   private List<Route> ofTrees(HttpSettings settings, Stores stores) {

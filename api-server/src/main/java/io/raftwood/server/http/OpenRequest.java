@@ -48,6 +48,9 @@ final class OpenRequest implements Runnable, Call, BodyReader.Sink, ExchangeComp
   /** From this status on an answer tells the request's id. */
   private static final int FAULTS = 500;
 
+  /** So long the client of a user who has lost the right may still take a finished answer. */
+  private static final Duration REVOKED_WRITE = Duration.ofSeconds(5);
+
   private enum Phase {
     CHECKING,
     READING,
@@ -62,10 +65,6 @@ final class OpenRequest implements Runnable, Call, BodyReader.Sink, ExchangeComp
 
   /** Until the target was read. */
   private static final Route NOT_KNOWN = Route.none(Outcome.MALFORMED_REQUEST);
-
-  /** The other methods; who asks for one that is refused everywhere is told those. */
-  private static final Reply NO_TRACE =
-      Reply.of(Outcome.METHOD_NOT_ALLOWED, "GET, HEAD, POST, PUT, DELETE, OPTIONS");
 
   /** Links of {@link OpenRequests}. */
   OpenRequest previous;
@@ -124,7 +123,7 @@ final class OpenRequest implements Runnable, Call, BodyReader.Sink, ExchangeComp
       return;
     }
     query = target.get().query();
-    route = route(target.get().path());
+    route = edge.route(exchange, target.get().path());
     // Links of other sites may lead to the console, whose files hold no data.
     Optional<Reply> foreign =
         route.family() == OutcomeGroup.CONSOLE ? Optional.empty() : edge.pages().refusal(exchange);
@@ -168,25 +167,26 @@ final class OpenRequest implements Runnable, Call, BodyReader.Sink, ExchangeComp
     reader.start();
   }
 
-  private Route route(String path) {
-    if (RequestHead.refusesMethod(exchange)) {
-      return Route.none(Outcome.METHOD_NOT_ALLOWED).refusing(NO_TRACE);
-    }
-    Route found = edge.routes().find(path);
-    boolean strictly = edge.settings().dialect().strict() && found.family() == OutcomeGroup.READ;
-    if (strictly && !RequestHead.isOriginals(exchange)) {
-      return found.refusing(Reply.of(Outcome.NOT_FOUND));
-    }
-    return found.allows(exchange.getRequestMethod().toString()) ? found : found.refused();
-  }
-
   @Override
   public void bodyComplete() {
     if (phase != Phase.READING) {
       return;
     }
     phase = Phase.ASKING;
-    ask();
+    if (reader == null || !refuseIfRevoked()) {
+      ask();
+    }
+  }
+
+  private boolean refuseIfRevoked() {
+    Optional<Reply> refusal = revocation();
+    refusal.ifPresent(this::answer);
+    return refusal.isPresent();
+  }
+
+  @Override
+  public Optional<Reply> revocation() {
+    return edge.access().revocation(route.access(), exchange);
   }
 
   private void ask() {
@@ -261,6 +261,12 @@ final class OpenRequest implements Runnable, Call, BodyReader.Sink, ExchangeComp
     if (phase != Phase.ASKING) {
       holder.over();
       return;
+    }
+    if (reader != null) {
+      // It may stay for days, and the memory for bodies is what writes need.
+      reader.release();
+      reader = null;
+      memory().release();
     }
     phase = Phase.HELD;
     outcome = Outcome.OK;
@@ -389,7 +395,7 @@ final class OpenRequest implements Runnable, Call, BodyReader.Sink, ExchangeComp
     if (room.isMissing()) {
       if (over(sinceStart, timeouts.request())) {
         answer(Reply.of(Outcome.OVERLOADED));
-      } else if (room.hasCome()) {
+      } else if (room.hasCome() && !refuseIfRevoked()) {
         ask();
       }
     } else if (over(sinceStart - STORE_GRACE_NANOS, timeouts.request())) {
@@ -399,7 +405,7 @@ final class OpenRequest implements Runnable, Call, BodyReader.Sink, ExchangeComp
 
   private void checkWriting(long now, HttpTimeouts timeouts) {
     boolean lingers = !exchange.isRequestComplete();
-    if (over(now - writeStartNanos, lingers ? timeouts.linger() : timeouts.write())) {
+    if (isTakenTooSlowly(now - writeStartNanos, lingers ? timeouts.linger() : timeouts.write())) {
       abort();
     }
   }
@@ -408,9 +414,13 @@ final class OpenRequest implements Runnable, Call, BodyReader.Sink, ExchangeComp
   private void checkHeld(long now, HttpTimeouts timeouts) {
     boolean draining = edge.draining().get();
     held.tick(draining);
-    if (over(held.endingFor(now), draining ? timeouts.linger() : timeouts.write())) {
+    if (isTakenTooSlowly(held.endingFor(now), draining ? timeouts.linger() : timeouts.write())) {
       abort();
     }
+  }
+
+  private boolean isTakenTooSlowly(long nanos, Duration limit) {
+    return over(nanos, limit) || over(nanos, REVOKED_WRITE) && revocation().isPresent();
   }
 
   private static boolean over(long nanos, Duration limit) {

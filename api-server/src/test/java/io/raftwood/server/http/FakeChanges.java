@@ -115,6 +115,12 @@ final class FakeChanges implements ChangeFeed, AutoCloseable {
   }
 
   @Override
+  public CompletableFuture<Boolean> hasChanged(
+      String group, ChangeFilter filter, Place from, Place until) {
+    return real.hasChanged(group, filter, from, until);
+  }
+
+  @Override
   public Watcher watch(ChangeFilter filter, Runnable wake) {
     watchers.incrementAndGet();
     Watcher watcher = real.watch(filter, wake);

@@ -56,6 +56,10 @@ final class FakeKvStore implements KvStore, ChangeSource {
   private boolean onFirst = true;
   private boolean onSecond = true;
 
+  FakeKvStore() {
+    forgetChanges();
+  }
+
   /** From now on every request fails with {@code exception}. */
   synchronized void failWith(RuntimeException exception) {
     failure = Optional.of(exception);
@@ -134,6 +138,14 @@ final class FakeKvStore implements KvStore, ChangeSource {
     ring.restart(Place.behind(index));
   }
 
+  /** Carries out {@code all} as one transaction. */
+  synchronized void transact(List<KvCommand> all) {
+    pending.clear();
+    all.forEach(this::applyUnseen);
+    pending.join(0, FeatureLevel.NEWEST);
+    ring.add(pending, index);
+  }
+
   /** How many requests are held back. */
   synchronized int heldCount() {
     return held.size();
@@ -210,14 +222,20 @@ final class FakeKvStore implements KvStore, ChangeSource {
   }
 
   private KvResult apply(KvCommand command) {
-    index++;
-    commands.add(command);
-    Optional<KvResult> other = apply(second, command, onSecond);
     pending.clear();
-    pending.begin(index, clockMillis);
-    KvResult result = apply(tablet, command, onFirst).or(() -> other).orElseThrow();
+    KvResult result = applyUnseen(command);
     ring.add(pending, index);
     return result;
+  }
+
+  private KvResult applyUnseen(KvCommand command) {
+    index++;
+    commands.add(command);
+    int reported = pending.mark();
+    Optional<KvResult> other = apply(second, command, onSecond);
+    pending.dropBehind(reported);
+    pending.begin(index, clockMillis);
+    return apply(tablet, command, onFirst).or(() -> other).orElseThrow();
   }
 
   private Optional<KvResult> apply(InMemoryTablet replica, KvCommand command, boolean really) {

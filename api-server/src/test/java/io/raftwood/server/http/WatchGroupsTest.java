@@ -25,6 +25,7 @@ import io.raftwood.watch.NodeChanges;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -121,6 +122,35 @@ class WatchGroupsTest {
       put(late);
       try (WatchClient client = new WatchClient(server, "/watch?from=" + cursor)) {
         assertThat(client.next().getString("key")).isEqualTo(base64(late));
+      }
+    }
+  }
+
+  @Test
+  void noChangeOfAnotherGroupComesIntoATransaction() throws IOException {
+    try (NodeChanges changes = changes();
+        TestServer server =
+            new TestServer(TestServer.settings(), usual -> in(usual, new TwoGroups(), changes))) {
+      String cursor;
+      try (WatchClient client = new WatchClient(server, "/watch")) {
+        cursor = client.next().getString("cursor");
+      }
+      stores.forEach(
+          (group, store) -> {
+            RecordId id = RecordId.key(Bytes.utf8(nameIn(group, "key")));
+            store.transact(
+                Collections.nCopies(20, new KvCommand.Put(id, Bytes.wrap(new byte[5000]), 0, 0)));
+          });
+      for (int connection = 0; connection < 4; connection++) {
+        try (WatchClient client = new WatchClient(server, "/watch?from=" + cursor)) {
+          for (int line = 1; line <= 10; line++) {
+            JSONObject next = client.next();
+            int version = connection % 2 * 10 + line;
+            assertThat(next.getIntValue("ver")).isEqualTo(version);
+            assertThat(next.getBooleanValue("more")).isEqualTo(version < 20);
+            cursor = next.getString("cursor");
+          }
+        }
       }
     }
   }

@@ -127,7 +127,8 @@ class RecordChangesTest {
         change.valueBytes(),
         change.expiryMillis(),
         change.timeMillis(),
-        Place.FIRST);
+        Place.FIRST,
+        false);
   }
 
   private Change change(ChangeType type, Held record, Optional<Bytes> value) {
@@ -142,6 +143,7 @@ class RecordChangesTest {
         value.map(Bytes::length).orElse(0),
         type.isPut() ? record.expiryMillis() : 0,
         clock,
-        Place.FIRST);
+        Place.FIRST,
+        false);
   }
 }

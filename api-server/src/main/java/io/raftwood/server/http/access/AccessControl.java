@@ -9,6 +9,7 @@ import io.raftwood.server.http.call.Outcome;
 import io.raftwood.server.http.call.Reply;
 import io.raftwood.server.http.call.RequestId;
 import io.undertow.server.HttpServerExchange;
+import io.undertow.util.AttachmentKey;
 import io.undertow.util.HeaderMap;
 import io.undertow.util.Headers;
 import java.net.InetAddress;
@@ -29,6 +30,9 @@ public final class AccessControl {
   /** Headers that a proxy adds: then the request comes from elsewhere. */
   private static final List<String> FORWARDED =
       List.of("Forwarded", "X-Forwarded-For", "X-Real-IP", "Via");
+
+  /** The users among whom a request was admitted. */
+  private static final AttachmentKey<Users> ADMITTED_AMONG = AttachmentKey.create(Users.class);
 
   private final boolean on;
   private final Supplier<Users> users;
@@ -62,14 +66,54 @@ public final class AccessControl {
     String header = exchange.getRequestHeaders().getFirst(Headers.AUTHORIZATION);
     Users now = users.get();
     if (header == null) {
-      return withoutPassword(needed, exchange, now);
+      CompletableFuture<Reply> verdict = withoutPassword(needed, exchange, now);
+      if (verdict.join().outcome() == Outcome.OK) {
+        note(exchange, now);
+      }
+      return verdict;
     }
+    note(exchange, now);
     CompletableFuture<Optional<UserRecord>> user =
         check.user(header, ClientNetwork.of(exchange.getSourceAddress()));
     return user.isDone() && !user.isCompletedExceptionally()
         ? verdict(needed, user.join(), now)
-        : user.thenApply(found -> verdict(needed, found, now).join())
+        : user.thenApply(found -> verdictNow(needed, found))
             .exceptionally(failure -> ErrorMapper.reply(failure, id));
+  }
+
+  private static void note(HttpServerExchange exchange, Users now) {
+    if (exchange.getAttachment(ADMITTED_AMONG) == null) {
+      exchange.putAttachment(ADMITTED_AMONG, now);
+    }
+  }
+
+  /**
+   * The refusal, if a request that was admitted would not be any more. It checks no password, so
+   * wrong ones of others cannot put it off.
+   */
+  public Optional<Reply> revocation(Access needed, HttpServerExchange exchange) {
+    Users then = exchange.getAttachment(ADMITTED_AMONG);
+    if (then == null) {
+      return Optional.empty();
+    }
+    String header = exchange.getRequestHeaders().getFirst(Headers.AUTHORIZATION);
+    Users now = users.get();
+    if (header != null && now.version() == then.version()) {
+      return Optional.empty();
+    }
+    Reply verdict =
+        header == null
+            ? withoutPassword(needed, exchange, now).join()
+            : verdictNow(
+                needed, BasicCredentials.parse(header).flatMap(given -> then.find(given.name())));
+    return Optional.of(verdict).filter(reply -> reply.outcome() != Outcome.OK);
+  }
+
+  /** The verdict on who has shown the password of {@code earlier}; a changed user has to again. */
+  private Reply verdictNow(Access needed, Optional<UserRecord> earlier) {
+    Users now = users.get();
+    return verdict(needed, earlier.flatMap(user -> now.find(user.name()).filter(user::equals)), now)
+        .join();
   }
 
   /**

@@ -50,6 +50,11 @@ public interface Call {
     return Optional.empty();
   }
 
+  /** The refusal, if the caller has lost the right to this request since it was admitted. */
+  default Optional<Reply> revocation() {
+    return Optional.empty();
+  }
+
   /**
    * Keeps the request open, whatever time limits there are, until it is answered. Only a request of
    * its own can be.

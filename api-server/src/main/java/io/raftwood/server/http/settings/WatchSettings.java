@@ -7,10 +7,9 @@ import java.time.Duration;
  *
  * @param watchersMax requests that watch, 1..1,000,000; further ones are refused
  * @param watchersPerUser those of one user, 1..1,000,000
- * @param progress how often a watcher without changes is told where it stands, and whether a user
- *     may still see what he is sent is checked
- * @param longValuesMax bytes of long values that are on their way to all watchers; one always has
- *     room
+ * @param progress how often a watcher without changes is told where it stands
+ * @param longValuesMax bytes of changes that are on their way to all watchers; a single long value
+ *     always has room
  */
 public record WatchSettings(
     int watchersMax, int watchersPerUser, Duration progress, long longValuesMax) {

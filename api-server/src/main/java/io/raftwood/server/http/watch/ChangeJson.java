@@ -20,6 +20,14 @@ final class ChangeJson {
   private static final byte[] WHY = ascii("\",\"why\":\"");
   private static final byte[] VERSION = ascii(",\"ver\":");
   private static final byte[] TTL = ascii(",\"ttl\":");
+  private static final byte[] MORE = ascii(",\"more\":true");
+
+  /** Field names, numbers and words of the longest line, rounded up. */
+  private static final int FIXED_BYTES = 192;
+
+  /** The longest escape of a byte in a table's name. */
+  private static final int ESCAPE_BYTES = 6;
+
   private static final long MILLIS = 1000;
   private static final Base64.Encoder BASE64 = Base64.getEncoder();
 
@@ -44,6 +52,22 @@ final class ChangeJson {
       out.raw(WHY).raw(ascii(why(change)));
     }
     numbers(out.u8('"'), change);
+    if (change.more()) {
+      out.raw(MORE);
+    }
+  }
+
+  /** At most so long is what {@link #write} makes of {@code change}, with the rest of its line. */
+  static int bytesMax(Change change) {
+    int encoded = change.name().length() + change.value().map(Bytes::length).orElse(0);
+    return FIXED_BYTES + encoded / 3 * 4 + ESCAPE_BYTES * change.table().length();
+  }
+
+  /** {@code out} or a copy, with room for {@code bytes}: a long line must not double the buffer. */
+  static ByteWriter withRoom(ByteWriter out, int bytes) {
+    return bytes <= Change.VALUE_BYTES_MAX
+        ? out
+        : new ByteWriter(out.length() + bytes).raw(out.toBytes());
   }
 
   private static void numbers(ByteWriter out, Change change) {

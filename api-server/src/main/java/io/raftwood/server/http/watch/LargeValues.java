@@ -8,6 +8,7 @@ import io.raftwood.cache.CacheQueryCodec;
 import io.raftwood.cache.CacheResult;
 import io.raftwood.cache.CacheResultCodec;
 import io.raftwood.change.Change;
+import io.raftwood.change.ChangeFilter;
 import io.raftwood.kv.KvCommand;
 import io.raftwood.kv.KvQuery;
 import io.raftwood.kv.KvQueryCodec;
@@ -23,32 +24,17 @@ import io.raftwood.tree.model.TreeQuery;
 import io.raftwood.tree.model.TreeResult;
 import io.raftwood.watch.ChangeFeed;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
-/**
- * Reads values that are too long to be kept with their changes, for one watcher and one at a time.
- * All watchers share the room for them. Used by one thread after the other, but for {@link #close}.
- */
+/** Reads values that are too long to be kept with their changes. Thread-safe. */
 final class LargeValues {
   private final ChangeFeed feed;
-  private final Room room;
   private final boolean wanted;
-  private long held;
-  private boolean closed;
-
-  /** Room for values that are on their way to clients. Thread-safe. */
-  interface Room {
-    /** Takes room for {@code bytes}, if there is. */
-    boolean tryTake(long bytes);
-
-    /** Gives back what was taken. */
-    void giveBack(long bytes);
-  }
 
   /** Reads nothing unless values are {@code wanted}. */
-  LargeValues(ChangeFeed feed, Room room, boolean wanted) {
+  LargeValues(ChangeFeed feed, boolean wanted) {
     this.feed = feed;
-    this.room = room;
     this.wanted = wanted;
   }
 
@@ -57,50 +43,41 @@ final class LargeValues {
     return wanted && change.type().isPut() && change.valueApart() && change.value().isEmpty();
   }
 
+  /** What the value of {@code change} takes in memory, as it is and in base64. */
+  static long memoryBytes(Change change) {
+    return change.valueBytes() * 7L / 3;
+  }
+
   /**
    * The change with its value; without one if the record has changed since: a later change follows
-   * then. Empty if there is no room now. What it takes is kept until {@link #release}.
+   * then. Empty if the replicas have not come so far yet.
    */
   CompletableFuture<Optional<Change>> read(String group, Change change) {
-    // As text in JSON it is longer by a third, and both are there for a moment.
-    long bytes = change.valueBytes() * 7L / 3;
-    if (!hold(bytes)) {
-      return CompletableFuture.completedFuture(Optional.empty());
-    }
     return feed.query(group, query(change))
-        .thenApply(
+        .thenCompose(
             found ->
                 found.place().compareTo(change.next()) < 0
-                    // A replica that does not have the change yet.
-                    ? Optional.empty()
-                    : Optional.of(with(change, value(change, found.result()))));
+                    ? CompletableFuture.completedFuture(Optional.empty())
+                    : filled(group, change, found));
   }
 
-  private synchronized boolean hold(long bytes) {
-    if (closed || !room.tryTake(bytes)) {
-      return false;
-    }
-    held += bytes;
-    return true;
-  }
-
-  /** Whether a value is on its way to the client. */
-  synchronized boolean isHolding() {
-    return held > 0;
-  }
-
-  /** The client has taken what was read. */
-  synchronized void release() {
-    if (held > 0) {
-      room.giveBack(held);
-      held = 0;
-    }
-  }
-
-  /** The client has left. A change that comes from another node only now must take no room. */
-  synchronized void close() {
-    closed = true;
-    release();
+  /**
+   * Only the changes tell whether what was found is of this write: versions start again at 1, a
+   * restore brings mod-revisions of its own, and the cache has neither.
+   */
+  private CompletableFuture<Optional<Change>> filled(
+      String group, Change change, ChangeFeed.Placed found) {
+    ChangeFilter same =
+        ChangeFilter.exact(Set.of(change.kind()), Optional.of(change.table()), change.name());
+    return feed.hasChanged(group, same, change.next(), found.place())
+        .handle(
+            (changed, failure) -> {
+              if (failure != null) {
+                return Optional.empty();
+              }
+              return Optional.of(
+                  changed ? change : change.withValue(value(change, found.result())));
+            });
   }
 
   private static Query query(Change change) {
@@ -130,35 +107,18 @@ final class LargeValues {
     switch (change.kind()) {
       case TREE:
         return TreeResultCodec.decode(result) instanceof TreeResult.Found found
-                && found.version() == change.version()
             ? Optional.of(found.value())
             : Optional.empty();
       case CACHE:
-        // There are no versions: of equal length is as near as can be told.
         return CacheResultCodec.decode(result) instanceof CacheResult.Found found
-                && found.value().length() == change.valueBytes()
             ? Optional.of(found.value())
             : Optional.empty();
       default:
         KvResult read = KvResultCodec.decode(result);
         KvResult record = read instanceof KvResult.Expiring expiring ? expiring.record() : read;
-        return record instanceof KvResult.Found found && found.version() == change.version()
+        return record instanceof KvResult.Found found
             ? Optional.of(found.value())
             : Optional.empty();
     }
-  }
-
-  private static Change with(Change change, Optional<Bytes> value) {
-    return new Change(
-        change.type(),
-        change.kind(),
-        change.table(),
-        change.name(),
-        change.version(),
-        value,
-        change.valueBytes(),
-        change.expiryMillis(),
-        change.timeMillis(),
-        change.next());
   }
 }

@@ -17,7 +17,8 @@ final class ListAnswer implements WatchAnswer {
   private final Call call;
   private final boolean withValues;
   private final Function<WatchCursor, String> cursors;
-  private final ByteWriter changes = new ByteWriter().raw(START);
+  private ByteWriter changes = new ByteWriter().raw(START);
+  private int sentBytes;
   private boolean over;
 
   /**
@@ -38,6 +39,7 @@ final class ListAnswer implements WatchAnswer {
 
   @Override
   public void add(WatchWalk.Sent sent) {
+    changes = ChangeJson.withRoom(changes, sent.lineBytesMax());
     separate();
     ChangeJson.write(changes, sent.change(), withValues);
     changes.u8('}');
@@ -61,6 +63,11 @@ final class ListAnswer implements WatchAnswer {
   }
 
   @Override
+  public long heldBytes() {
+    return 2L * changes.length() + sentBytes;
+  }
+
+  @Override
   public boolean isFull() {
     return bytes() >= FULL_BYTES;
   }
@@ -69,13 +76,20 @@ final class ListAnswer implements WatchAnswer {
   public void send(WatchCursor cursor) {
     over = true;
     Bytes json = changes.raw(ascii("],\"cursor\":\"" + cursors.apply(cursor) + "\"}")).toBytes();
+    changes = new ByteWriter().raw(START);
+    sentBytes = json.length();
     call.answer(Reply.body(Outcome.OK, json, "application/json"));
   }
 
   @Override
   public void gone(ChangeRead.Reason reason) {
+    refuse(Reply.of(Outcome.GONE, reason.text()));
+  }
+
+  @Override
+  public void refuse(Reply why) {
     over = true;
-    call.answer(Reply.of(Outcome.GONE, reason.text()));
+    call.answer(why);
   }
 
   /** The time to take an ordinary answer is limited anyway. */

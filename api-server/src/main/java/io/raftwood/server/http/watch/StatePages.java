@@ -159,7 +159,8 @@ final class StatePages {
         bytes,
         record.millisLeft(),
         0,
-        place);
+        place,
+        false);
   }
 
   private static ChangeKind kind(RecordKind kind) {
@@ -243,7 +244,8 @@ final class StatePages {
         entry.value().length(),
         0,
         0,
-        place);
+        place,
+        false);
   }
 
   /** What was found, and of which moment. */

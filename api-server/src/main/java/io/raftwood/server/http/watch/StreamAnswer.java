@@ -23,6 +23,7 @@ final class StreamAnswer implements WatchAnswer {
   private final Function<WatchCursor, String> cursors;
   private AnswerStream stream;
   private ByteWriter lines = new ByteWriter(CAPACITY);
+  private int sentBytes;
   private boolean over;
 
   /**
@@ -45,6 +46,7 @@ final class StreamAnswer implements WatchAnswer {
   @Override
   public void add(WatchWalk.Sent sent) {
     String cursor = cursors.apply(sent.cursor());
+    lines = ChangeJson.withRoom(lines, sent.lineBytesMax());
     form.begin(lines, cursor);
     ChangeJson.write(lines, sent.change(), withValues);
     finish(cursor);
@@ -72,6 +74,11 @@ final class StreamAnswer implements WatchAnswer {
   }
 
   @Override
+  public long heldBytes() {
+    return 2L * lines.length() + (isReady() ? 0 : sentBytes);
+  }
+
+  @Override
   public boolean isFull() {
     return lines.length() >= FULL_BYTES;
   }
@@ -91,6 +98,7 @@ final class StreamAnswer implements WatchAnswer {
       stream = call.stream(form.contentType());
     }
     if (stream.isReady()) {
+      sentBytes = piece.length();
       stream.write(piece);
     }
   }
@@ -98,8 +106,7 @@ final class StreamAnswer implements WatchAnswer {
   @Override
   public void gone(ChangeRead.Reason reason) {
     if (stream == null) {
-      over = true;
-      call.answer(Reply.of(Outcome.GONE, reason.text()));
+      refuse(Reply.of(Outcome.GONE, reason.text()));
       return;
     }
     form.begin(lines, "");
@@ -111,14 +118,23 @@ final class StreamAnswer implements WatchAnswer {
   @Override
   public void end(WatchCursor cursor) {
     if (stream == null) {
-      over = true;
-      call.answer(Reply.of(Outcome.NOT_READY));
+      refuse(Reply.of(Outcome.NOT_READY));
       return;
     }
     if (stream.isReady()) {
       send(cursor);
     }
     close();
+  }
+
+  @Override
+  public void refuse(Reply why) {
+    if (stream == null) {
+      over = true;
+      call.answer(why);
+    } else {
+      close();
+    }
   }
 
   @Override

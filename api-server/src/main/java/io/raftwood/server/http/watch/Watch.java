@@ -1,11 +1,10 @@
 package io.raftwood.server.http.watch;
 
+import io.raftwood.raft.failure.GroupUnavailableException;
 import io.raftwood.raft.failure.ReplicationException;
-import io.raftwood.server.http.call.Access;
 import io.raftwood.server.http.call.Call;
 import io.raftwood.server.http.call.ErrorMapper;
 import io.raftwood.server.http.call.Holder;
-import io.raftwood.server.http.call.Outcome;
 import io.raftwood.server.http.call.Reply;
 import io.raftwood.server.http.settings.WatchSettings;
 import java.time.Duration;
@@ -30,7 +29,7 @@ final class Watch implements Holder {
 
   private static final long SOON_MILLIS = 5;
 
-  /** So many times the time between two lines a client may leave a long value in others' way. */
+  /** So many times the time between two lines a client may keep memory that others wait for. */
   private static final int STALLED_MAX = 12;
 
   private final Call call;
@@ -46,7 +45,6 @@ final class Watch implements Holder {
   private long toldNanos = System.nanoTime();
 
   private long lookedNanos = toldNanos;
-  private long checkedNanos = toldNanos;
   private boolean begun;
   private boolean busy;
   private boolean woken;
@@ -102,6 +100,7 @@ final class Watch implements Holder {
         woken = false;
         walk.woken();
       }
+      settle();
       CompletableFuture<WatchWalk.Step> step = nextStep();
       if (!step.isDone()) {
         busy = true;
@@ -147,8 +146,19 @@ final class Watch implements Holder {
     }
   }
 
+  /** Gives back the memory of what is over; never while a step is under way. */
+  private void settle() {
+    seat.memory().settle(answer.heldBytes() + walk.heldBytes());
+  }
+
   /** Whether there may be more. */
   private boolean take(CompletableFuture<WatchWalk.Step> done) {
+    boolean more = tell(done);
+    settle();
+    return more;
+  }
+
+  private boolean tell(CompletableFuture<WatchWalk.Step> done) {
     WatchWalk.Step step;
     try {
       step = done.join();
@@ -163,14 +173,20 @@ final class Watch implements Holder {
       answer.synced(here);
     }
     boolean more = step.rest() == WatchWalk.Rest.MORE || step.rest() == WatchWalk.Rest.SYNCED;
-    // Who waits for room for a long value hears of it as well.
-    if (answer.isFull() || isOverdue() || !more && isDue()) {
-      send();
-    }
-    if (step.rest() == WatchWalk.Rest.SOON) {
-      soon();
-    }
+    // Who waits for memory hears of it as well.
+    boolean due = answer.isFull() || isOverdue() || !more && isDue();
+    rest(step.rest(), due && !trySend());
     return more || woken;
+  }
+
+  /** The first answer follows a probe within milliseconds, so it does not wait for a tick. */
+  private void rest(WatchWalk.Rest rest, boolean putOff) {
+    if (rest == WatchWalk.Rest.SOON) {
+      soon();
+    } else if (rest == WatchWalk.Rest.CROWDED
+        || rest == WatchWalk.Rest.NOTHING && putOff && !begun) {
+      pause();
+    }
   }
 
   /** The first line of a stream says that the watch has begun. */
@@ -193,12 +209,29 @@ final class Watch implements Holder {
         .isPresent();
   }
 
-  private void send() {
+  /** That nothing has changed is said only by a node that would know. */
+  private boolean trySend() {
+    if (answer.bytes() == 0 && !hasJustRead() && contact() != QuorumProbes.Contact.CURRENT) {
+      return false;
+    }
     begun = true;
     seat.sent(answer.bytes());
     told = here;
     toldNanos = System.nanoTime();
     answer.send(here);
+    return true;
+  }
+
+  /** A watch without a cursor begins with a linearizable read. */
+  private boolean hasJustRead() {
+    return !begun
+        && order.start() != WatchWalk.Start.CURSOR
+        && !walk.isOpening()
+        && order.patience().map(Duration::isZero).orElse(true);
+  }
+
+  private QuorumProbes.Contact contact() {
+    return seat.contact(walk.watched());
   }
 
   private void failed(Throwable failure) {
@@ -206,8 +239,7 @@ final class Watch implements Holder {
       over = true;
       answer.gone(gone.reason());
     } else if (!begun) {
-      over = true;
-      call.answer(ErrorMapper.reply(failure));
+      refuse(ErrorMapper.reply(failure));
     } else if (!(failure instanceof ReplicationException)) {
       over = true;
       ErrorMapper.reply(failure);
@@ -245,21 +277,28 @@ final class Watch implements Holder {
       answer.end(here);
       return;
     }
-    if (seat.isCrowded() && walk != null && walk.holdsValue()) {
+    call.revocation().ifPresent(this::refuse);
+    if (!over && walk != null) {
+      look();
+    }
+  }
+
+  private void look() {
+    if (!walk.isOpening() && contact() == QuorumProbes.Contact.LOST) {
+      refuse(ErrorMapper.reply(new GroupUnavailableException("this node reaches no majority")));
+      return;
+    }
+    if (seat.isCrowded() && seat.memory().isHolding()) {
       answer.abortIfStalled(STALLED_MAX * settings.progress().toNanos());
     }
     long now = System.nanoTime();
-    if (now - checkedNanos >= settings.progress().toNanos()) {
-      checkedNanos = now;
-      call.verdict(Access.READ).thenAccept(reply -> call.executor().execute(() -> judged(reply)));
-    }
     if (now - lookedNanos >= LOOK_NANOS) {
       lookedNanos = now;
       woken = true;
       pump();
     }
     if (!over && !busy && answer.isReady() && isProgressDue(now)) {
-      send();
+      trySend();
     }
   }
 
@@ -271,19 +310,10 @@ final class Watch implements Holder {
         && (now - toldNanos >= settings.progress().toNanos() || here.isAheadOf(told, PASSED_MAX));
   }
 
-  /** Whose password or roles have changed sees no more. */
-  private void judged(Reply verdict) {
-    boolean refused =
-        verdict.outcome() == Outcome.UNAUTHORIZED || verdict.outcome() == Outcome.FORBIDDEN;
-    if (!refused || over) {
-      return;
-    }
+  /** The client goes on with the last cursor that it has. */
+  private void refuse(Reply why) {
     over = true;
-    if (begun) {
-      answer.end(told);
-    } else {
-      call.answer(verdict);
-    }
+    answer.refuse(why);
   }
 
   @Override

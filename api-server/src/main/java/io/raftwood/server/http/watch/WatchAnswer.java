@@ -1,5 +1,6 @@
 package io.raftwood.server.http.watch;
 
+import io.raftwood.server.http.call.Reply;
 import io.raftwood.watch.ChangeRead;
 
 /** What a watcher is told, in the form that it wants. Confined to the request's I/O thread. */
@@ -16,6 +17,9 @@ interface WatchAnswer {
   /** How many bytes wait to be sent. */
   int bytes();
 
+  /** The memory of what waits to be sent, and of what the client has not taken yet. */
+  long heldBytes();
+
   /** Whether so much waits that it should be sent before more is added. */
   boolean isFull();
 
@@ -24,6 +28,9 @@ interface WatchAnswer {
 
   /** Says that the changes behind the watcher's cursor are not to be had any more, and ends. */
   void gone(ChangeRead.Reason reason);
+
+  /** Ends without a further word; {@code why} is the answer if none has begun. */
+  void refuse(Reply why);
 
   /** Breaks the connection off if the client has taken nothing of what was sent for so long. */
   void abortIfStalled(long nanos);

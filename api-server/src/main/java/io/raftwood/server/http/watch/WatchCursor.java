@@ -22,6 +22,10 @@ record WatchCursor(List<InGroup> groups, Optional<StatePlace> state) {
   private static final int FORMAT = 1;
   private static final int GROUPS_MAX = 1024;
   private static final int NO_STATE = 0;
+
+  /** More than the numbers of the head, of a group or of the state take. */
+  private static final int NUMBERS_BYTES = 18;
+
   private static final Base64.Encoder TEXT = Base64.getUrlEncoder().withoutPadding();
 
   /** The beginning. */
@@ -66,6 +70,19 @@ record WatchCursor(List<InGroup> groups, Optional<StatePlace> state) {
       }
     }
     return false;
+  }
+
+  /** At most so long is its {@link #text}. */
+  int textBytesMax() {
+    int bytes = NUMBERS_BYTES;
+    for (InGroup one : groups) {
+      bytes += one.group().length() + NUMBERS_BYTES;
+    }
+    if (state.isPresent()) {
+      StatePlace sent = state.get();
+      bytes += sent.group().length() + sent.table().length() + sent.name().length() + NUMBERS_BYTES;
+    }
+    return bytes / 3 * 4;
   }
 
   /** What cursors have of the id of a cluster. */

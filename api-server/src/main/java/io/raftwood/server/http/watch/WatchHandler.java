@@ -2,6 +2,8 @@ package io.raftwood.server.http.watch;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.raftwood.bytes.Bytes;
+import io.raftwood.cache.CacheQuery;
+import io.raftwood.cache.CacheStore;
 import io.raftwood.change.ChangeKind;
 import io.raftwood.change.Place;
 import io.raftwood.kv.KvGroups;
@@ -12,6 +14,7 @@ import io.raftwood.raft.Deadline;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.failure.GroupUnavailableException;
+import io.raftwood.server.http.call.ByteBudget;
 import io.raftwood.server.http.call.Call;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.Route;
@@ -22,34 +25,46 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.Function;
 
 /**
  * {@code watch}: every change of what the client names, as long as it likes. Runs on I/O threads.
  */
 public final class WatchHandler {
-  /** What one look for changes brings. */
-  private static final int STEP_BYTES = 16 << 10;
-
   /** Any record tells how far its group has come, whether it is there or not. */
-  private static final KvQuery ANY = new KvQuery.Observe(RecordId.key(Bytes.utf8("watch")));
+  private static final KvQuery ANY = new KvQuery.Observe(RecordId.key(Bytes.of(0)));
+
+  private static final CacheQuery ANY_CACHED = new CacheQuery.TimeLeft(Bytes.of(0));
 
   private final ChangeFeed feed;
   private final KvGroups groups;
+  private final CacheStore cache;
+  private final QuorumProbes probes;
   private final WatchParameters parameters;
   private final WatchSettings settings;
   private final Watchers watchers;
   private final Duration request;
 
-  /** Shows the changes of {@code feed}; {@code groups} tell how new the state must be. */
+  /**
+   * Shows the changes of {@code feed}; {@code groups} and {@code cache} tell how far they must
+   * reach.
+   */
   public WatchHandler(
-      ChangeFeed feed, KvGroups groups, HttpSettings settings, PrometheusRegistry registry) {
+      ChangeFeed feed,
+      KvGroups groups,
+      CacheStore cache,
+      HttpSettings settings,
+      ByteBudget account,
+      PrometheusRegistry registry) {
     this.feed = feed;
     this.groups = groups;
     this.parameters = new WatchParameters(settings.limits());
     this.settings = settings.watch();
     this.request = settings.timeouts().request();
-    this.watchers = new Watchers(settings.watch(), registry);
+    this.cache = cache;
+    this.probes = new QuorumProbes(feed, request);
+    this.watchers = new Watchers(settings.watch(), account, registry);
   }
 
   /** The endpoints. */
@@ -66,40 +81,33 @@ public final class WatchHandler {
     WatchOrder order = parameters.read(call, cluster);
     Bytes selection = WatchOrder.selection(order.filter());
     Function<WatchCursor, String> cursors = cursor -> cursor.text(cluster, selection);
-    Watch watch = new Watch(call, order, cursors, watchers.enter(call.user()), settings);
+    boolean cached = order.filter().kinds().contains(ChangeKind.CACHE);
+    Executor executor = call.executor();
+    QuorumProbes.Read read = group -> cached ? readCache(executor) : read(group, executor);
+    long began = System.nanoTime();
+    Watchers.Seat seat =
+        watchers.enter(call.user(), order.bytes(), watched -> probes.contact(watched, began, read));
+    Watch watch = new Watch(call, order, cursors, seat, settings);
     call.hold(watch);
-    watch.start(
-        wake ->
-            new WatchWalk(
-                feed,
-                order,
-                newest(call, order),
-                new LargeValues(feed, watchers, order.withValues()),
-                STEP_BYTES,
-                wake));
+    Function<String, CompletableFuture<Place>> newest =
+        cached ? group -> read.of(group).thenCompose(first -> feed.end(group)) : read::of;
+    watch.start(wake -> new WatchWalk(feed, order, newest, seat, wake));
   }
 
-  /**
-   * Behind everything that was acknowledged until now. Who wants the state needs a leader for that;
-   * who does not is told something older if there is none.
-   */
-  private Function<String, CompletableFuture<Place>> newest(Call call, WatchOrder order) {
-    if (order.filter().kinds().contains(ChangeKind.CACHE)) {
-      return feed::end;
-    }
-    boolean state = order.start() == WatchWalk.Start.STATE;
-    return group ->
-        groups
-            .query(group, ANY, options(call, state))
-            .thenApply(answer -> Place.behind(((KvResult.Observed) answer.value()).revision()));
+  /** Behind everything that was acknowledged until now. */
+  private CompletableFuture<Place> read(String group, Executor executor) {
+    return groups
+        .query(group, ANY, linearizable(executor))
+        .thenApply(answer -> Place.behind(((KvResult.Observed) answer.value()).revision()));
   }
 
-  private RequestOptions options(Call call, boolean leader) {
+  /** The cache does not tell its revision. */
+  private CompletableFuture<Place> readCache(Executor executor) {
+    return cache.query(ANY_CACHED, linearizable(executor)).thenApply(answer -> Place.FIRST);
+  }
+
+  private RequestOptions linearizable(Executor executor) {
     return new RequestOptions(
-        leader ? ReadConsistency.LINEARIZABLE : ReadConsistency.LEASE,
-        !leader,
-        Deadline.after(request),
-        Optional.empty(),
-        call.executor());
+        ReadConsistency.LINEARIZABLE, false, Deadline.after(request), Optional.empty(), executor);
   }
 }

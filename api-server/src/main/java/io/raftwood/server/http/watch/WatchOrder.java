@@ -24,6 +24,11 @@ record WatchOrder(
     WatchCursor cursor,
     LineForm form,
     Optional<Duration> patience) {
+  /** What its names take in memory: in the filter, in the selection and in the cursor. */
+  long bytes() {
+    return 2L * filter.name().length() + cursor.textBytesMax();
+  }
+
   /** What cursors of a watch by {@code filter} are bound to. */
   static Bytes selection(ChangeFilter filter) {
     int kinds = filter.kinds().stream().map(ChangeKind::number).mapToInt(bit -> 1 << bit).sum();

@@ -1,9 +1,11 @@
 package io.raftwood.server.http.watch;
 
+import io.raftwood.bytes.Bytes;
 import io.raftwood.change.Change;
 import io.raftwood.change.ChangeFilter;
 import io.raftwood.change.Place;
 import io.raftwood.raft.failure.GroupUnavailableException;
+import io.raftwood.raft.failure.OverloadedException;
 import io.raftwood.watch.ChangeFeed;
 import io.raftwood.watch.ChangeRead;
 import io.raftwood.watch.Watcher;
@@ -22,22 +24,23 @@ import java.util.function.Function;
  * after the other.
  */
 final class WatchWalk implements AutoCloseable {
-  private static final int RECORDS_FIRST = 64;
-  private static final int RECORDS_MAX = 1000;
+  /** What one look for changes brings; a single change can be longer. */
+  private static final int STEP_BYTES = 16 << 10;
 
   private final ChangeFeed feed;
   private final ChangeFilter filter;
   private final Watcher watcher;
-  private final StatePages pages;
+  private final PendingPage page;
   private final LargeValues values;
-  private final int bytesMax;
+  private final Watchers.Seat seat;
   private final Set<String> ended = new HashSet<>();
   private final Function<String, CompletableFuture<Place>> newest;
   private boolean opening;
   private List<String> groups = List.of();
   private WatchCursor cursor;
-  private Optional<StatePages.Page> page = Optional.empty();
-  private int pageRecords = RECORDS_FIRST;
+
+  /** The group whose transaction may be sent in part: no other comes between. */
+  private Optional<String> unfinished;
 
   /** Where a watch begins. */
   enum Start {
@@ -54,25 +57,24 @@ final class WatchWalk implements AutoCloseable {
    *
    * @param newest a place of a group behind everything that was acknowledged before: where it
    *     begins, with the state or without
-   * @param values what is read for a change whose value is not kept with it
-   * @param bytesMax a step ends behind the change that reaches this
    * @param wake told that there may be something new, as {@link ChangeFeed#watch} says
    */
   WatchWalk(
       ChangeFeed feed,
       WatchOrder order,
       Function<String, CompletableFuture<Place>> newest,
-      LargeValues values,
-      int bytesMax,
+      Watchers.Seat seat,
       Runnable wake) {
     this.feed = feed;
     this.filter = order.filter();
-    this.pages = new StatePages(feed, filter, order.withValues());
+    this.page = new PendingPage(new StatePages(feed, filter, order.withValues()), seat);
     this.newest = newest;
-    this.values = values;
-    this.bytesMax = bytesMax;
+    this.values = new LargeValues(feed, order.withValues());
+    this.seat = seat;
     this.opening = order.start() == Start.NOW;
     this.cursor = order.cursor();
+    // A cursor names the group last that has moved last.
+    this.unfinished = cursor.groups().stream().map(WatchCursor.InGroup::group).reduce((a, b) -> b);
     this.groups = feed.groups(filter);
     if (groups.isEmpty()) {
       throw new GroupUnavailableException("this node does not know the cluster map yet");
@@ -84,7 +86,19 @@ final class WatchWalk implements AutoCloseable {
   }
 
   /** A change, and where who has seen it stands. */
-  record Sent(Change change, WatchCursor cursor) {}
+  record Sent(Change change, WatchCursor cursor) {
+    /** At most so long is its line; an event has the cursor twice. */
+    int lineBytesMax() {
+      return ChangeJson.bytesMax(change) + 2 * cursor.textBytesMax();
+    }
+
+    /** What the change and its line take in memory. */
+    long memoryBytes() {
+      return (long) change.name().length()
+          + change.value().map(Bytes::length).orElse(0)
+          + lineBytesMax();
+    }
+  }
 
   /**
    * What a step has found.
@@ -103,7 +117,9 @@ final class WatchWalk implements AutoCloseable {
     /** Nothing until the next wake. */
     NOTHING,
     /** This replica is a little behind another one: another step soon. */
-    SOON
+    SOON,
+    /** Other watchers have the memory: another step after a pause. */
+    CROWDED
   }
 
   /** The changes from the cursor on are not to be had any more. */
@@ -134,9 +150,14 @@ final class WatchWalk implements AutoCloseable {
     return opening;
   }
 
-  /** Whether what was found last has a long value, which takes room from others. */
-  boolean holdsValue() {
-    return values.isHolding();
+  /** The groups that it watches. */
+  List<String> watched() {
+    return groups;
+  }
+
+  /** What it keeps in memory between two steps. */
+  long heldBytes() {
+    return 2L * cursor.textBytesMax() + page.heldBytes();
   }
 
   /** There may be something new. */
@@ -149,7 +170,6 @@ final class WatchWalk implements AutoCloseable {
    * or as the feed does: then the same step can be tried again.
    */
   CompletableFuture<Step> next() {
-    values.release();
     if (ended.isEmpty()) {
       groups = feed.groups(filter);
     }
@@ -161,6 +181,9 @@ final class WatchWalk implements AutoCloseable {
       }
     }
     opening = false;
+    if (unfinished.isPresent()) {
+      return changes(unfinished.get());
+    }
     for (String group : all) {
       if (!ended.contains(group)) {
         return changes(group);
@@ -169,7 +192,7 @@ final class WatchWalk implements AutoCloseable {
     if (cursor.state().isEmpty()) {
       return step(Rest.NOTHING);
     }
-    return page.isPresent() ? page() : readPage(cursor.state().get());
+    return page.get().isPresent() ? page() : readPage(cursor.state().get());
   }
 
   /** Those that are there, and those that were; of the state's those that were begun. */
@@ -203,7 +226,14 @@ final class WatchWalk implements AutoCloseable {
 
   private CompletableFuture<Step> changes(String group) {
     Place from = cursor.in(group).orElseThrow();
-    return watcher.read(group, from, bytesMax).thenCompose(read -> take(group, read));
+    return watcher
+        .read(group, from, STEP_BYTES)
+        .thenCompose(read -> take(group, read))
+        .exceptionallyCompose(
+            failure ->
+                failure.getCause() instanceof OverloadedException
+                    ? crowded()
+                    : CompletableFuture.failedFuture(failure));
   }
 
   private CompletableFuture<Step> take(String group, ChangeRead read) {
@@ -213,7 +243,7 @@ final class WatchWalk implements AutoCloseable {
     ChangeRead.Page found = (ChangeRead.Page) read;
     Optional<StatePlace> sent = cursor.state().filter(state -> state.group().equals(group));
     // A page of the state that waits comes before the changes behind its moment.
-    Optional<Place> limit = sent.flatMap(state -> page).flatMap(StatePages.Page::place);
+    Optional<Place> limit = sent.flatMap(state -> page.get()).flatMap(StatePages.Page::place);
     List<Sent> changes = new ArrayList<>(found.changes().size());
     for (Change change : found.changes()) {
       boolean early = limit.filter(moment -> change.next().compareTo(moment) > 0).isEmpty();
@@ -222,11 +252,17 @@ final class WatchWalk implements AutoCloseable {
       }
       if (values.isNeededFor(change)) {
         // It makes a step of its own: there may be no room for several.
-        return changes.isEmpty() ? large(group, change) : step(changes, Rest.MORE);
+        return changes.isEmpty()
+            ? large(group, sent(group, change))
+            : sendFirst(group, changes, admit(changes));
       }
-      cursor = cursor.with(group, change.next());
-      changes.add(new Sent(change, cursor));
+      changes.add(sent(group, change));
     }
+    int admitted = admit(changes);
+    if (admitted < changes.size()) {
+      return sendFirst(group, changes, admitted);
+    }
+    moveBehind(group, changes);
     boolean reached = limit.filter(moment -> found.next().compareTo(moment) >= 0).isPresent();
     if (!reached) {
       cursor = cursor.with(group, found.next());
@@ -236,62 +272,85 @@ final class WatchWalk implements AutoCloseable {
     }
     if (found.end() || reached) {
       ended.add(group);
+      unfinished = Optional.empty();
     }
     return step(changes, Rest.MORE);
   }
 
-  private CompletableFuture<Step> large(String group, Change change) {
+  /** Until the state is sent the client's copy is not whole anyway, and changes are left out. */
+  private Sent sent(String group, Change change) {
+    return new Sent(
+        cursor.state().isPresent() ? change.withMore(false) : change,
+        cursor.with(group, change.next()));
+  }
+
+  private int admit(List<Sent> changes) {
+    return seat.memory().admit(changes, 0);
+  }
+
+  /** The others are read again. */
+  private CompletableFuture<Step> sendFirst(String group, List<Sent> changes, int count) {
+    if (count == 0) {
+      return crowded();
+    }
+    List<Sent> first = List.copyOf(changes.subList(0, count));
+    moveBehind(group, first);
+    return step(first, Rest.MORE);
+  }
+
+  private void moveBehind(String group, List<Sent> changes) {
+    if (!changes.isEmpty()) {
+      Sent last = changes.get(changes.size() - 1);
+      cursor = last.cursor();
+      unfinished = last.change().more() ? Optional.of(group) : Optional.empty();
+    }
+  }
+
+  /** Watchers that kept their pages while they wait could wait for each other. */
+  private CompletableFuture<Step> crowded() {
+    page.drop();
+    return step(Rest.CROWDED);
+  }
+
+  private CompletableFuture<Step> large(String group, Sent sent) {
+    if (!seat.memory().tryTake(sent.memoryBytes() + LargeValues.memoryBytes(sent.change()))) {
+      return crowded();
+    }
     return values
-        .read(group, change)
-        .thenApply(
-            filled -> {
-              if (filled.isEmpty()) {
-                return new Step(List.of(), Rest.SOON);
-              }
-              cursor = cursor.with(group, change.next());
-              return new Step(List.of(new Sent(filled.get(), cursor)), Rest.MORE);
-            });
+        .read(group, sent.change())
+        .thenCompose(
+            filled ->
+                filled.isEmpty()
+                    ? step(Rest.SOON)
+                    : sendFirst(group, List.of(new Sent(filled.get(), sent.cursor())), 1));
   }
 
   private CompletableFuture<Step> readPage(StatePlace from) {
-    return pages
-        .behind(from, pageRecords)
-        .thenApply(
-            read -> {
-              page = Optional.of(read);
+    return page.read(cursor)
+        .thenCompose(
+            kept -> {
               // Changes up to the page's moment come first.
               ended.remove(from.group());
-              return new Step(List.of(), Rest.MORE);
+              return step(kept ? Rest.MORE : Rest.CROWDED);
             });
   }
 
   /** All changes before the page's moment were sent, unless this node has not come so far. */
   private CompletableFuture<Step> page() {
     StatePlace from = cursor.state().orElseThrow();
-    StatePages.Page read = page.orElseThrow();
+    StatePages.Page read = page.get().orElseThrow();
     Place here = cursor.in(from.group()).orElseThrow();
     int order = read.place().map(place -> place.compareTo(here)).orElse(0);
     if (order != 0) {
       if (order < 0) {
         // An older replica has answered: changes between its moment and here would be missing.
-        page = Optional.empty();
+        page.drop();
       }
       ended.remove(from.group());
       return step(Rest.SOON);
     }
-    page = Optional.empty();
     ended.remove(from.group());
-    List<Sent> records = new ArrayList<>(read.records().size());
-    long bytes = 0;
-    for (Change record : read.records()) {
-      StatePlace behind = from.of(record);
-      records.add(new Sent(record, cursor.with(Optional.of(behind))));
-      bytes += record.name().length() + record.valueBytes();
-    }
-    if (bytes > 0) {
-      long fitting = (long) bytesMax * records.size() / bytes;
-      pageRecords = (int) Math.max(1, Math.min(RECORDS_MAX, fitting));
-    }
+    List<Sent> records = page.take(cursor, STEP_BYTES);
     cursor = cursor.with(read.upTo().or(() -> behind(from.group())));
     return step(records, cursor.state().isPresent() ? Rest.MORE : Rest.SYNCED);
   }
@@ -314,7 +373,6 @@ final class WatchWalk implements AutoCloseable {
 
   @Override
   public void close() {
-    values.close();
     watcher.close();
   }
 }

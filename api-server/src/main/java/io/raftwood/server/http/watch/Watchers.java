@@ -12,15 +12,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 
 /**
  * Those who watch at this node: as many as may, in all and of each user, and what they are sent.
  * Thread-safe.
  */
-final class Watchers implements LargeValues.Room {
+final class Watchers implements WatchMemory.Budget {
   /** For each other one who has much to look at: so they never take a whole thread together. */
   private static final long PAUSE_MILLIS = 10;
 
@@ -28,7 +30,15 @@ final class Watchers implements LargeValues.Room {
   private static final long PAUSE_MILLIS_MAX = 1000;
 
   /** For so long after a value found no room, somebody still waits for it. */
-  private static final long CROWDED_NANOS = TimeUnit.SECONDS.toNanos(1);
+  private static final long CROWDED_NANOS = TimeUnit.MILLISECONDS.toNanos(2 * PAUSE_MILLIS_MAX);
+
+  /** Pages of the state that are read at a time; how long one is, is known only then. */
+  private static final int PAGE_READS_MAX = 2;
+
+  /** Names of a request up to here are not counted. */
+  private static final int FREE_NAME_BYTES = 1 << 10;
+
+  private static final long NAMES_BYTES_MAX = 16 << 20;
 
   private static final double MILLIS_PER_SECOND = 1000;
 
@@ -36,8 +46,10 @@ final class Watchers implements LargeValues.Room {
   private final AtomicInteger count = new AtomicInteger();
   private final Map<String, Integer> ofUsers = new ConcurrentHashMap<>();
   private final ByteBudget values;
+  private final ByteBudget names = new ByteBudget(NAMES_BYTES_MAX);
+  private final Semaphore pageReads = new Semaphore(PAGE_READS_MAX);
 
-  /** When there was no room for a value; whoever wants it asks again within milliseconds. */
+  /** When there was no room for a value; whoever wants it asks again after a pause. */
   private volatile long crowdedNanos = System.nanoTime() - CROWDED_NANOS;
 
   private final AtomicInteger pausing = new AtomicInteger();
@@ -45,14 +57,19 @@ final class Watchers implements LargeValues.Room {
   private final Counter bytes;
   private final Histogram delay;
 
-  /** Shows its figures in {@code registry}. */
-  Watchers(WatchSettings settings, PrometheusRegistry registry) {
+  /** Takes memory from {@code account}, and shows its figures in {@code registry}. */
+  Watchers(WatchSettings settings, ByteBudget account, PrometheusRegistry registry) {
     this.settings = settings;
-    this.values = new ByteBudget(settings.longValuesMax());
+    this.values = account.part(settings.longValuesMax());
     GaugeWithCallback.builder()
         .name("raftwood_watchers")
         .help("Requests that watch changes.")
         .callback(callback -> callback.call(count.get()))
+        .register(registry);
+    GaugeWithCallback.builder()
+        .name("raftwood_watch_memory_bytes")
+        .help("Memory of changes on their way to watchers, as far as it is counted.")
+        .callback(callback -> callback.call((double) values.used()))
         .register(registry);
     changes =
         Counter.builder()
@@ -76,9 +93,19 @@ final class Watchers implements LargeValues.Room {
             .register(registry);
   }
 
-  /** Takes in another one of {@code user}; refuses him if there are too many. */
-  Seat enter(Optional<String> user) {
-    Seat seat = new Seat(user);
+  /**
+   * Takes in another one of {@code user}; refuses him if there are too many.
+   *
+   * @param nameBytes what the names of his request take for as long as he watches
+   * @param contact of this node to some groups
+   */
+  Seat enter(
+      Optional<String> user, long nameBytes, Function<List<String>, QuorumProbes.Contact> contact) {
+    long counted = Math.max(0, nameBytes - FREE_NAME_BYTES);
+    if (!names.tryAcquire(counted)) {
+      throw new RequestRefusedException(Outcome.TOO_MANY_WATCHERS, "node");
+    }
+    Seat seat = new Seat(user, counted, contact);
     int ofUser = user.map(name -> ofUsers.merge(name, 1, Integer::sum)).orElse(0);
     boolean full = count.incrementAndGet() > settings.watchersMax();
     if (full || ofUser > settings.watchersPerUser()) {
@@ -98,17 +125,39 @@ final class Watchers implements LargeValues.Room {
   }
 
   @Override
-  public void giveBack(long taken) {
-    values.release(taken);
+  public void adjust(long difference) {
+    values.acquire(difference);
   }
 
   /** The place of one watcher. */
   final class Seat {
     private final Optional<String> user;
+    private final long nameBytes;
+    private final Function<List<String>, QuorumProbes.Contact> contact;
+    private final WatchMemory memory = new WatchMemory(Watchers.this);
     private final AtomicBoolean left = new AtomicBoolean();
 
-    private Seat(Optional<String> user) {
+    private Seat(
+        Optional<String> user,
+        long nameBytes,
+        Function<List<String>, QuorumProbes.Contact> contact) {
       this.user = user;
+      this.nameBytes = nameBytes;
+      this.contact = contact;
+    }
+
+    WatchMemory memory() {
+      return memory;
+    }
+
+    /** Permits to read a page of the state. */
+    Semaphore pageReads() {
+      return pageReads;
+    }
+
+    /** Whether this node would hear of a change in {@code groups}. */
+    QuorumProbes.Contact contact(List<String> groups) {
+      return contact.apply(groups);
     }
 
     /** Counts changes that are about to be sent. */
@@ -138,7 +187,7 @@ final class Watchers implements LargeValues.Room {
       pausing.decrementAndGet();
     }
 
-    /** Whether others wait for room for a long value. */
+    /** Whether others wait for memory. */
     boolean isCrowded() {
       return System.nanoTime() - crowdedNanos < CROWDED_NANOS;
     }
@@ -146,6 +195,8 @@ final class Watchers implements LargeValues.Room {
     /** Leaves; once or several times comes to the same. */
     void leave() {
       if (left.compareAndSet(false, true)) {
+        memory.close();
+        names.release(nameBytes);
         count.decrementAndGet();
         user.ifPresent(
             name -> ofUsers.computeIfPresent(name, (same, many) -> many == 1 ? null : many - 1));
