@@ -16,10 +16,10 @@ import java.util.concurrent.atomic.AtomicLong;
  * Records with a time to live, and what a client may see of them by its own monotonic clock.
  *
  * <p>Early is what is gone before 99 % of its time: replicated time runs at most 0.5 % fast, and a
- * change of leaders never moves it on. Late is what is there although a write was answered that had
- * begun after 101 % of its time and {@link #FAILOVER} more: replicated time runs at most 0.5 %
- * slow, moves with every write, and loses at a change of leaders what the new one was behind. The
- * write makes the bound independent of how busy the machine is.
+ * new leader steps over no more than the time that has passed. Late is what is there although a
+ * write was answered that had begun after 101 % of its time and {@link #FAILOVER} more: replicated
+ * time runs at most 0.5 % slow, moves with every write, and loses at a change of leaders what the
+ * new one was behind. The write makes the bound independent of how busy the machine is.
  */
 final class ExpiringRecords {
   private static final Duration FAILOVER = Duration.ofSeconds(10);

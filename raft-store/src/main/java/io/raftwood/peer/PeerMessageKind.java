@@ -27,7 +27,11 @@ public enum PeerMessageKind {
   /** Changes of a group that the receiver hosts, for those who watch at another node. */
   CHANGES(16),
   /** The sender is still warming up. */
-  WARMING(17);
+  WARMING(17),
+  /** What the receiver's wall clock says. */
+  WALL_CLOCK(18),
+  /** How far the time of a group that the receiver leads lags, or a step over that lag. */
+  GROUP_TIME(19);
 
   private final int tag;
 

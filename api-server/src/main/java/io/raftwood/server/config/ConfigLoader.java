@@ -191,7 +191,8 @@ public final class ConfigLoader {
         values.of(RaftConfig.QUEUE_COMMANDS_MAX),
         values.of(RaftConfig.QUEUE_BYTES_MAX),
         values.of(RaftConfig.PREFER_LEADER),
-        values.of(RaftConfig.CLI_RPC));
+        values.of(RaftConfig.CLI_RPC),
+        values.of(RaftConfig.TIME_STEP_MAX));
   }
 
   /** The canonical texts, read back as values. What is not offered has its default. */

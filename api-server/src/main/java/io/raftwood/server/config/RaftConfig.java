@@ -19,6 +19,7 @@ import java.util.List;
  * @param queueBytesMax bytes of proposals of all groups that may wait or be on their way
  * @param preferLeader whether leadership returns to each group's first voter
  * @param cliRpc whether clients of JRaft's CliService are answered
+ * @param timeStepMax the longest outage that replicated time steps over
  */
 public record RaftConfig(
     String host,
@@ -30,7 +31,8 @@ public record RaftConfig(
     int queueCommandsMax,
     long queueBytesMax,
     boolean preferLeader,
-    boolean cliRpc) {
+    boolean cliRpc,
+    Duration timeStepMax) {
 
   public static final Setting<String> HOST =
       new Setting<>(
@@ -107,6 +109,14 @@ public record RaftConfig(
           "false",
           "Whether the Raft port answers clients of JRaft's CliService. They need no password.");
 
+  public static final Setting<Duration> TIME_STEP_MAX =
+      new Setting<>(
+          "raft.time-step-max",
+          SettingTypes.duration(Duration.ZERO, Duration.ofDays(3650)),
+          "30d",
+          "After an outage up to this long, a group's time steps forward by its length, so that"
+              + " records expire on time. 0s turns steps off. Equal on all nodes.");
+
   /** All of them, in the order of the documentation. */
   static final List<Setting<?>> ALL =
       List.of(
@@ -119,7 +129,8 @@ public record RaftConfig(
           QUEUE_COMMANDS_MAX,
           QUEUE_BYTES_MAX,
           PREFER_LEADER,
-          CLI_RPC);
+          CLI_RPC,
+          TIME_STEP_MAX);
 
   /** Checks the ranges. */
   public RaftConfig {
@@ -131,6 +142,7 @@ public record RaftConfig(
     IN_FLIGHT_ENTRIES.require(inFlightEntries);
     QUEUE_COMMANDS_MAX.require(queueCommandsMax);
     QUEUE_BYTES_MAX.require(queueBytesMax);
+    TIME_STEP_MAX.require(timeStepMax);
   }
 
   /** Host and port together. */

@@ -112,7 +112,9 @@ final class RecoveryNode implements Survivor, AutoCloseable {
         configured.snapshotLogBytes(),
         configured.catchUpMargin(),
         configured.flushInterval(),
-        configured.proposals());
+        configured.proposals(),
+        // One survivor's clock is not to decide: the voters step when the group serves again.
+        Optional.empty());
   }
 
   private RecoveryFacts look() {

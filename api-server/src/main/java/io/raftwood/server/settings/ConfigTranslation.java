@@ -162,7 +162,8 @@ public final class ConfigTranslation {
         SNAPSHOT_LOG_BYTES,
         CATCH_UP_MARGIN,
         storage.flushInterval(),
-        new ProposalSettings(raft.inFlightEntries(), FULL_ENTRY_COMMANDS, raft.queueCommandsMax()));
+        new ProposalSettings(raft.inFlightEntries(), FULL_ENTRY_COMMANDS, raft.queueCommandsMax()),
+        Optional.of(raft.timeStepMax()));
   }
 
   /** The log of a cache group takes memory: a snapshot cuts it sooner. */
@@ -174,7 +175,8 @@ public final class ConfigTranslation {
         CACHE_SNAPSHOT_LOG_BYTES,
         data.catchUpMargin(),
         data.flushInterval(),
-        data.proposals());
+        data.proposals(),
+        data.timeStepMax());
   }
 
   public static RocksDbSettings storage(StorageConfig storage) {

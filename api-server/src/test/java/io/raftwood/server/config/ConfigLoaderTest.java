@@ -50,7 +50,8 @@ class ConfigLoaderTest {
                 16_384,
                 104_857_600L,
                 true,
-                false));
+                false,
+                Duration.ofDays(30)));
     assertThat(config.storage())
         .isEqualTo(
             new StorageConfig(268_435_456L, 67_108_864L, 16_777_216L, 2, Duration.ofSeconds(30)));

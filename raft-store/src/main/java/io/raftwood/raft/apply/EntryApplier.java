@@ -328,5 +328,13 @@ public final class EntryApplier {
       advance(batch, next);
       return new AppliedEntry(List.of(Bytes.EMPTY), OptionalLong.empty());
     }
+
+    @Override
+    public AppliedEntry stepTime(KernelCommand.StepTime command) {
+      long clock = Math.max(next.clockMillis(), command.toMillis());
+      new TimeRow(command.lagMillis(), idempotency.step(clock - next.clockMillis())).write(batch);
+      advance(batch, new Position(next.index(), next.term(), next.revision(), clock));
+      return new AppliedEntry(List.of(Bytes.EMPTY), OptionalLong.empty());
+    }
   }
 }

@@ -15,6 +15,9 @@ import java.util.Optional;
  * Results remembered by idempotency key, in the replicated state. The family belongs to the key:
  * the same key used with two families names two commands.
  *
+ * <p>Their expiries are in replicated time less all time steps: a client could not retry during an
+ * outage.
+ *
  * <p>Used on the apply thread only. All that decides is in the rows; {@link #earliest} merely
  * spares the search for rows that cannot be there.
  */
@@ -26,11 +29,24 @@ final class IdempotencyTable {
   /** A lower bound of all expiries; the largest long when there is no row at all. */
   private long earliest = Long.MAX_VALUE;
 
+  private long steppedMillis;
+
   /** Takes over the rows of {@code view}. */
   void load(StorageView view) {
+    steppedMillis = TimeRow.read(view).map(TimeRow::steppedMillis).orElse(0L);
     try (StorageCursor cursor = view.scan(EXPIRIES)) {
       earliest = cursor.next() ? expiryOf(cursor.key()) : Long.MAX_VALUE;
     }
+  }
+
+  /**
+   * Replicated time steps {@code millis} forward, and no result grows older by that.
+   *
+   * @return the sum of all steps, for the {@link TimeRow}
+   */
+  long step(long millis) {
+    steppedMillis += millis;
+    return steppedMillis;
   }
 
   /**
@@ -47,7 +63,7 @@ final class IdempotencyTable {
     }
     ByteReader reader = new ByteReader(row.get());
     long expiry = reader.u64();
-    if (expiry > clockMillis) {
+    if (expiry > clockMillis - steppedMillis) {
       return Optional.of(reader.rest());
     }
     batch.delete(rowKey);
@@ -57,7 +73,7 @@ final class IdempotencyTable {
 
   /** Remembers a result for {@link EntryApplier#IDEMPOTENCY_MILLIS}. */
   void store(StorageBatch batch, int family, Bytes key, Bytes result, long clockMillis) {
-    long expiry = clockMillis + EntryApplier.IDEMPOTENCY_MILLIS;
+    long expiry = clockMillis - steppedMillis + EntryApplier.IDEMPOTENCY_MILLIS;
     batch.put(
         resultKey(family, key),
         new ByteWriter(Long.BYTES + result.length()).u64(expiry).raw(result).toBytes());
@@ -67,11 +83,11 @@ final class IdempotencyTable {
 
   /** Forgets results whose time has come, oldest first, at most {@code limit} of them. */
   void purge(StorageBatch batch, long clockMillis, int limit) {
-    if (clockMillis < earliest) {
+    if (clockMillis - steppedMillis < earliest) {
       return;
     }
     try (StorageCursor cursor = batch.scan(EXPIRIES)) {
-      earliest = purge(batch, cursor, clockMillis, limit);
+      earliest = purge(batch, cursor, clockMillis - steppedMillis, limit);
     }
   }
 

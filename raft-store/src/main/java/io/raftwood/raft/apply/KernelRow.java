@@ -11,7 +11,9 @@ enum KernelRow {
   /** When a remembered result is forgotten, by time. */
   RESULT_EXPIRY(2),
   /** The group's {@link FeatureLevel}, once it was raised; the whole key. */
-  LEVEL(3);
+  LEVEL(3),
+  /** The {@link TimeRow}; the whole key. */
+  TIME(4);
 
   private final int tag;
 

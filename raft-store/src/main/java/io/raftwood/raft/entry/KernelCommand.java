@@ -10,7 +10,7 @@ import io.raftwood.raft.FeatureLevel;
 
 /**
  * The commands of family 0, which the kernel itself carries out. Format 1, tag 1 = barrier, tag 2 =
- * raise, tag 3 = raise level; tags are never reused.
+ * raise, tag 3 = raise level, tag 4 = step time; tags are never reused.
  */
 public sealed interface KernelCommand {
   /** The kernel's family. */
@@ -106,6 +106,38 @@ public sealed interface KernelCommand {
     }
   }
 
+  /**
+   * Moves replicated time forward over an outage, and stores how far it then lags. Idempotency
+   * results keep the time that they had left.
+   *
+   * @param toMillis the replicated time to be at least at; 0 only stores the lag
+   * @param lagMillis how far replicated time is behind the voters' wall clocks at most
+   */
+  record StepTime(long toMillis, long lagMillis) implements KernelCommand {
+    /** The feature level that it needs. */
+    public static final int LEVEL = 6;
+
+    private static final int TAG = 4;
+
+    /** Checks the bounds. */
+    public StepTime {
+      if (toMillis < 0 || toMillis > EntryCodec.STAMP_MILLIS_MAX || lagMillis < 0) {
+        throw new IllegalArgumentException("time " + toMillis + ", lag " + lagMillis);
+      }
+    }
+
+    @Override
+    public <R> R dispatch(Handler<R> handler) {
+      return handler.stepTime(this);
+    }
+
+    @Override
+    public Command toCommand() {
+      ByteWriter writer = new ByteWriter(18).u8(FORMAT).u8(TAG).u64(toMillis).u64(lagMillis);
+      return Command.of(FAMILY, writer.toBytes());
+    }
+  }
+
   /** One method for each command. */
   interface Handler<R> {
     /** Handles {@link Barrier}. */
@@ -116,6 +148,9 @@ public sealed interface KernelCommand {
 
     /** Handles {@link RaiseLevel}. */
     R raiseLevel(RaiseLevel command);
+
+    /** Handles {@link StepTime}. */
+    R stepTime(StepTime command);
   }
 
   /**
@@ -128,7 +163,7 @@ public sealed interface KernelCommand {
       ByteReader reader = new ByteReader(payload);
       int format = reader.u8();
       int tag = reader.u8();
-      if (format != FORMAT || tag < Barrier.TAG || tag > RaiseLevel.TAG) {
+      if (format != FORMAT || tag < Barrier.TAG || tag > StepTime.TAG) {
         throw new CorruptEntryException(
             "kernel command of format " + format + ", tag " + tag + " is unknown");
       }
@@ -136,7 +171,8 @@ public sealed interface KernelCommand {
           switch (tag) {
             case Barrier.TAG -> new Barrier(reader.u64());
             case Raise.TAG -> new Raise(reader.u64(), reader.u64());
-            default -> new RaiseLevel(reader.u16());
+            case RaiseLevel.TAG -> new RaiseLevel(reader.u16());
+            default -> new StepTime(reader.u64(), reader.u64());
           };
       reader.expectEnd();
       return command;

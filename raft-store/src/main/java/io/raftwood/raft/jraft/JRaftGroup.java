@@ -34,6 +34,8 @@ import io.raftwood.raft.queue.LeaderLease;
 import io.raftwood.raft.queue.ProposalQueue;
 import io.raftwood.raft.queue.ReadIndexQueue;
 import io.raftwood.raft.queue.ReadTime;
+import io.raftwood.raft.time.TimeKeeper;
+import io.raftwood.raft.time.WallClocks;
 import io.raftwood.storage.StorageSnapshot;
 import io.raftwood.storage.StorageView;
 import io.raftwood.storage.TabletClosedException;
@@ -82,9 +84,6 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
             spec.group(), spec.tablets(), spec.machines(), hashes, spec.changes(), contained);
     ClusterClock clock = new ClusterClock(System::nanoTime, System::currentTimeMillis);
     clock.observe(state.applied().clockMillis());
-    role = new ReplicaRole(spec, state, clock);
-    gate = new RoomGate(spec.group(), spec.machines(), spec.room().group());
-    handle = JRaftNodeHandle.start(runtime, spec, settings, state, role, lease);
     BatchDelay.Alarm alarm =
         (nanos, task) -> runtime.ticker().schedule(task, nanos, TimeUnit.NANOSECONDS);
     proposals =
@@ -95,6 +94,13 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
             clock,
             this::append,
             BatchDelay.ofAll(System::nanoTime, alarm));
+    WallClocks walls = new WallClocks(runtime.transport(), this::voters, System::nanoTime);
+    TimeKeeper time =
+        new TimeKeeper(
+            spec.group(), settings.timeStepMax(), state, clock, walls, proposals, this::append);
+    role = new ReplicaRole(spec, state, clock, time);
+    gate = new RoomGate(spec.group(), spec.machines(), spec.room().group());
+    handle = JRaftNodeHandle.start(runtime, spec, settings, state, role, lease);
     Duration lostAfter = settings.electionTimeout().multipliedBy(2);
     BatchDelay returning = BatchDelay.ofReturning(System::nanoTime, alarm);
     reads =
@@ -207,11 +213,15 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
     try {
       proposals.tick();
       reads.tick();
+      role.time().tick();
       housekeeping.run(this);
       node().watchElections();
       stalled.look(handle.durableIndex());
     } catch (RuntimeException e) {
-      spec.faults().fault("housekeeping of " + spec.group(), e);
+      // JRaft throws at a round that the replica's stop has overtaken.
+      if (!ticking.isCancelled()) {
+        spec.faults().fault("housekeeping of " + spec.group(), e);
+      }
     }
   }
 
@@ -237,6 +247,15 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
   /** Changes of configuration and leadership. */
   public GroupControl control() {
     return control;
+  }
+
+  /** What keeps the group's time while this replica leads. */
+  public TimeKeeper time() {
+    return role.time();
+  }
+
+  private List<PeerId> voters() {
+    return Peers.fromJRaft(node().knownConfiguration().getPeers());
   }
 
   /** Begins to free what deletes have left on disk; does not block. */

@@ -2,6 +2,7 @@ package io.raftwood.raft.jraft;
 
 import io.raftwood.raft.ProposalSettings;
 import java.time.Duration;
+import java.util.Optional;
 
 /**
  * Settings of one replica, the same for all groups of a node.
@@ -16,6 +17,8 @@ import java.time.Duration;
  * @param flushInterval longest time that a write stays in memory only; bounds what a restart
  *     applies again
  * @param proposals bounds of the proposal queue
+ * @param timeStepMax the longest outage that replicated time steps over; empty if a leader is
+ *     neither to step nor to store the lag
  */
 public record JRaftGroupSettings(
     Duration electionTimeout,
@@ -24,7 +27,8 @@ public record JRaftGroupSettings(
     long snapshotLogBytes,
     int catchUpMargin,
     Duration flushInterval,
-    ProposalSettings proposals) {
+    ProposalSettings proposals,
+    Optional<Duration> timeStepMax) {
   /** What the configuration has by default, but for {@link ProposalSettings#DEFAULT}. */
   public static final JRaftGroupSettings DEFAULT =
       new JRaftGroupSettings(
@@ -34,7 +38,8 @@ public record JRaftGroupSettings(
           128L << 20,
           1_000,
           Duration.ofSeconds(30),
-          ProposalSettings.DEFAULT);
+          ProposalSettings.DEFAULT,
+          Optional.of(Duration.ofDays(30)));
 
   /** Checks the ranges. */
   public JRaftGroupSettings {

@@ -53,7 +53,7 @@ final class JRaftNodeHandle {
             runtime.background(),
             index -> snapshotIndex = index,
             damage -> spec.faults().fault(spec.group() + ": its tablet is damaged", damage));
-    node = new ReplicaNode(groupId, self);
+    node = new ReplicaNode(groupId, self, role.time()::settled);
     NodeOptionsFactory factory = new NodeOptionsFactory(node, runtime.tls());
     node.start(
         factory.options(

@@ -27,6 +27,7 @@ import io.raftwood.raft.jraft.request.ElectionGuard;
 import io.raftwood.raft.jraft.request.GuardedVoteProcessor;
 import io.raftwood.raft.jraft.request.ReadIndexProcessor;
 import io.raftwood.raft.jraft.request.TransferAnnouncement;
+import io.raftwood.raft.time.WallClocks;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.Executor;
@@ -93,6 +94,7 @@ public final class JRaftRuntime implements AutoCloseable {
     server = newServer(address);
     transport = new BoltTransport(address, services, dialer, tls);
     services.register(PeerMessageKind.TRANSFER_ANNOUNCEMENT, TransferAnnouncement.service(guard));
+    services.register(PeerMessageKind.WALL_CLOCK, WallClocks.service(System::currentTimeMillis));
   }
 
   /** Where the other nodes reach this one. */

@@ -13,6 +13,8 @@ import io.raftwood.raft.jraft.request.ElectionGuard;
 import io.raftwood.raft.jraft.request.ReadIndexClock;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /**
  * JRaft's node. While it leads, it can give a follower a new replicator; and it says what it knows
@@ -26,8 +28,8 @@ final class ReplicaNode extends PatchedNode implements ReadIndexClock.Source {
   private volatile ReplicationClient client;
   private volatile ReadIndexClock.Source clock = OptionalLong::empty;
 
-  ReplicaNode(String groupId, PeerId self) {
-    super(groupId, self);
+  ReplicaNode(String groupId, PeerId self, Supplier<CompletableFuture<Void>> settled) {
+    super(groupId, self, settled);
   }
 
   /**

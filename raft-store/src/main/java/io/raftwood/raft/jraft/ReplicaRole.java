@@ -4,6 +4,7 @@ import com.alipay.sofa.jraft.conf.Configuration;
 import io.raftwood.raft.ReplicaStatus.Role;
 import io.raftwood.raft.apply.ReplicaState;
 import io.raftwood.raft.queue.ClusterClock;
+import io.raftwood.raft.time.TimeKeeper;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
@@ -19,6 +20,7 @@ final class ReplicaRole {
   private final ReplicaSpec spec;
   private final ReplicaState state;
   private final ClusterClock clock;
+  private final TimeKeeper time;
   private final AtomicLong bytesSinceSnapshot = new AtomicLong();
 
   private volatile long leaderTerm = -1;
@@ -27,10 +29,11 @@ final class ReplicaRole {
   private volatile Runnable onApplied = () -> {};
   private volatile CompletableFuture<Void> leadershipEnd = CompletableFuture.completedFuture(null);
 
-  ReplicaRole(ReplicaSpec spec, ReplicaState state, ClusterClock clock) {
+  ReplicaRole(ReplicaSpec spec, ReplicaState state, ClusterClock clock, TimeKeeper time) {
     this.spec = spec;
     this.state = state;
     this.clock = clock;
+    this.time = time;
     this.term = state.applied().term();
   }
 
@@ -39,6 +42,10 @@ final class ReplicaRole {
    */
   long leaderTerm() {
     return leaderTerm;
+  }
+
+  TimeKeeper time() {
+    return time;
   }
 
   long term() {
@@ -91,8 +98,10 @@ final class ReplicaRole {
     clock.observe(state.applied().clockMillis());
     term = newTerm;
     leadershipEnd = new CompletableFuture<>();
+    time.leaderStarting();
     leaderTerm = newTerm;
     LOG.info("{}: leads in term {}", spec.group(), newTerm);
+    time.leaderStarted();
   }
 
   /** This replica does not lead any more. */
@@ -101,6 +110,7 @@ final class ReplicaRole {
       LOG.info("{}: leads no longer (term {})", spec.group(), leaderTerm);
     }
     leaderTerm = -1;
+    time.leaderStopped();
     leadershipEnd.complete(null);
   }
 
@@ -118,6 +128,7 @@ final class ReplicaRole {
   void faulted(String what, Throwable cause) {
     faulted = true;
     leaderTerm = -1;
+    time.leaderStopped();
     leadershipEnd.complete(null);
     spec.faults().fault(spec.group() + ": " + what, cause);
   }

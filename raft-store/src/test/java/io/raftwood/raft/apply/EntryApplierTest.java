@@ -233,6 +233,40 @@ class EntryApplierTest {
   }
 
   @Nested
+  class TimeSteps {
+    private static final long DAY = 86_400_000;
+
+    @Test
+    void moveTimeForwardOnceAndStoreTheLag() {
+      apply(T, command(1));
+      apply(0, new KernelCommand.StepTime(T + DAY, 250).toCommand());
+      apply(0, new KernelCommand.StepTime(T + DAY, 300).toCommand());
+      assertThat(applier.position()).isEqualTo(new Position(3, 1, 1, T + DAY));
+      assertThat(TimeRow.read(tablet)).contains(new TimeRow(300, DAY));
+      apply(T + DAY + 5, new KernelCommand.StepTime(0, 400).toCommand());
+      assertThat(applier.position().clockMillis()).isEqualTo(T + DAY + 5);
+      assertThat(TimeRow.read(tablet)).contains(new TimeRow(400, DAY));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void leaveIdempotencyResultsTheTimeThatTheyHad(boolean restarted) {
+      apply(T, keyed("before", 1));
+      apply(T + 7, new KernelCommand.StepTime(T + 7 + DAY, 0).toCommand());
+      if (restarted) {
+        restart();
+      }
+      apply(T + DAY + 7, keyed("after", 2));
+      long end = T + DAY + MEMORY;
+      assertThat(apply(end - 1, keyed("before", 1)).results()).containsExactly(answer(1, T));
+      assertThat(apply(end, keyed("before", 1)).results()).containsExactly(answer(3, end));
+      assertThat(apply(end + 6, keyed("after", 2)).results())
+          .containsExactly(answer(2, T + DAY + 7));
+      assertThat(apply(end + 7, keyed("after", 2)).results()).containsExactly(answer(4, end + 7));
+    }
+  }
+
+  @Nested
   class Idempotency {
     @Test
     void answersADuplicateInTheSameEntryWithTheFirstResult() {

@@ -74,6 +74,8 @@ class EntryCodecTest {
     assertKept(golden.get("raise"), new Entry(1_700_000_000_000L, List.of(raise)));
     Command raiseLevel = new KernelCommand.RaiseLevel(2).toCommand();
     assertKept(golden.get("raise-level"), new Entry(1_700_000_000_000L, List.of(raiseLevel)));
+    Command step = new KernelCommand.StepTime(1_700_000_600_000L, 250).toCommand();
+    assertKept(golden.get("step-time"), new Entry(0, List.of(step)));
   }
 
   private static void assertKept(Bytes golden, Entry entry) {
@@ -144,6 +146,11 @@ class EntryCodecTest {
     kernel.refusesOtherLengths(raise);
     kernel.refuses(Bytes.fromHex("0102" + "ff".repeat(8) + "00".repeat(8)));
     kernel.refuses(Bytes.fromHex("0102" + "00".repeat(8) + "ff".repeat(8)));
+    KernelCommand step = new KernelCommand.StepTime(EntryCodec.STAMP_MILLIS_MAX, 7);
+    assertThat(KernelCommand.decode(step.toCommand().payload())).isEqualTo(step);
+    kernel.refusesOtherLengths(step.toCommand().payload());
+    kernel.refuses(Bytes.fromHex("0104" + "7f".repeat(8) + "00".repeat(8)));
+    kernel.refuses(Bytes.fromHex("0104" + "00".repeat(8) + "ff".repeat(8)));
   }
 
   private static ByteWriter header(long stamp, int count) {

@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
@@ -40,6 +41,10 @@ class JRaftGroupIT {
   @TempDir Path directory;
 
   static JRaftGroupSettings settings(Duration electionTimeout) {
+    return settings(electionTimeout, JRaftGroupSettings.DEFAULT.timeStepMax());
+  }
+
+  static JRaftGroupSettings settings(Duration electionTimeout, Optional<Duration> timeStepMax) {
     return new JRaftGroupSettings(
         electionTimeout,
         Duration.ofMinutes(5),
@@ -47,7 +52,8 @@ class JRaftGroupIT {
         1L << 30,
         1000,
         Duration.ofSeconds(30),
-        ProposalSettings.DEFAULT);
+        ProposalSettings.DEFAULT,
+        timeStepMax);
   }
 
   @Test

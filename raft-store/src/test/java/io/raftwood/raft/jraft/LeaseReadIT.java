@@ -28,6 +28,7 @@ import io.raftwood.raft.jraft.request.ReadIndexClock;
 import io.raftwood.raft.queue.ProposalQueue;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -84,7 +85,10 @@ class LeaseReadIT {
   /** The disks have no room for a purge, so only reads can move the time. */
   @Test
   void whatHasEndedByTheLeadersClockIsNotShownAndDoesNotComeBack() {
-    try (InProcessCluster cluster = new InProcessCluster(directory, 3, SETTINGS)) {
+    // Entries are counted, so none may store the lag.
+    JRaftGroupSettings settings =
+        JRaftGroupIT.settings(JRaftGroupIT.SETTINGS.electionTimeout(), Optional.empty());
+    try (InProcessCluster cluster = new InProcessCluster(directory, 3, settings)) {
       int leader = cluster.awaitLeader();
       int follower = (leader + 1) % 3;
       raise(cluster, leader, ReadIndexClock.LEVEL - 1);

@@ -170,7 +170,8 @@ class QuorumLossIT {
             1L << 30,
             1_000,
             Duration.ofSeconds(30),
-            proposals);
+            proposals,
+            JRaftGroupSettings.DEFAULT.timeStepMax());
     return new InProcessCluster(directory, 3, settings);
   }
 

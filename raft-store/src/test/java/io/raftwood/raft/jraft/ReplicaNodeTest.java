@@ -12,7 +12,9 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 class ReplicaNodeTest {
-  private final ReplicaNode node = new ReplicaNode("data-0", new PeerId("127.0.0.1", 1));
+  private final ReplicaNode node =
+      new ReplicaNode(
+          "data-0", new PeerId("127.0.0.1", 1), () -> CompletableFuture.completedFuture(null));
 
   /** JRaft holds the lock while it connects to a host that does not answer. */
   @Test

@@ -11,10 +11,13 @@ import com.alipay.sofa.jraft.rpc.RpcRequests.ReadIndexResponse;
 import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteResponse;
 import com.alipay.sofa.jraft.rpc.RpcResponseClosure;
+import com.alipay.sofa.jraft.util.ThreadPoolsFactory;
 import com.google.protobuf.Message;
 import io.raftwood.raft.TestFault;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /**
  * JRaft 1.4.1 has no way to give a node other rules for reads and elections: this one covers its
@@ -30,11 +33,17 @@ public class PatchedNode extends NodeImpl {
   private final LeaderConnection connection = new LeaderConnection(this);
   private final SplitVotes splitVotes;
   private final ReadConfirmation.Memory reads = new ReadConfirmation.Memory();
+  private final Supplier<CompletableFuture<Void>> settled;
   private ElectionPace pace;
 
-  /** A replica of {@code groupId}, not started yet. */
-  protected PatchedNode(String groupId, PeerId self) {
+  /**
+   * A replica of {@code groupId}, not started yet.
+   *
+   * @param settled as a leader it gives no read index, to itself or others, until this is complete
+   */
+  protected PatchedNode(String groupId, PeerId self, Supplier<CompletableFuture<Void>> settled) {
     super(groupId, self);
+    this.settled = settled;
     splitVotes = new SplitVotes(String.valueOf(self), System::nanoTime);
   }
 
@@ -104,8 +113,9 @@ public class PatchedNode extends NodeImpl {
                 return PromptReads.askLeader(this, context, done);
               }
               ReadIndexRequest own = PromptReads.request(this).build();
-              return ReadConfirmation.beginAtOnce(
-                  this, reads, own, PromptReads.onceApplied(this, own, context, done));
+              return settled.get().isDone()
+                  && ReadConfirmation.beginAtOnce(
+                      this, reads, own, PromptReads.onceApplied(this, own, context, done));
             });
     if (!begun) {
       super.readIndex(context, done);
@@ -120,7 +130,10 @@ public class PatchedNode extends NodeImpl {
   public final boolean handleAtOnce(
       ReadIndexRequest request, RpcResponseClosure<ReadIndexResponse> done) {
     return ifFree(
-        () -> confirmsReads() && ReadConfirmation.beginAtOnce(this, reads, request, done));
+        () ->
+            confirmsReads()
+                && settled.get().isDone()
+                && ReadConfirmation.beginAtOnce(this, reads, request, done));
   }
 
   /** What {@code attempt} says under JRaft's lock for reading; false if that is not free. */
@@ -144,7 +157,13 @@ public class PatchedNode extends NodeImpl {
       ReadIndexRequest request, RpcResponseClosure<ReadIndexResponse> done) {
     readLock.lock();
     try {
-      if (confirmsReads()) {
+      CompletableFuture<Void> awaited = settled.get();
+      if (isLeader(false) && !awaited.isDone()) {
+        awaited.thenRun(
+            () ->
+                ThreadPoolsFactory.runInThread(
+                    getGroupId(), () -> handleReadIndexRequest(request, done)));
+      } else if (confirmsReads()) {
         ReadConfirmation.begin(this, reads, request, done);
       } else {
         super.handleReadIndexRequest(request, done);

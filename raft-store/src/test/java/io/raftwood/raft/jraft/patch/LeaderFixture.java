@@ -77,7 +77,10 @@ final class LeaderFixture {
 
   /** While {@code oldVoters} are replaced by {@code voters}, or after that if there are none. */
   static LeaderFixture mended(String voters, String oldVoters) {
-    return new LeaderFixture(new PatchedNode("data-0", peer('a')), voters, oldVoters);
+    return new LeaderFixture(
+        new PatchedNode("data-0", peer('a'), () -> CompletableFuture.completedFuture(null)),
+        voters,
+        oldVoters);
   }
 
   /** The same with JRaft as it is. */

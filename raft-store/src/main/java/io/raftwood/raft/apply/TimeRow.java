@@ -1,0 +1,30 @@
+package io.raftwood.raft.apply;
+
+import io.raftwood.bytes.ByteReader;
+import io.raftwood.bytes.ByteWriter;
+import io.raftwood.bytes.Bytes;
+import io.raftwood.storage.Keyspace;
+import io.raftwood.storage.StorageBatch;
+import io.raftwood.storage.StorageView;
+import java.util.Optional;
+
+/**
+ * What a group knows about its replicated time besides the time itself. There is no such row before
+ * the first time step.
+ *
+ * @param lagMillis how far replicated time was behind the voters' wall clocks at most, when a
+ *     leader last compared them
+ * @param steppedMillis the sum of all steps
+ */
+public record TimeRow(long lagMillis, long steppedMillis) {
+  private static final Bytes KEY = Bytes.of(Keyspace.META.tag(), KernelRow.TIME.tag());
+
+  /** The row of the group whose rows {@code view} shows. */
+  public static Optional<TimeRow> read(StorageView view) {
+    return view.get(KEY).map(ByteReader::new).map(row -> new TimeRow(row.u64(), row.u64()));
+  }
+
+  void write(StorageBatch batch) {
+    batch.put(KEY, new ByteWriter(2 * Long.BYTES).u64(lagMillis).u64(steppedMillis).toBytes());
+  }
+}
