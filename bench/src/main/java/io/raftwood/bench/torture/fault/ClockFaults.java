@@ -14,6 +14,9 @@ final class ClockFaults {
   /** A node needs some seconds to start; then it should be there for a while. */
   private static final Duration DRIFT_START = Duration.ofSeconds(15);
 
+  /** libfaketime tells the old time for a second more; no other clock may go wrong meanwhile. */
+  private static final Duration CLOCK_CACHED = Duration.ofSeconds(2);
+
   private ClockFaults() {}
 
   /** One node's wall clock jumps hours ahead or back, and returns. */
@@ -24,6 +27,7 @@ final class ClockFaults {
     strike.cluster().setClock(node, seconds);
     strike.last();
     strike.cluster().setClock(node, 0);
+    Waits.pause(CLOCK_CACHED);
     return strike.cluster().name(node) + " " + seconds / 3600 + " h";
   }
 

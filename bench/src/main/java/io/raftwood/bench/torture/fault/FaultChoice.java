@@ -31,11 +31,17 @@ final class FaultChoice {
 
   /** One that strikes at the same time as {@code first}; empty if nothing may, or can. */
   Optional<FaultKind> nextBeside(FaultKind first) {
-    List<FaultKind> possible = kinds.stream().filter(kind -> !kind.alone()).toList();
+    List<FaultKind> possible =
+        kinds.stream().filter(kind -> !kind.alone() && !bothOfClocks(first, kind)).toList();
     if (first.alone() || possible.isEmpty()) {
       return Optional.empty();
     }
     return Optional.of(take(possible, untried.stream().filter(possible::contains).toList()));
+  }
+
+  /** A majority of wrong clocks is believed, and may end records early. */
+  private static boolean bothOfClocks(FaultKind one, FaultKind other) {
+    return one.means() == FaultKind.Means.CLOCKS && other.means() == FaultKind.Means.CLOCKS;
   }
 
   private FaultKind take(List<FaultKind> all, List<FaultKind> fresh) {

@@ -11,7 +11,8 @@ import java.util.Set;
 /**
  * Objects that one client makes, one after the other. Each expires as a whole, neither early nor
  * never, unless the client makes it stay, or removes it: then what it makes under the same name
- * must stay. Nobody else changes them, so it is known which of these has happened.
+ * must stay. Nobody else changes them, so it is known which of these has happened. One that was
+ * seen expired is read again, at any node: it must not come back.
  */
 final class ExpiringObjects {
   /** What each of them has at first. */
@@ -27,6 +28,7 @@ final class ExpiringObjects {
   private final Queue<String> faults;
   private final int lifetimeMax;
   private Optional<Life> present = Optional.empty();
+  private Optional<RedisObject> lastExpired = Optional.empty();
   private long lastEnd;
 
   /**
@@ -81,6 +83,9 @@ final class ExpiringObjects {
   boolean goOn(int node) {
     Life life = present.orElseThrow();
     int choice = session.random().nextInt(100);
+    if (choice < 20 && lastExpired.isPresent()) {
+      return lookAgain(node, lastExpired.get());
+    }
     if (choice < 94) {
       return look(node, life);
     }
@@ -91,8 +96,17 @@ final class ExpiringObjects {
     Optional<Map<String, String>> found = calls.look(node, life.object(), ELEMENTS);
     if (found.isPresent() && found.get().isEmpty()) {
       expired(life);
+      lastExpired = Optional.of(life.object());
     } else if (found.isPresent() && found.get().size() < ELEMENTS.size()) {
       faults.add(life.object().name() + " has expired in part, there is " + found.get());
+    }
+    return found.isPresent();
+  }
+
+  private boolean lookAgain(int node, RedisObject expired) {
+    Optional<Map<String, String>> found = calls.look(node, expired, ELEMENTS);
+    if (found.isPresent() && !found.get().isEmpty()) {
+      faults.add(expired.name() + " had expired and is back");
     }
     return found.isPresent();
   }

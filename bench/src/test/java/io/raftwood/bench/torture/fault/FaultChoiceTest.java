@@ -27,6 +27,17 @@ class FaultChoiceTest {
     }
   }
 
+  @Test
+  void noTwoClocksAreWrongAtOnce() {
+    FaultChoice choice =
+        new FaultChoice(
+            List.of(FaultKind.CLOCK_JUMP, FaultKind.CLOCK_DRIFT, FaultKind.KILL_ALL),
+            new Random(1));
+    for (int draw = 0; draw < 20; draw++) {
+      assertThat(choice.nextBeside(FaultKind.CLOCK_JUMP)).contains(FaultKind.KILL_ALL);
+    }
+  }
+
   /** Whatever a node has forgotten must be had from the others. */
   @Test
   void nothingStrikesBesideDamage() {

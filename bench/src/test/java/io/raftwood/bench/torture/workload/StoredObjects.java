@@ -23,6 +23,7 @@ final class StoredObjects {
 
   private final Defect defect;
   private final Map<String, Map<String, String>> objects = new HashMap<>();
+  private final Map<String, Map<String, String>> hidden = new HashMap<>();
   private final Map<String, Long> ends = new HashMap<>();
   private final List<String> queued = new ArrayList<>();
   private boolean open;
@@ -38,6 +39,8 @@ final class StoredObjects {
     EXPIRES_NEVER,
     EXPIRES_EARLY,
     EXPIRES_IN_PART,
+    /** What has expired is missing for one call only. */
+    COMES_BACK,
     /** What was to expire does so, although it was to stay, or was removed and made anew. */
     EXPIRES_NEVERTHELESS
   }
@@ -93,6 +96,9 @@ final class StoredObjects {
   private String carryOut(String call) {
     String[] words = call.split(" ");
     String name = words[1];
+    if (hidden.containsKey(name)) {
+      objects.put(name, hidden.remove(name));
+    }
     expire(name);
     Map<String, String> object = objects.computeIfAbsent(name, any -> new TreeMap<>());
     String answer =
@@ -165,6 +171,8 @@ final class StoredObjects {
     ends.remove(name);
     if (defect == Defect.EXPIRES_IN_PART) {
       objects.getOrDefault(name, new TreeMap<>()).remove("b");
+    } else if (defect == Defect.COMES_BACK && objects.containsKey(name)) {
+      hidden.put(name, objects.remove(name));
     } else {
       objects.remove(name);
     }
