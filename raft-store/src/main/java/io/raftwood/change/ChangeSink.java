@@ -19,6 +19,11 @@ public interface ChangeSink {
         public void removed(Subject what, ChangeType how, long version) {
           // nothing to do
         }
+
+        @Override
+        public Runnable savepoint() {
+          return () -> {};
+        }
       };
 
   /**
@@ -43,4 +48,11 @@ public interface ChangeSink {
    * @param version the last one; 0 if there are none
    */
   void removed(Subject what, ChangeType how, long version);
+
+  /**
+   * Marks what has been reported so far, before a command's first change.
+   *
+   * @return takes back what is reported after that
+   */
+  Runnable savepoint();
 }

@@ -111,6 +111,12 @@ public final class PendingChanges implements ChangeSink {
     }
   }
 
+  @Override
+  public Runnable savepoint() {
+    int mark = mark();
+    return () -> dropBehind(mark);
+  }
+
   /** Forgets all. */
   public void clear() {
     length = 0;

@@ -31,6 +31,12 @@ public final class RedisErrors {
   /** See {@link RedisRead.IfShort}. Clients are not told this. */
   public static final Error LONG = new Error("TRYAGAIN", "this takes longer");
 
+  /** The call has passed the limit of its account of work. */
+  public static final Error TOO_MUCH_WORK =
+      Error.of(
+          "this call is too much work for others to wait, nothing was changed: name fewer keys or"
+              + " members, or use a simpler pattern");
+
   /** A name that must exist does not. */
   public static final Error NO_SUCH_KEY = Error.of("no such key");
 

@@ -20,6 +20,13 @@ public final class FoundKey {
         .map(FoundKey::new);
   }
 
+  /** The same without reading a long value: only a short one may be asked for. */
+  public static Optional<FoundKey> findWithoutValue(QueryContext context, Bytes name) {
+    return RecordPlace.findWithoutValue(context, RecordId.key(name))
+        .filter(row -> row.liveAt(context.clock()))
+        .map(FoundKey::new);
+  }
+
   /** Its value; may be empty. */
   public Bytes value() {
     return row.value();

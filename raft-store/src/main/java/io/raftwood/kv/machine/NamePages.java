@@ -143,7 +143,7 @@ record NamePages(QueryContext context) {
   }
 
   private boolean isLive(Bytes row) {
-    return !row.equals(RecordPlace.BY_NAME) && new RecordRow(row).liveAt(context.clock());
+    return !RecordPlace.isPointer(row) && new RecordRow(row).liveAt(context.clock());
   }
 
   /** How many there are. */

@@ -66,7 +66,7 @@ final class RecordMove {
         last = rows.key();
         looked++;
         Bytes row = rows.value();
-        if (!row.equals(RecordPlace.BY_NAME)) {
+        if (!RecordPlace.isPointer(row)) {
           batch.put(RowKeys.named(RowKeys.recordId(last)), row);
           batch.put(last, RecordPlace.BY_NAME);
           moved++;

@@ -3,6 +3,7 @@ package io.raftwood.kv.machine;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.RecordId;
+import io.raftwood.kv.RecordKind;
 import io.raftwood.raft.machine.QueryContext;
 import io.raftwood.storage.StorageException;
 import io.raftwood.storage.StorageView;
@@ -17,7 +18,42 @@ final class RecordPlace {
   /** In the order of slots: the record stands in that of names. */
   static final Bytes BY_NAME = Bytes.EMPTY;
 
+  /**
+   * The feature level from which the row by slot of a key with a long value has its {@link
+   * RecordRow#summary}: RocksDB cannot read a part of a row.
+   */
+  static final int SUMMARY_LEVEL = 6;
+
+  /** A value of up to so many bytes costs about as much to read as its summary would. */
+  private static final int SHORT_VALUE_BYTES = 4096;
+
   private RecordPlace() {}
+
+  /** Whether a row says that its record stands in the order of names. */
+  static boolean isPointer(Bytes row) {
+    return row.isEmpty() || row.at(0) == RecordRow.SUMMARY_FORMAT;
+  }
+
+  /** The row by slot for a record that is written in the order of names. */
+  static Bytes pointer(RecordId id, RecordRow row, int level) {
+    boolean summed =
+        row.valueLength() > SHORT_VALUE_BYTES
+            && id.kind() == RecordKind.KEY
+            && level >= SUMMARY_LEVEL;
+    return summed ? row.summary() : BY_NAME;
+  }
+
+  /** As {@link #find}, but a long value may be missing. */
+  static Optional<RecordRow> findWithoutValue(QueryContext context, RecordId id) {
+    return context.level() < SUMMARY_LEVEL
+        ? find(context, id)
+        : context.view().get(RowKeys.record(id)).map(row -> withoutValue(context.view(), id, row));
+  }
+
+  /** As {@link #of}, but a long value may be missing. */
+  static RecordRow withoutValue(StorageView view, RecordId id, Bytes row) {
+    return isPointer(row) && !row.isEmpty() ? RecordRow.ofSummary(row) : of(view, id, row);
+  }
 
   /** Whether a group at {@code level} writes records in the order of their names. */
   static boolean isByName(int level) {
@@ -27,7 +63,7 @@ final class RecordPlace {
   /** The record at {@code key}, expired or not; none if it stands elsewhere. */
   static Optional<RecordRow> row(StorageView view, Bytes key) {
     Optional<Bytes> row = view.get(key);
-    return row.isEmpty() || row.get().equals(BY_NAME)
+    return row.isEmpty() || isPointer(row.get())
         ? Optional.empty()
         : Optional.of(new RecordRow(row.get()));
   }
@@ -42,7 +78,7 @@ final class RecordPlace {
     }
     Bytes bySlot = RowKeys.record(id);
     Optional<Bytes> old = byName.equals(bySlot) ? Optional.empty() : view.get(bySlot);
-    return old.filter(row -> !row.equals(BY_NAME)).map(RecordRow::new);
+    return old.filter(row -> !isPointer(row)).map(RecordRow::new);
   }
 
   /**
@@ -51,7 +87,7 @@ final class RecordPlace {
    * @param view of one moment
    */
   static RecordRow of(StorageView view, RecordId id, Bytes row) {
-    return row.equals(BY_NAME)
+    return isPointer(row)
         ? row(view, RowKeys.named(id)).orElseThrow(() -> new StorageException("no record " + id))
         : new RecordRow(row);
   }

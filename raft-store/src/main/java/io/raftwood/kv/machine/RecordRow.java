@@ -1,5 +1,6 @@
 package io.raftwood.kv.machine;
 
+import io.raftwood.bytes.ByteReader;
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.change.ChangeSink;
@@ -12,11 +13,15 @@ import io.raftwood.storage.StorageException;
  * A record as it is stored, format 1, byte by byte in {@code docs/formats.md}. Fields are read
  * where they stand: who replaces a record wants its version, and not a copy of its value.
  *
- * @param encoded the row's value
+ * @param encoded the row's value; without the record's value if it is made {@link #ofSummary}
+ * @param valueLength how long the record's value is
  */
-record RecordRow(Bytes encoded) {
+record RecordRow(Bytes encoded, int valueLength) {
   /** The format that is written, and the only one that is read. */
   static final int FORMAT = 1;
+
+  /** What a {@link #summary} begins with. */
+  static final int SUMMARY_FORMAT = 2;
 
   private static final int VERSION_AT = 1;
   private static final int MOD_REVISION_AT = VERSION_AT + Integer.BYTES;
@@ -32,6 +37,30 @@ record RecordRow(Bytes encoded) {
     if (encoded.length() < VALUE_AT || encoded.at(0) != FORMAT) {
       throw new StorageException("not a record row of format " + FORMAT + ": " + encoded);
     }
+  }
+
+  /** Reads a row's value, as above. */
+  RecordRow(Bytes encoded) {
+    this(encoded, encoded.length() - VALUE_AT);
+  }
+
+  /** The row that a {@link #summary} is of, without its value. */
+  static RecordRow ofSummary(Bytes summary) {
+    if (summary.length() != VALUE_AT + Integer.BYTES) {
+      throw new StorageException("not the summary of a record: " + summary);
+    }
+    return new RecordRow(
+        Bytes.of(FORMAT).concat(summary.slice(VERSION_AT, VALUE_AT)),
+        new ByteReader(summary.slice(VALUE_AT)).u32());
+  }
+
+  /** The same fields, with the value's length in place of the value. */
+  Bytes summary() {
+    return new ByteWriter(VALUE_AT + Integer.BYTES)
+        .u8(SUMMARY_FORMAT)
+        .raw(encoded.slice(VERSION_AT, VALUE_AT))
+        .u32(valueLength)
+        .toBytes();
   }
 
   /**
@@ -71,17 +100,15 @@ record RecordRow(Bytes encoded) {
 
   /** The record's value: a copy. */
   Bytes value() {
+    if (encoded.length() != VALUE_AT + valueLength) {
+      throw new IllegalStateException("the record was read without its value");
+    }
     return encoded.slice(VALUE_AT);
   }
 
   /** Tells {@code changes} that this is written. */
   void report(ChangeSink changes, Subject what) {
     changes.put(what, version(), expiryMillis(), encoded, VALUE_AT);
-  }
-
-  /** How long the value is. */
-  int valueLength() {
-    return encoded.length() - VALUE_AT;
   }
 
   /** Whether the record exists for one who reads at {@code clockMillis}. */

@@ -17,8 +17,17 @@ public final class StoredKey {
 
   /** The key {@code name} as it is for the command of {@code context}. */
   public StoredKey(ApplyContext context, Bytes name) {
+    this(context, new StoredRecord(context, RecordId.key(name)));
+  }
+
+  /** The same for a command that does not ask for {@link FoundKey#value}. */
+  public static StoredKey withoutValue(ApplyContext context, Bytes name) {
+    return new StoredKey(context, StoredRecord.keyWithoutValue(context, name));
+  }
+
+  private StoredKey(ApplyContext context, StoredRecord record) {
     this.context = context;
-    this.record = new StoredRecord(context, RecordId.key(name));
+    this.record = record;
     this.found = record.liveAt(context.clockMillis()).map(FoundKey::new);
   }
 

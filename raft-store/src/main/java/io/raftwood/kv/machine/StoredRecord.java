@@ -36,11 +36,27 @@ final class StoredRecord {
 
   /** The record {@code id} as it is for the command of {@code context}. */
   StoredRecord(ApplyContext context, RecordId id) {
+    this(context, id, false);
+  }
+
+  /** The key {@code name} for a command that does not use its value, which may be missing. */
+  static StoredRecord keyWithoutValue(ApplyContext context, Bytes name) {
+    return new StoredRecord(
+        context, RecordId.key(name), context.level() >= RecordPlace.SUMMARY_LEVEL);
+  }
+
+  private StoredRecord(ApplyContext context, RecordId id, boolean bySummary) {
     this.context = context;
     this.batch = context.batch();
     this.id = id;
     this.rowKey = RowKeys.record(id);
     this.place = RecordPlace.isByName(context.level()) ? RowKeys.named(id) : rowKey;
+    if (bySummary) {
+      Optional<Bytes> bySlot = batch.get(rowKey);
+      this.inPlace = bySlot.filter(RecordPlace::isPointer).isPresent();
+      this.row = bySlot.map(found -> RecordPlace.withoutValue(batch, id, found));
+      return;
+    }
     Optional<RecordRow> placed = RecordPlace.row(batch, place);
     this.inPlace = placed.isPresent();
     boolean elsewhere = !inPlace && !place.equals(rowKey) && RecordMove.isUnderWay(batch);
@@ -81,11 +97,18 @@ final class StoredRecord {
       batch.put(RowKeys.expiry(next.expiryMillis(), rowKey), Bytes.EMPTY);
     }
     batch.put(place, next.encoded());
-    if (!inPlace && !place.equals(rowKey)) {
-      batch.put(rowKey, RecordPlace.BY_NAME);
+    if (!place.equals(rowKey)) {
+      writePointer(next);
     }
     if (id.kind() == RecordKind.SORTED_SET_MEMBER) {
       writeScore(next);
+    }
+  }
+
+  private void writePointer(RecordRow next) {
+    Bytes pointer = RecordPlace.pointer(id, next, context.level());
+    if (!inPlace || !pointer.equals(RecordPlace.pointer(id, row.orElseThrow(), context.level()))) {
+      batch.put(rowKey, pointer);
     }
   }
 

@@ -3,8 +3,10 @@ package io.raftwood.raft.apply;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.change.PendingChanges;
 import io.raftwood.raft.CorruptEntryException;
+import io.raftwood.raft.WorkAccount;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.machine.EntryRoom;
+import io.raftwood.raft.machine.MeteredBatch;
 import io.raftwood.raft.machine.QueryClock;
 import io.raftwood.raft.machine.QueryContext;
 import io.raftwood.raft.machine.TransactionalMachine;
@@ -68,14 +70,30 @@ final class TransactionRun {
    *     Transaction#resultsBytesMax}
    */
   TransactionResult run(Transaction transaction, int bytesMax) {
-    if (transaction.size() == Transaction.Size.LARGE) {
-      seen = new ReadLimit(changes, transaction.writes());
+    if (transaction.size() != Transaction.Size.LARGE) {
+      return carryOut(transaction, bytesMax);
     }
+    if (!room.hasWorkLeft()) {
+      return new TransactionResult.Crowded();
+    }
+    WorkAccount account = account(transaction);
+    seen = MeteredBatch.ofTransaction(changes, account);
     try {
       return carryOut(transaction, bytesMax);
-    } catch (ReadLimit.ReachedException e) {
+    } catch (WorkAccount.ExceededException e) {
       return new TransactionResult.TooLong();
+    } finally {
+      room.takeWork(account);
     }
+  }
+
+  private WorkAccount account(Transaction transaction) {
+    if (!transaction.writes()) {
+      return WorkAccount.of(WorkAccount.READ_TRANSACTION_MAX);
+    }
+    return level < WorkAccount.LEVEL
+        ? WorkAccount.legacy(WorkAccount.TRANSACTION_MAX)
+        : WorkAccount.of(WorkAccount.TRANSACTION_MAX);
   }
 
   private TransactionResult carryOut(Transaction transaction, int bytesMax) {

@@ -28,6 +28,11 @@ public record ApplyContext(
     this(batch, revision, clockMillis, level, changes, new EntryRoom());
   }
 
+  /** The same, with another view of the same batch. */
+  public ApplyContext with(StorageBatch sameRows) {
+    return new ApplyContext(sameRows, revision, clockMillis, level, changes, room);
+  }
+
   /** Nobody watches. */
   public ApplyContext(StorageBatch batch, long revision, long clockMillis, int level) {
     this(batch, revision, clockMillis, level, ChangeSink.NONE);

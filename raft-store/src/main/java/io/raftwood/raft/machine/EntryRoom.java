@@ -1,5 +1,7 @@
 package io.raftwood.raft.machine;
 
+import io.raftwood.raft.WorkAccount;
+
 /**
  * How much the commands of one log entry may still write of what they did not bring along: a few
  * bytes are enough to write a value of many mebibytes again, and every node has all that an entry
@@ -13,7 +15,11 @@ public final class EntryRoom {
   private static final int REMOVED_ROWS_MAX = 10_000;
   private static final long REMOVED_BYTES_MAX = 8 << 20;
 
+  /** Of {@link WorkAccount}s: each of the hundreds of commands in an entry may have its limit. */
+  private static final long WORK_MAX = 512L << 20;
+
   private long left = BYTES_MAX;
+  private long workLeft = WORK_MAX;
   private long removedRowsLeft = REMOVED_ROWS_MAX;
   private long removedBytesLeft = REMOVED_BYTES_MAX;
 
@@ -42,6 +48,16 @@ public final class EntryRoom {
     return fits;
   }
 
+  /** Notes the work of a command or transaction that has ended, whether it was done or undone. */
+  public void takeWork(WorkAccount account) {
+    workLeft -= account.isLegacy() ? 0 : account.spent();
+  }
+
+  /** Whether the entry may do more work; the last command may do more than there is left. */
+  public boolean hasWorkLeft() {
+    return workLeft > 0;
+  }
+
   /** Leaves nothing. */
   public void end() {
     left = 0;
@@ -54,6 +70,6 @@ public final class EntryRoom {
 
   /** Whether a command may write; the last one may take more than there is. */
   public boolean isLeft() {
-    return left > 0;
+    return left > 0 && hasWorkLeft();
   }
 }

@@ -2,12 +2,21 @@ package io.raftwood.redis.machine;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.KvLimits;
+import io.raftwood.raft.WorkAccount;
+import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.machine.EntryRoom;
+import io.raftwood.raft.machine.MeteredView;
+import io.raftwood.raft.machine.QueryContext;
+import io.raftwood.redis.GlobPattern;
 import io.raftwood.redis.RedisErrors;
 import io.raftwood.redis.RedisLimits;
 import io.raftwood.redis.RedisReply;
+import io.raftwood.storage.StorageView;
 
-/** How much one call looks at and answers; refuses it when that is too much. For one call. */
+/**
+ * How many elements one call looks at and answers; refuses it when that are too many. Their bytes
+ * are charged to its {@link WorkAccount} by the view. For one call.
+ */
 final class Effort {
   private static final int SHORT_LOOKS = 1000;
   private static final int SHORT_BYTES = 1 << 20;
@@ -34,32 +43,44 @@ final class Effort {
 
   private final boolean brief;
   private final EntryRoom room;
+  private final WorkAccount account;
   private long looksLeft;
   private long bytesLeft;
 
-  private Effort(boolean brief, long looks, long bytes, EntryRoom room) {
+  private Effort(boolean brief, EntryRoom room, StorageView view) {
+    this.account = ((MeteredView) view).account();
     this.brief = brief;
     this.room = room;
-    this.looksLeft = looks;
-    this.bytesLeft = bytes;
+    this.looksLeft = brief ? SHORT_LOOKS : RedisLimits.LOOKS_MAX;
+    this.bytesLeft = brief ? SHORT_BYTES : BYTES;
   }
 
   /** As much as a call may take. */
-  static Effort whole() {
-    return of(new EntryRoom());
+  static Effort whole(QueryContext context) {
+    return new Effort(false, new EntryRoom(), context.view());
   }
 
   /**
-   * The same for a command, which shares {@code room} with others: a short one can have as many
+   * The same for a command, which shares its entry's room with others: a short one can have as many
    * elements moved as a call can hold, and there are hundreds in an entry.
    */
-  static Effort of(EntryRoom room) {
-    return new Effort(false, RedisLimits.LOOKS_MAX, BYTES, room);
+  static Effort of(ApplyContext context) {
+    return new Effort(false, context.room(), context.batch());
   }
 
   /** Short work; else the refusal is {@link RedisErrors#LONG}. */
-  static Effort brief() {
-    return new Effort(true, SHORT_LOOKS, SHORT_BYTES, new EntryRoom());
+  static Effort brief(QueryContext context) {
+    return new Effort(true, new EntryRoom(), context.view());
+  }
+
+  /** See {@link WorkAccount#isLegacy}. */
+  boolean isLegacy() {
+    return account.isLegacy();
+  }
+
+  /** Whether {@code name} matches, at the call's expense. */
+  boolean matches(GlobPattern pattern, Bytes name) {
+    return pattern.matches(name, account::steps);
   }
 
   /** Another element is looked at. */

@@ -4,11 +4,14 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.ObjectType;
 import io.raftwood.kv.machine.FoundKey;
 import io.raftwood.kv.machine.FoundObject;
+import io.raftwood.raft.WorkAccount;
+import io.raftwood.raft.machine.MeteredView;
 import io.raftwood.raft.machine.QueryContext;
 import io.raftwood.redis.RedisErrors;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 
 /** What names stand for, as a query sees it. */
 record FoundNames(QueryContext context) {
@@ -16,6 +19,14 @@ record FoundNames(QueryContext context) {
   record Name(Optional<FoundKey> key, Optional<FoundObject> object) {
     boolean exists() {
       return key.isPresent() || object.isPresent();
+    }
+
+    /** The key, if there is one; refuses an object. */
+    Optional<FoundKey> string() {
+      if (object.isPresent()) {
+        throw new RefusedException(RedisErrors.WRONG_TYPE);
+      }
+      return key;
     }
 
     /** What Redis calls it; it exists. */
@@ -36,17 +47,31 @@ record FoundNames(QueryContext context) {
 
   /** What is called {@code name}. */
   Name find(Bytes name) {
-    Optional<FoundKey> key = FoundKey.find(context, name);
+    return find(name, FoundKey::find);
+  }
+
+  /** The same for a query that does not ask for a long value. */
+  Name findWithoutValue(Bytes name) {
+    return find(name, FoundKey::findWithoutValue);
+  }
+
+  private Name find(Bytes name, BiFunction<QueryContext, Bytes, Optional<FoundKey>> keys) {
+    Optional<FoundKey> key = keys.apply(context, name);
+    if (key.isEmpty() && isLegacy()) {
+      // Earlier builds look twice, and the transaction pays for both.
+      key = keys.apply(context, name);
+    }
     return new Name(key, key.isPresent() ? Optional.empty() : FoundObject.find(context, name));
+  }
+
+  /** See {@link WorkAccount#isLegacy}. */
+  boolean isLegacy() {
+    return context.view() instanceof MeteredView metered && metered.account().isLegacy();
   }
 
   /** The key {@code name}, if there is one; refuses an object. */
   Optional<FoundKey> key(Bytes name) {
-    Name found = find(name);
-    if (found.object().isPresent()) {
-      throw new RefusedException(RedisErrors.WRONG_TYPE);
-    }
-    return found.key();
+    return find(name).string();
   }
 
   /** The object {@code name}, if there is one; refuses what is not of {@code type}. */
@@ -60,7 +85,7 @@ record FoundNames(QueryContext context) {
     boolean other =
         found.isPresent()
             ? !types.contains(found.get().type())
-            : FoundKey.find(context, name).isPresent();
+            : FoundKey.findWithoutValue(context, name).isPresent();
     if (other) {
       throw new RefusedException(RedisErrors.WRONG_TYPE);
     }

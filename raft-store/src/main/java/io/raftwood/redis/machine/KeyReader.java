@@ -11,8 +11,11 @@ import io.raftwood.redis.RedisRead;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.SortedSetRead;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Answers one query. */
 record KeyReader(QueryContext context) implements RedisRead.Handler<RedisReply> {
@@ -79,16 +82,21 @@ record KeyReader(QueryContext context) implements RedisRead.Handler<RedisReply> 
 
   @Override
   public RedisReply exists(RedisRead.Exists query) {
-    long count = query.keys().stream().filter(key -> names().find(key).exists()).count();
-    return new RedisReply.Number(count);
+    FoundNames names = names();
+    Predicate<Bytes> exists = key -> names.findWithoutValue(key).exists();
+    // A value that was written without a summary is read, but once for all the times it is named.
+    Map<Bytes, Boolean> known = new HashMap<>();
+    Predicate<Bytes> once = key -> known.computeIfAbsent(key, exists::test);
+    return new RedisReply.Number(
+        query.keys().stream().filter(names.isLegacy() ? exists : once).count());
   }
 
   @Override
   public RedisReply inspect(RedisRead.Inspect query) {
+    FoundNames.Name found = names().findWithoutValue(query.key());
     if (query.trait() == RedisRead.Trait.LENGTH) {
-      return new RedisReply.Number(find(query.key()).map(FoundKey::length).orElse(0));
+      return new RedisReply.Number(found.string().map(FoundKey::length).orElse(0));
     }
-    FoundNames.Name found = names().find(query.key());
     return found.exists() ? present(query.trait(), found) : absent(query.trait());
   }
 
@@ -141,12 +149,12 @@ record KeyReader(QueryContext context) implements RedisRead.Handler<RedisReply> 
 
   @Override
   public RedisReply ofObjects(RedisRead.OfObjects query) {
-    return answer(query, Effort.whole());
+    return answer(query, Effort.whole(context));
   }
 
   @Override
   public RedisReply ifShort(RedisRead.IfShort query) {
-    return answer(query.read(), Effort.brief());
+    return answer(query.read(), Effort.brief(context));
   }
 
   private RedisReply answer(RedisRead.OfObjects query, Effort effort) {

@@ -38,7 +38,7 @@ record KeyWriter(ApplyContext context) implements RedisWrite.Handler<RedisReply>
   }
 
   private boolean exists(Bytes name) {
-    return name(name).exists();
+    return StoredName.withoutValue(context, name).exists();
   }
 
   @Override
@@ -76,7 +76,9 @@ record KeyWriter(ApplyContext context) implements RedisWrite.Handler<RedisReply>
     if (command.ifNoneExists() && command.keys().stream().anyMatch(this::exists)) {
       return NO;
     }
-    command.pairs().forEach(pair -> new StoredKey(context, pair.key()).write(pair.value(), 0));
+    command
+        .pairs()
+        .forEach(pair -> StoredKey.withoutValue(context, pair.key()).write(pair.value(), 0));
     return command.ifNoneExists() ? YES : RedisReply.OK;
   }
 
@@ -179,7 +181,7 @@ record KeyWriter(ApplyContext context) implements RedisWrite.Handler<RedisReply>
   public RedisReply delete(RedisWrite.Delete command) {
     int removed = 0;
     for (Bytes key : command.keys()) {
-      StoredName name = name(key);
+      StoredName name = StoredName.withoutValue(context, key);
       removed += name.exists() ? 1 : 0;
       name.remove();
     }

@@ -26,6 +26,9 @@ record ObjectReader(FoundNames names, Effort effort) implements ObjectRead.Handl
   /** Nor does a step of a scan show more, but for a single element. */
   private static final long SCANNED_BYTES_MAX = 512 << 10;
 
+  /** A step ends once it has read so much, matching or not: well before its account does. */
+  private static final long SCAN_READ_BYTES_MAX = 16 << 20;
+
   @Override
   public RedisReply getFields(ObjectRead.GetFields query) {
     Optional<FoundObject> hash = names.object(query.key(), ObjectType.HASH);
@@ -147,18 +150,21 @@ record ObjectReader(FoundNames names, Effort effort) implements ObjectRead.Handl
     try (Elements elements = object.from(query.place())) {
       long last = query.place();
       long bytes = 0;
+      long read = 0;
       for (long looked = 0; elements.next(); looked++) {
         Bytes name = elements.name();
         Bytes value = elements.value();
         long length = name.length() + (long) value.length();
         boolean enough = looked >= wanted || bytes > 0 && bytes + length > SCANNED_BYTES_MAX;
-        if (enough && elements.place() != last) {
+        boolean tired = read > SCAN_READ_BYTES_MAX && !effort.isLegacy();
+        if ((enough || tired) && elements.place() != last) {
           next = new RedisReply.Bulk(Bytes.utf8(Long.toString(elements.place())));
           break;
         }
         last = elements.place();
+        read += length;
         effort.look();
-        if (pattern.matches(name)) {
+        if (effort.matches(pattern, name)) {
           bytes += length;
           parts.add(effort.answer(name));
           if (query.type() != ObjectType.SET) {

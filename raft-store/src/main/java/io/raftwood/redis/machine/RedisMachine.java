@@ -5,7 +5,10 @@ import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.machine.StoredKey;
 import io.raftwood.kv.machine.StoredObject;
 import io.raftwood.raft.CorruptEntryException;
+import io.raftwood.raft.WorkAccount;
 import io.raftwood.raft.machine.ApplyContext;
+import io.raftwood.raft.machine.MeteredBatch;
+import io.raftwood.raft.machine.MeteredView;
 import io.raftwood.raft.machine.QueryContext;
 import io.raftwood.raft.machine.TransactionalMachine;
 import io.raftwood.raft.transaction.Finding;
@@ -14,6 +17,7 @@ import io.raftwood.redis.RedisErrors;
 import io.raftwood.redis.RedisLimits;
 import io.raftwood.redis.RedisRead;
 import io.raftwood.redis.RedisReply;
+import io.raftwood.redis.RedisWrite;
 import io.raftwood.redis.codec.RedisReadCodec;
 import io.raftwood.redis.codec.RedisReplyCodec;
 import io.raftwood.redis.codec.RedisWriteCodec;
@@ -40,11 +44,37 @@ public final class RedisMachine implements TransactionalMachine {
    */
   @Override
   public Bytes apply(ApplyContext context, Bytes command) {
-    RedisReply reply =
-        context.room().isLeft()
-            ? reply(() -> RedisWriteCodec.decode(command).dispatch(new KeyWriter(context)))
-            : RedisErrors.CROWDED;
-    return RedisReplyCodec.encode(reply);
+    if (!context.room().isLeft()) {
+      return CROWDED;
+    }
+    RedisWrite write = RedisWriteCodec.decode(command);
+    // The steps of a large transaction share its account, and are undone together.
+    return RedisReplyCodec.encode(
+        context.batch() instanceof MeteredBatch
+            ? carryOut(context, write)
+            : metered(context, write));
+  }
+
+  private static RedisReply metered(ApplyContext context, RedisWrite write) {
+    WorkAccount account =
+        context.level() < WorkAccount.LEVEL
+            ? WorkAccount.legacy(Long.MAX_VALUE)
+            : WorkAccount.of(WorkAccount.COMMAND_MAX);
+    Runnable undoRows = context.batch().savepoint();
+    Runnable undoChanges = context.changes().savepoint();
+    try {
+      return carryOut(context.with(MeteredBatch.ofCommand(context.batch(), account)), write);
+    } catch (WorkAccount.ExceededException e) {
+      undoRows.run();
+      undoChanges.run();
+      return RedisErrors.TOO_MUCH_WORK;
+    } finally {
+      context.room().takeWork(account);
+    }
+  }
+
+  private static RedisReply carryOut(ApplyContext context, RedisWrite write) {
+    return reply(() -> write.dispatch(new KeyWriter(context)));
   }
 
   private static RedisReply reply(Supplier<RedisReply> work) {
@@ -80,11 +110,14 @@ public final class RedisMachine implements TransactionalMachine {
   @Override
   public Bytes query(QueryContext context, Bytes query) {
     RedisRead read = RedisReadCodec.decode(query);
-    if (RedisReadCodec.isOfOneKey(query) || isShort(read)) {
+    if (RedisReadCodec.isOfOneKey(query) || context.view() instanceof MeteredView) {
       return answer(context, read);
     }
+    if (isShort(read)) {
+      return answerMetered(context, read);
+    }
     try (StorageSnapshot moment = context.view().moment()) {
-      return answer(context.with(moment), read);
+      return answerMetered(context.with(moment), read);
     }
   }
 
@@ -120,6 +153,17 @@ public final class RedisMachine implements TransactionalMachine {
     }
     return read instanceof RedisRead.IfShort
         || read instanceof RedisRead.OfObjects ofObjects && ofObjects.isShort();
+  }
+
+  private static Bytes answerMetered(QueryContext context, RedisRead read) {
+    boolean brief = read instanceof RedisRead.IfShort;
+    WorkAccount account =
+        WorkAccount.of(brief ? WorkAccount.SHORT_QUERY_MAX : WorkAccount.QUERY_MAX);
+    try {
+      return answer(context.with(new MeteredView(context.view(), account)), read);
+    } catch (WorkAccount.ExceededException e) {
+      return RedisReplyCodec.encode(brief ? RedisErrors.LONG : RedisErrors.TOO_MUCH_WORK);
+    }
   }
 
   private static Bytes answer(QueryContext context, RedisRead read) {

@@ -7,9 +7,14 @@ import io.raftwood.kv.machine.FoundObject;
 import io.raftwood.redis.SetOperation;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** What several sets make. One that does not exist is empty. For one call. */
 final class SetAlgebra {
@@ -19,7 +24,11 @@ final class SetAlgebra {
   /** Of the sets {@code names}; refuses what is none. */
   SetAlgebra(FoundNames found, List<Bytes> names, Effort effort) {
     this.effort = effort;
-    names.forEach(name -> sets.add(found.object(name, ObjectType.SET)));
+    Map<Bytes, Optional<FoundObject>> known = new HashMap<>();
+    for (Bytes name : names) {
+      Optional<FoundObject> set = found.object(name, ObjectType.SET);
+      sets.add(known.computeIfAbsent(name, first -> set));
+    }
   }
 
   /**
@@ -30,13 +39,22 @@ final class SetAlgebra {
   void forEach(SetOperation operation, Predicate<Bytes> taker) {
     switch (operation) {
       case INTERSECTION -> intersect(taker);
-      case DIFFERENCE -> walk(0, others(1, sets.size()), taker);
-      case UNION -> {
-        boolean more = true;
-        for (int i = 0; i < sets.size() && more; i++) {
-          more = walk(i, others(0, i), taker);
-        }
-      }
+      case DIFFERENCE -> sets.get(0).ifPresent(first -> subtract(first, present(1), taker));
+      case UNION -> unite(taker);
+    }
+  }
+
+  private void unite(Predicate<Bytes> taker) {
+    List<Optional<FoundObject>> present = present(0);
+    // Whatever is taken is kept anyway, and its taker has a limit.
+    Set<Bytes> taken = new HashSet<>();
+    boolean more = true;
+    for (int i = 0; i < present.size() && more; i++) {
+      FoundObject set = present.get(i).orElseThrow();
+      more =
+          effort.isLegacy()
+              ? subtract(set, present.subList(0, i), taker)
+              : walk(set, taken::add, taker);
     }
   }
 
@@ -45,7 +63,7 @@ final class SetAlgebra {
       return;
     }
     List<FoundObject> bySize =
-        sets.stream()
+        present(0).stream()
             .map(Optional::get)
             .sorted(Comparator.comparingLong(FoundObject::size))
             .toList();
@@ -53,17 +71,17 @@ final class SetAlgebra {
     walk(bySize.get(0), member -> others.stream().allMatch(other -> has(other, member)), taker);
   }
 
-  private List<FoundObject> others(int from, int to) {
-    return sets.subList(from, to).stream().flatMap(Optional::stream).toList();
+  /** The sets from the one at {@code from} on that exist. */
+  private List<Optional<FoundObject>> present(int from) {
+    Stream<Optional<FoundObject>> named = sets.stream().skip(from).filter(Optional::isPresent);
+    // A set that is named again is the same object here, and changes no result.
+    return (effort.isLegacy() ? named : named.distinct()).toList();
   }
 
   /** The members of a set that none of the others has; whether more are wanted. */
-  private boolean walk(int set, List<FoundObject> others, Predicate<Bytes> taker) {
-    return sets.get(set).isEmpty()
-        || walk(
-            sets.get(set).get(),
-            member -> others.stream().noneMatch(other -> has(other, member)),
-            taker);
+  private boolean subtract(
+      FoundObject set, List<Optional<FoundObject>> others, Predicate<Bytes> taker) {
+    return new Difference(set, others, effort).forEach((member, value) -> taker.test(member));
   }
 
   private boolean walk(FoundObject set, Predicate<Bytes> wanted, Predicate<Bytes> taker) {

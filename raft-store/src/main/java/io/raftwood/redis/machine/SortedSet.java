@@ -20,8 +20,10 @@ final class SortedSet {
 
   private final FoundObject object;
   private final ScoreOrder order;
+  private final Effort effort;
 
-  SortedSet(FoundObject object) {
+  SortedSet(FoundObject object, Effort effort) {
+    this.effort = effort;
     this.object = object;
     this.order = ScoreOrder.of(object);
   }
@@ -93,31 +95,54 @@ final class SortedSet {
     return Optional.of(ScoreOrder.place(cut.score(), cut.behind()));
   }
 
-  /** All members have the same score, or the client has to live with what it gets. */
+  /** Means something if the members are in the order of their bytes, as they are at one score. */
   private Optional<Bytes> place(NameCut cut) {
     if (cut.equals(NameCut.START)) {
       return Optional.of(Bytes.EMPTY);
     }
-    return cut.member()
-        .map(member -> ScoreValue.of(lowestScore()).concat(member))
-        .map(place -> cut.behind() ? place.concat(NEXT) : place);
+    if (cut.member().isEmpty()) {
+      return Optional.empty();
+    }
+    Bytes least = cut.behind() ? cut.member().get().concat(NEXT) : cut.member().get();
+    double lowest = member(0, false).score();
+    return effort.isLegacy() || lowest == member(0, true).score()
+        ? Optional.of(ScoreValue.of(lowest).concat(least))
+        : search(least);
   }
 
-  private double lowestScore() {
-    try (ScoredMembers first = order.behind(0, false, 1)) {
-      first.next();
-      return first.score();
+  /** The place of the first member from {@code least} on, by bisection of the ranks. */
+  private Optional<Bytes> search(Bytes least) {
+    Optional<Bytes> place = Optional.empty();
+    long low = 0;
+    long high = object.size();
+    while (low < high) {
+      long middle = (low + high) >>> 1;
+      Scored found = member(middle, false);
+      if (found.member().compareTo(least) < 0) {
+        low = middle + 1;
+      } else {
+        high = middle;
+        place = Optional.of(ScoreValue.of(found.score()).concat(found.member()));
+      }
+    }
+    return place;
+  }
+
+  private Scored member(long rank, boolean backward) {
+    try (ScoredMembers members = order.behind(rank, backward, 1)) {
+      members.next();
+      return new Scored(members.score(), members.member());
     }
   }
 
   /** The members that a selection means, in its order. */
-  List<Scored> members(MemberSelection selection, Effort effort) {
+  List<Scored> members(MemberSelection selection) {
     boolean backward = selection.backward();
     if (selection.range() instanceof MemberRange.ByRank range) {
       Ranks ranks = Ranks.of(range, object.size());
       return ranks.count() == 0
           ? List.of()
-          : taken(order.behind(ranks.first(), backward, ranks.count()), 0, ranks.count(), effort);
+          : taken(order.behind(ranks.first(), backward, ranks.count()), 0, ranks.count());
     }
     Optional<Bytes> from = from(selection.range());
     if (from.isEmpty() || selection.offset() < 0 || selection.limit() == 0) {
@@ -126,11 +151,10 @@ final class SortedSet {
     long offset = Math.min(selection.offset(), object.size());
     long limit = selection.limit() < 0 ? object.size() : selection.limit();
     long wanted = offset + Math.min(limit, object.size());
-    return taken(
-        order.between(from.get(), to(selection.range()), backward, wanted), offset, limit, effort);
+    return taken(order.between(from.get(), to(selection.range()), backward, wanted), offset, limit);
   }
 
-  private static List<Scored> taken(ScoredMembers rest, long offset, long limit, Effort effort) {
+  private List<Scored> taken(ScoredMembers rest, long offset, long limit) {
     List<Scored> taken = new ArrayList<>();
     try (rest) {
       for (long passed = 0; taken.size() < limit && rest.next(); passed++) {

@@ -64,17 +64,19 @@ final class SortedSetAlgebra {
     List<Scored> members = new ArrayList<>();
     if (kind == Kind.UNION) {
       union().forEach((member, score) -> members.add(new Scored(score, member)));
+    } else if (kind == Kind.DIFFERENCE) {
+      subtract(members);
     } else {
-      walk(Long.MAX_VALUE, members);
+      intersect(Long.MAX_VALUE, members);
     }
     members.sort(ORDER);
     return members;
   }
 
-  /** How many members there are, but for a union; stops at {@code limit}. */
+  /** How many members an intersection has; stops at {@code limit}. */
   long count(long limit) {
     List<Scored> members = new ArrayList<>();
-    walk(limit, members);
+    intersect(limit, members);
     return members.size();
   }
 
@@ -100,7 +102,7 @@ final class SortedSetAlgebra {
   }
 
   /** Looks for the members of the first set in all others. */
-  private void walk(long limit, List<Scored> taken) {
+  private void intersect(long limit, List<Scored> taken) {
     Source first = sources.get(0);
     if (first.set().isEmpty()) {
       return;
@@ -110,7 +112,7 @@ final class SortedSetAlgebra {
         effort.look();
         Bytes member = elements.name();
         double own = numberOr0(first.score(elements.value()));
-        OptionalDouble score = kind == Kind.DIFFERENCE ? alone(member, own) : common(member, own);
+        OptionalDouble score = common(member, own);
         if (score.isPresent()) {
           effort.take(member);
           taken.add(new Scored(score.getAsDouble(), member));
@@ -119,15 +121,23 @@ final class SortedSetAlgebra {
     }
   }
 
-  /** The score of a member if no other set has it. */
-  private OptionalDouble alone(Bytes member, double own) {
-    for (Source other : sources.subList(1, sources.size())) {
-      effort.look();
-      if (other.set().isPresent() && other.set().get().has(member)) {
-        return OptionalDouble.empty();
-      }
+  private void subtract(List<Scored> taken) {
+    Source first = sources.get(0);
+    if (first.set().isEmpty()) {
+      return;
     }
-    return OptionalDouble.of(own);
+    List<Optional<FoundObject>> others =
+        sources.stream()
+            .skip(1)
+            .map(Source::set)
+            .filter(set -> set.isPresent() || effort.isLegacy())
+            .toList();
+    new Difference(first.set().get(), others, effort)
+        .forEach(
+            (member, value) -> {
+              effort.take(member);
+              return taken.add(new Scored(numberOr0(first.score(value)), member));
+            });
   }
 
   /** The score of a member if all others have it, too. */

@@ -17,7 +17,7 @@ import java.util.Optional;
 record SortedSetReader(FoundNames names, Effort effort)
     implements SortedSetRead.Handler<RedisReply> {
   private Optional<SortedSet> find(Bytes key) {
-    return names.object(key, ObjectType.SORTED_SET).map(SortedSet::new);
+    return names.object(key, ObjectType.SORTED_SET).map(found -> new SortedSet(found, effort));
   }
 
   @Override
@@ -48,9 +48,7 @@ record SortedSetReader(FoundNames names, Effort effort)
   @Override
   public RedisReply select(SortedSetRead.Select query) {
     return answer(
-        find(query.selection().key())
-            .map(set -> set.members(query.selection(), effort))
-            .orElse(List.of()),
+        find(query.selection().key()).map(set -> set.members(query.selection())).orElse(List.of()),
         query.withScores());
   }
 

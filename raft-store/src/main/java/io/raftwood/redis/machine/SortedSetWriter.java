@@ -109,7 +109,7 @@ record SortedSetWriter(StoredNames names) implements SortedSetWrite.Handler<Redi
   }
 
   private RedisReply removeRange(StoredObject set, FoundObject found, MemberRange range) {
-    SortedSet members = new SortedSet(found);
+    SortedSet members = new SortedSet(found, names.effort());
     long count = members.count(range);
     if (count == found.size()) {
       set.drop();
@@ -117,7 +117,7 @@ record SortedSetWriter(StoredNames names) implements SortedSetWrite.Handler<Redi
       return TOO_MANY;
     } else if (count > 0) {
       MemberSelection all = new MemberSelection(Bytes.EMPTY, range, false, 0, -1);
-      remove(set, members.members(all, names.effort()));
+      remove(set, members.members(all));
     }
     return new RedisReply.Number(count);
   }
@@ -153,7 +153,7 @@ record SortedSetWriter(StoredNames names) implements SortedSetWrite.Handler<Redi
     }
     MemberRange range = new MemberRange.ByRank(0, command.count() - 1);
     MemberSelection first = new MemberSelection(Bytes.EMPTY, range, command.greatest(), 0, -1);
-    List<Scored> members = new SortedSet(found).members(first, names.effort());
+    List<Scored> members = new SortedSet(found, names.effort()).members(first);
     remove(set, members);
     return members;
   }
@@ -183,7 +183,7 @@ record SortedSetWriter(StoredNames names) implements SortedSetWrite.Handler<Redi
         names
             .object(selection.key(), TYPE)
             .found()
-            .map(found -> new SortedSet(found).members(selection, names.effort()))
+            .map(found -> new SortedSet(found, names.effort()).members(selection))
             .orElse(List.of()));
   }
 

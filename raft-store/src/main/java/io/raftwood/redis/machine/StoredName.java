@@ -26,8 +26,17 @@ final class StoredName {
 
   /** What {@code name} stands for in the command of {@code context}. */
   StoredName(ApplyContext context, Bytes name) {
+    this(context, name, new StoredKey(context, name));
+  }
+
+  /** The same for a command that only asks whether it exists, or removes it. */
+  static StoredName withoutValue(ApplyContext context, Bytes name) {
+    return new StoredName(context, name, StoredKey.withoutValue(context, name));
+  }
+
+  private StoredName(ApplyContext context, Bytes name, StoredKey key) {
     this.context = context;
-    this.key = new StoredKey(context, name);
+    this.key = key;
     this.object = key.found().isEmpty() ? StoredObject.find(context, name) : Optional.empty();
   }
 
@@ -91,7 +100,7 @@ final class StoredName {
   /** All elements are written again, so there is a bound. */
   private void copy(FoundObject from, Bytes to) {
     List<RandomElements.Element> copied = new ArrayList<>();
-    Effort effort = Effort.of(context.room());
+    Effort effort = Effort.of(context);
     try (Elements elements = from.all()) {
       while (elements.next()) {
         if (copied.size() == RedisLimits.KEYS_MAX) {

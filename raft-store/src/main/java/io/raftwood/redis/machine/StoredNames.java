@@ -28,7 +28,7 @@ record StoredNames(ApplyContext context) {
     boolean other =
         found.isPresent()
             ? found.get().type() != type
-            : new StoredKey(context, name).found().isPresent();
+            : StoredKey.withoutValue(context, name).found().isPresent();
     if (other) {
       throw new RefusedException(RedisErrors.WRONG_TYPE);
     }
@@ -46,7 +46,7 @@ record StoredNames(ApplyContext context) {
 
   /** How much the command may look at and write of what it did not bring along. */
   Effort effort() {
-    return Effort.of(context.room());
+    return Effort.of(context);
   }
 
   /** The same as a query sees it, with what the command has changed so far. */

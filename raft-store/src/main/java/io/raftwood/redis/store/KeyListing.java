@@ -11,12 +11,15 @@ import io.raftwood.raft.GroupClient;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.Slot;
+import io.raftwood.raft.WorkAccount;
+import io.raftwood.redis.RedisErrors;
 import io.raftwood.redis.RedisListing;
 import io.raftwood.redis.RedisReply;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.LongConsumer;
 
@@ -29,12 +32,25 @@ record KeyListing(
   /** Fails as {@link KvGroups#query}. */
   CompletableFuture<Replicated<RedisReply>> answer(RedisListing listing) {
     if (listing instanceof RedisListing.Keys keys) {
-      return KeySearch.search(client, groups, keys.pattern(), options, memory);
+      return bounded(KeySearch.search(client, groups, keys.pattern(), options, memory));
     }
     if (listing instanceof RedisListing.Scan scan) {
-      return SlotScan.scan(client, groups, scan, options, memory);
+      return bounded(SlotScan.scan(client, groups, scan, options, memory));
     }
     return listing instanceof RedisListing.Size ? size() : anyKey();
+  }
+
+  /** A pattern that takes too many steps is a refusal, not a failure. */
+  private static CompletableFuture<Replicated<RedisReply>> bounded(
+      CompletableFuture<Replicated<RedisReply>> search) {
+    return search.exceptionallyCompose(
+        failure -> {
+          Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+          return cause instanceof WorkAccount.ExceededException
+              ? CompletableFuture.completedFuture(
+                  new Replicated<>(RedisErrors.TOO_MUCH_WORK, -1, false))
+              : search;
+        });
   }
 
   private CompletableFuture<Replicated<RedisReply>> size() {

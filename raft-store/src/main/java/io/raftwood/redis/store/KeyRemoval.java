@@ -97,16 +97,24 @@ final class KeyRemoval {
     Bytes delete = RedisWriteCodec.encode(new RedisWrite.Delete(names));
     return client
         .write(Slot.of(names.get(0)), RedisCommand.FAMILY, delete, options)
-        .thenApply(
-            done -> {
-              begun |= !isRefused(done);
-              return !isRefused(done);
-            });
+        .thenCompose(done -> removed(names, RedisReplyCodec.decode(done.value())));
   }
 
-  /** There was no room beside others' commands. */
-  private static boolean isRefused(Replicated<Bytes> done) {
-    return RedisReplyCodec.decode(done.value()).equals(RedisErrors.CROWDED);
+  private CompletableFuture<Boolean> removed(List<Bytes> names, RedisReply reply) {
+    if (reply.equals(RedisErrors.TOO_MUCH_WORK)) {
+      // Long values without a summary are read. A single one is never too much.
+      int half = names.size() / 2;
+      return remove(names.subList(0, half))
+          .thenCompose(
+              done ->
+                  done
+                      ? remove(names.subList(half, names.size()))
+                      : CompletableFuture.completedFuture(false));
+    }
+    // Else there may have been no room beside others' commands.
+    boolean done = !reply.equals(RedisErrors.CROWDED);
+    begun |= done;
+    return CompletableFuture.completedFuture(done);
   }
 
   /** Whether there is more to remove. */

@@ -10,6 +10,7 @@ import io.raftwood.kv.walk.StepLoop;
 import io.raftwood.raft.GroupClient;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
+import io.raftwood.raft.WorkAccount;
 import io.raftwood.redis.GlobPattern;
 import io.raftwood.redis.RedisLimits;
 import io.raftwood.redis.RedisReply;
@@ -62,16 +63,20 @@ final class KeySearch {
   /** Takes a page; whether to ask for the next one. */
   private boolean take(Replicated<RangeWalk.Page> page) {
     stale |= page.stale();
-    for (RangeWalk.Named named : page.value().records()) {
-      take(named.record().name());
-    }
+    take(page.value().records().stream().map(named -> named.record().name()).toList());
     Optional<Bytes> last = page.value().last();
     last.ifPresent(name -> rest = rest.behind(name, false));
     return last.isPresent() && !isTooLong();
   }
 
-  private void take(Bytes name) {
-    if (pattern.matches(name)) {
+  /** Each page has an account of its own: the request's deadline bounds how many there are. */
+  private void take(List<Bytes> names) {
+    WorkAccount account = WorkAccount.of(WorkAccount.QUERY_MAX);
+    names.forEach(name -> take(name, account));
+  }
+
+  private void take(Bytes name, WorkAccount account) {
+    if (pattern.matches(name, account::steps)) {
       memory.accept(name.length() + RedisLimits.REPLY_OVERHEAD);
       matching.add(new RedisReply.Bulk(name));
       bytes += name.length() + RedisLimits.REPLY_OVERHEAD;
@@ -82,7 +87,7 @@ final class KeySearch {
     return walk.next()
         .thenApply(
             names -> {
-              names.forEach(this::take);
+              take(names);
               stale |= walk.isStale();
               return walk.hasNext() && !isTooLong();
             });

@@ -13,6 +13,7 @@ import io.raftwood.raft.GroupClient;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.Slot;
+import io.raftwood.raft.WorkAccount;
 import io.raftwood.redis.RedisListing;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.ScanPosition;
@@ -38,6 +39,7 @@ final class SlotScan {
   private final RedisListing.Scan scan;
   private final RequestOptions options;
   private final ScannedNames matching;
+  private final WorkAccount account = WorkAccount.of(WorkAccount.QUERY_MAX);
   private Optional<ScanCursor> rest;
   private boolean stale;
   private int looked;
@@ -117,7 +119,7 @@ final class SlotScan {
     slot = next;
     looked++;
     lookedBytes += name.length();
-    if (scan.pattern().matches(name)) {
+    if (scan.pattern().matches(name, account::steps)) {
       matching.add(name, next);
     }
     return true;

@@ -79,6 +79,11 @@ final class KeyForms {
   }
 
   private static void requireFirstDatabase(long database) {
+    if (database != (int) database) {
+      throw RedisSyntaxException.of(
+          "value is out of range, value must between %d and %d"
+              .formatted(Integer.MIN_VALUE, Integer.MAX_VALUE));
+    }
     if (database != 0) {
       throw RedisSyntaxException.of("DB index is out of range");
     }

@@ -80,7 +80,9 @@ class RedisComparisonIT {
     compare(new SortedSetCalls(new SplittableRandom(SEED))::next);
   }
 
-  private void compare(Supplier<List<Bytes>> random) throws IOException {
+  private void compare(Supplier<List<Bytes>> ordinary) throws IOException {
+    ExtremeArguments extreme = new ExtremeArguments(new SplittableRandom(SEED));
+    Supplier<List<Bytes>> random = () -> extreme.comparable(ordinary.get());
     Optional<Path> program = RedisServer.program();
     assumeTrue(program.isPresent(), "Redis is not installed");
     List<Difference> differences = new ArrayList<>();

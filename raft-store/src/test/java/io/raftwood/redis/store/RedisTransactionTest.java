@@ -195,7 +195,7 @@ class RedisTransactionTest {
   @Test
   void shortCallsThatReadTooMuchAreUndone() {
     redis.call("set", "k", "x".repeat(LONG));
-    List<RedisCommand> looks = Collections.nCopies(1000, calls("strlen k").get(0));
+    List<RedisCommand> looks = Collections.nCopies(1000, calls("getrange k 0 0").get(0));
     List<RedisCommand> all = new ArrayList<>(calls("set n 1"));
     all.addAll(looks);
     assertNothingDone(run(Map.of(), all));

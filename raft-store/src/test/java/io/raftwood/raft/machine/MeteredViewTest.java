@@ -1,17 +1,19 @@
-package io.raftwood.raft.apply;
+package io.raftwood.raft.machine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.raft.WorkAccount;
 import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.OverlayBatch;
 import io.raftwood.storage.StorageCursor;
 import io.raftwood.storage.StorageView;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-class ReadLimitTest {
+class MeteredViewTest {
   private static final Bytes ROW = Bytes.wrap(new byte[1 << 20]);
 
   private int open;
@@ -58,13 +60,29 @@ class ReadLimitTest {
   /** An open one keeps native memory, and the tablet from being closed. */
   @Test
   void aCursorThatReachesTheEndIsClosedOnce() {
-    ReadLimit limit = new ReadLimit(new OverlayBatch(new Endless()), true);
+    MeteredView limit =
+        MeteredBatch.ofTransaction(
+            new OverlayBatch(new Endless()), WorkAccount.of(WorkAccount.TRANSACTION_MAX));
     StorageCursor cursor = limit.scan(KeyRange.prefix(Bytes.EMPTY));
     assertThat(open).isEqualTo(1);
-    assertThatThrownBy(() -> readAll(cursor)).isInstanceOf(ReadLimit.ReachedException.class);
+    assertThatThrownBy(() -> readAll(cursor)).isInstanceOf(WorkAccount.ExceededException.class);
     assertThat(open).isZero();
     cursor.close();
     assertThat(open).isZero();
+  }
+
+  @Test
+  void aLongKeyCostsItsLengthExceptBelowTheLevel() {
+    WorkAccount account = WorkAccount.of(Long.MAX_VALUE);
+    WorkAccount legacy = WorkAccount.legacy(Long.MAX_VALUE);
+
+    for (WorkAccount each : List.of(account, legacy)) {
+      new MeteredView(new Endless(), each).get(Bytes.utf8("short"));
+      new MeteredView(new Endless(), each).get(Bytes.wrap(new byte[5000]));
+    }
+
+    assertThat(account.spent()).isEqualTo(256 + 5000 + 2L * ROW.length());
+    assertThat(legacy.spent()).isEqualTo(256 + 256 + 2L * ROW.length());
   }
 
   private static void readAll(StorageCursor cursor) {

@@ -1,0 +1,66 @@
+package io.raftwood.raft.machine;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.raft.WorkAccount;
+import io.raftwood.storage.OverlayBatch;
+import io.raftwood.storage.StorageBatch;
+import java.util.function.LongSupplier;
+
+/**
+ * A batch whose reads are charged. Its writes are not: a command has brought them along, has read
+ * them, or takes {@link EntryRoom} for them.
+ */
+public final class MeteredBatch extends MeteredView implements StorageBatch {
+  private final StorageBatch batch;
+  private final LongSupplier removedPassed;
+  private long removedCharged;
+
+  private MeteredBatch(StorageBatch batch, WorkAccount account, LongSupplier removedPassed) {
+    super(batch, account);
+    this.batch = batch;
+    this.removedPassed = removedPassed;
+  }
+
+  /** For one command. Which removed rows {@code batch} holds differs between replicas. */
+  public static MeteredBatch ofCommand(StorageBatch batch, WorkAccount account) {
+    return new MeteredBatch(batch, account, () -> 0);
+  }
+
+  /** For a transaction, which also pays for stepping over rows that it has removed itself. */
+  public static MeteredBatch ofTransaction(OverlayBatch own, WorkAccount account) {
+    return new MeteredBatch(own, account, own::removedPassed);
+  }
+
+  @Override
+  void charge(int keyBytes, int valueBytes) {
+    long passed = removedPassed.getAsLong();
+    account().removedRows(passed - removedCharged);
+    removedCharged = passed;
+    super.charge(keyBytes, valueBytes);
+  }
+
+  @Override
+  public void put(Bytes key, Bytes value) {
+    batch.put(key, value);
+  }
+
+  @Override
+  public void delete(Bytes key) {
+    batch.delete(key);
+  }
+
+  @Override
+  public Runnable savepoint() {
+    return batch.savepoint();
+  }
+
+  @Override
+  public int changes() {
+    return batch.changes();
+  }
+
+  @Override
+  public long changedBytes() {
+    return batch.changedBytes();
+  }
+}

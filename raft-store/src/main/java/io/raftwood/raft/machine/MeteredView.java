@@ -1,0 +1,105 @@
+package io.raftwood.raft.machine;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.raft.WorkAccount;
+import io.raftwood.storage.KeyRange;
+import io.raftwood.storage.StorageCursor;
+import io.raftwood.storage.StorageView;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A view that charges every row that it shows to a {@link WorkAccount}, and throws what that
+ * throws. The view below does not change while it is read. For one thread.
+ */
+public sealed class MeteredView implements StorageView permits MeteredBatch {
+  private final StorageView view;
+  private final WorkAccount account;
+
+  /** Shows {@code view}. */
+  public MeteredView(StorageView view, WorkAccount account) {
+    this.view = view;
+    this.account = account;
+  }
+
+  /** Where other work of the same request is charged, too. */
+  public WorkAccount account() {
+    return account;
+  }
+
+  void charge(int keyBytes, int valueBytes) {
+    account.row(keyBytes, valueBytes);
+  }
+
+  @Override
+  public Optional<Bytes> get(Bytes key) {
+    Optional<Bytes> found = view.get(key);
+    charge(key.length(), found.isPresent() ? found.get().length() : 0);
+    return found;
+  }
+
+  @Override
+  public void prefetch(List<Bytes> keys) {
+    view.prefetch(keys);
+  }
+
+  @Override
+  public StorageCursor scan(KeyRange range) {
+    return new MeteredCursor(view.scan(range));
+  }
+
+  @Override
+  public StorageCursor scanBackward(KeyRange range) {
+    return new MeteredCursor(view.scanBackward(range));
+  }
+
+  @Override
+  public StorageCursor first(KeyRange range, boolean backward, int least) {
+    return new MeteredCursor(view.first(range, backward, least));
+  }
+
+  /** Keeps the present row, since the cursor below may copy it each time that it is asked. */
+  private final class MeteredCursor implements StorageCursor {
+    private final StorageCursor cursor;
+    private Bytes key = Bytes.EMPTY;
+    private Bytes value = Bytes.EMPTY;
+    private boolean closed;
+
+    MeteredCursor(StorageCursor cursor) {
+      this.cursor = cursor;
+    }
+
+    @Override
+    public boolean next() {
+      boolean there = cursor.next();
+      key = there ? cursor.key() : Bytes.EMPTY;
+      value = there ? cursor.value() : Bytes.EMPTY;
+      try {
+        charge(key.length(), value.length());
+      } catch (WorkAccount.ExceededException e) {
+        // A caller that skips rows before it hands the cursor on has nobody who would close it.
+        close();
+        throw e;
+      }
+      return there;
+    }
+
+    @Override
+    public Bytes key() {
+      return key;
+    }
+
+    @Override
+    public Bytes value() {
+      return value;
+    }
+
+    @Override
+    public void close() {
+      if (!closed) {
+        closed = true;
+        cursor.close();
+      }
+    }
+  }
+}

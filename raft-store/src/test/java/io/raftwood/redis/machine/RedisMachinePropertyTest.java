@@ -1,0 +1,146 @@
+package io.raftwood.redis.machine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.fixtures.InMemoryRedis;
+import io.raftwood.fixtures.TestOptions;
+import io.raftwood.raft.WorkAccount;
+import io.raftwood.raft.machine.ApplyContext;
+import io.raftwood.raft.machine.MeteredBatch;
+import io.raftwood.raft.machine.QueryContext;
+import io.raftwood.redis.RedisCommand;
+import io.raftwood.redis.RedisListing;
+import io.raftwood.redis.RedisRead;
+import io.raftwood.redis.RedisSyntaxException;
+import io.raftwood.redis.RedisTransaction;
+import io.raftwood.redis.RedisWrite;
+import io.raftwood.redis.codec.RedisReadCodec;
+import io.raftwood.redis.codec.RedisWriteCodec;
+import io.raftwood.redis.syntax.CommandForm;
+import io.raftwood.redis.syntax.RedisSyntax;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Random calls with extreme arguments, alone and in transactions: none throws, and none reads what
+ * its account does not know. Nothing is contained here, so an exception at apply fails the test.
+ * {@code -Draftwood.redis.rounds=N} makes more calls, {@code -Draftwood.redis.seed=N} others.
+ */
+class RedisMachinePropertyTest {
+  private static final long SEED = Long.getLong("raftwood.redis.seed", 20261227);
+  private static final int ROUNDS = Integer.getInteger("raftwood.redis.rounds", 40);
+  private static final int CALLS_PER_ROUND = 200;
+
+  /** They take no arguments that could be extreme. */
+  private static final Set<String> NOT_DRAWN = Set.of("flushall", "flushdb", "randomkey");
+
+  private final SplittableRandom random = new SplittableRandom(SEED);
+  private final ExtremeArguments extreme = new ExtremeArguments(random);
+  private final List<Supplier<List<Bytes>>> ordinary =
+      List.of(
+          new RandomCalls(random, RandomCalls.OF_KEYS)::next,
+          new RandomCalls(random, RandomCalls.OF_OBJECTS)::next,
+          new SortedSetCalls(random)::next);
+  private final Set<String> drawn = new HashSet<>(NOT_DRAWN);
+  private final List<String> history = new ArrayList<>();
+
+  @ParameterizedTest
+  @ValueSource(ints = {5, 6})
+  void noCallThrowsOrWorksUnpaid(int level) {
+    for (int round = 0; round < ROUNDS; round++) {
+      history.clear();
+      try {
+        play(level);
+      } catch (RuntimeException | AssertionError e) {
+        throw new AssertionError("seed %d, round %d: %s".formatted(SEED, round, history), e);
+      }
+    }
+    assertThat(drawn).containsAll(RedisSyntax.forms().stream().map(CommandForm::name).toList());
+  }
+
+  private void play(int level) {
+    InMemoryRedis redis = new InMemoryRedis(level);
+    fill(redis);
+    for (int i = 0; i < CALLS_PER_ROUND; i++) {
+      RedisCommand command = random.nextInt(10) == 0 ? transaction() : command();
+      if (level >= WorkAccount.LEVEL) {
+        tryWithinSmallAccount(redis, command, level);
+      }
+      assertThat(redis.execute(command, TestOptions.INLINE)).isCompleted();
+      assertThat(redis.tablet().openReaders()).isZero();
+      redis.pass(random.nextInt(20) == 0 ? 1000 : 0);
+    }
+  }
+
+  /** Small sorted sets are walked; only one of some size has its ranks looked up. */
+  private void fill(InMemoryRedis redis) {
+    List<String> call = new ArrayList<>(List.of("zadd", "z1"));
+    for (int i = random.nextInt(400); i >= 0; i--) {
+      call.addAll(List.of(Integer.toString(random.nextInt(5)), "m" + i));
+    }
+    redis.call(call.toArray(String[]::new));
+  }
+
+  private RedisCommand transaction() {
+    List<RedisCommand> calls = new ArrayList<>();
+    for (int wanted = 1 + random.nextInt(6); calls.size() < wanted; ) {
+      Optional.of(command()).filter(call -> !(call instanceof RedisListing)).ifPresent(calls::add);
+    }
+    history.add("the last " + calls.size() + " together");
+    return new RedisTransaction(Map.of(), calls);
+  }
+
+  /** The next call that the syntax accepts. */
+  private RedisCommand command() {
+    while (true) {
+      List<Bytes> words = extreme.any(ordinary.get(random.nextInt(ordinary.size())).get());
+      try {
+        RedisCommand command = RedisSyntax.read(words).orElseThrow();
+        drawn.add(words.get(0).toUtf8());
+        history.add(shown(words));
+        return command;
+      } catch (RedisSyntaxException e) {
+        assertThat(e.reply().message()).isNotBlank();
+      }
+    }
+  }
+
+  private static String shown(List<Bytes> words) {
+    return words.stream()
+        .limit(10)
+        .map(word -> word.length() > 40 ? "<" + word.length() + " bytes>" : word.toUtf8())
+        .collect(Collectors.joining(" "));
+  }
+
+  /** On a batch that is thrown away; the account often ends in the middle of the command. */
+  private void tryWithinSmallAccount(InMemoryRedis redis, RedisCommand command, int level) {
+    long limit = 1L << random.nextInt(8, 22);
+    WorkAccount account = WorkAccount.of(limit);
+    MeteredBatch batch = MeteredBatch.ofCommand(redis.tablet().newBatch(), account);
+    long before = redis.tablet().bytesRead();
+    boolean stopped = false;
+    try {
+      if (command instanceof RedisWrite write) {
+        ApplyContext context = new ApplyContext(batch, 1, redis.clockMillis(), level);
+        new RedisMachine().apply(context, RedisWriteCodec.encode(write));
+      } else if (command instanceof RedisRead read) {
+        QueryContext context = new QueryContext(batch, redis.clockMillis(), level);
+        new RedisMachine().queryWithin(context, RedisReadCodec.encode(read));
+      }
+    } catch (WorkAccount.ExceededException e) {
+      stopped = true;
+    }
+    assertThat(stopped).isEqualTo(account.spent() > limit);
+    assertThat(redis.tablet().bytesRead() - before).isLessThanOrEqualTo(account.spent());
+  }
+}
