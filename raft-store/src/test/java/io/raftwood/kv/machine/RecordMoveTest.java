@@ -4,27 +4,32 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.backup.ArchivePage;
 import io.raftwood.bytes.Bytes;
-import io.raftwood.fixtures.WatchedView;
+import io.raftwood.fixtures.InMemoryTablets;
+import io.raftwood.fixtures.LocalReplica;
 import io.raftwood.kv.Folders;
 import io.raftwood.kv.KvCommand;
+import io.raftwood.kv.KvCommandCodec;
 import io.raftwood.kv.KvQuery;
+import io.raftwood.kv.KvQueryCodec;
 import io.raftwood.kv.KvResult;
 import io.raftwood.kv.KvResult.Ranged;
+import io.raftwood.kv.KvResultCodec;
 import io.raftwood.kv.NameRange;
 import io.raftwood.kv.RecordId;
 import io.raftwood.kv.RecordItem;
 import io.raftwood.kv.RecordKind;
 import io.raftwood.kv.SlotRange;
+import io.raftwood.raft.Command;
 import io.raftwood.raft.FeatureLevel;
+import io.raftwood.raft.Query;
+import io.raftwood.raft.entry.KernelCommand;
 import io.raftwood.raft.machine.ApplyContext;
-import io.raftwood.raft.machine.QueryContext;
 import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.StorageBatch;
 import io.raftwood.storage.StorageCursor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
 /** Records go into the order of their names, and nobody who reads them notices. */
@@ -136,22 +141,24 @@ class RecordMoveTest {
   @Test
   void showsARecordThatIsMovedBetweenTwoLooks() {
     RecordId id = RecordId.key(Bytes.utf8("k"));
-    run.put(id, Bytes.utf8("v"), 0);
-    run.raise();
-    AtomicBoolean moved = new AtomicBoolean();
-    WatchedView view =
-        new WatchedView(
-            run.tablet,
-            key -> {
-              if (key.equals(RowKeys.record(id)) && !moved.getAndSet(true)) {
-                run.apply(new KvCommand.MoveRecords(1));
-              }
-            },
-            keys -> {});
-    QueryContext context = new QueryContext(view, 0, 2);
-    assertThat(new RecordReader(context).get(new KvQuery.Get(id)))
-        .isEqualTo(new KvResult.Found(1, 1, Bytes.utf8("v")));
-    assertThat(moved).isTrue();
+    try (LocalReplica replica =
+        new LocalReplica(new InMemoryTablets(), FeatureLevel.FIRST, List.of(new KvMachine()))) {
+      apply(replica, new KvCommand.Put(id, Bytes.utf8("v"), 0, 0));
+      replica.apply(1, List.of(new KernelCommand.RaiseLevel(2).toCommand()));
+      replica.afterEachLook(
+          () -> {
+            replica.afterEachLook(() -> {});
+            apply(replica, new KvCommand.MoveRecords(1));
+          });
+      Query get = new Query(KvCommand.FAMILY, KvQueryCodec.encode(new KvQuery.Get(id)));
+      assertThat(KvResultCodec.decode(replica.ask(get)))
+          .isEqualTo(new KvResult.Found(1, 1, Bytes.utf8("v")));
+      assertThat(replica.state().tablet().get(RowKeys.record(id))).contains(RecordPlace.BY_NAME);
+    }
+  }
+
+  private static void apply(LocalReplica replica, KvCommand command) {
+    replica.apply(1, List.of(Command.of(KvCommand.FAMILY, KvCommandCodec.encode(command))));
   }
 
   @Test
