@@ -8,6 +8,7 @@ import io.raftwood.server.config.ConfigException;
 import io.raftwood.server.config.LoadedConfig;
 import io.raftwood.server.replica.NodeEndings;
 import io.raftwood.server.settings.ConfigTranslation;
+import io.raftwood.server.settings.HeapSize;
 import io.raftwood.server.settings.StartFailedException;
 import io.raftwood.server.warmup.CompilerPriority;
 import java.time.Duration;
@@ -79,7 +80,7 @@ public final class ServerMain {
       CompilerPriority.lower();
     }
     CompletableFuture<JoinOutcome.Refused> removal = new CompletableFuture<>();
-    try (ServerNode node = new ServerNode(config, new ProcessEndings(removal))) {
+    try (ServerNode node = compose(config, new ProcessEndings(removal))) {
       CompletableFuture<JoinOutcome> joined = node.start();
       awaitStart(joined, signal);
       CompletableFuture.anyOf(signal, removal).join();
@@ -99,6 +100,11 @@ public final class ServerMain {
     }
     LOG.info("stopped");
     return EXIT_OK;
+  }
+
+  private static ServerNode compose(LoadedConfig config, NodeEndings endings) {
+    HeapSize.require(Runtime.getRuntime().maxMemory(), config.config().watch().memory());
+    return new ServerNode(config, endings);
   }
 
   /**
