@@ -214,6 +214,7 @@ public final class EntryApplier {
         Bytes result =
             command.family() == Transaction.FAMILY ? applyTransaction(command) : applyNew(command);
         TestFault.afterApply(command);
+        changes.join(reported, level);
         return result;
       } catch (RuntimeException e) {
         if (Containment.isFault(e)

@@ -134,6 +134,27 @@ class ReplicaChangesTest {
     }
   }
 
+  @Test
+  void changesSayWhetherTheirTransactionGoesOnFromTheLevelThatKnowsIt() {
+    Bytes entry =
+        EntryCodec.encode(
+            CLOCK,
+            List.of(
+                put(KEY, "1"),
+                transaction(put(KEY, "2"), put(FIELD, "text")),
+                transaction(put(KEY, "3"), increment()),
+                put(KEY, "4")));
+    Bytes raise =
+        EntryCodec.encode(
+            CLOCK, List.of(new KernelCommand.RaiseLevel(Change.MORE_LEVEL).toCommand()));
+    try (Replica replica = new Replica(new InMemoryTablets())) {
+      replica.apply(List.of(level(), entry, raise, entry), 1, 4);
+      assertThat(replica.seen)
+          .extracting(Change::more)
+          .containsExactly(false, false, false, false, false, true, false, false);
+    }
+  }
+
   private RocksDbTabletStore tablets(String name) {
     return new RocksDbTabletStore(directory.resolve(name), RocksDbSettings.DEFAULT);
   }

@@ -20,6 +20,7 @@ const PREVIEW_BYTES = 200;
  * @property {string} [val] base64; of a sorted set's member the score as text
  * @property {number} [ver]
  * @property {string} [why]
+ * @property {boolean} [more] whether the next change belongs to the same transaction
  * @property {string} [reason]
  */
 

@@ -144,6 +144,13 @@ function view(root, name, found, signal, news) {
       then();
     }
   };
+  // A record that was made anew can have the same version. If it cannot be read, the change says why.
+  const requireUnchanged = async () => {
+    const now = await load(name, signal).catch(() => found);
+    if (now.value !== undefined && !now.stale && now.value !== value) {
+      throw new Refusal(409, 'version-conflict', true);
+    }
+  };
   const write = async () => {
     const body = await editor.value();
     if (body === '' && name.tb !== undefined) {
@@ -153,6 +160,7 @@ function view(root, name, found, signal, news) {
     if (version === '0') {
       return create(name, body, { ...typed(), ...empty });
     }
+    await requireUnchanged();
     const send = (/** @type {Options} */ options) => ask({ ...put({ ...options, ...empty }), body: toArray(body) });
     return send(chosen()).catch((error) => {
       // A cluster that is being upgraded cannot keep an expiry, but can set one of up to 30 days anew.
@@ -173,7 +181,7 @@ function view(root, name, found, signal, news) {
     fill(root, heading(name), mark('good', 'Deleted'));
     root.dispatchEvent(new Event(NAMES_CHANGED));
   };
-  const remove = () => confirm(`Delete ${shown(name.key)}?`) && make(() => ask(del), deleted);
+  const remove = () => confirm(`Delete ${shown(name.key)}?`) && make(() => requireUnchanged().then(() => ask(del)), deleted);
   return [
     ...parts,
     el(
