@@ -267,6 +267,21 @@ tests:
               summary: A node has kept the cluster from its next feature level for two days
               runbook: docs/runbook.md#raftwoodfeaturelevelheldback
 
+  - name: a group whose time lags, and one that has stepped over an outage
+    interval: 15s
+    input_series:
+      - {series: 'raftwood_time_lag_seconds{instance="a", group="data-0"}', values: "7200x80"}
+      - {series: 'raftwood_time_lag_seconds{instance="a", group="data-1"}', values: "0.5x80"}
+    alert_rule_test:
+      - {alertname: RaftwoodTimeLags, eval_time: 5m, exp_alerts: []}
+      - alertname: RaftwoodTimeLags
+        eval_time: 15m
+        exp_alerts:
+          - exp_labels: {severity: warning, group: data-0}
+            exp_annotations:
+              summary: The time of data-0 is 2h 0m 0s behind
+              runbook: docs/runbook.md#raftwoodtimelags
+
   - name: a certificate that ends, and one that lasts
     interval: 15s
     input_series:

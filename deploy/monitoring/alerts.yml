@@ -221,6 +221,14 @@ groups:
           summary: A node has kept the cluster from its next feature level for two days
           runbook: docs/runbook.md#raftwoodfeaturelevelheldback
 
+      - alert: RaftwoodTimeLags
+        expr: max by (group) (raftwood_time_lag_seconds) > 60
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "The time of {{ $labels.group }} is {{ humanizeDuration $value }} behind"
+          runbook: docs/runbook.md#raftwoodtimelags
+
       - alert: RaftwoodRestarts
         expr: changes(process_start_time_seconds{job="raftwood"}[15m]) > 2
         labels: {severity: critical}

@@ -13,6 +13,7 @@ import io.raftwood.admin.NodeVitals;
 import io.raftwood.admin.ReplicaReport;
 import io.raftwood.admin.SnapshotReport;
 import io.raftwood.admin.SyncStatus;
+import io.raftwood.admin.TimeAdmin;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.NodeRecord;
 import io.raftwood.cluster.command.ClusterCommand;
@@ -83,8 +84,10 @@ final class NodeAdmin implements ClusterAdmin {
    * @param changes of nodes, placement and leadership
    * @param snapshots of replicas anywhere
    * @param controls of this process
+   * @param time of the groups
    */
-  record Operations(OperatorChanges changes, SnapshotRequests snapshots, NodeControls controls) {}
+  record Operations(
+      OperatorChanges changes, SnapshotRequests snapshots, NodeControls controls, TimeAdmin time) {}
 
   /**
    * What watches over the node.
@@ -110,6 +113,7 @@ final class NodeAdmin implements ClusterAdmin {
   public List<Alarm> alarms() {
     List<Alarm> all = new ArrayList<>(alarms.alarms());
     all.addAll(disks.alarms(vitals()));
+    all.addAll(time().alarms());
     if (!TestFault.activeNames().isEmpty()) {
       all.add(new Alarm("test-faults", "defective on purpose: " + TestFault.activeNames()));
     }
@@ -119,6 +123,11 @@ final class NodeAdmin implements ClusterAdmin {
   @Override
   public LevelAdmin levels() {
     return levels;
+  }
+
+  @Override
+  public TimeAdmin time() {
+    return operations.time();
   }
 
   @Override

@@ -66,6 +66,7 @@ import io.raftwood.server.replica.ReplicaMetrics;
 import io.raftwood.server.replica.TreeMetrics;
 import io.raftwood.server.settings.ConfigTranslation;
 import io.raftwood.server.settings.StartFailedException;
+import io.raftwood.server.time.NodeTime;
 import io.raftwood.server.warmup.WarmUp;
 import io.raftwood.server.warmup.Warmth;
 import io.raftwood.storage.rocksdb.RocksDbTabletStore;
@@ -192,10 +193,10 @@ public final class ServerNode implements AutoCloseable {
     DivergenceAlarms alarms = new DivergenceAlarms(cluster, System::nanoTime, registry);
     new CacheMetrics(replicas, cluster, cache.activity()).register(registry);
     backups = NodeBackups.views(replicas, membership, registry);
-    ProcessControls controls = new ProcessControls(loaded, identity);
+    var operations = operations(cluster, new ProcessControls(loaded, identity), registry);
     Supplier<List<HealthCheck>> readiness = readiness(config, cluster, board, registry);
     NodeAdmin admin =
-        admin(controls, readiness, cluster, board, lag, alarms, hashCheck(cluster, router));
+        admin(operations, readiness, cluster, board, lag, alarms, hashCheck(cluster, router));
     NodeMetrics.register(admin, registry);
     identity.ifPresent(own -> NodeMetrics.registerCertificate(own, registry));
     http =
@@ -278,15 +279,24 @@ public final class ServerNode implements AutoCloseable {
     return new CacheService(new ReplicatedCacheStore(cached), new CacheLag(cached, cluster, board));
   }
 
+  private NodeAdmin.Operations operations(
+      ClusterDirectory cluster, ProcessControls controls, PrometheusRegistry registry) {
+    return new NodeAdmin.Operations(
+        membership.changes(),
+        new SnapshotRequests(cluster, runtime.transport()),
+        controls,
+        new NodeTime(runtime, cluster, replicas, longQueries, registry));
+  }
+
   private NodeAdmin admin(
-      ProcessControls controls,
+      NodeAdmin.Operations operations,
       Supplier<List<HealthCheck>> readiness,
       ClusterDirectory cluster,
       StatusBoard board,
       VoterLag lag,
       DivergenceAlarms alarms,
       HashCheck hashes) {
-    String self = controls.node();
+    String self = operations.controls().node();
     membership.alsoTick(
         new ReplicaAudits(self, cluster, replicas, hashes, membership::later)::tick);
     NodeAdmin.Watches watches =
@@ -298,9 +308,6 @@ public final class ServerNode implements AutoCloseable {
             new NodeAlarms(cluster, replicas, self, disk, cache::expected),
             membership.meta(),
             levels.control());
-    NodeAdmin.Operations operations =
-        new NodeAdmin.Operations(
-            membership.changes(), new SnapshotRequests(cluster, runtime.transport()), controls);
     return new NodeAdmin(self, cluster, board, replicas, watches, operations);
   }
 

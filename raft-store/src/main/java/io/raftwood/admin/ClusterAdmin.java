@@ -34,6 +34,9 @@ public interface ClusterAdmin {
   /** The cluster's feature level. */
   LevelAdmin levels();
 
+  /** The replicated time of the groups. */
+  TimeAdmin time();
+
   /**
    * Groups whose records are being put where their new feature level wants them, as far as this
    * node has them, and how far each is, from 0 to 1. Cheap: answers at once.

@@ -34,6 +34,7 @@ public final class AdminCommand extends CommandGroup {
         .addSubcommand(new TableCommand(streams))
         .addSubcommand(new SnapshotCommand(streams))
         .addSubcommand(new LevelCommand())
+        .addSubcommand(new TimeCommand(streams))
         .addSubcommand(new AdminConfigCommand())
         .addSubcommand(new LogLevelCommand())
         .addSubcommand(new SlowLogCommand())

@@ -21,6 +21,7 @@ import io.raftwood.server.http.admin.RestoreHandler;
 import io.raftwood.server.http.admin.ServiceHandler;
 import io.raftwood.server.http.admin.SlotTableHandler;
 import io.raftwood.server.http.admin.SlowLogHandler;
+import io.raftwood.server.http.admin.TimeHandler;
 import io.raftwood.server.http.admin.UserHandler;
 import io.raftwood.server.http.admin.WhoAmIHandler;
 import io.raftwood.server.http.batch.BatchHandler;
@@ -140,6 +141,7 @@ public final class HttpEndpoint {
     routes.addAll(new HealthHandler(admin).routes());
     routes.addAll(new AdminHandler(admin).routes());
     routes.addAll(new LevelHandler(admin.levels()).routes());
+    routes.addAll(new TimeHandler(admin.time()).routes());
     routes.addAll(new BackupHandler(stores.backups().views(), longReads).routes());
     routes.addAll(new RestoreHandler(stores.backups().restores(), longReads).routes());
     routes.addAll(new ImportKeysHandler(stores.redis(), stores.groups(), longReads).routes());

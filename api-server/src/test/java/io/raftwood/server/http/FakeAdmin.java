@@ -14,6 +14,7 @@ import io.raftwood.admin.NodeVitals;
 import io.raftwood.admin.ReplicaReport;
 import io.raftwood.admin.SnapshotReport;
 import io.raftwood.admin.SyncStatus;
+import io.raftwood.admin.TimeAdmin;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.NodeRecord;
 import io.raftwood.cluster.command.ClusterCommand;
@@ -81,6 +82,29 @@ final class FakeAdmin implements ClusterAdmin {
   /** From now on n2 holds the feature level back for this reason, or nobody if it is empty. */
   void holdLevelBack(String why) {
     obstacle = why;
+  }
+
+  @Override
+  public TimeAdmin time() {
+    return new TimeAdmin() {
+      @Override
+      public CompletableFuture<List<GroupTime>> look() {
+        return CompletableFuture.completedFuture(
+            List.of(
+                new GroupTime("data-0", "", 90_000, 12, true),
+                new GroupTime("data-1", "no leader", 0, 0, false)));
+      }
+
+      @Override
+      public CompletableFuture<List<GroupTime>> step() {
+        return look();
+      }
+
+      @Override
+      public List<Alarm> alarms() {
+        return List.of();
+      }
+    };
   }
 
   @Override

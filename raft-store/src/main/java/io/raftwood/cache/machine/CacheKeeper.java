@@ -1,10 +1,12 @@
 package io.raftwood.cache.machine;
 
+import io.raftwood.bytes.Bytes;
 import io.raftwood.cache.CacheCommand;
 import io.raftwood.cache.CacheCommandCodec;
 import io.raftwood.cache.CachePlace;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.machine.Housekeeper;
+import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.StorageCursor;
 import io.raftwood.storage.StorageSnapshot;
 import io.raftwood.storage.StorageView;
@@ -37,6 +39,13 @@ public final class CacheKeeper implements Housekeeper {
   public CacheKeeper(CacheActivity activity, long budget) {
     this.activity = activity;
     this.budget = budget;
+  }
+
+  /** One row for each name that ends after {@code fromMillis}, up to {@code toMillis}. */
+  public static KeyRange ending(long fromMillis, long toMillis) {
+    return KeyRange.of(
+        CacheRowKeys.expiry(fromMillis + 1, Bytes.EMPTY),
+        CacheRowKeys.expiry(toMillis + 1, Bytes.EMPTY));
   }
 
   @Override

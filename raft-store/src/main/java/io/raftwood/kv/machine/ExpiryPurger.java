@@ -1,9 +1,11 @@
 package io.raftwood.kv.machine;
 
+import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.KvCommand;
 import io.raftwood.kv.KvCommandCodec;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.machine.Housekeeper;
+import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.Keyspace;
 import io.raftwood.storage.StorageCursor;
 import io.raftwood.storage.StorageView;
@@ -28,6 +30,14 @@ public final class ExpiryPurger implements Housekeeper {
 
   private static Command purge(int limit) {
     return Command.of(KvCommand.FAMILY, KvCommandCodec.encode(new KvCommand.PurgeExpired(limit)));
+  }
+
+  /**
+   * One row for each record or object that ends after {@code fromMillis}, up to {@code toMillis}.
+   */
+  public static KeyRange ending(long fromMillis, long toMillis) {
+    return KeyRange.of(
+        RowKeys.expiry(fromMillis + 1, Bytes.EMPTY), RowKeys.expiry(toMillis + 1, Bytes.EMPTY));
   }
 
   @Override

@@ -1,0 +1,62 @@
+package io.raftwood.server.http.admin;
+
+import com.alibaba.fastjson2.JSON;
+import com.alibaba.fastjson2.JSONWriter;
+import io.raftwood.admin.TimeAdmin;
+import io.raftwood.admin.TimeAdmin.GroupTime;
+import io.raftwood.bytes.Bytes;
+import io.raftwood.server.http.call.Outcome;
+import io.raftwood.server.http.call.OutcomeGroup;
+import io.raftwood.server.http.call.Reply;
+import io.raftwood.server.http.call.Route;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * {@code admin/time}: how far replicated time lags, and the step over that. Runs on I/O threads.
+ */
+public final class TimeHandler {
+  private final TimeAdmin time;
+
+  /** Asks {@code time}. */
+  public TimeHandler(TimeAdmin time) {
+    this.time = time;
+  }
+
+  /** The endpoints. */
+  public List<Route> routes() {
+    return List.of(
+        Route.only(
+            "GET",
+            "admin/time",
+            OutcomeGroup.ADMIN,
+            call -> call.answerWhen(time.look(), groups -> json(groups, true))),
+        Route.only(
+            "POST",
+            "admin/time/step",
+            OutcomeGroup.ADMIN,
+            call -> call.answerWhen(time.step(), groups -> json(groups, false))));
+  }
+
+  private static Reply json(List<GroupTime> groups, boolean counted) {
+    List<Map<String, Object>> all = groups.stream().map(group -> fields(group, counted)).toList();
+    byte[] text = JSON.toJSONBytes(all, JSONWriter.Feature.PrettyFormat);
+    return Reply.body(Outcome.OK, Bytes.wrap(text).concat(Bytes.utf8("\n")), "application/json");
+  }
+
+  private static Map<String, Object> fields(GroupTime group, boolean counted) {
+    Map<String, Object> fields = new LinkedHashMap<>();
+    fields.put("group", group.group());
+    if (!group.failure().isEmpty()) {
+      fields.put("failure", group.failure());
+      return fields;
+    }
+    fields.put("lagMillis", group.lagMillis());
+    if (counted) {
+      fields.put("ending", group.ending());
+      fields.put("endingExact", group.endingExact());
+    }
+    return fields;
+  }
+}

@@ -1,0 +1,104 @@
+package io.raftwood.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.alibaba.fastjson2.JSON;
+import com.alibaba.fastjson2.JSONObject;
+import io.raftwood.bench.client.HttpReply;
+import io.raftwood.bench.client.HustdbClient;
+import io.raftwood.bench.torture.machine.FakeClocks;
+import io.raftwood.cli.CliRun;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A node that is off for hours, then for weeks, by its wall clock (Debian's {@code faketime}). */
+class OutageIT {
+  private static final Duration PATIENCE = Duration.ofSeconds(60);
+
+  @TempDir Path directory;
+
+  private ProcessCluster cluster;
+
+  @Test
+  void aShortOutageIsSteppedOverAndALongOneWaitsForTheOperator() throws Exception {
+    Optional<FakeClocks> clocks = FakeClocks.find();
+    assumeTrue(clocks.isPresent(), "needs libfaketime");
+    FakeClocks.set(clockFile(), 0);
+    ClusterSpec spec =
+        ClusterSpec.calm().withNodes(1).withEnvironment(0, clocks.get().ofWall(clockFile()));
+    try (ProcessCluster started = ProcessCluster.start(spec, directory)) {
+      cluster = started;
+      write("hour", Duration.ofHours(1));
+      write("day", Duration.ofDays(1));
+      Await.until(
+          "the cache's lag is stored",
+          PATIENCE,
+          () -> get("/metrics").contains("raftwood_time_lag_seconds{group=\"cache"),
+          cluster::logs);
+
+      restartAfter(Duration.ofHours(2));
+      assertExists("hour", 404);
+      assertExists("day", 200);
+      assertThat(get("/readyz?verbose")).doesNotContain("time:");
+
+      restartAfter(Duration.ofDays(40));
+      assertExists("day", 200);
+      assertThat(get("/readyz?verbose")).contains("[!]time:data-0 ", "[!]time:cache-");
+      assertThat(JSON.parseArray(get("/admin/time")).toList(JSONObject.class))
+          .filteredOn(group -> !group.getString("group").equals("meta"))
+          .allSatisfy(
+              group ->
+                  assertThat(Duration.ofMillis(group.getLongValue("lagMillis")).toDays())
+                      .isEqualTo(39));
+
+      String endpoint = "127.0.0.1:" + cluster.node(0).http().getPort();
+      CliRun step =
+          CliRun.withInput(
+              "yes\n".getBytes(StandardCharsets.UTF_8), "admin", "time", "step", "-e", endpoint);
+      assertThat(step.exitCode()).as(step.err()).isZero();
+      assertThat(step.err()).contains("\n2 record(s) will end");
+      assertExists("day", 404);
+      assertThat(get("/readyz?verbose")).doesNotContain("time:");
+    }
+  }
+
+  private Path clockFile() {
+    return directory.resolve("clock");
+  }
+
+  private void restartAfter(Duration sinceStart) throws Exception {
+    cluster.kill(0);
+    FakeClocks.set(clockFile(), sinceStart.toSeconds());
+    cluster.start(0);
+  }
+
+  private void write(String key, Duration lifetime) throws IOException {
+    for (String path : new String[] {"/put", "/cache/put"}) {
+      String target = path + "?key=" + key + "&ttl=" + lifetime.toSeconds();
+      assertThat(ask("POST", target, new byte[] {1}).status()).as(target).isEqualTo(200);
+    }
+  }
+
+  private void assertExists(String key, int status) throws IOException {
+    for (String path : new String[] {"/get", "/cache/get"}) {
+      String target = path + "?consistency=linearizable&key=" + key;
+      assertThat(ask("GET", target, new byte[0]).status()).as(target).isEqualTo(status);
+    }
+  }
+
+  private String get(String target) throws IOException {
+    return ask("GET", target, new byte[0]).text();
+  }
+
+  private HttpReply ask(String method, String target, byte[] body) throws IOException {
+    try (HustdbClient client = cluster.client(0, PATIENCE)) {
+      return client.request(method, target, body);
+    }
+  }
+}
