@@ -69,6 +69,13 @@ class KvWatchTest {
   }
 
   @Test
+  void asJsonItTellsThatATransactionGoesOn() throws IOException {
+    String first = EXPIRED.replace("\"cursor\"", "\"more\":true,\"cursor\"");
+    CliRun run = watch(node(first), "-o", "json", "--limit", "1");
+    assertThat(run.out()).endsWith("\"more\":true,\"cursor\":\"c2\"}\n");
+  }
+
+  @Test
   void theNextNodeGoesOnBehindTheLastLine() throws IOException {
     String ending = node(ADA);
     String broken = broken(EXPIRED);

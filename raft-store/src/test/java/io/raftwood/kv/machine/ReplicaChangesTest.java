@@ -148,7 +148,9 @@ class ReplicaChangesTest {
         EntryCodec.encode(
             CLOCK, List.of(new KernelCommand.RaiseLevel(Change.MORE_LEVEL).toCommand()));
     try (Replica replica = new Replica(new InMemoryTablets())) {
-      replica.apply(List.of(level(), entry, raise, entry), 1, 4);
+      List<Bytes> log = List.of(level(), entry, raise, entry);
+      replica.apply(log, 1, 2);
+      replica.apply(log, 3, 4);
       assertThat(replica.seen)
           .extracting(Change::more)
           .containsExactly(false, false, false, false, false, true, false, false);
