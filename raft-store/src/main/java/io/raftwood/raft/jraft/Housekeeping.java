@@ -2,22 +2,18 @@ package io.raftwood.raft.jraft;
 
 import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.error.RaftError;
-import io.raftwood.raft.Command;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.PeerId;
 import io.raftwood.raft.ReplicaStatus;
 import io.raftwood.raft.Room;
-import io.raftwood.raft.apply.Containment;
 import io.raftwood.raft.apply.ReplicaState;
 import io.raftwood.raft.jraft.snapshot.SnapshotTaker;
 import io.raftwood.raft.jraft.snapshot.SnapshotTaker.Effort;
-import io.raftwood.raft.machine.Housekeeper;
 import io.raftwood.raft.queue.ClusterClock;
 import io.raftwood.storage.TabletClosedException;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -46,7 +42,7 @@ final class Housekeeping {
   private final ClusterClock clock;
   private final SnapshotTaker snapshots;
   private final ContainedExceptions contained;
-  private volatile boolean proposing;
+  private final Housekeepers keepers;
   private boolean begun;
   private long snapshotNanos;
   private long flushNanos;
@@ -67,6 +63,7 @@ final class Housekeeping {
     this.role = role;
     this.clock = clock;
     this.snapshots = snapshots;
+    keepers = new Housekeepers(spec.housekeepers(), contained, System::nanoTime);
     long now = System.nanoTime();
     flushNanos = now;
     // The replicas of a node must not all take their snapshots at the same moment.
@@ -80,9 +77,12 @@ final class Housekeeping {
 
   /** One round, on the ticker; does not block. */
   void run(JRaftGroup group) {
-    if (role.leaderTerm() >= 0 && !proposing) {
+    if (role.leaderTerm() >= 0) {
       try {
-        propose(group);
+        keepers.propose(
+            state.tablet(),
+            clock.stamp(),
+            command -> group.propose(command, Deadline.after(PROPOSAL_TIME)));
       } catch (TabletClosedException e) {
         // A snapshot is being installed, so this replica leads no longer.
       }
@@ -167,32 +167,6 @@ final class Housekeeping {
   private void logFailure(Status status) {
     if (!status.isOk() && status.getRaftError() != RaftError.EBUSY) {
       LOG.warn("{}: no snapshot: {}", spec.group(), status);
-    }
-  }
-
-  private void propose(JRaftGroup group) {
-    for (Housekeeper keeper : spec.housekeepers()) {
-      Optional<Command> command = next(keeper);
-      if (command.isPresent()) {
-        proposing = true;
-        group
-            .propose(command.get(), Deadline.after(PROPOSAL_TIME))
-            .whenComplete((done, failure) -> proposing = false);
-        return;
-      }
-    }
-  }
-
-  private Optional<Command> next(Housekeeper keeper) {
-    try {
-      return keeper.next(state.tablet(), clock.stamp());
-    } catch (RuntimeException e) {
-      if (Containment.isFault(e)) {
-        throw e;
-      }
-      // It reads replicated rows, so it would end each leader in turn.
-      contained.note(keeper.getClass().getSimpleName() + " has failed", e);
-      return Optional.empty();
     }
   }
 }

@@ -1,0 +1,79 @@
+package io.raftwood.raft.jraft;
+
+import io.raftwood.raft.Command;
+import io.raftwood.raft.Committed;
+import io.raftwood.raft.apply.Containment;
+import io.raftwood.raft.machine.Housekeeper;
+import io.raftwood.storage.StorageView;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+
+/** Proposes the commands of a group's housekeepers, one at a time. Run by one thread. */
+final class Housekeepers {
+  /**
+   * For one whose command was undone. It would ask for the same again at once: those behind it
+   * would never have their turn, and the audit would never end.
+   */
+  static final Duration BACKOFF = Duration.ofMinutes(10);
+
+  private final List<Housekeeper> keepers;
+  private final ContainedExceptions contained;
+  private final LongSupplier nanos;
+  private final Map<Housekeeper, Long> undoneNanos = new ConcurrentHashMap<>();
+  private volatile boolean proposing;
+
+  /** Earlier ones of {@code keepers} go first. */
+  Housekeepers(List<Housekeeper> keepers, ContainedExceptions contained, LongSupplier nanos) {
+    this.keepers = keepers;
+    this.contained = contained;
+    this.nanos = nanos;
+  }
+
+  /** Gives {@code log} the first command that is due, unless the last one is still under way. */
+  void propose(
+      StorageView view, long clockMillis, Function<Command, CompletableFuture<Committed>> log) {
+    if (proposing) {
+      return;
+    }
+    for (Housekeeper keeper : keepers) {
+      Optional<Command> command =
+          backsOff(keeper) ? Optional.empty() : next(keeper, view, clockMillis);
+      if (command.isPresent()) {
+        proposing = true;
+        log.apply(command.get())
+            .whenComplete(
+                (done, failure) -> {
+                  if (failure == null && done.result().equals(Committed.UNDONE)) {
+                    undoneNanos.put(keeper, nanos.getAsLong());
+                  }
+                  proposing = false;
+                });
+        return;
+      }
+    }
+  }
+
+  private boolean backsOff(Housekeeper keeper) {
+    Long since = undoneNanos.get(keeper);
+    return since != null && nanos.getAsLong() - since < BACKOFF.toNanos();
+  }
+
+  private Optional<Command> next(Housekeeper keeper, StorageView view, long clockMillis) {
+    try {
+      return keeper.next(view, clockMillis);
+    } catch (RuntimeException e) {
+      if (Containment.isFault(e)) {
+        throw e;
+      }
+      // It reads replicated rows, so it would end each leader in turn.
+      contained.note(keeper.getClass().getSimpleName() + " has failed", e);
+      return Optional.empty();
+    }
+  }
+}

@@ -1,0 +1,83 @@
+package io.raftwood.raft.jraft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.fixtures.SortedMapView;
+import io.raftwood.raft.Command;
+import io.raftwood.raft.Committed;
+import io.raftwood.raft.machine.Housekeeper;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class HousekeepersTest {
+  private static final Command FIRST = Command.of(1, Bytes.utf8("first"));
+  private static final Command SECOND = Command.of(1, Bytes.utf8("second"));
+
+  @TempDir Path directory;
+
+  private final List<Command> proposed = new ArrayList<>();
+  private long nanos;
+
+  @Test
+  void oneWhoseCommandWasUndoneBacksOffAndTheNextHasItsTurn() {
+    Housekeepers keepers = keepers(asksFor(FIRST), asksFor(SECOND));
+    round(keepers, answer(Bytes.EMPTY));
+    round(keepers, answer(Committed.UNDONE));
+    round(keepers, answer(Bytes.EMPTY));
+    nanos += Housekeepers.BACKOFF.toNanos();
+    round(keepers, answer(Bytes.EMPTY));
+    assertThat(proposed).containsExactly(FIRST, FIRST, SECOND, FIRST);
+  }
+
+  @Test
+  void oneCommandIsUnderWayAtATimeAndOneThatFailedIsProposedAgain() {
+    Housekeepers keepers = keepers(asksFor(FIRST), asksFor(SECOND));
+    CompletableFuture<Committed> pending = new CompletableFuture<>();
+    round(keepers, pending);
+    round(keepers, answer(Bytes.EMPTY));
+    assertThat(proposed).containsExactly(FIRST);
+    pending.completeExceptionally(new IllegalStateException("no quorum"));
+    round(keepers, answer(Bytes.EMPTY));
+    assertThat(proposed).containsExactly(FIRST, FIRST);
+  }
+
+  @Test
+  void oneThatThrowsIsPassedOver() {
+    Housekeeper throwing =
+        (view, clockMillis) -> {
+          throw new IllegalStateException("a bug");
+        };
+    round(keepers(throwing, asksFor(SECOND)), answer(Bytes.EMPTY));
+    assertThat(proposed).containsExactly(SECOND);
+  }
+
+  private Housekeepers keepers(Housekeeper... keepers) {
+    ContainedExceptions contained =
+        new ContainedExceptions("data-0", new ReplicaDirectory(directory));
+    return new Housekeepers(List.of(keepers), contained, () -> nanos);
+  }
+
+  private static Housekeeper asksFor(Command command) {
+    return (view, clockMillis) -> Optional.of(command);
+  }
+
+  private static CompletableFuture<Committed> answer(Bytes result) {
+    return CompletableFuture.completedFuture(new Committed(result, 1));
+  }
+
+  private void round(Housekeepers keepers, CompletableFuture<Committed> answer) {
+    keepers.propose(
+        new SortedMapView(),
+        0,
+        command -> {
+          proposed.add(command);
+          return answer;
+        });
+  }
+}
