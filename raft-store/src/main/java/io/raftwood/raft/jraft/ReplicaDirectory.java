@@ -174,13 +174,13 @@ public record ReplicaDirectory(Path path) {
   }
 
   /**
-   * What is here of the log of {@code group}; empty when there is no replica, or only a retired or
-   * an empty one. Opens and closes the log, so only while the replica does not run.
+   * What is here of the log of {@code group}; empty when there is no replica, or only a retired, a
+   * quarantined or an empty one. Opens and closes the log, so only while the replica does not run.
    *
    * @throws StorageException when log or snapshot cannot be read; a fault
    */
   public Optional<ReplicaRemains> remains(String group) {
-    if (!Files.isDirectory(log()) || isRetiring()) {
+    if (!Files.isDirectory(log()) || isRetiring() || has(Mark.DIVERGED)) {
       return Optional.empty();
     }
     ConfigurationManager configurations = new ConfigurationManager();

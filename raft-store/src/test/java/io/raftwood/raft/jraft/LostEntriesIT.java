@@ -20,7 +20,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The only replica that is left has applied entries that a power cut took from its log. */
+/** Recovery from the only replica that is left, whose log may lack entries that it has applied. */
 class LostEntriesIT {
   private static final int LOST = 5;
 
@@ -62,6 +62,18 @@ class LostEntriesIT {
       assertThat(get(cluster, 3, "k19", ReadConsistency.LOCAL)).isEqualTo("v19");
       assertThat(cluster.faults).isEmpty();
     }
+  }
+
+  @Test
+  void aQuarantinedReplicaIsNothingToRecoverFrom() {
+    try (InProcessCluster cluster = new InProcessCluster(directory, 1, JRaftGroupIT.SETTINGS)) {
+      put(cluster, cluster.awaitLeader(), "k", "v");
+    }
+    ReplicaDirectory replica = new ReplicaDirectory(directory.resolve("node0/raft/data-0"));
+    replica.set(ReplicaDirectory.Mark.DIVERGED, true);
+    assertThat(replica.remains("data-0")).isEmpty();
+    replica.set(ReplicaDirectory.Mark.DIVERGED, false);
+    assertThat(replica.remains("data-0")).isPresent();
   }
 
   private static void cutLog(Path path) {
