@@ -7,6 +7,9 @@ import java.util.Arrays;
  * sort as their numbers do. Not thread-safe.
  */
 public final class ByteWriter {
+  /** From here on it grows by a quarter: one byte behind the longest value would double it. */
+  private static final int LARGE_BYTES = 8 << 20;
+
   private byte[] buffer;
   private int length;
 
@@ -110,7 +113,8 @@ public final class ByteWriter {
 
   private void reserve(int more) {
     if (buffer.length - length < more) {
-      buffer = Arrays.copyOf(buffer, Math.max(buffer.length * 2, length + more));
+      int growth = buffer.length < LARGE_BYTES ? buffer.length : buffer.length / 4;
+      buffer = Arrays.copyOf(buffer, Math.max(buffer.length + growth, length + more));
     }
   }
 }

@@ -2,13 +2,8 @@ package io.raftwood.redis;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.KvLimits;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.BitSet;
-import java.util.List;
 import java.util.Locale;
 import java.util.function.LongConsumer;
 
@@ -24,19 +19,10 @@ public final class GlobPattern {
   /** As long as the longest key: what is made of a pattern is many times longer. */
   private static final int BYTES_MAX = KvLimits.KEY_BYTES_MAX;
 
-  /** Tokens up to 255 are bytes. */
-  private static final int BYTE_MAX = 0xff;
-
-  private static final int ANY_BYTES = 256;
-  private static final int ANY_BYTE = 257;
-
-  /** This and all above are sets. */
-  private static final int FIRST_SET = 258;
-
   private final Bytes text;
-  private final int[] tokens;
-  private final List<BitSet> sets = new ArrayList<>();
-  private int at;
+
+  /** Made at the first use: thousands of commands may wait with their patterns. */
+  private volatile GlobTokens tokens;
 
   /**
    * Every text is a pattern.
@@ -49,71 +35,12 @@ public final class GlobPattern {
           "a pattern has at most %d bytes, not %d".formatted(BYTES_MAX, text.length()));
     }
     this.text = text;
-    int[] read = new int[text.length()];
-    int count = 0;
-    while (at < text.length()) {
-      int token = token();
-      if (token != ANY_BYTES || count == 0 || read[count - 1] != ANY_BYTES) {
-        read[count++] = token;
-      }
-    }
-    tokens = Arrays.copyOf(read, count);
   }
 
   /** For names in lower case, such as those of commands, whatever the case of {@code text}. */
   public static GlobPattern ignoringCase(Bytes text) {
     String lower = new String(text.unsafeArray(), ISO_8859_1).toLowerCase(Locale.ROOT);
     return new GlobPattern(Bytes.wrap(lower.getBytes(ISO_8859_1)));
-  }
-
-  private int token() {
-    int next = text.at(at++);
-    switch (next) {
-      case '*':
-        return ANY_BYTES;
-      case '?':
-        return ANY_BYTE;
-      case '[':
-        return set(readSet());
-      case '\\':
-        return at < text.length() ? text.at(at++) : next;
-      default:
-        return next;
-    }
-  }
-
-  private int set(BitSet set) {
-    sets.add(set);
-    return FIRST_SET + sets.size() - 1;
-  }
-
-  /** A set without its closing bracket ends with the pattern. */
-  private BitSet readSet() {
-    boolean outside = at < text.length() && text.at(at) == '^';
-    at += outside ? 1 : 0;
-    BitSet set = new BitSet();
-    while (at < text.length() && text.at(at) != ']') {
-      readMember(set);
-    }
-    at++;
-    if (outside) {
-      set.flip(0, BYTE_MAX + 1);
-    }
-    return set;
-  }
-
-  private void readMember(BitSet set) {
-    int left = text.length() - at;
-    int first = text.at(at++);
-    if (first == '\\' && left >= 2) {
-      set.set(text.at(at++));
-    } else if (left >= 3 && text.at(at) == '-') {
-      int last = text.at(at + 1);
-      at += 2;
-      set.set(Math.min(first, last), Math.max(first, last) + 1);
-    } else {
-      set.set(first);
-    }
   }
 
   /** The pattern as it was written. */
@@ -123,14 +50,7 @@ public final class GlobPattern {
 
   /** What all that matches begins with; may be empty. */
   public Bytes prefix() {
-    ByteWriter prefix = new ByteWriter();
-    for (int token : tokens) {
-      if (token > BYTE_MAX) {
-        break;
-      }
-      prefix.u8(token);
-    }
-    return prefix.toBytes();
+    return tokens().prefix();
   }
 
   /**
@@ -147,40 +67,14 @@ public final class GlobPattern {
    *     match by throwing
    */
   public boolean matches(Bytes name, LongConsumer meter) {
-    int token = 0;
-    int byteAt = 0;
-    // Where to go on after a mismatch: the last star takes one byte more. Earlier ones need not.
-    int star = -1;
-    int taken = 0;
-    while (byteAt < name.length() && !isLastStar(token)) {
-      if (token < tokens.length && tokens[token] == ANY_BYTES) {
-        star = token++;
-        taken = byteAt;
-      } else if (token < tokens.length && accepts(tokens[token], name.at(byteAt))) {
-        token++;
-        byteAt++;
-      } else {
-        meter.accept(token - star);
-        if (star < 0) {
-          return false;
-        }
-        token = star + 1;
-        byteAt = ++taken;
-      }
-    }
-    meter.accept(token);
-    return token == tokens.length || isLastStar(token);
+    return tokens().matches(name, meter);
   }
 
-  private boolean isLastStar(int token) {
-    return token == tokens.length - 1 && tokens[token] == ANY_BYTES;
-  }
-
-  private boolean accepts(int token, int next) {
-    if (token <= ANY_BYTE) {
-      return token == next || token == ANY_BYTE;
+  private GlobTokens tokens() {
+    if (tokens == null) {
+      tokens = new GlobTokens(text);
     }
-    return sets.get(token - FIRST_SET).get(next);
+    return tokens;
   }
 
   @Override

@@ -63,8 +63,8 @@ final class ConnectionMemory implements RequestMemory {
                 "TRYAGAIN", "overloaded, nothing was done: too many long requests are under way"));
   }
 
-  /** Gives back what a request was granted. */
-  void release(long bytes) {
+  @Override
+  public void release(long bytes) {
     if (!closed) {
       held -= bytes;
       budget.release(bytes);

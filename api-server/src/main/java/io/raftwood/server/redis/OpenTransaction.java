@@ -64,14 +64,23 @@ final class OpenTransaction {
     open = true;
   }
 
-  /** {@code EXEC} will carry out nothing. */
+  /** {@code EXEC} will carry out nothing, so others may have the memory. */
   void refuse() {
     refused = open;
+    if (refused) {
+      calls = new ArrayList<>();
+      watched.clear();
+      release();
+    }
   }
 
   /** Puts {@code call} off. The error says why it cannot be; then {@link #refuse} holds. */
   Optional<RedisReply.Error> add(Call call, ConnectionUser user) {
     Optional<RedisReply.Error> error = refusal(call, user);
+    if (error.isEmpty() && refused) {
+      memory.release(call.request().granted());
+      return error;
+    }
     if (error.isEmpty()) {
       error = take(call.request().words(), call.request().bytes(), call.request().granted());
     }
@@ -191,11 +200,15 @@ final class OpenTransaction {
   /** Gives back memory that nothing needs any more; after each answer. */
   void settle() {
     if (!open && watched.isEmpty() && bytes > 0) {
-      memory.release(granted);
-      granted = 0;
-      bytes = 0;
-      length = 0;
+      release();
     }
+  }
+
+  private void release() {
+    memory.release(granted);
+    granted = 0;
+    bytes = 0;
+    length = 0;
   }
 
   /** Whether the client has begun something that takes the memory of others until it goes on. */

@@ -86,6 +86,19 @@ class RedisPortTest {
   }
 
   @Test
+  void aRefusedRequestKeepsNoMemoryWhileItsRestArrives() throws IOException {
+    try (TestRedis server = new TestRedis(TestServer.settings().with(SMALL));
+        RespClient client = server.connect()) {
+      ByteBudget budget = server.http.shared().budget();
+      client.send("*3\r\n$3\r\nSET\r\n$50000\r\n" + "k".repeat(50_000) + "\r\n");
+      Await.until(Duration.ofSeconds(60), () -> "held", () -> budget.used() > 50_000);
+      client.send("$200000\r\n");
+      Await.until(Duration.ofSeconds(60), () -> "given back", () -> budget.used() == 0);
+      assertThat(client.send("v".repeat(200_000) + "\r\n").reply()).contains("too long");
+    }
+  }
+
+  @Test
   void namesOfConnectionsAreShort() throws IOException {
     try (TestRedis server = new TestRedis(TestServer.settings());
         RespClient client = server.connect()) {

@@ -141,6 +141,8 @@ class TransactionsTest {
       assertThat(small.http.shared().budget().used()).isGreaterThan(100_000);
       assertThat(one.send(set).reply())
           .isEqualTo("-ERR the request is too long: its words may take 131072 bytes\r\n");
+      assertThat(one.send(set).reply()).isEqualTo(QUEUED);
+      assertMemoryIsFree(small);
       assertThat(one.ask("SET", "k", "1")).isEqualTo(QUEUED);
       assertThat(one.ask("EXEC")).isEqualTo(ABORTED);
       assertMemoryIsFree(small);

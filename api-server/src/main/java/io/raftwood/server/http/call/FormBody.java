@@ -39,8 +39,11 @@ public final class FormBody {
     }
     // In a form a plus sign is a blank; in the request line it is itself.
     String form = text(call);
-    if (form.length() + 2 * form.chars().filter(next -> next == '+').count()
-        > KvLimits.VALUE_BYTES_MAX) {
+    long length = form.length();
+    for (int at = form.indexOf('+'); at >= 0; at = form.indexOf('+', at + 1)) {
+      length += 2;
+    }
+    if (length > KvLimits.VALUE_BYTES_MAX) {
       throw new RequestRefusedException(Outcome.TOO_LONG, "body");
     }
     RawQuery all = new RawQuery(call.query() + "&" + form.replace("+", "%20"));

@@ -56,7 +56,13 @@ public final class LongReads {
    * and what follows should run on {@link #executor}. Too many such requests: overloaded.
    */
   public void answer(Call call, Supplier<CompletableFuture<Reply>> read) {
-    call.answerWhen(start(call.deadline(), read), reply -> reply);
+    call.answerWhen(
+        start(call.deadline(), read),
+        reply -> {
+          // These threads may make long answers faster than the I/O thread takes them.
+          call.memory().add(reply.body().length());
+          return reply;
+        });
   }
 
   /** Has {@code read} begin on a thread of this. Too many such reads: overloaded. */

@@ -1,11 +1,10 @@
 package io.raftwood.server.http.hustdb;
 
+import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.KvResult.Listed;
 import io.raftwood.kv.RecordKind;
-import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 import java.util.List;
 
 /**
@@ -15,78 +14,84 @@ import java.util.List;
  * need no escaping: the endpoints allow letters, digits and {@code _:.} only.
  */
 final class ListingJson {
-  /** What an element has beside its key and value, at most: its punctuation, names and numbers. */
-  private static final int ELEMENT_BYTES = 64;
+  private static final String KEY = "{\"key\":\"";
+  private static final String VALUE = "\",\"val\":\"";
 
-  private static final Base64.Encoder BASE64 = Base64.getEncoder();
-
-  private final ByteArrayOutputStream out;
-
-  private ListingJson(int capacity) {
-    this.out = new ByteArrayOutputStream(capacity);
-  }
+  private ListingJson() {}
 
   /** Elements without {@code tb} and {@code ty}: what {@code hkeys smembers zrange*} answer. */
   static Bytes ofTable(List<Listed> records) {
-    return write(records, false);
+    return write("[", records, false, "]");
   }
 
   /** Elements of table records have {@code tb} and {@code ty}: what {@code keys} answers. */
   static Bytes ofAllKinds(List<Listed> records) {
-    return write(records, true);
+    return write("[", records, true, "]");
   }
 
-  private static Bytes write(List<Listed> records, boolean namesTables) {
-    ListingJson json = new ListingJson(capacity(records));
-    json.out.write('[');
+  /** What {@code scan} answers; {@code cursor} is JSON. */
+  static Bytes ofScan(List<Listed> records, String cursor) {
+    return write("{\"records\":[", records, false, "],\"cursor\":" + cursor + "}");
+  }
+
+  private static Bytes write(String start, List<Listed> records, boolean namesTables, String end) {
+    List<String> ends = records.stream().map(record -> end(record, namesTables)).toList();
+    // Exact: else the whole page is copied once more at the end.
+    int bytes = start.length() + Math.max(0, records.size() - 1) + end.length();
     for (int at = 0; at < records.size(); at++) {
-      json.text(at == 0 ? "{" : ",{");
-      json.element(records.get(at), namesTables);
-      json.out.write('}');
+      bytes += contentLength(records.get(at)) + ends.get(at).length();
     }
-    json.out.write(']');
-    return Bytes.wrap(json.out.toByteArray());
+    ByteWriter json = new ByteWriter(bytes).raw(ascii(start));
+    Base64Text base64 = new Base64Text();
+    for (int at = 0; at < records.size(); at++) {
+      if (at > 0) {
+        json.u8(',');
+      }
+      content(records.get(at), base64, json);
+      json.raw(ascii(ends.get(at)));
+    }
+    return json.raw(ascii(end)).toBytes();
   }
 
-  private static int capacity(List<Listed> records) {
-    int bytes = 2;
-    for (Listed record : records) {
-      int content =
-          record.id().name().length()
-              + record.id().table().length()
-              + record.value().map(Bytes::length).orElse(0);
-      bytes += ELEMENT_BYTES + (content + 4) / 3 * 4;
-    }
-    return bytes;
+  private static int contentLength(Listed record) {
+    int valueBytes =
+        record
+            .value()
+            .map(
+                value ->
+                    VALUE.length() + (isPlain(record) ? value.length() : Base64Text.length(value)))
+            .orElse(0);
+    return KEY.length() + Base64Text.length(record.id().name()) + valueBytes;
   }
 
-  private void element(Listed record, boolean namesTables) {
+  private static void content(Listed record, Base64Text base64, ByteWriter json) {
+    base64.write(record.id().name(), json.raw(ascii(KEY)));
+    if (record.value().isPresent()) {
+      json.raw(ascii(VALUE));
+      if (isPlain(record)) {
+        json.raw(record.value().get());
+      } else {
+        base64.write(record.value().get(), json);
+      }
+    }
+  }
+
+  private static boolean isPlain(Listed record) {
+    return record.id().kind() == RecordKind.SORTED_SET_MEMBER;
+  }
+
+  /** What follows an element's key and value; one character for each byte. */
+  private static String end(Listed record, boolean namesTables) {
     RecordKind kind = record.id().kind();
-    text("\"key\":\"");
-    base64(record.id().name());
-    record.value().ifPresent(value -> value(value, kind));
-    text("\",\"ver\":" + record.version());
-    if (namesTables && kind.inTable()) {
-      text(",\"tb\":\"");
-      out.writeBytes(record.id().table().unsafeArray());
-      text("\",\"ty\":\"" + kind.letter() + "\"");
+    String version = "\",\"ver\":" + record.version();
+    if (!namesTables || !kind.inTable()) {
+      return version + "}";
     }
+    String table = new String(record.id().table().unsafeArray(), StandardCharsets.ISO_8859_1);
+    return version + ",\"tb\":\"" + table + "\",\"ty\":\"" + kind.letter() + "\"}";
   }
 
-  private void value(Bytes value, RecordKind kind) {
-    text("\",\"val\":\"");
-    if (kind == RecordKind.SORTED_SET_MEMBER) {
-      out.writeBytes(value.unsafeArray());
-    } else {
-      base64(value);
-    }
-  }
-
-  private void base64(Bytes bytes) {
-    out.writeBytes(BASE64.encode(bytes.unsafeArray()));
-  }
-
-  private void text(String text) {
-    out.writeBytes(text.getBytes(StandardCharsets.US_ASCII));
+  private static byte[] ascii(String text) {
+    return text.getBytes(StandardCharsets.ISO_8859_1);
   }
 }

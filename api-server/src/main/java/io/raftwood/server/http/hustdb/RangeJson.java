@@ -8,7 +8,6 @@ import io.raftwood.kv.KvResult.Ranged;
 import io.raftwood.kv.RecordKind;
 import io.raftwood.kv.walk.RangeWalk.Named;
 import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 
@@ -27,12 +26,10 @@ final class RangeJson {
   private static final byte[] CURSOR = ascii("],\"cursor\":");
 
   private static final long MILLIS = 1000;
-  private static final Base64.Encoder BASE64 = Base64.getEncoder();
 
   private final ByteWriter json;
 
-  /** Takes each name and value in base64, one after the other. */
-  private byte[] encoded = new byte[256];
+  private final Base64Text base64 = new Base64Text();
 
   private RangeJson(int capacity) {
     json = new ByteWriter(capacity);
@@ -51,7 +48,7 @@ final class RangeJson {
     for (Named named : records) {
       Bytes name = named.record().name();
       page.json.raw(start);
-      page.base64(name);
+      page.base64.write(name, page.json);
       if (folders.isPresent() && folders.get().of(name).isPresent()) {
         page.json.raw(FOLDER);
       } else {
@@ -70,10 +67,10 @@ final class RangeJson {
   /** Of a record with its comma and its closing brace. */
   private static int length(Named named) {
     Ranged record = named.record();
-    int bytes = FURTHER.length + base64Length(record.name()) + VERSION.length + 1;
+    int bytes = FURTHER.length + Base64Text.length(record.name()) + VERSION.length + 1;
     if (record.value().isPresent()) {
       Bytes value = record.value().get();
-      bytes += VALUE.length + (isPlain(named.kind()) ? value.length() : base64Length(value));
+      bytes += VALUE.length + (isPlain(named.kind()) ? value.length() : Base64Text.length(value));
     }
     int ttl = record.millisLeft() > 0 ? TTL.length + DecimalText.length(secondsLeft(record)) : 0;
     return bytes + DecimalText.length(record.version()) + ttl;
@@ -103,19 +100,8 @@ final class RangeJson {
     if (isPlain(kind)) {
       json.raw(value);
     } else {
-      base64(value);
+      base64.write(value, json);
     }
-  }
-
-  private void base64(Bytes bytes) {
-    if (encoded.length < base64Length(bytes)) {
-      encoded = new byte[base64Length(bytes)];
-    }
-    json.raw(encoded, BASE64.encode(bytes.unsafeArray(), encoded));
-  }
-
-  private static int base64Length(Bytes bytes) {
-    return (bytes.length() + 2) / 3 * 4;
   }
 
   private static byte[] ascii(String text) {

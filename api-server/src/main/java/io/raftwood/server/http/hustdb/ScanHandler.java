@@ -28,7 +28,6 @@ import java.util.Optional;
 public final class ScanHandler {
   private static final String JSON_TYPE = "application/json";
   private static final int LIMIT_DEFAULT = 100;
-  private static final Bytes RECORDS = Bytes.utf8("{\"records\":");
 
   private final KvGroups groups;
   private final LongReads reads;
@@ -86,10 +85,6 @@ public final class ScanHandler {
 
   private static Reply reply(ScanWalk.Request request, ScanWalk.Page page) {
     String cursor = new CursorText(request.table(), request.prefix()).json(page.next());
-    Bytes json =
-        RECORDS
-            .concat(ListingJson.ofTable(page.records()))
-            .concat(Bytes.utf8(",\"cursor\":" + cursor + "}"));
-    return Reply.body(Outcome.OK, json, JSON_TYPE);
+    return Reply.body(Outcome.OK, ListingJson.ofScan(page.records(), cursor), JSON_TYPE);
   }
 }

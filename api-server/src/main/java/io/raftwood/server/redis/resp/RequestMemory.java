@@ -13,4 +13,7 @@ public interface RequestMemory {
    * @return why it cannot have them; then nothing was taken
    */
   Optional<RedisReply.Error> take(long bytes, long whole);
+
+  /** Gives back what was taken. */
+  default void release(long bytes) {}
 }

@@ -158,6 +158,9 @@ public final class RequestReader {
     }
     refusal = memory.take(bytes - granted, bytes);
     if (refusal.isPresent()) {
+      // Else requests that arrive together could all be refused for what the others have begun.
+      memory.release(granted);
+      granted = 0;
       words = new ArrayList<>();
     } else {
       granted = bytes;
