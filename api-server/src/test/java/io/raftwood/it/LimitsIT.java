@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 class LimitsIT {
   private static final String QUICK = "http value|batch get|multi replies about the node";
   private static final String GROUP = "data-0";
-  private static final int CONNECTIONS = 16;
+  private static final int CONNECTIONS = TestSettings.number("limits-connections", 16);
   private static final long WRITE_EVERY_MILLIS = 100;
 
   /** What a node may say to one of many. */

@@ -52,6 +52,11 @@ final class StatedRedisLimits {
             32,
             "fewer keys",
             n -> many("MGET", n, i -> "mib").after(set("mib", MIB - 1))),
+        exact(
+            "redis bytes of MSET",
+            32,
+            "at most",
+            n -> many("MSET", n, i -> "c" + i + " " + text(MIB))),
         exact("redis client name", KIB, "longer than", n -> redis("CLIENT", "SETNAME", text(n))));
   }
 

@@ -86,8 +86,9 @@ class CallQueueTest {
   @Test
   void aClientThatIsNeverThroughHasAllItsReplies() throws IOException {
     try (TestServer http = new TestServer(TestServer.settings())) {
+      int uncut = 5 << 20;
       CallQueue queue = queue(http);
-      queue.add(request("SET", "k", "v".repeat(VALUE_BYTES)), 0);
+      queue.add(request("SET", "k", "v".repeat(uncut)), 0);
       int calls = 300;
       for (int i = 0; i < calls; i++) {
         queue.add(request("GET", "k"), 0);
@@ -99,8 +100,8 @@ class CallQueueTest {
         replies.writeTo(taker);
         queue.untaken().count();
       }
-      assertThat(http.shared().answers().used()).as("the last value").isGreaterThan(VALUE_BYTES);
-      assertThat(taker.taken + replies.length()).isEqualTo(5 + calls * (VALUE_BYTES + 12L));
+      assertThat(http.shared().answers().used()).as("the last value").isGreaterThan(uncut);
+      assertThat(taker.taken + replies.length()).isEqualTo(5 + calls * (uncut + 12L));
     }
   }
 

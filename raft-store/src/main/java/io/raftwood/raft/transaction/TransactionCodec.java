@@ -190,7 +190,7 @@ public final class TransactionCodec {
 
   /** Writes a result. */
   public static Bytes encode(TransactionResult result) {
-    ByteWriter writer = new ByteWriter().u8(FORMAT);
+    ByteWriter writer = new ByteWriter(length(result)).u8(FORMAT);
     if (result instanceof TransactionResult.Done done) {
       writer.u8(DONE).varint(done.unmet()).varint(done.results().size());
       done.results().forEach(writer::sized);
@@ -200,6 +200,17 @@ public final class TransactionCodec {
       writer.u8(result instanceof TransactionResult.TooLong ? TOO_LONG : CROWDED);
     }
     return writer.toBytes();
+  }
+
+  /** Exact where it can be long: else that is copied once more at the end. */
+  private static int length(TransactionResult result) {
+    if (!(result instanceof TransactionResult.Done done)) {
+      return OVERHEAD_BYTES;
+    }
+    return 2
+        + ByteWriter.varintLength(done.unmet())
+        + ByteWriter.varintLength(done.results().size())
+        + done.results().stream().mapToInt(ByteWriter::sizedLength).sum();
   }
 
   /**

@@ -30,29 +30,32 @@ public final class RedisReplyCodec {
 
   private static final Shape[] SHAPES = Shape.values();
 
-  /** What a reply has beside its value, at most. */
-  private static final int SPARE_BYTES = 16;
-
   private RedisReplyCodec() {}
 
   /** Encodes a reply. */
   public static Bytes encode(RedisReply reply) {
-    ByteWriter writer = new ByteWriter(length(reply) + SPARE_BYTES).u8(RedisFields.FORMAT);
+    ByteWriter writer = new ByteWriter(1 + length(reply)).u8(RedisFields.FORMAT);
     return reply.dispatch(new Encoder(writer)).toBytes();
   }
 
+  /** Exact but for texts: else a long reply is copied once more at the end. */
   private static int length(RedisReply reply) {
+    if (reply instanceof RedisReply.Bulk bulk) {
+      return 1 + ByteWriter.sizedLength(bulk.value());
+    }
     if (reply instanceof RedisReply.Array array) {
-      return length(array.replies());
+      return 1 + length(array.replies());
     }
     if (reply instanceof RedisReply.Shaped shaped) {
-      return length(shaped.replies());
+      return 2 + length(shaped.replies());
     }
-    return reply instanceof RedisReply.Bulk bulk ? bulk.value().length() : 0;
+    boolean bare = reply instanceof RedisReply.Nil || reply instanceof RedisReply.NoArray;
+    return bare ? 1 : 1 + Long.BYTES;
   }
 
   private static int length(List<RedisReply> replies) {
-    return replies.stream().mapToInt(part -> length(part) + SPARE_BYTES).sum();
+    return ByteWriter.varintLength(replies.size())
+        + replies.stream().mapToInt(RedisReplyCodec::length).sum();
   }
 
   /**

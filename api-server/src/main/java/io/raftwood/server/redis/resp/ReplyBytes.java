@@ -6,14 +6,24 @@ import java.nio.ByteBuffer;
 import java.nio.channels.GatheringByteChannel;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 
-/** Bytes on their way to a client. Long values are not copied. For one thread. */
+/** Bytes on their way to a client. Most long values are not copied. For one thread. */
 final class ReplyBytes {
   private static final int CHUNK_MIN = 64;
   private static final int CHUNK_MAX = 16 << 10;
   private static final int COPIED_MAX = 4096;
+
+  /**
+   * G1 gives an array of half a region or more whole regions, and never moves it. Hundreds of such
+   * values would take twice their length, and leave no gap for a longer one. So they are cut.
+   */
+  private static final int CUT_MIN = 256 << 10;
+
+  private static final int CUT_MAX = 4 << 20;
+  private static final int PIECE_BYTES = 64 << 10;
   private static final int CHUNKS_AT_ONCE = 64;
 
   /** The JDK copies all that it is given to native memory, however little the socket takes. */
@@ -55,11 +65,22 @@ final class ReplyBytes {
   void put(byte[] bytes) {
     if (bytes.length > COPIED_MAX) {
       close();
-      ready.add(ByteBuffer.wrap(bytes));
+      putLong(bytes);
     } else {
       room(bytes.length).put(bytes);
     }
     length += bytes.length;
+  }
+
+  private void putLong(byte[] bytes) {
+    if (bytes.length < CUT_MIN || bytes.length > CUT_MAX) {
+      ready.add(ByteBuffer.wrap(bytes));
+      return;
+    }
+    for (int at = 0; at < bytes.length; at += PIECE_BYTES) {
+      int end = Math.min(bytes.length, at + PIECE_BYTES);
+      ready.add(ByteBuffer.wrap(Arrays.copyOfRange(bytes, at, end)));
+    }
   }
 
   private ByteBuffer room(int bytes) {
