@@ -28,7 +28,7 @@ interface AnswerFields {
   /** A field that may be any bytes. */
   void bytes(String name, Bytes value);
 
-  /** About how long {@link #bytes} makes {@code value}. */
+  /** At most about how long {@link #bytes} makes {@code value}. */
   long lengthOf(Bytes value);
 
   /** The answer is complete. */

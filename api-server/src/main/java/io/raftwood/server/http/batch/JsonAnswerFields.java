@@ -80,12 +80,13 @@ final class JsonAnswerFields implements AnswerFields {
 
   @Override
   public long lengthOf(Bytes value) {
-    return isText(value) ? escapedLength(value) : value.length() / 3 * 4L;
+    long escaped = escapedLength(value);
+    return Math.max(value.length() / 3 * 4L, escaped <= TEXT_BYTES_MAX ? escaped : 0);
   }
 
   private static boolean isText(Bytes value) {
     return value.isUtf8(0, value.length())
-        && (value.length() < SLICE_BYTES || escapedLength(value) <= TEXT_BYTES_MAX);
+        && (value.length() <= TEXT_BYTES_MAX / 6 || escapedLength(value) <= TEXT_BYTES_MAX);
   }
 
   private static long escapedLength(Bytes text) {
