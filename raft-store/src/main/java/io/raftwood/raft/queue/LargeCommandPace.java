@@ -17,6 +17,7 @@ final class LargeCommandPace {
   private static final long NANOS_MAX = 5_000_000_000L;
 
   private final AtomicInteger inFlight = new AtomicInteger();
+  private volatile boolean lastFilledItsEntry;
   private volatile double nanosPerByte = FIRST_NANOS_PER_BYTE;
 
   static boolean isLarge(long bytes) {
@@ -26,6 +27,11 @@ final class LargeCommandPace {
   /** Whether a command of so many bytes must wait for another one. */
   boolean waits(long bytes) {
     return isLarge(bytes) && inFlight.get() > 0;
+  }
+
+  /** Whether a command of so many bytes lets shorter ones go first. */
+  boolean yields(long bytes) {
+    return bytes > ProposalQueue.BYTES_PER_ENTRY && (lastFilledItsEntry || waits(bytes));
   }
 
   /**
@@ -39,6 +45,7 @@ final class LargeCommandPace {
 
   /** A command of so many bytes was proposed. */
   void proposed(long bytes) {
+    lastFilledItsEntry = bytes > ProposalQueue.BYTES_PER_ENTRY;
     if (isLarge(bytes)) {
       inFlight.incrementAndGet();
     }

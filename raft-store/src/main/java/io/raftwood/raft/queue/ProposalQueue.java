@@ -29,7 +29,8 @@ import java.util.function.Supplier;
  * ProposalSettings#entriesInFlightMax} in flight, each with all waiting commands up to {@link
  * ProposalSettings#COMMANDS_PER_ENTRY_MAX} or {@link #BYTES_PER_ENTRY}; a larger command goes
  * alone. A lone command goes at once; under load entries grow by themselves, and every fixed cost
- * (log sync, message, wake-up) is paid once per entry.
+ * (log sync, message, wake-up) is paid once per entry. Commands that go alone take turns with the
+ * others.
  *
  * <p>Thread-safe, never blocks. Whoever submits, or completes an entry, while nobody else does,
  * packs and sends.
@@ -211,9 +212,12 @@ public final class ProposalQueue {
    * packed into the next entry anyway, and goes ahead of it only if it fills one.
    */
   private boolean worthAnEntry() {
-    Pending head = waiting.peek();
+    Pending head = next();
     if (head == null || large.waits(head.bytes())) {
       return false;
+    }
+    if (!head.equals(waiting.peek())) {
+      return true;
     }
     int wait = commands.get() - inFlightCommands.get();
     return wait >= settings.fullEntryCommands()
@@ -221,12 +225,27 @@ public final class ProposalQueue {
         || (inFlight.get() == 0 && delay.complete(wait, this::pump));
   }
 
+  /**
+   * Whose turn it is; null if nobody waits. A command that fills an entry can take a second to
+   * apply, and a small write must not wait for dozens of them. The kernel's keep their place.
+   */
+  private Pending next() {
+    Pending head = waiting.peek();
+    if (head == null || !large.yields(head.bytes())) {
+      return head;
+    }
+    return waiting.stream()
+        .filter(pending -> pending.bytes() <= BYTES_PER_ENTRY)
+        .findFirst()
+        .filter(pending -> !pending.alone())
+        .orElse(head);
+  }
+
   private List<Pending> nextBatch() {
     List<Pending> batch = new ArrayList<>();
     long bytes = 0;
     Pending head;
-    while (batch.size() < ProposalSettings.COMMANDS_PER_ENTRY_MAX
-        && (head = waiting.peek()) != null) {
+    while (batch.size() < ProposalSettings.COMMANDS_PER_ENTRY_MAX && (head = next()) != null) {
       boolean fits = batch.isEmpty() || bytes + head.bytes() <= BYTES_PER_ENTRY;
       if (!fits || (head.alone() && !batch.isEmpty())) {
         break;

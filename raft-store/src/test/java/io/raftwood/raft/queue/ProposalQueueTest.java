@@ -232,6 +232,29 @@ class ProposalQueueTest {
   }
 
   @Test
+  void aSmallWriteDoesNotWaitForAllThatFillAnEntry() {
+    int full = ProposalQueue.BYTES_PER_ENTRY + 1;
+    IntStream.range(0, 4).forEach(i -> submit(payload(full)));
+    submit("small");
+    sink.sent.get(0).applied(1);
+    submit("next");
+    IntStream.range(1, 6).forEach(i -> sink.sent.get(i).applied(i + 1));
+    assertThat(sink.sent)
+        .extracting(entry -> entry.payloads().get(0).length())
+        .containsExactly(full, full, "small".length(), full, "next".length(), full);
+  }
+
+  @Test
+  void aSmallWritePassesALargeCommandThatWaitsForAnother() {
+    submit(payload(2 << 20));
+    submit(payload(2 << 20));
+    submit("small");
+    assertThat(sink.sent.get(1).payloads()).containsExactly(Bytes.utf8("small"));
+    applyAll();
+    assertThat(sink.sizes()).containsExactly(1, 1, 1);
+  }
+
+  @Test
   void aLargeCommandWithoutTimeToBeAppliedIsRefused() {
     Command large = new Command(1, Optional.empty(), payload(32 << 20));
     CompletableFuture<Committed> answer =
