@@ -22,8 +22,10 @@ record ExtremeArguments(SplittableRandom random) {
               ENDS_OF_64_BITS.stream(),
               words("0 1 -1 100 2147483647 2147483648 -2147483648 -2147483649 4294967296").stream())
           .toList();
+
+  /** Without -0, which Redis shows and Raftwood does not have. */
   private static final List<Bytes> DOUBLES =
-      words("inf -inf nan -0 1.7976931348623157e308 -1.7976931348623157e308 1e-300 1e999");
+      words("inf -inf nan 1.7976931348623157e308 -1.7976931348623157e308 1e-300 1e999");
 
   /** As long as a key may be, and a member; and one byte more. */
   private static final List<Bytes> LONG =

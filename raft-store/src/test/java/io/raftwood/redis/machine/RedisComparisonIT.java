@@ -86,7 +86,7 @@ class RedisComparisonIT {
     Optional<Path> program = RedisServer.program();
     assumeTrue(program.isPresent(), "Redis is not installed");
     List<Difference> differences = new ArrayList<>();
-    try (RedisServer redis = RedisServer.start(program.get(), directory)) {
+    try (RedisServer redis = RedisServer.start(program.get(), directory, "--databases", "1")) {
       for (int done = 0; done < CALLS && differences.size() < SHOWN; done += CALLS_PER_ROUND) {
         List<List<Bytes>> calls = Stream.generate(random).limit(CALLS_PER_ROUND).toList();
         Optional<Difference> found = difference(redis, calls);
