@@ -44,7 +44,7 @@ final class NodeMetrics {
   static void registerCertificate(TlsIdentity identity, PrometheusRegistry registry) {
     GaugeWithCallback.builder()
         .name("raftwood_certificate_end_timestamp_seconds")
-        .help("When the node's certificate ends, in seconds since 1970.")
+        .help("When the first certificate of the node's chains ends, in seconds since 1970.")
         .callback(callback -> callback.call(identity.expires().getEpochSecond()))
         .register(registry);
   }

@@ -46,7 +46,7 @@ public final class NodeTls implements PeerNames {
         own ->
             new PeerTls(
                 pass,
-                own.context(),
+                own,
                 config.node().name(),
                 new NodeTls(ConfigTranslation.plan(config), cluster)));
   }

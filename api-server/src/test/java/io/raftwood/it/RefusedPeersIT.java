@@ -42,6 +42,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
+import io.raftwood.tls.TlsIdentity;
 
 /**
  * A node with the certificates of {@code raftwood cluster new}: who is no node of its cluster gets
@@ -214,7 +215,13 @@ class RefusedPeersIT {
     private final JRaftRuntime runtime;
 
     Peer(SSLContext context, TlsPass pass) {
-      runtime = new JRaftRuntime(address, Optional.of(new PeerTls(pass, context, "n2", this)));
+      Path own = directory.resolve("prod/nodes/n2");
+      TlsFiles files =
+          new TlsFiles(own.resolve("ca.crt"), own.resolve("node.crt"), own.resolve("node.key"));
+      PeerTls tls =
+          new PeerTls(
+              pass, context, TlsIdentity.load(files).connections(), "n2", this, logger::warn);
+      runtime = new JRaftRuntime(address, Optional.of(tls));
       runtime.start();
     }
 

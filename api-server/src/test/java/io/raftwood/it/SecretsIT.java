@@ -25,6 +25,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import java.security.PrivateKey;
 
 /**
  * Passwords that a node, its clients and its environment know are found nowhere else, nor is the
@@ -155,10 +156,12 @@ class SecretsIT {
 
   /** The number that the private key is, as bytes and as text, and the lines of its file. */
   private static List<String> formsOfKey() {
-    BigInteger number = ((ECPrivateKey) PemFile.key(CERTIFICATE.key())).getS();
+    Path file = CERTIFICATE.certificate();
+    PrivateKey key = PemFile.key(CERTIFICATE.key(), PemFile.leafFirst(file).get(0), file);
+    BigInteger number = ((ECPrivateKey) key).getS();
     String bytes = new String(number.toByteArray(), StandardCharsets.ISO_8859_1);
     List<String> forms = new ArrayList<>(List.of(bytes, number.toString(), number.toString(16)));
-    PemFile.text(PemFile.key(CERTIFICATE.key()))
+    PemFile.text(key)
         .lines()
         .filter(line -> !line.startsWith("-----"))
         .forEach(forms::add);

@@ -40,15 +40,10 @@ public final class CertificateAuthority {
    */
   public static CertificateAuthority load(Path certificate, Path key) {
     X509Certificate own = PemFile.certificates(certificate).get(0);
-    PrivateKey secret = PemFile.key(key);
     if (own.getBasicConstraints() < 0) {
       throw new BadCertificateException(certificate + ": is no authority's certificate");
     }
-    if (!Credentials.fit(secret, own.getPublicKey())) {
-      throw new BadCertificateException(
-          key + ": is not the private key of the certificate in " + certificate);
-    }
-    return new CertificateAuthority(new IssuedCertificate(own, secret));
+    return new CertificateAuthority(new IssuedCertificate(own, PemFile.key(key, own, certificate)));
   }
 
   /** Its certificate, which all nodes and clients have, and its key, which none has. */

@@ -7,6 +7,8 @@ import java.util.Optional;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
+import java.util.List;
+import java.security.cert.X509Certificate;
 
 /**
  * Makes the TLS context of a client, which needs no certificate of its own. It reads the files
@@ -18,34 +20,31 @@ public final class ClientContext {
   /**
    * A context that trusts {@code ca}, or without it whom this machine trusts.
    *
-   * @param certificate who the client is; it needs {@code ca} and {@code key}
+   * @param certificate who the client is; any authority may have issued it. It needs {@code key}
    * @throws BadCertificateException when a file is missing or cannot be used
    */
   public static SSLContext of(Optional<Path> ca, Optional<Path> certificate, Optional<Path> key) {
     if (certificate.isPresent() != key.isPresent()) {
       throw new BadCertificateException("a certificate and its key are given together");
     }
-    if (certificate.isPresent() && ca.isEmpty()) {
-      throw new BadCertificateException("a certificate needs that of its authority");
-    }
+    Optional<Authorities> authorities = ca.map(Authorities::read);
+    List<X509Certificate> issuers = authorities.map(Authorities::certificates).orElse(List.of());
+    KeyManager[] keys =
+        certificate.stream()
+            .map(file -> Credentials.read(file, key.get(), issuers, "client").keys())
+            .toArray(KeyManager[]::new);
     try {
-      if (certificate.isPresent()) {
-        TlsFiles files = new TlsFiles(ca.get(), certificate.get(), key.get());
-        Credentials own = Credentials.read(files, "client");
-        return context(new KeyManager[] {own.keys()}, own.trust());
+      if (authorities.isEmpty() && certificate.isEmpty()) {
+        return SSLContext.getDefault();
       }
-      return ca.isPresent()
-          ? context(new KeyManager[0], Credentials.trust(PemFile.certificates(ca.get())))
-          : SSLContext.getDefault();
-    } catch (GeneralSecurityException | IOException e) {
+      SSLContext context = SSLContext.getInstance("TLS");
+      // Null stands for the authorities of this machine.
+      TrustManager[] trust =
+          authorities.isEmpty() ? null : new TrustManager[] {new CurrentTrust(authorities::get)};
+      context.init(keys, trust, null);
+      return context;
+    } catch (GeneralSecurityException e) {
       throw new IllegalStateException("this Java runtime has no TLS", e);
     }
-  }
-
-  private static SSLContext context(KeyManager[] keys, TrustManager trust)
-      throws GeneralSecurityException {
-    SSLContext context = SSLContext.getInstance("TLS");
-    context.init(keys, new TrustManager[] {trust}, null);
-    return context;
   }
 }

@@ -12,40 +12,37 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedKeyManager;
 import javax.net.ssl.X509ExtendedTrustManager;
+import java.nio.file.Path;
+import java.time.Instant;
 
 /**
- * What one reading of the files gave: they fit each other.
+ * What one reading of a certificate and its key gave: they fit each other.
  *
  * @param alias the key's name in {@code keys}, another for each reading
+ * @param chain as the certificate's file has it
  */
-record Credentials(
-    String alias,
-    X509Certificate certificate,
-    X509ExtendedKeyManager keys,
-    X509ExtendedTrustManager trust) {
+record Credentials(String alias, Chain chain, X509ExtendedKeyManager keys) {
   private static final char[] NO_PASSWORD = {};
 
   /**
-   * Reads and checks {@code files}.
+   * Reads and checks two files, which may be the same one.
    *
+   * @param authorities the intermediates among them complete the chain that is presented
    * @throws BadCertificateException when one cannot be used, or they do not fit each other
    */
-  static Credentials read(TlsFiles files, String alias) {
-    List<X509Certificate> authorities = PemFile.certificates(files.ca());
-    List<X509Certificate> chain = PemFile.certificates(files.certificate());
-    PrivateKey key = PemFile.key(files.key());
-    if (!fit(key, chain.get(0).getPublicKey())) {
-      throw new BadCertificateException(
-          files.key() + ": is not the private key of the certificate in " + files.certificate());
-    }
-    if (authorities.stream().noneMatch(ca -> signed(chain.get(chain.size() - 1), ca))) {
-      throw new BadCertificateException(
-          files.certificate() + ": was not issued by the authority in " + files.ca());
-    }
+  static Credentials read(
+      Path certificate, Path key, List<X509Certificate> authorities, String alias) {
+    Instant now = Instant.now();
+    Chain chain = Chain.of(PemFile.leafFirst(certificate), now);
+    PrivateKey secret = PemFile.key(key, chain.leaf(), certificate);
+    List<X509Certificate> presented =
+        chain.extended(authorities, now).certificates().stream()
+            .filter(one -> chain.certificates().contains(one) || !Chain.isRoot(one))
+            .toList();
     try {
-      return new Credentials(alias, chain.get(0), keys(alias, key, chain), trust(authorities));
+      return new Credentials(alias, chain, keys(alias, secret, presented));
     } catch (GeneralSecurityException | IOException e) {
-      throw new BadCertificateException(files.certificate() + ": cannot be used for TLS", e);
+      throw new BadCertificateException(certificate + ": cannot be used for TLS", e);
     }
   }
 
@@ -60,31 +57,10 @@ record Credentials(
     return (X509ExtendedKeyManager) factory.getKeyManagers()[0];
   }
 
-  /** Trusts whom one of {@code authorities} has certified. */
-  static X509ExtendedTrustManager trust(List<X509Certificate> authorities)
-      throws GeneralSecurityException, IOException {
-    KeyStore store = emptyStore();
-    for (int i = 0; i < authorities.size(); i++) {
-      store.setCertificateEntry("ca" + i, authorities.get(i));
-    }
-    TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
-    factory.init(store);
-    return (X509ExtendedTrustManager) factory.getTrustManagers()[0];
-  }
-
-  private static KeyStore emptyStore() throws GeneralSecurityException, IOException {
+  static KeyStore emptyStore() throws GeneralSecurityException, IOException {
     KeyStore store = KeyStore.getInstance("PKCS12");
     store.load(null, null);
     return store;
-  }
-
-  private static boolean signed(X509Certificate certificate, X509Certificate authority) {
-    try {
-      certificate.verify(authority.getPublicKey());
-      return certificate.getIssuerX500Principal().equals(authority.getSubjectX500Principal());
-    } catch (GeneralSecurityException e) {
-      return false;
-    }
   }
 
   /** Whether {@code key} is that of {@code certified}. */

@@ -10,34 +10,45 @@ import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import java.time.Instant;
+import java.util.Optional;
 
-/** The newest usable credentials of three files, which are looked at once a second at most. */
+/**
+ * The newest usable credentials and authorities of three files, which are looked at once a second
+ * at most.
+ */
 final class CurrentCredentials {
   private static final Logger LOG = LoggerFactory.getLogger(CurrentCredentials.class);
   private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final TlsFiles files;
+  private final boolean mutual;
   private final LongSupplier nanoTime;
   private long looked;
   private int readings;
   private List<String> stamps;
   private List<String> damaged = List.of();
   private boolean damageSaid;
+  private Authorities authorities;
   private volatile Credentials current;
   private volatile Credentials previous;
 
   /**
    * Reads {@code files}.
    *
+   * @param mutual whether the own certificate must be of the trusted authorities, as between nodes
    * @throws BadCertificateException when they cannot be used
    */
-  CurrentCredentials(TlsFiles files, LongSupplier nanoTime) {
+  CurrentCredentials(TlsFiles files, boolean mutual, LongSupplier nanoTime) {
     this.files = files;
+    this.mutual = mutual;
     this.nanoTime = nanoTime;
     this.looked = nanoTime.getAsLong();
     this.stamps = stamps();
-    this.current = Credentials.read(files, "0");
+    this.authorities = Authorities.read(files.ca());
+    this.current = read();
     this.previous = current;
+    invalidity(current).ifPresent(why -> LOG.warn("Others will refuse this node: {}", why));
   }
 
   /** After a look at the files, if the last one was a second ago. */
@@ -48,6 +59,17 @@ final class CurrentCredentials {
       look();
     }
     return current;
+  }
+
+  /** As new as {@link #newest}. */
+  synchronized Authorities authorities() {
+    newest();
+    return authorities;
+  }
+
+  /** When the first certificate expires of the own chain, up to its root. */
+  synchronized Instant end() {
+    return path(newest()).end();
   }
 
   /**
@@ -65,12 +87,20 @@ final class CurrentCredentials {
       return;
     }
     try {
-      Credentials read = Credentials.read(files, String.valueOf(++readings));
+      // Whatever is wrong with the own certificate: an authority that was removed stays removed.
+      trust(Authorities.read(files.ca()));
+      Credentials read = read();
+      Optional<String> invalidity = invalidity(read);
+      if (invalidity.isPresent() && invalidity(current).isEmpty()) {
+        throw new BadCertificateException(invalidity.get());
+      }
       previous = current;
       current = read;
       stamps = found;
       damaged = List.of();
-      LOG.info("New certificate from {}, valid until {}", files.certificate(), until(read));
+      invalidity.ifPresentOrElse(
+          why -> LOG.warn("Others will refuse this node: {}", why),
+          () -> LOG.info("New certificate from {}, valid until {}", files.certificate(), path(read).end()));
     } catch (BadCertificateException e) {
       sayDamage(found, e);
     }
@@ -87,13 +117,43 @@ final class CurrentCredentials {
       damageSaid = true;
       LOG.warn(
           "The new certificate files cannot be used, so the old ones stay in use until {}: {}",
-          until(current),
+          path(current).end(),
           why.getMessage());
     }
   }
 
-  private static Object until(Credentials credentials) {
-    return credentials.certificate().getNotAfter().toInstant();
+  private void trust(Authorities read) {
+    if (!read.sameAs(authorities)) {
+      authorities = read;
+      LOG.info("New authorities from {}: {}", files.ca(), read.certificates().size());
+    }
+  }
+
+  private Credentials read() {
+    Credentials read =
+        Credentials.read(
+            files.certificate(),
+            files.key(),
+            authorities.certificates(),
+            String.valueOf(readings++));
+    if (mutual && authorities.path(read.chain(), Instant.now()).isEmpty()) {
+      throw new BadCertificateException(
+          files.certificate()
+              + ": was not issued by the authority in "
+              + files.ca()
+              + ", or lacks an intermediate certificate");
+    }
+    return read;
+  }
+
+  private Chain path(Credentials own) {
+    return authorities.path(own.chain(), Instant.now()).orElse(own.chain());
+  }
+
+  private Optional<String> invalidity(Credentials own) {
+    return path(own)
+        .invalidity(Instant.now())
+        .map(why -> files.certificate() + ": " + why.getMessage());
   }
 
   private List<String> stamps() {

@@ -5,51 +5,63 @@ import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
+import java.time.Instant;
+import java.util.function.Supplier;
 
 /** Checks the other side's certificate against the newest authorities. */
 final class CurrentTrust extends X509ExtendedTrustManager {
-  private final CurrentCredentials credentials;
+  private final Supplier<Authorities> authorities;
 
-  CurrentTrust(CurrentCredentials credentials) {
-    this.credentials = credentials;
+  CurrentTrust(Supplier<Authorities> authorities) {
+    this.authorities = authorities;
   }
 
   @Override
   public void checkClientTrusted(X509Certificate[] chain, String type, SSLEngine engine)
       throws CertificateException {
-    credentials.newest().trust().checkClientTrusted(chain, type, engine);
+    check(chain, pkix -> pkix.checkClientTrusted(chain, type, engine));
   }
 
   @Override
   public void checkServerTrusted(X509Certificate[] chain, String type, SSLEngine engine)
       throws CertificateException {
-    credentials.newest().trust().checkServerTrusted(chain, type, engine);
+    check(chain, pkix -> pkix.checkServerTrusted(chain, type, engine));
   }
 
   @Override
   public void checkClientTrusted(X509Certificate[] chain, String type, Socket socket)
       throws CertificateException {
-    credentials.newest().trust().checkClientTrusted(chain, type, socket);
+    check(chain, pkix -> pkix.checkClientTrusted(chain, type, socket));
   }
 
   @Override
   public void checkServerTrusted(X509Certificate[] chain, String type, Socket socket)
       throws CertificateException {
-    credentials.newest().trust().checkServerTrusted(chain, type, socket);
+    check(chain, pkix -> pkix.checkServerTrusted(chain, type, socket));
   }
 
   @Override
   public void checkClientTrusted(X509Certificate[] chain, String type) throws CertificateException {
-    credentials.newest().trust().checkClientTrusted(chain, type);
+    check(chain, pkix -> pkix.checkClientTrusted(chain, type));
   }
 
   @Override
   public void checkServerTrusted(X509Certificate[] chain, String type) throws CertificateException {
-    credentials.newest().trust().checkServerTrusted(chain, type);
+    check(chain, pkix -> pkix.checkServerTrusted(chain, type));
   }
 
   @Override
   public X509Certificate[] getAcceptedIssuers() {
-    return credentials.newest().trust().getAcceptedIssuers();
+    return authorities.get().pkix().getAcceptedIssuers();
+  }
+
+  private void check(X509Certificate[] chain, Validation validation) throws CertificateException {
+    Authorities newest = authorities.get();
+    validation.by(newest.pkix());
+    newest.validUntil(chain, Instant.now());
+  }
+
+  private interface Validation {
+    void by(X509ExtendedTrustManager pkix) throws CertificateException;
   }
 }

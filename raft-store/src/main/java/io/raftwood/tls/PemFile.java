@@ -15,15 +15,35 @@ import java.security.cert.X509Certificate;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.Base64;
 import java.util.List;
+import java.io.EOFException;
+import java.security.PublicKey;
+import java.security.interfaces.ECPublicKey;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
-/** Reads and writes certificates and private keys as PEM. */
+/**
+ * Reads and writes certificates and private keys as PEM. One file may hold both, in any order and
+ * with other text between them.
+ */
 public final class PemFile {
   private static final long BYTES_MAX = 1 << 20;
-  private static final String KEY_BEGIN = "-----BEGIN PRIVATE KEY-----";
-  private static final String KEY_END = "-----END PRIVATE KEY-----";
+
+  /** Blanks or a byte-order mark may stand before it. */
+  private static final Pattern COMMENT = Pattern.compile("(?m)^[ \\t\\xbb-\\xff]{0,80}#.*");
+
+  private static final Pattern CERTIFICATE = block("(?:X509 |TRUSTED )?CERTIFICATE");
+  private static final Pattern KEY = block("(?:[A-Z]+ )?PRIVATE KEY");
   private static final List<String> KEY_ALGORITHMS = List.of("EC", "RSA", "EdDSA");
 
   private PemFile() {}
+
+  /** Its groups: the label, the content, and the last line unless the block is cut off. */
+  private static Pattern block(String label) {
+    return Pattern.compile("(?s)-----BEGIN (" + label + ")-----(.*?)(?:(-----END \\1-----)|\\z)");
+  }
 
   /**
    * The certificates in {@code file}, at least one.
@@ -31,39 +51,64 @@ public final class PemFile {
    * @throws BadCertificateException when there is none, or a damaged one
    */
   public static List<X509Certificate> certificates(Path file) {
-    byte[] pem = read(file);
-    if (!new String(pem, StandardCharsets.ISO_8859_1).contains("-----BEGIN CERTIFICATE-----")) {
-      throw new BadCertificateException(file + ": holds no certificate in PEM");
-    }
+    List<X509Certificate> certificates = new ArrayList<>();
+    Matcher block = CERTIFICATE.matcher(read(file));
     try {
-      return CertificateFactory.getInstance("X.509")
-          .generateCertificates(new ByteArrayInputStream(pem))
-          .stream()
-          .map(X509Certificate.class::cast)
-          .toList();
-    } catch (CertificateException e) {
+      CertificateFactory factory = CertificateFactory.getInstance("X.509");
+      while (block.find()) {
+        certificates.add(
+            (X509Certificate) factory.generateCertificate(new ByteArrayInputStream(der(block))));
+      }
+    } catch (CertificateException | IOException e) {
       throw new BadCertificateException(file + ": a certificate in it is damaged", e);
     }
+    if (certificates.isEmpty()) {
+      throw new BadCertificateException(file + ": holds no certificate in PEM");
+    }
+    return List.copyOf(certificates);
   }
 
   /**
-   * The private key in {@code file}.
+   * The {@link #certificates} of a node's or client's file, its own first.
    *
-   * @throws BadCertificateException when there is none, or one of another form
+   * @throws BadCertificateException when there is none, or a damaged one
    */
-  public static PrivateKey key(Path file) {
-    String pem = new String(read(file), StandardCharsets.ISO_8859_1);
-    int begin = pem.indexOf(KEY_BEGIN);
-    int end = pem.indexOf(KEY_END);
-    if (begin < 0 || end < begin) {
-      throw new BadCertificateException(file + ": " + whyNoKey(pem));
+  public static List<X509Certificate> leafFirst(Path file) {
+    return certificates(file).stream()
+        .sorted(Comparator.comparing(certificate -> certificate.getBasicConstraints() >= 0))
+        .toList();
+  }
+
+  /**
+   * The private key in {@code file}: PKCS#8, PKCS#1 or SEC1.
+   *
+   * @param certificate what the key must belong to
+   * @param certificateFile where that is from
+   * @throws BadCertificateException when there is none, or it is another certificate's
+   */
+  public static PrivateKey key(Path file, X509Certificate certificate, Path certificateFile) {
+    Matcher block = KEY.matcher(read(file));
+    if (!block.find()) {
+      throw new BadCertificateException(file + ": holds no private key in PEM");
     }
+    if (block.group(1).startsWith("ENCRYPTED") || block.group(2).contains("4,ENCRYPTED")) {
+      throw new BadCertificateException(
+          file
+              + ": the private key has a password; a node cannot ask for it"
+              + " (openssl pkcs8 -topk8 -nocrypt removes it)");
+    }
+    Optional<PrivateKey> key;
     try {
-      byte[] key = Base64.getMimeDecoder().decode(pem.substring(begin + KEY_BEGIN.length(), end));
-      return decode(file, new PKCS8EncodedKeySpec(key));
-    } catch (IllegalArgumentException e) {
-      throw new BadCertificateException(file + ": the private key in it is damaged", e);
+      key = decode(block.group(1), der(block), certificate.getPublicKey());
+    } catch (GeneralSecurityException | IOException e) {
+      throw new BadCertificateException(
+          file + ": the private key in it is damaged, or neither EC, RSA nor EdDSA", e);
     }
+    return key.filter(found -> Credentials.fit(found, certificate.getPublicKey()))
+        .orElseThrow(
+            () ->
+                new BadCertificateException(
+                    file + ": is not the private key of the certificate in " + certificateFile));
   }
 
   /** {@code certificate} as PEM. */
@@ -85,7 +130,8 @@ public final class PemFile {
     return "-----BEGIN " + kind + "-----\n" + lines + "\n-----END " + kind + "-----\n";
   }
 
-  private static byte[] read(Path file) {
+  /** Without comments: an authority that is commented out is not trusted. */
+  private static String read(Path file) {
     try {
       if (Files.exists(file) && !Files.isRegularFile(file)) {
         throw new BadCertificateException(file + ": not a file");
@@ -93,7 +139,9 @@ public final class PemFile {
       if (Files.size(file) > BYTES_MAX) {
         throw new BadCertificateException(file + ": longer than 1 MiB, so it is no PEM file");
       }
-      return Files.readAllBytes(file);
+      // PEM is ASCII, and so is UTF-16 without its zeros. Text around it may have any encoding.
+      String text = Files.readString(file, StandardCharsets.ISO_8859_1).replace("\0", "");
+      return COMMENT.matcher(text).replaceAll("");
     } catch (NoSuchFileException e) {
       throw new BadCertificateException(file + ": there is no such file", e);
     } catch (IOException e) {
@@ -101,27 +149,37 @@ public final class PemFile {
     }
   }
 
-  private static String whyNoKey(String pem) {
-    if (pem.contains("-----BEGIN ENCRYPTED PRIVATE KEY-----")) {
-      return "the private key has a password; a node cannot ask for it"
-          + " (openssl pkcs8 -topk8 -nocrypt removes it)";
+  private static byte[] der(Matcher block) throws IOException {
+    if (block.group(3) == null) {
+      throw new EOFException("no END line");
     }
-    if (pem.contains(" PRIVATE KEY-----")) {
-      return "the private key is not in PKCS#8 (openssl pkcs8 -topk8 -nocrypt converts it)";
+    try {
+      return Base64.getDecoder().decode(block.group(2).replaceAll("\\s", ""));
+    } catch (IllegalArgumentException e) {
+      throw new IOException("not Base64", e);
     }
-    return "holds no private key in PEM";
   }
 
-  private static PrivateKey decode(Path file, PKCS8EncodedKeySpec key) {
+  /** Empty if the key cannot be that of {@code certified}. */
+  private static Optional<PrivateKey> decode(String label, byte[] der, PublicKey certified)
+      throws GeneralSecurityException, IOException {
+    if (label.startsWith("EC ")) {
+      return certified instanceof ECPublicKey point
+          ? Optional.of(decode(Pkcs8.ofSec1(der, point)))
+          : Optional.empty();
+    }
+    return Optional.of(decode(label.startsWith("RSA ") ? Pkcs8.ofPkcs1(der) : der));
+  }
+
+  private static PrivateKey decode(byte[] pkcs8) throws GeneralSecurityException {
     GeneralSecurityException last = null;
     for (String algorithm : KEY_ALGORITHMS) {
       try {
-        return KeyFactory.getInstance(algorithm).generatePrivate(key);
+        return KeyFactory.getInstance(algorithm).generatePrivate(new PKCS8EncodedKeySpec(pkcs8));
       } catch (GeneralSecurityException e) {
         last = e;
       }
     }
-    throw new BadCertificateException(
-        file + ": the private key in it is damaged, or neither EC, RSA nor EdDSA", last);
+    throw last;
   }
 }

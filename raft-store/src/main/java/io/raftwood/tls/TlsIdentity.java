@@ -6,56 +6,97 @@ import java.time.Instant;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
+import java.util.Optional;
 
 /**
  * Who this process is to others, and whom it trusts. New files are used from the next handshake on,
  * without a restart.
  */
 public final class TlsIdentity {
-  /** A resumed session skips the check of certificates, so it must not outlive them for long. */
   private static final int SESSION_SECONDS = 600;
 
   private final CurrentCredentials credentials;
-  private final SSLContext context;
+  private final Optional<TlsIdentity> forClients;
+  private final OpenConnections connections;
+  private SSLContext context;
 
-  private TlsIdentity(CurrentCredentials credentials, SSLContext context) {
+  /** Those under which the sessions of {@code context} began; empty if they must not be resumed. */
+  private volatile Optional<Authorities> resumable = Optional.empty();
+
+  private TlsIdentity(CurrentCredentials credentials, Optional<TlsIdentity> forClients) {
     this.credentials = credentials;
-    this.context = context;
+    this.forClients = forClients;
+    // A client that has a new certificate by now would else resume its old session for ever.
+    this.connections =
+        new OpenConnections(credentials::authorities, () -> resumable = Optional.empty());
   }
 
   /**
-   * The identity in {@code files}.
+   * The identity in {@code files}, among peers that trust the same authorities.
    *
    * @throws BadCertificateException when a file cannot be used; the message names it and says why
    */
   public static TlsIdentity load(TlsFiles files) {
-    CurrentCredentials credentials = new CurrentCredentials(files, System::nanoTime);
+    return new TlsIdentity(new CurrentCredentials(files, true, System::nanoTime), Optional.empty());
+  }
+
+  /** As {@link #load}, for a server whose certificate may be of another authority than its clients'. */
+  public static TlsIdentity loadServer(TlsFiles files) {
+    return new TlsIdentity(
+        new CurrentCredentials(files, false, System::nanoTime), Optional.empty());
+  }
+
+  /** This identity towards nodes, and {@code other} towards clients. */
+  public TlsIdentity withClients(TlsIdentity other) {
+    return new TlsIdentity(credentials, Optional.of(other));
+  }
+
+  /** The identity of the ports for clients. */
+  public TlsIdentity forClients() {
+    return forClients.orElse(this);
+  }
+
+  /**
+   * The context for a new connection. The handshakes of each use the newest files, but after a
+   * change of the authorities there is a new one, which resumes no earlier session.
+   */
+  public synchronized SSLContext context() {
+    Authorities newest = credentials.authorities();
+    if (resumable.filter(newest::sameAs).isEmpty()) {
+      context = newContext();
+      resumable = Optional.of(newest);
+    }
+    return context;
+  }
+
+  private SSLContext newContext() {
     try {
-      SSLContext context = SSLContext.getInstance("TLS");
-      context.init(
+      SSLContext made = SSLContext.getInstance("TLS");
+      made.init(
           new KeyManager[] {new CurrentKeys(credentials)},
-          new TrustManager[] {new CurrentTrust(credentials)},
+          new TrustManager[] {new CurrentTrust(credentials::authorities)},
           null);
-      context.getServerSessionContext().setSessionTimeout(SESSION_SECONDS);
-      context.getClientSessionContext().setSessionTimeout(SESSION_SECONDS);
-      return new TlsIdentity(credentials, context);
+      made.getServerSessionContext().setSessionTimeout(SESSION_SECONDS);
+      made.getClientSessionContext().setSessionTimeout(SESSION_SECONDS);
+      return made;
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("this Java runtime has no TLS", e);
     }
   }
 
-  /** One context for all connections; its handshakes use the newest files. */
-  public SSLContext context() {
-    return context;
+  /** Where each connection belongs whose peer has presented a certificate. */
+  public OpenConnections connections() {
+    return connections;
   }
 
   /** The own certificate, as the newest files have it. */
   public X509Certificate certificate() {
-    return credentials.newest().certificate();
+    return credentials.newest().chain().leaf();
   }
 
-  /** When the own certificate ends. */
+  /** When the first of the own certificates expires, or of the authorities above them. */
   public Instant expires() {
-    return certificate().getNotAfter().toInstant();
+    Instant end = credentials.end();
+    return forClients.map(TlsIdentity::expires).filter(end::isAfter).orElse(end);
   }
 }

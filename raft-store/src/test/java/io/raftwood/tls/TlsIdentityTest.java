@@ -59,7 +59,7 @@ class TlsIdentityTest {
   void newFilesAreUsedAndDamagedOnesAreNot() throws IOException {
     TlsFiles files = copy(TestCertificates.node("n1"));
     AtomicLong now = new AtomicLong();
-    CurrentCredentials credentials = new CurrentCredentials(files, now::get);
+    CurrentCredentials credentials = new CurrentCredentials(files, true, now::get);
     Credentials first = credentials.newest();
 
     Files.writeString(files.key(), "damaged");
@@ -71,7 +71,7 @@ class TlsIdentityTest {
     Files.copy(other.certificate(), files.certificate(), REPLACE_EXISTING);
     assertThat(credentials.newest()).isSameAs(first);
     now.addAndGet(TimeUnit.SECONDS.toNanos(1));
-    assertThat(CertificateNames.node(credentials.newest().certificate())).contains("n2");
+    assertThat(CertificateNames.node(credentials.newest().chain().leaf())).contains("n2");
     assertThat(credentials.called(first.alias()))
         .as("what a handshake under way began with")
         .isSameAs(first);
@@ -83,15 +83,15 @@ class TlsIdentityTest {
     TlsFiles other = TestCertificates.nodeOfOtherCluster("n1");
     Path missing = dir.resolve("missing");
     Path text = Files.writeString(dir.resolve("text"), "hello");
-    Path old =
+    Path empty =
         Files.writeString(
-            dir.resolve("old.key"), "-----BEGIN EC PRIVATE KEY-----\n-----END EC PRIVATE KEY-----");
+            dir.resolve("empty.key"), "-----BEGIN EC PRIVATE KEY-----\n-----END EC PRIVATE KEY-----");
 
     assertBad(new TlsFiles(missing, n1.certificate(), n1.key()), missing + ": there is no such");
     assertBad(new TlsFiles(dir, n1.certificate(), n1.key()), dir + ": not a file");
     assertBad(new TlsFiles(n1.ca(), text, n1.key()), text + ": holds no certificate");
     assertBad(new TlsFiles(n1.ca(), n1.certificate(), text), text + ": holds no private key");
-    assertBad(new TlsFiles(n1.ca(), n1.certificate(), old), "openssl pkcs8 -topk8 -nocrypt");
+    assertBad(new TlsFiles(n1.ca(), n1.certificate(), empty), empty + ": the private key in it is damaged");
     assertBad(
         new TlsFiles(n1.ca(), n1.certificate(), other.key()),
         other.key() + ": is not the private key of the certificate in " + n1.certificate());

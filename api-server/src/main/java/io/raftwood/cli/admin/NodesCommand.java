@@ -189,7 +189,7 @@ final class NodesCommand extends CommandGroup {
 
   private static X509Certificate certificate(Path file) {
     try {
-      return PemFile.certificates(file).get(0);
+      return PemFile.leafFirst(file).get(0);
     } catch (BadCertificateException e) {
       throw new CommandFailedException(ExitCode.FAILED, e.getMessage());
     }

@@ -21,7 +21,7 @@ final class ClientFiles {
 
   /** The user that the certificate in {@code file} stands for. */
   static Optional<String> user(Path file) {
-    return read(() -> CertificateNames.user(PemFile.certificates(file).get(0)));
+    return read(() -> CertificateNames.user(PemFile.leafFirst(file).get(0)));
   }
 
   private static <T> T read(Supplier<T> reading) {

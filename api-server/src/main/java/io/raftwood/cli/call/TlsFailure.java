@@ -5,6 +5,8 @@ import java.net.ConnectException;
 import java.security.cert.CertificateException;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLHandshakeException;
+import java.security.cert.CertificateExpiredException;
+import java.security.cert.CertificateNotYetValidException;
 
 /** Says in words why a node and a command do not understand each other, and what to do. */
 public final class TlsFailure {
@@ -50,10 +52,16 @@ public final class TlsFailure {
           + message.substring(REFUSED.length())
           + "); its log says why, see --cert and --key";
     }
+    for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+      if (cause instanceof CertificateExpiredException
+          || cause instanceof CertificateNotYetValidException) {
+        return "the node's certificate has ended, or does not hold yet ("
+            + cause.getMessage()
+            + ")";
+      }
+    }
     if (message.contains("PKIX path")) {
-      return message.contains("validity check")
-          ? "the node's certificate has ended, or does not hold yet"
-          : encryption.namesAuthority()
+      return encryption.namesAuthority()
               ? "the node's certificate is not of the authority in --ca"
               : "nobody whom this machine trusts has signed the node's certificate; give that of"
                   + " the cluster's authority by --ca FILE";

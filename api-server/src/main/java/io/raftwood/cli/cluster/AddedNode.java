@@ -46,7 +46,7 @@ final class AddedNode {
   /** Another machine may get the name: then the certificate that it had before is revoked. */
   private static Validity afterOld(Path directory, Validity validity) {
     Path old = directory.resolve(ClusterFiles.NODE);
-    return Files.exists(old) ? validity.after(PemFile.certificates(old).get(0)) : validity;
+    return Files.exists(old) ? validity.after(PemFile.leafFirst(old).get(0)) : validity;
   }
 
   /** Adds what the node {@code own} gets. */

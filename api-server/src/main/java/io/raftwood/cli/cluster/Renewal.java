@@ -78,7 +78,7 @@ final class Renewal {
       throw new BadCertificateException(
           trusted + ": is of another authority, so what this one issues would be refused");
     }
-    return PemFile.certificates(directory.resolve(name)).get(0);
+    return PemFile.leafFirst(directory.resolve(name)).get(0);
   }
 
   private void renew(Path directory, String key, String name, IssuedCertificate issued) {

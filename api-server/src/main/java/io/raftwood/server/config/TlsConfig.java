@@ -12,15 +12,16 @@ import java.util.stream.Stream;
  * @param certificate who it is
  * @param key the certificate's private key
  * @param betweenNodes how it speaks with the others; never {@code AUTO}
+ * @param clientPorts what the ports for clients use instead
  */
 public record TlsConfig(
-    Optional<Path> ca, Optional<Path> certificate, Optional<Path> key, BetweenNodes betweenNodes) {
+    Optional<Path> ca, Optional<Path> certificate, Optional<Path> key, BetweenNodes betweenNodes, ClientPortsConfig clientPorts) {
   public static final Setting<Optional<Path>> CA =
       new Setting<>(
           "tls.ca",
           SettingTypes.optionalPath(),
           "",
-          "Certificate of the cluster's authority, in PEM. In a configuration file, relative paths"
+          "Certificates of the trusted authorities, in PEM. In a configuration file, relative paths"
               + " of this section start at that file.");
 
   public static final Setting<Optional<Path>> CERTIFICATE =
@@ -28,14 +29,14 @@ public record TlsConfig(
           "tls.certificate",
           SettingTypes.optionalPath(),
           "",
-          "The node's certificate, in PEM. New files are used without a restart.");
+          "The node's certificate and its chain, in PEM. New files are used without a restart.");
 
   public static final Setting<Optional<Path>> KEY =
       new Setting<>(
           "tls.key",
           SettingTypes.optionalPath(),
           "",
-          "The certificate's private key, in PEM (PKCS#8), without a password.");
+          "The certificate's private key, in PEM (PKCS#8, PKCS#1 or SEC1), without a password.");
 
   public static final Setting<BetweenNodes> BETWEEN_NODES =
       new Setting<>(
@@ -46,10 +47,10 @@ public record TlsConfig(
               + " open TLS; require = TLS only; auto = require with certificates, else off.");
 
   /** Those whose relative paths start at the configuration file. */
-  static final List<Setting<Optional<Path>>> FILES = List.of(CA, CERTIFICATE, KEY);
+  static final List<Setting<Optional<Path>>> FILES = List.of(CA, CERTIFICATE, KEY, ClientPortsConfig.CA, ClientPortsConfig.CERTIFICATE, ClientPortsConfig.KEY);
 
   /** Those that this build acts on, in the order of the documentation. */
-  static final List<Setting<?>> ALL = List.of(CA, CERTIFICATE, KEY, BETWEEN_NODES);
+  static final List<Setting<?>> ALL = List.of(CA, CERTIFICATE, KEY, BETWEEN_NODES, ClientPortsConfig.CA, ClientPortsConfig.CERTIFICATE, ClientPortsConfig.KEY);
 
   /** Checks that the files are complete, and decides what {@code AUTO} means. */
   public TlsConfig {
@@ -59,6 +60,11 @@ public record TlsConfig(
           missing(ca, certificate)
               + ": is missing; tls.ca, tls.certificate and tls.key are given"
               + " together or not at all");
+    }
+    if (given == 0 && !clientPorts.equals(ClientPortsConfig.NONE)) {
+      throw new ConfigException(
+          (clientPorts.ca().isPresent() ? ClientPortsConfig.CA : ClientPortsConfig.CERTIFICATE).key()
+              + ": needs tls.ca, tls.certificate and tls.key");
     }
     if (betweenNodes == BetweenNodes.AUTO) {
       betweenNodes = given == 0 ? BetweenNodes.OFF : BetweenNodes.REQUIRE;

@@ -24,6 +24,7 @@ import org.xnio.ssl.SslConnection;
 final class TlsLayer {
   private static final int WAITING_MAX = 1024;
 
+  private final HttpsSettings settings;
   private final UndertowXnioSsl tls;
   private final OptionMap options;
   private final Duration handshake;
@@ -37,6 +38,7 @@ final class TlsLayer {
    * @param plainAnswer what a client is told that does without TLS
    */
   TlsLayer(HttpsSettings settings, Duration handshake, Bytes plainAnswer) {
+    this.settings = settings;
     this.handshake = handshake;
     this.plainAnswer = plainAnswer;
     this.signatures =
@@ -53,7 +55,7 @@ final class TlsLayer {
             });
     signatures.allowCoreThreadTimeOut(true);
     this.tls =
-        new UndertowXnioSsl(Xnio.getInstance(), OptionMap.EMPTY, settings.context(), signatures);
+        new UndertowXnioSsl(Xnio.getInstance(), OptionMap.EMPTY, settings.identity().context(), signatures);
     this.options =
         OptionMap.create(
             Options.SSL_CLIENT_AUTH_MODE,
@@ -66,6 +68,7 @@ final class TlsLayer {
   StreamConnection over(StreamConnection socket) {
     ConduitStreamSourceChannel raw = socket.getSourceChannel();
     raw.setConduit(new GreetingConduit(raw.getConduit(), socket.getSinkChannel(), plainAnswer));
+    tls.updateSSLContext(settings.identity().context());
     SslConnection connection = tls.wrapExistingConnection(socket, options, false);
     XnioExecutor.Key late =
         socket
@@ -74,6 +77,11 @@ final class TlsLayer {
                 () -> IoUtils.safeClose(socket), handshake.toMillis(), TimeUnit.MILLISECONDS);
     connection.getHandshakeSetter().set(greeted -> late.remove());
     ConduitStreamSourceChannel source = connection.getSourceChannel();
+    if (settings.clientCertificates()) {
+      source.setConduit(
+          new TrustedReadsConduit(
+              source.getConduit(), connection, socket, settings.identity().connections()));
+    }
     source.setConduit(new HeldReadsConduit(source.getConduit(), source));
     return connection;
   }

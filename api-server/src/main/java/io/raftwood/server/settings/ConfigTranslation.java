@@ -37,6 +37,8 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import io.raftwood.server.config.BetweenNodes;
+import io.raftwood.server.config.ClientPortsConfig;
 
 /** From the operator's configuration to the settings of each part. */
 public final class ConfigTranslation {
@@ -107,7 +109,7 @@ public final class ConfigTranslation {
 
   private static HttpsSettings encrypted(ServerConfig config, TlsIdentity identity, int port) {
     return new HttpsSettings(
-        config.http().host(), port, identity.context(), config.https().clientCertificates());
+        config.http().host(), port, identity.forClients(), config.https().clientCertificates());
   }
 
   /** How clients of Redis reach the node: under the rules of HTTP. */
@@ -147,8 +149,19 @@ public final class ConfigTranslation {
     TlsFiles files =
         new TlsFiles(
             tls.ca().orElseThrow(), tls.certificate().orElseThrow(), tls.key().orElseThrow());
+    ClientPortsConfig ports = tls.clientPorts();
+    TlsFiles forClients =
+        new TlsFiles(
+            ports.ca().orElse(files.ca()),
+            ports.certificate().orElse(files.certificate()),
+            ports.key().orElse(files.key()));
     try {
-      return Optional.of(TlsIdentity.load(files));
+      TlsIdentity own =
+          tls.betweenNodes() == BetweenNodes.OFF
+              ? TlsIdentity.loadServer(files)
+              : TlsIdentity.load(files);
+      return Optional.of(
+          forClients.equals(files) ? own : own.withClients(TlsIdentity.loadServer(forClients)));
     } catch (BadCertificateException e) {
       throw new StartFailedException("tls: " + e.getMessage(), e);
     }

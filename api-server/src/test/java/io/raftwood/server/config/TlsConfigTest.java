@@ -13,11 +13,11 @@ class TlsConfigTest {
 
   @Test
   void autoRequiresTlsOnceThereIsACertificate() {
-    assertThat(new TlsConfig(FILE, FILE, FILE, BetweenNodes.AUTO).betweenNodes())
+    assertThat(new TlsConfig(FILE, FILE, FILE, BetweenNodes.AUTO, ClientPortsConfig.NONE).betweenNodes())
         .isEqualTo(BetweenNodes.REQUIRE);
-    assertThat(new TlsConfig(NONE, NONE, NONE, BetweenNodes.AUTO).betweenNodes())
+    assertThat(new TlsConfig(NONE, NONE, NONE, BetweenNodes.AUTO, ClientPortsConfig.NONE).betweenNodes())
         .isEqualTo(BetweenNodes.OFF);
-    assertThat(new TlsConfig(FILE, FILE, FILE, BetweenNodes.ACCEPT).betweenNodes())
+    assertThat(new TlsConfig(FILE, FILE, FILE, BetweenNodes.ACCEPT, ClientPortsConfig.NONE).betweenNodes())
         .isEqualTo(BetweenNodes.ACCEPT);
   }
 
@@ -29,6 +29,17 @@ class TlsConfigTest {
     assertRefused(NONE, NONE, NONE, BetweenNodes.DIAL, "tls.between-nodes: 'dial' needs");
   }
 
+  @Test
+  void filesForClientsAddToThoseOfTheNode() {
+    assertThatExceptionOfType(ConfigException.class)
+        .isThrownBy(() -> new ClientPortsConfig(NONE, FILE, NONE))
+        .withMessageContaining("tls.server-key: is missing");
+    ClientPortsConfig clients = new ClientPortsConfig(FILE, NONE, NONE);
+    assertThatExceptionOfType(ConfigException.class)
+        .isThrownBy(() -> new TlsConfig(NONE, NONE, NONE, BetweenNodes.AUTO, clients))
+        .withMessageContaining("tls.client-ca: needs tls.ca");
+  }
+
   private static void assertRefused(
       Optional<Path> ca,
       Optional<Path> certificate,
@@ -36,7 +47,7 @@ class TlsConfigTest {
       BetweenNodes betweenNodes,
       String why) {
     assertThatExceptionOfType(ConfigException.class)
-        .isThrownBy(() -> new TlsConfig(ca, certificate, key, betweenNodes))
+        .isThrownBy(() -> new TlsConfig(ca, certificate, key, betweenNodes, ClientPortsConfig.NONE))
         .withMessageContaining(why);
   }
 

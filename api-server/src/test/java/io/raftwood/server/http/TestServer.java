@@ -102,7 +102,7 @@ public final class TestServer implements AutoCloseable {
   /** A port for TLS beside the plain one. */
   public static HttpsSettings https(boolean clientCertificates) {
     TlsIdentity node = TlsIdentity.load(TestCertificates.node("n1"));
-    return new HttpsSettings("127.0.0.1", 0, node.context(), clientCertificates);
+    return new HttpsSettings("127.0.0.1", 0, node, clientCertificates);
   }
 
   /** Options of a write to the store past HTTP. */

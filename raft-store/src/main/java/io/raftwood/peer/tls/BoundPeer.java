@@ -5,6 +5,8 @@ import io.netty.util.AttributeKey;
 import io.raftwood.peer.NodeAddress;
 import java.security.cert.X509Certificate;
 import java.util.Optional;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 
 /** The node at the other end of a connection, which its certificate has proved. */
 public final class BoundPeer {
@@ -26,7 +28,17 @@ public final class BoundPeer {
   }
 
   static void bind(Channel channel, String name, X509Certificate certificate, PeerTls tls) {
-    channel.attr(KEY).set(new BoundPeer(name, certificate, tls));
+    BoundPeer peer = new BoundPeer(name, certificate, tls);
+    channel.attr(KEY).set(peer);
+    // A node that only answers sends no request at which a revocation would be noticed.
+    Runnable check =
+        () -> {
+          if (!peer.mayAsk(Optional.empty())) {
+            channel.close();
+          }
+        };
+    Future<?> checks = channel.eventLoop().scheduleWithFixedDelay(check, 1, 1, TimeUnit.SECONDS);
+    channel.closeFuture().addListener(closed -> checks.cancel(false));
   }
 
   /** The node's name. */
@@ -54,7 +66,8 @@ public final class BoundPeer {
     return true;
   }
 
-  private boolean refuse(String why) {
+  /** Logs {@code why}; always false. */
+  boolean refuse(String why) {
     tls.refusals().tell(name, "refused node '" + name + "': " + why);
     return false;
   }

@@ -19,6 +19,8 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
+import io.netty.channel.Channel;
+import java.security.cert.CertificateException;
 
 /**
  * Stands behind the TLS of a new connection, lets nothing by until both sides have said that they
@@ -72,15 +74,25 @@ abstract class Greeting extends ByteToMessageDecoder {
       // The other side is yet to be sent the alert: TLS closes the connection itself.
       refuse(context, reason(context, end.cause()));
     } else if (!over) {
-      X509Certificate shown = certificate(context);
-      certificate = Optional.of(shown);
-      shaken(context, tls.judge(shown, dialed()));
+      Certificate[] chain = session(context).getPeerCertificates();
+      certificate = Optional.of((X509Certificate) chain[0]);
+      shaken(context, judge(context.channel(), chain));
     }
   }
 
-  private static X509Certificate certificate(ChannelHandlerContext context)
-      throws SSLPeerUnverifiedException {
-    return (X509Certificate) session(context).getPeerCertificates()[0];
+  private PeerVerdict judge(Channel channel, Certificate[] chain) {
+    try {
+      tls.connections()
+          .follow(chain, dialed().isEmpty(), channel::isOpen, why -> distrust(channel, why));
+    } catch (CertificateException e) {
+      return PeerVerdict.refusal(HandshakeErrors.of(e));
+    }
+    return tls.judge((X509Certificate) chain[0], dialed());
+  }
+
+  private void distrust(Channel channel, CertificateException why) {
+    BoundPeer.of(channel).ifPresent(peer -> peer.refuse(HandshakeErrors.of(why)));
+    channel.close();
   }
 
   private static SSLSession session(ChannelHandlerContext context) {
@@ -91,7 +103,7 @@ abstract class Greeting extends ByteToMessageDecoder {
     String reason = HandshakeErrors.of(failure);
     Certificate[] own = session(context).getLocalCertificates();
     return reason.equals(HandshakeErrors.OWN_CERTIFICATE) && own != null
-        ? reason + HandshakeErrors.ofOwn((X509Certificate) own[0])
+        ? reason + HandshakeErrors.ofOwn(own)
         : reason;
   }
 

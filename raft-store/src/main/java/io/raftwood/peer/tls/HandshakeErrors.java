@@ -11,6 +11,7 @@ import java.security.cert.CertificateNotYetValidException;
 import java.security.cert.X509Certificate;
 import java.util.Optional;
 import javax.net.ssl.SSLPeerUnverifiedException;
+import java.security.cert.Certificate;
 
 /** What an operator is told instead of the exception of a failed handshake. */
 final class HandshakeErrors {
@@ -78,10 +79,12 @@ final class HandshakeErrors {
     };
   }
 
-  /** What is wrong with the own {@code certificate}, of which an alert says little. */
-  static String ofOwn(X509Certificate certificate) {
+  /** What is wrong with the own {@code chain}, of which an alert says little. */
+  static String ofOwn(Certificate[] chain) {
     try {
-      certificate.checkValidity();
+      for (Certificate certificate : chain) {
+        ((X509Certificate) certificate).checkValidity();
+      }
       return "";
     } catch (CertificateExpiredException e) {
       return ", which has ended (" + e.getMessage() + ")";

@@ -18,6 +18,8 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import io.raftwood.tls.OpenConnections;
+import io.raftwood.tls.TlsIdentity;
 
 /**
  * A node's TLS towards the other nodes: the network handlers that stand before all others in each
@@ -38,6 +40,7 @@ public final class PeerTls {
 
   private final TlsPass pass;
   private final SSLContext context;
+  private final OpenConnections connections;
   private final String self;
   private final PeerNames names;
   private final RefusalLog refusals;
@@ -47,15 +50,23 @@ public final class PeerTls {
   /**
    * TLS of the node called {@code self}.
    *
-   * @param context with its certificate and the cluster's authority
+   * @param identity its certificate and the cluster's authority
    */
-  public PeerTls(TlsPass pass, SSLContext context, String self, PeerNames names) {
-    this(pass, context, self, names, LOG::warn);
+  public PeerTls(TlsPass pass, TlsIdentity identity, String self, PeerNames names) {
+    this(pass, identity.context(), identity.connections(), self, names, LOG::warn);
   }
 
-  PeerTls(TlsPass pass, SSLContext context, String self, PeerNames names, Consumer<String> log) {
+  /** As the other, of its parts; refusals go to {@code log}. */
+  public PeerTls(
+      TlsPass pass,
+      SSLContext context,
+      OpenConnections connections,
+      String self,
+      PeerNames names,
+      Consumer<String> log) {
     this.pass = pass;
     this.context = context;
+    this.connections = connections;
     this.self = self;
     this.names = names;
     refusals = new RefusalLog(System::nanoTime, log);
@@ -99,6 +110,10 @@ public final class PeerTls {
     // The greeting has a limit for all of it.
     handler.setHandshakeTimeoutMillis(0);
     return handler;
+  }
+
+  OpenConnections connections() {
+    return connections;
   }
 
   PeerNames names() {

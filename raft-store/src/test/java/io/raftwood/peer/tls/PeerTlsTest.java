@@ -31,6 +31,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import io.raftwood.tls.OpenConnections;
+import io.raftwood.tls.TlsIdentity;
 
 /** Who may talk to whom between nodes, and what the others are told. */
 class PeerTlsTest {
@@ -126,7 +128,8 @@ class PeerTlsTest {
   void noCertificateIsRefused() throws Exception {
     SSLContext nobody = SSLContext.getInstance("TLS");
     nobody.init(null, new TrustManager[] {new Gullible()}, null);
-    try (TlsNode asking = new TlsNode("n1", TlsPass.REQUIRE, nobody);
+    OpenConnections trusted = TlsIdentity.load(TestCertificates.node("n1")).connections();
+    try (TlsNode asking = new TlsNode("n1", TlsPass.REQUIRE, nobody, trusted);
         TlsNode strict = node("n2", TlsPass.REQUIRE)) {
       refused(asking, strict, "it has no certificate", "certificate");
     }
@@ -211,6 +214,39 @@ class PeerTlsTest {
       assertThat(other.log).first().asString().contains("was revoked");
       copy(TestCertificates.newerNode("n1"), directory);
       Await.until(PATIENCE, () -> revoked.log + "", () -> revoked.answered(other));
+    }
+  }
+
+  @Test
+  void aRevokedNodeIsSentNothingMore() {
+    try (TlsNode asking = node("n1", TlsPass.REQUIRE);
+        TlsNode revoked = node("n2", TlsPass.REQUIRE)) {
+      TlsNode.introduce("n1", asking, "n2", revoked);
+      assertThat(asking.reaches(revoked)).isTrue();
+      asking.certificatesFrom.put("n2", Long.MAX_VALUE);
+      Await.until(PATIENCE, () -> asking.log + "", () -> !asking.answered(revoked));
+      assertThat(asking.log).first().asString().contains("was revoked");
+    }
+  }
+
+  @Test
+  void connectionsInBothDirectionsEndWithTheirAuthority(@TempDir Path directory)
+      throws IOException {
+    TlsFiles own = TestCertificates.node("n1");
+    TlsFiles other = TestCertificates.nodeOfOtherCluster("n2");
+    String both = Files.readString(own.ca()) + Files.readString(other.ca());
+    Path shrinking = Files.writeString(directory.resolve("ca1"), both);
+    Path staying = Files.writeString(directory.resolve("ca2"), both);
+    try (TlsNode one =
+            new TlsNode("n1", TlsPass.REQUIRE, new TlsFiles(shrinking, own.certificate(), own.key()));
+        TlsNode two =
+            new TlsNode("n2", TlsPass.REQUIRE, new TlsFiles(staying, other.certificate(), other.key()))) {
+      TlsNode.introduce("n1", one, "n2", two);
+      assertThat(one.reaches(two)).isTrue();
+      assertThat(two.reaches(one)).isTrue();
+      Files.copy(own.ca(), shrinking, StandardCopyOption.REPLACE_EXISTING);
+      Await.until(PATIENCE, () -> one.log + "", () -> !one.answered(two) && !two.answered(one));
+      assertThat(one.log).anyMatch(line -> line.contains("not from this cluster's authority"));
     }
   }
 

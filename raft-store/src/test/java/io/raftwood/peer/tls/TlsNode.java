@@ -19,6 +19,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import javax.net.ssl.SSLContext;
+import io.raftwood.tls.OpenConnections;
 
 /** The Raft port of a node, with a cluster map that the test writes. */
 final class TlsNode implements AutoCloseable {
@@ -35,14 +36,18 @@ final class TlsNode implements AutoCloseable {
 
   /** A node called {@code name} that shows the certificate in {@code files}. */
   TlsNode(String name, TlsPass pass, TlsFiles files) {
-    this(name, pass, TlsIdentity.load(files).context());
+    this(name, pass, TlsIdentity.load(files));
   }
 
-  TlsNode(String name, TlsPass pass, SSLContext context) {
+  private TlsNode(String name, TlsPass pass, TlsIdentity identity) {
+    this(name, pass, identity.context(), identity.connections());
+  }
+
+  TlsNode(String name, TlsPass pass, SSLContext context, OpenConnections connections) {
     tls =
         pass == TlsPass.OFF
             ? Optional.empty()
-            : Optional.of(new PeerTls(pass, context, name, new Names(), log::add));
+            : Optional.of(new PeerTls(pass, context, connections, name, new Names(), log::add));
     runtime = new JRaftRuntime(address, tls);
     runtime.serve(
         PeerMessageKind.HELLO,

@@ -110,7 +110,7 @@ class SendersTest {
   private PeerTls tls(String name) {
     return new PeerTls(
         TlsPass.REQUIRE,
-        TlsIdentity.load(TestCertificates.node(name)).context(),
+        TlsIdentity.load(TestCertificates.node(name)),
         name,
         new PeerNames() {
           @Override

@@ -1,0 +1,118 @@
+package io.raftwood.tls;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_16LE;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import io.raftwood.fixtures.TestCertificates;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.PrivateKey;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Files as other tools write them, and as people save them. */
+class PemFileTest {
+  private static final TlsFiles NODE = TestCertificates.node("n1");
+
+  @TempDir private Path dir;
+
+  @ParameterizedTest
+  @CsvSource({
+    "genrsa -traditional -out key 2048, RSA PRIVATE KEY",
+    "ecparam -genkey -name prime256v1 -out key, EC PRIVATE KEY",
+    "ecparam -genkey -name secp384r1 -noout -out key, EC PRIVATE KEY",
+    "ecparam -genkey -name secp521r1 -noout -out key, EC PRIVATE KEY",
+    "genpkey -algorithm ed25519 -out key, PRIVATE KEY"
+  })
+  void keysOfEachFormFitTheirCertificateAlone(String generate, String label) throws Exception {
+    openssl(generate);
+    openssl("req -x509 -key key -subj /CN=n1 -out crt");
+    Path key = dir.resolve("key");
+
+    assertThat(key).content().contains("BEGIN " + label);
+    assertThat(key(key, dir.resolve("crt")).getFormat()).isEqualTo("PKCS#8");
+    assertThatExceptionOfType(BadCertificateException.class)
+        .isThrownBy(() -> key(key, NODE.certificate()))
+        .withMessageContaining("is not the private key of the certificate");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"pkey", "pkey -traditional"})
+  void aPasswordIsNamedAsTheCause(String convert) throws Exception {
+    Files.copy(NODE.key(), dir.resolve("plain"));
+    openssl(convert + " -in plain -aes128 -passout pass:secret -out key");
+
+    assertThatExceptionOfType(BadCertificateException.class)
+        .isThrownBy(() -> key(dir.resolve("key"), NODE.certificate()))
+        .withMessageContainingAll("has a password", "openssl pkcs8 -topk8 -nocrypt");
+  }
+
+  @Test
+  void oneFileMayHoldEverythingHoweverItWasSaved() throws IOException {
+    String key = Files.readString(NODE.key());
+    String leaf = Files.readString(NODE.certificate());
+    String ca = Files.readString(NODE.ca());
+    String all = key + leaf + ca;
+    List<byte[]> saved =
+        List.of(
+            all.getBytes(UTF_8),
+            (ca + leaf + key).getBytes(UTF_8),
+            (key.strip() + leaf.strip() + ca.strip()).getBytes(UTF_8),
+            ("\ufeff" + leaf + "\ufeff" + ca + key).getBytes(UTF_8),
+            ("\ufeff" + all.replace("\n", "\r\n")).getBytes(UTF_16LE),
+            ("subject=M\u00fcller\n" + all.indent(4) + "the end").getBytes(ISO_8859_1));
+
+    for (byte[] bytes : saved) {
+      Path file = Files.write(dir.resolve("all.pem"), bytes);
+      assertThat(PemFile.leafFirst(file)).containsExactly(only(NODE.certificate()), only(NODE.ca()));
+      assertThat(key(file, file)).isEqualTo(key(NODE.key(), NODE.certificate()));
+    }
+  }
+
+  @Test
+  void whatIsCommentedOutDoesNotCount() throws IOException {
+    String removed = Files.readString(NODE.certificate()).replaceAll("(?m)^", "# ");
+    Path file = Files.writeString(dir.resolve("ca"), "\ufeff" + removed + Files.readString(NODE.ca()));
+
+    assertThat(PemFile.certificates(file)).containsExactly(only(NODE.ca()));
+  }
+
+  @Test
+  void aCertificateThatIsCutOffIsNotPassedOver() throws IOException {
+    String whole = Files.readString(NODE.ca());
+    String half = whole.substring(0, whole.length() / 2);
+
+    for (String text : List.of(whole + half, half + whole)) {
+      Path file = Files.writeString(dir.resolve("ca"), text);
+      assertThatExceptionOfType(BadCertificateException.class)
+          .isThrownBy(() -> PemFile.certificates(file))
+          .withMessageContaining("is damaged");
+    }
+  }
+
+  private static X509Certificate only(Path file) {
+    return PemFile.leafFirst(file).get(0);
+  }
+
+  private static PrivateKey key(Path key, Path certificate) {
+    return PemFile.key(key, only(certificate), certificate);
+  }
+
+  private void openssl(String arguments) throws IOException, InterruptedException {
+    Process process =
+        new ProcessBuilder(("openssl " + arguments).split(" "))
+            .directory(dir.toFile())
+            .redirectErrorStream(true)
+            .start();
+    String said = new String(process.getInputStream().readAllBytes(), UTF_8);
+    assertThat(process.waitFor()).as(said).isZero();
+  }
+}
