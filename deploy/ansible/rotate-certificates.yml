@@ -50,7 +50,9 @@
           - |
             import ssl, sys
             host, port, file = sys.argv[1:]
-            sys.exit(ssl.get_server_certificate((host, int(port))).split() != open(file).read().split())
+            shown = "".join(ssl.get_server_certificate((host, int(port))).split())
+            # The file may hold a chain, too.
+            sys.exit(shown not in "".join(open(file).read().split()))
           - "{{ raftwood_address }}"
           - "{{ raftwood_https_port }}"
           - "{{ raftwood_tls_directory }}/node.crt"

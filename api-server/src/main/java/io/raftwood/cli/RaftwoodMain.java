@@ -54,7 +54,8 @@ import picocli.CommandLine.UnmatchedArgumentException;
     addMethodSubcommands = false,
     versionProvider = ProgramVersion.class,
     synopsisSubcommandLabel = "COMMAND",
-    description = "A replicated store that speaks the hustdb-ha HTTP API and the DT API.",
+    description =
+        "A replicated store that speaks the Redis protocol, the hustdb-ha HTTP API and the DT API.",
     footerHeading = "%nExamples:%n",
     footer = {
       "  raftwood dev                       a three-node cluster on this machine",

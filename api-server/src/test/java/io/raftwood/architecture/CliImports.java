@@ -63,6 +63,7 @@ final class CliImports {
               "bench.torture.cluster",
               "bytes",
               "picocli.",
+              "org.yaml.snakeyaml.",
               // Line editing, history and completion of 'kv shell'.
               "org.jline.",
               "com.alibaba.fastjson2."),

@@ -68,6 +68,13 @@ class HttpsCommandsTest {
   }
 
   @Test
+  void aCertificateNeedsNoFileOfItsAuthority() {
+    CliRun run =
+        run("kv get a -e " + url + " --cert " + ANNA.certificate() + " --key " + ANNA.key());
+    assertThat(run.err()).contains("nobody whom this machine trusts has signed the node's");
+  }
+
+  @Test
   void anAdminWithACertificateAddsUsers() throws IOException {
     Path password = Files.writeString(dir.resolve("of-bob"), "another");
     String add = "user add bob --role read --new-password-file " + password;

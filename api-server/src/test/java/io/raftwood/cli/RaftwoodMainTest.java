@@ -38,6 +38,13 @@ class RaftwoodMainTest {
     assertThat(run.err()).startsWith("raftwood").contains("Try 'raftwood").contains("--help'");
   }
 
+  @Test
+  void helpBeginsWithAllProtocols() {
+    String help = CliRun.of("--help").out();
+
+    assertThat(help.substring(0, help.indexOf("--help"))).contains("Redis", "hustdb", "DT");
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {

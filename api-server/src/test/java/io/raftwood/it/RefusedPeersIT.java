@@ -21,6 +21,7 @@ import io.raftwood.tls.CertificateAuthority;
 import io.raftwood.tls.ClientContext;
 import io.raftwood.tls.IssuedCertificate;
 import io.raftwood.tls.TlsFiles;
+import io.raftwood.tls.TlsIdentity;
 import io.raftwood.tls.Validity;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -42,7 +43,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
-import io.raftwood.tls.TlsIdentity;
 
 /**
  * A node with the certificates of {@code raftwood cluster new}: who is no node of its cluster gets

@@ -14,6 +14,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.PrivateKey;
 import java.security.interfaces.ECPrivateKey;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -25,7 +26,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import java.security.PrivateKey;
 
 /**
  * Passwords that a node, its clients and its environment know are found nowhere else, nor is the
@@ -161,10 +161,7 @@ class SecretsIT {
     BigInteger number = ((ECPrivateKey) key).getS();
     String bytes = new String(number.toByteArray(), StandardCharsets.ISO_8859_1);
     List<String> forms = new ArrayList<>(List.of(bytes, number.toString(), number.toString(16)));
-    PemFile.text(key)
-        .lines()
-        .filter(line -> !line.startsWith("-----"))
-        .forEach(forms::add);
+    PemFile.text(key).lines().filter(line -> !line.startsWith("-----")).forEach(forms::add);
     return forms;
   }
 

@@ -38,6 +38,13 @@ public final class CertificateNames {
     return addresses;
   }
 
+  /** Whether a client that connects to {@code host} accepts {@code certificate} as that host's. */
+  public static boolean covers(X509Certificate certificate, String host) {
+    String wildcard = host.replaceFirst("^[^.]+\\.", "*.");
+    return addresses(certificate).stream()
+        .anyMatch(name -> name.equalsIgnoreCase(host) || name.equalsIgnoreCase(wildcard));
+  }
+
   /** The name of a certificate's owner for people; nothing is decided by it. */
   public static String subject(X509Certificate certificate) {
     String name = certificate.getSubjectX500Principal().getName();

@@ -1,14 +1,13 @@
 package io.raftwood.tls;
 
-import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.cert.X509Certificate;
+import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
-import java.util.List;
-import java.security.cert.X509Certificate;
 
 /**
  * Makes the TLS context of a client, which needs no certificate of its own. It reads the files

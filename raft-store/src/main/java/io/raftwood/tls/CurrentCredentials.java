@@ -4,14 +4,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import java.time.Instant;
-import java.util.Optional;
 
 /**
  * The newest usable credentials and authorities of three files, which are looked at once a second
@@ -100,7 +100,11 @@ final class CurrentCredentials {
       damaged = List.of();
       invalidity.ifPresentOrElse(
           why -> LOG.warn("Others will refuse this node: {}", why),
-          () -> LOG.info("New certificate from {}, valid until {}", files.certificate(), path(read).end()));
+          () ->
+              LOG.info(
+                  "New certificate from {}, valid until {}",
+                  files.certificate(),
+                  path(read).end()));
     } catch (BadCertificateException e) {
       sayDamage(found, e);
     }

@@ -3,10 +3,10 @@ package io.raftwood.tls;
 import java.net.Socket;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
-import javax.net.ssl.SSLEngine;
-import javax.net.ssl.X509ExtendedTrustManager;
 import java.time.Instant;
 import java.util.function.Supplier;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.X509ExtendedTrustManager;
 
 /** Checks the other side's certificate against the newest authorities. */
 final class CurrentTrust extends X509ExtendedTrustManager {

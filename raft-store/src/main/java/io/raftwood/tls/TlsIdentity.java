@@ -3,10 +3,10 @@ package io.raftwood.tls;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
+import java.util.Optional;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
-import java.util.Optional;
 
 /**
  * Who this process is to others, and whom it trusts. New files are used from the next handshake on,
@@ -40,7 +40,9 @@ public final class TlsIdentity {
     return new TlsIdentity(new CurrentCredentials(files, true, System::nanoTime), Optional.empty());
   }
 
-  /** As {@link #load}, for a server whose certificate may be of another authority than its clients'. */
+  /**
+   * As {@link #load}, for a server whose certificate may be of another authority than its clients'.
+   */
   public static TlsIdentity loadServer(TlsFiles files) {
     return new TlsIdentity(
         new CurrentCredentials(files, false, System::nanoTime), Optional.empty());

@@ -72,7 +72,8 @@ class PemFileTest {
 
     for (byte[] bytes : saved) {
       Path file = Files.write(dir.resolve("all.pem"), bytes);
-      assertThat(PemFile.leafFirst(file)).containsExactly(only(NODE.certificate()), only(NODE.ca()));
+      assertThat(PemFile.leafFirst(file))
+          .containsExactly(only(NODE.certificate()), only(NODE.ca()));
       assertThat(key(file, file)).isEqualTo(key(NODE.key(), NODE.certificate()));
     }
   }
@@ -80,7 +81,8 @@ class PemFileTest {
   @Test
   void whatIsCommentedOutDoesNotCount() throws IOException {
     String removed = Files.readString(NODE.certificate()).replaceAll("(?m)^", "# ");
-    Path file = Files.writeString(dir.resolve("ca"), "\ufeff" + removed + Files.readString(NODE.ca()));
+    Path file =
+        Files.writeString(dir.resolve("ca"), "\ufeff" + removed + Files.readString(NODE.ca()));
 
     assertThat(PemFile.certificates(file)).containsExactly(only(NODE.ca()));
   }

@@ -85,13 +85,16 @@ class TlsIdentityTest {
     Path text = Files.writeString(dir.resolve("text"), "hello");
     Path empty =
         Files.writeString(
-            dir.resolve("empty.key"), "-----BEGIN EC PRIVATE KEY-----\n-----END EC PRIVATE KEY-----");
+            dir.resolve("empty.key"),
+            "-----BEGIN EC PRIVATE KEY-----\n-----END EC PRIVATE KEY-----");
 
     assertBad(new TlsFiles(missing, n1.certificate(), n1.key()), missing + ": there is no such");
     assertBad(new TlsFiles(dir, n1.certificate(), n1.key()), dir + ": not a file");
     assertBad(new TlsFiles(n1.ca(), text, n1.key()), text + ": holds no certificate");
     assertBad(new TlsFiles(n1.ca(), n1.certificate(), text), text + ": holds no private key");
-    assertBad(new TlsFiles(n1.ca(), n1.certificate(), empty), empty + ": the private key in it is damaged");
+    assertBad(
+        new TlsFiles(n1.ca(), n1.certificate(), empty),
+        empty + ": the private key in it is damaged");
     assertBad(
         new TlsFiles(n1.ca(), n1.certificate(), other.key()),
         other.key() + ": is not the private key of the certificate in " + n1.certificate());

@@ -4,7 +4,7 @@ import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONArray;
 import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.cli.call.Identity;
-import io.raftwood.cli.call.NodeUrl;
+import io.raftwood.cli.call.NodeEndpoints;
 import io.raftwood.cli.call.Questions;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.node.NodeClient;
@@ -31,13 +31,13 @@ final class CertificateEnds {
       return ends;
     }
     addresses.keySet().removeAll(ends.keySet());
+    Identity identity = options.identity();
     Map<String, String> urls;
     try {
-      urls = NodeUrl.ofNodes(options.endpoints(), addresses);
+      urls = NodeEndpoints.of(options.endpoints(), addresses, identity);
     } catch (CommandFailedException e) {
       return ends;
     }
-    Identity identity = options.identity();
     NodeClient client = new NodeClient(identity.encryption());
     NodeClient.Request request =
         new NodeClient.Request("GET", "/admin/status", identity.authorization(), new byte[0]);

@@ -3,7 +3,7 @@ package io.raftwood.cli.admin;
 import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.cli.call.Identity;
-import io.raftwood.cli.call.NodeUrl;
+import io.raftwood.cli.call.NodeEndpoints;
 import io.raftwood.cli.call.Questions;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
@@ -97,7 +97,7 @@ final class EachNode {
       known.put(node.getString("name"), node.getString("http"));
     }
     Map<String, String> addresses =
-        new LinkedHashMap<>(NodeUrl.ofNodes(options.endpoints(), known));
+        new LinkedHashMap<>(NodeEndpoints.of(options.endpoints(), known, identity));
     only.ifPresent(name -> addresses.keySet().retainAll(Set.of(name)));
     if (addresses.isEmpty()) {
       throw new CommandFailedException(

@@ -23,6 +23,7 @@ public final class CallSession {
           + " 'raftwood admin status' shows who leads what";
 
   private final List<String> endpoints;
+  private final Identity identity;
   private final CallClient client;
   private final Map<String, CallClient> single = new HashMap<>();
   private final Function<String, CallClient> toOne;
@@ -40,7 +41,7 @@ public final class CallSession {
       CallOptions options, CallStreams streams, PrintWriter err, ApiRefusals refusals) {
     boolean terminal = streams.terminal().getAsBoolean();
     this.limit = Duration.ofSeconds(options.timeoutSeconds());
-    Identity identity = options.identity();
+    this.identity = options.identity();
     this.endpoints = options.endpoints();
     this.client = new CallClient(endpoints, limit, identity, refusals);
     this.toOne = node -> new CallClient(List.of(node), limit, identity, refusals);
@@ -52,9 +53,11 @@ public final class CallSession {
   private CallSession(
       CallSession like,
       List<String> endpoints,
+      Identity identity,
       Function<String, CallClient> toOne,
       CallClient client) {
     this.endpoints = endpoints;
+    this.identity = identity;
     this.client = client;
     this.toOne = toOne;
     this.results = like.results;
@@ -67,6 +70,7 @@ public final class CallSession {
     return new CallSession(
         this,
         endpoints,
+        identity,
         node -> new CallClient(List.of(node), limit, identity, refusals),
         new CallClient(endpoints, limit, identity, refusals));
   }
@@ -104,7 +108,7 @@ public final class CallSession {
    * @param addresses by the nodes' names, as the cluster has them
    */
   public Map<String, String> ofNodes(Map<String, String> addresses) {
-    return NodeUrl.ofNodes(endpoints, addresses);
+    return NodeEndpoints.of(endpoints, addresses, identity);
   }
 
   /** As {@link #send}, asked of one node alone. */

@@ -3,10 +3,10 @@ package io.raftwood.cli.call;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.security.cert.CertificateException;
-import javax.net.ssl.SSLException;
-import javax.net.ssl.SSLHandshakeException;
 import java.security.cert.CertificateExpiredException;
 import java.security.cert.CertificateNotYetValidException;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLHandshakeException;
 
 /** Says in words why a node and a command do not understand each other, and what to do. */
 public final class TlsFailure {
@@ -62,9 +62,9 @@ public final class TlsFailure {
     }
     if (message.contains("PKIX path")) {
       return encryption.namesAuthority()
-              ? "the node's certificate is not of the authority in --ca"
-              : "nobody whom this machine trusts has signed the node's certificate; give that of"
-                  + " the cluster's authority by --ca FILE";
+          ? "the node's certificate is not of the authority in --ca"
+          : "nobody whom this machine trusts has signed the node's certificate; give that of"
+              + " the cluster's authority by --ca FILE";
     }
     return failure.getCause() instanceof CertificateException
         ? "the node's certificate is not for this address: " + message

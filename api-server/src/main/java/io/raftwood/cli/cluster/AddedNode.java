@@ -3,6 +3,7 @@ package io.raftwood.cli.cluster;
 import io.raftwood.server.config.ClusterConfig;
 import io.raftwood.server.config.ConfigLoader;
 import io.raftwood.server.config.InitialNode;
+import io.raftwood.server.config.ServerConfig;
 import io.raftwood.tls.CertificateAuthority;
 import io.raftwood.tls.PemFile;
 import io.raftwood.tls.Validity;
@@ -27,8 +28,10 @@ final class AddedNode {
 
   /** Writes the directory of {@code text}, {@code NAME=HOST}, and says how the node comes in. */
   List<String> write(String text, int days, boolean force) {
-    ClusterConfig before = newest();
-    PlannedNode own = PlannedNode.parse(List.of(text), others(before, text)).get(0);
+    List<ServerConfig> configs = configs();
+    ClusterConfig before = newest(configs);
+    PlannedNode own =
+        PlannedNode.parse(List.of(text), others(before, text), redisPort(configs)).get(0);
     if (!force) {
       NewFiles.requireAbsent(files.node(own.node().name()));
     }
@@ -68,11 +71,26 @@ final class AddedNode {
     written.add(directory.resolve(ClusterFiles.CONFIGURATION), NodeFile.text(own, cluster));
   }
 
-  /** What the node that was added last knows of the others. */
-  private ClusterConfig newest() {
+  private List<ServerConfig> configs() {
     return files.nodes().stream()
         .map(name -> files.node(name).resolve(ClusterFiles.CONFIGURATION))
-        .map(file -> ConfigLoader.load(Optional.of(file), Map.of(), List.of()).config().cluster())
+        .map(file -> ConfigLoader.load(Optional.of(file), Map.of(), List.of()).config())
+        .toList();
+  }
+
+  /** The port from which the other nodes' were counted; 0 if they have none. */
+  private static int redisPort(List<ServerConfig> configs) {
+    return configs.stream()
+        .mapToInt(config -> config.redis().tlsPort())
+        .filter(port -> port > 0)
+        .min()
+        .orElse(0);
+  }
+
+  /** What the node that was added last knows of the others. */
+  private static ClusterConfig newest(List<ServerConfig> configs) {
+    return configs.stream()
+        .map(ServerConfig::cluster)
         .max(Comparator.comparingInt(cluster -> cluster.initialNodes().size()))
         .orElseThrow();
   }

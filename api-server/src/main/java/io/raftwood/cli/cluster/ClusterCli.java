@@ -54,6 +54,25 @@ public final class ClusterCli extends CommandGroup {
     private int days;
   }
 
+  /** What the configurations of a new cluster's nodes get. */
+  static final class NodeOptions {
+    @Option(
+        names = "--groups",
+        paramLabel = "N",
+        defaultValue = "1",
+        description = "Raft groups for the data; fixed for ever (default: ${DEFAULT-VALUE}).")
+    private int dataGroups;
+
+    @Option(
+        names = "--redis-port",
+        paramLabel = "PORT",
+        defaultValue = "0",
+        description =
+            "Port for clients of Redis, over TLS; further nodes on one host get the following"
+                + " ones (default: none).")
+    private int redisPort;
+  }
+
   /** Where the key of an authority is that exists. */
   static final class AuthorityOptions {
     @Option(
@@ -93,12 +112,7 @@ public final class ClusterCli extends CommandGroup {
               defaultValue = "raftwood",
               description = "The cluster's name, for people (default: ${DEFAULT-VALUE}).")
           String name,
-      @Option(
-              names = "--groups",
-              paramLabel = "N",
-              defaultValue = "1",
-              description = "Raft groups for the data; fixed for ever (default: ${DEFAULT-VALUE}).")
-          int dataGroups,
+      @Mixin NodeOptions settings,
       @Option(
               names = "--client",
               paramLabel = "USER",
@@ -110,7 +124,8 @@ public final class ClusterCli extends CommandGroup {
           boolean force) {
     return run(
         () -> {
-          NewCluster cluster = NewCluster.plan(name, nodes, dataGroups, client);
+          NewCluster cluster =
+              NewCluster.plan(name, nodes, settings.dataGroups, settings.redisPort, client);
           return cluster.write(new ClusterFiles(directory), options.days, force);
         });
   }

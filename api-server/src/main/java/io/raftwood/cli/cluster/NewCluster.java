@@ -37,16 +37,25 @@ record NewCluster(ClusterConfig config, List<PlannedNode> nodes, String user) {
    *
    * @throws CommandFailedException (usage) when a name or an address cannot be used
    */
-  static NewCluster plan(String name, List<String> nodes, int dataGroups, String user) {
-    List<PlannedNode> planned = PlannedNode.parse(nodes, List.of());
+  static NewCluster plan(
+      String name, List<String> nodes, int dataGroups, int redisPort, String user) {
+    List<PlannedNode> planned = PlannedNode.parse(nodes, List.of(), redisPort);
     List<InitialNode> initial = planned.stream().map(PlannedNode::node).toList();
     try {
       CertificateAuthority.requireName(user);
       return new NewCluster(
           new ClusterConfig(Optional.of(name), initial, dataGroups), planned, user);
     } catch (BadCertificateException | ConfigException e) {
-      throw CommandFailedException.usage(e.getMessage());
+      throw CommandFailedException.usage(ofOptions(e.getMessage()));
     }
+  }
+
+  /** A {@code refusal} of a setting, in the name of the option that the user has typed. */
+  private static String ofOptions(String refusal) {
+    return refusal
+        .replace(ClusterConfig.NAME.key() + ":", "--name:")
+        .replace(ClusterConfig.INITIAL_NODES.key() + ":", "--nodes:")
+        .replace(ClusterConfig.DATA_GROUPS.key() + ":", "--groups:");
   }
 
   /** Writes all files and says what they are. */

@@ -27,6 +27,9 @@ final class NodeFile {
       port: %d
       # A certificate of "raftwood cluster" stands for its user.
       client-certificates: true
+    redis:
+      # For clients of Redis, over TLS; 0 = none.
+      tls-port: %d
     tls:
       ca: %s
       certificate: %s
@@ -50,6 +53,7 @@ final class NodeFile {
             node.http().host(),
             node.http().port(),
             own.httpsPort(),
+            own.redisPort(),
             ClusterFiles.AUTHORITY,
             ClusterFiles.NODE,
             ClusterFiles.NODE_KEY,

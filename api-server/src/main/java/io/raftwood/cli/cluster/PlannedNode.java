@@ -19,9 +19,11 @@ import java.util.stream.Stream;
  *
  * @param node name and addresses
  * @param httpsPort 8443, and one more for each node before it on the same host; then the next free
+ * @param redisPort for TLS, counted in the same way; 0 = none
  */
-record PlannedNode(InitialNode node, int httpsPort) {
+record PlannedNode(InitialNode node, int httpsPort, int redisPort) {
   private static final int HTTPS_PORT = 8443;
+  private static final int PORT_MAX = 65_535;
   private static final String PORTS = "8082/9082";
   private static final Pattern FORM =
       Pattern.compile("([^=]*)=([^:/=]*)(?::([0-9]{1,5}/[0-9]{1,5}))?");
@@ -30,25 +32,55 @@ record PlannedNode(InitialNode node, int httpsPort) {
    * Reads {@code texts}, each {@code NAME=HOST} or {@code NAME=HOST:HTTPPORT/RAFTPORT}.
    *
    * @param before the nodes that are there already
+   * @param redisPort of the first node on each host; 0 = none
    * @throws CommandFailedException (usage) when one cannot be used
    */
-  static List<PlannedNode> parse(List<String> texts, List<InitialNode> before) {
+  static List<PlannedNode> parse(List<String> texts, List<InitialNode> before, int redisPort) {
     List<InitialNode> own = texts.stream().map(PlannedNode::parse).toList();
-    Set<Endpoint> taken = new HashSet<>();
-    Stream.concat(before.stream(), own.stream())
-        .forEach(node -> taken.addAll(List.of(node.http(), node.raft())));
-    List<InitialNode> earlier = new ArrayList<>(before);
-    List<PlannedNode> planned = new ArrayList<>();
-    for (InitialNode node : own) {
-      String host = node.http().host();
-      int port = HTTPS_PORT + on(host, earlier);
-      while (!taken.add(new Endpoint(host, port))) {
-        port++;
-      }
-      planned.add(new PlannedNode(node, port));
-      earlier.add(node);
+    List<InitialNode> all = Stream.concat(before.stream(), own.stream()).toList();
+    requireDistinct(all);
+    if (redisPort < 0 || redisPort > PORT_MAX) {
+      throw CommandFailedException.usage(
+          "--redis-port: '" + redisPort + "' is out of range; allowed: 0.." + PORT_MAX);
     }
-    return planned;
+    Set<Endpoint> taken = new HashSet<>();
+    all.forEach(node -> taken.addAll(List.of(node.http(), node.raft())));
+    // Those that are there already get their ports again, so that no new one takes them.
+    List<PlannedNode> planned = new ArrayList<>();
+    for (InitialNode node : all) {
+      String host = node.http().host();
+      int earlier = on(host, all.subList(0, planned.size()));
+      int https = take(host, HTTPS_PORT + earlier, taken);
+      int redis = redisPort == 0 ? 0 : take(host, redisPort + earlier, taken);
+      planned.add(new PlannedNode(node, https, redis));
+    }
+    return planned.subList(before.size(), all.size());
+  }
+
+  private static void requireDistinct(List<InitialNode> nodes) {
+    Set<Object> seen = new HashSet<>();
+    for (InitialNode node : nodes) {
+      if (!seen.add(node.name())) {
+        throw CommandFailedException.usage("the name '" + node.name() + "' occurs twice");
+      }
+      for (Endpoint address : List.of(node.http(), node.raft())) {
+        if (!seen.add(address)) {
+          throw CommandFailedException.usage(
+              "'%s' occurs twice; give nodes on one host ports of their own, as %s=%s:HTTPPORT/RAFTPORT"
+                  .formatted(address, node.name(), address.host()));
+        }
+      }
+    }
+  }
+
+  /** The first port from {@code wanted} on that is free on {@code host}. */
+  private static int take(String host, int wanted, Set<Endpoint> taken) {
+    for (int port = wanted; port <= PORT_MAX; port++) {
+      if (taken.add(new Endpoint(host, port))) {
+        return port;
+      }
+    }
+    throw CommandFailedException.usage("--redis-port: too few ports follow it on " + host);
   }
 
   private static InitialNode parse(String text) {

@@ -115,7 +115,10 @@ public final class ConfigLoader {
             values.of(TlsConfig.CERTIFICATE),
             values.of(TlsConfig.KEY),
             values.of(TlsConfig.BETWEEN_NODES),
- new ClientPortsConfig(values.of(ClientPortsConfig.CA), values.of(ClientPortsConfig.CERTIFICATE), values.of(ClientPortsConfig.KEY))),
+            new ClientPortsConfig(
+                values.of(ClientPortsConfig.CA),
+                values.of(ClientPortsConfig.CERTIFICATE),
+                values.of(ClientPortsConfig.KEY))),
         raft(values),
         new StorageConfig(
             values.of(StorageConfig.BLOCK_CACHE),

@@ -15,7 +15,11 @@ import java.util.stream.Stream;
  * @param clientPorts what the ports for clients use instead
  */
 public record TlsConfig(
-    Optional<Path> ca, Optional<Path> certificate, Optional<Path> key, BetweenNodes betweenNodes, ClientPortsConfig clientPorts) {
+    Optional<Path> ca,
+    Optional<Path> certificate,
+    Optional<Path> key,
+    BetweenNodes betweenNodes,
+    ClientPortsConfig clientPorts) {
   public static final Setting<Optional<Path>> CA =
       new Setting<>(
           "tls.ca",
@@ -47,10 +51,25 @@ public record TlsConfig(
               + " open TLS; require = TLS only; auto = require with certificates, else off.");
 
   /** Those whose relative paths start at the configuration file. */
-  static final List<Setting<Optional<Path>>> FILES = List.of(CA, CERTIFICATE, KEY, ClientPortsConfig.CA, ClientPortsConfig.CERTIFICATE, ClientPortsConfig.KEY);
+  static final List<Setting<Optional<Path>>> FILES =
+      List.of(
+          CA,
+          CERTIFICATE,
+          KEY,
+          ClientPortsConfig.CA,
+          ClientPortsConfig.CERTIFICATE,
+          ClientPortsConfig.KEY);
 
   /** Those that this build acts on, in the order of the documentation. */
-  static final List<Setting<?>> ALL = List.of(CA, CERTIFICATE, KEY, BETWEEN_NODES, ClientPortsConfig.CA, ClientPortsConfig.CERTIFICATE, ClientPortsConfig.KEY);
+  static final List<Setting<?>> ALL =
+      List.of(
+          CA,
+          CERTIFICATE,
+          KEY,
+          BETWEEN_NODES,
+          ClientPortsConfig.CA,
+          ClientPortsConfig.CERTIFICATE,
+          ClientPortsConfig.KEY);
 
   /** Checks that the files are complete, and decides what {@code AUTO} means. */
   public TlsConfig {
@@ -63,7 +82,8 @@ public record TlsConfig(
     }
     if (given == 0 && !clientPorts.equals(ClientPortsConfig.NONE)) {
       throw new ConfigException(
-          (clientPorts.ca().isPresent() ? ClientPortsConfig.CA : ClientPortsConfig.CERTIFICATE).key()
+          (clientPorts.ca().isPresent() ? ClientPortsConfig.CA : ClientPortsConfig.CERTIFICATE)
+                  .key()
               + ": needs tls.ca, tls.certificate and tls.key");
     }
     if (betweenNodes == BetweenNodes.AUTO) {

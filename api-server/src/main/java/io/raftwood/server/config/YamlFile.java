@@ -1,39 +1,20 @@
 package io.raftwood.server.config;
 
-import io.raftwood.bytes.TextLines;
-import io.raftwood.bytes.UnreadableTextException;
-import java.io.Reader;
-import java.io.StringReader;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.yaml.snakeyaml.LoaderOptions;
-import org.yaml.snakeyaml.Yaml;
-import org.yaml.snakeyaml.constructor.SafeConstructor;
-import org.yaml.snakeyaml.error.MarkedYAMLException;
-import org.yaml.snakeyaml.error.YAMLException;
 import org.yaml.snakeyaml.nodes.MappingNode;
 import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.NodeTuple;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.SequenceNode;
 
-/**
- * Reads a YAML file into dotted keys.
- *
- * <p>The file is only composed into nodes, never constructed into objects: every scalar stays the
- * text that was written (no octal numbers, no {@code yes}), each node knows its line, and no tag
- * can name a class.
- */
+/** Reads the {@link YamlTree} of a node's configuration into dotted keys. */
 final class YamlFile {
-  private static final int CODE_POINTS_MAX = 1 << 20;
-  private static final int ALIASES_MAX = 10;
-  private static final int DEPTH_MAX = 10;
   private static final Set<String> NODE_KEYS = Set.of("name", "http", "raft");
 
   private final String fileName;
@@ -50,26 +31,8 @@ final class YamlFile {
    */
   static Map<String, GivenValue> read(Path file) {
     YamlFile yaml = new YamlFile(file.toString());
-    yaml.compose(file).ifPresent(root -> yaml.readSection("", root));
+    YamlTree.of(file).ifPresent(root -> yaml.readSection("", root));
     return yaml.values;
-  }
-
-  private Optional<Node> compose(Path file) {
-    LoaderOptions options = new LoaderOptions();
-    options.setCodePointLimit(CODE_POINTS_MAX);
-    options.setMaxAliasesForCollections(ALIASES_MAX);
-    options.setNestingDepthLimit(DEPTH_MAX);
-    try (TextLines lines = TextLines.of(file, CODE_POINTS_MAX)) {
-      Reader text = new StringReader(lines.rest());
-      return Optional.ofNullable(new Yaml(new SafeConstructor(options)).compose(text));
-    } catch (UnreadableTextException e) {
-      throw new ConfigException(e.getMessage(), e);
-    } catch (MarkedYAMLException e) {
-      String line = e.getProblemMark() == null ? "" : ":" + (e.getProblemMark().getLine() + 1);
-      throw new ConfigException(fileName + line + ": not YAML: " + e.getProblem(), e);
-    } catch (YAMLException e) {
-      throw new ConfigException(fileName + ": not YAML: " + firstLine(e), e);
-    }
   }
 
   private void readSection(String prefix, Node node) {
@@ -164,9 +127,5 @@ final class YamlFile {
 
   private String at(Node node) {
     return fileName + ":" + (node.getStartMark().getLine() + 1);
-  }
-
-  private static String firstLine(Exception e) {
-    return String.valueOf(e.getMessage()).lines().findFirst().orElse(e.getClass().getSimpleName());
   }
 }

@@ -55,7 +55,8 @@ final class TlsLayer {
             });
     signatures.allowCoreThreadTimeOut(true);
     this.tls =
-        new UndertowXnioSsl(Xnio.getInstance(), OptionMap.EMPTY, settings.identity().context(), signatures);
+        new UndertowXnioSsl(
+            Xnio.getInstance(), OptionMap.EMPTY, settings.identity().context(), signatures);
     this.options =
         OptionMap.create(
             Options.SSL_CLIENT_AUTH_MODE,

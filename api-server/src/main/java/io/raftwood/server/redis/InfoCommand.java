@@ -56,7 +56,7 @@ final class InfoCommand {
             "raftwood_version:" + version,
             "redis_mode:standalone",
             "process_id:" + ProcessHandle.current().pid(),
-            "tcp_port:" + session.node().getPort(),
+            "tcp_port:" + session.node().address().getPort(),
             "uptime_in_seconds:" + TimeUnit.MILLISECONDS.toSeconds(upMillis)));
     sections.put("Clients", lines("connected_clients:" + sessions.get().size()));
     sections.put(

@@ -124,11 +124,12 @@ public final class RedisEndpoint {
       return;
     }
     ConnectionUser user = edge.shared().access().userOf(client, () -> handshake(connection));
+    String bound = settings.encrypted().map(HttpsSettings::host).orElse(settings.host());
     Session session =
         new Session(
             lastId.incrementAndGet(),
             client,
-            node,
+            new NodeSide(node, bound, () -> handshake(connection)),
             user,
             new ConnectionMemory(edge.shared(), user),
             edge.shared().executor(connection.getIoThread()));

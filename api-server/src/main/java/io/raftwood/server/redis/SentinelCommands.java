@@ -103,10 +103,10 @@ final class SentinelCommands {
   }
 
   private static String host(Session session) {
-    return session.node().getAddress().getHostAddress();
+    return session.node().host();
   }
 
   private static String port(Session session) {
-    return Integer.toString(session.node().getPort());
+    return Integer.toString(session.node().address().getPort());
   }
 }

@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 final class Session {
   private final long id;
   private final InetSocketAddress client;
-  private final InetSocketAddress node;
+  private final NodeSide node;
   private final ConnectionUser user;
   private final ConnectionMemory memory;
   private final OpenTransaction transaction;
@@ -31,14 +31,14 @@ final class Session {
    * The connection number {@code id}.
    *
    * @param client its address
-   * @param node the address by which it has reached us
+   * @param node where it has reached us
    * @param memory for its requests
    * @param executor hands tasks to the connection's I/O thread
    */
   Session(
       long id,
       InetSocketAddress client,
-      InetSocketAddress node,
+      NodeSide node,
       ConnectionUser user,
       ConnectionMemory memory,
       Executor executor) {
@@ -66,7 +66,7 @@ final class Session {
   }
 
   /** Where the client has reached this node. */
-  InetSocketAddress node() {
+  NodeSide node() {
     return node;
   }
 
@@ -168,7 +168,7 @@ final class Session {
         + " addr="
         + text(client)
         + " laddr="
-        + text(node)
+        + text(node.address())
         + " name="
         + name
         + " age="

@@ -6,6 +6,8 @@ import io.raftwood.peer.NodeAddress;
 import io.raftwood.raft.ProposalSettings;
 import io.raftwood.raft.RoomThresholds;
 import io.raftwood.raft.jraft.JRaftGroupSettings;
+import io.raftwood.server.config.BetweenNodes;
+import io.raftwood.server.config.ClientPortsConfig;
 import io.raftwood.server.config.DiskConfig;
 import io.raftwood.server.config.Endpoint;
 import io.raftwood.server.config.HttpConfig;
@@ -37,8 +39,6 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import io.raftwood.server.config.BetweenNodes;
-import io.raftwood.server.config.ClientPortsConfig;
 
 /** From the operator's configuration to the settings of each part. */
 public final class ConfigTranslation {

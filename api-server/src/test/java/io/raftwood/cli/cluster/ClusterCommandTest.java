@@ -30,12 +30,22 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ClusterCommandTest {
+  private static final String DAY = "\\d{4}-\\d\\d-\\d\\d";
+
   @TempDir private static Path made;
   @TempDir private Path dir;
 
   @BeforeAll
   static void makeOne() {
-    CliRun run = cluster("new", "--nodes", "n1=10.0.0.1,n2=db2.example", "--out", made + "/c");
+    CliRun run =
+        cluster(
+            "new",
+            "--nodes",
+            "n1=10.0.0.1,n2=db2.example",
+            "--redis-port",
+            "6380",
+            "--out",
+            made + "/c");
     assertThat(run.err()).isEmpty();
     assertThat(run.exitCode()).isZero();
   }
@@ -56,6 +66,7 @@ class ClusterCommandTest {
       assertThat(config.node().name()).isEqualTo(name);
       assertThat(config.tls().betweenNodes()).isEqualTo(BetweenNodes.REQUIRE);
       assertThat(config.https().port()).isEqualTo(8443);
+      assertThat(config.redis().tlsPort()).isEqualTo(6380);
       assertThat(config.https().clientCertificates()).isTrue();
       assertThat(config.auth().enabled()).isTrue();
       assertThat(config.node().insecure()).isFalse();
@@ -83,7 +94,7 @@ class ClusterCommandTest {
     CliRun run = cluster("renew", cluster.toString(), "n2", "--days", "100");
 
     assertThat(run.err()).isEmpty();
-    assertThat(run.out()).contains("node n2 at db2.example, until 20");
+    assertThat(run.out()).containsPattern("node n2 at db2.example, until " + DAY);
     Map<Path, String> after = contents(cluster);
     Path n2 = cluster.resolve("nodes/n2");
     assertThat(after.remove(n2.resolve("node.crt.old")))
@@ -115,6 +126,7 @@ class ClusterCommandTest {
     ServerConfig config = config(cluster.resolve("nodes/n3"));
     assertThat(config.initialNodes()).hasSize(3);
     assertThat(config.https().port()).as("8443 is n1's on this host").isEqualTo(8444);
+    assertThat(config.redis().tlsPort()).isEqualTo(6381);
   }
 
   /** So that the old one can be revoked, even if this machine's clock was set back. */
@@ -142,6 +154,7 @@ class ClusterCommandTest {
 
     assertThat(config(dir.resolve("ports/nodes/n1")).https().port()).isEqualTo(8445);
     assertThat(config(dir.resolve("ports/nodes/n2")).https().port()).isEqualTo(8446);
+    assertThat(config(dir.resolve("ports/nodes/n2")).redis().tlsPort()).isZero();
   }
 
   @Test
@@ -165,9 +178,9 @@ class ClusterCommandTest {
 
     assertThat(run.exitCode()).isEqualTo(1);
     assertThat(run.out())
-        .contains("ca.crt: the authority of raftwood, until 20")
-        .contains("node n1 at 10.0.0.1, ENDS IN 19 DAYS, on 20")
-        .contains("node n2 at db2.example, until 20");
+        .containsPattern("ca.crt: the authority of raftwood, until " + DAY)
+        .containsPattern("node n1 at 10.0.0.1, ENDS IN 19 DAYS, on " + DAY)
+        .containsPattern("node n2 at db2.example, until " + DAY);
   }
 
   @ParameterizedTest
@@ -183,14 +196,24 @@ class ClusterCommandTest {
         "..=a | '..=a': no directory can have this name",
         "a b=a | 'a b' is not a name of 1..64 characters A-Za-z0-9_.-",
         "n1=a,n1=b | 'n1' occurs twice",
-        "n1=a,n2=a | 'a:8082' occurs twice",
+        "n1=a,n2=a | 'a:8082' occurs twice; give nodes on one host ports of their own",
       })
   void badNodesAreRefusedBeforeAnythingIsWritten(String nodes, String why) {
     CliRun run = cluster("new", "--nodes", nodes, "--out", dir.resolve("new").toString());
 
     assertThat(run.exitCode()).isEqualTo(2);
     assertThat(run.err()).contains(why).contains("Try 'raftwood cluster new --help'");
+    assertThat(run.err()).doesNotContain("initial-nodes");
     assertThat(dir.resolve("new")).doesNotExist();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"--groups, 0", "--name, a b", "--redis-port, 65536", "--redis-port, 65535"})
+  void aRefusalNamesTheOption(String option, String value) {
+    CliRun run = cluster("new", "--nodes", "n1=a,n2=a:1/2", option, value, "--out", dir + "/new");
+
+    assertThat(run.exitCode()).isEqualTo(2);
+    assertThat(run.err()).contains(option + ": ");
   }
 
   @Test

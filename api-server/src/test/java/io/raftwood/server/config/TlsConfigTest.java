@@ -13,11 +13,17 @@ class TlsConfigTest {
 
   @Test
   void autoRequiresTlsOnceThereIsACertificate() {
-    assertThat(new TlsConfig(FILE, FILE, FILE, BetweenNodes.AUTO, ClientPortsConfig.NONE).betweenNodes())
+    assertThat(
+            new TlsConfig(FILE, FILE, FILE, BetweenNodes.AUTO, ClientPortsConfig.NONE)
+                .betweenNodes())
         .isEqualTo(BetweenNodes.REQUIRE);
-    assertThat(new TlsConfig(NONE, NONE, NONE, BetweenNodes.AUTO, ClientPortsConfig.NONE).betweenNodes())
+    assertThat(
+            new TlsConfig(NONE, NONE, NONE, BetweenNodes.AUTO, ClientPortsConfig.NONE)
+                .betweenNodes())
         .isEqualTo(BetweenNodes.OFF);
-    assertThat(new TlsConfig(FILE, FILE, FILE, BetweenNodes.ACCEPT, ClientPortsConfig.NONE).betweenNodes())
+    assertThat(
+            new TlsConfig(FILE, FILE, FILE, BetweenNodes.ACCEPT, ClientPortsConfig.NONE)
+                .betweenNodes())
         .isEqualTo(BetweenNodes.ACCEPT);
   }
 

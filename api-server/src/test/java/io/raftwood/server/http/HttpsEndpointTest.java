@@ -103,8 +103,7 @@ class HttpsEndpointTest {
   void newCertificatesNeedNoRestart(@TempDir Path directory) throws IOException {
     CertificateAuthority authority = TestCertificates.authority();
     TlsFiles files = TestCertificates.write(directory, authority, issued(authority));
-    HttpsSettings https =
-        new HttpsSettings("127.0.0.1", 0, TlsIdentity.load(files), false);
+    HttpsSettings https = new HttpsSettings("127.0.0.1", 0, TlsIdentity.load(files), false);
     try (TestServer renewed = new TestServer(TestServer.settings().with(https));
         RawClient kept = renewed.connect()) {
       assertThat(kept.ask("GET", "/livez").status()).isEqualTo(200);

@@ -214,7 +214,7 @@ class CallQueueTest {
     InetSocketAddress address = new InetSocketAddress("127.0.0.1", 1);
     ConnectionUser user = http.shared().access().userOf(address, Optional::empty);
     ConnectionMemory memory = new ConnectionMemory(http.shared().budget(), VALUE_BYTES, user);
-    return new Session(1, address, address, user, memory, tasks::add);
+    return new Session(1, address, NodeSide.plain(address), user, memory, tasks::add);
   }
 
   private static Request request(String... words) {

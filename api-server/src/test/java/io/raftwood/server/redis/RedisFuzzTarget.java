@@ -100,7 +100,7 @@ public final class RedisFuzzTarget implements AutoCloseable {
     InetSocketAddress address = new InetSocketAddress("127.0.0.1", 1);
     ConnectionUser user = http.shared().access().userOf(address, Optional::empty);
     ConnectionMemory memory = new ConnectionMemory(http.shared(), user);
-    Session session = new Session(1, address, address, user, memory, tasks::add);
+    Session session = new Session(1, address, NodeSide.plain(address), user, memory, tasks::add);
     ReplyWriter replies = new ReplyWriter();
     CallQueue calls = new CallQueue(edge, session, replies, () -> {});
     RequestReader requests = new RequestReader(memory);

@@ -4,6 +4,8 @@ import io.netty.channel.ChannelHandler;
 import io.netty.handler.ssl.SslHandler;
 import io.raftwood.peer.NodeAddress;
 import io.raftwood.tls.CertificateNames;
+import io.raftwood.tls.OpenConnections;
+import io.raftwood.tls.TlsIdentity;
 import java.net.InetSocketAddress;
 import java.security.cert.X509Certificate;
 import java.util.List;
@@ -18,8 +20,6 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import io.raftwood.tls.OpenConnections;
-import io.raftwood.tls.TlsIdentity;
 
 /**
  * A node's TLS towards the other nodes: the network handlers that stand before all others in each

@@ -9,8 +9,10 @@ import io.raftwood.fixtures.TestCertificates;
 import io.raftwood.peer.NodeAddress;
 import io.raftwood.peer.PeerException;
 import io.raftwood.peer.PeerMessageKind;
+import io.raftwood.tls.OpenConnections;
 import io.raftwood.tls.PemFile;
 import io.raftwood.tls.TlsFiles;
+import io.raftwood.tls.TlsIdentity;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -31,8 +33,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import io.raftwood.tls.OpenConnections;
-import io.raftwood.tls.TlsIdentity;
 
 /** Who may talk to whom between nodes, and what the others are told. */
 class PeerTlsTest {
@@ -238,9 +238,11 @@ class PeerTlsTest {
     Path shrinking = Files.writeString(directory.resolve("ca1"), both);
     Path staying = Files.writeString(directory.resolve("ca2"), both);
     try (TlsNode one =
-            new TlsNode("n1", TlsPass.REQUIRE, new TlsFiles(shrinking, own.certificate(), own.key()));
+            new TlsNode(
+                "n1", TlsPass.REQUIRE, new TlsFiles(shrinking, own.certificate(), own.key()));
         TlsNode two =
-            new TlsNode("n2", TlsPass.REQUIRE, new TlsFiles(staying, other.certificate(), other.key()))) {
+            new TlsNode(
+                "n2", TlsPass.REQUIRE, new TlsFiles(staying, other.certificate(), other.key()))) {
       TlsNode.introduce("n1", one, "n2", two);
       assertThat(one.reaches(two)).isTrue();
       assertThat(two.reaches(one)).isTrue();

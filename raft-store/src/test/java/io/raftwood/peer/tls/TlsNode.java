@@ -6,6 +6,7 @@ import io.raftwood.peer.NodeAddress;
 import io.raftwood.peer.PeerException;
 import io.raftwood.peer.PeerMessageKind;
 import io.raftwood.raft.jraft.JRaftRuntime;
+import io.raftwood.tls.OpenConnections;
 import io.raftwood.tls.TlsFiles;
 import io.raftwood.tls.TlsIdentity;
 import java.time.Duration;
@@ -19,7 +20,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import javax.net.ssl.SSLContext;
-import io.raftwood.tls.OpenConnections;
 
 /** The Raft port of a node, with a cluster map that the test writes. */
 final class TlsNode implements AutoCloseable {

@@ -10,7 +10,8 @@ import io.raftwood.tls.TlsIdentity;
  * @param identity the certificate of the port, and the authorities of its clients
  * @param clientCertificates whether a client's certificate stands for its user
  */
-public record HttpsSettings(String host, int port, TlsIdentity identity, boolean clientCertificates) {
+public record HttpsSettings(
+    String host, int port, TlsIdentity identity, boolean clientCertificates) {
   /** Checks the bounds. */
   public HttpsSettings {
     if (host.isEmpty()) {
