@@ -155,6 +155,7 @@ final class PackageImports extends ArchCondition<JavaClass> {
           row(
               "redis.machine",
               "bytes",
+              "change",
               "kv",
               "kv.machine",
               "raft",
@@ -300,6 +301,7 @@ final class PackageImports extends ArchCondition<JavaClass> {
               "peer",
               "raft",
               "raft.apply",
+              "raft.entry",
               "raft.failure"),
           row(
               "recovery",
