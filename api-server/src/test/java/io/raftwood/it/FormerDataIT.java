@@ -2,31 +2,44 @@ package io.raftwood.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftwood.bench.torture.machine.FakeClocks;
 import io.raftwood.fixtures.FreePorts;
+import io.raftwood.server.redis.RespClient;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * What users have stored with an earlier build opens whole, and is listed in the same order: a data
  * directory, a backup and an export of one cluster, and answers that it gave. {@code
  * src/test/former/make-data} makes them.
+ *
+ * <p>Records of the fixtures expire, so the node's wall clock is set to when they were made. Where
+ * libfaketime is not installed, records whose time is up are left out of the comparison.
  */
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
 class FormerDataIT {
-  private static final ClusterSpec ONE_NODE = ClusterSpec.calm().withNodes(1);
-
   private static final String PASSWORD = "a former secret";
 
   /** The node of the data directory keeps its addresses. */
@@ -41,27 +54,84 @@ class FormerDataIT {
           line.replaceAll(",\"(revision|leafMax|innerMax)\":[0-9]+", "")
               .replaceAll("^(\\{\"kind\":\"entry\".*),\"version\":[0-9]+", "$1");
 
+  private static final Optional<FakeClocks> CLOCKS = FakeClocks.find();
+  private static final Pattern EXPIRES = Pattern.compile(",\"expires\":([0-9]+)");
+
   @TempDir Path directory;
 
+  private final int redisPort = FreePorts.take(1).get(0);
+
+  private long pid;
+
+  /** Records that expire before this moment may or may not be there. */
+  private final Instant uncertainUntil =
+      CLOCKS.isPresent() ? Instant.EPOCH : Instant.now().plus(Duration.ofHours(1));
+
+  /**
+   * The files of one commit.
+   *
+   * @param made a moment just after they were written
+   * @param redis whether the build had a Redis port
+   */
+  record Fixture(String commit, Instant made, boolean redis) {}
+
+  static List<Fixture> fixtures() {
+    return List.of(
+        new Fixture("5ab5262", Instant.parse("2026-12-22T05:36:00Z"), false),
+        new Fixture("c4524c9c", Instant.parse("2026-12-27T06:10:00Z"), true));
+  }
+
   @ParameterizedTest
-  @ValueSource(strings = "5ab5262")
-  void aDataDirectory(String commit) throws Exception {
+  @MethodSource("fixtures")
+  void aDataDirectory(Fixture fixture) throws Exception {
+    String commit = fixture.commit();
     Path password = Files.writeString(directory.resolve("password"), PASSWORD + "\n");
     String ada = " --user ada --password-file " + password;
     unpack(commit + "/data.zip", directory.resolve("n1/data"));
     PORTS.forEach(FreePorts::awaitFree);
-    ClusterSpec spec = ONE_NODE.withDataGroups(2).with("auth.enabled", "true");
+    ClusterSpec spec = oneNode(fixture).withDataGroups(2).with("auth.enabled", "true");
     try (ProcessCluster cluster = ProcessCluster.open(spec, directory, PORTS)) {
+      pid = cluster.process(0).pid();
       CommandsHere commands = new CommandsHere(cluster);
       assertThat(exported(commands, ada)).isEqualTo(lines(commit, UnaryOperator.identity()));
       assertAnswersStay(commit, new PlainHttp(cluster));
+      assertRepliesStay(fixture, true);
       // From here on rows may change their form, which nobody must see.
       commands.run("admin level raise" + ada).ok();
       assertAnswersStay(commit, new PlainHttp(cluster));
+      assertRepliesStay(fixture, true);
       assertThat(exported(commands, ada)).isEqualTo(lines(commit, UnaryOperator.identity()));
       String again = "kv hash incr counts once 5 --idempotency-key once" + ada;
       assertThat(commands.run(again).ok().strip()).isEqualTo("5");
       assertThat(commands.run("kv hash get counts once" + ada).ok().strip()).isEqualTo("7");
+    }
+  }
+
+  @AfterEach
+  void cleanUpAfterTheClock() {
+    FakeClocks.cleanUp(pid);
+  }
+
+  private ClusterSpec oneNode(Fixture fixture) {
+    Map<String, String> environment = new HashMap<>();
+    environment.put("RAFTWOOD_REDIS_PORT", Integer.toString(redisPort));
+    CLOCKS.ifPresent(clocks -> environment.putAll(clocks.startingAt(fixture.made())));
+    return ClusterSpec.calm().withNodes(1).withEnvironment(0, environment);
+  }
+
+  private void assertRepliesStay(Fixture fixture, boolean logIn) throws IOException {
+    if (!fixture.redis()) {
+      return;
+    }
+    Path requests = copy(fixture.commit() + "/redis-requests.txt");
+    Path replies = copy(fixture.commit() + "/redis-replies.resp");
+    try (RespClient client =
+        new RespClient(new Socket(InetAddress.getLoopbackAddress(), redisPort))) {
+      if (logIn) {
+        assertThat(client.ask("AUTH", "ada", PASSWORD)).isEqualTo("+OK\r\n");
+      }
+      assertThat(client.send(Files.readString(requests) + "QUIT\n").rest())
+          .isEqualTo(Files.readString(replies, StandardCharsets.ISO_8859_1));
     }
   }
 
@@ -81,25 +151,31 @@ class FormerDataIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = "5ab5262")
-  void aBackup(String commit) throws Exception {
+  @MethodSource("fixtures")
+  void aBackup(Fixture fixture) throws Exception {
+    String commit = fixture.commit();
     Path backup = copy(commit + "/cluster.backup");
-    try (ProcessCluster cluster = ProcessCluster.start(ONE_NODE, directory)) {
+    try (ProcessCluster cluster = ProcessCluster.start(oneNode(fixture), directory)) {
+      pid = cluster.process(0).pid();
       CommandsHere commands = new CommandsHere(cluster);
       commands.run("backup restore " + backup).ok();
       assertThat(exported(commands, "")).isEqualTo(lines(commit, UnaryOperator.identity()));
+      assertRepliesStay(fixture, false);
     }
   }
 
   @ParameterizedTest
-  @ValueSource(strings = "5ab5262")
-  void anExport(String commit) throws Exception {
+  @MethodSource("fixtures")
+  void anExport(Fixture fixture) throws Exception {
+    String commit = fixture.commit();
     Path export = copy(commit + "/export.jsonl");
-    try (ProcessCluster cluster = ProcessCluster.start(ONE_NODE, directory)) {
+    try (ProcessCluster cluster = ProcessCluster.start(oneNode(fixture), directory)) {
+      pid = cluster.process(0).pid();
       CommandsHere commands = new CommandsHere(cluster);
       commands.run("import " + export).ok();
       assertThat(exported(commands, "").stream().map(AS_IMPORTED).toList())
           .isEqualTo(lines(commit, AS_IMPORTED));
+      assertRepliesStay(fixture, false);
     }
   }
 
@@ -108,11 +184,20 @@ class FormerDataIT {
     Path file = directory.resolve("exported");
     Files.deleteIfExists(file);
     commands.run("export " + file + options).ok();
-    return Files.readAllLines(file).stream().sorted().toList();
+    return comparable(file);
   }
 
   private List<String> lines(String commit, UnaryOperator<String> seen) throws IOException {
-    return Files.readAllLines(copy(commit + "/export.jsonl")).stream().sorted().map(seen).toList();
+    return comparable(copy(commit + "/export.jsonl")).stream().map(seen).toList();
+  }
+
+  private List<String> comparable(Path export) throws IOException {
+    return Files.readAllLines(export).stream().filter(this::lasts).sorted().toList();
+  }
+
+  private boolean lasts(String line) {
+    Matcher expires = EXPIRES.matcher(line);
+    return !expires.find() || Long.parseLong(expires.group(1)) > uncertainUntil.toEpochMilli();
   }
 
   private Path copy(String name) throws IOException {

@@ -3,14 +3,20 @@ package io.raftwood.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.alibaba.fastjson2.JSON;
+import io.raftwood.fixtures.FreePorts;
 import io.raftwood.it.TreeCalls.Answer;
+import io.raftwood.raft.FeatureLevel;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,6 +32,9 @@ class RollingUpgradeIT {
 
   /** The first build whose data and messages every later one understands. */
   private static final String FORMER = "5ab5262";
+
+  /** The first release with a Redis port; it knows feature level 5. */
+  private static final String WITH_REDIS = "c4524c9c";
 
   private static final int CLIENTS = 4;
   private static final int STEPS = 20;
@@ -43,38 +52,108 @@ class RollingUpgradeIT {
   @TempDir Path directory;
 
   private final List<ModelClient> clients = new ArrayList<>();
+  private final List<RedisLoad> redisClients = new ArrayList<>();
   private final AtomicInteger rounds = new AtomicInteger();
   private int entries;
 
   @Test
   void nothingIsLostByAnUpgradeTheWayBackAndAnother() throws Exception {
-    Optional<List<String>> former = FormerBuild.javaOptions(FORMER, directory);
-    if (former.isEmpty()) {
-      TestSettings.say(NAME, "SKIPPED: THE HISTORY HAS NO COMMIT " + FORMER + " TO UPGRADE FROM");
-    }
-    assumeTrue(former.isPresent(), "no commit " + FORMER);
-    List<String> present = PackagedProgram.javaOptions();
-    try (ProcessCluster cluster = ProcessCluster.start(SPEC, directory, former.get());
+    List<String> former = program(FORMER);
+    try (ProcessCluster cluster = ProcessCluster.start(SPEC, directory, former);
         RunningClients running = new RunningClients(CLIENTS + 1)) {
       startClients(cluster, running);
+      List<String> present = PackagedProgram.javaOptions();
       awaitWhole(cluster, running);
-      for (List<String> program : List.of(present, former.get(), present)) {
+      for (List<String> program : List.of(present, former, present)) {
         restartEach(cluster, running, program);
       }
       running.stop(LIMIT);
-      cluster.awaitEqualReplicas();
-      int records = new ModelledRecords(clients).assertEqualThroughEachNode(cluster);
-      assertTreeIsWhole(cluster);
-      assertNoWayBackOnceTheLevelIsRaised(cluster, former.get());
-      long repeated = clients.stream().mapToLong(ModelClient::repeated).sum();
-      TestSettings.say(
-          NAME,
-          String.format(
-              "%d operations, %d requests repeated, %d records and %d entries equal",
-              rounds.get() * STEPS, repeated, records, entries));
-    } finally {
-      clients.forEach(ModelClient::close);
+      assertNothingIsLost(cluster);
+      raiseLevel(cluster);
+      assertNoWayBack(cluster, former);
     }
+  }
+
+  @Test
+  void redisClientsLoseNothingByAnUpgradeAndARaiseOfTheLevel() throws Exception {
+    List<String> former = program(WITH_REDIS);
+    List<Integer> ports = FreePorts.take(SPEC.nodes());
+    ClusterSpec spec = SPEC.with("raft.snapshot-interval", "1h");
+    for (int node = 0; node < ports.size(); node++) {
+      String port = ports.get(node).toString();
+      spec =
+          spec.withEnvironment(
+              node, Map.of("RAFTWOOD_REDIS_PORT", port, PackagedProgram.WARM_UP, "0s"));
+      redisClients.add(new RedisLoad(node, ports));
+    }
+    try (ProcessCluster cluster = ProcessCluster.start(spec, directory, former);
+        RunningClients running = new RunningClients(CLIENTS + 1 + ports.size())) {
+      startClients(cluster, running);
+      upgradeBySnapshots(cluster, running);
+      raiseLevel(cluster);
+      awaitWhole(cluster, running);
+      running.stop(LIMIT);
+      for (RedisLoad client : redisClients) {
+        client.verifyAndDelete();
+      }
+      assertNothingIsLost(cluster);
+      assertNoWayBack(cluster, former);
+    }
+  }
+
+  @AfterEach
+  void closeClients() {
+    clients.forEach(ModelClient::close);
+  }
+
+  private List<String> program(String commit) throws Exception {
+    Optional<List<String>> former = FormerBuild.javaOptions(commit, directory);
+    if (former.isEmpty()) {
+      TestSettings.say(NAME, "SKIPPED: THE HISTORY HAS NO COMMIT " + commit + " TO UPGRADE FROM");
+    }
+    assumeTrue(former.isPresent(), "no commit " + commit);
+    return former.get();
+  }
+
+  /**
+   * The leader is the second to be upgraded, so each build leads the other. A node that comes back
+   * finds the log compacted, and needs a snapshot.
+   */
+  private void upgradeBySnapshots(ProcessCluster cluster, RunningClients running) throws Exception {
+    awaitWhole(cluster, running);
+    int leader = cluster.awaitLeader("data-0");
+    cluster.install(PackagedProgram.javaOptions());
+    for (int turn = 0; turn < cluster.size(); turn++) {
+      int node = Math.floorMod(leader + 1 - turn, cluster.size());
+      cluster.stop(node);
+      // The log is kept back to the snapshot before the last.
+      takeSnapshot(cluster, running);
+      takeSnapshot(cluster, running);
+      cluster.start(node);
+      awaitWhole(cluster, running);
+      assertThat(cluster.node(node).logLines())
+          .anyMatch(line -> line.contains("data-0: installed the snapshot"));
+    }
+  }
+
+  private void takeSnapshot(ProcessCluster cluster, RunningClients running) throws Exception {
+    awaitAnswers(cluster, running);
+    int leader = cluster.awaitLeader("data-0");
+    assertThat(new PlainHttp(cluster).status(leader, "POST", "/admin/snapshot", "", ""))
+        .isEqualTo(200);
+  }
+
+  private void assertNothingIsLost(ProcessCluster cluster) throws Exception {
+    cluster.awaitEqualReplicas();
+    int records = new ModelledRecords(clients).assertEqualThroughEachNode(cluster);
+    assertTreeIsWhole(cluster);
+    long repeated = clients.stream().mapToLong(ModelClient::repeated).sum();
+    int redisRounds = redisClients.stream().mapToInt(RedisLoad::rounds).sum();
+    TestSettings.say(
+        NAME,
+        String.format(
+            "%d operations, %d requests repeated, %d records and %d entries equal, %d Redis rounds",
+            rounds.get() * STEPS, repeated, records, entries, redisRounds));
   }
 
   private void startClients(ProcessCluster cluster, RunningClients running) {
@@ -94,6 +173,16 @@ class RollingUpgradeIT {
           });
     }
     running.add(CLIENTS, number -> growTree(cluster, running));
+    for (RedisLoad client : redisClients) {
+      running.add(
+          0,
+          number -> {
+            while (!running.stopped()) {
+              client.round();
+              Await.pause(PACE_NANOS);
+            }
+          });
+    }
   }
 
   private void growTree(ProcessCluster cluster, RunningClients running) {
@@ -127,17 +216,24 @@ class RollingUpgradeIT {
 
   /** What an operator waits for before the next node: all replicas are there and equal. */
   private void awaitWhole(ProcessCluster cluster, RunningClients running) throws Exception {
+    awaitAnswers(cluster, running);
+    new CacheWrites(cluster).awaitWhole();
+    cluster.awaitEqualReplicas();
+  }
+
+  private void awaitAnswers(ProcessCluster cluster, RunningClients running) {
     int due = rounds.get() + CLIENTS;
+    Map<RedisLoad, Integer> before = new HashMap<>();
+    redisClients.forEach(client -> before.put(client, client.rounds()));
     Await.until(
         "answers to each client",
         LIMIT,
         () -> {
           running.rethrowFailure();
-          return rounds.get() >= due;
+          return rounds.get() >= due
+              && redisClients.stream().allMatch(client -> client.rounds() > before.get(client) + 1);
         },
         cluster::logs);
-    new CacheWrites(cluster).awaitWhole();
-    cluster.awaitEqualReplicas();
   }
 
   private void assertTreeIsWhole(ProcessCluster cluster) {
@@ -150,10 +246,16 @@ class RollingUpgradeIT {
     }
   }
 
-  private static void assertNoWayBackOnceTheLevelIsRaised(
-      ProcessCluster cluster, List<String> former) throws Exception {
-    new CommandsHere(cluster).run("admin level raise").ok();
+  private static void raiseLevel(ProcessCluster cluster) throws Exception {
+    CommandsHere commands = new CommandsHere(cluster);
+    commands.run("admin level raise").ok();
     cluster.awaitEqualReplicas();
+    assertThat(JSON.parseObject(commands.run("admin level -o json").ok()).getIntValue("level"))
+        .isEqualTo(FeatureLevel.NEWEST);
+  }
+
+  private static void assertNoWayBack(ProcessCluster cluster, List<String> former)
+      throws Exception {
     cluster.stop(0);
     NodeFiles node = cluster.node(0);
     int before = node.logLines().size();

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,6 +39,16 @@ public final class FakeClocks {
         "LD_PRELOAD", library.toString(),
         "FAKETIME_TIMESTAMP_FILE", file.toString(),
         "FAKETIME_CACHE_DURATION", "1",
+        "FAKETIME_DONT_FAKE_MONOTONIC", "1",
+        "FAKETIME_FORCE_MONOTONIC_FIX", "0");
+  }
+
+  /** What must be in the environment of a process whose wall clock begins at {@code start}. */
+  public Map<String, String> startingAt(Instant start) {
+    return Map.of(
+        "LD_PRELOAD", library.toString(),
+        "FAKETIME", "@" + start.getEpochSecond(),
+        "FAKETIME_FMT", "%s",
         "FAKETIME_DONT_FAKE_MONOTONIC", "1",
         "FAKETIME_FORCE_MONOTONIC_FIX", "0");
   }
