@@ -33,6 +33,20 @@ public record ApplyContext(
     return new ApplyContext(sameRows, revision, clockMillis, level, changes, room);
   }
 
+  /**
+   * Marks rows and reported changes before the command's first change.
+   *
+   * @return takes back all that the command has done since
+   */
+  public Runnable savepoint() {
+    Runnable rows = batch.savepoint();
+    Runnable reported = changes.savepoint();
+    return () -> {
+      rows.run();
+      reported.run();
+    };
+  }
+
   /** Nobody watches. */
   public ApplyContext(StorageBatch batch, long revision, long clockMillis, int level) {
     this(batch, revision, clockMillis, level, ChangeSink.NONE);

@@ -60,13 +60,11 @@ public final class RedisMachine implements TransactionalMachine {
         context.level() < WorkAccount.LEVEL
             ? WorkAccount.legacy(Long.MAX_VALUE)
             : WorkAccount.of(WorkAccount.COMMAND_MAX);
-    Runnable undoRows = context.batch().savepoint();
-    Runnable undoChanges = context.changes().savepoint();
+    Runnable undo = context.savepoint();
     try {
       return carryOut(context.with(MeteredBatch.ofCommand(context.batch(), account)), write);
     } catch (WorkAccount.ExceededException e) {
-      undoRows.run();
-      undoChanges.run();
+      undo.run();
       return RedisErrors.TOO_MUCH_WORK;
     } finally {
       context.room().takeWork(account);
