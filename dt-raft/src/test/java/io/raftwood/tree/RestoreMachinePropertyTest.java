@@ -1,5 +1,6 @@
 package io.raftwood.tree;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.raftwood.backup.Archive;
@@ -32,6 +33,8 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -39,6 +42,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Whatever items a node accepts, the machine puts: without an exception, within its bound. Records
  * and objects can be changed, purged and backed up afterwards.
  */
+@Tag("long")
 class RestoreMachinePropertyTest {
   private static final int ROWS_PER_RECORD = 100;
   private static final Bytes ID = Bytes.wrap(new byte[RestoreCommand.ID_BYTES]);
@@ -67,6 +71,17 @@ class RestoreMachinePropertyTest {
     group.atEachLevel(150, this::round);
     run(new RestoreCommand.End(ID), 1);
     assertThatCode(this::backUpRecords).doesNotThrowAnyException();
+  }
+
+  @Test
+  void anImportThatKeepsALongValueDoesNotReadIt() {
+    RecordId id = RecordId.key(Bytes.utf8("long"));
+    group.atEachLevel(0, () -> {});
+    for (int length : List.of(100_000, 1)) {
+      Bytes item = new RecordItem(id, 1, 1, 0, Bytes.wrap(new byte[length])).encode();
+      run(new RestoreCommand.Put(ID, RestoreRule.IMPORT, RECORDS.family(), List.of(item)), 1);
+    }
+    assertThat(group.longRowBytes()).isZero();
   }
 
   private RecordId id() {

@@ -13,10 +13,12 @@ import io.raftwood.tree.model.TreeQuery;
 import io.raftwood.tree.structure.TreeCatalog;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Whatever the codecs take, the machine carries out: without an exception, within its bound. */
+@Tag("long")
 class TreeMachinePropertyTest {
   /** The way down, and a split or merge on each level of it. */
   private static final int ROWS_PER_RECORD = 60;

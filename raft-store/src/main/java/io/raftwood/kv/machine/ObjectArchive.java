@@ -132,7 +132,7 @@ final class ObjectArchive {
   private static Landing begin(
       ApplyContext context, RestoreRule rule, StoredObject object, ElementItem item) {
     boolean restores = rule == RestoreRule.RESTORE;
-    if (new StoredKey(context, item.object()).found().isPresent()) {
+    if (StoredKey.withoutValue(context, item.object()).found().isPresent()) {
       return restores ? Landing.KEPT : Landing.REFUSED;
     }
     object.begin(item.type(), restores ? item.created() : context.revision());

@@ -122,7 +122,7 @@ public final class RecordArchive implements Archive {
       return ObjectArchive.put(context, rule, ElementItem.decode(bytes));
     }
     RecordItem item = RecordItem.decode(bytes);
-    StoredRecord stored = new StoredRecord(context, item.id());
+    StoredRecord stored = StoredRecord.withoutValue(context, item.id());
     long modRevision = rule == RestoreRule.RESTORE ? item.modRevision() : context.revision();
     RecordRow row = RecordRow.of(item.version(), modRevision, item.expiryMillis(), item.value());
     if (!row.liveAt(context.clockMillis())) {

@@ -3,7 +3,6 @@ package io.raftwood.kv.machine;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.RecordId;
-import io.raftwood.kv.RecordKind;
 import io.raftwood.raft.machine.QueryContext;
 import io.raftwood.storage.StorageException;
 import io.raftwood.storage.StorageView;
@@ -19,13 +18,13 @@ final class RecordPlace {
   static final Bytes BY_NAME = Bytes.EMPTY;
 
   /**
-   * The feature level from which the row by slot of a key with a long value has its {@link
+   * The feature level from which the row by slot of a record with a long value has its {@link
    * RecordRow#summary}: RocksDB cannot read a part of a row.
    */
   static final int SUMMARY_LEVEL = 6;
 
   /** A value of up to so many bytes costs about as much to read as its summary would. */
-  private static final int SHORT_VALUE_BYTES = 4096;
+  static final int SHORT_VALUE_BYTES = 4096;
 
   private RecordPlace() {}
 
@@ -35,11 +34,8 @@ final class RecordPlace {
   }
 
   /** The row by slot for a record that is written in the order of names. */
-  static Bytes pointer(RecordId id, RecordRow row, int level) {
-    boolean summed =
-        row.valueLength() > SHORT_VALUE_BYTES
-            && id.kind() == RecordKind.KEY
-            && level >= SUMMARY_LEVEL;
+  static Bytes pointer(RecordRow row, int level) {
+    boolean summed = row.valueLength() > SHORT_VALUE_BYTES && level >= SUMMARY_LEVEL;
     return summed ? row.summary() : BY_NAME;
   }
 

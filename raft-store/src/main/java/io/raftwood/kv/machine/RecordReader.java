@@ -26,7 +26,9 @@ record RecordReader(QueryContext context) implements KvQuery.Handler<KvResult> {
 
   @Override
   public KvResult exist(KvQuery.Exist query) {
-    Optional<RecordRow> row = live(query.id());
+    Optional<RecordRow> row =
+        RecordPlace.findWithoutValue(context, query.id())
+            .filter(one -> one.liveAt(context.clock()));
     if (row.isEmpty()) {
       return absent(query.id());
     }

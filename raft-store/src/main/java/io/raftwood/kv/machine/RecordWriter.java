@@ -21,7 +21,7 @@ record RecordWriter(ApplyContext context) implements KvCommand.Handler<KvResult>
 
   @Override
   public KvResult put(KvCommand.Put command) {
-    StoredRecord record = new StoredRecord(context, command.id());
+    StoredRecord record = stored(command.id(), command.expectedVersion());
     long current = liveVersion(record);
     Optional<KvResult> refusal = refusal(command.id(), record, current, command.expectedVersion());
     return refusal.orElseGet(
@@ -70,14 +70,14 @@ record RecordWriter(ApplyContext context) implements KvCommand.Handler<KvResult>
 
   @Override
   public KvResult increment(KvCommand.Increment command) {
-    StoredRecord record = new StoredRecord(context, command.id());
+    StoredRecord record = StoredRecord.withoutValue(context, command.id());
     long current = liveVersion(record);
     Optional<KvResult> refusal = refusal(command.id(), record, current, command.expectedVersion());
     if (refusal.isPresent()) {
       return refusal.get();
     }
-    Optional<Bytes> text = record.liveAt(context.clockMillis()).map(RecordRow::value);
-    OptionalLong number = text.isPresent() ? DecimalText.parse(text.get()) : OptionalLong.of(0);
+    OptionalLong number =
+        record.liveAt(context.clockMillis()).map(RecordWriter::number).orElse(OptionalLong.of(0));
     if (number.isEmpty()) {
       return new KvResult.NotANumber();
     }
@@ -90,9 +90,25 @@ record RecordWriter(ApplyContext context) implements KvCommand.Handler<KvResult>
     }
   }
 
+  private static OptionalLong number(RecordRow row) {
+    return row.valueLength() > RecordPlace.SHORT_VALUE_BYTES
+        ? OptionalLong.empty()
+        : DecimalText.parse(row.value());
+  }
+
+  /**
+   * A write that is refused leaves a long value there to be read again, by each line of a batch.
+   * Any other replaces it, and is spared the look for a summary.
+   */
+  private StoredRecord stored(RecordId id, long expectedVersion) {
+    return expectedVersion == 0
+        ? new StoredRecord(context, id)
+        : StoredRecord.withoutValue(context, id);
+  }
+
   @Override
   public KvResult delete(KvCommand.Delete command) {
-    StoredRecord record = new StoredRecord(context, command.id());
+    StoredRecord record = stored(command.id(), command.expectedVersion());
     long current = liveVersion(record);
     if (current == 0) {
       return isOtherKind(command.id(), record) ? new KvResult.WrongKind() : new KvResult.Absent();

@@ -22,7 +22,7 @@ public final class StoredKey {
 
   /** The same for a command that does not ask for {@link FoundKey#value}. */
   public static StoredKey withoutValue(ApplyContext context, Bytes name) {
-    return new StoredKey(context, StoredRecord.keyWithoutValue(context, name));
+    return new StoredKey(context, StoredRecord.withoutValue(context, RecordId.key(name)));
   }
 
   private StoredKey(ApplyContext context, StoredRecord record) {

@@ -4,6 +4,7 @@ import io.raftwood.bytes.ByteReader;
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.ObjectType;
+import io.raftwood.kv.RecordId;
 import io.raftwood.kv.ScoreValue;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.storage.StorageBatch;
@@ -107,7 +108,7 @@ public final class StoredObject {
   /** Removes whatever has its name, a key too. */
   public void clearName() {
     drop();
-    StoredRecord key = StoredRecord.keyWithoutValue(context, name);
+    StoredRecord key = StoredRecord.withoutValue(context, RecordId.key(name));
     if (key.exists()) {
       key.remove();
     }

@@ -39,10 +39,9 @@ final class StoredRecord {
     this(context, id, false);
   }
 
-  /** The key {@code name} for a command that does not use its value, which may be missing. */
-  static StoredRecord keyWithoutValue(ApplyContext context, Bytes name) {
-    return new StoredRecord(
-        context, RecordId.key(name), context.level() >= RecordPlace.SUMMARY_LEVEL);
+  /** The same for a command that does not use a long value, which may be missing. */
+  static StoredRecord withoutValue(ApplyContext context, RecordId id) {
+    return new StoredRecord(context, id, context.level() >= RecordPlace.SUMMARY_LEVEL);
   }
 
   private StoredRecord(ApplyContext context, RecordId id, boolean bySummary) {
@@ -106,8 +105,8 @@ final class StoredRecord {
   }
 
   private void writePointer(RecordRow next) {
-    Bytes pointer = RecordPlace.pointer(id, next, context.level());
-    if (!inPlace || !pointer.equals(RecordPlace.pointer(id, row.orElseThrow(), context.level()))) {
+    Bytes pointer = RecordPlace.pointer(next, context.level());
+    if (!inPlace || !pointer.equals(RecordPlace.pointer(row.orElseThrow(), context.level()))) {
       batch.put(rowKey, pointer);
     }
   }

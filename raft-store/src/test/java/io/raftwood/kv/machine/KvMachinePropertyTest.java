@@ -1,5 +1,7 @@
 package io.raftwood.kv.machine;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.ExtremeValues;
 import io.raftwood.fixtures.MeteredGroup;
@@ -9,15 +11,19 @@ import io.raftwood.kv.KvCommandCodec;
 import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.KvQuery;
 import io.raftwood.kv.KvQueryCodec;
+import io.raftwood.kv.KvResult;
 import io.raftwood.kv.KvResultCodec;
 import io.raftwood.kv.RecordId;
 import io.raftwood.kv.RecordKind;
 import io.raftwood.kv.SlotRange;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Whatever the codecs take, the machine carries out: without an exception, within its bound. */
+@Tag("long")
 class KvMachinePropertyTest {
   /** Mostly for a sorted set's member, which moves in the rank tree. */
   private static final int ROWS_PER_RECORD = 300;
@@ -52,6 +58,29 @@ class KvMachinePropertyTest {
   void soDoTheLongestMembersAndValues(long seed) {
     draw(new ExtremeValues(seed, KvLimits.MEMBER_BYTES_MAX, KvLimits.VALUE_BYTES_MAX));
     group.atEachLevel(3, this::round);
+  }
+
+  /** A batch can name one record a thousand times. */
+  @ParameterizedTest
+  @EnumSource(names = {"KEY", "HASH_FIELD"})
+  void whatLeavesALongValueAsItIsDoesNotReadIt(RecordKind kind) {
+    RecordId id = new RecordId(kind, kind.inTable() ? SCORES : Bytes.EMPTY, Bytes.utf8("long"));
+    Bytes one = Bytes.utf8("1");
+    group.atEachLevel(0, () -> {});
+    run(request(new KvCommand.Put(id, Bytes.wrap(new byte[100_000]), 0, 0)));
+    assertUnread(request(new KvCommand.Put(id, one, 0, 2)), KvResult.VersionMismatch.class);
+    assertUnread(request(new KvCommand.Delete(id, 2)), KvResult.VersionMismatch.class);
+    assertUnread(request(new KvQuery.Exist(id)), KvResult.Exists.class);
+    if (kind.inTable()) {
+      assertUnread(request(new KvCommand.Increment(id, 1, 0, 0)), KvResult.NotANumber.class);
+    }
+    assertUnread(request(new KvCommand.Put(id, one, 0, 1)), KvResult.Stored.class);
+    assertUnread(request(new KvQuery.Get(id)), KvResult.Found.class);
+  }
+
+  private void assertUnread(Request request, Class<? extends KvResult> expected) {
+    assertThat(group.run(request).map(KvResultCodec::decode)).containsInstanceOf(expected);
+    assertThat(group.longRowBytes()).as("%s", request.shown()).isZero();
   }
 
   private void draw(ExtremeValues drawn) {
