@@ -97,7 +97,7 @@ final class StatedRedisLimits {
             9,
             11,
             "ERR",
-            n -> many("SINTERCARD " + n, n, i -> "seen").after(members("seen", MANY))),
+            StatedRedisLimits::intersection),
         between(
             "redis bytes of SPOP",
             MIB - 100,
@@ -202,6 +202,12 @@ final class StatedRedisLimits {
     return steps(
         (count + MANY - 1) / MANY,
         k -> many("SADD " + set, Math.min(MANY, count - k * MANY), i -> "" + (k * MANY + i)));
+  }
+
+  /** Each member is looked at in each of the sets. */
+  private static Probe intersection(int sets) {
+    return many("SINTERCARD " + sets, sets, i -> "seen" + i)
+        .after(steps(sets, k -> many("SADD seen" + k, MANY, i -> "" + i)));
   }
 
   private static Probe multi(int commands, String text) {

@@ -73,7 +73,8 @@ public final class PendingChanges implements ChangeSink {
       return;
     }
     if (buffer.capacity() - length < more) {
-      ByteBuffer larger = ByteBuffer.allocate(Math.max(2 * buffer.capacity(), length + more));
+      int doubled = Math.min(BYTES_MAX, 2 * buffer.capacity());
+      ByteBuffer larger = ByteBuffer.allocate(Math.max(doubled, length + more));
       larger.put(0, buffer, 0, length);
       buffer = larger;
     }

@@ -101,6 +101,9 @@ final class RoutedBundle implements Bundle {
         (reading, all) ->
             parts(all, most(reading.group(), BundleCodec.QUERIES_MAX), asked -> 0)
                 .forEach(this::ask));
+    // Who keeps the bundle must not keep long answers that have been dropped.
+    commands.clear();
+    queries.clear();
   }
 
   /** What belongs to no group yet may belong to several. */

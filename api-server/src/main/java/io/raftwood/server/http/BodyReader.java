@@ -84,6 +84,12 @@ final class BodyReader implements ChannelListener<StreamSourceChannel>, IoCallba
     return lastByteNanos;
   }
 
+  /** Nobody asks for the {@link #body} any more. */
+  void forget() {
+    body = Bytes.EMPTY;
+    kept = Bytes.EMPTY.unsafeArray();
+  }
+
   /** Gives back what the body took from the budget. */
   void release() {
     budget.release(admitted);

@@ -193,9 +193,13 @@ final class OpenRequest implements Runnable, Call, BodyReader.Sink, ExchangeComp
     try {
       // Whatever a body says is copied once at least, into a command.
       if (body().length() > ByteBudget.SHORT_BYTES) {
-        memory().add(body().length());
+        memory().add(ByteBudget.footprint(body().length()));
       }
       route.handler().accept(this);
+      boolean copied = route.family() == OutcomeGroup.PUT || route.family() == OutcomeGroup.BATCH;
+      if (copied && reader != null) {
+        reader.forget();
+      }
     } catch (RuntimeException e) {
       answer(ErrorMapper.reply(e, id));
     }

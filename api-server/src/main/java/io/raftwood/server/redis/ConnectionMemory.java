@@ -64,6 +64,11 @@ final class ConnectionMemory implements RequestMemory {
   }
 
   @Override
+  public long footprint(long bytes) {
+    return ByteBudget.footprint(bytes);
+  }
+
+  @Override
   public void release(long bytes) {
     if (!closed) {
       held -= bytes;

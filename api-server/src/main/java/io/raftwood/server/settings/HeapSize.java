@@ -3,7 +3,7 @@ package io.raftwood.server.settings;
 /** What a node needs of the Java heap. Pure functions. */
 public final class HeapSize {
   /** For caches, and for the copies of the largest entry while it is replicated and applied. */
-  private static final long BASE_BYTES = 352L << 20;
+  private static final long BASE_BYTES = 416L << 20;
 
   private HeapSize() {}
 

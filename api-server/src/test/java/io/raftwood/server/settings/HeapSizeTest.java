@@ -10,11 +10,11 @@ class HeapSizeTest {
 
   @Test
   void tooSmallAHeapIsRefusedWithTheSizeThatWouldDo() {
-    assertThatCode(() -> HeapSize.require(384 * MIB, 32 * MIB)).doesNotThrowAnyException();
+    assertThatCode(() -> HeapSize.require(448 * MIB, 32 * MIB)).doesNotThrowAnyException();
     assertThatThrownBy(() -> HeapSize.require(256 * MIB, 32 * MIB))
         .isInstanceOf(StartFailedException.class)
-        .hasMessageContainingAll("256 MiB", "RAFTWOOD_HEAP to 384m");
+        .hasMessageContainingAll("256 MiB", "RAFTWOOD_HEAP to 448m");
     assertThatThrownBy(() -> HeapSize.require(512 * MIB, 200 * MIB + 1))
-        .hasMessageContaining("RAFTWOOD_HEAP to 553m");
+        .hasMessageContaining("RAFTWOOD_HEAP to 617m");
   }
 }

@@ -7,6 +7,7 @@ import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.StorageCursor;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.StampedLock;
 import java.util.function.Function;
 import org.rocksdb.RocksDB;
@@ -128,7 +129,7 @@ final class CommittedRows {
   void commit(ChangedRows changes) throws RocksDBException {
     Extent extent = new Extent(changes);
     if (extent.isLarge()) {
-      pass(changes, extent.bytes);
+      pass(changes);
       return;
     }
     long stamp = commits.writeLock();
@@ -143,7 +144,18 @@ final class CommittedRows {
     }
   }
 
-  private void pass(ChangedRows changes, long bytes) throws RocksDBException {
+  /** Exact: else the rows of the largest entry would be copied once more when they are encoded. */
+  private static long encodedLength(ChangedRows changes) {
+    LongAdder bytes = new LongAdder();
+    changes.forEach(
+        (key, value) ->
+            bytes.add(
+                1L + ByteWriter.sizedLength(key) + value.map(ByteWriter::sizedLength).orElse(0)));
+    return bytes.sum();
+  }
+
+  private void pass(ChangedRows changes) throws RocksDBException {
+    long bytes = encodedLength(changes);
     synchronized (writing) {
       write();
       passing = true;
@@ -276,7 +288,7 @@ final class CommittedRows {
    * number, which it sets itself, how many there are, and each with its type. So one native call
    * takes them all.
    *
-   * @param bytes what {@link UnwrittenRows#bytes} says of each, together: they take less here
+   * @param bytes what they take here, at most
    */
   private static Bytes encode(ChangedRows changes, long bytes) {
     ByteWriter batch =

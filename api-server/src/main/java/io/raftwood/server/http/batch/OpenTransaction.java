@@ -63,8 +63,10 @@ final class OpenTransaction {
               call.deadline(),
               IdempotencyKey.of(call),
               call.executor());
+      Transaction transaction = transaction();
+      parts.dropPayloads();
       call.answerWhen(
-          transactions.execute(parts.parts().get(0).owner(), transaction(), options), this::reply);
+          transactions.execute(parts.parts().get(0).owner(), transaction, options), this::reply);
     } catch (RuntimeException e) {
       call.answer(ErrorMapper.reply(e));
     }

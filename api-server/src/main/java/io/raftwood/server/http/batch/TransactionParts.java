@@ -52,6 +52,16 @@ final class TransactionParts implements Bundle {
     return part.answer();
   }
 
+  /** The transaction has the steps: once it is encoded, they need not stay in memory. */
+  void dropPayloads() {
+    parts.replaceAll(
+        part ->
+            new Part(
+                part.owner(),
+                new Step(part.step().writes(), part.step().family(), Bytes.EMPTY),
+                part.answer()));
+  }
+
   @Override
   public Optional<String> split() {
     return Optional.empty();

@@ -14,6 +14,11 @@ public interface RequestMemory {
    */
   Optional<RedisReply.Error> take(long bytes, long whole);
 
+  /** What an argument of so many bytes takes of the memory. */
+  default long footprint(long bytes) {
+    return bytes;
+  }
+
   /** Gives back what was taken. */
   default void release(long bytes) {}
 }

@@ -58,6 +58,10 @@ public final class RequestReader {
   private long skipped;
 
   private long bytes;
+
+  /** What the words take beyond {@link #bytes}; it does not count as their length. */
+  private long padding;
+
   private long granted;
   private Optional<RedisReply.Error> refusal = Optional.empty();
 
@@ -140,6 +144,7 @@ public final class RequestReader {
     if (announced < 0 || announced > WORD_BYTES_MAX) {
       throw new ProtocolException("invalid bulk length");
     }
+    padding += memory.footprint(announced) - announced;
     admit(announced + WORD_OVERHEAD);
     filled = 0;
     if (refusal.isPresent()) {
@@ -153,17 +158,17 @@ public final class RequestReader {
 
   private void admit(long more) {
     bytes += more;
-    if (refusal.isPresent() || bytes <= FREE_BYTES || bytes <= granted) {
+    if (refusal.isPresent() || bytes <= FREE_BYTES || bytes + padding <= granted) {
       return;
     }
-    refusal = memory.take(bytes - granted, bytes);
+    refusal = memory.take(bytes + padding - granted, bytes);
     if (refusal.isPresent()) {
       // Else requests that arrive together could all be refused for what the others have begun.
       memory.release(granted);
       granted = 0;
       words = new ArrayList<>();
     } else {
-      granted = bytes;
+      granted = bytes + padding;
     }
   }
 
@@ -241,6 +246,7 @@ public final class RequestReader {
     part = Part.BEGINNING;
     words = new ArrayList<>();
     bytes = 0;
+    padding = 0;
     granted = 0;
     refusal = Optional.empty();
     return complete;
