@@ -92,12 +92,7 @@ final class StatedRedisLimits {
             18,
             "too many",
             n -> redis("SRANDMEMBER", "long", "-" + n).after(redis("SADD", "long", text(2 * MIB)))),
-        between(
-            "redis elements looked at",
-            9,
-            11,
-            "ERR",
-            StatedRedisLimits::intersection),
+        between("redis elements looked at", 9, 11, "ERR", StatedRedisLimits::intersection),
         between(
             "redis bytes of SPOP",
             MIB - 100,
