@@ -22,8 +22,12 @@ import java.util.function.Predicate;
 final class CommandList {
   private final Map<String, CommandForm> forms = new TreeMap<>();
 
+  /** A transaction may ask for it thousands of times. */
+  private final Reply everything;
+
   private CommandList(Collection<CommandForm> forms) {
     forms.forEach(form -> this.forms.put(form.name(), form));
+    everything = ReplyWriter.constant(this::writeAll);
   }
 
   /** The command, which tells {@code forms} and itself. */
@@ -44,7 +48,7 @@ final class CommandList {
         false,
         (session, words) ->
             words.size() == 1
-                ? CompletableFuture.completedFuture(list::writeAll)
+                ? CompletableFuture.completedFuture(list.everything)
                 : some.run(session, words));
   }
 
@@ -59,7 +63,7 @@ final class CommandList {
 
   private Reply info(Session session, List<Bytes> words) {
     if (words.size() == 2) {
-      return this::writeAll;
+      return everything;
     }
     List<Bytes> names = words.subList(2, words.size());
     return out -> {

@@ -88,10 +88,15 @@ final class BatchRun {
     if (read.body().isEmpty()) {
       return read;
     }
-    boolean fits =
-        bytesRead.getAndAdd(read.body().length()) < ANSWERS_BYTES_MAX
-            && call.memory().tryAdd(answers.memoryOf(read));
+    boolean fits = bytesRead.getAndAdd(read.body().length()) < ANSWERS_BYTES_MAX && reserve(read);
     return fits ? read : Reply.of(Outcome.OVERLOADED);
+  }
+
+  /** First the least that it can take: to find out the rest means to go through its bytes. */
+  private boolean reserve(Reply read) {
+    long least = 3L * read.body().length();
+    return call.memory().tryAdd(least)
+        && call.memory().tryAdd(Math.max(0, answers.memoryOf(read) - least));
   }
 
   private boolean isFull() {

@@ -99,6 +99,16 @@ final class ReplyBytes {
     open = NONE;
   }
 
+  /** All of them, which are taken out. */
+  byte[] drain() {
+    close();
+    ByteBuffer all = ByteBuffer.allocate(Math.toIntExact(length));
+    ready.forEach(all::put);
+    ready.clear();
+    length = 0;
+    return all.array();
+  }
+
   /** Writes what {@code channel} takes; true if nothing is left. */
   boolean writeTo(GatheringByteChannel channel) throws IOException {
     if (open.position() > 0) {

@@ -32,6 +32,20 @@ public final class ReplyWriter {
   private final RedisReply.Handler<Void> forms = new Forms();
   private int version = FIRST_VERSION;
 
+  /** {@code reply}, which is always the same, encoded once for all who ask for it. */
+  public static Reply constant(Reply reply) {
+    byte[] first = encoded(reply, FIRST_VERSION);
+    byte[] newest = encoded(reply, NEWEST_VERSION);
+    return out -> out.bytes.put(out.version < NEWEST_VERSION ? first : newest);
+  }
+
+  private static byte[] encoded(Reply reply, int version) {
+    ReplyWriter out = new ReplyWriter();
+    out.use(version);
+    reply.writeTo(out);
+    return out.bytes.drain();
+  }
+
   /** From now on replies have the forms of {@code version}, 2 or 3. */
   public void use(int version) {
     this.version = version;
