@@ -116,7 +116,8 @@ public final class TimeKeeper {
       return;
     }
     compare(now)
-        .thenCompose(found -> commit(now.settled.isDone() ? found.whileLeading() : atStart(found)))
+        .thenCompose(
+            found -> now.settled.isDone() ? commit(found.whileLeading()) : start(now, found))
         .whenComplete(
             (done, failure) -> {
               if (failure == null) {
@@ -175,6 +176,20 @@ public final class TimeKeeper {
               return new TimeComparison(
                   state.applied().clockMillis(), clock.stamp(), state.read(TimeRow::read), wall);
             });
+  }
+
+  /**
+   * The clock goes on from where a step leads, so it lags by as long as the step took to commit.
+   * That is stored before the first write, or the next leader would take it for an outage.
+   */
+  private CompletableFuture<Void> start(Leadership starting, TimeComparison found) {
+    Optional<StepTime> first = atStart(found);
+    if (first.filter(step -> step.toMillis() > 0).isEmpty()) {
+      return commit(first);
+    }
+    return commit(first)
+        .thenCompose(stepped -> compare(starting))
+        .thenCompose(after -> commit(after.whileLeading()));
   }
 
   private Optional<StepTime> atStart(TimeComparison found) {
