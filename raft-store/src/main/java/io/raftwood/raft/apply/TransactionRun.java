@@ -71,7 +71,7 @@ final class TransactionRun {
    */
   TransactionResult run(Transaction transaction, int bytesMax) {
     if (transaction.size() != Transaction.Size.LARGE) {
-      return carryOut(transaction, bytesMax);
+      return runSmall(transaction, bytesMax);
     }
     if (!room.hasWorkLeft()) {
       return new TransactionResult.Crowded();
@@ -79,12 +79,27 @@ final class TransactionRun {
     WorkAccount account = account(transaction);
     seen = MeteredBatch.ofTransaction(changes, account);
     try {
-      return carryOut(transaction, bytesMax);
+      return carryOut(transaction, firstUnmet(transaction.conditions()), bytesMax);
     } catch (WorkAccount.ExceededException e) {
       return new TransactionResult.TooLong();
     } finally {
       room.takeWork(account);
     }
+  }
+
+  /** Its steps are bounded by their results; a short condition can have a long value read. */
+  private TransactionResult runSmall(Transaction transaction, int bytesMax) {
+    if (level >= WorkAccount.LEVEL) {
+      seen = MeteredBatch.ofTransaction(changes, WorkAccount.of(WorkAccount.COMMAND_MAX));
+    }
+    int unmet;
+    try {
+      unmet = firstUnmet(transaction.conditions());
+    } catch (WorkAccount.ExceededException e) {
+      return new TransactionResult.TooLong();
+    }
+    seen = changes;
+    return carryOut(transaction, unmet, bytesMax);
   }
 
   private WorkAccount account(Transaction transaction) {
@@ -96,9 +111,8 @@ final class TransactionRun {
         : WorkAccount.of(WorkAccount.TRANSACTION_MAX);
   }
 
-  private TransactionResult carryOut(Transaction transaction, int bytesMax) {
+  private TransactionResult carryOut(Transaction transaction, int unmet, int bytesMax) {
     boolean alone = room.isWhole();
-    int unmet = firstUnmet(transaction.conditions());
     List<Step> steps = unmet == 0 ? transaction.then() : transaction.otherwise();
     List<Bytes> results = new ArrayList<>(steps.size());
     int most = Math.min(bytesMax, transaction.resultsBytesMax());

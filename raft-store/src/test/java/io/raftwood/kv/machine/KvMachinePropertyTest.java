@@ -16,8 +16,15 @@ import io.raftwood.kv.KvResultCodec;
 import io.raftwood.kv.RecordId;
 import io.raftwood.kv.RecordKind;
 import io.raftwood.kv.SlotRange;
+import io.raftwood.raft.Query;
+import io.raftwood.raft.transaction.Expectation;
+import io.raftwood.raft.transaction.Transaction;
+import io.raftwood.raft.transaction.TransactionCodec;
+import io.raftwood.raft.transaction.TransactionResult;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -76,6 +83,25 @@ class KvMachinePropertyTest {
     }
     assertUnread(request(new KvCommand.Put(id, one, 0, 1)), KvResult.Stored.class);
     assertUnread(request(new KvQuery.Get(id)), KvResult.Found.class);
+  }
+
+  @Test
+  void conditionsCannotHaveALongValueReadWithoutEnd() {
+    RecordId id = RecordId.key(Bytes.utf8("long"));
+    group.atEachLevel(0, () -> {});
+    run(request(new KvCommand.Put(id, Bytes.wrap(new byte[4 << 20]), 0, 0)));
+    Query get = new Query(KvCommand.FAMILY, KvQueryCodec.encode(new KvQuery.Get(id)));
+    assertThat(resultOf(250, get)).isInstanceOf(TransactionResult.Done.class);
+    assertThat(resultOf(260, get)).isInstanceOf(TransactionResult.TooLong.class);
+  }
+
+  private TransactionResult resultOf(int conditions, Query query) {
+    Transaction.Condition exists = new Transaction.Condition(true, query, Expectation.EXISTS);
+    Transaction transaction =
+        new Transaction(Collections.nCopies(conditions, exists), List.of(), List.of());
+    Bytes payload = TransactionCodec.encode(transaction);
+    Request request = Request.command("conditions", Transaction.FAMILY, payload, conditions);
+    return TransactionCodec.result(group.run(request).orElseThrow());
   }
 
   private void assertUnread(Request request, Class<? extends KvResult> expected) {
