@@ -23,6 +23,12 @@ import java.util.function.Supplier;
 public final class OpenConnections {
   private static final ScheduledExecutorService TIMER = timer();
 
+  /**
+   * So many sweeps in a row spare a connection whose authority is missing. A file that is being
+   * written may lack it for a moment, and that must not cut the nodes off from each other.
+   */
+  private static final int GRACE_SWEEPS = 3;
+
   private final Supplier<Authorities> authorities;
   private final Runnable onRefusal;
   private final Map<Connection, Trust> connections = new ConcurrentHashMap<>();
@@ -34,8 +40,12 @@ public final class OpenConnections {
       BooleanSupplier open,
       Consumer<CertificateException> close) {}
 
-  /** The result of a validation. It stands until the authorities change or the chain expires. */
-  private record Trust(Authorities by, Instant until) {}
+  /**
+   * The result of a validation. It stands until the authorities change or the chain expires.
+   *
+   * @param failures how many validations have failed since
+   */
+  private record Trust(Authorities by, Instant until, int failures) {}
 
   OpenConnections(Supplier<Authorities> authorities, Runnable onRefusal) {
     this.authorities = authorities;
@@ -71,7 +81,7 @@ public final class OpenConnections {
       } else {
         by.pkix().checkServerTrusted(connection.chain(), "UNKNOWN");
       }
-      return new Trust(by, by.validUntil(connection.chain(), now));
+      return new Trust(by, by.validUntil(connection.chain(), now), 0);
     } catch (CertificateException e) {
       onRefusal.run();
       throw e;
@@ -84,14 +94,20 @@ public final class OpenConnections {
     Authorities newest = authorities.get();
     connections.forEach(
         (connection, trust) -> {
-          if (trust.by().sameAs(newest) && !now.isAfter(trust.until())) {
+          boolean expired = now.isAfter(trust.until());
+          if (trust.by().sameAs(newest) && !expired && trust.failures() == 0) {
             return;
           }
           try {
             connections.put(connection, validate(connection, newest, now));
           } catch (CertificateException e) {
-            connections.remove(connection);
-            connection.close().accept(e);
+            if (expired || trust.failures() == GRACE_SWEEPS) {
+              connections.remove(connection);
+              connection.close().accept(e);
+            } else {
+              connections.put(
+                  connection, new Trust(trust.by(), trust.until(), trust.failures() + 1));
+            }
           }
         });
   }

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -118,6 +119,33 @@ class ChainTest {
     connections.sweep(end(ISSUER).plusSeconds(1));
     connections.sweep(end(ISSUER).plusSeconds(2));
     assertThat(closed).singleElement().isInstanceOf(CertificateExpiredException.class);
+  }
+
+  /** A file that is written in parts is sound after each certificate. */
+  @Test
+  void aConnectionOutlastsAuthoritiesThatAreHalfWrittenButNotTheirRemoval() throws Exception {
+    Authorities half = Authorities.read(TestCertificates.node("n1").ca());
+    Authorities whole = Authorities.read(write("ca", List.of(ROOT)));
+    AtomicReference<Authorities> read = new AtomicReference<>(whole);
+    OpenConnections connections = new OpenConnections(read::get, () -> {});
+    List<CertificateException> closed = new CopyOnWriteArrayList<>();
+    Instant now = Instant.now();
+
+    // The lock keeps the timer's sweeps out.
+    synchronized (connections) {
+      connections.follow(chain(LEAF, ISSUER), true, () -> true, closed::add);
+      for (int i = 0; i < 10; i++) {
+        read.set(i % 2 == 0 ? half : whole);
+        connections.sweep(now);
+      }
+      assertThat(closed).isEmpty();
+
+      read.set(half);
+      for (int i = 0; i < 4; i++) {
+        connections.sweep(now);
+      }
+      assertThat(closed).hasSize(1);
+    }
   }
 
   /** As a resumed session brings it: no handshake has validated it. */
