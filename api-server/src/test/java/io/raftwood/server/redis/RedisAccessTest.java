@@ -192,6 +192,33 @@ class RedisAccessTest {
   }
 
   @Test
+  void whoIsLoggedOutDoesNotBecomeTheOtherUserOfTheCertificate() throws IOException {
+    server.http.user("bert", "pb", Role.READ, Role.WRITE);
+    try (RespClient client = new RespClient(encrypted(TestCertificates.client("bert")))) {
+      assertThat(client.ask("AUTH", "anna", "pa")).isEqualTo("+OK\r\n");
+      server.http.user("anna", "other", Role.READ);
+
+      assertThat(client.ask("GET", "k")).isEqualTo(UNKNOWN);
+      assertThat(client.ask("SET", "k", "1")).isEqualTo(UNKNOWN);
+      assertThat(client.ask("RESET")).isEqualTo("+RESET\r\n");
+      assertThat(client.ask("SET", "k", "1")).isEqualTo("+OK\r\n");
+    }
+  }
+
+  /** If only {@code MULTI} were refused, the commands behind it would be carried out alone. */
+  @Test
+  void aCertificateOfTheSameUserTakesOverWithoutAGap() throws IOException {
+    try (RespClient client = new RespClient(encrypted(TestCertificates.client("anna")))) {
+      assertThat(client.ask("AUTH", "anna", "pa")).isEqualTo("+OK\r\n");
+      server.http.user("anna", "other", Role.WRITE);
+
+      assertThat(client.ask("MULTI")).isEqualTo("+OK\r\n");
+      assertThat(client.ask("SET", "k", "1")).isEqualTo("+QUEUED\r\n");
+      assertThat(client.ask("GET", "k")).startsWith("-NOPERM ");
+    }
+  }
+
+  @Test
   void nobodyIsAStrangerWhileTheUsersAreNotConfirmed() throws IOException {
     server.http.keepUsersUnconfirmed();
     server.http.user("bert", "pb", Role.READ);

@@ -13,7 +13,7 @@ import javax.net.ssl.SSLSession;
 /**
  * Who uses a connection: whoever said a name and password on it last, else whom the client's
  * certificate stands for. A user who is removed, or gets another password or other roles, has to
- * say them again. For one thread at a time.
+ * say them again, unless the certificate stands for the same user. For one thread at a time.
  */
 public final class ConnectionUser {
   private final boolean asked;
@@ -23,6 +23,9 @@ public final class ConnectionUser {
   private final Supplier<Optional<SSLSession>> session;
   private Optional<ClientCertificate> certificate;
   private Optional<UserRecord> user = Optional.empty();
+
+  /** The name of the last login. It outlasts {@code user}: nobody becomes another user unasked. */
+  private Optional<String> login = Optional.empty();
 
   /** The version of the users among whom {@code user} was found last. */
   private long usersVersion = -1;
@@ -76,24 +79,29 @@ public final class ConnectionUser {
   /** From now on {@code known} uses the connection. */
   public void become(UserRecord known) {
     user = Optional.of(known);
+    login = Optional.of(known.name());
     usersVersion = -1;
   }
 
   /** Forgets name and password. */
   public void forget() {
     user = Optional.empty();
+    login = Optional.empty();
   }
 
   private Optional<UserRecord> current() {
-    if (user.isEmpty()) {
-      return certificate().flatMap(shown -> shown.userAt(Instant.now())).flatMap(users.get()::find);
-    }
     Users now = users.get();
-    if (now.version() != usersVersion) {
+    if (user.isPresent() && now.version() != usersVersion) {
       user = now.find(user.get().name()).filter(user.get()::equals);
       usersVersion = now.version();
     }
-    return user;
+    if (user.isPresent()) {
+      return user;
+    }
+    return certificate()
+        .flatMap(shown -> shown.userAt(Instant.now()))
+        .filter(name -> login.orElse(name).equals(name))
+        .flatMap(now::find);
   }
 
   /** Not known before the handshake has ended, as it has when something is asked of us. */
