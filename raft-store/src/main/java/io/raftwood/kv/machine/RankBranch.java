@@ -103,8 +103,14 @@ record RankBranch(int level, List<Part> parts) {
   /** Which part has {@code place}. */
   int find(Bytes place) {
     int at = 0;
-    while (at + 1 < parts.size() && parts.get(at + 1).separator().compareTo(place) <= 0) {
-      at++;
+    int behind = parts.size();
+    while (at + 1 < behind) {
+      int middle = (at + behind) >>> 1;
+      if (parts.get(middle).separator().compareTo(place) <= 0) {
+        at = middle;
+      } else {
+        behind = middle;
+      }
     }
     return at;
   }

@@ -30,13 +30,16 @@ final class RankTree {
   private final Bytes rows;
   private final Bytes branches;
   private final Bytes floor;
+  private final BranchBuffer buffer;
 
   /**
    * Counts the rows whose keys begin with {@code rows}, in rows whose keys do with the other.
    *
    * @param floor a place before which there are no rows: walks in the first part begin there
+   * @param buffer branches are read and written through it; its owner flushes it
    */
-  RankTree(Bytes rows, Bytes branches, Bytes floor) {
+  RankTree(Bytes rows, Bytes branches, Bytes floor, BranchBuffer buffer) {
+    this.buffer = buffer;
     this.floor = floor;
     this.rows = rows;
     this.branches = branches;
@@ -55,17 +58,16 @@ final class RankTree {
   }
 
   private Optional<RankBranch> root(StorageView view) {
-    return view.get(key(ROOT)).map(RankBranch::decode);
+    return buffer.get(view, key(ROOT));
   }
 
   private RankBranch branch(StorageView view, long number) {
-    return view.get(key(number))
-        .map(RankBranch::decode)
+    return buffer.get(view, key(number))
         .orElseThrow(() -> new StorageException("no counts at " + key(number)));
   }
 
   private void put(StorageBatch batch, long number, RankBranch branch) {
-    batch.put(key(number), branch.encode());
+    buffer.put(batch, key(number), branch);
   }
 
   /** A row has been added at {@code place}. */
@@ -139,10 +141,10 @@ final class RankTree {
     while (root.level() > 1 && root.parts().size() == 1) {
       long only = root.parts().get(0).branch();
       root = branch(batch, only);
-      batch.delete(key(only));
+      buffer.delete(batch, key(only));
     }
     if (root.parts().isEmpty()) {
-      batch.delete(key(ROOT));
+      buffer.delete(batch, key(ROOT));
       batch.delete(key(LAST));
     } else {
       put(batch, ROOT, root);
@@ -155,7 +157,7 @@ final class RankTree {
       long number = branch.parts().get(at).branch();
       RankBranch below = remove(batch, branch(batch, number), place);
       if (below.parts().isEmpty()) {
-        batch.delete(key(number));
+        buffer.delete(batch, key(number));
       } else {
         put(batch, number, below);
       }

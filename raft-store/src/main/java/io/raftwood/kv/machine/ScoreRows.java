@@ -26,9 +26,14 @@ final class ScoreRows {
 
   /** Those of the object with this head. */
   ScoreRows(ObjectRow head) {
+    this(head, BranchBuffer.writeThrough());
+  }
+
+  /** The same for a command whose changes of counts go through {@code buffer}. */
+  ScoreRows(ObjectRow head, BranchBuffer buffer) {
     this.prefix = ObjectKeys.order(head.number(), BY_SCORE);
     this.bounds = head.tombstones();
-    this.ranks = new RankTree(prefix, ObjectKeys.order(head.number(), RANKS), bounds.floor());
+    this.ranks = new RankTree(prefix, ObjectKeys.order(head.number(), RANKS), bounds.floor(), buffer);
   }
 
   /** Where members with the next greater score begin. */

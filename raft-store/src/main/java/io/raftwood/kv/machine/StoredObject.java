@@ -6,6 +6,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.ObjectType;
 import io.raftwood.kv.RecordId;
 import io.raftwood.kv.ScoreValue;
+import io.raftwood.raft.WorkAccount;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.storage.StorageBatch;
 import io.raftwood.storage.StorageCursor;
@@ -28,6 +29,7 @@ public final class StoredObject {
   private final StorageBatch batch;
   private final Bytes name;
   private final Bytes head;
+  private final BranchBuffer branches;
 
   /** The head as it stands in the batch, expired or not. */
   private Optional<ObjectRow> stored;
@@ -44,6 +46,9 @@ public final class StoredObject {
     this.batch = context.batch();
     this.name = name;
     this.head = ObjectKeys.head(name);
+    // Earlier builds read a branch for each member, and a transaction pays for that.
+    this.branches =
+        context.level() < WorkAccount.LEVEL ? BranchBuffer.writeThrough() : BranchBuffer.writeBack();
     this.stored = hasAny(context) ? batch.get(head).map(ObjectRow::decode) : Optional.empty();
     this.present = stored.filter(row -> row.liveAt(context.clockMillis()));
   }
@@ -155,7 +160,7 @@ public final class StoredObject {
   /** Keeps the members of a sorted set in the order of their scores. */
   private void order(ObjectRow row, Bytes element, Optional<Bytes> old, Optional<Bytes> value) {
     if (row.type() == ObjectType.SORTED_SET) {
-      new ScoreRows(row).move(batch, element, old.map(FoundObject::value), value);
+      new ScoreRows(row, branches).move(batch, element, old.map(FoundObject::value), value);
     }
   }
 
@@ -170,6 +175,7 @@ public final class StoredObject {
   }
 
   void save(long modRevision) {
+    branches.flush(batch);
     if (present.isEmpty() || present.get().size() == 0) {
       forget();
       return;

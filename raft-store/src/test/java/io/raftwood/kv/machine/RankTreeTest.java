@@ -8,12 +8,16 @@ import io.raftwood.fixtures.GoldenFile;
 import io.raftwood.fixtures.InMemoryTablet;
 import io.raftwood.kv.machine.RankBranch.Part;
 import io.raftwood.storage.KeyRange;
+import io.raftwood.storage.OverlayBatch;
 import io.raftwood.storage.StorageBatch;
 import io.raftwood.storage.StorageCursor;
 import io.raftwood.storage.StorageException;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
@@ -25,7 +29,8 @@ class RankTreeTest {
 
   private final Random random = new Random(35);
   private final InMemoryTablet tablet = new InMemoryTablet("g");
-  private final RankTree tree = new RankTree(ROWS, BRANCHES, Bytes.EMPTY);
+  private final BranchBuffer buffer = BranchBuffer.writeBack();
+  private final RankTree tree = new RankTree(ROWS, BRANCHES, Bytes.EMPTY, buffer);
   private final TreeSet<Bytes> places = new TreeSet<>();
 
   private void insert(List<Bytes> added) {
@@ -36,6 +41,7 @@ class RankTreeTest {
         tree.inserted(batch, place);
       }
     }
+    buffer.flush(batch);
     tablet.commit(batch);
   }
 
@@ -47,6 +53,7 @@ class RankTreeTest {
         tree.removed(batch, place);
       }
     }
+    buffer.flush(batch);
     tablet.commit(batch);
   }
 
@@ -138,6 +145,33 @@ class RankTreeTest {
     compare();
     remove(all);
     assertThat(branches()).isZero();
+  }
+
+  @Test
+  void aBufferChangesNoRow() {
+    List<Bytes> all = numbered("x".repeat(1000), 3_000);
+    Collections.shuffle(all, random);
+
+    assertThat(changes(all, BranchBuffer.writeBack()))
+        .isEqualTo(changes(all, BranchBuffer.writeThrough()));
+  }
+
+  /** What it changes to add all, and to remove most of them again. */
+  private Map<Bytes, Optional<Bytes>> changes(List<Bytes> all, BranchBuffer through) {
+    RankTree counts = new RankTree(ROWS, BRANCHES, Bytes.EMPTY, through);
+    OverlayBatch batch = new OverlayBatch(tablet);
+    for (Bytes place : all) {
+      batch.put(ROWS.concat(place), Bytes.EMPTY);
+      counts.inserted(batch, place);
+    }
+    for (Bytes place : all.stream().sorted().skip(500).toList()) {
+      batch.delete(ROWS.concat(place));
+      counts.removed(batch, place);
+    }
+    through.flush(batch);
+    Map<Bytes, Optional<Bytes>> changes = new HashMap<>();
+    batch.forEach(changes::put);
+    return changes;
   }
 
   @Test

@@ -88,6 +88,20 @@ class WorkTest {
     assertThat(((RedisReply.Shaped) old.call(words("sunion", sets))).replies()).hasSize(25_000);
   }
 
+  /** Such members make long separators, so the counts above them are long and have many levels. */
+  @Test
+  void aRequestFullOfMembersWithALongCommonPrefixIsCarriedOut() {
+    List<String> members = names("p".repeat(300), 100_000, 200_000);
+
+    for (String score : List.of("0", "1")) {
+      List<String> scored = members.stream().flatMap(one -> Stream.of(score, one)).toList();
+      assertThat(redis.call(words("zadd z ch", scored))).isEqualTo(number(100_000));
+    }
+    assertThat(redis.call("zrank", "z", members.get(20_000))).isEqualTo(number(20_000));
+    assertThat(redis.call("zremrangebyrank", "z", "1", "9999")).isEqualTo(number(9999));
+    assertThat(redis.call("zrank", "z", members.get(10_000))).isEqualTo(number(1));
+  }
+
   /** With work that grows as the square of their number, this would take ten minutes. */
   @ParameterizedTest
   @ValueSource(ints = {5, 6})
