@@ -177,6 +177,7 @@ public final class OverlayBatch implements StorageBatch, ChangedRows {
     private final boolean backward;
     private boolean started;
     private boolean baseValid;
+    private boolean baseConsumed = true;
     private Bytes key = Bytes.EMPTY;
     private Bytes value = Bytes.EMPTY;
 
@@ -189,12 +190,8 @@ public final class OverlayBatch implements StorageBatch, ChangedRows {
     @Override
     public boolean next() {
       Optional<Row> change = started ? changeBehind(key) : first();
-      if (!started) {
-        // Not in the constructor: the caller could not close a cursor that it did not get.
-        started = true;
-        baseValid = base.next();
-      }
-      while (baseValid || change.isPresent()) {
+      started = true;
+      while (hasBaseHead() || change.isPresent()) {
         if (take(change)) {
           return true;
         }
@@ -203,19 +200,26 @@ public final class OverlayBatch implements StorageBatch, ChangedRows {
       return false;
     }
 
+    /** The base moves on only when its next row is needed, which may be long or far away. */
+    private boolean hasBaseHead() {
+      if (baseConsumed) {
+        baseConsumed = false;
+        baseValid = base.next();
+      }
+      return baseValid;
+    }
+
     /** Consumes the nearer head; {@code false} if that was a deletion. */
     private boolean take(Optional<Row> change) {
       int order = compareHeads(change);
       if (order < 0) {
         key = base.key();
         value = base.value();
-        baseValid = base.next();
+        baseConsumed = true;
         return true;
       }
       Row head = change.orElseThrow();
-      if (order == 0) {
-        baseValid = base.next();
-      }
+      baseConsumed = order == 0;
       key = head.key;
       value = head.value.orElse(Bytes.EMPTY);
       removedPassed += head.value.isPresent() ? 0 : 1;

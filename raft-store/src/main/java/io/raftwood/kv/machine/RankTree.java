@@ -62,7 +62,8 @@ final class RankTree {
   }
 
   private RankBranch branch(StorageView view, long number) {
-    return buffer.get(view, key(number))
+    return buffer
+        .get(view, key(number))
         .orElseThrow(() -> new StorageException("no counts at " + key(number)));
   }
 

@@ -33,7 +33,8 @@ final class ScoreRows {
   ScoreRows(ObjectRow head, BranchBuffer buffer) {
     this.prefix = ObjectKeys.order(head.number(), BY_SCORE);
     this.bounds = head.tombstones();
-    this.ranks = new RankTree(prefix, ObjectKeys.order(head.number(), RANKS), bounds.floor(), buffer);
+    this.ranks =
+        new RankTree(prefix, ObjectKeys.order(head.number(), RANKS), bounds.floor(), buffer);
   }
 
   /** Where members with the next greater score begin. */

@@ -48,7 +48,9 @@ public final class StoredObject {
     this.head = ObjectKeys.head(name);
     // Earlier builds read a branch for each member, and a transaction pays for that.
     this.branches =
-        context.level() < WorkAccount.LEVEL ? BranchBuffer.writeThrough() : BranchBuffer.writeBack();
+        context.level() < WorkAccount.LEVEL
+            ? BranchBuffer.writeThrough()
+            : BranchBuffer.writeBack();
     this.stored = hasAny(context) ? batch.get(head).map(ObjectRow::decode) : Optional.empty();
     this.present = stored.filter(row -> row.liveAt(context.clockMillis()));
   }

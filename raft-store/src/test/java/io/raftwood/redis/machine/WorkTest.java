@@ -132,6 +132,17 @@ class WorkTest {
     assertThat(redis.tablet().bytesRead() - before).isLessThan(1000);
   }
 
+  /** Only rows that are shown are charged, and a transaction could repeat this for nothing. */
+  @Test
+  void aScanDoesNotReadTheRowBehindTheLastOneThatItShows() {
+    redis.call("zadd", "z", "1", "a", "2", "b", "3", LONG);
+    long before = redis.tablet().bytesRead();
+
+    execute(redis, new RedisTransaction(Map.of(), List.of(command("zrange z 0 1"))));
+
+    assertThat(redis.tablet().bytesRead() - before).isLessThan(1000);
+  }
+
   @Test
   void theSummaryOfAValueFollowsItsChanges() {
     redis.call("set", "k", "short");
