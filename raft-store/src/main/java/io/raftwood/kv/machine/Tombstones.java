@@ -21,7 +21,10 @@ record Tombstones(long removals, Bytes floor, Bytes ceiling) {
   static final Tombstones NONE = new Tombstones(0, Bytes.EMPTY, Bytes.EMPTY);
 
   /** The head is written with every change, so of a long member only the beginning is kept. */
-  private static final int BOUND_BYTES_MAX = 128;
+  private static final int BOUND_BYTES = 128;
+
+  /** What all members begin with tells none from another, so up to so much is kept besides. */
+  private static final int COMMON_BYTES_MAX = 4096;
 
   static Tombstones read(ByteReader reader) {
     return new Tombstones(reader.varint(), reader.sized(), reader.sized());
@@ -37,7 +40,13 @@ record Tombstones(long removals, Bytes floor, Bytes ceiling) {
 
   /** With the closest bounds around the places of the first and the last member. */
   Tombstones around(Bytes first, Bytes last) {
-    return new Tombstones(removals, shortened(first), behind(last));
+    int common = 0;
+    int most = Math.min(COMMON_BYTES_MAX, Math.min(first.length(), last.length()));
+    while (common < most && first.at(common) == last.at(common)) {
+      common++;
+    }
+    int bytes = common + BOUND_BYTES;
+    return new Tombstones(removals, shortened(first, bytes), behind(last, bytes));
   }
 
   /** With bounds that have {@code place} between them, too. */
@@ -45,16 +54,16 @@ record Tombstones(long removals, Bytes floor, Bytes ceiling) {
     boolean above = !ceiling.isEmpty() && place.compareTo(ceiling) >= 0;
     return new Tombstones(
         removals,
-        place.compareTo(floor) < 0 ? shortened(place) : floor,
-        above ? behind(place) : ceiling);
+        place.compareTo(floor) < 0 ? shortened(place, BOUND_BYTES) : floor,
+        above ? behind(place, BOUND_BYTES) : ceiling);
   }
 
-  private static Bytes shortened(Bytes place) {
-    return place.slice(0, Math.min(place.length(), BOUND_BYTES_MAX));
+  private static Bytes shortened(Bytes place, int bytes) {
+    return place.slice(0, Math.min(place.length(), bytes));
   }
 
-  private static Bytes behind(Bytes place) {
+  private static Bytes behind(Bytes place, int bytes) {
     // No score is all ones, so there is a place behind every prefix.
-    return shortened(place).behindPrefix().orElseThrow();
+    return shortened(place, bytes).behindPrefix().orElseThrow();
   }
 }

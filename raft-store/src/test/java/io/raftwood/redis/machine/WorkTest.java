@@ -102,6 +102,20 @@ class WorkTest {
     assertThat(redis.call("zrank", "z", members.get(10_000))).isEqualTo(number(1));
   }
 
+  /** Bounds that end within the prefix would have each search for the ends pass all removals. */
+  @ParameterizedTest
+  @ValueSource(ints = {5, 6})
+  void aTransactionRemovesManyMembersWithALongCommonPrefix(int level) {
+    InMemoryRedis there = new InMemoryRedis(level);
+    List<String> members = names("p".repeat(130), 100_000, 125_000);
+    there.call(words("zadd z", members.stream().flatMap(one -> Stream.of("0", one)).toList()));
+    List<RedisCommand> calls = members.stream().map(one -> command("zrem z", one)).toList();
+
+    assertThat(execute(there, new RedisTransaction(Map.of(), calls)))
+        .isInstanceOf(RedisReply.Array.class);
+    assertThat(there.call("exists", "z")).isEqualTo(number(0));
+  }
+
   /** With work that grows as the square of their number, this would take ten minutes. */
   @ParameterizedTest
   @ValueSource(ints = {5, 6})
