@@ -164,7 +164,7 @@ final class PackageImports extends ArchCondition<JavaClass> {
               "redis",
               "redis.codec",
               "storage"),
-          row("cache", "raft", "bytes"),
+          row("cache", "raft", "raft.failure", "bytes"),
           row("cache.machine", "bytes", "cache", "change", "raft", "raft.machine", "storage"),
           row(
               "cluster.command",

@@ -13,6 +13,12 @@ public final class CacheResultCodec {
   /** The format that is written, and the only one that is read. */
   public static final int FORMAT = 1;
 
+  /**
+   * Of a command that was not carried out, because those before it in its entry did too much. It is
+   * a failure, so {@link #decode} does not take it.
+   */
+  public static final Bytes CROWDED = Bytes.of(FORMAT, 13);
+
   private static final int DONE = 1;
   private static final int ABSENT = 2;
   private static final int WRONG_KIND = 3;

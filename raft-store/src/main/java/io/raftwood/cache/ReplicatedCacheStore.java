@@ -6,6 +6,7 @@ import io.raftwood.raft.Query;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.Slot;
+import io.raftwood.raft.failure.OverloadedException;
 import java.util.concurrent.CompletableFuture;
 
 /** The cache over replicated groups: encodes, sends by cache slot, decodes. */
@@ -44,6 +45,9 @@ public final class ReplicatedCacheStore implements CacheStore {
   }
 
   private static Replicated<CacheResult> decode(Replicated<Bytes> answer) {
+    if (answer.value().equals(CacheResultCodec.CROWDED)) {
+      throw new OverloadedException("the commands before it have read too many long values");
+    }
     return new Replicated<>(
         CacheResultCodec.decode(answer.value()), answer.appliedIndex(), answer.stale());
   }

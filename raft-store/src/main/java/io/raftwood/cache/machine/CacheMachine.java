@@ -34,10 +34,18 @@ public final class CacheMachine implements Machine {
 
   @Override
   public Bytes apply(ApplyContext context, Bytes command) {
+    if (!context.room().isLeft()) {
+      return CacheResultCodec.CROWDED;
+    }
     CacheState state = new CacheState(context);
     CacheResult result = CacheCommandCodec.decode(command).dispatch(new CacheWriter(state));
     state.save();
     return CacheResultCodec.encode(result);
+  }
+
+  @Override
+  public boolean isCrowded(Bytes result) {
+    return result.equals(CacheResultCodec.CROWDED);
   }
 
   @Override

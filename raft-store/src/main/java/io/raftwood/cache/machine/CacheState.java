@@ -4,6 +4,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.cache.CacheId;
 import io.raftwood.cache.CachePlace;
 import io.raftwood.raft.machine.ApplyContext;
+import io.raftwood.raft.machine.EntryRoom;
 import io.raftwood.storage.StorageBatch;
 import io.raftwood.storage.StorageCursor;
 import io.raftwood.storage.StorageException;
@@ -14,7 +15,11 @@ import java.util.Optional;
  * writes, its expiry, and the figures. Ended by {@link #save}.
  */
 final class CacheState {
+  /** The shorter rows of an entry's commands cannot be many mebibytes together. */
+  private static final int LONG_ROW_BYTES = 4 << 10;
+
   private final StorageBatch batch;
+  private final Optional<EntryRoom> room;
   private final CacheReports reports;
   private final long revision;
   private final long clockMillis;
@@ -24,6 +29,8 @@ final class CacheState {
 
   CacheState(ApplyContext context) {
     this.batch = context.batch();
+    this.room =
+        Optional.of(context.room()).filter(any -> context.level() >= EntryRoom.LOOKUP_LEVEL);
     this.reports = new CacheReports(context);
     this.revision = context.revision();
     this.clockMillis = context.clockMillis();
@@ -52,7 +59,12 @@ final class CacheState {
 
   /** The name's row unless it has expired. */
   Optional<NameRow> live(Bytes name) {
-    return row(name).filter(found -> found.liveAt(clockMillis));
+    Optional<NameRow> row = row(name);
+    int bytes = row.map(found -> found.value().length()).orElse(0);
+    if (bytes > LONG_ROW_BYTES) {
+      room.ifPresent(shared -> shared.takeLookup(name, bytes));
+    }
+    return row.filter(found -> found.liveAt(clockMillis));
   }
 
   private Optional<NameRow> row(Bytes name) {

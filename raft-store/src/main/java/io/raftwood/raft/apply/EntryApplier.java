@@ -252,7 +252,9 @@ public final class EntryApplier {
         String where = "entry " + start.index() + ", family " + family;
         throw new IllegalStateException(where + ": a result of " + result.length() + " bytes");
       }
-      remember(command, result);
+      if (level < EntryRoom.LOOKUP_LEVEL || !machine.get().isCrowded(result)) {
+        remember(command, result);
+      }
       return result;
     }
 

@@ -1,6 +1,9 @@
 package io.raftwood.raft.machine;
 
+import io.raftwood.bytes.Bytes;
 import io.raftwood.raft.WorkAccount;
+import java.util.HashSet;
+import java.util.Set;
 
 /**
  * How much the commands of one log entry may still write of what they did not bring along: a few
@@ -10,6 +13,9 @@ import io.raftwood.raft.WorkAccount;
  * replica. For one thread.
  */
 public final class EntryRoom {
+  /** The feature level from which {@link #takeLookup} may be used. */
+  public static final int LOOKUP_LEVEL = 6;
+
   private static final long BYTES_MAX = 32L << 20;
 
   private static final int REMOVED_ROWS_MAX = 10_000;
@@ -18,6 +24,7 @@ public final class EntryRoom {
   /** Of {@link WorkAccount}s: each of the hundreds of commands in an entry may have its limit. */
   private static final long WORK_MAX = 512L << 20;
 
+  private final Set<Bytes> lookedUp = new HashSet<>();
   private long left = BYTES_MAX;
   private long workLeft = WORK_MAX;
   private long removedRowsLeft = REMOVED_ROWS_MAX;
@@ -26,6 +33,15 @@ public final class EntryRoom {
   /** Notes that a value of {@code bytes} was written. */
   public void take(long bytes) {
     left -= bytes;
+  }
+
+  /**
+   * Notes that a row of {@code bytes} was read and may be written again: work each time, but memory
+   * only once.
+   */
+  public void takeLookup(Bytes key, long bytes) {
+    workLeft -= bytes;
+    left -= lookedUp.add(key) ? bytes : 0;
   }
 
   /**

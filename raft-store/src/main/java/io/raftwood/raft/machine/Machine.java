@@ -28,6 +28,14 @@ public interface Machine {
    */
   Bytes apply(ApplyContext context, Bytes command);
 
+  /**
+   * Whether {@code result} says that the log entry had no room left for what a command writes
+   * ({@link EntryRoom}). Then it has changed nothing.
+   */
+  default boolean isCrowded(Bytes result) {
+    return false;
+  }
+
   /** Whether the node must stop when {@link #apply} throws, instead of undoing the command. */
   default boolean failsFatally() {
     return false;

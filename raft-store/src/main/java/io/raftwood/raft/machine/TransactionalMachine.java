@@ -31,14 +31,6 @@ public interface TransactionalMachine extends Machine {
    */
   Optional<Finding> finding(Bytes answer);
 
-  /**
-   * Whether {@code result} says that the log entry had no room left for what a command writes
-   * ({@link EntryRoom}). Then it has changed nothing.
-   */
-  default boolean isCrowded(Bytes result) {
-    return false;
-  }
-
   /** Whether {@code result} says that {@code command} was refused. Then it has changed nothing. */
   boolean isRefusal(Bytes command, Bytes result);
 }
