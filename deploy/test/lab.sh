@@ -113,7 +113,7 @@ write_inventory() {
     printf 'raftwood:\n  hosts:\n'
     for host in "${hosts[@]}"; do printf '    %s: {ansible_host: %s}\n' "$host" "$(address "$host")"; done
     printf '  vars:\n    ansible_user: root\n    ansible_ssh_common_args: -F %s\n' "$work/ssh_config"
-    printf '    raftwood_cluster_name: lab\n    raftwood_heap: 448m\n'
+    printf '    raftwood_cluster_name: lab\n    raftwood_heap: 256m\n'
     printf '    raftwood_certificates: %s\n    raftwood_controller_program: %s\n' "$work/certificates" "$work/program/raftwood"
     [[ $secure = yes ]] || printf '    raftwood_insecure: true\n'
     printf '%s' "$extra"

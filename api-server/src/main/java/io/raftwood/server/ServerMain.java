@@ -103,7 +103,8 @@ public final class ServerMain {
   }
 
   private static ServerNode compose(LoadedConfig config, NodeEndings endings) {
-    HeapSize.require(Runtime.getRuntime().maxMemory(), config.config().watch().memory());
+    HeapSize.warning(Runtime.getRuntime().maxMemory(), config.config().watch().memory())
+        .ifPresent(LOG::warn);
     return new ServerNode(config, endings);
   }
 

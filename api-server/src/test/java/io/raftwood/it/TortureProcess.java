@@ -32,7 +32,7 @@ final class TortureProcess {
     words.addAll(List.of("--data", directory.resolve("clusters").toString()));
     Path out = Files.createTempFile(directory, "torture", ".out");
     Map<String, String> environment =
-        Map.of("RAFTWOOD_HEAP", "448m", "RAFTWOOD_JAVA_OPTS", PackagedProgram.QUICK_COMPILER);
+        Map.of("RAFTWOOD_HEAP", "384m", "RAFTWOOD_JAVA_OPTS", PackagedProgram.QUICK_COMPILER);
     ServerProcess process =
         PackagedProgram.start(List.of("-XX:+UseSerialGC", "-Xmx512m"), out, environment, words);
     try {

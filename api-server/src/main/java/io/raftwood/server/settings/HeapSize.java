@@ -1,5 +1,7 @@
 package io.raftwood.server.settings;
 
+import java.util.Optional;
+
 /** What a node needs of the Java heap. Pure functions. */
 public final class HeapSize {
   /** For caches, and for the copies of the largest entry while it is replicated and applied. */
@@ -8,19 +10,19 @@ public final class HeapSize {
   private HeapSize() {}
 
   /**
-   * A follower cannot refuse a committed entry. With too small a heap it would end there, and again
-   * at every start.
+   * A warning if {@code heapBytes} are too few. A follower cannot refuse a committed entry: with
+   * too small a heap it would end there, and again at every start. It is no refusal, because a node
+   * that has only small values runs well, and must start after an upgrade.
    *
    * @param watchBytes what the newest changes take
-   * @throws StartFailedException when {@code heapBytes} are too few
    */
-  public static void require(long heapBytes, long watchBytes) {
+  public static Optional<String> warning(long heapBytes, long watchBytes) {
     long least = BASE_BYTES + watchBytes;
-    if (heapBytes < least) {
-      throw new StartFailedException(
-          ("the heap has %d MiB, too little to apply the largest entry: set RAFTWOOD_HEAP to %dm or"
-                  + " more (%d MiB and watch.memory)")
-              .formatted(heapBytes >> 20, ((least - 1) >> 20) + 1, BASE_BYTES >> 20));
-    }
+    return heapBytes >= least
+        ? Optional.empty()
+        : Optional.of(
+            ("the heap has %d MiB, too little to apply the largest entry: raise it to %dm or more"
+                    + " (%d MiB and watch.memory)")
+                .formatted(heapBytes >> 20, ((least - 1) >> 20) + 1, BASE_BYTES >> 20));
   }
 }
