@@ -33,9 +33,16 @@ final class CompareWalk {
   private final KvGroups.Group group;
   private final KvQuery query;
   private final RequestOptions options;
+  private final CopyMemory memory;
   private long pauseMillis = FIRST_PAUSE_MILLIS;
 
-  CompareWalk(KvGroups groups, KvGroups.Group group, RecordId id, RequestOptions options) {
+  CompareWalk(
+      KvGroups groups,
+      KvGroups.Group group,
+      RecordId id,
+      RequestOptions options,
+      CopyMemory memory) {
+    this.memory = memory;
     this.groups = groups;
     this.group = group;
     this.query = new KvQuery.Observe(id);
@@ -57,6 +64,9 @@ final class CompareWalk {
   }
 
   private CompletableFuture<Finding> again(Throwable failure) {
+    if (memory.isRefused()) {
+      return CompletableFuture.failedFuture(CopyMemory.refusal());
+    }
     if (options.deadline().remainingMillis() <= pauseMillis) {
       return CompletableFuture.failedFuture(failure);
     }
@@ -121,11 +131,19 @@ final class CompareWalk {
       return CompletableFuture.failedFuture(
           new GroupUnavailableException("no time left to ask " + node));
     }
+    if (memory.isRefused()) {
+      return CompletableFuture.failedFuture(CopyMemory.refusal());
+    }
     RequestOptions asked =
         new RequestOptions(consistency, false, deadline, Optional.empty(), options.executor());
     return groups
         .queryReplica(node, group.name(), query, asked)
-        .thenApply(answer -> new Copy(node, (Observed) answer.value()));
+        .thenApply(answer -> kept(node, (Observed) answer.value()));
+  }
+
+  private Copy kept(String node, Observed observed) {
+    memory.reserve(observed.found().map(found -> found.value().length()).orElse(0));
+    return new Copy(node, observed);
   }
 
   private CompletableFuture<Finding> settle(Copy first, Copy second, int readsLeft) {

@@ -2,6 +2,7 @@ package io.raftwood.kv.compare;
 
 import io.raftwood.kv.KvGroups;
 import io.raftwood.kv.RecordId;
+import io.raftwood.raft.AdmissionBudget;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.failure.GroupUnavailableException;
 import java.util.Optional;
@@ -11,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 public final class ReplicatedCompareStore implements CompareStore {
   private final KvGroups groups;
   private final DivergenceListener listener;
+  private final AdmissionBudget copies = new AdmissionBudget(CopyMemory.BYTES_MAX);
 
   /** Compares replicas of {@code groups} and tells {@code listener} what it finds. */
   public ReplicatedCompareStore(KvGroups groups, DivergenceListener listener) {
@@ -27,8 +29,10 @@ public final class ReplicatedCompareStore implements CompareStore {
       return CompletableFuture.failedFuture(
           new GroupUnavailableException("this node does not know the cluster map yet"));
     }
-    return new CompareWalk(groups, owner.get(), id, options)
+    CopyMemory memory = new CopyMemory(copies);
+    return new CompareWalk(groups, owner.get(), id, options, memory)
         .run()
+        .whenComplete((found, failure) -> memory.release())
         .thenApply(found -> told(owner.get().name(), id, found));
   }
 

@@ -15,6 +15,7 @@ import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.failure.GroupUnavailableException;
+import io.raftwood.raft.failure.OverloadedException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -157,6 +158,23 @@ class ReplicatedCompareStoreTest {
     assertUnavailable("does not know the cluster map");
   }
 
+  @Test
+  void longCopiesThatWaitForTheirSecondHaveABudget() {
+    Observed longest = at(9, 9, new KvResult.Found(1, 5, Bytes.wrap(new byte[32 << 20])));
+    replicas.always("n1", longest);
+    replicas.always("n2", longest);
+    CompletableFuture<Replicated<KvResult>> second = new CompletableFuture<>();
+    replicas.slow.put("n2", second);
+    CompletableFuture<Comparison> waiting = store.compare(KEY, options());
+
+    CompletionException failure = catchThrowableOfType(CompletionException.class, this::compare);
+    assertThat(failure.getCause()).isInstanceOf(OverloadedException.class);
+
+    second.complete(new Replicated<>(longest, 9, false));
+    assertThat(waiting).isCompleted();
+    assertThat(compare()).isInstanceOf(Comparison.Agreed.class);
+  }
+
   private void assertUnavailable(String why) {
     CompletionException failure = catchThrowableOfType(CompletionException.class, () -> compare());
     assertThat(failure.getCause())
@@ -165,14 +183,16 @@ class ReplicatedCompareStoreTest {
   }
 
   private Comparison compare() {
-    RequestOptions options =
-        new RequestOptions(
-            ReadConsistency.LEASE,
-            false,
-            Deadline.after(Duration.ofMillis(400)),
-            Optional.empty(),
-            Runnable::run);
-    return store.compare(KEY, options).join();
+    return store.compare(KEY, options()).join();
+  }
+
+  private static RequestOptions options() {
+    return new RequestOptions(
+        ReadConsistency.LEASE,
+        false,
+        Deadline.after(Duration.ofMillis(400)),
+        Optional.empty(),
+        Runnable::run);
   }
 
   private static Observed at(long index, long revision, KvResult record) {
@@ -187,6 +207,7 @@ class ReplicatedCompareStoreTest {
   private static final class Script implements KvGroups {
     private final Map<String, Deque<Observed>> answers = new HashMap<>();
     private final Map<String, Observed> standing = new HashMap<>();
+    private final Map<String, CompletableFuture<Replicated<KvResult>>> slow = new HashMap<>();
     private final List<String> asked = new ArrayList<>();
     private List<String> hosts = List.of("n1", "n2", "n3");
     private int refusals;
@@ -220,6 +241,9 @@ class ReplicatedCompareStoreTest {
         String node, String group, KvQuery query, RequestOptions options) {
       assertThat(query).isEqualTo(new KvQuery.Observe(KEY));
       asked.add(node + " " + options.consistency());
+      if (slow.containsKey(node)) {
+        return slow.remove(node);
+      }
       Deque<Observed> next = answers.getOrDefault(node, new ArrayDeque<>());
       Optional<Observed> answer =
           Optional.ofNullable(next.poll()).or(() -> Optional.ofNullable(standing.get(node)));

@@ -9,6 +9,8 @@ import io.raftwood.raft.WorkAccount;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.machine.MeteredBatch;
 import io.raftwood.raft.machine.QueryContext;
+import io.raftwood.redis.ObjectRead;
+import io.raftwood.redis.ObjectWrite;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisListing;
 import io.raftwood.redis.RedisRead;
@@ -108,11 +110,22 @@ class RedisMachinePropertyTest {
         RedisCommand command = RedisSyntax.read(words).orElseThrow();
         drawn.add(words.get(0).toUtf8());
         history.add(shown(words));
-        return command;
+        return seeded(command);
       } catch (RedisSyntaxException e) {
         assertThat(e.reply().message()).isNotBlank();
       }
     }
+  }
+
+  /** The syntax gives these a seed of its own. */
+  private RedisCommand seeded(RedisCommand command) {
+    if (command instanceof ObjectWrite.PopMembers pop) {
+      return new ObjectWrite.PopMembers(pop.key(), pop.count(), random.nextLong());
+    }
+    return command instanceof ObjectRead.ChooseElements read
+        ? new ObjectRead.ChooseElements(
+            read.type(), read.key(), read.count(), read.withValues(), random.nextLong())
+        : command;
   }
 
   private static String shown(List<Bytes> words) {

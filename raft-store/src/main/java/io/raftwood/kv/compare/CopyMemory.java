@@ -1,0 +1,56 @@
+package io.raftwood.kv.compare;
+
+import io.raftwood.raft.AdmissionBudget;
+import io.raftwood.raft.failure.OverloadedException;
+
+/**
+ * What one comparison has of the memory for long copies: it keeps one while it waits for the other.
+ * Thread-safe.
+ */
+final class CopyMemory {
+  /** For all comparisons of a node: two copies of the longest value. */
+  static final long BYTES_MAX = 64L << 20;
+
+  private static final int FREE_BYTES = 16 << 10;
+
+  private final AdmissionBudget budget;
+  private long held;
+  private boolean refused;
+  private boolean released;
+
+  CopyMemory(AdmissionBudget budget) {
+    this.budget = budget;
+  }
+
+  /**
+   * Makes room for two copies of {@code bytes}.
+   *
+   * @throws OverloadedException when there is none, now or earlier
+   */
+  synchronized void reserve(int bytes) {
+    long more = 2L * bytes - held;
+    if (bytes > FREE_BYTES && more > 0 && !refused) {
+      refused = released || !budget.tryAcquire(more);
+      held += refused ? 0 : more;
+    }
+    if (refused) {
+      throw refusal();
+    }
+  }
+
+  /** Whether there was no room: then nothing more is to be read. */
+  synchronized boolean isRefused() {
+    return refused;
+  }
+
+  static OverloadedException refusal() {
+    return new OverloadedException("too many long values are being compared");
+  }
+
+  /** The comparison has ended; a copy may still arrive. */
+  synchronized void release() {
+    budget.release(held);
+    held = 0;
+    released = true;
+  }
+}
