@@ -43,9 +43,12 @@ class LimitsIT {
   private static final Pattern BUSY =
       Pattern.compile("overloaded|TRYAGAIN|no-quorum|CLUSTERDOWN|outcome.unknown");
 
-  /** The launcher's size of the young generation: large arrays have the rest of the heap. */
+  /**
+   * The launcher's size of the young generation, which leaves large arrays the rest of the heap;
+   * and no error may be swallowed.
+   */
   private static final String AS_LAUNCHED =
-      "-XX:+UnlockExperimentalVMOptions -XX:G1MaxNewSizePercent=5";
+      "-XX:+UnlockExperimentalVMOptions -XX:G1MaxNewSizePercent=5 -XX:+ExitOnOutOfMemoryError";
 
   private final String chosen = TestSettings.text("limits", QUICK);
   private final int nodes = TestSettings.number("limits-nodes", 3);

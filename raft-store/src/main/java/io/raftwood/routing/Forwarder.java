@@ -225,7 +225,8 @@ final class Forwarder {
       List<Bytes> parts;
       try {
         parts = BundleCodec.parts(result.result(), together.size());
-      } catch (RuntimeException e) {
+      } catch (RuntimeException | OutOfMemoryError e) {
+        // A future would swallow either, and these requests would never be answered.
         together.forEach(asked -> settle(asked, null, e));
         return;
       }

@@ -170,7 +170,8 @@ final class RoutedBundle implements Bundle {
     } else {
       try {
         answer(part, BundleCodec.parts(done.value(), part.size()), done);
-      } catch (MalformedBytesException e) {
+      } catch (MalformedBytesException | OutOfMemoryError e) {
+        // A future would swallow either, and these requests would never be answered.
         fail(part, new OutcomeUnknownException("bundle: " + e.getMessage()));
       }
     }

@@ -345,7 +345,10 @@ final class OpenRequest implements Runnable, Call, BodyReader.Sink, ExchangeComp
   }
 
   private boolean hasRoom(Reply reply) {
-    int bytes = exchange.getRequestMethod().equals(Methods.HEAD) ? 0 : reply.body().length();
+    int bytes =
+        exchange.getRequestMethod().equals(Methods.HEAD)
+            ? 0
+            : reply.body().length() + reply.moreBytes();
     if (phase == Phase.ASKING && route.family().readsOnly()) {
       return room.take(bytes);
     }

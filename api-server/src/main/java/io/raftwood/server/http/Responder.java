@@ -62,15 +62,17 @@ public final class Responder {
     HeaderMap headers = exchange.getResponseHeaders();
     headers.put(Headers.SERVER, serverName);
     headers.put(Headers.CONTENT_TYPE, contentType(row, reply));
-    headers.put(Headers.CONTENT_LENGTH, Integer.toString(body.length()));
+    headers.put(Headers.CONTENT_LENGTH, Integer.toString(body.length() + reply.moreBytes()));
     describe(headers, row, reply);
     if (tellsTtl && reply.ttl() > 0) {
       headers.put(TTL, Long.toString(reply.ttl()));
     }
     if (exchange.getRequestMethod().equals(Methods.HEAD)) {
       write(exchange, Bytes.EMPTY);
-    } else {
+    } else if (reply.more().isEmpty()) {
       write(exchange, body);
+    } else {
+      new ResponseWriter(exchange, body, reply.more()).start();
     }
   }
 
@@ -202,7 +204,7 @@ public final class Responder {
     } else if (body.length() <= ResponseWriter.CHUNK_BYTES && exchange.isRequestComplete()) {
       exchange.getResponseSender().send(ByteBuffer.wrap(body.unsafeArray()));
     } else {
-      new ResponseWriter(exchange, body).start();
+      new ResponseWriter(exchange, body, List.of()).start();
     }
   }
 }

@@ -5,6 +5,8 @@ import io.undertow.connector.PooledByteBuffer;
 import io.undertow.server.HttpServerExchange;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Iterator;
+import java.util.List;
 import org.xnio.ChannelListener;
 import org.xnio.ChannelListeners;
 import org.xnio.IoUtils;
@@ -21,10 +23,12 @@ final class ResponseWriter implements ChannelListener<StreamSinkChannel> {
   static final int CHUNK_BYTES = 65_536;
 
   private final HttpServerExchange exchange;
-  private final ByteBuffer body;
+  private final Iterator<Bytes> more;
+  private ByteBuffer body;
 
-  /** Will write {@code body}. */
-  ResponseWriter(HttpServerExchange exchange, Bytes body) {
+  /** Will write {@code body}, then {@code more}. */
+  ResponseWriter(HttpServerExchange exchange, Bytes body, List<Bytes> more) {
+    this.more = more.iterator();
     this.exchange = exchange;
     this.body = ByteBuffer.wrap(body.unsafeArray());
   }
@@ -52,9 +56,12 @@ final class ResponseWriter implements ChannelListener<StreamSinkChannel> {
 
   /** Whether everything was written. */
   private boolean writes(StreamSinkChannel sink) throws IOException {
-    int end = body.capacity();
-    while (body.position() < end) {
-      body.limit(Math.min(end, body.position() + CHUNK_BYTES));
+    while (body.position() < body.capacity() || more.hasNext()) {
+      if (body.position() == body.capacity()) {
+        body = ByteBuffer.wrap(more.next().unsafeArray());
+        continue;
+      }
+      body.limit(Math.min(body.capacity(), body.position() + CHUNK_BYTES));
       if (sink.write(body) == 0) {
         return false;
       }

@@ -102,6 +102,9 @@ final class GroupStateMachine extends StateMachineAdapter {
   }
 
   private static Bytes toBytes(ByteBuffer data) {
+    if (data.hasArray() && data.array().length == data.remaining()) {
+      return Bytes.wrap(data.array());
+    }
     byte[] bytes = new byte[data.remaining()];
     data.duplicate().get(bytes);
     return Bytes.wrap(bytes);

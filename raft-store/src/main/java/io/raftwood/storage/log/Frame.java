@@ -1,6 +1,7 @@
 package io.raftwood.storage.log;
 
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.zip.CRC32C;
@@ -79,17 +80,27 @@ record Frame(Kind kind, long index, int gap, int body, int end) {
     return pages(position) * PAGE_BYTES;
   }
 
-  /** Writes a frame at the beginning of {@code buffer}, and flips it. */
-  static void write(
-      ByteBuffer buffer, long salt, Kind kind, long index, int gap, List<StoredItem> items) {
-    buffer.clear().position(CHECKED_FROM);
-    buffer.putInt(kind.ordinal()).putLong((long) gap << INDEX_BITS | index);
+  /** The bytes of a frame, in order; those of its entries are not copied. */
+  static List<ByteBuffer> pieces(
+      long salt, Kind kind, long index, int gap, List<StoredItem> items) {
+    ByteBuffer header = ByteBuffer.allocate(HEADER_BYTES).putLong(0, salt);
+    CRC32C crc = new CRC32C();
+    crc.update(header.array(), 0, Long.BYTES);
+    header.putInt(0, (int) salt).putInt(4, Math.toIntExact(size(items) - HEADER_BYTES));
+    header.putInt(CHECKED_FROM, kind.ordinal());
+    header.putLong(CHECKED_FROM + Integer.BYTES, (long) gap << INDEX_BITS | index);
+    crc.update(header.array(), CHECKED_FROM, HEADER_BYTES - CHECKED_FROM);
+    List<ByteBuffer> pieces = new ArrayList<>(List.of(header));
     for (StoredItem item : items) {
-      buffer.putInt(item.bytes().length).put((byte) item.marks()).put(item.bytes());
+      ByteBuffer head =
+          ByteBuffer.allocate(ITEM_BYTES).putInt(item.bytes().length).put((byte) item.marks());
+      crc.update(head.array());
+      crc.update(item.bytes());
+      pieces.add(head.flip());
+      pieces.add(ByteBuffer.wrap(item.bytes()));
     }
-    buffer.flip();
-    buffer.putInt(0, (int) salt).putInt(4, buffer.limit() - HEADER_BYTES);
-    buffer.putInt(8, checksum(buffer, salt, 0, buffer.limit()));
+    header.putInt(8, (int) crc.getValue());
+    return pieces;
   }
 
   /**

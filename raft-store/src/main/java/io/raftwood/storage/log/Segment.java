@@ -7,6 +7,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
+import java.util.List;
 
 /**
  * One file of a log, and where the entries are in it that are still in the log: a range without
@@ -71,13 +72,26 @@ final class Segment implements AutoCloseable {
   /**
    * Writes a frame {@code gap} bytes behind the last one; on the disk with the next {@link #sync}.
    *
+   * @param buffer which the frame passes through, so that a large one is never copied as a whole
    * @return where it begins
    */
-  int append(int gap, ByteBuffer frame) throws IOException {
+  int append(int gap, int size, List<ByteBuffer> frame, ByteBuffer buffer) throws IOException {
     int start = end + gap;
-    int size = frame.remaining();
     fillUpTo((long) start + size);
-    write(frame, start);
+    long at = start;
+    buffer.clear();
+    for (ByteBuffer piece : frame) {
+      while (piece.remaining() > buffer.remaining()) {
+        int fits = buffer.remaining();
+        buffer.put(piece.slice(piece.position(), fits));
+        piece.position(piece.position() + fits);
+        write(buffer.flip(), at);
+        at += buffer.limit();
+        buffer.clear();
+      }
+      buffer.put(piece);
+    }
+    write(buffer.flip(), at);
     endAt(start + size);
     return start;
   }

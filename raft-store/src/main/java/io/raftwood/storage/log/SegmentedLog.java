@@ -187,10 +187,9 @@ public final class SegmentedLog implements AutoCloseable {
     failed = true;
     int size = Math.toIntExact(Frame.size(items));
     Segment segment = segmentFor(size);
-    ByteBuffer frame = size <= BUFFER_BYTES ? buffer : ByteBuffer.allocate(size);
     int gap = Frame.gap(segment.end(), size);
-    Frame.write(frame, segment.header().salt(), kind, index, gap, items);
-    int start = segment.append(gap, frame);
+    List<ByteBuffer> frame = Frame.pieces(segment.header().salt(), kind, index, gap, items);
+    int start = segment.append(gap, size, frame, buffer);
     if (sync) {
       segment.sync();
     }

@@ -100,7 +100,8 @@ class SegmentedLogTest {
     try (SegmentedLog log = SegmentedLog.open(directory, true)) {
       ByteBuffer forged = ByteBuffer.allocate(200);
       List<StoredItem> items = List.of(StoredItem.of(new LogItem(false, new byte[9])));
-      Frame.write(forged, 0, Frame.Kind.ENTRIES, 2, 0, items);
+      Frame.pieces(0, Frame.Kind.ENTRIES, 2, 0, items).forEach(forged::put);
+      forged.flip();
       byte[] content = new byte[3 + forged.limit()];
       forged.get(content, 3, forged.limit());
       log.append(1, List.of(new LogItem(false, content)));
@@ -185,7 +186,8 @@ class SegmentedLogTest {
     List<StoredItem> items = items(random).stream().map(StoredItem::of).toList();
     int gap = Frame.gap(end, (int) Frame.size(items));
     ByteBuffer frame = ByteBuffer.allocate(4 << 20);
-    Frame.write(frame, header.salt(), Frame.Kind.ENTRIES, 1, gap, items);
+    Frame.pieces(header.salt(), Frame.Kind.ENTRIES, 1, gap, items).forEach(frame::put);
+    frame.flip();
     byte[] half = new byte[random.nextInt(frame.limit() / 2)];
     frame.get(half);
     try (RandomAccessFile file = new RandomAccessFile(newest.toFile(), "rw")) {

@@ -6,8 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The answers of a batch in pieces, which are joined once: an array that doubles would take four
- * times their length. Confined to one thread.
+ * The answers of a batch in pieces, which are never joined: a heap may have no room for one array
+ * of their length. Confined to one thread.
  */
 final class AnswerBytes {
   private static final int PIECE_BYTES = 64 << 10;
@@ -45,13 +45,9 @@ final class AnswerBytes {
     return closedBytes + open.length();
   }
 
-  /** All of them. */
-  Bytes toBytes() {
-    if (pieces.isEmpty()) {
-      return open.toBytes();
-    }
-    ByteWriter all = new ByteWriter(length());
-    pieces.forEach(all::raw);
-    return all.raw(open.toBytes()).toBytes();
+  /** All of them, in order. */
+  List<Bytes> pieces() {
+    close();
+    return pieces;
   }
 }

@@ -1,6 +1,7 @@
 package io.raftwood.server.http.batch;
 
 import io.raftwood.bytes.Bytes;
+import java.util.List;
 
 /** Takes the answers to a batch, one after another, field by field. Confined to one thread. */
 interface AnswerFields {
@@ -11,7 +12,7 @@ interface AnswerFields {
   int length();
 
   /** All answers. */
-  Bytes toBytes();
+  List<Bytes> pieces();
 
   /** The next answer begins. */
   void begin(int status);

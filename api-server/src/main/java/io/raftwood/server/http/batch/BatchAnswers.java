@@ -3,7 +3,6 @@ package io.raftwood.server.http.batch;
 import com.alibaba.fastjson2.JSON;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.server.http.call.HttpMetrics;
-import io.raftwood.server.http.call.Outcome;
 import io.raftwood.server.http.call.OutcomeRow;
 import io.raftwood.server.http.call.OutcomeTable;
 import io.raftwood.server.http.call.Reply;
@@ -34,7 +33,7 @@ final class BatchAnswers {
     return fields.length();
   }
 
-  /** What {@code reply} takes until all have left: itself, its piece, and its part of the whole. */
+  /** What {@code reply} takes until all have left: itself, and its pieces with as much to spare. */
   long memoryOf(Reply reply) {
     return reply.body().length() + 2 * fields.lengthOf(reply.body());
   }
@@ -66,7 +65,7 @@ final class BatchAnswers {
 
   /** The answer to the batch. */
   Reply reply() {
-    return Reply.body(Outcome.OK, fields.toBytes(), fields.type());
+    return Reply.pieces(fields.pieces(), fields.type());
   }
 
   private void version(OutcomeRow.Version version, Reply reply) {

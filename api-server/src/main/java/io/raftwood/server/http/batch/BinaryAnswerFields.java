@@ -1,6 +1,7 @@
 package io.raftwood.server.http.batch;
 
 import io.raftwood.bytes.Bytes;
+import java.util.List;
 
 /** An answer is its status, then names and values of its fields, then an empty name. */
 final class BinaryAnswerFields implements AnswerFields {
@@ -17,8 +18,8 @@ final class BinaryAnswerFields implements AnswerFields {
   }
 
   @Override
-  public Bytes toBytes() {
-    return out.toBytes();
+  public List<Bytes> pieces() {
+    return out.pieces();
   }
 
   @Override

@@ -4,6 +4,7 @@ import com.alibaba.fastjson2.JSON;
 import io.raftwood.bytes.Bytes;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.List;
 
 /**
  * An answer is a line with an object. Bytes that are no text stand in base64, with another name.
@@ -30,8 +31,8 @@ final class JsonAnswerFields implements AnswerFields {
   }
 
   @Override
-  public Bytes toBytes() {
-    return out.toBytes();
+  public List<Bytes> pieces() {
+    return out.pieces();
   }
 
   @Override

@@ -18,6 +18,7 @@ import java.util.List;
  *     pair}
  * @param body used where the table says {@code own} or {@code pair}
  * @param contentType of the body
+ * @param more pieces that follow the body: a heap may have no room for all of them in one array
  */
 public record Reply(
     Outcome outcome,
@@ -28,7 +29,8 @@ public record Reply(
     long ttl,
     Copies copies,
     Bytes body,
-    String contentType) {
+    String contentType,
+    List<Bytes> more) {
   /** The content type of hustdb's answers. */
   public static final String TEXT = "text/plain";
 
@@ -64,33 +66,58 @@ public record Reply(
 
   /** An outcome about {@code detail}. */
   public static Reply of(Outcome outcome, String detail) {
-    return new Reply(outcome, detail, 0, -1, Freshness.UNSAID, 0, Copies.UNSAID, Bytes.EMPTY, TEXT);
+    return new Reply(
+        outcome, detail, 0, -1, Freshness.UNSAID, 0, Copies.UNSAID, Bytes.EMPTY, TEXT, List.of());
   }
 
   /** An outcome with the record's version. */
   public static Reply version(Outcome outcome, long version) {
     return new Reply(
-        outcome, "", version, -1, Freshness.UNSAID, 0, Copies.UNSAID, Bytes.EMPTY, TEXT);
+        outcome, "", version, -1, Freshness.UNSAID, 0, Copies.UNSAID, Bytes.EMPTY, TEXT, List.of());
   }
 
   /** A record's value with its version. */
   public static Reply value(long version, Bytes value) {
-    return new Reply(Outcome.OK, "", version, -1, Freshness.UNSAID, 0, Copies.UNSAID, value, TEXT);
+    return new Reply(
+        Outcome.OK, "", version, -1, Freshness.UNSAID, 0, Copies.UNSAID, value, TEXT, List.of());
   }
 
   /** An outcome with a body. */
   public static Reply body(Outcome outcome, Bytes body, String contentType) {
-    return new Reply(outcome, "", 0, -1, Freshness.UNSAID, 0, Copies.UNSAID, body, contentType);
+    return new Reply(
+        outcome, "", 0, -1, Freshness.UNSAID, 0, Copies.UNSAID, body, contentType, List.of());
+  }
+
+  /** A success whose body is all of {@code pieces}, at least one. */
+  public static Reply pieces(List<Bytes> pieces, String contentType) {
+    return new Reply(
+        Outcome.OK,
+        "",
+        0,
+        -1,
+        Freshness.UNSAID,
+        0,
+        Copies.UNSAID,
+        pieces.get(0),
+        contentType,
+        pieces.subList(1, pieces.size()));
+  }
+
+  /** The length of the pieces that follow the body. */
+  public int moreBytes() {
+    return more.isEmpty() ? 0 : more.stream().mapToInt(Bytes::length).sum();
   }
 
   /** A listing of {@code keys} elements. */
   public static Reply listing(int keys, Bytes json) {
-    return new Reply(Outcome.OK, "", 0, keys, Freshness.UNSAID, 0, Copies.UNSAID, json, TEXT);
+    return new Reply(
+        Outcome.OK, "", 0, keys, Freshness.UNSAID, 0, Copies.UNSAID, json, TEXT, List.of());
   }
 
   /** This with another body. */
   public Reply with(Bytes value) {
-    return new Reply(outcome, detail, version, keys, freshness, ttl, copies, value, contentType);
+    return new Reply(
+        outcome, detail, version, keys, freshness, ttl, copies, value, contentType, more);
   }
 
   /** This with how fresh {@code found} is, where it may be older than what was written. */
@@ -102,7 +129,7 @@ public record Reply(
   /** This with how fresh the answer is. */
   public Reply read(long index, boolean isStale) {
     Freshness said = new Freshness(index, isStale);
-    return new Reply(outcome, detail, version, keys, said, ttl, copies, body, contentType);
+    return new Reply(outcome, detail, version, keys, said, ttl, copies, body, contentType, more);
   }
 
   /** Two copies that differ: their versions, 0 = there is none, and their values. */
@@ -110,13 +137,14 @@ public record Reply(
       Outcome outcome, long version1, long version2, Bytes value1, Bytes value2) {
     Copies both = new Copies(List.of(), version2, value1.length());
     Bytes values = value1.concat(value2);
-    return new Reply(outcome, "", version1, -1, Freshness.UNSAID, 0, both, values, TEXT);
+    return new Reply(outcome, "", version1, -1, Freshness.UNSAID, 0, both, values, TEXT, List.of());
   }
 
   /** This with the time that the record has left. */
   public Reply expiring(long millisLeft) {
     long seconds = (millisLeft + MILLIS - 1) / MILLIS;
-    return new Reply(outcome, detail, version, keys, freshness, seconds, copies, body, contentType);
+    return new Reply(
+        outcome, detail, version, keys, freshness, seconds, copies, body, contentType, more);
   }
 
   /** This with the nodes whose copies are not up to date. */
@@ -125,6 +153,6 @@ public record Reply(
       return this;
     }
     Copies said = new Copies(nodes, copies.version2(), copies.offset());
-    return new Reply(outcome, detail, version, keys, freshness, ttl, said, body, contentType);
+    return new Reply(outcome, detail, version, keys, freshness, ttl, said, body, contentType, more);
   }
 }
