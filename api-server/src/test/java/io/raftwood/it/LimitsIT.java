@@ -43,12 +43,11 @@ class LimitsIT {
   private static final Pattern BUSY =
       Pattern.compile("overloaded|TRYAGAIN|no-quorum|CLUSTERDOWN|outcome.unknown");
 
-  /**
-   * The launcher's size of the young generation, which leaves large arrays the rest of the heap;
-   * and no error may be swallowed.
-   */
-  private static final String AS_LAUNCHED =
-      "-XX:+UnlockExperimentalVMOptions -XX:G1MaxNewSizePercent=5 -XX:+ExitOnOutOfMemoryError";
+  /** The collector and the size of the young generation that the launcher gives a node. */
+  private static final List<String> AS_LAUNCHED =
+      Runtime.version().feature() >= 21
+          ? List.of("-XX:+UnlockExperimentalVMOptions", "-XX:G1MaxNewSizePercent=5")
+          : List.of("-XX:-UseG1GC", "-XX:+UseParallelGC", "-XX:NewRatio=15");
 
   private final String chosen = TestSettings.text("limits", QUICK);
   private final int nodes = TestSettings.number("limits-nodes", 3);
@@ -70,7 +69,11 @@ class LimitsIT {
   @TestFactory
   Stream<DynamicTest> noLimitEndangersTheNodes() throws IOException {
     redisPorts = FreePorts.take(nodes);
-    cluster = ProcessCluster.start(spec(), directory);
+    List<String> program = new ArrayList<>(AS_LAUNCHED);
+    // A future would swallow the error.
+    program.add("-XX:+ExitOnOutOfMemoryError");
+    program.addAll(PackagedProgram.javaOptions());
+    cluster = ProcessCluster.start(spec(), directory, program);
     return Stream.concat(StatedHttpLimits.all().stream(), StatedRedisLimits.all().stream())
         .filter(limit -> chosen.equals("all") || limit.name().matches(chosen))
         .map(limit -> DynamicTest.dynamicTest(limit.name(), () -> check(limit)));
@@ -88,11 +91,9 @@ class LimitsIT {
                 .with("http.request-timeout", 10 * patience + "s");
     for (int i = 0; i < nodes; i++) {
       String port = redisPorts.get(i).toString();
-      spec =
-          spec.withEnvironment(
-              i, Map.of("RAFTWOOD_REDIS_PORT", port, "JDK_JAVA_OPTIONS", AS_LAUNCHED));
+      spec = spec.withEnvironment(i, Map.of("RAFTWOOD_REDIS_PORT", port));
     }
-    return spec.with("raft.prefer-leader", "false");
+    return spec.with("raft.prefer-leader", "false").with("node.warm-up", "0s");
   }
 
   /** A node that was harmed starts anew, so that one limit does not fail those behind it. */

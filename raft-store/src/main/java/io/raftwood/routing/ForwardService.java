@@ -26,8 +26,10 @@ import java.util.function.Supplier;
  * take long run on an executor of their own, and are refused when that is full.
  */
 public final class ForwardService implements PeerService {
-  /** Each may have one of the longest values in memory, twice. */
-  private static final int READ_AT_ONCE = 4;
+  /**
+   * Each may have one of the longest values in memory three times: a small heap has room for two.
+   */
+  private static final int READ_AT_ONCE = Runtime.getRuntime().maxMemory() < 768L << 20 ? 2 : 4;
 
   private static final Bytes WRITE = Bytes.of(ForwardRequest.FORMAT, ForwardRequest.WRITE);
 

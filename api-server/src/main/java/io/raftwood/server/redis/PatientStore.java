@@ -1,8 +1,10 @@
 package io.raftwood.server.redis;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.raft.AdmissionBudget;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
+import io.raftwood.raft.failure.OverloadedException;
 import io.raftwood.redis.ObjectRead;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisErrors;
@@ -15,14 +17,24 @@ import io.raftwood.redis.store.RedisStore;
 import io.raftwood.server.http.call.LongReads;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.LongConsumer;
 
 /**
  * A store that reads much where nobody waits for the thread. Each connection has one such read at
  * most, so they only wait for their turn there. Nobody knows before how large an object is, and
  * most are small: so the first look may only be a short one.
+ *
+ * @param handedOver bounds the long replies that wait for their I/O threads, which encode them more
+ *     slowly than they are read
  */
-record PatientStore(RedisStore store, LongReads threads) implements RedisStore {
+record PatientStore(RedisStore store, LongReads threads, AdmissionBudget handedOver)
+    implements RedisStore {
+  private static final int COUNTED_BYTES_MIN = 256 << 10;
+
+  PatientStore(RedisStore store, LongReads threads) {
+    this(store, threads, new AdmissionBudget(32 << 20));
+  }
 
   @Override
   public CompletableFuture<Replicated<RedisReply>> execute(
@@ -90,6 +102,25 @@ record PatientStore(RedisStore store, LongReads threads) implements RedisStore {
             options.deadline(),
             options.idempotencyKey(),
             threads.executor());
-    return threads.queue(options.deadline(), () -> store.execute(read, apart));
+    return threads
+        .queue(options.deadline(), () -> store.execute(read, apart))
+        .thenCompose(answer -> handOver(answer, options.executor()));
+  }
+
+  private CompletableFuture<Replicated<RedisReply>> handOver(
+      Replicated<RedisReply> answer, Executor ioThread) {
+    long bytes = UntakenReplies.length(answer.value());
+    if (bytes < COUNTED_BYTES_MIN) {
+      return CompletableFuture.completedFuture(answer);
+    }
+    if (!handedOver.tryAcquire(bytes)) {
+      throw new OverloadedException("too many long replies wait for their turn");
+    }
+    return CompletableFuture.supplyAsync(
+        () -> {
+          handedOver.release(bytes);
+          return answer;
+        },
+        ioThread);
   }
 }

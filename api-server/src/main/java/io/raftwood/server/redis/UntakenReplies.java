@@ -65,7 +65,8 @@ final class UntakenReplies {
     return bytes <= FREE_BYTES || answers.hasRoom(bytes);
   }
 
-  private static long length(RedisReply reply) {
+  /** The bytes of the values in {@code reply}. */
+  static long length(RedisReply reply) {
     if (reply instanceof RedisReply.Bulk bulk) {
       return bulk.value().length();
     }

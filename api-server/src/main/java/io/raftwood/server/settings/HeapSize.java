@@ -18,7 +18,8 @@ public final class HeapSize {
    */
   public static Optional<String> warning(long heapBytes, long watchBytes) {
     long least = BASE_BYTES + watchBytes;
-    return heapBytes >= least
+    // Some collectors do not count a survivor space.
+    return heapBytes >= least - least / 32
         ? Optional.empty()
         : Optional.of(
             ("the heap has %d MiB, too little to apply the largest entry: raise it to %dm or more"

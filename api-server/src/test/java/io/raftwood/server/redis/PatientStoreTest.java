@@ -1,12 +1,14 @@
 package io.raftwood.server.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
+import io.raftwood.raft.failure.OverloadedException;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisErrors;
 import io.raftwood.redis.RedisRead;
@@ -22,7 +24,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -68,6 +72,29 @@ class PatientStoreTest {
     String here = Thread.currentThread().getName();
     assertThat(ask("hgetall h")).isEqualTo(RedisReply.OK);
     assertThat(asked).containsExactly("brief " + here, "whole http-listing");
+  }
+
+  @Test
+  void longRepliesDoNotPileUpBeforeTheirThread() throws InterruptedException {
+    RedisReply reply = new RedisReply.Bulk(Bytes.wrap(new byte[20 << 20]));
+    RedisStore patient =
+        new PatientStore(
+            (command, options) ->
+                CompletableFuture.completedFuture(new Replicated<>(reply, 1, false)),
+            threads);
+    BlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>();
+    RequestOptions busy =
+        new RequestOptions(
+            ReadConsistency.LEASE, false, OPTIONS.deadline(), Optional.empty(), tasks::add);
+    RedisCommand read = command("mget" + " k".repeat(100));
+
+    CompletableFuture<Replicated<RedisReply>> first = patient.execute(read, busy);
+    Runnable handOver = tasks.take();
+    assertThatThrownBy(patient.execute(read, OPTIONS)::join)
+        .hasCauseInstanceOf(OverloadedException.class);
+    handOver.run();
+    assertThat(first.join().value()).isSameAs(reply);
+    assertThat(patient.execute(read, OPTIONS).join().value()).isSameAs(reply);
   }
 
   private void look(int watched, String... calls) {
