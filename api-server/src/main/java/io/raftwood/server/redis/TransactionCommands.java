@@ -9,6 +9,7 @@ import io.raftwood.redis.RedisSyntaxException;
 import io.raftwood.redis.RedisTransaction;
 import io.raftwood.redis.syntax.CommandForm;
 import io.raftwood.redis.syntax.RedisSyntax;
+import io.raftwood.server.http.call.ByteBudget;
 import io.raftwood.server.redis.OwnCommand.Within;
 import io.raftwood.server.redis.resp.Reply;
 import io.raftwood.server.redis.resp.ReplyWriter;
@@ -131,7 +132,9 @@ final class TransactionCommands {
             && calls.stream().anyMatch(call -> call.data().isPresent() && call.reads());
     long unrefusable = own + (mixed ? Transaction.LARGE_RESULTS_BYTES_MAX : 0);
     UntakenReplies.requireRoom(unrefusable, caller.shared().answers());
-    session.memory().reserveCopy(calls.stream().mapToLong(call -> call.request().bytes()).sum());
+    long bytes = calls.stream().mapToLong(call -> call.request().bytes()).sum();
+    // As for /txn: its steps and the transaction are encoded, and at apply both are decoded again.
+    session.memory().reserveCopy(bytes > ByteBudget.SHORT_BYTES ? 3 * bytes : bytes);
     session.memory().reserveCopy(own);
   }
 
