@@ -125,7 +125,7 @@ final class PackageImports extends ArchCondition<JavaClass> {
               "raft.machine",
               "storage"),
           row("kv", "bytes", "raft", "raft.failure"),
-          row("kv.compare", "kv", "raft", "raft.failure"),
+          row("kv.compare", "bytes", "kv", "raft", "raft.failure"),
           row("kv.walk", "bytes", "kv", "raft", "raft.failure"),
           row(
               "kv.machine",
