@@ -4,31 +4,26 @@ import static io.raftwood.server.config.Units.GIB;
 import static io.raftwood.server.config.Units.MIB;
 
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 
-/**
- * This node's part in the cache.
- *
- * @param enabled whether it takes part
- * @param directory below which it keeps the cache, in memory; empty = a directory of this user's
- *     below {@code /dev/shm}
- * @param allowDisk whether the directory may be on a disk after all
- * @param maxBytes the byte budget of a cache group, set by the node that leads it
- */
-public record CacheConfig(
-    boolean enabled, Optional<Path> directory, boolean allowDisk, long maxBytes) {
+/** This node's part in the cache. */
+public record CacheConfig(SettingValues values) {
+  static final SettingSection SECTION = new SettingSection();
 
   public static final Setting<Boolean> ENABLED =
-      new Setting<>(
+      SECTION.add(
           "cache.enabled",
           SettingTypes.flag(),
           "true",
           "Whether this node may hold a replica of the cache. It forwards cache requests in any"
               + " case.");
 
+  public boolean enabled() {
+    return values.get(ENABLED);
+  }
+
   public static final Setting<Optional<Path>> DIRECTORY =
-      new Setting<>(
+      SECTION.add(
           "cache.directory",
           SettingTypes.optionalPath(),
           "",
@@ -36,15 +31,23 @@ public record CacheConfig(
               + " not start. Empty = below /dev/shm; if that will not do, the node holds no"
               + " replica of the cache.");
 
+  public Optional<Path> directory() {
+    return values.get(DIRECTORY);
+  }
+
   public static final Setting<Boolean> ALLOW_DISK =
-      new Setting<>(
+      SECTION.add(
           "cache.allow-disk",
           SettingTypes.flag(),
           "false",
           "Allows a cache.directory on a disk: for tests, and for systems without tmpfs.");
 
+  public boolean allowDisk() {
+    return values.get(ALLOW_DISK);
+  }
+
   public static final Setting<Long> MAX_BYTES =
-      new Setting<>(
+      SECTION.add(
           "cache.max-bytes",
           SettingTypes.bytes(MIB, 64 * GIB),
           "64MiB",
@@ -52,12 +55,7 @@ public record CacheConfig(
               + " full. Equal on all nodes. The directory's file system needs three times as"
               + " much, and 128 MiB.");
 
-  /** All of them, in the order of the documentation. */
-  static final List<Setting<?>> ALL = List.of(ENABLED, DIRECTORY, ALLOW_DISK, MAX_BYTES);
-
-  /** Checks the ranges. */
-  public CacheConfig {
-    DIRECTORY.require(directory);
-    MAX_BYTES.require(maxBytes);
+  public long maxBytes() {
+    return values.get(MAX_BYTES);
   }
 }

@@ -6,43 +6,49 @@ import java.util.Optional;
 /**
  * Files that the TLS ports for clients use in place of those of {@link TlsConfig}. A public
  * authority issues no certificate that names a node, and one for clients should not be able to.
- *
- * @param ca the authorities of the clients' certificates
- * @param certificate what clients are shown
- * @param key its private key
  */
-public record ClientPortsConfig(Optional<Path> ca, Optional<Path> certificate, Optional<Path> key) {
+public record ClientPortsConfig(SettingValues values) {
+  static final SettingSection SECTION = new SettingSection();
+
   public static final Setting<Optional<Path>> CA =
-      new Setting<>(
+      SECTION.add(
           "tls.client-ca",
           SettingTypes.optionalPath(),
           "",
           "Authorities of the clients' certificates, in PEM; empty = tls.ca.");
 
+  public Optional<Path> ca() {
+    return values.get(CA);
+  }
+
   public static final Setting<Optional<Path>> CERTIFICATE =
-      new Setting<>(
+      SECTION.add(
           "tls.server-certificate",
           SettingTypes.optionalPath(),
           "",
           "Certificate and chain for https.port and redis.tls-port, of any authority; empty ="
               + " tls.certificate.");
 
+  public Optional<Path> certificate() {
+    return values.get(CERTIFICATE);
+  }
+
   public static final Setting<Optional<Path>> KEY =
-      new Setting<>(
+      SECTION.add(
           "tls.server-key",
           SettingTypes.optionalPath(),
           "",
           "Private key of tls.server-certificate.");
 
-  /** Clients get what nodes get. */
-  static final ClientPortsConfig NONE =
-      new ClientPortsConfig(Optional.empty(), Optional.empty(), Optional.empty());
+  public Optional<Path> key() {
+    return values.get(KEY);
+  }
 
   /** Checks that certificate and key come together. */
   public ClientPortsConfig {
-    if (certificate.isPresent() != key.isPresent()) {
+    if (values.get(CERTIFICATE).isPresent() != values.get(KEY).isPresent()) {
       throw new ConfigException(
-          (key.isEmpty() ? KEY : CERTIFICATE).key()
+          (values.get(KEY).isEmpty() ? KEY : CERTIFICATE).key()
               + ": is missing; tls.server-certificate and tls.server-key are given together");
     }
   }

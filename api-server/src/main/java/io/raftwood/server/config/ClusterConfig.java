@@ -5,54 +5,64 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * What the cluster is made of at its birth.
- *
- * @param name for people
- * @param initialNodes equal on all nodes; empty = this node alone
- * @param dataGroups Raft groups that the slots are divided into
- */
-public record ClusterConfig(Optional<String> name, List<InitialNode> initialNodes, int dataGroups) {
+/** What the cluster is made of at its birth. */
+public record ClusterConfig(SettingValues values) {
+  static final SettingSection SECTION = new SettingSection();
+
   private static final int NODES_MAX = 64;
 
   public static final Setting<Optional<String>> NAME =
-      new Setting<>(
+      SECTION.add(
           "cluster.name",
           SettingTypes.optionalText("1..64 characters A-Za-z0-9_.-, or empty", InitialNode::isName),
           "",
           "A name for people. Nodes make no use of it.");
 
+  public Optional<String> name() {
+    return values.get(NAME);
+  }
+
   public static final Setting<List<InitialNode>> INITIAL_NODES =
-      new Setting<>(
+      SECTION.add(
           "cluster.initial-nodes",
           SettingTypes.nodes(NODES_MAX),
           "",
           "The nodes that a new cluster begins with, equal and in the same order on all of them."
               + " Empty = this node alone.");
 
+  public List<InitialNode> initialNodes() {
+    return values.get(INITIAL_NODES);
+  }
+
   public static final Setting<Integer> DATA_GROUPS =
-      new Setting<>(
+      SECTION.add(
           "cluster.data-groups",
           SettingTypes.integer(1, 64),
           "1",
           "Raft groups that share the 1024 slots. It counts when the cluster is created and"
               + " cannot be changed later.");
 
-  /** All of them, in the order of the documentation. */
-  static final List<Setting<?>> ALL = List.of(NAME, INITIAL_NODES, DATA_GROUPS);
+  public int dataGroups() {
+    return values.get(DATA_GROUPS);
+  }
 
-  /** Checks the ranges and that no name or address occurs twice. */
+  /** Checks that no name or address occurs twice. */
   public ClusterConfig {
-    initialNodes = List.copyOf(initialNodes);
-    NAME.require(name);
-    INITIAL_NODES.require(initialNodes);
-    DATA_GROUPS.require(dataGroups);
     Set<String> seen = new HashSet<>();
-    for (InitialNode node : initialNodes) {
+    for (InitialNode node : values.get(INITIAL_NODES)) {
       refuseTwice(seen, node.name());
       refuseTwice(seen, node.http().toString());
       refuseTwice(seen, node.raft().toString());
     }
+  }
+
+  /** For a cluster that is being planned, before any node has a configuration file. */
+  public ClusterConfig(Optional<String> name, List<InitialNode> initialNodes, int dataGroups) {
+    this(
+        SettingValues.DEFAULTS
+            .with(NAME, name)
+            .with(INITIAL_NODES, List.copyOf(initialNodes))
+            .with(DATA_GROUPS, dataGroups));
   }
 
   private static void refuseTwice(Set<String> seen, String word) {

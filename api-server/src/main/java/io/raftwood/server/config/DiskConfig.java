@@ -1,27 +1,25 @@
 package io.raftwood.server.config;
 
-import java.util.List;
+/** How much of its disk the node leaves free. */
+public record DiskConfig(SettingValues values) {
+  static final SettingSection SECTION = new SettingSection();
 
-/**
- * How much of its disk the node leaves free.
- *
- * @param alarmFree below so many free bytes there is an alarm
- * @param minFree below so many free bytes nothing is added, 0 = never so
- * @param quota from so many bytes in the data directory on nothing is added, 0 = no quota
- */
-public record DiskConfig(long alarmFree, long minFree, long quota) {
   private static final long TIB = 1L << 40;
 
   public static final Setting<Long> ALARM_FREE =
-      new Setting<>(
+      SECTION.add(
           "disk.alarm-free",
           SettingTypes.bytes(0, 1024 * TIB),
           "2GiB",
           "There is an alarm while the data directory's file system has less than this free. On a"
               + " small file system half of its size counts instead. At least disk.min-free.");
 
+  public long alarmFree() {
+    return values.get(ALARM_FREE);
+  }
+
   public static final Setting<Long> MIN_FREE =
-      new Setting<>(
+      SECTION.add(
           "disk.min-free",
           SettingTypes.bytes(0, 1024 * TIB),
           "512MiB",
@@ -29,8 +27,12 @@ public record DiskConfig(long alarmFree, long minFree, long quota) {
               + " quarter of it deletes are refused, too. On a small file system a quarter of its"
               + " size counts instead. 0B = never.");
 
+  public long minFree() {
+    return values.get(MIN_FREE);
+  }
+
   public static final Setting<Long> QUOTA =
-      new Setting<>(
+      SECTION.add(
           "disk.quota",
           SettingTypes.bytes(0, 1024 * TIB),
           "0B",
@@ -38,14 +40,14 @@ public record DiskConfig(long alarmFree, long minFree, long quota) {
               + " this many bytes; deletes go on. There is an alarm from nine tenths on. 0B = no"
               + " quota.");
 
-  /** All of them, in the order of the documentation. */
-  static final List<Setting<?>> ALL = List.of(ALARM_FREE, MIN_FREE, QUOTA);
+  public long quota() {
+    return values.get(QUOTA);
+  }
 
-  /** Checks the ranges and that the alarm comes first. */
+  /** Checks that the alarm comes first. */
   public DiskConfig {
-    ALARM_FREE.require(alarmFree);
-    MIN_FREE.require(minFree);
-    QUOTA.require(quota);
+    long alarmFree = values.get(ALARM_FREE);
+    long minFree = values.get(MIN_FREE);
     if (alarmFree < minFree) {
       throw new ConfigException(
           "disk.alarm-free: '"

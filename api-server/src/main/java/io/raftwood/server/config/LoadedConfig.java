@@ -9,7 +9,6 @@ import java.util.List;
  * @param settings one for each of {@link Settings#all()}, in its order
  */
 public record LoadedConfig(ServerConfig config, List<ResolvedSetting> settings) {
-  /** Copies the list. */
   public LoadedConfig {
     settings = List.copyOf(settings);
   }

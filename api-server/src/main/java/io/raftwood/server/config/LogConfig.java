@@ -2,46 +2,53 @@ package io.raftwood.server.config;
 
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 
-/**
- * The log.
- *
- * @param level lowest level that is logged
- * @param format how an event is written
- * @param file appended to; empty = standard error
- * @param slowRequests requests that take this long are kept for {@code admin slowlog}
- */
-public record LogConfig(Level level, Format format, Optional<Path> file, Duration slowRequests) {
+/** The log. */
+public record LogConfig(SettingValues values) {
+  static final SettingSection SECTION = new SettingSection();
+
   public static final Setting<Level> LEVEL =
-      new Setting<>(
+      SECTION.add(
           "log.level", SettingTypes.choice(Level.class), "info", "Lowest level that is logged.");
 
+  public Level level() {
+    return values.get(LEVEL);
+  }
+
   public static final Setting<Format> FORMAT =
-      new Setting<>(
+      SECTION.add(
           "log.format",
           SettingTypes.choice(Format.class),
           "text",
           "text = a line for each event; json = a JSON object on a line for each event.");
 
+  public Format format() {
+    return values.get(FORMAT);
+  }
+
   public static final Setting<Optional<Path>> FILE =
-      new Setting<>(
+      SECTION.add(
           "log.file",
           SettingTypes.optionalPath(),
           "",
           "File that the log is appended to. Empty = standard error.");
 
+  public Optional<Path> file() {
+    return values.get(FILE);
+  }
+
   public static final Setting<Duration> SLOW_REQUESTS =
-      new Setting<>(
+      SECTION.add(
           "log.slow-requests",
           SettingTypes.duration(Duration.ofMillis(1), Duration.ofMinutes(10)),
           "1s",
           "Requests that take this long or longer are logged, and kept for raftwood admin"
               + " slowlog.");
 
-  /** All of them, in the order of the documentation. */
-  static final List<Setting<?>> ALL = List.of(LEVEL, FORMAT, FILE, SLOW_REQUESTS);
+  public Duration slowRequests() {
+    return values.get(SLOW_REQUESTS);
+  }
 
   /** How important an event is. */
   public enum Level {

@@ -2,35 +2,36 @@ package io.raftwood.server.config;
 
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 
-/**
- * Who this node is.
- *
- * @param name stable, unique in the cluster, 1..64 characters of {@code [A-Za-z0-9_.-]}
- * @param dataDir directory of everything the node keeps
- * @param warmUp longest time of the warm-up after a start; zero = none
- * @param insecure whether ports may listen beyond loopback without authentication; the key is
- *     {@code insecure}
- */
-public record NodeConfig(String name, Path dataDir, Duration warmUp, boolean insecure) {
+/** Who this node is. */
+public record NodeConfig(SettingValues values) {
+  static final SettingSection SECTION = new SettingSection();
+
   public static final Setting<String> NAME =
-      new Setting<>(
+      SECTION.add(
           "node.name",
           SettingTypes.text("1..64 characters A-Za-z0-9_.-", InitialNode::isName),
           "n1",
           "The node's name, unique in the cluster. It cannot be changed later.");
 
+  public String name() {
+    return values.get(NAME);
+  }
+
   public static final Setting<Path> DATA_DIR =
-      new Setting<>(
+      SECTION.add(
           "node.data-dir",
           SettingTypes.path(),
           "data/server",
           "Directory for everything that the node keeps. It is created if it does not exist."
               + " A relative path starts at the working directory.");
 
+  public Path dataDir() {
+    return values.get(DATA_DIR);
+  }
+
   public static final Setting<Duration> WARM_UP =
-      new Setting<>(
+      SECTION.add(
           "node.warm-up",
           SettingTypes.duration(Duration.ZERO, Duration.ofMinutes(1)),
           "12s",
@@ -38,21 +39,19 @@ public record NodeConfig(String name, Path dataDir, Duration warmUp, boolean ins
               + " code is compiled before clients come. Its optimizing compiler also yields to"
               + " requests. 0s = neither.");
 
+  public Duration warmUp() {
+    return values.get(WARM_UP);
+  }
+
   public static final Setting<Boolean> INSECURE =
-      new Setting<>(
+      SECTION.add(
           "insecure",
           SettingTypes.flag(),
           "false",
           "Allows ports beyond loopback without authentication. Whoever reaches such a port can"
               + " read and change everything.");
 
-  /** All of them, in the order of the documentation. */
-  static final List<Setting<?>> ALL = List.of(NAME, DATA_DIR, WARM_UP, INSECURE);
-
-  /** Checks the ranges. */
-  public NodeConfig {
-    NAME.require(name);
-    DATA_DIR.require(dataDir);
-    WARM_UP.require(warmUp);
+  public boolean insecure() {
+    return values.get(INSECURE);
   }
 }

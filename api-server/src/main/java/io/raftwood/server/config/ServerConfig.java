@@ -4,25 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * All that one node is told before it starts.
- *
- * @param node who it is
- * @param http its HTTP port
- * @param https the same API over TLS
- * @param redis its ports for clients of Redis
- * @param tls its certificates
- * @param raft replication
- * @param storage its tablets
- * @param disk what it leaves free
- * @param cluster what the cluster is made of at its birth
- * @param cache its part in the cache
- * @param watch changes and who watches them
- * @param hustdb how closely the hustdb API follows the original
- * @param auth users of the HTTP port
- * @param dt new trees
- * @param log the log
- */
+/** All that one node is told before it starts. */
 public record ServerConfig(
     NodeConfig node,
     HttpConfig http,
@@ -68,6 +50,25 @@ public record ServerConfig(
     }
   }
 
+  static ServerConfig of(SettingValues values) {
+    return new ServerConfig(
+        new NodeConfig(values),
+        new HttpConfig(values),
+        new HttpsConfig(values),
+        new RedisConfig(values),
+        new TlsConfig(values),
+        new RaftConfig(values),
+        new StorageConfig(values),
+        new DiskConfig(values),
+        new ClusterConfig(values),
+        new CacheConfig(values),
+        new WatchConfig(values),
+        new HustdbConfig(values),
+        new AuthConfig(values),
+        new DtConfig(values),
+        new LogConfig(values));
+  }
+
   /**
    * The nodes of the cluster at its birth: the configured ones, or this node alone under its
    * listening addresses.
@@ -85,12 +86,8 @@ public record ServerConfig(
     if (!node.insecure()) {
       return false;
     }
-    NodeConfig secure = new NodeConfig(node.name(), node.dataDir(), node.warmUp(), false);
     try {
-      ServerConfig unused =
-          new ServerConfig(
-              secure, http, https, redis, tls, raft, storage, disk, cluster, cache, watch, hustdb,
-              auth, dt, log);
+      ServerConfig unused = of(node.values().with(NodeConfig.INSECURE, false));
       return true;
     } catch (ConfigException e) {
       return false;

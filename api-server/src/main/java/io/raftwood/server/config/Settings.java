@@ -5,29 +5,30 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The table of all settings: the single source for the loader, the records' checks, {@code config
- * print}, {@code docs/configuration.md} and the tests of the defaults. Its rows stand in the record
- * of each section of the configuration file.
+ * The table of all settings: the single source for the loader, {@code config print}, {@code
+ * docs/configuration.md} and the tests of the defaults. Its rows stand in the record of each
+ * section of the configuration file.
  */
 public final class Settings {
   private static final List<Setting<?>> ALL =
       Stream.of(
-              NodeConfig.ALL,
-              HttpConfig.ALL,
-              HttpsConfig.ALL,
-              RedisConfig.ALL,
-              TlsConfig.ALL,
-              RaftConfig.ALL,
-              StorageConfig.ALL,
-              DiskConfig.ALL,
-              ClusterConfig.ALL,
-              CacheConfig.ALL,
-              WatchConfig.ALL,
-              HustdbConfig.ALL,
-              AuthConfig.ALL,
-              DtConfig.ALL,
-              LogConfig.ALL)
-          .<Setting<?>>flatMap(List::stream)
+              NodeConfig.SECTION,
+              HttpConfig.SECTION,
+              HttpsConfig.SECTION,
+              RedisConfig.SECTION,
+              TlsConfig.SECTION,
+              ClientPortsConfig.SECTION,
+              RaftConfig.SECTION,
+              StorageConfig.SECTION,
+              DiskConfig.SECTION,
+              ClusterConfig.SECTION,
+              CacheConfig.SECTION,
+              WatchConfig.SECTION,
+              HustdbConfig.SECTION,
+              AuthConfig.SECTION,
+              DtConfig.SECTION,
+              LogConfig.SECTION)
+          .flatMap(SettingSection::settings)
           .toList();
 
   private Settings() {}

@@ -5,76 +5,73 @@ import static io.raftwood.server.config.Units.KIB;
 import static io.raftwood.server.config.Units.MIB;
 
 import java.time.Duration;
-import java.util.List;
 
-/**
- * What all tablets of the node share.
- *
- * @param blockCache cache of read blocks, in bytes
- * @param writeBuffer memory of unflushed writes of all tablets together, in bytes
- * @param memtable size at which one tablet's memtable is flushed, in bytes
- * @param backgroundThreads threads that flush and compact
- * @param flushInterval longest time that a write stays in memory only
- */
-public record StorageConfig(
-    long blockCache,
-    long writeBuffer,
-    long memtable,
-    int backgroundThreads,
-    Duration flushInterval) {
+/** What all tablets of the node share. */
+public record StorageConfig(SettingValues values) {
+  static final SettingSection SECTION = new SettingSection();
 
-  /**
-   * See {@link #blockCache()}. Two million small rows do not fit into 64 MiB: reads of them cost a
-   * fifth more CPU there.
-   */
+  /** Two million small rows do not fit into 64 MiB: reads of them cost a fifth more CPU there. */
   public static final Setting<Long> BLOCK_CACHE =
-      new Setting<>(
+      SECTION.add(
           "storage.block-cache",
           SettingTypes.bytes(MIB, 1024 * GIB),
           "256MiB",
           "Memory for blocks read from disk, shared by all tablets on disk; outside the Java heap."
               + " Below 64 MiB a large value is read from disk each time.");
 
+  public long blockCache() {
+    return values.get(BLOCK_CACHE);
+  }
+
   public static final Setting<Long> WRITE_BUFFER =
-      new Setting<>(
+      SECTION.add(
           "storage.write-buffer",
           SettingTypes.bytes(MIB, 64 * GIB),
           "64MiB",
           "Memory for the memtables of all tablets on disk; outside the Java heap.");
 
+  public long writeBuffer() {
+    return values.get(WRITE_BUFFER);
+  }
+
   public static final Setting<Long> MEMTABLE =
-      new Setting<>(
+      SECTION.add(
           "storage.memtable",
           SettingTypes.bytes(64 * KIB, GIB),
           "16MiB",
           "A tablet's memtable is flushed at this size. At most storage.write-buffer.");
 
+  public long memtable() {
+    return values.get(MEMTABLE);
+  }
+
   public static final Setting<Integer> BACKGROUND_THREADS =
-      new Setting<>(
+      SECTION.add(
           "storage.background-threads",
           SettingTypes.integer(1, 64),
           "2",
           "Threads that flush and compact, shared by all tablets.");
 
+  public int backgroundThreads() {
+    return values.get(BACKGROUND_THREADS);
+  }
+
   public static final Setting<Duration> FLUSH_INTERVAL =
-      new Setting<>(
+      SECTION.add(
           "storage.flush-interval",
           SettingTypes.duration(Duration.ofSeconds(1), Duration.ofDays(1)),
           "30s",
           "Longest time that a write is in a tablet's memory only. The Raft log has it on disk;"
               + " after a crash the node applies it again from there.");
 
-  /** All of them, in the order of the documentation. */
-  static final List<Setting<?>> ALL =
-      List.of(BLOCK_CACHE, WRITE_BUFFER, MEMTABLE, BACKGROUND_THREADS, FLUSH_INTERVAL);
+  public Duration flushInterval() {
+    return values.get(FLUSH_INTERVAL);
+  }
 
-  /** Checks the ranges and that a memtable fits into the write buffer. */
+  /** Checks that a memtable fits into the write buffer. */
   public StorageConfig {
-    BLOCK_CACHE.require(blockCache);
-    WRITE_BUFFER.require(writeBuffer);
-    MEMTABLE.require(memtable);
-    BACKGROUND_THREADS.require(backgroundThreads);
-    FLUSH_INTERVAL.require(flushInterval);
+    long memtable = values.get(MEMTABLE);
+    long writeBuffer = values.get(WRITE_BUFFER);
     if (memtable > writeBuffer) {
       throw new ConfigException(
           "storage.memtable: '"

@@ -4,8 +4,7 @@ import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.Configurator;
 import ch.qos.logback.core.spi.ContextAwareBase;
 import io.raftwood.server.config.LogConfig;
-import java.time.Duration;
-import java.util.Optional;
+import io.raftwood.server.config.SettingValues;
 
 /**
  * What logback does before {@link Logging} is called, found by its service loader: warnings as text
@@ -25,11 +24,7 @@ public final class StartupLogging extends ContextAwareBase implements Configurat
     } else {
       Logging.apply(
           context,
-          new LogConfig(
-              LogConfig.Level.WARN,
-              LogConfig.Format.TEXT,
-              Optional.empty(),
-              Duration.ofSeconds(1)));
+          new LogConfig(SettingValues.DEFAULTS.with(LogConfig.LEVEL, LogConfig.Level.WARN)));
     }
     return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
   }

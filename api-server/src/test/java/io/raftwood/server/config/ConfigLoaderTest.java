@@ -24,50 +24,52 @@ class ConfigLoaderTest {
   void defaultsAreThoseOfTheTable() {
     ServerConfig config = load().config();
 
-    assertThat(config.http())
-        .isEqualTo(
-            new HttpConfig(
-                "127.0.0.1",
-                8082,
-                List.of(),
-                0,
-                33_554_432L,
-                134_217_728L,
-                4096,
-                0,
-                Duration.ofSeconds(10),
-                Duration.ofSeconds(1),
-                true));
-    assertThat(config.raft())
-        .isEqualTo(
-            new RaftConfig(
-                "127.0.0.1",
-                9082,
-                Duration.ofSeconds(2),
-                Duration.ofMinutes(5),
-                10_000,
-                2,
-                16_384,
-                104_857_600L,
-                true,
-                false,
-                Duration.ofDays(30)));
-    assertThat(config.storage())
-        .isEqualTo(
-            new StorageConfig(268_435_456L, 67_108_864L, 16_777_216L, 2, Duration.ofSeconds(30)));
-    assertThat(config.disk()).isEqualTo(new DiskConfig(2_147_483_648L, 536_870_912L, 0));
-    assertThat(config.cluster()).isEqualTo(new ClusterConfig(Optional.empty(), List.of(), 1));
-    assertThat(config.hustdb())
-        .isEqualTo(new HustdbConfig(false, false, Optional.empty(), 10_000, Duration.ofSeconds(3)));
-    assertThat(config.log())
-        .isEqualTo(
-            new LogConfig(
-                LogConfig.Level.INFO,
-                LogConfig.Format.TEXT,
-                Optional.empty(),
-                Duration.ofSeconds(1)));
-    assertThat(config.node())
-        .isEqualTo(new NodeConfig("n1", Path.of("data/server"), Duration.ofSeconds(12), false));
+    assertThat(config.http().host()).isEqualTo("127.0.0.1");
+    assertThat(config.http().port()).isEqualTo(8082);
+    assertThat(config.http().names()).isEmpty();
+    assertThat(config.http().ioThreads()).isZero();
+    assertThat(config.http().bodyMax()).isEqualTo(33_554_432L);
+    assertThat(config.http().bytesInFlightMax()).isEqualTo(134_217_728L);
+    assertThat(config.http().connectionsMax()).isEqualTo(4096);
+    assertThat(config.http().connectionsPerAddress()).isZero();
+    assertThat(config.http().requestTimeout()).isEqualTo(Duration.ofSeconds(10));
+    assertThat(config.http().staleFallbackAfter()).isEqualTo(Duration.ofSeconds(1));
+    assertThat(config.http().plain()).isTrue();
+    assertThat(config.raft().host()).isEqualTo("127.0.0.1");
+    assertThat(config.raft().port()).isEqualTo(9082);
+    assertThat(config.raft().electionTimeout()).isEqualTo(Duration.ofSeconds(2));
+    assertThat(config.raft().snapshotInterval()).isEqualTo(Duration.ofMinutes(5));
+    assertThat(config.raft().snapshotLogMargin()).isEqualTo(10_000);
+    assertThat(config.raft().inFlightEntries()).isEqualTo(2);
+    assertThat(config.raft().queueCommandsMax()).isEqualTo(16_384);
+    assertThat(config.raft().queueBytesMax()).isEqualTo(104_857_600L);
+    assertThat(config.raft().preferLeader()).isTrue();
+    assertThat(config.raft().cliRpc()).isFalse();
+    assertThat(config.raft().timeStepMax()).isEqualTo(Duration.ofDays(30));
+    assertThat(config.storage().blockCache()).isEqualTo(268_435_456L);
+    assertThat(config.storage().writeBuffer()).isEqualTo(67_108_864L);
+    assertThat(config.storage().memtable()).isEqualTo(16_777_216L);
+    assertThat(config.storage().backgroundThreads()).isEqualTo(2);
+    assertThat(config.storage().flushInterval()).isEqualTo(Duration.ofSeconds(30));
+    assertThat(config.disk().alarmFree()).isEqualTo(2_147_483_648L);
+    assertThat(config.disk().minFree()).isEqualTo(536_870_912L);
+    assertThat(config.disk().quota()).isZero();
+    assertThat(config.cluster().name()).isEmpty();
+    assertThat(config.cluster().initialNodes()).isEmpty();
+    assertThat(config.cluster().dataGroups()).isEqualTo(1);
+    assertThat(config.hustdb().strict()).isFalse();
+    assertThat(config.hustdb().decodeVal()).isFalse();
+    assertThat(config.hustdb().publicPem()).isEmpty();
+    assertThat(config.hustdb().syncLagEntries()).isEqualTo(10_000);
+    assertThat(config.hustdb().syncLagTime()).isEqualTo(Duration.ofSeconds(3));
+    assertThat(config.log().level()).isEqualTo(LogConfig.Level.INFO);
+    assertThat(config.log().format()).isEqualTo(LogConfig.Format.TEXT);
+    assertThat(config.log().file()).isEmpty();
+    assertThat(config.log().slowRequests()).isEqualTo(Duration.ofSeconds(1));
+    assertThat(config.node().name()).isEqualTo("n1");
+    assertThat(config.node().dataDir()).isEqualTo(Path.of("data/server"));
+    assertThat(config.node().warmUp()).isEqualTo(Duration.ofSeconds(12));
+    assertThat(config.node().insecure()).isFalse();
     assertThat(config.initialNodes())
         .containsExactly(InitialNode.parse("n1=127.0.0.1:8082/127.0.0.1:9082"));
   }

@@ -13,17 +13,10 @@ class TlsConfigTest {
 
   @Test
   void autoRequiresTlsOnceThereIsACertificate() {
-    assertThat(
-            new TlsConfig(FILE, FILE, FILE, BetweenNodes.AUTO, ClientPortsConfig.NONE)
-                .betweenNodes())
+    assertThat(tls(FILE, FILE, FILE, BetweenNodes.AUTO).betweenNodes())
         .isEqualTo(BetweenNodes.REQUIRE);
-    assertThat(
-            new TlsConfig(NONE, NONE, NONE, BetweenNodes.AUTO, ClientPortsConfig.NONE)
-                .betweenNodes())
-        .isEqualTo(BetweenNodes.OFF);
-    assertThat(
-            new TlsConfig(FILE, FILE, FILE, BetweenNodes.ACCEPT, ClientPortsConfig.NONE)
-                .betweenNodes())
+    assertThat(tls(NONE, NONE, NONE, BetweenNodes.AUTO).betweenNodes()).isEqualTo(BetweenNodes.OFF);
+    assertThat(tls(FILE, FILE, FILE, BetweenNodes.ACCEPT).betweenNodes())
         .isEqualTo(BetweenNodes.ACCEPT);
   }
 
@@ -38,12 +31,25 @@ class TlsConfigTest {
   @Test
   void filesForClientsAddToThoseOfTheNode() {
     assertThatExceptionOfType(ConfigException.class)
-        .isThrownBy(() -> new ClientPortsConfig(NONE, FILE, NONE))
+        .isThrownBy(
+            () -> new TlsConfig(SettingValues.DEFAULTS.with(ClientPortsConfig.CERTIFICATE, FILE)))
         .withMessageContaining("tls.server-key: is missing");
-    ClientPortsConfig clients = new ClientPortsConfig(FILE, NONE, NONE);
     assertThatExceptionOfType(ConfigException.class)
-        .isThrownBy(() -> new TlsConfig(NONE, NONE, NONE, BetweenNodes.AUTO, clients))
+        .isThrownBy(() -> new TlsConfig(SettingValues.DEFAULTS.with(ClientPortsConfig.CA, FILE)))
         .withMessageContaining("tls.client-ca: needs tls.ca");
+  }
+
+  private static TlsConfig tls(
+      Optional<Path> ca,
+      Optional<Path> certificate,
+      Optional<Path> key,
+      BetweenNodes betweenNodes) {
+    return new TlsConfig(
+        SettingValues.DEFAULTS
+            .with(TlsConfig.CA, ca)
+            .with(TlsConfig.CERTIFICATE, certificate)
+            .with(TlsConfig.KEY, key)
+            .with(TlsConfig.BETWEEN_NODES, betweenNodes));
   }
 
   private static void assertRefused(
@@ -53,7 +59,7 @@ class TlsConfigTest {
       BetweenNodes betweenNodes,
       String why) {
     assertThatExceptionOfType(ConfigException.class)
-        .isThrownBy(() -> new TlsConfig(ca, certificate, key, betweenNodes, ClientPortsConfig.NONE))
+        .isThrownBy(() -> tls(ca, certificate, key, betweenNodes))
         .withMessageContaining(why);
   }
 

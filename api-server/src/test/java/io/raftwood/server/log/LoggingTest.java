@@ -7,17 +7,16 @@ import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.util.LogbackMDCAdapter;
 import io.raftwood.server.config.ConfigException;
 import io.raftwood.server.config.LogConfig;
+import io.raftwood.server.config.SettingValues;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class LoggingTest {
-  private static final Duration SLOW = Duration.ofSeconds(1);
 
   @TempDir private Path dir;
 
@@ -77,8 +76,7 @@ class LoggingTest {
 
   @Test
   void fileThatCannotBeOpenedIsAConfigurationError() {
-    LogConfig config =
-        new LogConfig(LogConfig.Level.INFO, LogConfig.Format.TEXT, Optional.of(dir), SLOW);
+    LogConfig config = config(LogConfig.Format.TEXT, dir);
 
     assertThatExceptionOfType(ConfigException.class)
         .isThrownBy(() -> Logging.apply(new LoggerContext(), config))
@@ -89,10 +87,17 @@ class LoggingTest {
     Path file = dir.resolve("log");
     LoggerContext context = new LoggerContext();
     context.setMDCAdapter(new LogbackMDCAdapter());
-    Logging.apply(context, new LogConfig(LogConfig.Level.INFO, format, Optional.of(file), SLOW));
+    Logging.apply(context, config(format, file));
     statement.log(context);
     context.stop();
     return Files.readAllLines(file);
+  }
+
+  private static LogConfig config(LogConfig.Format format, Path file) {
+    return new LogConfig(
+        SettingValues.DEFAULTS
+            .with(LogConfig.FORMAT, format)
+            .with(LogConfig.FILE, Optional.of(file)));
   }
 
   private interface Statement {
