@@ -163,6 +163,7 @@ final class PackageImports extends ArchCondition<JavaClass> {
               "raft.transaction",
               "redis",
               "redis.codec",
+              "redis.syntax",
               "storage"),
           row("cache", "raft", "raft.failure", "bytes"),
           row("cache.machine", "bytes", "cache", "change", "raft", "raft.machine", "storage"),

@@ -151,6 +151,7 @@ final class ServerImports {
               "raft.failure",
               "raft.transaction",
               "redis",
+              "redis.machine",
               "redis.store",
               "redis.syntax",
               "server.http",

@@ -1,7 +1,8 @@
 package io.raftwood.redis;
 
-/** What a client of Redis asks for. Immutable; made by {@code RedisSyntax}. */
-public sealed interface RedisCommand permits RedisWrite, RedisRead, RedisListing, RedisTransaction {
+/** What a client of Redis asks for. Immutable; made by {@code CommandTable}. */
+public sealed interface RedisCommand
+    permits RedisWrite, RedisRead, RedisListing, RedisTransaction, GenericCommand {
   /** The family of these commands and queries ({@link io.raftwood.raft.machine.Machine#family}). */
   int FAMILY = 6;
 
@@ -16,4 +17,9 @@ public sealed interface RedisCommand permits RedisWrite, RedisRead, RedisListing
 
   /** Whether it may change data: not every user may do that. */
   boolean writes();
+
+  /** Whether it is a write whose reply shows stored data. */
+  default boolean answersWithValue() {
+    return false;
+  }
 }

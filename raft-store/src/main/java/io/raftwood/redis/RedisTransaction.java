@@ -12,7 +12,8 @@ import java.util.stream.Stream;
  * {@link RedisReply#NO_ARRAY} if a watched key has changed; an error says why nothing was done.
  *
  * @param watched keys with the revision that they had ({@link RedisRead.Trait#REVISION})
- * @param calls each a {@link RedisWrite} or {@link RedisRead}; none, if only the keys matter
+ * @param calls each a {@link RedisWrite}, {@link RedisRead} or {@link GenericCommand}; none, if
+ *     only the keys matter
  */
 public record RedisTransaction(Map<Bytes, Long> watched, List<RedisCommand> calls)
     implements RedisCommand {
@@ -50,6 +51,9 @@ public record RedisTransaction(Map<Bytes, Long> watched, List<RedisCommand> call
   public static List<Bytes> keys(RedisCommand command) {
     if (command instanceof RedisWrite write) {
       return write.keys();
+    }
+    if (command instanceof GenericCommand generic) {
+      return generic.keys();
     }
     if (command instanceof RedisTransaction transaction) {
       return transaction.keys();

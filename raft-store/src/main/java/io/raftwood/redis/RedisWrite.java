@@ -13,11 +13,6 @@ public sealed interface RedisWrite extends RedisCommand {
     return true;
   }
 
-  /** Whether it answers with what the key had before. */
-  default boolean answersWithValue() {
-    return false;
-  }
-
   /** The keys that it looks at or changes. */
   List<Bytes> keys();
 

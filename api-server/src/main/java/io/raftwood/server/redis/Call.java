@@ -6,8 +6,7 @@ import io.raftwood.redis.RedisListing;
 import io.raftwood.redis.RedisRead;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisSyntaxException;
-import io.raftwood.redis.RedisWrite;
-import io.raftwood.redis.syntax.RedisSyntax;
+import io.raftwood.redis.machine.CommandTable;
 import io.raftwood.server.redis.OwnCommand.Within;
 import io.raftwood.server.redis.resp.Request;
 import java.util.Map;
@@ -36,7 +35,7 @@ record Call(
     }
     String name = OwnCommand.lower(request.words().get(0));
     try {
-      Optional<RedisCommand> data = RedisSyntax.read(name, request.words());
+      Optional<RedisCommand> data = CommandTable.parse(name, request.words());
       if (data.isPresent()) {
         return new Call(name, request, begunNanos, data, Optional.empty(), Optional.empty());
       }
@@ -62,7 +61,7 @@ record Call(
 
   /** Whether it answers with data. */
   boolean reads() {
-    return !writes() || data.get() instanceof RedisWrite write && write.answersWithValue();
+    return !writes() || data.get().answersWithValue();
   }
 
   /** Its key, if it is a {@code GET}. */

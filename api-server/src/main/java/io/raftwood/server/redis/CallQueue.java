@@ -6,6 +6,7 @@ import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.entry.BundleCodec;
 import io.raftwood.raft.failure.DiskFullException;
+import io.raftwood.raft.failure.LevelTooLowException;
 import io.raftwood.raft.failure.OverloadedException;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisErrors;
@@ -372,13 +373,17 @@ final class CallQueue {
   }
 
   /**
-   * On a full disk a removal is refused if an addition travels with it; long values do not fit into
-   * one entry of the log, or one message; and large objects are looked at elsewhere. Every write
-   * behind such a call was refused, too.
+   * On a full disk a removal is refused if an addition travels with it, and an old command with one
+   * that needs a higher feature level; long values do not fit into one entry of the log, or one
+   * message; and large objects are looked at elsewhere. Every write behind such a call was refused,
+   * too.
    */
   private static boolean isOfNeighbours(
       Call call, CompletableFuture<Replicated<RedisReply>> answer) {
     Optional<Throwable> failure = failure(answer);
+    if (failure.isPresent() && failure.get() instanceof LevelTooLowException) {
+      return true;
+    }
     if (!call.writes()) {
       return failure.isPresent()
           ? failure.get() instanceof OverloadedException

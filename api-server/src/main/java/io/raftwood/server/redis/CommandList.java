@@ -3,8 +3,8 @@ package io.raftwood.server.redis;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.redis.GlobPattern;
 import io.raftwood.redis.RedisNumbers;
+import io.raftwood.redis.machine.CommandTable;
 import io.raftwood.redis.syntax.CommandForm;
-import io.raftwood.redis.syntax.RedisSyntax;
 import io.raftwood.server.redis.resp.Reply;
 import io.raftwood.server.redis.resp.ReplyWriter;
 import java.util.ArrayList;
@@ -26,7 +26,9 @@ final class CommandList {
   private final Reply everything;
 
   private CommandList(Collection<CommandForm> forms) {
-    forms.forEach(form -> this.forms.put(form.name(), form));
+    forms.stream()
+        .filter(form -> !form.name().contains("|"))
+        .forEach(form -> this.forms.put(form.name(), form));
     everything = ReplyWriter.constant(this::writeAll);
   }
 
@@ -110,7 +112,7 @@ final class CommandList {
   /** Roles know two categories of commands; the others have no members here. */
   private static Predicate<CommandForm> category(String name) {
     return form ->
-        RedisSyntax.forms().contains(form) && name.equals(form.writes() ? "write" : "read");
+        CommandTable.forms().contains(form) && name.equals(form.writes() ? "write" : "read");
   }
 
   private Reply keys(Session session, List<Bytes> words) {

@@ -5,7 +5,7 @@ import io.raftwood.redis.RedisLimits;
 import io.raftwood.redis.RedisListing;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisTransaction;
-import io.raftwood.redis.syntax.RedisSyntax;
+import io.raftwood.redis.machine.CommandTable;
 import io.raftwood.server.http.access.ConnectionUser;
 import io.raftwood.server.redis.OwnCommand.Within;
 import java.util.ArrayList;
@@ -96,7 +96,7 @@ final class OpenTransaction {
     List<Bytes> words = call.request().words();
     if (call.refusal().isPresent()) {
       // As in Redis: what a known command's words mean is looked at when it is carried out.
-      return words.isEmpty() || !RedisSyntax.isCall(words) ? call.refusal() : Optional.empty();
+      return words.isEmpty() || !CommandTable.accepts(words) ? call.refusal() : Optional.empty();
     }
     if (call.own().isPresent()) {
       OwnCommand own = call.own().get();

@@ -5,6 +5,8 @@ import io.raftwood.raft.AdmissionBudget;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.failure.OverloadedException;
+import io.raftwood.redis.GenericCommand;
+import io.raftwood.redis.Invocation;
 import io.raftwood.redis.ObjectRead;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisErrors;
@@ -44,7 +46,7 @@ record PatientStore(RedisStore store, LongReads threads, AdmissionBudget handedO
     }
     return isOfAnySize(command)
         ? store
-            .execute(new RedisRead.IfShort((RedisRead.OfObjects) command), options)
+            .execute(brief(command), options)
             .thenCompose(answer -> answerOf(command, answer, options))
         : store.execute(command, options);
   }
@@ -65,9 +67,16 @@ record PatientStore(RedisStore store, LongReads threads, AdmissionBudget handedO
     return command instanceof RedisRead read && read.keys().size() > RedisLimits.FEW_KEYS;
   }
 
-  /** Whether it looks at an object that may have many elements. */
+  /** Whether it is a read whose work shows only when it runs. */
   private static boolean isOfAnySize(RedisCommand command) {
-    return command instanceof RedisRead.OfObjects read && !read.isShort();
+    return command instanceof RedisRead.OfObjects read && !read.isShort()
+        || command instanceof GenericCommand && !command.writes();
+  }
+
+  private static RedisCommand brief(RedisCommand read) {
+    return read instanceof GenericCommand generic
+        ? generic.inMode(Invocation.Mode.BRIEF)
+        : new RedisRead.IfShort((RedisRead.OfObjects) read);
   }
 
   /** What writes is carried out elsewhere anyway. */

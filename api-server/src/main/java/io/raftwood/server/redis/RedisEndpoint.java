@@ -3,9 +3,9 @@ package io.raftwood.server.redis;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.raft.Bundle;
+import io.raftwood.redis.machine.CommandTable;
 import io.raftwood.redis.store.RedisStore;
 import io.raftwood.redis.syntax.CommandForm;
-import io.raftwood.redis.syntax.RedisSyntax;
 import io.raftwood.server.http.SharedEdge;
 import io.raftwood.server.http.access.ConnectionUser;
 import io.raftwood.server.http.settings.HttpsSettings;
@@ -77,7 +77,7 @@ public final class RedisEndpoint {
     own.addAll(TransactionCommands.all(caller));
     own.addAll(ScriptCommands.all(caller));
     Stream<CommandForm> forms =
-        Stream.concat(RedisSyntax.forms().stream(), own.stream().map(OwnCommand::form));
+        Stream.concat(CommandTable.forms().stream(), own.stream().map(OwnCommand::form));
     own.add(CommandList.command(forms.toList()));
     own.addAll(ServerCommands.ofWebPages());
     Map<String, OwnCommand> byName = new HashMap<>();

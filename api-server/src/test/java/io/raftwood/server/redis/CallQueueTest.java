@@ -6,7 +6,9 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
+import io.raftwood.raft.failure.LevelTooLowException;
 import io.raftwood.raft.failure.OverloadedException;
+import io.raftwood.redis.GenericCommand;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisErrors;
 import io.raftwood.redis.RedisRead;
@@ -128,6 +130,25 @@ class CallQueueTest {
       Taker taker = new Taker();
       replies.writeTo(taker);
       assertThat(taker.text).hasToString(":1\r\n:2\r\n:5\r\n:6\r\n:7\r\n");
+    }
+  }
+
+  @Test
+  void aCommandOfAHigherLevelDoesNotFailItsNeighbours() throws IOException {
+    try (TestServer http = new TestServer(TestServer.settings())) {
+      RedisStore upgrading =
+          (command, options) ->
+              options.bundle().isPresent() || command instanceof GenericCommand
+                  ? CompletableFuture.failedFuture(new LevelTooLowException("level 6"))
+                  : CompletableFuture.completedFuture(new Replicated<>(RedisReply.OK, 1, false));
+      CallQueue queue = queue(http, upgrading, session(http));
+      queue.add(request("SET", "a", "1"), 0);
+      queue.add(request("SETBIT", "b", "1", "1"), 0);
+      queue.add(request("SET", "c", "1"), 0);
+      runUntilIdle(queue);
+      Taker taker = new Taker();
+      replies.writeTo(taker);
+      assertThat(taker.text).hasToString("+OK\r\n-ERR nothing was done: level 6\r\n+OK\r\n");
     }
   }
 

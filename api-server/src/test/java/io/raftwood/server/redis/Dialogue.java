@@ -21,7 +21,8 @@ public record Dialogue(String name, String sent, String replies, boolean closed)
           "transactions.txt",
           "scripts.txt",
           "hashes-and-sets.txt",
-          "sorted-sets.txt");
+          "sorted-sets.txt",
+          "bitmaps.txt");
 
   private static final Pattern ESCAPE = Pattern.compile("\\\\(x[0-9a-f]{2}|.)");
 

@@ -7,8 +7,8 @@ import ch.qos.logback.classic.spi.ThrowableProxy;
 import ch.qos.logback.core.read.ListAppender;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.raftwood.fixtures.InMemoryRedis;
+import io.raftwood.redis.machine.CommandTable;
 import io.raftwood.redis.syntax.CommandForm;
-import io.raftwood.redis.syntax.RedisSyntax;
 import io.raftwood.server.http.TestServer;
 import io.raftwood.server.http.access.ConnectionUser;
 import io.raftwood.server.redis.resp.ProtocolException;
@@ -88,7 +88,7 @@ public final class RedisFuzzTarget implements AutoCloseable {
 
   private List<CommandForm> forms() {
     Stream<CommandForm> own = edge.commands().values().stream().map(OwnCommand::form);
-    return Stream.concat(RedisSyntax.forms().stream(), own)
+    return Stream.concat(CommandTable.forms().stream(), own)
         .sorted(Comparator.comparing(CommandForm::name))
         .toList();
   }

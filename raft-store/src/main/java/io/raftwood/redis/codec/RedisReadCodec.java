@@ -8,6 +8,7 @@ import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.kv.KvLimits;
+import io.raftwood.redis.Invocation;
 import io.raftwood.redis.ObjectRead;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisLimits;
@@ -69,6 +70,9 @@ public final class RedisReadCodec {
 
   /** Whether {@code bytes} are about so much that the answer takes its time. */
   public static boolean isLong(Bytes bytes) {
+    if (InvocationCodec.isInvocation(bytes)) {
+      return !InvocationCodec.isInMode(bytes, Invocation.Mode.BRIEF);
+    }
     if (isOfOneKey(bytes)) {
       return false;
     }

@@ -1,6 +1,7 @@
 package io.raftwood.redis.machine;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.machine.StoredKey;
 import io.raftwood.kv.machine.StoredObject;
@@ -12,12 +13,16 @@ import io.raftwood.raft.machine.MeteredView;
 import io.raftwood.raft.machine.QueryContext;
 import io.raftwood.raft.machine.TransactionalMachine;
 import io.raftwood.raft.transaction.Finding;
+import io.raftwood.redis.CommandFlag;
+import io.raftwood.redis.GenericCommand;
+import io.raftwood.redis.Invocation;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisErrors;
 import io.raftwood.redis.RedisLimits;
 import io.raftwood.redis.RedisRead;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisWrite;
+import io.raftwood.redis.codec.InvocationCodec;
 import io.raftwood.redis.codec.RedisReadCodec;
 import io.raftwood.redis.codec.RedisReplyCodec;
 import io.raftwood.redis.codec.RedisWriteCodec;
@@ -25,6 +30,7 @@ import io.raftwood.storage.StorageSnapshot;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Applies the commands of Redis' clients and answers their queries. Stateless. */
@@ -47,22 +53,21 @@ public final class RedisMachine implements TransactionalMachine {
     if (!context.room().isLeft()) {
       return CROWDED;
     }
-    RedisWrite write = RedisWriteCodec.decode(command);
+    Function<ApplyContext, RedisReply> write = decode(command);
     // The steps of a large transaction share its account, and are undone together.
     return RedisReplyCodec.encode(
-        context.batch() instanceof MeteredBatch
-            ? carryOut(context, write)
-            : metered(context, write));
+        context.batch() instanceof MeteredBatch ? write.apply(context) : metered(context, write));
   }
 
-  private static RedisReply metered(ApplyContext context, RedisWrite write) {
+  private static RedisReply metered(
+      ApplyContext context, Function<ApplyContext, RedisReply> write) {
     WorkAccount account =
         context.level() < WorkAccount.LEVEL
             ? WorkAccount.legacy(Long.MAX_VALUE)
             : WorkAccount.of(WorkAccount.COMMAND_MAX);
     Runnable undo = context.savepoint();
     try {
-      return carryOut(context.with(MeteredBatch.ofCommand(context.batch(), account)), write);
+      return write.apply(context.with(MeteredBatch.ofCommand(context.batch(), account)));
     } catch (WorkAccount.ExceededException e) {
       undo.run();
       return RedisErrors.TOO_MUCH_WORK;
@@ -71,8 +76,36 @@ public final class RedisMachine implements TransactionalMachine {
     }
   }
 
-  private static RedisReply carryOut(ApplyContext context, RedisWrite write) {
-    return reply(() -> write.dispatch(new KeyWriter(context)));
+  private static Function<ApplyContext, RedisReply> decode(Bytes command) {
+    if (!InvocationCodec.isInvocation(command)) {
+      RedisWrite write = RedisWriteCodec.decode(command);
+      return context -> reply(() -> write.dispatch(new KeyWriter(context)));
+    }
+    try {
+      Invocation invocation = InvocationCodec.decode(command);
+      CommandSpec spec = spec(invocation);
+      return context -> new CommandContext(invocation, context).run(spec);
+    } catch (MalformedBytesException e) {
+      throw new CorruptEntryException("redis command: " + e.getMessage(), e);
+    }
+  }
+
+  private static CommandSpec spec(Invocation invocation) {
+    return CommandTable.find(invocation.arguments())
+        .orElseThrow(() -> new MalformedBytesException("the command's name is unknown"));
+  }
+
+  /** The entry of a generic command; empty if {@code payload} cannot be read. */
+  private static Optional<CommandSpec> specOf(Bytes payload) {
+    try {
+      return CommandTable.find(InvocationCodec.decodeName(payload).arguments());
+    } catch (MalformedBytesException e) {
+      return Optional.empty();
+    }
+  }
+
+  private static int genericLevel(Bytes payload) {
+    return specOf(payload).map(CommandSpec::level).orElse(GenericCommand.FIRST_LEVEL);
   }
 
   private static RedisReply reply(Supplier<RedisReply> work) {
@@ -85,6 +118,9 @@ public final class RedisMachine implements TransactionalMachine {
 
   @Override
   public Optional<Bytes> replaces(Bytes command, int level) {
+    if (InvocationCodec.isInvocation(command)) {
+      return Optional.empty();
+    }
     boolean ofObject = RedisWriteCodec.isOfObjects(command);
     return RedisWriteCodec.firstKey(command)
         .map(key -> ofObject ? StoredObject.row(key) : StoredKey.row(key, level));
@@ -92,31 +128,47 @@ public final class RedisMachine implements TransactionalMachine {
 
   @Override
   public boolean adds(Bytes command) {
+    if (InvocationCodec.isInvocation(command)) {
+      return specOf(command)
+          .filter(spec -> spec.flags().contains(CommandFlag.ALLOWED_WHEN_FULL))
+          .isEmpty();
+    }
     return !RedisWriteCodec.removes(command);
   }
 
   @Override
   public int commandLevel(Bytes command) {
+    if (InvocationCodec.isInvocation(command)) {
+      return genericLevel(command);
+    }
     return RedisWriteCodec.isOfObjects(command) ? KvLimits.OBJECT_LEVEL : RedisCommand.LEVEL;
   }
 
   @Override
   public int queryLevel(Bytes query) {
-    return RedisReadCodec.level(query);
+    return InvocationCodec.isInvocation(query) ? genericLevel(query) : RedisReadCodec.level(query);
   }
 
   @Override
   public Bytes query(QueryContext context, Bytes query) {
-    RedisRead read = RedisReadCodec.decode(query);
-    if (RedisReadCodec.isOfOneKey(query) || context.view() instanceof MeteredView) {
-      return answer(context, read);
-    }
-    if (isShort(read)) {
-      return answerMetered(context, read);
-    }
-    try (StorageSnapshot moment = context.view().moment()) {
-      return answerMetered(context.with(moment), read);
-    }
+    return RedisReplyCodec.encode(
+        InvocationCodec.isInvocation(query)
+            ? query(context, InvocationCodec.decode(query))
+            : query(context, RedisReadCodec.decode(query), RedisReadCodec.isOfOneKey(query)));
+  }
+
+  private static RedisReply query(QueryContext context, Invocation invocation) {
+    CommandSpec spec = spec(invocation);
+    boolean brief = invocation.mode() == Invocation.Mode.BRIEF;
+    return answerMetered(
+        context, brief, brief, view -> new CommandContext(invocation, view).run(spec));
+  }
+
+  private static RedisReply query(QueryContext context, RedisRead read, boolean ofOneKey) {
+    return ofOneKey
+        ? answer(context, read)
+        : answerMetered(
+            context, isShort(read), read instanceof RedisRead.IfShort, view -> answer(view, read));
   }
 
   /**
@@ -153,19 +205,36 @@ public final class RedisMachine implements TransactionalMachine {
         || read instanceof RedisRead.OfObjects ofObjects && ofObjects.isShort();
   }
 
-  private static Bytes answerMetered(QueryContext context, RedisRead read) {
-    boolean brief = read instanceof RedisRead.IfShort;
+  /**
+   * Answers within an account of work; a transaction has brought its own.
+   *
+   * @param repeatable whether it is short enough to do without a snapshot
+   * @param brief whether it has the limit of an I/O thread
+   */
+  private static RedisReply answerMetered(
+      QueryContext context,
+      boolean repeatable,
+      boolean brief,
+      Function<QueryContext, RedisReply> read) {
+    if (context.view() instanceof MeteredView) {
+      return read.apply(context);
+    }
     WorkAccount account =
         WorkAccount.of(brief ? WorkAccount.SHORT_QUERY_MAX : WorkAccount.QUERY_MAX);
     try {
-      return answer(context.with(new MeteredView(context.view(), account)), read);
+      if (repeatable) {
+        return read.apply(context.with(new MeteredView(context.view(), account)));
+      }
+      try (StorageSnapshot moment = context.view().moment()) {
+        return read.apply(context.with(new MeteredView(moment, account)));
+      }
     } catch (WorkAccount.ExceededException e) {
-      return RedisReplyCodec.encode(brief ? RedisErrors.LONG : RedisErrors.TOO_MUCH_WORK);
+      return brief ? RedisErrors.LONG : RedisErrors.TOO_MUCH_WORK;
     }
   }
 
-  private static Bytes answer(QueryContext context, RedisRead read) {
-    return RedisReplyCodec.encode(reply(() -> read.dispatch(new KeyReader(context))));
+  private static RedisReply answer(QueryContext context, RedisRead read) {
+    return reply(() -> read.dispatch(new KeyReader(context)));
   }
 
   /** Conditions are about the revision of a key, which stands for its version. */

@@ -2,6 +2,7 @@ package io.raftwood.redis.store;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.KvGroups;
+import io.raftwood.kv.SlotRange;
 import io.raftwood.raft.GroupClient;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.Replicated;
@@ -9,6 +10,7 @@ import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.Slot;
 import io.raftwood.raft.failure.GroupUnavailableException;
 import io.raftwood.raft.transaction.Transaction;
+import io.raftwood.raft.transaction.Transaction.Step;
 import io.raftwood.raft.transaction.TransactionCodec;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisErrors;
@@ -17,9 +19,7 @@ import io.raftwood.redis.RedisRead;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisTransaction;
 import io.raftwood.redis.RedisWrite;
-import io.raftwood.redis.codec.RedisReadCodec;
 import io.raftwood.redis.codec.RedisReplyCodec;
-import io.raftwood.redis.codec.RedisWriteCodec;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -57,24 +57,37 @@ public final class ReplicatedRedisStore implements RedisStore {
       return list(listing, options, bytes -> {});
     }
     List<Bytes> keys = RedisTransaction.keys(command);
-    // One key has a slot, whatever the groups are.
-    List<KvGroups.Group> all = keys.size() == 1 ? List.of() : groups.groups();
-    if (all.isEmpty() && keys.size() != 1) {
+    int slot = keys.isEmpty() ? 0 : Slot.of(keys.get(0));
+    if (keys.size() == 1 && (command instanceof RedisWrite || command instanceof RedisRead)) {
+      // One key has a slot, whatever the groups are, and a record does not carry their bounds.
+      return send(command, slot, SlotRange.ALL, options);
+    }
+    List<KvGroups.Group> all = groups.groups();
+    Optional<SlotRange> owned =
+        all.stream().map(KvGroups.Group::slots).filter(slots -> slots.contains(slot)).findFirst();
+    if (owned.isEmpty()) {
       return withoutMap();
     }
-    if (all.size() > 1 && !areTogether(all, keys)) {
+    if (all.size() > 1 && !keys.stream().allMatch(key -> owned.get().contains(Slot.of(key)))) {
       return answered(apart(all.size()));
     }
-    int slot = Slot.of(keys.get(0));
+    return send(command, slot, owned.get(), options);
+  }
+
+  /** Sends {@code command} to the group that owns {@code slot}, as one of {@code slots}. */
+  private CompletableFuture<Replicated<RedisReply>> send(
+      RedisCommand command, int slot, SlotRange slots, RequestOptions options) {
     if (command instanceof RedisTransaction transaction) {
-      return attempt(ATTEMPTS, () -> together(slot, transaction, options.alone()));
+      Transaction steps = TransactionSteps.together(transaction, slots);
+      return attempt(ATTEMPTS, () -> together(slot, steps, options.alone()));
     }
-    if (command instanceof RedisWrite write) {
-      // What travels with others is sent again by whoever knows their order.
-      int attempts = options.bundle().isPresent() ? 1 : ATTEMPTS;
-      return attempt(attempts, () -> write(slot, write, options));
+    Step step = TransactionSteps.step(command, slots);
+    if (!step.writes()) {
+      return read(slot, step.payload(), options);
     }
-    return read(slot, (RedisRead) command, options);
+    // What travels with others is sent again by whoever knows their order.
+    int attempts = options.bundle().isPresent() ? 1 : ATTEMPTS;
+    return attempt(attempts, () -> write(slot, step, command.answersWithValue(), options));
   }
 
   /** Commands of strangers that share its log entry must not make a write fail. */
@@ -112,13 +125,6 @@ public final class ReplicatedRedisStore implements RedisStore {
     return CompletableFuture.completedFuture(new Replicated<>(reply, -1, false));
   }
 
-  private static boolean areTogether(List<KvGroups.Group> all, List<Bytes> keys) {
-    Optional<KvGroups.Group> group =
-        all.stream().filter(one -> one.slots().contains(Slot.of(keys.get(0)))).findFirst();
-    return group.isPresent()
-        && keys.stream().allMatch(key -> group.get().slots().contains(Slot.of(key)));
-  }
-
   private static RedisReply apart(int groups) {
     return new RedisReply.Error(
         "CROSSSLOT",
@@ -127,22 +133,21 @@ public final class ReplicatedRedisStore implements RedisStore {
   }
 
   private CompletableFuture<Replicated<RedisReply>> read(
-      int slot, RedisRead query, RequestOptions options) {
+      int slot, Bytes query, RequestOptions options) {
     return client
-        .read(slot, new Query(RedisCommand.FAMILY, RedisReadCodec.encode(query)), options)
+        .read(slot, new Query(RedisCommand.FAMILY, query), options)
         .thenApply(done -> answer(done, RedisReplyCodec.decode(done.value())));
   }
 
   private CompletableFuture<Replicated<RedisReply>> write(
-      int slot, RedisWrite command, RequestOptions options) {
-    Bytes payload = RedisWriteCodec.encode(command);
-    if (!command.answersWithValue()) {
+      int slot, Step step, boolean answersWithValue, RequestOptions options) {
+    if (!answersWithValue) {
       return client
-          .write(slot, RedisCommand.FAMILY, payload, options)
+          .write(slot, RedisCommand.FAMILY, step.payload(), options)
           .thenApply(done -> answer(done, RedisReplyCodec.decode(done.value())));
     }
     // A value may be longer than the result of a command; a transaction is undone if it is.
-    Transaction alone = TransactionSteps.alone(command);
+    Transaction alone = TransactionSteps.alone(step);
     return client
         .write(slot, Transaction.FAMILY, TransactionCodec.encode(alone), options)
         .thenApply(
@@ -151,10 +156,10 @@ public final class ReplicatedRedisStore implements RedisStore {
 
   /** What only reads needs no place in the log. */
   private CompletableFuture<Replicated<RedisReply>> together(
-      int slot, RedisTransaction calls, RequestOptions options) {
-    Bytes payload = TransactionCodec.encode(TransactionSteps.together(calls));
+      int slot, Transaction steps, RequestOptions options) {
+    Bytes payload = TransactionCodec.encode(steps);
     CompletableFuture<Replicated<Bytes>> result =
-        calls.writes()
+        steps.writes()
             ? client.write(slot, Transaction.FAMILY, payload, options)
             : client.read(slot, new Query(Transaction.FAMILY, payload), options);
     return result.thenApply(

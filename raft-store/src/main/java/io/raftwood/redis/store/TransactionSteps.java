@@ -1,26 +1,30 @@
 package io.raftwood.redis.store;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.kv.SlotRange;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.transaction.Expectation;
 import io.raftwood.raft.transaction.Transaction;
 import io.raftwood.raft.transaction.Transaction.Condition;
 import io.raftwood.raft.transaction.Transaction.Step;
 import io.raftwood.raft.transaction.TransactionResult;
+import io.raftwood.redis.GenericCommand;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisErrors;
 import io.raftwood.redis.RedisRead;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisTransaction;
 import io.raftwood.redis.RedisWrite;
+import io.raftwood.redis.codec.InvocationCodec;
 import io.raftwood.redis.codec.RedisReadCodec;
 import io.raftwood.redis.codec.RedisReplyCodec;
 import io.raftwood.redis.codec.RedisWriteCodec;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.ThreadLocalRandom;
 
-/** Commands of Redis as transactions of the log, and their results as replies. Pure functions. */
+/** Commands of Redis as transactions of the log, and their results as replies. */
 final class TransactionSteps {
   private static final RedisReply TOO_LONG =
       RedisReply.Error.of(
@@ -36,8 +40,8 @@ final class TransactionSteps {
   private TransactionSteps() {}
 
   /** One command that answers with a value, which may be longer than a plain result. */
-  static Transaction alone(RedisWrite command) {
-    return new Transaction(List.of(), List.of(step(command)), List.of());
+  static Transaction alone(Step step) {
+    return new Transaction(List.of(), List.of(step), List.of());
   }
 
   /** The reply to {@link #alone}. */
@@ -48,13 +52,13 @@ final class TransactionSteps {
     return result instanceof TransactionResult.TooLong ? TOO_LONG : RedisErrors.CROWDED;
   }
 
-  /** Many commands. */
-  static Transaction together(RedisTransaction calls) {
+  /** Many commands, for the group that owns {@code slots}. */
+  static Transaction together(RedisTransaction calls, SlotRange slots) {
     return Transaction.large(
         calls.watched().entrySet().stream()
             .map(watched -> unchanged(watched.getKey(), watched.getValue()))
             .toList(),
-        calls.calls().stream().map(TransactionSteps::step).toList());
+        calls.calls().stream().map(call -> step(call, slots)).toList());
   }
 
   private static Condition unchanged(Bytes key, long revision) {
@@ -68,12 +72,19 @@ final class TransactionSteps {
     return new Condition(true, new Query(RedisCommand.FAMILY, RedisReadCodec.encode(query)), same);
   }
 
-  private static Step step(RedisCommand command) {
-    Bytes payload =
-        command instanceof RedisWrite write
-            ? RedisWriteCodec.encode(write)
-            : RedisReadCodec.encode((RedisRead) command);
-    return new Step(command instanceof RedisWrite, RedisCommand.FAMILY, payload);
+  /** {@code command} encoded for the group that owns {@code slots}. */
+  static Step step(RedisCommand command, SlotRange slots) {
+    return new Step(command.writes(), RedisCommand.FAMILY, payload(command, slots));
+  }
+
+  private static Bytes payload(RedisCommand command, SlotRange slots) {
+    if (command instanceof GenericCommand generic) {
+      long seed = ThreadLocalRandom.current().nextLong();
+      return InvocationCodec.encode(generic.invocation().routed(slots, seed));
+    }
+    return command instanceof RedisWrite write
+        ? RedisWriteCodec.encode(write)
+        : RedisReadCodec.encode((RedisRead) command);
   }
 
   /** The reply to {@link #together}. */

@@ -10,7 +10,6 @@ import io.raftwood.redis.RedisNumbers;
 import io.raftwood.redis.RedisSyntaxException;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ThreadLocalRandom;
 
 /** What commands about hashes, sets and sorted sets have in common. Each takes all words. */
 final class ElementForms {
@@ -23,7 +22,7 @@ final class ElementForms {
    */
   static RedisCommand choose(ObjectType type, String option, Words words) {
     Bytes key = words.key();
-    long seed = ThreadLocalRandom.current().nextLong();
+    long seed = words.seed();
     if (!words.hasNext()) {
       return new ObjectRead.ChooseElements(type, key, Optional.empty(), false, seed);
     }

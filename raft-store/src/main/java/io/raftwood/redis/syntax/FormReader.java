@@ -1,6 +1,8 @@
 package io.raftwood.redis.syntax;
 
+import io.raftwood.bytes.Bytes;
 import io.raftwood.redis.RedisCommand;
+import java.util.List;
 import java.util.function.Function;
 
 /**
@@ -8,7 +10,7 @@ import java.util.function.Function;
  *
  * @param reader takes the words behind the name; their number is right
  */
-record FormReader(CommandForm form, Function<Words, RedisCommand> reader) {
+public record FormReader(CommandForm form, Function<Words, RedisCommand> reader) {
   /** A command that may change one key. */
   static FormReader write(String name, int arity, Function<Words, RedisCommand> reader) {
     return new FormReader(new CommandForm(name, arity, true, 1, 1, 1), reader);
@@ -40,5 +42,15 @@ record FormReader(CommandForm form, Function<Words, RedisCommand> reader) {
     return new FormReader(
         new CommandForm(form.name(), form.arity(), form.writes(), form.firstKey(), last, step),
         reader);
+  }
+
+  /**
+   * The command that {@code arguments} ask for, the name first.
+   *
+   * @throws io.raftwood.redis.RedisSyntaxException when they do not fit
+   */
+  public RedisCommand parse(List<Bytes> arguments) {
+    RedisSyntax.check(form, arguments);
+    return reader.apply(new Words(form.name(), arguments));
   }
 }

@@ -4,6 +4,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisLimits;
 import io.raftwood.redis.RedisSyntaxException;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -43,27 +44,13 @@ public final class RedisSyntax {
    * @throws RedisSyntaxException when they do not fit; it has the reply
    */
   public static Optional<RedisCommand> read(List<Bytes> words) {
-    return read(Words.lower(words.get(0)), words);
+    return Optional.ofNullable(BY_NAME.get(Words.lower(words.get(0))))
+        .map(known -> known.parse(words));
   }
 
-  /** The same for a caller that has the first word in lower case already: {@code name}. */
-  public static Optional<RedisCommand> read(String name, List<Bytes> words) {
-    FormReader known = BY_NAME.get(name);
-    if (known == null) {
-      return Optional.empty();
-    }
-    CommandForm form = known.form();
-    if (!form.takes(words.size())) {
-      throw Words.wrongNumber(form.name());
-    }
-    requireShort(words);
-    return Optional.of(known.reader().apply(new Words(form.name(), words)));
-  }
-
-  /** Whether a command of that name is known here, and may have so many words. */
-  public static boolean isCall(List<Bytes> words) {
-    FormReader known = BY_NAME.get(Words.lower(words.get(0)));
-    return known != null && known.form().takes(words.size());
+  /** The parsers of the commands that are logged as records. */
+  public static Collection<FormReader> parsers() {
+    return BY_NAME.values();
   }
 
   /**
@@ -75,7 +62,15 @@ public final class RedisSyntax {
     return new Words(Words.lower(words.get(0)), words).keys();
   }
 
-  private static void requireShort(List<Bytes> words) {
+  /**
+   * Checks the number and the total length of a command's arguments.
+   *
+   * @throws RedisSyntaxException when they do not fit
+   */
+  public static void check(CommandForm form, List<Bytes> words) {
+    if (!form.takes(words.size())) {
+      throw Words.wrongNumber(form.name());
+    }
     long bytes = 0;
     for (Bytes word : words) {
       bytes += word.length() + RedisLimits.WORD_BYTES;

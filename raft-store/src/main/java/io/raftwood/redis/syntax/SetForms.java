@@ -16,7 +16,6 @@ import io.raftwood.redis.RedisSyntaxException;
 import io.raftwood.redis.SetOperation;
 import java.util.List;
 import java.util.OptionalLong;
-import java.util.concurrent.ThreadLocalRandom;
 
 /** Commands about sets. */
 final class SetForms {
@@ -65,7 +64,7 @@ final class SetForms {
 
   private static RedisCommand pop(Words words) {
     Bytes key = words.key();
-    long seed = ThreadLocalRandom.current().nextLong();
+    long seed = words.seed();
     if (!words.hasNext()) {
       return new PopMembers(key, PopMembers.ONE, seed);
     }

@@ -11,55 +11,72 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.OptionalLong;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.LongSupplier;
 
 /** The words of one call behind its name, read one after another. For one thread. */
-final class Words {
+public final class Words {
 
   private static final int SHOWN_BYTES_MAX = 128;
 
   private final String name;
   private final List<Bytes> all;
-  private int next = 1;
+  private final LongSupplier seeds;
+  private int next;
 
   /**
    * The words of a call.
    *
-   * @param name the command's, in lower case
+   * @param name the command's, in lower case; {@code command|subcommand} stands for two words
    * @param all with the name
+   * @param seeds for what the command chooses at random
    */
-  Words(String name, List<Bytes> all) {
+  public Words(String name, List<Bytes> all, LongSupplier seeds) {
     this.name = name;
     this.all = all;
+    this.seeds = seeds;
+    this.next = name.indexOf('|') < 0 ? 1 : 2;
+  }
+
+  /** The same where seeds need not be repeatable. */
+  Words(String name, List<Bytes> all) {
+    this(name, all, () -> ThreadLocalRandom.current().nextLong());
+  }
+
+  /** A seed for a command that chooses at random. */
+  long seed() {
+    return seeds.getAsLong();
   }
 
   /** {@code word} in lower case; only letters of ASCII matter. */
-  static String lower(Bytes word) {
+  public static String lower(Bytes word) {
     return new String(word.unsafeArray(), StandardCharsets.ISO_8859_1).toLowerCase(Locale.ROOT);
   }
 
   /** {@code word} as a message shows it: its beginning, on one line. */
-  static String shown(Bytes word) {
+  public static String shown(Bytes word) {
     return word.slice(0, Math.min(word.length(), SHOWN_BYTES_MAX))
         .toUtf8()
         .replaceAll("\\p{Cntrl}", " ");
   }
 
   /** The command's name, in lower case. */
-  String name() {
+  public String name() {
     return name;
   }
 
-  boolean hasNext() {
+  /** Whether an argument is left. */
+  public boolean hasNext() {
     return next < all.size();
   }
 
   /** What comes next, which there is; it is not taken. */
-  Bytes peek() {
+  public Bytes peek() {
     return all.get(next);
   }
 
   /** Any bytes. */
-  Bytes any() {
+  public Bytes any() {
     if (!hasNext()) {
       throw syntaxError();
     }
@@ -67,13 +84,17 @@ final class Words {
   }
 
   /** The word of an option, in lower case. */
-  String option() {
+  public String option() {
     return lower(any());
   }
 
   /** A key's name. */
-  Bytes key() {
-    Bytes key = any();
+  public Bytes key() {
+    return key(any());
+  }
+
+  /** {@code key}, unless it is empty or too long. */
+  public static Bytes key(Bytes key) {
     if (key.isEmpty() || key.length() > KvLimits.KEY_BYTES_MAX) {
       throw RedisSyntaxException.of(
           "a key has 1 to %d bytes, not %d".formatted(KvLimits.KEY_BYTES_MAX, key.length()));
@@ -82,12 +103,12 @@ final class Words {
   }
 
   /** A field or member of an object. */
-  Bytes element() {
+  public Bytes element() {
     return element(any());
   }
 
   /** {@code element}, unless it is too long for one. */
-  static Bytes element(Bytes element) {
+  public static Bytes element(Bytes element) {
     if (element.length() > KvLimits.ELEMENT_BYTES_MAX) {
       throw RedisSyntaxException.of(
           "a field or member has at most %d bytes, not %d"
@@ -97,7 +118,7 @@ final class Words {
   }
 
   /** All words that are left, as fields or members. */
-  List<Bytes> elements() {
+  public List<Bytes> elements() {
     requireElements(left());
     List<Bytes> elements = new ArrayList<>(left());
     while (hasNext()) {
@@ -107,7 +128,7 @@ final class Words {
   }
 
   /** Refuses more fields or members than one command may have. */
-  static void requireElements(int count) {
+  public static void requireElements(int count) {
     if (count > RedisLimits.KEYS_MAX) {
       throw RedisSyntaxException.of(
           "a command has at most %d fields or members, not %d"
@@ -116,12 +137,12 @@ final class Words {
   }
 
   /** All words that are left, as keys. */
-  List<Bytes> keys() {
+  public List<Bytes> keys() {
     return keys(left());
   }
 
   /** The next {@code count} words, which there are, as keys. */
-  List<Bytes> keys(int count) {
+  public List<Bytes> keys(int count) {
     requireKeys(count);
     List<Bytes> keys = new ArrayList<>(count);
     while (keys.size() < count) {
@@ -131,7 +152,7 @@ final class Words {
   }
 
   /** Refuses more keys than one command may have. */
-  static void requireKeys(int count) {
+  public static void requireKeys(int count) {
     if (count > RedisLimits.KEYS_MAX) {
       throw RedisSyntaxException.of(
           "a command has at most %d keys, not %d".formatted(RedisLimits.KEYS_MAX, count));
@@ -139,12 +160,12 @@ final class Words {
   }
 
   /** How many words are left. */
-  int left() {
+  public int left() {
     return all.size() - next;
   }
 
   /** What is to be stored. */
-  Bytes value() {
+  public Bytes value() {
     Bytes value = any();
     if (value.length() > KvLimits.FIRST_VALUE_BYTES_MAX) {
       throw RedisSyntaxException.of(
@@ -154,24 +175,29 @@ final class Words {
     return value;
   }
 
-  long number() {
+  /** An integer of 64 bits. */
+  public long number() {
     return number(any());
   }
 
-  static long number(Bytes word) {
+  /** {@code word} as an integer of 64 bits. */
+  public static long number(Bytes word) {
     OptionalLong number = RedisNumbers.whole(word);
     return number.orElseThrow(() -> new RedisSyntaxException(RedisErrors.NOT_AN_INTEGER));
   }
 
-  RedisSyntaxException syntaxError() {
+  /** The error for an unknown or misplaced option. */
+  public RedisSyntaxException syntaxError() {
     return RedisSyntaxException.of("syntax error");
   }
 
-  RedisSyntaxException wrongNumber() {
+  /** The error for too few or too many arguments. */
+  public RedisSyntaxException wrongNumber() {
     return wrongNumber(name);
   }
 
-  static RedisSyntaxException wrongNumber(String name) {
+  /** The same for the command {@code name}. */
+  public static RedisSyntaxException wrongNumber(String name) {
     return RedisSyntaxException.of("wrong number of arguments for '" + name + "' command");
   }
 }

@@ -10,6 +10,7 @@ import io.raftwood.fixtures.InMemoryRedis;
 import io.raftwood.fixtures.TestOptions;
 import io.raftwood.kv.KvCommand;
 import io.raftwood.kv.RecordId;
+import io.raftwood.kv.SlotRange;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.apply.LevelGate;
@@ -221,7 +222,7 @@ class RedisTransactionTest {
   @Test
   void itsBytesAreThoseOfTheManual() {
     RedisTransaction calls = new RedisTransaction(Map.of(K, 7L), calls("persist k", "get k"));
-    Bytes encoded = TransactionCodec.encode(TransactionSteps.together(calls));
+    Bytes encoded = TransactionCodec.encode(TransactionSteps.together(calls, SlotRange.ALL));
     String expected =
         "02" // format
             + "01"
@@ -255,7 +256,7 @@ class RedisTransactionTest {
             new RedisTransaction(Map.of(), calls("get k")),
             new RedisTransaction(Map.of(), calls("set k 1")),
             RedisTransaction.revisions(List.of(K)))) {
-      Bytes encoded = TransactionCodec.encode(TransactionSteps.together(calls));
+      Bytes encoded = TransactionCodec.encode(TransactionSteps.together(calls, SlotRange.ALL));
       int before = RedisCommand.TRANSACTION_LEVEL - 1;
       assertThat(gate.refusal(Command.of(Transaction.FAMILY, encoded), before)).isPresent();
       assertThat(gate.refusal(new Query(Transaction.FAMILY, encoded), before)).isPresent();
@@ -265,7 +266,7 @@ class RedisTransactionTest {
   @Test
   void aQueryThatWritesIsNone() {
     RedisTransaction writes = new RedisTransaction(Map.of(), calls("set k 1"));
-    Bytes encoded = TransactionCodec.encode(TransactionSteps.together(writes));
+    Bytes encoded = TransactionCodec.encode(TransactionSteps.together(writes, SlotRange.ALL));
     for (Bytes wrong : List.of(encoded, encoded.slice(0, 5), Bytes.of(9), Bytes.EMPTY)) {
       assertThatThrownBy(
               () -> redis.read(0, new Query(Transaction.FAMILY, wrong), TestOptions.INLINE))

@@ -1,0 +1,16 @@
+package io.raftwood.redis;
+
+/** A property of a command that routing, access control or scripts depend on. */
+public enum CommandFlag {
+  /** It may change data, so it goes through the log and needs the role {@code write}. */
+  WRITE,
+  /** A write that is accepted while disks are full, because it does not make the data grow. */
+  ALLOWED_WHEN_FULL,
+  /**
+   * A write whose reply shows stored data. It also needs the role {@code read}, and its reply may
+   * have 1 MiB instead of 64 KiB.
+   */
+  RETURNS_DATA,
+  /** Scripts cannot call it. */
+  NO_SCRIPT
+}

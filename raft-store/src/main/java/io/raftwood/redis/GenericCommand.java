@@ -1,0 +1,48 @@
+package io.raftwood.redis;
+
+import io.raftwood.bytes.Bytes;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * A command that is logged, or sent as a query, with its arguments as they are. The replicas look
+ * it up in the command table and parse its options.
+ *
+ * @param keys those among its arguments: they decide the group
+ * @param flags from the command table
+ */
+public record GenericCommand(Invocation invocation, List<Bytes> keys, Set<CommandFlag> flags)
+    implements RedisCommand {
+  /** The {@link io.raftwood.raft.FeatureLevel} of groups that have such commands. */
+  public static final int FIRST_LEVEL = 6;
+
+  /** Copies the collections. */
+  public GenericCommand {
+    keys = List.copyOf(keys);
+    flags = Set.copyOf(flags);
+  }
+
+  @Override
+  public boolean writes() {
+    return has(CommandFlag.WRITE);
+  }
+
+  @Override
+  public boolean answersWithValue() {
+    return has(CommandFlag.RETURNS_DATA);
+  }
+
+  /** Whether its entry in the table has {@code flag}. */
+  public boolean has(CommandFlag flag) {
+    return flags.contains(flag);
+  }
+
+  /** The same command under another restriction. */
+  public GenericCommand inMode(Invocation.Mode mode) {
+    Invocation old = invocation;
+    return new GenericCommand(
+        new Invocation(old.arguments(), old.database(), old.slots(), old.seed(), mode),
+        keys,
+        flags);
+  }
+}

@@ -1,0 +1,86 @@
+package io.raftwood.redis.codec;
+
+import io.raftwood.bytes.ByteReader;
+import io.raftwood.bytes.ByteWriter;
+import io.raftwood.bytes.Bytes;
+import io.raftwood.bytes.MalformedBytesException;
+import io.raftwood.kv.SlotRange;
+import io.raftwood.redis.Invocation;
+import io.raftwood.redis.Invocation.Mode;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The payload of a generic command, the same as a command and as a query; see {@code
+ * docs/formats.md}. Pure functions.
+ */
+public final class InvocationCodec {
+  private static final int TAG = 128;
+  private static final int MODE_OFFSET = 2;
+  private static final Mode[] MODES = Mode.values();
+
+  private InvocationCodec() {}
+
+  /** Whether {@code payload} has the tag of an invocation. */
+  public static boolean isInvocation(Bytes payload) {
+    return RedisFields.tagOf(payload) == TAG;
+  }
+
+  /** Whether {@code payload}, which has that tag, is in {@code mode}. */
+  public static boolean isInMode(Bytes payload, Mode mode) {
+    return payload.length() > MODE_OFFSET && payload.at(MODE_OFFSET) == mode.ordinal();
+  }
+
+  /** Encodes an invocation. */
+  public static Bytes encode(Invocation invocation) {
+    List<Bytes> arguments = invocation.arguments();
+    ByteWriter writer =
+        RedisFields.start(TAG, (int) RedisFields.bytes(arguments))
+            .u8(invocation.mode().ordinal())
+            .u8(invocation.database())
+            .u16(invocation.slots().from())
+            .u16(invocation.slots().to())
+            .u64(invocation.seed())
+            .varint(arguments.size());
+    arguments.forEach(writer::sized);
+    return writer.toBytes();
+  }
+
+  /**
+   * Decodes an invocation.
+   *
+   * @throws MalformedBytesException when {@code payload} is none; nothing else is thrown
+   */
+  public static Invocation decode(Bytes payload) {
+    return decode(payload, Integer.MAX_VALUE);
+  }
+
+  /** The same with only the first two arguments, which name the command. */
+  public static Invocation decodeName(Bytes payload) {
+    return decode(payload, 2);
+  }
+
+  private static Invocation decode(Bytes payload, int maxArguments) {
+    ByteReader reader = new ByteReader(payload);
+    if (RedisFields.readTag(reader) != TAG) {
+      throw new MalformedBytesException("not an invocation");
+    }
+    try {
+      Mode mode = RedisFields.readOne(reader, MODES);
+      int database = reader.u8();
+      SlotRange slots = new SlotRange(reader.u16(), reader.u16());
+      long seed = reader.u64();
+      int count = reader.count(reader.remaining());
+      List<Bytes> arguments = new ArrayList<>(Math.min(count, maxArguments));
+      while (arguments.size() < Math.min(count, maxArguments)) {
+        arguments.add(reader.sized());
+      }
+      if (count <= maxArguments) {
+        reader.expectEnd();
+      }
+      return new Invocation(arguments, database, slots, seed, mode);
+    } catch (IllegalArgumentException e) {
+      throw new MalformedBytesException("an invocation: " + e.getMessage());
+    }
+  }
+}

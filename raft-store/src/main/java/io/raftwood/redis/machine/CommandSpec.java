@@ -1,0 +1,116 @@
+package io.raftwood.redis.machine;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.kv.SlotRange;
+import io.raftwood.redis.CommandFlag;
+import io.raftwood.redis.GenericCommand;
+import io.raftwood.redis.Invocation;
+import io.raftwood.redis.RedisCommand;
+import io.raftwood.redis.RedisReply;
+import io.raftwood.redis.syntax.CommandForm;
+import io.raftwood.redis.syntax.FormReader;
+import io.raftwood.redis.syntax.RedisSyntax;
+import io.raftwood.redis.syntax.Words;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+
+/**
+ * An entry of the {@link CommandTable}.
+ *
+ * @param form name, arity and key positions, as {@code COMMAND} shows them
+ * @param level the feature level from which the log and scripts may have the command
+ * @param keyFinder from all arguments to the keys among them; may throw a syntax error
+ * @param parser for a command that is logged as a record with a tag of its own
+ */
+record CommandSpec(
+    CommandForm form,
+    Set<CommandFlag> flags,
+    int level,
+    UnaryOperator<List<Bytes>> keyFinder,
+    Implementation implementation,
+    Optional<FormReader> parser) {
+
+  /** What a command does on a replica. */
+  @FunctionalInterface
+  interface Implementation {
+    /**
+     * Runs it. Before its first change it may throw a {@link RefusedException} or a {@link
+     * io.raftwood.redis.RedisSyntaxException}, which become the reply.
+     *
+     * @param arguments positioned after the name; their number fits the arity
+     */
+    RedisReply run(CommandContext context, Words arguments);
+  }
+
+  /** A command that reads the key in its first argument. */
+  static CommandSpec read(String name, int arity, Implementation implementation) {
+    return of(new CommandForm(name, arity, false, 1, 1, 1), implementation);
+  }
+
+  /** A command that may change the key in its first argument. */
+  static CommandSpec write(String name, int arity, Implementation implementation) {
+    return of(new CommandForm(name, arity, true, 1, 1, 1), implementation);
+  }
+
+  /** A command with its keys at the positions that {@code form} gives. */
+  static CommandSpec of(CommandForm form, Implementation implementation) {
+    return new CommandSpec(
+        form,
+        form.writes() ? Set.of(CommandFlag.WRITE) : Set.of(),
+        GenericCommand.FIRST_LEVEL,
+        arguments -> positionalKeys(form, arguments),
+        implementation,
+        Optional.empty());
+  }
+
+  /** A command that is parsed to a record, which has its keys. Listings span groups. */
+  static CommandSpec ofRecord(FormReader parser) {
+    CommandSpec spec =
+        of(
+            parser.form(),
+            (context, arguments) -> context.execute(parser.reader().apply(arguments)));
+    return new CommandSpec(
+        spec.form,
+        parser.form().hasKeys() ? spec.flags : spec.with(CommandFlag.NO_SCRIPT).flags,
+        spec.level,
+        arguments -> List.of(),
+        spec.implementation,
+        Optional.of(parser));
+  }
+
+  /** This entry with further flags. */
+  CommandSpec with(CommandFlag first, CommandFlag... others) {
+    Set<CommandFlag> all = EnumSet.of(first, others);
+    all.addAll(flags);
+    return new CommandSpec(form, Set.copyOf(all), level, keyFinder, implementation, parser);
+  }
+
+  /** This entry for a command whose keys do not all have fixed positions. */
+  CommandSpec withKeys(UnaryOperator<List<Bytes>> finder) {
+    return new CommandSpec(form, flags, level, finder, implementation, parser);
+  }
+
+  /** What the node that received {@code arguments} sends on, once it has checked them. */
+  RedisCommand parse(List<Bytes> arguments) {
+    if (parser.isPresent()) {
+      return parser.get().parse(arguments);
+    }
+    RedisSyntax.check(form, arguments);
+    Invocation invocation = new Invocation(arguments, 0, SlotRange.ALL, 0, Invocation.Mode.NORMAL);
+    return new GenericCommand(invocation, keyFinder.apply(arguments), flags);
+  }
+
+  private static List<Bytes> positionalKeys(CommandForm form, List<Bytes> arguments) {
+    int last = form.lastKey() < 0 ? arguments.size() + form.lastKey() : form.lastKey();
+    List<Bytes> keys = new ArrayList<>();
+    for (int at = form.firstKey(); at > 0 && at <= last; at += form.keyStep()) {
+      keys.add(Words.key(arguments.get(at)));
+    }
+    Words.requireKeys(keys.size());
+    return keys;
+  }
+}

@@ -1,0 +1,78 @@
+package io.raftwood.redis.machine;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.redis.RedisCommand;
+import io.raftwood.redis.syntax.CommandForm;
+import io.raftwood.redis.syntax.RedisSyntax;
+import io.raftwood.redis.syntax.Words;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * All commands on data. The port parses requests by it, replicas run generic commands by it, and
+ * scripts find in it what they may call. A subcommand has the name {@code command|subcommand}.
+ */
+public final class CommandTable {
+  private static final Map<String, CommandSpec> BY_NAME =
+      Stream.of(
+              RedisSyntax.parsers().stream().map(CommandSpec::ofRecord).toList(),
+              BitmapCommands.ALL)
+          .flatMap(List::stream)
+          .collect(Collectors.toUnmodifiableMap(spec -> spec.form().name(), Function.identity()));
+
+  private static final Set<String> WITH_SUBCOMMANDS =
+      BY_NAME.keySet().stream()
+          .filter(name -> name.contains("|"))
+          .map(name -> name.substring(0, name.indexOf('|')))
+          .collect(Collectors.toUnmodifiableSet());
+
+  private static final List<CommandForm> FORMS =
+      BY_NAME.values().stream()
+          .map(CommandSpec::form)
+          .sorted(Comparator.comparing(CommandForm::name))
+          .toList();
+
+  private CommandTable() {}
+
+  /** The forms of all commands and subcommands, by name. */
+  public static List<CommandForm> forms() {
+    return FORMS;
+  }
+
+  /**
+   * The command that {@code arguments} ask for; empty if the table does not have it.
+   *
+   * @param arguments the name first, in any case
+   * @throws io.raftwood.redis.RedisSyntaxException when they do not fit; it has the reply
+   */
+  public static Optional<RedisCommand> parse(List<Bytes> arguments) {
+    return parse(Words.lower(arguments.get(0)), arguments);
+  }
+
+  /** The same for a caller that has the name in lower case already. */
+  public static Optional<RedisCommand> parse(String name, List<Bytes> arguments) {
+    return find(name, arguments).map(spec -> spec.parse(arguments));
+  }
+
+  /** Whether the table has the command, and the number of {@code arguments} fits its arity. */
+  public static boolean accepts(List<Bytes> arguments) {
+    return find(arguments).filter(spec -> spec.form().takes(arguments.size())).isPresent();
+  }
+
+  static Optional<CommandSpec> find(List<Bytes> arguments) {
+    return find(Words.lower(arguments.get(0)), arguments);
+  }
+
+  private static Optional<CommandSpec> find(String name, List<Bytes> arguments) {
+    if (arguments.size() > 1 && WITH_SUBCOMMANDS.contains(name)) {
+      return Optional.ofNullable(BY_NAME.get(name + "|" + Words.lower(arguments.get(1))));
+    }
+    return name.indexOf('|') < 0 ? Optional.ofNullable(BY_NAME.get(name)) : Optional.empty();
+  }
+}

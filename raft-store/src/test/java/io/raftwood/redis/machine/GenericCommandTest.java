@@ -1,0 +1,68 @@
+package io.raftwood.redis.machine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.bytes.MalformedBytesException;
+import io.raftwood.fixtures.InMemoryRedis;
+import io.raftwood.fixtures.TestOptions;
+import io.raftwood.kv.SlotRange;
+import io.raftwood.redis.GenericCommand;
+import io.raftwood.redis.Invocation;
+import io.raftwood.redis.RedisErrors;
+import io.raftwood.redis.RedisReply;
+import io.raftwood.redis.codec.InvocationCodec;
+import io.raftwood.redis.codec.RedisReadCodec;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Commands whose arguments are logged unchanged. */
+class GenericCommandTest {
+  private static final Invocation INVOCATION =
+      new Invocation(
+          arguments("GETBIT k 7"), 3, new SlotRange(256, 512), -2, Invocation.Mode.BRIEF);
+  private static final Bytes PAYLOAD =
+      Bytes.fromHex("0180010301000200fffffffffffffffe0306474554424954016b0137");
+
+  @Test
+  void theFormatIsFixed() {
+    assertThat(InvocationCodec.encode(INVOCATION)).isEqualTo(PAYLOAD);
+    assertThat(InvocationCodec.decode(PAYLOAD)).isEqualTo(INVOCATION);
+  }
+
+  @Test
+  void aTruncatedPayloadIsMalformed() {
+    for (int length = 0; length < PAYLOAD.length(); length++) {
+      Bytes truncated = PAYLOAD.slice(0, length);
+      assertThatThrownBy(() -> InvocationCodec.decode(truncated))
+          .isInstanceOf(MalformedBytesException.class);
+    }
+  }
+
+  @Test
+  void theyNeedLevelSix() {
+    assertThat(new RedisMachine().commandLevel(PAYLOAD)).isEqualTo(6);
+    assertThat(new RedisMachine().queryLevel(PAYLOAD)).isEqualTo(6);
+  }
+
+  @Test
+  void aBriefReadGivesUpOnMuchWork() {
+    InMemoryRedis redis = new InMemoryRedis();
+    redis.call("setbit", "k", "40000000", "1");
+    GenericCommand read =
+        (GenericCommand) CommandTable.parse(arguments("getbit k 40000000")).orElseThrow();
+
+    assertThat(redis.execute(read.inMode(Invocation.Mode.BRIEF), TestOptions.INLINE).join().value())
+        .isEqualTo(RedisErrors.LONG);
+    assertThat(redis.execute(read, TestOptions.INLINE).join().value())
+        .isEqualTo(new RedisReply.Number(1));
+    assertThat(RedisReadCodec.isLong(PAYLOAD)).isFalse();
+    assertThat(RedisReadCodec.isLong(InvocationCodec.encode(read.invocation()))).isTrue();
+  }
+
+  private static List<Bytes> arguments(String command) {
+    return Stream.of(command.split(" ")).map(Bytes::utf8).toList();
+  }
+}
