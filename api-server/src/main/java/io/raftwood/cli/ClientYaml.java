@@ -75,7 +75,7 @@ final class ClientYaml {
     if (node instanceof ScalarNode scalar) {
       return scalar.getValue().strip();
     }
-    throw unusable(node, "a single value is wanted here");
+    throw unusable(node, "expected a single value");
   }
 
   private CommandFailedException unusable(Node node, String why) {

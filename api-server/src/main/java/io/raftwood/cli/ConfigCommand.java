@@ -32,10 +32,10 @@ final class ConfigCommand extends CommandGroup {
   @Command(
       name = "print",
       mixinStandardHelpOptions = true,
-      description = "Prints the configuration that a node would run with, as YAML.")
+      description = "Prints the effective configuration as YAML.")
   void print(
       @Mixin ConfigOptions options,
-      @Option(names = "--origin", description = "Says of every value where it comes from.")
+      @Option(names = "--origin", description = "Show where each value comes from.")
           boolean origin) {
     LoadedConfig loaded = options.load(context.environment());
     PrintWriter out = spec.commandLine().getOut();
@@ -46,7 +46,9 @@ final class ConfigCommand extends CommandGroup {
   @Command(
       name = "validate",
       mixinStandardHelpOptions = true,
-      description = "Exit code 0 when a node could run with it, else 1 and the reason.")
+      description =
+          "Validates the configuration. Exit code 0 if it is valid, otherwise 1 with the"
+              + " reason.")
   void validate(@Mixin ConfigOptions options) {
     ServerMain.requireCertificates(options.load(context.environment()));
     spec.commandLine().getOut().println("valid");

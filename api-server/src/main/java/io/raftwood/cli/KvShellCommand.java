@@ -26,23 +26,22 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     description = {
       "Runs kv commands line by line: put greeting hello, get greeting, help, exit.",
-      "On a terminal with history, editing and completion (TAB). Otherwise it reads lines until"
-          + " the",
-      "first that fails."
+      "On a terminal it has history, line editing and completion (TAB). Otherwise it stops at the",
+      "first line that fails."
     },
     footerHeading = "%nExamples:%n",
     footer = {
       "  raftwood kv shell -e 10.0.0.1:8082,10.0.0.2:8082 --user ann",
       "  raftwood kv shell --keep-going <commands.txt",
       "",
-      "Words are parted by blanks; '...' and \"...\" keep them together. Backslashes stand for"
-          + " bytes,",
-      "as tables show them: \\n"
-          + " \\r"
-          + " \\t \\xNN, and \\' \\\" \\\\ for themselves. So any record can be named:",
+      "Arguments are separated by spaces; quote them with '...' or \"...\". Escapes are those"
+          + " that",
+      "tables print: \\n \\r \\t \\xNN, and \\' \\\" \\\\ for themselves. So any record can be"
+          + " named:",
       "  put 'a key' \"line\\n\\xff\"",
-      "A line that begins with # is skipped. A value of - is refused: lines come from there.",
-      "Each value ends with a line end, which is none of it.",
+      "A line that begins with # is a comment. A value of - is rejected: the shell reads"
+          + " standard input.",
+      "Each value is printed with a trailing newline, which is not part of it.",
       "",
       "Exit codes: 0, or that of the first line that failed; with --keep-going of the last."
     })
@@ -60,28 +59,29 @@ final class KvShellCommand implements Callable<Integer> {
   @Option(
       names = {"-e", "--endpoints"},
       paramLabel = "HOST:PORT,...",
-      description = "HTTP addresses of nodes, for all lines.")
+      description = "HTTP addresses of nodes, for all commands.")
   private Optional<String> endpoints = Optional.empty();
 
-  @Option(names = "--user", paramLabel = "NAME", description = "As whom to ask, for all lines.")
+  @Option(names = "--user", paramLabel = "NAME", description = "User name, for all commands.")
   private Optional<String> user = Optional.empty();
 
   @Option(
       names = "--password-file",
       paramLabel = "FILE",
-      description = "The password is its first line; without it: the variable RAFTWOOD_PASSWORD.")
+      description =
+          "File whose first line is the password (default: the variable RAFTWOOD_PASSWORD).")
   private Optional<String> passwordFile = Optional.empty();
 
   @Option(
       names = "--ca",
       paramLabel = "FILE",
-      description = "Certificate of the cluster's authority, for nodes at https://.")
+      description = "CA certificate of the cluster, for https:// endpoints.")
   private Optional<String> ca = Optional.empty();
 
   @Option(
       names = "--cert",
       paramLabel = "FILE",
-      description = "Certificate that stands for the user, for all lines.")
+      description = "Client certificate that identifies the user, for all commands.")
   private Optional<String> certificate = Optional.empty();
 
   @Option(names = "--key", paramLabel = "FILE", description = "Private key of --cert.")
@@ -90,27 +90,27 @@ final class KvShellCommand implements Callable<Integer> {
   @Option(
       names = "--client-config",
       paramLabel = "FILE",
-      description = "As for other commands, for all lines.")
+      description = "Client configuration file, for all commands.")
   private Optional<String> clientFile = Optional.empty();
 
   @Option(
       names = {"-o", "--output"},
       paramLabel = "FORM",
-      description = "table, json or raw, for all lines.")
+      description = "table, json or raw, for all commands.")
   private Optional<String> output = Optional.empty();
 
   @Option(
       names = "--timeout",
       paramLabel = "SECONDS",
-      description = "How long each request may take, for all lines.")
+      description = "Timeout of each request, for all commands.")
   private Optional<Integer> timeout = Optional.empty();
 
-  @Option(names = "--keep-going", description = "Goes on after a line that fails.")
+  @Option(names = "--keep-going", description = "Continue after a line that fails.")
   private boolean keepGoing;
 
   @Option(
       names = "--no-history",
-      description = "Keeps no lines on the disk; nor is one kept that begins with a blank.")
+      description = "Do not save the history. Lines that begin with a space are never saved.")
   private boolean noHistory;
 
   KvShellCommand(CliContext context) {
@@ -187,7 +187,7 @@ final class KvShellCommand implements Callable<Integer> {
 
   private int execute(List<String> words) {
     if (words.get(0).equals(NAME)) {
-      throw new IllegalArgumentException("this is the shell");
+      throw new IllegalArgumentException("already in the shell");
     }
     List<String> args = new ArrayList<>(List.of("kv"));
     if (words.get(0).equals("help")) {
@@ -243,7 +243,7 @@ final class KvShellCommand implements Callable<Integer> {
   private static final class TakenInput extends InputStream {
     @Override
     public int read() throws IOException {
-      throw new IOException("the shell reads its lines from there: use --file");
+      throw new IOException("the shell reads its commands from standard input: use --file");
     }
   }
 }

@@ -60,15 +60,15 @@ import picocli.CommandLine.UnmatchedArgumentException;
     footer = {
       "  raftwood dev                       a three-node cluster on this machine",
       "  raftwood server --config n1.yaml   one node in the foreground",
-      "  raftwood config print --origin     every setting, its value, where it comes from",
-      "  raftwood admin status              who leads what, how far everybody is",
-      "  raftwood cluster new --help        certificates, for nodes on a network",
-      "  raftwood user add alice            who may use the cluster",
-      "  raftwood kv put greeting hello     a record, and more: raftwood kv --help",
-      "  raftwood tree insert fruit apple 1 an entry of a tree: raftwood tree --help",
+      "  raftwood config print --origin     every setting with its value and origin",
+      "  raftwood admin status              leaders, replication lag and alarms",
+      "  raftwood cluster new --help        certificates and configurations for a cluster",
+      "  raftwood user add alice            add a user",
+      "  raftwood kv put greeting hello     write a record; see raftwood kv --help",
+      "  raftwood tree insert fruit apple 1 write to a tree; see raftwood tree --help",
       "  raftwood backup save now.backup    all records and trees as one file",
       "",
-      "Exit codes: 0 ok, 1 failed or no, 2 usage, 3 unavailable; kv and tree have more.",
+      "Exit codes: 0 ok, 1 failed, 2 usage, 3 unavailable; kv and tree have more.",
       "Variables: NO_COLOR, RAFTWOOD_HEAP (512m), RAFTWOOD_JAVA_OPTS, RAFTWOOD_ENDPOINTS,",
       "RAFTWOOD_USER, RAFTWOOD_PASSWORD."
     })
@@ -259,8 +259,7 @@ public final class RaftwoodMain implements Runnable {
       return failure(failed, line);
     }
     if (e instanceof JSONException) {
-      line.getErr()
-          .println("raftwood: a node's answer is not what was expected: " + e.getMessage());
+      line.getErr().println("raftwood: unexpected response from a node: " + e.getMessage());
       return ExitCode.FAILED;
     }
     line.getErr().println("raftwood: internal error: " + e);

@@ -8,7 +8,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "version",
     mixinStandardHelpOptions = true,
-    description = "Prints the version of Raftwood and of the Java that runs it.")
+    description = "Prints the versions of Raftwood and of the Java runtime.")
 final class VersionCommand implements Runnable {
   @Spec private CommandSpec spec;
 

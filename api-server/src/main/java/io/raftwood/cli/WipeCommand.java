@@ -31,38 +31,41 @@ import picocli.CommandLine.Spec;
     name = "wipe",
     mixinStandardHelpOptions = true,
     description = {
-      "Empties the data directory of a node that is stopped. Its next start is that of a new"
-          + " incarnation: it gets everything from the others.",
-      "For a disk that is damaged, refused as an old copy, or holds what the others do not."
+      "Empties the data directory of a stopped node. At its next start the node rejoins as a new"
+          + " incarnation and copies all data from the others.",
+      "Use it when the data is damaged, is rejected as an old copy, or has diverged."
     },
     footerHeading = "%nExamples:%n",
     footer = {
       "  raftwood wipe --config /etc/raftwood/n1.yaml && systemctl start raftwood",
-      "  raftwood wipe --config data/n1.yaml --yes    without asking",
+      "  raftwood wipe --config data/n1.yaml --yes    without confirmation",
       "",
-      "Refused while another node of the cluster is not ready: what that one lacks may be on this"
-          + " disk alone. The others say which nodes there are; where they ask for passwords,"
-          + " --user must name an admin, else cluster.initial-nodes is taken.",
+      "Rejected while another node is not ready, because this disk may hold the only copy of"
+          + " what that node lacks. The list of nodes comes from the running cluster. With"
+          + " authentication, --user must name an admin; otherwise cluster.initial-nodes is used.",
       "",
-      "Exit codes: 0 emptied, 1 not: the node runs, the directory is none, or the answer was no,",
+      "Exit codes: 0 emptied, 1 the node is running, this is not a data directory, or not"
+          + " confirmed,",
       "3 another node is not ready."
     })
 final class WipeCommand implements Callable<Integer> {
   private static final Duration ASK_TIMEOUT = Duration.ofSeconds(3);
 
   private static final String UNLISTED =
-      ". No other node has told which nodes there are now, so cluster.initial-nodes was taken: if"
-          + " that one was removed, correct the list, or name an admin by --user";
+      ". No other node reported the current members, so cluster.initial-nodes was used: if that"
+          + " node was removed, correct the list, or give an admin with --user";
 
   private final CliContext context;
   @Spec private CommandSpec spec;
   @Mixin private ConfigOptions options;
   @Mixin private CredentialOptions credentials = new CredentialOptions();
 
-  @Option(names = "--yes", description = "Does not ask.")
+  @Option(names = "--yes", description = "Do not ask for confirmation.")
   private boolean yes;
 
-  @Option(names = "--force", description = "Whatever the other nodes' state. May lose records.")
+  @Option(
+      names = "--force",
+      description = "Wipe whatever the state of the other nodes. May lose records.")
   private boolean force;
 
   WipeCommand(CliContext context) {
@@ -89,7 +92,7 @@ final class WipeCommand implements Callable<Integer> {
             config.node().dataDir()
                 + " is empty; start node '"
                 + config.node().name()
-                + "', then 'raftwood admin check'");
+                + "', then run 'raftwood admin check'");
     return ExitCode.OK;
   }
 
@@ -112,7 +115,7 @@ final class WipeCommand implements Callable<Integer> {
           ExitCode.FAILED,
           "node '"
               + self
-              + "' is the only one: all records would be lost; --force does it all the same");
+              + "' is the only one: all records would be lost; --force wipes it anyway");
     }
     others.forEach(
         (name, http) -> {
@@ -126,7 +129,8 @@ final class WipeCommand implements Callable<Integer> {
                     + http
                     + ") "
                     + state
-                    + ": what it lacks may be on this disk alone; see to it first, or --force"
+                    + ": this disk may hold the only copy of what it lacks; bring it back first,"
+                    + " or use --force"
                     + (present.isPresent() ? "" : UNLISTED));
           }
         });
@@ -147,7 +151,7 @@ final class WipeCommand implements Callable<Integer> {
       NodeClient.Answer answer = client.ask("GET", http, "/readyz", ASK_TIMEOUT);
       return answer.status() == 200 ? "" : "is not ready";
     } catch (IOException e) {
-      return "does not answer";
+      return "does not respond";
     }
   }
 

@@ -71,7 +71,8 @@ class HttpsCommandsTest {
   void aCertificateNeedsNoFileOfItsAuthority() {
     CliRun run =
         run("kv get a -e " + url + " --cert " + ANNA.certificate() + " --key " + ANNA.key());
-    assertThat(run.err()).contains("nobody whom this machine trusts has signed the node's");
+    assertThat(run.err())
+        .contains("the node's certificate was not issued by a CA that this machine trusts");
   }
 
   @Test
@@ -128,8 +129,8 @@ class HttpsCommandsTest {
     for (String command : List.of("kv put a 1", "admin status")) {
       assertThat(run(command, "-e", url, "--ca", other).err())
           .as(command)
-          .contains("not of the authority in --ca");
-      assertThat(run(command, "-e", url).err()).as(command).contains("by --ca FILE");
+          .contains("not issued by the CA in --ca");
+      assertThat(run(command, "-e", url).err()).as(command).contains("with --ca FILE");
     }
     CliRun missing = run("kv get a", "-e", url, "--ca", dir.resolve("none").toString());
     assertThat(missing.exitCode()).isEqualTo(2);

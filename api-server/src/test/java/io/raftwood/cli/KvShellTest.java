@@ -133,7 +133,7 @@ class KvShellTest {
   @Test
   void standardInputIsNoValueAndTheShellRunsNoShell() {
     assertThat(shell("put k -\n").err()).contains("use --file");
-    assertThat(shell("shell\n").err()).contains("this is the shell");
+    assertThat(shell("shell\n").err()).contains("already in the shell");
     assertThat(shell("help get\n").out()).contains("Usage: raftwood kv get");
   }
 

@@ -134,7 +134,7 @@ class PackagingCommandsTest {
     CliRun run = waitReady(unusedPort(), "--timeout", "0");
 
     assertThat(run.exitCode()).isEqualTo(3);
-    assertThat(run.err()).contains("is not ready after 0 s").contains("no answer");
+    assertThat(run.err()).contains("is not ready after 0 s").contains("no response");
   }
 
   @Test
@@ -145,7 +145,7 @@ class PackagingCommandsTest {
     CliRun run = waitReady(unusedPort(), "--pid", Long.toString(process.pid()));
 
     assertThat(run.exitCode()).isEqualTo(3);
-    assertThat(run.err()).contains("ended before it was ready");
+    assertThat(run.err()).contains("exited before it was ready");
   }
 
   private static CliRun waitReady(int port, String... more) {

@@ -158,7 +158,7 @@ class RaftwoodMainTest {
     for (String command : List.of("status", "stop", "kill 1", "start 1")) {
       CliRun run = CliRun.of(("dev " + command + " --data " + dir).split(" "));
       assertThat(run.exitCode()).isEqualTo(1);
-      assertThat(run.err()).contains("no cluster in " + dir).contains("'raftwood dev' makes one");
+      assertThat(run.err()).contains("no cluster in " + dir).contains("'raftwood dev' creates one");
     }
   }
 
@@ -170,7 +170,7 @@ class RaftwoodMainTest {
     assertThat(CliRun.of("dev", "--raft-port", "8083", "--data", dir.toString()).err())
         .contains("'127.0.0.1:8083' occurs twice");
     assertThat(CliRun.of("dev", "--set", "http.port=1", "--data", dir.toString()).err())
-        .contains("'raftwood dev' decides 'http.port' itself");
+        .contains("'http.port' is set by 'raftwood dev'");
     assertThat(dir).isEmptyDirectory();
   }
 }

@@ -84,7 +84,7 @@ class WipeCommandTest {
   void deletesNothingWhileAnotherNodeIsNotReady() {
     CliRun run = CliRun.of("wipe", "--yes", "--config", config.toString());
     assertThat(run.exitCode()).isEqualTo(3);
-    assertThat(run.err()).contains("node 'n2' (127.0.0.1:1) does not answer");
+    assertThat(run.err()).contains("node 'n2' (127.0.0.1:1) does not respond");
     assertThat(data.resolve("identity")).exists();
     assertThat(CliRun.of("wipe", "--yes", "--force", "-c", config.toString()).exitCode()).isZero();
     assertThat(data.resolve("identity")).doesNotExist();

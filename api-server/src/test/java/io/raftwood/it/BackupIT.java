@@ -103,12 +103,12 @@ class BackupIT {
       CliProcess.Ending refused =
           CliProcess.run(cluster, directory, "backup", "restore", damaged.toString());
       assertThat(refused.exitCode()).as(refused.text()).isEqualTo(1);
-      assertThat(refused.text()).contains("is no whole backup");
+      assertThat(refused.text()).contains("is not a complete backup");
     }
     CliProcess.Ending full =
         CliProcess.run(cluster, directory, "backup", "restore", backup.toString());
     assertThat(full.exitCode()).isEqualTo(1);
-    assertThat(full.text()).contains("into a new cluster only");
+    assertThat(full.text()).contains("can only be restored into a new cluster");
   }
 
   private Exported restored(String name, int nodes, int groups, Path backup) throws Exception {

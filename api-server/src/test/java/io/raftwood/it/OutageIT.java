@@ -62,7 +62,7 @@ class OutageIT {
           CliRun.withInput(
               "yes\n".getBytes(StandardCharsets.UTF_8), "admin", "time", "step", "-e", endpoint);
       assertThat(step.exitCode()).as(step.err()).isZero();
-      assertThat(step.err()).contains("\n2 record(s) will end");
+      assertThat(step.err()).contains("\n2 records will expire");
       assertExists("day", 404);
       assertThat(get("/readyz?verbose")).doesNotContain("time:");
     }

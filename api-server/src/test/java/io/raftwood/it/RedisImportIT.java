@@ -142,7 +142,7 @@ class RedisImportIT {
           return calls;
         });
     assertThat(assertAllArrives("2 keys written, 0 kept as they were, 2 gone"))
-        .contains("Redis was written to meanwhile");
+        .contains("Redis was written to during the import");
   }
 
   @Test
@@ -187,14 +187,14 @@ class RedisImportIT {
     }
     assertThat(target("SCARD set")).isNotIn(":0", ":2500");
     source("SPOP set 1000");
-    assertThat(assertAllArrives("2501 keys written, 0 kept")).contains("going on behind");
+    assertThat(assertAllArrives("2501 keys written, 0 kept")).contains("resuming after");
   }
 
   @Test
   void whatAnEarlierRunLeftOutIsNotForgotten() throws IOException {
     fill("'RPUSH', i, i");
     interruptAtSecond("SCAN");
-    assertThat(run(1)).contains("going on", "2500 left out");
+    assertThat(run(1)).contains("resuming", "2500 left out");
     assertThat(Files.readAllLines(directory.resolve("state.left-out"))).hasSize(2500);
   }
 
@@ -204,7 +204,7 @@ class RedisImportIT {
     interruptAtSecond("SSCAN");
     restart();
     fill("'SET', i, i", "'SADD', 'set', -i");
-    assertAllArrives("its cursor is void");
+    assertAllArrives("its cursor is no longer valid");
   }
 
   @Test
@@ -237,9 +237,9 @@ class RedisImportIT {
     source("HSET open f v", "SET shut v");
     source("ACL SETUSER mover on >s3cret ~open +@read +@transaction +@connection +info");
     source("CONFIG SET requirepass other-s3cret");
-    assertThat(run(1)).contains("asks for a password");
+    assertThat(run(1)).contains("requires a password");
     environment.put("RAFTWOOD_FROM_PASSWORD", "s3cret");
-    assertThat(run(1)).contains("refuses the login").doesNotContain("s3cret");
+    assertThat(run(1)).contains("rejected the login").doesNotContain("s3cret");
     String address = "rediss://mover@127.0.0.1:" + tlsPort;
     assertThat(from(address, 3)).contains("--from-ca");
     assertThat(from(address, 1, "--from-ca", ca, "--from-cert", certificate, "--from-key", key))
@@ -263,7 +263,8 @@ class RedisImportIT {
   void aHashWithAFieldThatExpiresIsLeftOut() throws IOException {
     source("HSET h a v b v");
     relay.at("HPTTL", time -> true, calls -> "EVAL 'return {-1, 5000}' 0\r\n");
-    assertThat(run(1)).contains("0 keys written", "('h'): fields of the hash expire");
+    assertThat(run(1))
+        .contains("0 keys written", "('h'): the hash has fields with their own expiry");
     relay.at("HPTTL", time -> true, calls -> "EVAL 'return {-1, -1}' 0\r\n");
     assertAllArrives("1 key written");
   }

@@ -16,7 +16,7 @@ import picocli.CommandLine.Mixin;
     name = "admin",
     mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "COMMAND",
-    description = "Asks a running cluster how it is, and changes its nodes and placement.",
+    description = "Shows the state of a running cluster, and changes its membership and placement.",
     footerHeading = "%nExamples:%n",
     footer = {
       "  raftwood admin status",
@@ -46,8 +46,9 @@ public final class AdminCommand extends CommandGroup {
       name = "status",
       mixinStandardHelpOptions = true,
       description =
-          "One line for each node and replica, and the alarms. DISK FREE is of the data directory's"
-              + " file system, CERTIFICATE the day on which the node's ends.")
+          "Prints a line for each node and replica, and the active alarms. DISK FREE is for the"
+              + " file system of the data directory; CERTIFICATE is the day on which the node's"
+              + " certificate expires.")
   int status(@Mixin AskOptions options) {
     PrintWriter out = spec.commandLine().getOut();
     NodeCalls calls = new NodeCalls(options);
@@ -71,10 +72,11 @@ public final class AdminCommand extends CommandGroup {
   @Command(
       name = "check",
       mixinStandardHelpOptions = true,
-      description = "Compares the state hashes of all replicas, each group at one log index.",
+      description = "Compares the state hashes of all replicas of each group at one log index.",
       footer = {
         "",
-        "Exit codes: 0 all equal, 1 two replicas differ, 3 a replica or the cluster gave no answer."
+        "Exit codes: 0 all equal, 1 two replicas differ, 3 a replica or the cluster did not"
+            + " respond."
       })
   int check(@Mixin AskOptions options) {
     String body = ask("POST", "/admin/check", options);
@@ -98,10 +100,11 @@ public final class AdminCommand extends CommandGroup {
     if (!endpoints.isEmpty()) {
       PrintWriter err = spec.commandLine().getErr();
       err.println(
-          "raftwood: warning: nodes without a cluster, as with an empty disk: "
+          "raftwood: warning: nodes that belong to no cluster, for example after losing their"
+              + " disk: "
               + String.join(", ", endpoints)
-              + "; what is shown is from one that knows it. If the disks of a majority are lost,"
-              + " see docs/operations.md, A majority is lost for good");
+              + "; the status is from a node that does. If a majority has lost its disks, see"
+              + " docs/operations.md, A majority is lost for good");
       err.flush();
     }
   }

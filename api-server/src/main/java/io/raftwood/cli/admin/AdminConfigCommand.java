@@ -19,10 +19,10 @@ import picocli.CommandLine.Parameters;
     name = "config",
     mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "COMMAND",
-    description = "The settings that nodes run with.",
+    description = "Shows the settings of running nodes.",
     footerHeading = "%nExamples:%n",
     footer = {
-      "  raftwood admin config show             where nodes differ, a line for each value",
+      "  raftwood admin config show             a line for each value where nodes differ",
       "  raftwood admin config show n2          with the origin of each value",
       "  raftwood admin config show -o json | jq '.[].settings[] | select(.key == \"log.level\")'"
     })
@@ -30,10 +30,13 @@ final class AdminConfigCommand extends CommandGroup {
   @Command(
       name = "show",
       mixinStandardHelpOptions = true,
-      description = "The effective settings of all nodes, or of one; secrets masked.",
-      footer = {"", "Exit codes: 0 all have answered, 1 none or no such node, 3 some have not."})
+      description = "Prints the effective settings of all nodes, or of one. Secrets are masked.",
+      footer = {
+        "",
+        "Exit codes: 0 all nodes responded, 1 none did or no such node, 3 some did not."
+      })
   int show(
-      @Parameters(arity = "0..1", paramLabel = "NODE", description = "Only this one.")
+      @Parameters(arity = "0..1", paramLabel = "NODE", description = "Only this node.")
           Optional<String> node,
       @Mixin AskOptions options) {
     PrintWriter out = spec.commandLine().getOut();

@@ -14,7 +14,7 @@ final class AskOptions {
       split = ",",
       paramLabel = "HOST:PORT",
       defaultValue = "127.0.0.1:8082,127.0.0.1:8083,127.0.0.1:8084",
-      description = "HTTP addresses of nodes, asked in turn (default: ${DEFAULT-VALUE}).")
+      description = "HTTP addresses of nodes, tried in order (default: ${DEFAULT-VALUE}).")
   private List<String> endpoints;
 
   @Option(
@@ -27,7 +27,7 @@ final class AskOptions {
       names = "--timeout",
       defaultValue = "30",
       paramLabel = "SECONDS",
-      description = "How long to wait for each node (default: ${DEFAULT-VALUE}).")
+      description = "Timeout for each node (default: ${DEFAULT-VALUE}).")
   private int timeoutSeconds;
 
   @Mixin private CredentialOptions credentials = new CredentialOptions();

@@ -42,7 +42,7 @@ record CheckReport(List<Line> lines) {
       }
       return new CheckReport(lines);
     } catch (JSONException | ClassCastException e) {
-      throw new CommandFailedException(ExitCode.FAILED, "the node's answer is not JSON: " + e);
+      throw new CommandFailedException(ExitCode.FAILED, "the node's response is not JSON: " + e);
     }
   }
 

@@ -57,7 +57,7 @@ final class EachNode {
                 .answer()
                 .ifPresentOrElse(
                     answer -> sort(name, answer, answers, failures),
-                    () -> failures.add(name + " (" + address + ") does not answer")));
+                    () -> failures.add(name + " (" + address + ") does not respond")));
     if (answers.isEmpty()) {
       throw new CommandFailedException(ExitCode.FAILED, String.join("; ", failures));
     }

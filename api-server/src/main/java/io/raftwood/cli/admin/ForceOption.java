@@ -6,7 +6,9 @@ import picocli.CommandLine.Option;
 final class ForceOption {
   @Option(
       names = "--force",
-      description = "Go on though a change of the same groups is under way, or a group shrinks.")
+      description =
+          "Proceed even if another change of the same groups is in progress, or a group"
+              + " would shrink.")
   private boolean force;
 
   /** What to append to a query. */

@@ -15,7 +15,9 @@ import picocli.CommandLine.Parameters;
     name = "groups",
     mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "COMMAND",
-    description = "The groups: their slots, where their replicas are and where they should be.",
+    description =
+        "Shows and changes the groups: their slots, and the actual and desired placement of"
+            + " their replicas.",
     footerHeading = "%nExamples:%n",
     footer = {
       "  raftwood admin groups list",
@@ -33,7 +35,7 @@ final class GroupsCommand extends CommandGroup {
   @Command(
       name = "list",
       mixinStandardHelpOptions = true,
-      description = "One line for each group; SETTLED no = a change is under way.")
+      description = "Lists the groups. SETTLED is no while a change is in progress.")
   int list(@Mixin AskOptions options) {
     return print("/admin/groups", options);
   }
@@ -47,8 +49,8 @@ final class GroupsCommand extends CommandGroup {
       name = "place",
       mixinStandardHelpOptions = true,
       description = {
-        "Says who votes in a group; the first one is to lead.",
-        "New voters catch up as learners first. Fewer voters than now need --force."
+        "Sets the voters of a group. The first one is the preferred leader.",
+        "New voters catch up as learners first. Reducing the number of voters needs --force."
       })
   int place(
       @Parameters(index = "0", paramLabel = "GROUP") String group,

@@ -26,7 +26,7 @@ final class HtpasswdFile implements AutoCloseable {
           new Hash("crypt", "\\$(1|5|6|7|g?y|sha1|argon2[a-z]*)\\$.{9,}"),
           // The oldest: 12 bits of salt and 64 of hash, so the last character has two zero bits.
           new Hash("crypt", "(?=.*[A-Z])(?=.*[a-z])[./0-9A-Za-z]{12}[.26AEIMQUYcgkosw]"),
-          new Hash("a form of LDAP", "\\{[A-Z0-9.-]{2,}}.{4,}"),
+          new Hash("an LDAP scheme", "\\{[A-Z0-9.-]{2,}}.{4,}"),
           new Hash("htdigest", "[^:]*:[0-9a-f]{32}"));
 
   private final Path file;
@@ -89,16 +89,16 @@ final class HtpasswdFile implements AutoCloseable {
     for (Hash hash : HASHES) {
       if (hash.form.matcher(password).matches()) {
         throw refused(
-            "has no password but a hash (%s), from which none can be had: delete the line and"
+            "has a hash (%s) instead of a plain-text password: delete the line and"
                     .formatted(hash.name)
                 + " give "
                 + name
-                + " a password by 'raftwood user add'");
+                + " a password with 'raftwood user add'");
       }
     }
     String before = passwords.put(name, password);
     if (before != null && !before.equals(password)) {
-      throw refused("has another password for " + name + " than a line before");
+      throw refused("gives " + name + " a different password than an earlier line");
     }
     return new Entry(name, password);
   }
@@ -118,7 +118,7 @@ final class HtpasswdFile implements AutoCloseable {
                 file,
                 lines.lines(),
                 why,
-                passwords.isEmpty() ? "nobody was added" : "the users before it were added"));
+                passwords.isEmpty() ? "no user was added" : "the users before it were added"));
   }
 
   @Override

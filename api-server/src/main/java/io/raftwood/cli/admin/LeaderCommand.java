@@ -13,7 +13,7 @@ import picocli.CommandLine.Parameters;
     name = "leader",
     mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "COMMAND",
-    description = "Who leads the groups: the first wanted voter, whenever it can.",
+    description = "Moves leadership. A group's preferred leader is its first voter.",
     footerHeading = "%nExamples:%n",
     footer = {
       "  raftwood admin leader transfer data-0 n2 --wait",
@@ -32,7 +32,8 @@ final class LeaderCommand extends CommandGroup {
   @Command(
       name = "transfer",
       mixinStandardHelpOptions = true,
-      description = "Has a group led by one of its voters, now and whenever it can.")
+      description =
+          "Makes a voter the preferred leader of its group, and transfers leadership to it.")
   int transfer(
       @Parameters(index = "0", paramLabel = "GROUP") String group,
       @Parameters(index = "1", paramLabel = "NODE") String node,

@@ -21,15 +21,16 @@ import picocli.CommandLine.Spec;
     name = "level",
     mixinStandardHelpOptions = true,
     description = {
-      "The cluster's feature level, and what keeps it from the next one.",
-      "New features write what older builds cannot read, so they work only once every node was"
+      "Shows the cluster's feature level, and which nodes block the next one.",
+      "New features write what older builds cannot read, so they work only after every node is"
           + " upgraded and the level is raised."
     },
     footerHeading = "%nExamples:%n",
     footer = {"  raftwood admin level", "  raftwood admin level raise"})
 final class LevelCommand implements Callable<Integer> {
   private static final String HOW_TO_RAISE =
-      "'raftwood admin level raise' raises it; by itself that happens a day after the last upgrade";
+      "'raftwood admin level raise' raises it; otherwise it is raised automatically a day after"
+          + " the last upgrade";
 
   private static final byte[] NO_BODY = new byte[0];
   private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -49,13 +50,14 @@ final class LevelCommand implements Callable<Integer> {
       name = "raise",
       mixinStandardHelpOptions = true,
       description = {
-        "Raises the level, if every node's build knows the next one.",
-        "From then on no node can go back to an older build. Without this command it happens a day"
+        "Raises the level, if every node's build supports the next one.",
+        "After that no node can be downgraded. Without this command the level is raised a day"
             + " after the last node was upgraded."
       },
       footer = {
         "",
-        "Exit codes: 0 raised, 3 no answer or not raised in time, 5 a node holds the level back."
+        "Exit codes: 0 raised, 3 unavailable or not raised in time, 5 a node holds the level"
+            + " back."
       })
   int raise(@Mixin AskOptions asked) {
     NodeCalls calls = new NodeCalls(asked);
@@ -64,7 +66,7 @@ final class LevelCommand implements Callable<Integer> {
     while (!raised(answer)) {
       if (System.nanoTime() - deadline > 0) {
         throw new CommandFailedException(
-            ExitCode.UNAVAILABLE, "not raised yet; it goes on by itself");
+            ExitCode.UNAVAILABLE, "not raised yet; the cluster keeps trying");
       }
       Pause.of(POLL);
       answer = calls.ask("GET", "/admin/level", NO_BODY);
@@ -140,7 +142,7 @@ final class LevelCommand implements Callable<Integer> {
         : moves.keySet().stream()
             .map(
                 group ->
-                    "%s: %.0f%% of the records are in the order of their names"
+                    "%s: %.0f%% of the records have been migrated to key order"
                         .formatted(group, 100 * moves.getDoubleValue(group)))
             .toList();
   }

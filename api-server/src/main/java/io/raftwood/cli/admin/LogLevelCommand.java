@@ -23,9 +23,9 @@ import picocli.CommandLine.Spec;
     name = "log-level",
     mixinStandardHelpOptions = true,
     description = {
-      "Changes how much running nodes log, until they are restarted.",
-      "log.level in the configuration is what lasts. Without LEVEL: which loggers have a level of"
-          + " their own."
+      "Changes the log level of running nodes until they restart.",
+      "To make it permanent, set log.level. Without LEVEL it lists the loggers that have their"
+          + " own level."
     },
     footerHeading = "%nExamples:%n",
     footer = {
@@ -34,7 +34,7 @@ import picocli.CommandLine.Spec;
       "  raftwood admin log-level io.raftwood.membership trace",
       "  raftwood admin log-level io.raftwood.membership default     as configured",
       "",
-      "Exit codes: 0 all have done it, 1 none has, 2 usage, 3 some have not."
+      "Exit codes: 0 changed on all nodes, 1 on none, 2 usage, 3 not on all."
     })
 final class LogLevelCommand implements Callable<Integer> {
   private static final List<String> LEVELS =
@@ -47,12 +47,12 @@ final class LogLevelCommand implements Callable<Integer> {
       paramLabel = "[LOGGER] LEVEL",
       hideParamSyntax = true,
       description = {
-        "LOGGER: a package or a class; without it: root, that is all without a level of their own.",
+        "LOGGER: a package or a class. The default is the root logger.",
         "LEVEL: trace, debug, info, warn, error, off; default = as configured."
       })
   private List<String> words = List.of();
 
-  @Option(names = "--node", paramLabel = "NODE", description = "Only this one.")
+  @Option(names = "--node", paramLabel = "NODE", description = "Only this node.")
   private Optional<String> node = Optional.empty();
 
   @Mixin private AskOptions options = new AskOptions();
@@ -81,7 +81,7 @@ final class LogLevelCommand implements Callable<Integer> {
     String level = words.get(words.size() - 1).toLowerCase(Locale.ROOT);
     if (!LEVELS.contains(level)) {
       throw new ParameterException(
-          spec.commandLine(), "'" + level + "' is no level: " + String.join(", ", LEVELS));
+          spec.commandLine(), "'" + level + "' is not a log level: " + String.join(", ", LEVELS));
     }
     String query = PlacementCalls.parameter("level", level);
     return words.size() == 1

@@ -104,6 +104,7 @@ final class NodeCalls {
     private final NodeClient.Request request;
     private final boolean repeatable;
     private String answering = "";
+    private boolean responded;
 
     Round(String method, String path, byte[] body, boolean repeatable) {
       this.request = new NodeClient.Request(method, path, authorization, body);
@@ -126,7 +127,11 @@ final class NodeCalls {
       }
       StringBuilder all = new StringBuilder();
       refusals.forEach((node, why) -> all.append("\n  ").append(node).append(": ").append(why));
-      throw new CommandFailedException(ExitCode.UNAVAILABLE, "no node answered:" + all);
+      throw new CommandFailedException(
+          ExitCode.UNAVAILABLE,
+          responded
+              ? "no node could serve the request; retry, or see 'raftwood admin status':" + all
+              : "no node responded; check that the nodes are running, and --endpoints:" + all);
     }
 
     /** Puts those that answer before those that do not. */
@@ -192,6 +197,7 @@ final class NodeCalls {
       if (!repeatable && answer.error().equals("outcome-unknown")) {
         throw unknown(endpoint);
       }
+      responded = true;
       String first = answer.body().lines().findFirst().map(line -> " " + line).orElse("");
       refusals.put(endpoint, "HTTP " + answer.status() + first);
       return Optional.empty();
@@ -211,10 +217,10 @@ final class NodeCalls {
       return new CommandFailedException(
           ExitCode.UNAVAILABLE,
           endpoint
-              + " was asked and gave no definite answer: "
+              + " gave no definite response: "
               + request.path().replaceAll("[?].*", "")
-              + " may have been carried out, or may still be; look at the cluster before you repeat"
-              + " the command");
+              + " may have been executed, or may still be; check the cluster's state before you"
+              + " repeat the command");
     }
   }
 

@@ -23,16 +23,16 @@ import picocli.CommandLine.Parameters;
     name = "nodes",
     mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "COMMAND",
-    description = "The nodes of the cluster, and which replicas they host.",
+    description = "Lists, adds and removes nodes, and moves their replicas.",
     footerHeading = "%nExamples:%n",
     footer = {
       "  raftwood admin nodes list",
       "  raftwood admin nodes add n4 --http 10.0.0.4:8082 --raft 10.0.0.4:9082",
-      "  raftwood admin nodes replace n2 n4 --wait      gives all that n2 has to n4",
+      "  raftwood admin nodes replace n2 n4 --wait      moves all replicas of n2 to n4",
       "  raftwood admin nodes drain n2 --wait && raftwood admin nodes remove n2 --wait",
       "",
-      "Exit codes: 0 accepted (with --wait: done), 3 no answer or not done in time,",
-      "5 the change cannot be made, or crosses one that is under way."
+      "Exit codes: 0 accepted (with --wait: done), 3 unavailable or not done in time,",
+      "5 the change is not possible, or conflicts with one in progress."
     })
 final class NodesCommand extends CommandGroup {
   private static final byte[] NO_BODY = new byte[0];
@@ -47,7 +47,7 @@ final class NodesCommand extends CommandGroup {
   @Command(
       name = "list",
       mixinStandardHelpOptions = true,
-      description = "One line for each node: addresses, standing, replicas.")
+      description = "Lists the nodes with their addresses, state and replicas.")
   int list(@Mixin AskOptions options) {
     PlacementCalls calls = calls(options);
     if (calls.printedAsIs("GET", "/admin/nodes")) {
@@ -72,12 +72,12 @@ final class NodesCommand extends CommandGroup {
       name = "add",
       mixinStandardHelpOptions = true,
       description = {
-        "Adds a node, which then may be started.",
+        "Adds a node to the cluster map. Start the node afterwards.",
         "Its data directory must be empty, and its initial-nodes must name itself and a running"
             + " node. It hosts data only after replace, spread, or a drain of another node."
       })
   int add(
-      @Parameters(paramLabel = "NODE", description = "its name") String node,
+      @Parameters(paramLabel = "NODE", description = "the new node's name") String node,
       @Option(names = "--http", required = true, paramLabel = "HOST:PORT") String http,
       @Option(names = "--raft", required = true, paramLabel = "HOST:PORT") String raft,
       @Mixin WaitOptions wait,
@@ -90,7 +90,7 @@ final class NodesCommand extends CommandGroup {
   @Command(
       name = "drain",
       mixinStandardHelpOptions = true,
-      description = "Gives a node's replicas to others; it gets no new ones.")
+      description = "Moves a node's replicas to other nodes, and places no new ones on it.")
   int drain(
       @Parameters(paramLabel = "NODE") String node,
       @Mixin ForceOption force,
@@ -103,7 +103,7 @@ final class NodesCommand extends CommandGroup {
   @Command(
       name = "undrain",
       mixinStandardHelpOptions = true,
-      description = "Lets a node have replicas again; it gets them by spread, not by itself.")
+      description = "Allows replicas on a node again. Run spread to move some to it.")
   int undrain(
       @Parameters(paramLabel = "NODE") String node,
       @Mixin WaitOptions wait,
@@ -114,7 +114,7 @@ final class NodesCommand extends CommandGroup {
   @Command(
       name = "replace",
       mixinStandardHelpOptions = true,
-      description = "Gives all replicas of a node, which may be down, to another one.")
+      description = "Moves all replicas of a node, which may be down, to another node.")
   int replace(
       @Parameters(index = "0", paramLabel = "OLD") String old,
       @Parameters(index = "1", paramLabel = "NEW") String next,
@@ -130,7 +130,7 @@ final class NodesCommand extends CommandGroup {
       mixinStandardHelpOptions = true,
       description = {
         "Removes a node that has been drained or replaced.",
-        "It leaves the meta group, its process ends with exit code 4, and it is refused if it"
+        "It leaves the meta group, its process ends with exit code 4, and it is rejected if it"
             + " starts again."
       })
   int remove(
@@ -155,9 +155,9 @@ final class NodesCommand extends CommandGroup {
       name = "revoke-certificates",
       mixinStandardHelpOptions = true,
       description = {
-        "Has all nodes refuse older certificates of a node: its key was stolen, or another machine"
-            + " had the name before.",
-        "First give the node its new certificate. Connections with the old one end."
+        "Revokes the older certificates of a node, for example after its key was stolen or its"
+            + " name was reused.",
+        "Install the node's new certificate first. Connections that use an old one are closed."
       },
       footer = {
         "",
@@ -169,7 +169,7 @@ final class NodesCommand extends CommandGroup {
               names = "--older-than",
               required = true,
               paramLabel = "FILE",
-              description = "the node's new certificate; it stays good")
+              description = "the node's new certificate, which stays valid")
           Path file,
       @Mixin AskOptions options) {
     X509Certificate newest = certificate(file);
@@ -183,7 +183,7 @@ final class NodesCommand extends CommandGroup {
     new NodeCalls(options).ask("POST", "/admin/nodes/revoke-certificates?" + query, NO_BODY);
     spec.commandLine()
         .getOut()
-        .println("certificates of " + node + " that begin before " + before + " are refused");
+        .println("certificates of " + node + " issued before " + before + " are revoked");
     return ExitCode.OK;
   }
 

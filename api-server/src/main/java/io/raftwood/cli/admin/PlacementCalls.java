@@ -83,7 +83,7 @@ final class PlacementCalls {
             ExitCode.UNAVAILABLE,
             "not done after "
                 + limit.toSeconds()
-                + " s; it goes on by itself. Open: "
+                + " s; the change continues in the background. Waiting for: "
                 + String.join(", ", left));
       }
       if (terminal) {
@@ -104,7 +104,7 @@ final class PlacementCalls {
   }
 
   private void progress(List<String> left) {
-    spec.commandLine().getErr().print("\r\033[Kwaits for " + String.join(", ", left));
+    spec.commandLine().getErr().print("\r\033[Kwaiting for " + String.join(", ", left));
     spec.commandLine().getErr().flush();
   }
 
@@ -113,7 +113,7 @@ final class PlacementCalls {
     try {
       return open.get();
     } catch (CommandFailedException e) {
-      return List.of("an answer");
+      return List.of("a response");
     }
   }
 
@@ -162,7 +162,7 @@ final class PlacementCalls {
     try {
       return objects(JSON.parseArray(calls.ask("GET", path, NO_BODY)));
     } catch (JSONException e) {
-      throw new CommandFailedException(ExitCode.FAILED, "the node's answer is not JSON: " + e);
+      throw new CommandFailedException(ExitCode.FAILED, "the node's response is not JSON: " + e);
     }
   }
 

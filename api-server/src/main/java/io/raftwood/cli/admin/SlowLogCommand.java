@@ -22,11 +22,10 @@ import picocli.CommandLine.Spec;
     name = "slowlog",
     mixinStandardHelpOptions = true,
     description = {
-      "Shows the newest requests that took log.slow-requests or longer, of all nodes together,"
-          + " newest first.",
-      "ANSWER is the time until the answer was known, TOTAL until the client had taken it. ID is"
-          + " what the request called itself (X-Request-Id), or one that it was given; the node's"
-          + " log has it too."
+      "Shows the latest requests that took log.slow-requests or longer, from all nodes, newest"
+          + " first.",
+      "ANSWER is the time until the response was ready, TOTAL until the client had received it."
+          + " ID is the request's X-Request-Id, or a generated one; it is also in the node's log."
     },
     footerHeading = "%nExamples:%n",
     footer = {
@@ -34,19 +33,20 @@ import picocli.CommandLine.Spec;
       "  raftwood admin slowlog --node n2 --limit 100",
       "  raftwood admin slowlog -o json | jq '.[].total'",
       "",
-      "Exit codes: 0 all nodes have answered, 1 none has, 2 usage, 3 some have not."
+      "Exit codes: 0 all nodes responded, 1 none did, 2 usage, 3 some did not."
     })
 final class SlowLogCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
 
-  @Option(names = "--node", paramLabel = "NODE", description = "Only this one.")
+  @Option(names = "--node", paramLabel = "NODE", description = "Only this node.")
   private Optional<String> node = Optional.empty();
 
   @Option(
       names = "--limit",
       paramLabel = "N",
       defaultValue = "20",
-      description = "At most so many lines; default ${DEFAULT-VALUE}. JSON has all that are kept.")
+      description =
+          "Maximum number of lines (default: ${DEFAULT-VALUE}). JSON output has all entries.")
   private int limit;
 
   @Mixin private AskOptions options = new AskOptions();

@@ -16,7 +16,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "snapshot",
     mixinStandardHelpOptions = true,
-    description = "Has every replica take a snapshot now, so that logs can be cut.",
+    description = "Takes a snapshot on every replica now, so that the Raft logs can be truncated.",
     footerHeading = "%nExamples:%n",
     footer = {"  raftwood admin snapshot", "  raftwood admin snapshot --group data-0"})
 final class SnapshotCommand implements Callable<Integer> {

@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
     name = "table",
     mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "COMMAND",
-    description = "hustdb's slot table: which two nodes lead each range of slots.",
+    description = "Shows and sets hustdb's slot table: the two masters of each range of slots.",
     footerHeading = "%nExamples:%n",
     footer = {
       "  raftwood admin table show > table.json",
@@ -45,9 +45,9 @@ final class TableCommand extends CommandGroup {
       name = "apply",
       mixinStandardHelpOptions = true,
       description = {
-        "Makes a table the wish, as set_table does.",
-        "Plain, increase and decrease forms. Replicas move accordingly; ranges must begin and end"
-            + " where groups do."
+        "Applies a slot table, as set_table does.",
+        "Accepts the plain, increase and decrease formats, and moves replicas to match. Ranges"
+            + " must begin and end at group boundaries."
       })
   int apply(
       @Parameters(paramLabel = "FILE", description = "- = standard input") Path file,

@@ -26,9 +26,9 @@ import picocli.CommandLine.Spec;
     name = "time",
     mixinStandardHelpOptions = true,
     description = {
-      "How far each group's time is behind the clocks of its voters.",
-      "While it lags, a key that is to expire at a date does so late. WOULD END is the number of"
-          + " records that a step over the lag ends."
+      "Shows how far each group's replicated time lags behind its voters' clocks.",
+      "While it lags, keys with an absolute expiry time expire late. WOULD END is the number of"
+          + " records that would expire if the time stepped forward now."
     },
     footerHeading = "%nExamples:%n",
     footer = {"  raftwood admin time", "  raftwood admin time step"})
@@ -58,28 +58,33 @@ final class TimeCommand implements Callable<Integer> {
       name = "step",
       mixinStandardHelpOptions = true,
       description = {
-        "Moves each group's time forward to the clocks of its voters.",
-        "Says first how many records that ends, and asks. Every record that expires loses the lag"
-            + " from its time left: locks and sessions end early."
+        "Steps each group's replicated time forward to its voters' clocks.",
+        "Shows how many records would expire, and asks for confirmation. Every TTL is shortened"
+            + " by the lag, so locks and sessions expire early."
       },
       footer = {
         "",
-        "Exit codes: 0 done, 1 not confirmed, 3 a group gave no answer and nothing was done, 6 some"
-            + " groups may not have stepped: run it again."
+        "Exit codes: 0 done, 1 not confirmed, 3 a group did not respond and nothing was done, 6"
+            + " some groups may not have stepped: run it again."
       })
   int step(
       @Mixin AskOptions asked,
-      @Option(names = "--yes", description = "Does not ask.") boolean yes) {
+      @Option(names = "--yes", description = "Do not ask for confirmation.") boolean yes) {
     NodeCalls calls = new NodeCalls(asked);
     PrintWriter err = spec.commandLine().getErr();
     List<JSONObject> before = groups(calls.ask("GET", "/admin/time", NO_BODY));
     print(err, lags(before));
     if (!complete(before)) {
-      throw new CommandFailedException(ExitCode.UNAVAILABLE, "not all groups answer: no step");
+      throw new CommandFailedException(
+          ExitCode.UNAVAILABLE, "not all groups responded: the time was not stepped");
     }
-    err.println(ending(before) + " record(s) will end, and all others that expire do so sooner.");
+    String count = ending(before);
+    err.println(
+        count
+            + (count.matches("\\D*1") ? " record" : " records")
+            + " will expire now, and all other TTLs become shorter.");
     if (!yes && !confirmed(err)) {
-      throw new CommandFailedException(ExitCode.FAILED, "not confirmed: no step");
+      throw new CommandFailedException(ExitCode.FAILED, "not confirmed: the time was not stepped");
     }
     err.flush();
     String answer = calls.ask("POST", "/admin/time/step", NO_BODY);

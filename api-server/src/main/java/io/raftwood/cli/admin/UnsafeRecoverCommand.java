@@ -31,23 +31,24 @@ import picocli.CommandLine.Spec;
     name = "unsafe-recover",
     mixinStandardHelpOptions = true,
     description = {
-      "Goes on with the survivors when the majority of a group is lost for good.",
-      "MAY LOSE what only the lost nodes had acknowledged. Runs on a survivor in the place of its"
-          + " server and serves no data; needs the disk, not an endpoint."
+      "Recovers the cluster from the surviving nodes after a group has lost its majority for"
+          + " good.",
+      "MAY LOSE acknowledged writes that only the lost nodes had. Run it on a survivor instead"
+          + " of its server: it works on the data directory and serves no clients."
     },
     footerHeading = "%nProcedure:%n",
     footer = {
-      "  1. Stop the servers of all survivors. See to it that the lost nodes stay down.",
+      "  1. Stop the servers of all survivors. Make sure that the lost nodes stay down.",
       "  2. On all survivors but one: raftwood admin unsafe-recover --assist --config FILE",
       "  3. On the last one:          raftwood admin unsafe-recover --config FILE",
-      "     It shows whose log each group goes on with, and has the names of the lost nodes typed.",
+      "     It shows whose log each group will keep, and asks you to type the lost nodes' names.",
       "  4. Start the survivors as usual; add new nodes with 'raftwood admin nodes add'.",
       "",
-      "Refused while another node runs, or while a majority of every group is here. May be run"
-          + " again",
-      "after an interruption. The account is printed, and kept in the data directory.",
+      "Rejected while another node's server runs, or if every group has a majority. It can be"
+          + " rerun",
+      "after an interruption. The report is printed, and saved in the data directory.",
       "",
-      "Exit codes: 0 done, 1 refused or stopped on the way."
+      "Exit codes: 0 done, 1 rejected or interrupted."
     })
 final class UnsafeRecoverCommand implements Callable<Integer> {
   private final CliContext context;
@@ -56,13 +57,13 @@ final class UnsafeRecoverCommand implements Callable<Integer> {
 
   @Option(
       names = "--assist",
-      description = "Lets the survivor that runs this command without --assist recover this disk.")
+      description = "Let the survivor that runs this command without --assist recover this node.")
   private boolean assist;
 
   @Option(
       names = "--confirm",
       paramLabel = "WORDS",
-      description = "What else has to be typed, for scripts: 'lose NODE ...', or this node's name.")
+      description = "The confirmation, for scripts: 'lose NODE ...', or this node's name.")
   private Optional<String> confirmed = Optional.empty();
 
   UnsafeRecoverCommand(CliContext context) {
@@ -80,7 +81,7 @@ final class UnsafeRecoverCommand implements Callable<Integer> {
               + "', "
               + Instant.now().truncatedTo(ChronoUnit.SECONDS));
       Path account = assist ? assist(config, recovery) : recover(recovery);
-      say("the account is in " + account);
+      say("the report is in " + account);
       return ExitCode.OK;
     } catch (RecoveryRefusedException e) {
       throw new CommandFailedException(ExitCode.FAILED, e.getMessage());
@@ -88,15 +89,19 @@ final class UnsafeRecoverCommand implements Callable<Integer> {
   }
 
   private Path recover(UnsafeRecovery recovery) {
-    say("looks for the other nodes ...");
+    say("looking for the other nodes ...");
     RecoveryPlan plan = recovery.plan();
     for (String line : RecoveryAccount.lines(plan)) {
       recovery.note(line);
       say(line);
     }
-    say("What only the given-up nodes had acknowledged is lost. They must never start again with");
-    say("their present disks while clients can reach them: they would serve the cluster that was.");
-    say("If one of their disks has survived, end this and run it with --assist there first.");
+    say(
+        "Writes that only the abandoned nodes had are lost. These nodes must never start"
+            + " again with");
+    say("their present disks while clients can reach them: they would serve the old cluster.");
+    say(
+        "If one of their disks has survived, cancel this and run it with --assist there"
+            + " first.");
     confirm(plan.phrase());
     recovery.note("confirmed: " + plan.phrase());
     return recovery.run(plan, this::say);
@@ -105,7 +110,7 @@ final class UnsafeRecoverCommand implements Callable<Integer> {
   private Path assist(ServerConfig config, UnsafeRecovery recovery) {
     say("Another survivor will decide what becomes of " + config.node().dataDir() + ".");
     confirm(config.node().name());
-    say("waits for the survivor that recovers ...");
+    say("waiting for the survivor that runs the recovery ...");
     return recovery.assist(this::say);
   }
 
@@ -115,7 +120,7 @@ final class UnsafeRecoverCommand implements Callable<Integer> {
       return;
     }
     PrintWriter out = spec.commandLine().getOut();
-    out.print("Type '" + words + "' to go on: ");
+    out.print("Type '" + words + "' to continue: ");
     out.flush();
     try {
       BufferedReader in =

@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
     name = "user",
     mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "COMMAND",
-    description = "Users of the cluster, over HTTP and from clients of Redis.",
+    description = "Manages the users of the cluster, for HTTP and Redis clients.",
     footerHeading = "%nExamples:%n",
     footer = {
       "  raftwood user add alice                                the first user gets all roles",
@@ -35,10 +35,9 @@ import picocli.CommandLine.Parameters;
       "  raftwood user passwd bob --new-password-file new.txt --user alice",
       "  raftwood user import-htpasswd htpasswd                 lines user:password, as hustdb's",
       "",
-      "A new password is the first line of --new-password-file, else it is asked for on a"
-          + " terminal,",
-      "else it is the first line of standard input. While there are no users at all, a node takes",
-      "the first one from its own machine without a password; it must be an admin."
+      "A new password is read from --new-password-file, from a prompt on a terminal, or from the",
+      "first line of standard input. While the cluster has no users, a node accepts the first one",
+      "from its own machine without authentication; that user must be an admin."
     })
 public final class UserCommand extends CommandGroup {
   static final String NAME_RULE = "a user's name has 1..64 characters A-Za-z0-9_.@-";
@@ -69,7 +68,7 @@ public final class UserCommand extends CommandGroup {
     @Option(
         names = "--new-password-file",
         paramLabel = "FILE",
-        description = "The new password is its first line.")
+        description = "File whose first line is the new password.")
     private Optional<Path> file = Optional.empty();
   }
 
@@ -89,7 +88,7 @@ public final class UserCommand extends CommandGroup {
   @Command(
       name = "passwd",
       mixinStandardHelpOptions = true,
-      description = "Gives a user another password; the old one ends at once.")
+      description = "Changes a user's password. The old one stops working at once.")
   int passwd(
       @Parameters(paramLabel = "NAME") String name,
       @Mixin NewPasswordOptions password,
@@ -102,7 +101,7 @@ public final class UserCommand extends CommandGroup {
   @Command(
       name = "rm",
       mixinStandardHelpOptions = true,
-      description = "Removes a user; the last admin stays.")
+      description = "Removes a user. The last admin cannot be removed.")
   int rm(@Parameters(paramLabel = "NAME") String name, @Mixin AskOptions options) {
     new NodeCalls(options).ask("POST", "/admin/users/remove?name=" + checked(name), NO_BODY);
     out().println("removed " + name);
@@ -132,14 +131,13 @@ public final class UserCommand extends CommandGroup {
       mixinStandardHelpOptions = true,
       description = {
         "Adds the users of a hustdb htpasswd file: lines user:password, plain text.",
-        "Lines that are empty or begin with # are skipped. Stops at the first line that cannot be"
-            + " used, as one with a hash, from which no password can be had."
+        "Empty lines and lines that begin with # are skipped. Stops at the first invalid line,"
+            + " such as one with a password hash."
       })
   int importHtpasswd(
       @Parameters(paramLabel = "FILE") Path file,
       @Mixin RoleOptions wanted,
-      @Option(names = "--replace", description = "Writes over users that are there.")
-          boolean replace,
+      @Option(names = "--replace", description = "Overwrite existing users.") boolean replace,
       @Mixin AskOptions options) {
     NodeCalls calls = new NodeCalls(options);
     try (HtpasswdFile users = HtpasswdFile.open(file)) {
@@ -197,7 +195,7 @@ public final class UserCommand extends CommandGroup {
     Console console = streams.terminal().getAsBoolean() ? System.console() : null;
     String password = console == null ? lineOfInput() : asked(console);
     if (password.isEmpty()) {
-      throw new CommandFailedException(ExitCode.FAILED, "an empty password");
+      throw new CommandFailedException(ExitCode.FAILED, "the password is empty");
     }
     return password;
   }
@@ -206,7 +204,7 @@ public final class UserCommand extends CommandGroup {
     char[] one = console.readPassword("New password: ");
     char[] two = console.readPassword("Once more: ");
     if (one == null || !Arrays.equals(one, two)) {
-      throw new CommandFailedException(ExitCode.FAILED, "the two are not the same");
+      throw new CommandFailedException(ExitCode.FAILED, "the passwords do not match");
     }
     return new String(one);
   }

@@ -7,14 +7,14 @@ import picocli.CommandLine.Option;
 final class WaitOptions {
   @Option(
       names = "--wait",
-      description = "Follow the change until it is carried out; on a terminal with progress.")
+      description = "Wait until the change is complete; a terminal shows the progress.")
   private boolean wait;
 
   @Option(
       names = "--wait-timeout",
       defaultValue = "600",
       paramLabel = "SECONDS",
-      description = "How long to follow it (default: ${DEFAULT-VALUE}).")
+      description = "How long to wait (default: ${DEFAULT-VALUE}).")
   private int seconds;
 
   /** Whether to wait at all. */

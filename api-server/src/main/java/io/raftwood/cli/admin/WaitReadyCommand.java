@@ -22,12 +22,13 @@ import picocli.CommandLine.Spec;
     name = "wait-ready",
     mixinStandardHelpOptions = true,
     description = {
-      "Waits until the node of a configuration says that it is ready (GET /readyz).",
+      "Waits until the node with the given configuration is ready (GET /readyz).",
       "For supervisors: systemd's ExecStartPost, container health checks, scripts."
     },
     footer = {
       "",
-      "Exit codes: 0 ready, 1 the configuration is wrong, 3 not ready in time or the process ended."
+      "Exit codes: 0 ready, 1 the configuration is wrong, 3 not ready in time or the process"
+          + " exited."
     })
 final class WaitReadyCommand implements Callable<Integer> {
   private static final Duration POLL = Duration.ofMillis(250);
@@ -48,7 +49,7 @@ final class WaitReadyCommand implements Callable<Integer> {
   @Option(
       names = "--pid",
       paramLabel = "PID",
-      description = "Gives up at once when this process, the node's, has ended.")
+      description = "The node's process id: fail at once if it exits.")
   private Long pid;
 
   WaitReadyCommand(CliContext context) {
@@ -70,7 +71,7 @@ final class WaitReadyCommand implements Callable<Integer> {
       if (process.isPresent() && !runs(process.getAsLong())) {
         throw new CommandFailedException(
             ExitCode.UNAVAILABLE,
-            "process " + pid + " ended before it was ready; its log says why");
+            "process " + pid + " exited before it was ready; its log says why");
       }
       if (System.nanoTime() - deadline > 0) {
         throw new CommandFailedException(
@@ -88,7 +89,7 @@ final class WaitReadyCommand implements Callable<Integer> {
       String body = answer.body().strip().replace("\n", "; ");
       return answer.status() == 200 ? "" : "HTTP " + answer.status() + " " + body;
     } catch (IOException e) {
-      return "nothing (no answer on its HTTP port)";
+      return "nothing (no response on its HTTP port)";
     }
   }
 

@@ -21,10 +21,11 @@ import picocli.CommandLine.Parameters;
     mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "COMMAND",
     description = {
-      "Backups of a running cluster, as one file: all records and trees, with versions, revisions,"
-          + " expiries and the trees' structure. Not the cache; users and nodes are only named.",
-      "Each group is of one moment, in which everything acknowledged before the command is; the"
-          + " groups' moments differ. Needs the admin role."
+      "Saves and restores backups. A backup is one file with all records and trees, including"
+          + " versions, revisions, expiry times and tree structure. It omits the cache, and lists"
+          + " users and nodes by name only.",
+      "Each group is saved as a consistent snapshot that has every write acknowledged before the"
+          + " command began; different groups are saved at different times. Needs the admin role."
     },
     footerHeading = "%nExamples:%n",
     footer = {
@@ -32,7 +33,7 @@ import picocli.CommandLine.Parameters;
       "  raftwood backup inspect monday.backup",
       "  raftwood backup restore monday.backup --endpoints 10.0.1.1:8082",
       "",
-      "Exit codes: 0 done, 1 refused, or it cannot be done, 2 usage, 3 no node could answer,",
+      "Exit codes: 0 done, 1 rejected or failed, 2 usage, 3 cluster unavailable,",
       "6 outcome unknown: run the restore again."
     })
 public final class BackupCommand extends CommandGroup {
@@ -51,9 +52,9 @@ public final class BackupCommand extends CommandGroup {
       name = "save",
       mixinStandardHelpOptions = true,
       description = {
-        "Writes a backup to FILE, which must not exist; it appears when it is whole.",
-        "The nodes that --endpoints name say which others there are; each group is read from a"
-            + " follower, at the address that the cluster knows it by."
+        "Writes a backup to FILE, which must not exist. FILE appears only when it is complete.",
+        "The other nodes are discovered through --endpoints. Each group is read from a follower,"
+            + " at its address in the cluster map."
       })
   int save(
       @Mixin CallOptions options,
@@ -61,7 +62,7 @@ public final class BackupCommand extends CommandGroup {
               names = "--rate",
               paramLabel = "MIB",
               defaultValue = "0",
-              description = "At most so many mebibytes a second (default: as fast as it goes).")
+              description = "Rate limit in MiB per second (default: unlimited).")
           double rate,
       @Parameters(paramLabel = "FILE") Path file) {
     TransferProgress pace = pace(rate);
@@ -77,7 +78,7 @@ public final class BackupCommand extends CommandGroup {
   @Command(
       name = "inspect",
       mixinStandardHelpOptions = true,
-      description = "Verifies every byte of a backup and prints its manifest.",
+      description = "Verifies the checksums of a backup and prints its manifest.",
       footer = {"", "Exit code 1 if it is damaged."})
   int inspect(@Parameters(paramLabel = "FILE") Path file) {
     TransferProgress pace = pace(0);
@@ -98,11 +99,11 @@ public final class BackupCommand extends CommandGroup {
       name = "restore",
       mixinStandardHelpOptions = true,
       description = {
-        "Verifies every byte of a backup, then puts all of it into a new cluster that holds"
-            + " nothing, of any number of nodes and groups.",
-        "Versions, revisions, expiries and the ids of tree nodes stay as they were; what is written"
-            + " afterwards gets higher revisions. Records whose time is over are left out.",
-        "If it is interrupted, run it again. Let clients in when it has ended."
+        "Verifies a backup, then restores it into a new, empty cluster with any number of nodes"
+            + " and groups.",
+        "Versions, revisions, expiry times and tree node ids are kept; later writes get higher"
+            + " revisions. Expired records are skipped.",
+        "If it is interrupted, run it again. Keep clients away until it has finished."
       })
   int restore(
       @Mixin CallOptions options,
@@ -110,7 +111,7 @@ public final class BackupCommand extends CommandGroup {
               names = "--rate",
               paramLabel = "MIB",
               defaultValue = "0",
-              description = "At most so many mebibytes a second (default: as fast as it goes).")
+              description = "Rate limit in MiB per second (default: unlimited).")
           double rate,
       @Parameters(paramLabel = "FILE") Path file) {
     TransferProgress pace = pace(0);
@@ -132,7 +133,7 @@ public final class BackupCommand extends CommandGroup {
 
   private TransferProgress pace(double rate) {
     if (rate < 0) {
-      throw CommandFailedException.usage("--rate: " + rate + " is below 0");
+      throw CommandFailedException.usage("--rate: " + rate + " must not be negative");
     }
     return new TransferProgress(
         spec.commandLine().getErr(), streams.errTerminal().getAsBoolean(), rate);

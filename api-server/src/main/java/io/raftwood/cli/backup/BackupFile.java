@@ -48,6 +48,6 @@ final class BackupFile {
   /** The file cannot be used. */
   static CommandFailedException damaged(Path file, String why) {
     return new CommandFailedException(
-        ExitCode.FAILED, file + " is no whole backup: " + why + "; nothing was changed");
+        ExitCode.FAILED, file + " is not a complete backup: " + why + "; nothing was changed");
   }
 }

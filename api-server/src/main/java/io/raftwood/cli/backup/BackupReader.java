@@ -79,12 +79,14 @@ final class BackupReader implements AutoCloseable {
       long offset = BackupFile.HEADER.length();
       for (Manifest.Part part : manifest.parts()) {
         if (part.offset() != offset || part.length() < 0) {
-          throw BackupFile.damaged(file, "its parts do not fill it");
+          throw BackupFile.damaged(
+              file, "the sizes of its sections do not add up to the file's size");
         }
         offset += part.length();
       }
       if (offset != end) {
-        throw BackupFile.damaged(file, "its parts do not fill it");
+        throw BackupFile.damaged(
+            file, "the sizes of its sections do not add up to the file's size");
       }
       return manifest;
     } catch (JSONException e) {

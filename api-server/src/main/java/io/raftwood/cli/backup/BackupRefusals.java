@@ -21,12 +21,12 @@ public final class BackupRefusals implements ApiRefusals {
   private static String text(CallRequest request, CallReply reply, String token) {
     switch (token) {
       case "not-empty":
-        return "it holds something, or another restore is under way in it: a backup is restored"
-            + " into a new cluster only; nothing was changed";
+        return "it is not empty, or another restore is in progress: a backup can only be"
+            + " restored into a new cluster; nothing was changed";
       case "no-such-restore":
-        return "the restore is not under way any more; run it again";
+        return "the restore is no longer in progress; run it again";
       case "no-such-tree":
-        return "there is no tree of that name; a line of kind tree makes it, before its entries";
+        return "there is no tree of that name; a line of kind tree must come before its entries";
       case "unknown-path":
         return ApiRefusals.unknownPath(request, reply);
       case "":

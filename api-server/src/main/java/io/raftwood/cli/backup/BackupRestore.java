@@ -95,9 +95,9 @@ final class BackupRestore {
       throw new CommandFailedException(
           ExitCode.FAILED,
           refused
-              + " items were not restored: their table is of one kind in one group of the backup"
-              + " and of another kind in another, and these are one group here; or a client has"
-              + " made a table or tree of that name meanwhile");
+              + " items were not restored: groups of the backup that are merged here have tables"
+              + " of the same name but different kinds, or a client created a table or tree of"
+              + " that name during the restore");
     }
     return ExitCode.OK;
   }

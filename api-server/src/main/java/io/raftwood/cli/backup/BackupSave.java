@@ -9,6 +9,7 @@ import io.raftwood.cli.call.CallRequest;
 import io.raftwood.cli.call.CallSession;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
+import io.raftwood.cli.command.Plural;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
@@ -34,7 +35,8 @@ final class BackupSave {
   /** Writes {@code file}; the exit code. */
   int run(Path file) throws IOException {
     if (Files.exists(file)) {
-      throw new CommandFailedException(ExitCode.FAILED, file + " exists: give another name");
+      throw new CommandFailedException(
+          ExitCode.FAILED, file + " already exists: choose another name");
     }
     ClusterFacts cluster = ClusterFacts.ask(session);
     JSONObject facts = facts(cluster);
@@ -132,10 +134,10 @@ final class BackupSave {
     pace.end();
     out.printf(
         Locale.ROOT,
-        "saved %d records and %d parts of trees of %d groups in %s: %.1f MiB, %.1f s%n",
-        manifest.items(Manifest.FAMILIES.get(0)),
-        manifest.items(Manifest.FAMILIES.get(1)),
-        manifest.views().size(),
+        "saved %s and %s from %s to %s: %.1f MiB, %.1f s%n",
+        Plural.of(manifest.items(Manifest.FAMILIES.get(0)), "record"),
+        Plural.of(manifest.items(Manifest.FAMILIES.get(1)), "tree item"),
+        Plural.of(manifest.views().size(), "group"),
         file,
         Files.size(file) / MIB,
         pace.seconds());

@@ -61,8 +61,8 @@ public record ClusterFacts(
     if (map == null) {
       throw new CommandFailedException(
           ExitCode.UNAVAILABLE,
-          "no node that answered knows a cluster: it is not formed yet, or their disks are empty;"
-              + " name the others by --endpoints");
+          "none of the nodes that responded belongs to a cluster: it has not formed yet, or"
+              + " their disks are empty; give other nodes with --endpoints");
     }
     return of(status, map, session);
   }
@@ -120,7 +120,7 @@ public record ClusterFacts(
         group
             + " has no majority: of its voters "
             + String.join(", ", voters)
-            + (up.isEmpty() ? " none is up" : " there is only " + survivors + ", with its data")
+            + (up.isEmpty() ? " none is up" : " only " + survivors + " is up with its data")
             + "; start the others with their disks, or, if those are lost, see docs/operations.md,"
             + " A majority is lost for good");
   }

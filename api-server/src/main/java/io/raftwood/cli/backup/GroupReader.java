@@ -71,7 +71,7 @@ public final class GroupReader implements AutoCloseable {
       return ArchivePage.decode(body);
     } catch (MalformedBytesException e) {
       throw new CommandFailedException(
-          ExitCode.FAILED, endpoint + " answered no page: " + e.getMessage());
+          ExitCode.FAILED, endpoint + " sent an invalid backup page: " + e.getMessage());
     }
   }
 
@@ -82,7 +82,11 @@ public final class GroupReader implements AutoCloseable {
     try {
       session.sendTo(endpoint, end.with("view", view.getString("view")).withBody(NOTHING));
     } catch (CommandFailedException e) {
-      session.warn("raftwood: " + endpoint + " keeps a view open for a minute: " + e.reason());
+      session.warn(
+          "raftwood: "
+              + endpoint
+              + " did not release its snapshot, which expires in a minute: "
+              + e.reason());
     }
   }
 }

@@ -22,7 +22,7 @@ public final class Admission {
                     request.target().text()
                         + ": "
                         + reply.endpoint()
-                        + " answered HTTP "
+                        + " returned HTTP "
                         + reply.status()
                         + " "
                         + reply.error()
@@ -39,21 +39,24 @@ public final class Admission {
     if (error.equals("unauthorized")) {
       return Optional.of(
           named
-              ? "the name or the password is wrong; see --user, --password-file and the variable"
-                  + " RAFTWOOD_PASSWORD"
-              : "the nodes ask for a name and a password: give --user NAME, and the password by"
-                  + " --password-file FILE or the variable RAFTWOOD_PASSWORD; 'raftwood user add'"
-                  + " makes a user. A certificate (--cert) counts if its user is among them");
+              ? "wrong user name or password; see --user, --password-file and the"
+                  + " variable RAFTWOOD_PASSWORD"
+              : "authentication is required: give --user NAME, and the password with"
+                  + " --password-file FILE or the variable RAFTWOOD_PASSWORD; 'raftwood user"
+                  + " add' creates a user. A client certificate (--cert) works if its user"
+                  + " exists");
     }
     if (error.startsWith(FORBIDDEN)) {
       String role = error.substring(Math.min(error.length(), FORBIDDEN.length() + 1));
       return Optional.of(
           "the user lacks the role '"
               + role
-              + "'; 'raftwood user list' shows who has it, --user names another one");
+              + "'; 'raftwood user list' shows who has it, --user selects another user");
     }
     if (error.startsWith("password-delayed")) {
-      return Optional.of("too many wrong passwords came from here for this user; wait so long");
+      return Optional.of(
+          "too many failed logins for this user from this address; wait that long before"
+              + " you retry");
     }
     return Optional.empty();
   }

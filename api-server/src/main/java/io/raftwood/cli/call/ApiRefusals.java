@@ -14,9 +14,9 @@ public interface ApiRefusals {
   /** What a node says that is no node of ours. */
   static String strangeServer(CallReply reply) {
     return reply.endpoint()
-        + " answered HTTP "
+        + " returned HTTP "
         + reply.status()
-        + " without saying why; is it a Raftwood node? See --endpoints";
+        + " without an Error header; is it a Raftwood node? See --endpoints";
   }
 
   /** What an older node says to a newer command. */
@@ -24,18 +24,18 @@ public interface ApiRefusals {
     return reply.endpoint()
         + " does not serve "
         + request.path()
-        + ": it runs an older version; ask another one by --endpoints";
+        + ": it runs an older version; choose another node with --endpoints";
   }
 
   /** What is said of all else. */
   static String unexplained(CallRequest request, CallReply reply) {
     return reply.endpoint()
-        + " answered HTTP "
+        + " returned HTTP "
         + reply.status()
         + " "
         + reply.error()
         + "; docs/api/outcomes.md explains it, '"
         + request.target().listing()
-        + "' shows what there is";
+        + "' shows the current state";
   }
 }

@@ -132,7 +132,7 @@ final class CallClient {
 
     private void ask(String endpoint) {
       Duration attempt = least(ATTEMPT, left());
-      reasons.put(endpoint, "no answer");
+      reasons.put(endpoint, "no response");
       questions.ask(endpoint, attempt, () -> http.send(endpoint, request, attempt));
     }
 

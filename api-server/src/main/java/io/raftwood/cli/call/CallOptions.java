@@ -19,17 +19,17 @@ public final class CallOptions {
       split = ",",
       paramLabel = "HOST:PORT",
       defaultValue = "127.0.0.1:8082,127.0.0.1:8083,127.0.0.1:8084",
-      description = "HTTP addresses of nodes, asked in turn (default: ${DEFAULT-VALUE}).")
+      description = "HTTP addresses of nodes, tried in order (default: ${DEFAULT-VALUE}).")
   private List<String> endpoints;
 
   @Option(
       names = {"-o", "--output"},
       description =
-          "One of: ${COMPLETION-CANDIDATES} (default: table on a terminal, else raw). raw: the"
-              + " exact bytes; lists have a line for each record, cells separated by tabs. json: an"
-              + " object on a line for each record; what is not UTF-8 is base64 under the name with"
-              + " Base64 behind it (valueBase64). table: control characters and what is not UTF-8"
-              + " as \\xNN.")
+          "Output format: ${COMPLETION-CANDIDATES} (default: table on a terminal, otherwise"
+              + " raw). raw: the exact bytes; lists have one record per line, with tabs between"
+              + " columns. json: one object per line; bytes that are not UTF-8 are base64, under"
+              + " a name that ends in Base64 (valueBase64). table: control characters and invalid"
+              + " UTF-8 are shown as \\xNN.")
   private Optional<Output> output = Optional.empty();
 
   @Option(
@@ -37,17 +37,16 @@ public final class CallOptions {
       defaultValue = "30",
       paramLabel = "SECONDS",
       description =
-          "How long each request may take, repetitions included, 1..300 (default:"
-              + " ${DEFAULT-VALUE}).")
+          "Timeout of each request, including retries, 1..300 (default: ${DEFAULT-VALUE}).")
   private int timeoutSeconds;
 
   @Option(
       names = "--encoding",
       defaultValue = "utf8",
       description =
-          "How keys, fields, members and values are written as arguments. One of:"
-              + " ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}). Input from --file and"
-              + " standard input is never decoded.")
+          "Encoding of keys, fields, members and values in arguments: ${COMPLETION-CANDIDATES}"
+              + " (default: ${DEFAULT-VALUE}). Input from --file and standard input is never"
+              + " decoded.")
   private Encoding encoding;
 
   @Mixin private CredentialOptions credentials = new CredentialOptions();

@@ -19,8 +19,8 @@ import java.util.function.Function;
  */
 public final class CallSession {
   private static final String STALE =
-      "raftwood: warning: no leader answered in time: a replica did, and may miss recent writes;"
-          + " 'raftwood admin status' shows who leads what";
+      "raftwood: warning: no leader responded in time, so this is a stale read from a replica"
+          + " and may miss recent writes; 'raftwood admin status' shows the leaders";
 
   private final List<String> endpoints;
   private final Identity identity;
@@ -124,7 +124,7 @@ public final class CallSession {
   public void requireAlive(String endpoint) {
     Target node = new Target(endpoint, "raftwood admin status", "raftwood admin status");
     if (toNode(endpoint).sendToEach(CallRequest.read("/livez", node)).isEmpty()) {
-      throw new CommandFailedException(ExitCode.UNAVAILABLE, endpoint + " does not answer");
+      throw new CommandFailedException(ExitCode.UNAVAILABLE, endpoint + " does not respond");
     }
   }
 

@@ -20,27 +20,28 @@ public final class CredentialOptions {
   @Option(
       names = "--user",
       paramLabel = "NAME",
-      description = "As whom to ask, where the nodes ask for passwords.")
+      description = "User name, if the nodes require authentication.")
   private Optional<String> user = Optional.empty();
 
   @Option(
       names = "--password-file",
       paramLabel = "FILE",
-      description = "The password is its first line; without it: the variable RAFTWOOD_PASSWORD.")
+      description =
+          "File whose first line is the password (default: the variable RAFTWOOD_PASSWORD).")
   private Optional<Path> passwordFile = Optional.empty();
 
   @Option(
       names = "--ca",
       paramLabel = "FILE",
       description =
-          "Certificate of the cluster's authority, for nodes at https:// (default: those that this"
+          "CA certificate of the cluster, for https:// endpoints (default: the CAs that this"
               + " machine trusts).")
   private Optional<Path> ca = Optional.empty();
 
   @Option(
       names = "--cert",
       paramLabel = "FILE",
-      description = "Certificate that stands for the user, where the nodes take one.")
+      description = "Client certificate that identifies the user, if the nodes accept one.")
   private Optional<Path> certificate = Optional.empty();
 
   @Option(names = "--key", paramLabel = "FILE", description = "Private key of --cert.")
@@ -51,8 +52,8 @@ public final class CredentialOptions {
       names = "--client-config",
       paramLabel = "FILE",
       description =
-          "YAML with endpoints, ca, cert, key, user and password-file, for all that is not given"
-              + " otherwise (default: ~/.config/raftwood/client.yaml).")
+          "YAML file with defaults for endpoints, ca, cert, key, user and password-file"
+              + " (default: ~/.config/raftwood/client.yaml).")
   void clientFile(Path file) {
     // Nothing is left to do.
   }

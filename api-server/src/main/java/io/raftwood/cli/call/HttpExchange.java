@@ -101,7 +101,7 @@ public record HttpExchange(
       return "unknown host";
     }
     return failure instanceof SocketTimeoutException || failure.getMessage() == null
-        ? "no answer"
+        ? "no response"
         : failure.getMessage();
   }
 
@@ -114,7 +114,7 @@ public record HttpExchange(
       }
     }
     if (connection.getResponseCode() < 0) {
-      throw new IOException("the answer is not HTTP");
+      throw new IOException("the response is not HTTP");
     }
     if (TlsFailure.WANTED.equals(connection.getHeaderField("Error"))) {
       throw new NotSentException(TlsFailure.wanted(endpoint));
@@ -158,7 +158,7 @@ public record HttpExchange(
       }
       byte[] bytes = in.readNBytes(BODY_MAX);
       if (in.read() >= 0) {
-        throw new IOException("the answer is longer than " + BODY_MAX + " bytes");
+        throw new IOException("the response is longer than " + BODY_MAX + " bytes");
       }
       return Bytes.wrap(bytes);
     }

@@ -77,7 +77,7 @@ public final class LineFeed {
       if (reasons.isEmpty()) {
         lostAt = System.nanoTime();
         String other = endpoints.get((turn + 1) % endpoints.size());
-        err.println("raftwood: " + endpoint + ": " + end + "; going on at " + other);
+        err.println("raftwood: " + endpoint + ": " + end + "; resuming at " + other);
       }
       reasons.put(endpoint, end);
       if (reasons.size() == endpoints.size()) {
@@ -105,7 +105,7 @@ public final class LineFeed {
               });
       somebodyThere = true;
       if (refusal.isEmpty()) {
-        return "the node has ended the answer";
+        return "the node closed the stream";
       }
       CallReply reply = refusal.get();
       String word = reply.errorToken();

@@ -5,7 +5,7 @@ import io.raftwood.cli.command.ExitCode;
 
 /** What is said when no node has given a definite answer. */
 final class NoAnswer {
-  private static final String CHECK = "'raftwood admin status' shows who leads what";
+  private static final String CHECK = "'raftwood admin status' shows the leaders and alarms";
 
   private NoAnswer() {}
 
@@ -15,11 +15,12 @@ final class NoAnswer {
     String done = request.idempotencyKey().isPresent() ? ", nothing was changed" : "";
     String next =
         somebodyThere
-            ? CHECK + "; repeat the command when there is a leader"
-            : "start one by 'raftwood dev --detach', or name others by --endpoints";
+            ? CHECK + "; retry when there is a leader"
+            : "start a cluster with 'raftwood dev --detach', or give other nodes with"
+                + " --endpoints";
     return CommandFailedException.advised(
         ExitCode.UNAVAILABLE,
-        request.target().text() + ": no node could answer" + done + ":" + reasons,
+        request.target().text() + ": no node could serve the request" + done + ":" + reasons,
         next);
   }
 
@@ -27,12 +28,11 @@ final class NoAnswer {
   static CommandFailedException diskFull(CallRequest request, CallReply reply) {
     return CommandFailedException.advised(
         ExitCode.UNAVAILABLE,
-        request.target().text()
-            + ": the cluster's disks have no room for more data, nothing was changed",
-        "delete something or make room (docs/runbook.md, Disk full), then repeat the command;"
-            + " 'raftwood admin status --endpoints "
+        request.target().text() + ": the cluster's disks are full, nothing was changed",
+        "delete data or free disk space (docs/runbook.md, Disk full), then retry; 'raftwood"
+            + " admin status --endpoints "
             + reply.endpoint()
-            + "' shows whose disk it is");
+            + "' shows which disk is full");
   }
 
   /** Somebody may have carried it out. */
@@ -40,9 +40,9 @@ final class NoAnswer {
     return CommandFailedException.advised(
         ExitCode.UNKNOWN,
         request.target().text() + ": the write may have taken effect, or may still:" + reasons,
-        "repeat the command within ten minutes with --idempotency-key "
+        "retry within ten minutes with --idempotency-key "
             + request.idempotencyKey().orElse("")
-            + " to have it carried out once, or look by '"
+            + " to apply it exactly once, or check with '"
             + request.target().reading()
             + "'; "
             + CHECK);

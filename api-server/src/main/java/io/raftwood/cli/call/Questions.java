@@ -102,7 +102,7 @@ public final class Questions<A> {
 
   private static IOException reason(Throwable cause, Duration limit) {
     if (cause instanceof TimeoutException) {
-      return new IOException("no answer within " + limit.toMillis() + " ms", cause);
+      return new IOException("no response within " + limit.toMillis() + " ms", cause);
     }
     return cause instanceof IOException failure ? failure : new IOException(cause);
   }

@@ -25,7 +25,7 @@ public final class TlsFailure {
     return new ConnectException(
         "the node speaks HTTPS; use https://"
             + NodeUrl.bare(endpoint)
-            + ", and --ca FILE for the certificate of the cluster's authority");
+            + ", and --ca FILE for the cluster's CA certificate");
   }
 
   /**
@@ -48,23 +48,23 @@ public final class TlsFailure {
 
   private static String words(Encryption encryption, IOException failure, String message) {
     if (message.startsWith(REFUSED)) {
-      return "the node refuses the handshake ("
+      return "the node rejected the TLS handshake ("
           + message.substring(REFUSED.length())
           + "); its log says why, see --cert and --key";
     }
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
       if (cause instanceof CertificateExpiredException
           || cause instanceof CertificateNotYetValidException) {
-        return "the node's certificate has ended, or does not hold yet ("
+        return "the node's certificate has expired or is not valid yet ("
             + cause.getMessage()
             + ")";
       }
     }
     if (message.contains("PKIX path")) {
       return encryption.namesAuthority()
-          ? "the node's certificate is not of the authority in --ca"
-          : "nobody whom this machine trusts has signed the node's certificate; give that of"
-              + " the cluster's authority by --ca FILE";
+          ? "the node's certificate was not issued by the CA in --ca"
+          : "the node's certificate was not issued by a CA that this machine trusts; give"
+              + " the cluster's CA certificate with --ca FILE";
     }
     return failure.getCause() instanceof CertificateException
         ? "the node's certificate is not for this address: " + message

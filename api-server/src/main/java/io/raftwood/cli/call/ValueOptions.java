@@ -15,7 +15,7 @@ public final class ValueOptions {
   @Option(
       names = {"-f", "--file"},
       paramLabel = "FILE",
-      description = "The value is this file's content, byte for byte.")
+      description = "Read the value from this file, byte for byte.")
   private Optional<Path> file = Optional.empty();
 
   /** Whether {@code --file} is given. */
@@ -34,9 +34,9 @@ public final class ValueOptions {
     if (file.isPresent() == argument.isPresent()) {
       throw CommandFailedException.usage(
           file.isPresent()
-              ? "a value and --file exclude each other"
-              : "a value is missing: give it as an argument, by --file FILE, or as - from standard"
-                  + " input");
+              ? "give either a value or --file, not both"
+              : "a value is missing: give it as an argument, with --file FILE, or as - to"
+                  + " read standard input");
     }
     if (file.isPresent()) {
       return content(file.get(), bytesMax);

@@ -17,8 +17,8 @@ public final class WriteOptions {
       names = "--idempotency-key",
       paramLabel = "TEXT",
       description =
-          "Commands with the same text are carried out once within ten minutes; for repeating a"
-              + " command whose outcome is unknown (default: random).")
+          "Commands with the same key are applied only once within ten minutes. Use it to retry"
+              + " a command whose outcome is unknown (default: random).")
   private Optional<String> idempotencyKey = Optional.empty();
 
   /** Those of every command. */

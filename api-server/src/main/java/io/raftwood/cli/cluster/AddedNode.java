@@ -104,11 +104,14 @@ final class AddedNode {
   private List<String> said(InitialNode node) {
     Path client = files.client().resolve(ClusterFiles.CLIENT_CONFIGURATION);
     return List.of(
-        files.node(node.name()) + ": for " + node.http().host() + " and nobody else",
-        "The other nodes' files stay as they are. Announce the node:",
+        files.node(node.name())
+            + ": copy it to "
+            + node.http().host()
+            + " only; it holds the node's private key",
+        "The other nodes' files are unchanged. Add the node to the cluster:",
         "  raftwood admin nodes add %s --http %s --raft %s --client-config %s"
             .formatted(node.name(), node.http(), node.raft(), client),
-        "Then start " + node.name() + ", and give it its share:",
+        "Then start " + node.name() + ", and move replicas to it:",
         "  raftwood admin nodes spread --wait --client-config " + client);
   }
 }

@@ -26,7 +26,7 @@ final class Authority {
           directory.resolve(ClusterFiles.AUTHORITY), directory.resolve(ClusterFiles.AUTHORITY_KEY));
     } catch (BadCertificateException e) {
       throw new BadCertificateException(
-          e.getMessage() + (elsewhere.isPresent() ? "" : "; --ca DIR says where it is kept"), e);
+          e.getMessage() + (elsewhere.isPresent() ? "" : "; give its directory with --ca DIR"), e);
     }
   }
 
@@ -44,7 +44,7 @@ final class Authority {
               + days
               + "' is out of range; allowed: 1.."
               + left
-              + ", until the authority ends");
+              + ", until the CA certificate expires");
     }
     return Validity.ofDays(days);
   }

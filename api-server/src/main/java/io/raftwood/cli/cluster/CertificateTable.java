@@ -30,7 +30,7 @@ final class CertificateTable {
   /** All certificates below {@code place}, or in it if it is a file; each authority once. */
   CertificateTable add(Path place) {
     if (!Files.exists(place)) {
-      add(place + ": there is no such file or directory", false);
+      add(place + ": no such file or directory", false);
       return this;
     }
     try (Stream<Path> files = Files.walk(place)) {
@@ -44,7 +44,7 @@ final class CertificateTable {
       add(place + ": cannot be read", false);
     }
     if (lines.isEmpty()) {
-      add(place + ": there is no certificate", false);
+      add(place + ": no certificate found", false);
     }
     return this;
   }
@@ -70,7 +70,7 @@ final class CertificateTable {
   /** For whom {@code certificate} is: {@code node n1 at db1.example}. */
   static String whose(X509Certificate certificate) {
     if (certificate.getBasicConstraints() >= 0) {
-      return "the authority of " + CertificateNames.subject(certificate);
+      return "the CA of " + CertificateNames.subject(certificate);
     }
     return CertificateNames.node(certificate)
         .map(name -> "node " + name + " at " + addresses(certificate))
@@ -90,11 +90,11 @@ final class CertificateTable {
       return "NOT VALID BEFORE " + day(begin);
     }
     if (now.isAfter(end)) {
-      return "ENDED on " + day(end);
+      return "EXPIRED on " + day(end);
     }
     return lasts(certificate)
         ? "until " + day(end)
-        : "ENDS IN " + Duration.between(now, end).toDays() + " DAYS, on " + day(end);
+        : "EXPIRES IN " + Duration.between(now, end).toDays() + " DAYS, on " + day(end);
   }
 
   private boolean lasts(X509Certificate certificate) {

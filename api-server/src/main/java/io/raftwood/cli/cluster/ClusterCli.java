@@ -24,17 +24,17 @@ import picocli.CommandLine.Parameters;
     mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "COMMAND",
     description = {
-      "Certificates and configurations for the nodes of a new cluster, as files in a directory.",
-      "Works on these files alone: no node is asked or changed."
+      "Generates certificates and configuration files for the nodes of a new cluster.",
+      "It works on local files only and contacts no node."
     },
     footerHeading = "%nExamples:%n",
     footer = {
       "  raftwood cluster new --nodes n1=10.0.0.1,n2=10.0.0.2,n3=db3.example --out prod",
-      "  raftwood cluster show prod             whose each certificate is, until when",
+      "  raftwood cluster show prod             the owner and expiry of each certificate",
       "  raftwood cluster renew prod            new certificates for all nodes",
       "  raftwood cluster add-node prod n4=10.0.0.4",
       "",
-      "Exit codes: 0 done, 1 refused, or a certificate ends within 30 days, 2 usage."
+      "Exit codes: 0 done, 1 failed, or a certificate expires within 30 days, 2 usage."
     })
 public final class ClusterCli extends CommandGroup {
   private ClusterCli() {}
@@ -50,7 +50,7 @@ public final class ClusterCli extends CommandGroup {
         names = "--days",
         paramLabel = "N",
         defaultValue = "3650",
-        description = "How long the certificates last (default: ${DEFAULT-VALUE}).")
+        description = "Validity of the certificates (default: ${DEFAULT-VALUE}).")
     private int days;
   }
 
@@ -60,7 +60,8 @@ public final class ClusterCli extends CommandGroup {
         names = "--groups",
         paramLabel = "N",
         defaultValue = "1",
-        description = "Raft groups for the data; fixed for ever (default: ${DEFAULT-VALUE}).")
+        description =
+            "Number of data groups; it cannot be changed later (default: ${DEFAULT-VALUE}).")
     private int dataGroups;
 
     @Option(
@@ -68,8 +69,8 @@ public final class ClusterCli extends CommandGroup {
         paramLabel = "PORT",
         defaultValue = "0",
         description =
-            "Port for clients of Redis, over TLS; further nodes on one host get the following"
-                + " ones (default: none).")
+            "TLS port for Redis clients; further nodes on the same host get the next ports"
+                + " (default: none).")
     private int redisPort;
   }
 
@@ -78,7 +79,7 @@ public final class ClusterCli extends CommandGroup {
     @Option(
         names = "--ca",
         paramLabel = "DIR",
-        description = "Where ca.key and ca.crt are (default: ca in the cluster's directory).")
+        description = "Directory with ca.key and ca.crt (default: ca in the cluster's directory).")
     private Optional<Path> directory = Optional.empty();
   }
 
@@ -86,9 +87,9 @@ public final class ClusterCli extends CommandGroup {
       name = "new",
       mixinStandardHelpOptions = true,
       description = {
-        "Makes a certificate authority for one cluster, a directory for each node with its"
-            + " configuration and certificate, and one for clients.",
-        "Keep the directory ca where no node is, and give each node its own directory alone."
+        "Creates a certificate authority (CA) for one cluster, a directory for each node with"
+            + " its configuration and certificate, and a directory for clients.",
+        "Keep the directory ca off the nodes, and give each node only its own directory."
       })
   int create(
       @Option(
@@ -97,30 +98,30 @@ public final class ClusterCli extends CommandGroup {
               split = ",",
               required = true,
               description =
-                  "All nodes, separated by commas. HOST is a name or an IPv4 address; other ports"
-                      + " than 8082 and 9082 as HOST:HTTPPORT/RAFTPORT.")
+                  "All nodes, separated by commas. HOST is a name or an IPv4 address; for ports"
+                      + " other than 8082 and 9082 write HOST:HTTPPORT/RAFTPORT.")
           List<String> nodes,
       @Option(
               names = "--out",
               paramLabel = "DIR",
               required = true,
-              description = "Where to; made if it does not exist.")
+              description = "Output directory; created if it does not exist.")
           Path directory,
       @Option(
               names = "--name",
               paramLabel = "NAME",
               defaultValue = "raftwood",
-              description = "The cluster's name, for people (default: ${DEFAULT-VALUE}).")
+              description = "The cluster's display name (default: ${DEFAULT-VALUE}).")
           String name,
       @Mixin NodeOptions settings,
       @Option(
               names = "--client",
               paramLabel = "USER",
               defaultValue = "admin",
-              description = "Whom the client's certificate names (default: ${DEFAULT-VALUE}).")
+              description = "User name in the client certificate (default: ${DEFAULT-VALUE}).")
           String client,
       @Mixin IssueOptions options,
-      @Option(names = "--force", description = "Writes over a cluster that is there.")
+      @Option(names = "--force", description = "Overwrite an existing cluster's files.")
           boolean force) {
     return run(
         () -> {
@@ -134,20 +135,23 @@ public final class ClusterCli extends CommandGroup {
       name = "renew",
       mixinStandardHelpOptions = true,
       description = {
-        "Gives nodes a new key and certificate: all, or those that are named. The old ones stay"
-            + " beside them as *.old; nothing else is touched.",
+        "Issues new keys and certificates for the named nodes, or for all. The old files are"
+            + " kept as *.old; nothing else changes.",
         "Copy node.key and node.crt to each node: it uses them without a restart."
       })
   int renew(
-      @Parameters(paramLabel = "DIR", description = "What 'cluster new' has written.")
+      @Parameters(paramLabel = "DIR", description = "The output directory of 'cluster new'.")
           Path directory,
       @Parameters(index = "1..*", arity = "0..*", paramLabel = "NODE") List<String> nodes,
-      @Option(names = "--client", description = "The client's, in place of the nodes'.")
+      @Option(
+              names = "--client",
+              description = "Renew the client certificate instead of the nodes' certificates.")
           boolean client,
       @Mixin IssueOptions options,
       @Mixin AuthorityOptions authority) {
     if (client && nodes != null) {
-      throw new ParameterException(spec.commandLine(), "--client: no nodes can be named with it");
+      throw new ParameterException(
+          spec.commandLine(), "--client cannot be combined with node names");
     }
     return run(
         () -> {
@@ -161,16 +165,17 @@ public final class ClusterCli extends CommandGroup {
       name = "add-node",
       mixinStandardHelpOptions = true,
       description = {
-        "Makes the directory of one more node. The other nodes' files stay as they are: the"
-            + " cluster itself tells them."
+        "Creates the directory of an additional node. The other nodes' files do not change: they"
+            + " learn of it from the cluster map."
       })
   int addNode(
-      @Parameters(paramLabel = "DIR", description = "What 'cluster new' has written.")
+      @Parameters(paramLabel = "DIR", description = "The output directory of 'cluster new'.")
           Path directory,
       @Parameters(paramLabel = "NAME=HOST", description = "As for 'cluster new'.") String node,
       @Mixin IssueOptions options,
       @Mixin AuthorityOptions authority,
-      @Option(names = "--force", description = "Writes over a node of this name.") boolean force) {
+      @Option(names = "--force", description = "Overwrite the files of a node with this name.")
+          boolean force) {
     return run(
         () -> {
           ClusterFiles files = new ClusterFiles(directory);
@@ -181,8 +186,8 @@ public final class ClusterCli extends CommandGroup {
   @Command(
       name = "show",
       mixinStandardHelpOptions = true,
-      description = "Says for whom each certificate in a file or directory is, and until when.",
-      footer = {"", "Exit code 1 if one has ended or ends within 30 days."})
+      description = "Prints the owner and expiry date of each certificate in a file or directory.",
+      footer = {"", "Exit code 1 if one has expired or expires within 30 days."})
   int show(@Parameters(paramLabel = "DIR|FILE") Path place) {
     CertificateTable table = new CertificateTable(Instant.now()).add(place);
     print(table.lines());

@@ -59,6 +59,6 @@ record ClusterFiles(Path directory) {
     }
     throw new CommandFailedException(
         ExitCode.FAILED,
-        directory + " is no directory that 'raftwood cluster new' has written: it has no nodes/");
+        directory + " was not written by 'raftwood cluster new': it has no nodes/");
   }
 }

@@ -27,8 +27,8 @@ record NewCluster(ClusterConfig config, List<PlannedNode> nodes, String user) {
 
   private static final String README =
       """
-      ca.key can make certificates for nodes and users of this cluster: whoever has it can read and
-      change everything. Keep this directory where no node is, for example on an encrypted stick, and
+      ca.key can issue certificates for nodes and users of this cluster: whoever has it can read and
+      change everything. Keep this directory off the nodes, for example on an encrypted drive, and keep
       a copy of it. It is needed again for 'raftwood cluster renew' and 'add-node' (--ca DIR).
       """;
 
@@ -98,7 +98,7 @@ record NewCluster(ClusterConfig config, List<PlannedNode> nodes, String user) {
             .map(own -> "https://" + own.node().http().host() + ":" + own.httpsPort())
             .collect(Collectors.joining(","));
     return """
-    # For commands that ask the cluster. Relative paths start at this file.
+    # Defaults for the raftwood command. Relative paths start at this file.
     endpoints: %s
     ca: %s
     cert: %s
@@ -109,18 +109,21 @@ record NewCluster(ClusterConfig config, List<PlannedNode> nodes, String user) {
 
   private List<String> said(ClusterFiles files, IssuedCertificate client) {
     List<String> lines = new ArrayList<>();
-    lines.add(files.authority() + ": the authority's key. Keep it apart, where no node is.");
+    lines.add(files.authority() + ": the CA's private key. Keep it safe, and off the nodes.");
     for (PlannedNode own : nodes) {
       lines.add(
-          files.node(own.node().name()) + ": for " + own.node().http().host() + " and nobody else");
+          files.node(own.node().name())
+              + ": copy it to "
+              + own.node().http().host()
+              + " only; it holds the node's private key");
     }
-    lines.add(files.client() + ": for those who ask the cluster as user " + user);
+    lines.add(files.client() + ": for clients that connect as user " + user);
     lines.add(
-        "The certificates end on "
+        "The certificates expire on "
             + CertificateTable.day(client.certificate().getNotAfter().toInstant())
-            + ". Start each node there: raftwood server --config raftwood.yaml");
+            + ". Start each node in its directory: raftwood server --config raftwood.yaml");
     InitialNode first = nodes.get(0).node();
-    lines.add("Then make the user, on the machine of " + first.name() + ":");
+    lines.add("Then create the user, on the machine of " + first.name() + ":");
     lines.add("  raftwood user add " + user + " -e " + NodeFile.onItsMachine(first));
     return lines;
   }

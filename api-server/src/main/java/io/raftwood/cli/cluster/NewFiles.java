@@ -53,7 +53,7 @@ final class NewFiles {
   static void requireAbsent(Path file) {
     if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
       throw new CommandFailedException(
-          ExitCode.FAILED, file + " is there already; nothing was written (--force replaces)");
+          ExitCode.FAILED, file + " already exists; nothing was written (--force overwrites it)");
     }
   }
 

@@ -25,10 +25,10 @@ final class NodeFile {
       plain: false
     https:
       port: %d
-      # A certificate of "raftwood cluster" stands for its user.
+      # A certificate of "raftwood cluster" identifies its user.
       client-certificates: true
     redis:
-      # For clients of Redis, over TLS; 0 = none.
+      # For Redis clients, over TLS; 0 = none.
       tls-port: %d
     tls:
       ca: %s

@@ -90,7 +90,8 @@ record PlannedNode(InitialNode node, int httpsPort, int redisPort) {
           "'" + text + "' is not NAME=HOST or NAME=HOST:HTTPPORT/RAFTPORT");
     }
     if (parts.group(1).matches("\\.\\.?")) {
-      throw CommandFailedException.usage("'" + text + "': no directory can have this name");
+      throw CommandFailedException.usage(
+          "'" + text + "': the name cannot be used as a directory name");
     }
     String host = parts.group(2);
     String[] ports = (parts.group(3) == null ? PORTS : parts.group(3)).split("/");

@@ -76,7 +76,9 @@ final class Renewal {
     Path trusted = directory.resolve(ClusterFiles.AUTHORITY);
     if (!PemFile.certificates(trusted).contains(authority.own().certificate())) {
       throw new BadCertificateException(
-          trusted + ": is of another authority, so what this one issues would be refused");
+          trusted
+              + ": was issued by another CA, so the cluster would reject certificates from"
+              + " this one");
     }
     return PemFile.leafFirst(directory.resolve(name)).get(0);
   }

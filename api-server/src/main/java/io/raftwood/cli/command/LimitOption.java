@@ -5,7 +5,10 @@ import picocli.CommandLine.Option;
 
 /** How much of a listing is wanted. */
 public final class LimitOption {
-  @Option(names = "--limit", paramLabel = "N", description = "At most N of them (default: all).")
+  @Option(
+      names = "--limit",
+      paramLabel = "N",
+      description = "Maximum number of results (default: all).")
   private Optional<Long> limit = Optional.empty();
 
   /** The most that is wanted: 1 or more. */

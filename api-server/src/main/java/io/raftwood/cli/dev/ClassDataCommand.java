@@ -31,11 +31,12 @@ import picocli.CommandLine.Spec;
     name = "class-data",
     mixinStandardHelpOptions = true,
     description = {
-      "Makes every later start cheaper by about half of its CPU time.",
-      "Runs a node of its own for some seconds and writes what the JVM made of the classes.",
-      "With Java 25 two nodes, under load for a minute and a half: what it learned about the"
-          + " methods is kept too, and nodes are at full speed sooner.",
-      "To be run once after an installation or upgrade; needs 60 MB."
+      "Creates the JVM's class data archive (with Java 25: the AOT cache), which halves the CPU"
+          + " time of later starts.",
+      "Runs a temporary node for a few seconds and saves the classes that the JVM loaded.",
+      "With Java 25 it runs two nodes under load for 90 seconds and also saves the JIT's method"
+          + " profiles, so nodes reach full speed sooner.",
+      "Run it once after an installation or upgrade; it needs 60 MB."
     })
 public final class ClassDataCommand implements Callable<Integer> {
   private final CliContext context;
@@ -45,7 +46,7 @@ public final class ClassDataCommand implements Callable<Integer> {
       names = "--file",
       required = true,
       paramLabel = "FILE",
-      description = "Where to write it; the launcher sets and uses its own.")
+      description = "Output file; the launcher sets its own.")
   private Path file;
 
   @Option(
@@ -55,7 +56,7 @@ public final class ClassDataCommand implements Callable<Integer> {
       converter = DurationConverter.class,
       description = {
         "With Java 25: how long the nodes are under load (default: ${DEFAULT-VALUE}).",
-        "After less, new nodes take longer to be at full speed."
+        "With a shorter run, new nodes take longer to reach full speed."
       })
   private Duration load;
 
@@ -88,7 +89,11 @@ public final class ClassDataCommand implements Callable<Integer> {
     } catch (IOException e) {
       throw new CommandFailedException(
           ExitCode.FAILED,
-          "cannot write class data to " + target + ": " + e + "; starts work without, more slowly");
+          "cannot write class data to "
+              + target
+              + ": "
+              + e
+              + "; nodes start without it, but more slowly");
     }
   }
 

@@ -164,7 +164,8 @@ record DevCluster(List<DevNode> nodes, int groups) {
     for (String flag : flags) {
       String key = flag.split("=", 2)[0].strip();
       if (OWNED.stream().anyMatch(setting -> setting.key().equals(key))) {
-        throw new ConfigException("--set: 'raftwood dev' decides '" + key + "' itself");
+        throw new ConfigException(
+            "--set: '" + key + "' is set by 'raftwood dev' and cannot be overridden");
       }
     }
     ConfigLoader.load(Optional.empty(), Map.of(), flags);
@@ -195,7 +196,8 @@ record DevCluster(List<DevNode> nodes, int groups) {
       String[] parts = flag.split("=", 2);
       values.put(parts[0].strip(), parts[1].strip());
     }
-    StringBuilder yaml = new StringBuilder("# Written by 'raftwood dev' and again by its next.\n");
+    StringBuilder yaml =
+        new StringBuilder("# Written by 'raftwood dev', and overwritten at its next start.\n");
     values.forEach(
         (key, value) ->
             yaml.append(key).append(": '").append(value.replace("'", "''")).append("'\n"));

@@ -3,6 +3,7 @@ package io.raftwood.cli.dev;
 import io.raftwood.cli.admin.StatusReport;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
+import io.raftwood.cli.command.Plural;
 import io.raftwood.cli.node.CliContext;
 import io.raftwood.cli.node.NodeClient;
 import io.raftwood.cli.node.Pause;
@@ -29,21 +30,21 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "[status|stop|kill|start]",
     description = {
-      "Runs a cluster of processes on loopback, for development and for trying out faults.",
-      "Without --detach it stays until Ctrl-C and then stops the nodes. Data is kept: the next"
-          + " start in the same directory goes on where it was."
+      "Runs a local cluster on loopback, for development and for trying out failures.",
+      "Without --detach it runs until Ctrl-C and then stops the nodes. Data is kept for the next"
+          + " start in the same directory."
     },
     footerHeading = "%nExamples:%n",
     footer = {
       "  raftwood dev                        three nodes, HTTP 8082 8083 8084, data in ./data",
       "  raftwood dev --detach --groups 3    returns when ready; three data groups",
       "  raftwood dev kill 2                 SIGKILL for the second node ...",
-      "  raftwood dev start 2                ... and its return",
+      "  raftwood dev start 2                ... and restart it",
       "  raftwood dev stop && raftwood dev --fresh",
       "  raftwood dev --set raft.election-timeout=500ms --set log.level=debug",
       "",
       "Options can be given as variables: RAFTWOOD_DEV_DATA, RAFTWOOD_DEV_GROUPS, ...",
-      "Settings of all nodes too: RAFTWOOD_HUSTDB_STRICT=true raftwood dev."
+      "So can settings for all nodes: RAFTWOOD_HUSTDB_STRICT=true raftwood dev."
     })
 public final class DevCommand implements Runnable {
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(30);
@@ -83,14 +84,14 @@ public final class DevCommand implements Runnable {
       names = "--redis-port",
       paramLabel = "P",
       description =
-          "Port for Redis clients of the first node; the others follow (default: 6379; 0 = none)."
-              + " A node whose port is taken does without.")
+          "Redis port of the first node; the others follow (default: 6379; 0 = none). A node"
+              + " whose port is in use runs without one.")
   private Optional<Integer> redisPort = Optional.empty();
 
-  @Option(names = "--fresh", description = "Discards the cluster in the directory first.")
+  @Option(names = "--fresh", description = "Delete the cluster in the directory first.")
   private boolean fresh;
 
-  @Option(names = "--detach", description = "Returns when the cluster is ready and warm.")
+  @Option(names = "--detach", description = "Return when the cluster is ready and warmed up.")
   private boolean detach;
 
   @Option(
@@ -147,7 +148,7 @@ public final class DevCommand implements Runnable {
   @Command(
       name = "status",
       mixinStandardHelpOptions = true,
-      description = "Prints the table; exit code 0 when all nodes are ready, else 3.")
+      description = "Prints the state of the nodes. Exit code 0 if all are ready, otherwise 3.")
   int status() {
     DevCluster cluster = existing();
     printTable(cluster);
@@ -158,7 +159,7 @@ public final class DevCommand implements Runnable {
   @Command(
       name = "stop",
       mixinStandardHelpOptions = true,
-      description = "Stops all nodes, or one, by SIGTERM; by SIGKILL after 30 seconds.")
+      description = "Stops all nodes, or one, with SIGTERM, and with SIGKILL after 30 seconds.")
   void stop(
       @Parameters(arity = "0..1", paramLabel = "N", description = "Number of the node.")
           Optional<String> which) {
@@ -169,14 +170,15 @@ public final class DevCommand implements Runnable {
     out().println("stopped " + running + (running == 1 ? " node" : " nodes"));
     if (!killed.isEmpty()) {
       throw new CommandFailedException(
-          ExitCode.FAILED, String.join(", ", killed) + " did not end in time and had to be killed");
+          ExitCode.FAILED,
+          String.join(", ", killed) + " did not exit in time and had to be killed");
     }
   }
 
   @Command(
       name = "kill",
       mixinStandardHelpOptions = true,
-      description = "Kills a node by SIGKILL: it gets no chance to tidy up.")
+      description = "Kills a node with SIGKILL, without a graceful shutdown.")
   void kill(@Parameters(paramLabel = "N", description = "Number of the node.") String which) {
     DevNode node = node(existing(), which);
     if (!DevProcesses.kill(node)) {
@@ -228,10 +230,14 @@ public final class DevCommand implements Runnable {
       throw new CommandFailedException(
           ExitCode.FAILED,
           String.format(
-              "%s holds a cluster of %d node(s) and %d data group(s) with HTTP from %d and Raft"
-                  + " from %d; start it without these options, or discard it by --fresh, or choose"
-                  + " another --data",
-              dir(), shape.nodes(), shape.groups(), shape.httpPort(), shape.raftPort()));
+              "%s holds a cluster of %s and %s with HTTP from %d and Raft"
+                  + " from %d; start it without these options, or delete it with --fresh, or"
+                  + " choose another --data",
+              dir(),
+              Plural.of(shape.nodes(), "node"),
+              Plural.of(shape.groups(), "data group"),
+              shape.httpPort(),
+              shape.raftPort()));
     }
     int firstRedisPort = DevRedisPorts.first(redisPort, old);
     DevCluster cluster = DevCluster.plan(dir(), wanted);
@@ -267,10 +273,9 @@ public final class DevCommand implements Runnable {
           ExitCode.FAILED,
           "the cluster in "
               + dir()
-              + " runs already: "
+              + " is already running: "
               + running
-              + "; see 'raftwood dev status'"
-              + " and 'raftwood dev stop'");
+              + "; see 'raftwood dev status' and 'raftwood dev stop'");
     }
   }
 
@@ -280,7 +285,9 @@ public final class DevCommand implements Runnable {
             () ->
                 new CommandFailedException(
                     ExitCode.FAILED,
-                    "no cluster in " + dir() + "; 'raftwood dev' makes one, --data names another"));
+                    "no cluster in "
+                        + dir()
+                        + "; 'raftwood dev' creates one, --data selects another directory"));
   }
 
   private DevNode node(DevCluster cluster, String which) {
@@ -309,14 +316,14 @@ public final class DevCommand implements Runnable {
           err()
               .println(
                   node.name()
-                      + " has ended; its log is "
+                      + " has exited; its log is "
                       + node.logFile()
                       + "; 'raftwood dev start "
                       + number
                       + "' starts it again");
         } else if (runs && !up.contains(node)) {
           up.add(node);
-          err().println(node.name() + " runs again");
+          err().println(node.name() + " is running again");
         }
       }
       if (up.isEmpty()) {
@@ -368,7 +375,7 @@ public final class DevCommand implements Runnable {
       int status = client.ask("GET", endpoint, "/readyz", STATUS_TIMEOUT).status();
       return status == 200 ? "ready" : "not ready";
     } catch (IOException e) {
-      return "no answer";
+      return "no response";
     }
   }
 
@@ -403,7 +410,7 @@ public final class DevCommand implements Runnable {
       hook =
           new Thread(
               () -> {
-                err.println("\nstopping " + nodes.size() + " node(s) ...");
+                err.println("\nstopping " + Plural.of(nodes.size(), "node") + " ...");
                 DevProcesses.stop(nodes, STOP_TIMEOUT);
                 err.println("stopped");
                 // The JVM would say 130 or 143; after Ctrl-C everything went as it should.

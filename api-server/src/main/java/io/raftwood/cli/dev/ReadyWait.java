@@ -85,7 +85,7 @@ final class ReadyWait {
         ready.add(node);
         show();
       } else if (ended(node)) {
-        throw failure(node, "ended while starting" + exitCode(node));
+        throw failure(node, "exited during startup" + exitCode(node));
       } else if (reasons.isEmpty()) {
         reasons = notReady.get();
       }
@@ -111,7 +111,7 @@ final class ReadyWait {
       String checks = client.ask("GET", endpoint, "/readyz?verbose", ASK_TIMEOUT).body();
       return checks.lines().filter(line -> line.startsWith("[+]warm-up")).findFirst();
     } catch (IOException e) {
-      return Optional.of("nothing (no answer on its HTTP port)");
+      return Optional.of("nothing (no response on its HTTP port)");
     }
   }
 

@@ -104,7 +104,7 @@ final class TrainingRun implements AutoCloseable {
             .setErr(err)
             .execute(all.toArray(String[]::new));
     if (code != ExitCode.OK) {
-      throw new IOException("the nodes could not be put under load (see above)");
+      throw new IOException("the training load failed (see above)");
     }
   }
 

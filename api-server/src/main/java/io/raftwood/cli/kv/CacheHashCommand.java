@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
     addMethodSubcommands = false,
     synopsisSubcommandLabel = "COMMAND",
     description = {
-      "Fields of hashes in the cache.",
+      "Reads and writes fields of hashes in the cache.",
       "A hash expires and is deleted as a whole: 'raftwood kv cache expire', 'del', 'ttl'."
     },
     footerHeading = "%nExamples:%n",
@@ -63,7 +63,7 @@ final class CacheHashCommand extends CommandGroup {
   @Command(
       name = "set",
       mixinStandardHelpOptions = true,
-      description = "Stores a value in FIELD; the hash is made if it is not there.")
+      description = "Stores a value in FIELD, and creates the hash if it does not exist.")
   int set(
       @Mixin WriteOptions options,
       @Mixin ValueOptions source,
@@ -83,7 +83,7 @@ final class CacheHashCommand extends CommandGroup {
   @Command(
       name = "del",
       mixinStandardHelpOptions = true,
-      description = "Deletes FIELD. It need not be there.")
+      description = "Deletes FIELD if it exists.")
   int del(
       @Mixin WriteOptions options,
       @Parameters(paramLabel = "TABLE") String table,
@@ -96,7 +96,7 @@ final class CacheHashCommand extends CommandGroup {
   @Command(
       name = "exist",
       mixinStandardHelpOptions = true,
-      description = "Tells whether there is FIELD. Exit codes: 0 it is there, 7 it is not.")
+      description = "Checks whether FIELD exists. Exit codes: 0 it exists, 7 it does not.")
   int exist(
       @Mixin ReadOptions options,
       @Parameters(paramLabel = "TABLE") String table,
@@ -111,8 +111,8 @@ final class CacheHashCommand extends CommandGroup {
       mixinStandardHelpOptions = true,
       description = {
         "Adds DELTA to the number in FIELD and prints the sum. A missing field counts as 0.",
-        "With a point in DELTA the number may be a decimal one. Carried out once, however often it"
-            + " had to be sent."
+        "If DELTA has a decimal point, the number may be a decimal. Applied exactly once, even"
+            + " if the request is retried."
       })
   int incr(
       @Mixin WriteOptions options,

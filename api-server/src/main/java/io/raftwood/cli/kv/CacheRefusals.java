@@ -19,7 +19,7 @@ final class CacheRefusals implements ApiRefusals {
         return new CommandFailedException(
             ExitCode.NOT_FOUND,
             reply.error(),
-            target.text() + " does not exist: never put, expired, evicted or deleted");
+            target.text() + " does not exist: never written, expired, evicted or deleted");
       case "no-expiry":
         return new CommandFailedException(
             ExitCode.FAILED,
@@ -30,16 +30,16 @@ final class CacheRefusals implements ApiRefusals {
             ExitCode.FAILED,
             reply.error(),
             target.text()
-                + ": what has that name in the cache is of the other kind: keys are read by"
-                + " 'raftwood kv cache get', fields of hashes by 'raftwood kv cache hash get'");
+                + ": the cache holds the other kind under that name: read keys with 'raftwood kv"
+                + " cache get', and hash fields with 'raftwood kv cache hash get'");
       case "not-a-number":
         return new CommandFailedException(
             ExitCode.FAILED,
             reply.error(),
             target.text()
-                + ": it holds no such number, nothing was changed; look at it by '"
+                + ": the value is not a number of that type, nothing was changed; check it with '"
                 + target.reading()
-                + "', and give a DELTA with a point for decimals");
+                + "', and give DELTA a decimal point for decimals");
       default:
         return others.of(request, reply);
     }

@@ -34,7 +34,7 @@ final class ChangeOptions {
    */
   void requireCommon() {
     if (version.isPresent() || write.isNamed()) {
-      throw CommandFailedException.usage("--ver and --idempotency-key are for one record");
+      throw CommandFailedException.usage("--ver and --idempotency-key apply to a single record");
     }
   }
 

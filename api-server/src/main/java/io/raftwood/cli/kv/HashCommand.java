@@ -23,12 +23,12 @@ import picocli.CommandLine.Parameters;
     mixinStandardHelpOptions = true,
     addMethodSubcommands = false,
     synopsisSubcommandLabel = "COMMAND",
-    description = "Fields of hashes. A hash is there as long as it has fields.",
+    description = "Reads and writes fields of hashes. A hash exists as long as it has fields.",
     footerHeading = "%nExamples:%n",
     footer = {
       "  raftwood kv hash set user:1 name Ada",
       "  raftwood kv hash get user:1 name",
-      "  raftwood kv hash incr user:1 visits       counts up by 1 and prints the number",
+      "  raftwood kv hash incr user:1 visits       adds 1 and prints the result",
       "  raftwood kv hash list user:1 --values",
       "",
       "Exit codes: see 'raftwood kv --help'."
@@ -51,7 +51,7 @@ final class HashCommand extends CommandGroup {
   @Command(
       name = "get",
       mixinStandardHelpOptions = true,
-      description = "Prints the value of FIELD. Exit code 7 if there is none.")
+      description = "Prints the value of FIELD. Exit code 7 if it does not exist.")
   int get(
       @Mixin ReadOptions options,
       @Parameters(paramLabel = "TABLE") String table,
@@ -100,7 +100,7 @@ final class HashCommand extends CommandGroup {
       name = "del",
       mixinStandardHelpOptions = true,
       description =
-          "Deletes FIELD and prints the version that it had. Exit code 7 if there is none.")
+          "Deletes FIELD and prints the version that it had. Exit code 7 if it does not exist.")
   int del(
       @Mixin ChangeOptions options,
       @Mixin PrefixOptions many,
@@ -120,7 +120,8 @@ final class HashCommand extends CommandGroup {
       name = "exist",
       mixinStandardHelpOptions = true,
       description =
-          "Tells whether there is FIELD, and its version. Exit codes: 0 it exists, 7 it does not.")
+          "Checks whether FIELD exists, and prints its version. Exit codes: 0 it exists, 7 it"
+              + " does not.")
   int exist(
       @Mixin ReadOptions options,
       @Parameters(paramLabel = "TABLE") String table,
@@ -134,8 +135,8 @@ final class HashCommand extends CommandGroup {
       name = "incr",
       mixinStandardHelpOptions = true,
       description = {
-        "Adds DELTA to the whole number in FIELD and prints the sum. A missing field counts as 0.",
-        "Carried out once, however often it had to be sent."
+        "Adds DELTA to the integer in FIELD and prints the sum. A missing field counts as 0.",
+        "Applied exactly once, even if the request is retried."
       },
       footer = {"", "  raftwood kv hash incr stock bolts -12"})
   int incr(
@@ -159,14 +160,11 @@ final class HashCommand extends CommandGroup {
       name = "list",
       mixinStandardHelpOptions = true,
       description = "Lists the fields in byte order.",
-      footer = {
-        "",
-        "raw form: the field, its version, with --values the value; tabs between them."
-      })
+      footer = {"", "Raw output: field, version and, with --values, the value, separated by tabs."})
   int list(
       @Mixin ListOptions options,
       @Parameters(paramLabel = "TABLE") String table,
-      @Option(names = "--values", description = "The values too.") boolean values) {
+      @Option(names = "--values", description = "Include the values.") boolean values) {
     return options.print(
         session(options.call()),
         KvTarget.table(table),

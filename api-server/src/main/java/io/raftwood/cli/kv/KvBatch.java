@@ -34,17 +34,18 @@ import picocli.CommandLine.Spec;
     name = "batch",
     mixinStandardHelpOptions = true,
     description = {
-      "Carries out the calls in FILE (- is standard input), a JSON object on each line, and prints"
-          + " an answer on a line for each: docs/api/batch.md has the form.",
-      "They go out hundreds at a time: many times faster than a command for each."
+      "Executes the commands in FILE (- is standard input), one JSON object per line, and prints"
+          + " one result per line. See docs/api/batch.md for the format.",
+      "Hundreds of lines are sent in one request, which is many times faster than separate"
+          + " commands."
     },
     footer = {
       "",
       "  raftwood kv batch orders.jsonl >answers.jsonl",
       "  seq 1000 | jq -c '{call:\"put\", key:\"n:\\(.)\", val:.}' | raftwood kv batch -",
       "",
-      "Each line succeeds or fails by itself; exit code 1 if one failed. Writes get idempotency"
-          + " keys, so that what is sent again is carried out once."
+      "Each line succeeds or fails independently; exit code 1 if any failed. Writes get"
+          + " idempotency keys, so a retry does not apply them twice."
     })
 final class KvBatch implements Callable<Integer> {
   private static final int LINES_MAX = 1000;
@@ -63,8 +64,7 @@ final class KvBatch implements Callable<Integer> {
 
   @Option(
       names = "--atomic",
-      description =
-          "All lines are applied as one; they write, belong to one group, and are 512 at most.")
+      description = "Apply all lines atomically: at most 512 lines, all writes, all in one group.")
   private boolean atomic;
 
   @Parameters(paramLabel = "FILE")
@@ -106,7 +106,7 @@ final class KvBatch implements Callable<Integer> {
           failed
               + " of "
               + sent
-              + " lines failed: their answers say why, docs/api/outcomes.md more");
+              + " lines failed: see the errors in their results, and docs/api/outcomes.md");
     }
     return ExitCode.OK;
   }
@@ -179,11 +179,11 @@ final class KvBatch implements Callable<Integer> {
     return new CommandFailedException(
         ExitCode.FAILED,
         token,
-        "%s: line %d: %s; %s: mend the line and go on behind line %d"
+        "%s: line %d: %s; %s: fix the line and continue after line %d"
             .formatted(file, line, why, progress(), done));
   }
 
   private String progress() {
-    return done == 0 ? "nothing was done" : "lines 1 to " + done + " were carried out";
+    return done == 0 ? "nothing was done" : "lines 1 to " + done + " were executed";
   }
 }

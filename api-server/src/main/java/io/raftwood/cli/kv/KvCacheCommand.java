@@ -24,15 +24,16 @@ import picocli.CommandLine.Parameters;
     addMethodSubcommands = false,
     synopsisSubcommandLabel = "COMMAND",
     description = {
-      "The cache: keys and hashes that are kept in memory only, and evicted when it is full.",
-      "It shares nothing with the other records, and its records have no versions."
+      "Reads and writes the cache: keys and hashes that are kept in memory only, and evicted"
+          + " when it is full.",
+      "It is separate from the durable records, and its records have no versions."
     },
     footerHeading = "%nExamples:%n",
     footer = {
       "  raftwood kv cache put session:7 ada --ttl 30m",
       "  raftwood kv cache get session:7",
       "  raftwood kv cache ttl session:7           seconds left, -1 if it never expires",
-      "  raftwood kv cache hash incr hits home     counts up by 1 and prints the number",
+      "  raftwood kv cache hash incr hits home     adds 1 and prints the result",
       "",
       "Exit codes: see 'raftwood kv --help'."
     })
@@ -64,7 +65,7 @@ final class KvCacheCommand extends CommandGroup {
   @Command(
       name = "put",
       mixinStandardHelpOptions = true,
-      description = "Stores a value under KEY, in place of what has that name.")
+      description = "Stores a value under KEY, replacing any key or hash of that name.")
   int put(
       @Mixin WriteOptions options,
       @Mixin ValueOptions source,
@@ -87,7 +88,7 @@ final class KvCacheCommand extends CommandGroup {
   @Command(
       name = "append",
       mixinStandardHelpOptions = true,
-      description = "Adds VALUE to the end of what KEY holds; KEY is made if it is not there.")
+      description = "Appends VALUE to the value of KEY, and creates KEY if it does not exist.")
   int append(
       @Mixin WriteOptions options,
       @Mixin ValueOptions source,
@@ -95,7 +96,7 @@ final class KvCacheCommand extends CommandGroup {
       @Parameters(
               paramLabel = "VALUE",
               arity = "0..1",
-              description = "What is added; - reads it from standard input.")
+              description = "The bytes to append; - reads them from standard input.")
           Optional<String> value) {
     Bytes content = RecordValue.of(source, value, options.call(), streams.in());
     CallRequest request = write("append", options, key).withBody(content);
@@ -105,7 +106,7 @@ final class KvCacheCommand extends CommandGroup {
   @Command(
       name = "del",
       mixinStandardHelpOptions = true,
-      description = "Deletes KEY, or the whole hash of that name. It need not be there.")
+      description = "Deletes KEY, or the whole hash of that name, if it exists.")
   int del(@Mixin WriteOptions options, @Parameters(paramLabel = KEY) String key) {
     return session(options.call()).done(write("del", options, key), cell(options.call(), key));
   }
@@ -113,7 +114,7 @@ final class KvCacheCommand extends CommandGroup {
   @Command(
       name = "exist",
       mixinStandardHelpOptions = true,
-      description = "Tells whether there is KEY. Exit codes: 0 it is there, 7 it is not.")
+      description = "Checks whether KEY exists. Exit codes: 0 it exists, 7 it does not.")
   int exist(@Mixin ReadOptions options, @Parameters(paramLabel = KEY) String key) {
     return session(options.call()).done(read("exist", options, key), cell(options.call(), key));
   }
@@ -121,7 +122,8 @@ final class KvCacheCommand extends CommandGroup {
   @Command(
       name = "ttl",
       mixinStandardHelpOptions = true,
-      description = "Prints for how many seconds KEY will be there; -1: it never expires.")
+      description =
+          "Prints the remaining time to live of KEY in seconds, or -1 if it never expires.")
   int ttl(@Mixin ReadOptions options, @Parameters(paramLabel = KEY) String key) {
     return session(options.call())
         .number(read("ttl", options, key), "ttl", cell(options.call(), key));
@@ -130,7 +132,7 @@ final class KvCacheCommand extends CommandGroup {
   @Command(
       name = "expire",
       mixinStandardHelpOptions = true,
-      description = "Lets KEY, or the whole hash of that name, expire after TIME.")
+      description = "Sets the time to live of KEY, or of the whole hash of that name.")
   int expire(
       @Mixin WriteOptions options,
       @Parameters(paramLabel = KEY) String key,
@@ -143,7 +145,7 @@ final class KvCacheCommand extends CommandGroup {
   @Command(
       name = "persist",
       mixinStandardHelpOptions = true,
-      description = "Lets KEY, or the whole hash of that name, never expire.")
+      description = "Removes the time to live of KEY, or of the whole hash of that name.")
   int persist(@Mixin WriteOptions options, @Parameters(paramLabel = KEY) String key) {
     return session(options.call()).done(write("persist", options, key), cell(options.call(), key));
   }

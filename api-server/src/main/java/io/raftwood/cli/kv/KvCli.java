@@ -24,32 +24,31 @@ import picocli.CommandLine.Parameters;
     synopsisSubcommandLabel = "COMMAND",
     description = {
       "Reads and writes records of a running cluster.",
-      "Every write is sent with an idempotency key, so it is repeated, at other nodes too, without"
-          + " being carried out twice."
+      "Every write has an idempotency key, so it can be retried on any node without being"
+          + " applied twice."
     },
     footerHeading = "%nExamples:%n",
     footer = {
       "  raftwood kv put greeting hello            prints the version: 1",
       "  raftwood kv get greeting -o json          value and version as an object",
-      "  raftwood kv put greeting world --ver 1    only if nobody was faster",
+      "  raftwood kv put greeting world --ver 1    only if the version is still 1",
       "  raftwood kv put logo - --ttl 7d <logo.png && raftwood kv get logo >copy.png",
       "  raftwood kv put --encoding hex 00ff 0d0a  two bytes under a key of two bytes",
       "  raftwood kv keys --prefix user: | wc -l",
       "  raftwood kv hash set user:1 name Ada",
       "  raftwood kv zset add board ann 60 && raftwood kv zset range board --rank 0:10",
       "  raftwood kv cache put session:7 ada --ttl 30m",
-      "  raftwood kv COMMAND --help                more of each",
+      "  raftwood kv COMMAND --help                help for one command",
       "",
       "Exit codes:",
       "  0  done",
-      "  1  refused, or it cannot be done",
+      "  1  rejected or failed",
       "  2  the command line is wrong, nothing was sent",
-      "  3  no node could answer, nothing was changed",
-      "  5  version conflict: the record has not the version of --ver; txn: a condition does not"
-          + " hold",
+      "  3  the cluster is unavailable, nothing was changed",
+      "  5  version conflict: the record's version is not --ver; txn: a condition does not hold",
       "  6  outcome unknown: the write may have taken effect",
       "  7  not found",
-      "  8  get2 and its like: two replicas hold different copies",
+      "  8  get2 and other comparisons: two replicas hold different copies",
       "",
       "Variables: RAFTWOOD_ENDPOINTS, RAFTWOOD_TIMEOUT, RAFTWOOD_OUTPUT, RAFTWOOD_CONSISTENCY."
     })
@@ -80,7 +79,7 @@ public final class KvCli extends CommandGroup {
         "",
         "  raftwood kv get logo >logo.png      byte for byte",
         "  raftwood kv get logo -o table       as text, with its version, and the",
-        "                                      seconds that it has left if it expires",
+        "                                      remaining time to live in seconds",
         "",
         "Exit code 7 if there is no such key."
       })
@@ -95,7 +94,7 @@ public final class KvCli extends CommandGroup {
       mixinStandardHelpOptions = true,
       description = {
         "Compares KEY on two replicas and prints its value, or both copies if they differ.",
-        "A replica that is merely behind is no difference."
+        "Replication lag does not count as a difference."
       },
       footer = {"", "Exit codes: 7 if there is no such key, 8 if the copies differ."})
   int get2(@Mixin CallOptions options, @Parameters(paramLabel = "KEY") String key) {
@@ -113,7 +112,7 @@ public final class KvCli extends CommandGroup {
         "  raftwood kv put greeting hello",
         "  raftwood kv put logo --file logo.png --ttl 12h",
         "  pg_dump shop | gzip | raftwood kv put dump -",
-        "  raftwood kv put greeting hello --ver 3   only in place of version 3"
+        "  raftwood kv put greeting hello --ver 3   only if the current version is 3"
       })
   int put(
       @Mixin StoreOptions options,
@@ -137,14 +136,14 @@ public final class KvCli extends CommandGroup {
       mixinStandardHelpOptions = true,
       description = {
         "Deletes each KEY and prints the version that it had.",
-        "One that does not exist is named and holds up no other; any other failure ends the"
-            + " command, which then names the keys that it left alone."
+        "A missing key is reported and the others are still deleted. Any other failure stops the"
+            + " command, which lists the keys that it did not delete."
       },
       footer = {
         "",
-        "  raftwood kv del --prefix session:      all of them, after a question",
+        "  raftwood kv del --prefix session:      all of them, after confirmation",
         "",
-        "Exit code 7 if there was no such key, of several at least one."
+        "Exit code 7 if any of the keys did not exist."
       })
   int del(
       @Mixin ChangeOptions options,
@@ -171,7 +170,7 @@ public final class KvCli extends CommandGroup {
   @Command(
       name = "exist",
       mixinStandardHelpOptions = true,
-      description = "Tells whether there is KEY, and its version.",
+      description = "Checks whether KEY exists, and prints its version.",
       footer = {
         "",
         "  raftwood kv exist lock || echo free",
@@ -189,7 +188,8 @@ public final class KvCli extends CommandGroup {
       mixinStandardHelpOptions = true,
       description = {
         "Lists the keys of the whole cluster in byte order.",
-        "A key that exists from beginning to end is listed once, whatever is written meanwhile."
+        "A key that exists throughout the scan is listed exactly once, even with concurrent"
+            + " writes."
       },
       footer = {
         "",
@@ -198,19 +198,19 @@ public final class KvCli extends CommandGroup {
         "  raftwood kv keys --prefix user: --count",
         "  raftwood kv keys -o json --values >export.jsonl",
         "",
-        "raw form: the key, with --values a tab and the value. Either may contain tabs and line"
-            + " feeds; use json where they do."
+        "Raw output: the key and, with --values, a tab and the value. Use json if they can"
+            + " contain tabs or newlines."
       })
   int keys(
       @Mixin ListOptions options,
-      @Option(names = "--values", description = "The values too.") boolean values) {
+      @Option(names = "--values", description = "Include the values.") boolean values) {
     return listed(options, values);
   }
 
   @Command(
       name = "range",
       mixinStandardHelpOptions = true,
-      description = "Lists keys with their values in byte order: as keys --values.",
+      description = "Lists keys with their values in byte order; the same as keys --values.",
       footer = {"", "  raftwood kv range --prefix config/ -o json"})
   int range(@Mixin ListOptions options) {
     return listed(options, true);
@@ -236,20 +236,20 @@ public final class KvCli extends CommandGroup {
       name = "stat",
       mixinStandardHelpOptions = true,
       description = {
-        "Counts records, exactly: all keys and all hash fields, or those of TABLE.",
-        "Each node counts its own replicas: up to three nodes have everything, each of more has its"
-            + " part."
+        "Prints exact record counts: of all keys and hash fields, or of TABLE.",
+        "Each node counts its own replicas. With up to three nodes each has all records; with"
+            + " more, each has a part."
       },
       footer = {
         "",
         "  raftwood kv stat --tables",
         "  raftwood kv stat user:1 -o json",
         "",
-        "Exit codes: 3 if a node did not answer, 7 if no node has TABLE."
+        "Exit codes: 3 if a node did not respond, 7 if no node has TABLE."
       })
   int stat(
       @Mixin CallOptions options,
-      @Option(names = "--tables", description = "All tables too.") boolean tables,
+      @Option(names = "--tables", description = "Include every table.") boolean tables,
       @Parameters(paramLabel = "TABLE", arity = "0..1") Optional<String> table) {
     return new Statistics(session(options)).print(table.map(TableName::checked), tables);
   }

@@ -22,7 +22,7 @@ final class KvRefusals implements ApiRefusals {
         return new CommandFailedException(
             ExitCode.NOT_FOUND,
             error,
-            target.text() + " does not exist; '" + target.listing() + "' shows what does");
+            target.text() + " does not exist; '" + target.listing() + "' shows what exists");
       case "gone":
         return gone(detail);
       case "version-conflict":
@@ -37,15 +37,17 @@ final class KvRefusals implements ApiRefusals {
   static CommandFailedException gone(String reason) {
     String text =
         switch (reason) {
-          case "too-old" -> "so many changes came since that the nodes have forgotten some of them";
-          case "other-cluster" -> "the cursor is of another cluster";
-          case "other-epoch" -> "the cache has begun anew since";
+          case "too-old" -> "the nodes' change history no longer reaches back that far";
+          case "other-cluster" -> "the cursor belongs to another cluster";
+          case "other-epoch" -> "the cache has been reset since then";
           default -> reason;
         };
     return new CommandFailedException(
         ExitCode.FAILED,
         "gone:" + reason,
-        "changes are missing from here on: " + text + "; '--from start' shows what is there now");
+        "cannot resume, changes would be missing: "
+            + text
+            + "; '--from start' starts with the current state");
   }
 
   private static String conflict(Target target, CallReply reply) {
@@ -55,9 +57,9 @@ final class KvRefusals implements ApiRefusals {
         ? target.text()
             + " has version "
             + version.getAsLong()
-            + ": nothing was changed; look at it by '"
+            + ": nothing was changed; check it with '"
             + target.reading()
-            + "' and repeat with --ver "
+            + "' and retry with --ver "
             + version.getAsLong()
         : target.text()
             + " does not have the expected version: nothing was changed; '"
@@ -67,25 +69,28 @@ final class KvRefusals implements ApiRefusals {
 
   private static String text(CallRequest request, CallReply reply, String token, String detail) {
     if (isUnknownToNode(request, reply)) {
-      return "not before the whole cluster is upgraded: " + reply.endpoint() + " is older";
+      return "not available until the whole cluster is upgraded: "
+          + reply.endpoint()
+          + " runs an older version";
     }
     switch (token) {
       case "wrong-kind":
         return "the table holds records of another kind; 'raftwood kv stat --tables' shows kinds";
       case "not-a-number":
-        return "it holds no whole number, nothing was changed; look at it by '"
+        return "the value is not an integer, nothing was changed; check it with '"
             + request.target().reading()
             + "'";
       case "out-of-range":
-        return "the sum would leave -2^63..2^63-1, nothing was changed; take a smaller step";
+        return "the sum would overflow -2^63..2^63-1, nothing was changed; use a smaller"
+            + " increment";
       case "page-too-large":
-        return "the page is too large; ask for fewer records at a time";
+        return "the page is too large; request fewer records at a time";
       case "too-long", "body-too-large":
         return "too long for the node: " + limit(detail) + "; docs/api/hustdb.md has the limits";
       case "missing-parameter", "malformed-parameter", "duplicate-parameter", "empty-range":
         return "the node does not accept " + detail + " (" + reply.error() + "); see --help";
       case "level-too-low":
-        return "not before the whole cluster is upgraded: " + detail;
+        return "not available until the whole cluster is upgraded: " + detail;
       case "unknown-path":
         return ApiRefusals.unknownPath(request, reply);
       case "":

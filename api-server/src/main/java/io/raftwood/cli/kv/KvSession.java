@@ -170,7 +170,7 @@ final class KvSession {
       return Long.parseLong(body.toUtf8().strip());
     } catch (NumberFormatException e) {
       throw new CommandFailedException(
-          ExitCode.FAILED, "", reply.endpoint() + " answered no number");
+          ExitCode.FAILED, "", reply.endpoint() + " returned a response that is not a number");
     }
   }
 

@@ -26,10 +26,10 @@ import picocli.CommandLine.Spec;
     name = "txn",
     mixinStandardHelpOptions = true,
     description = {
-      "Looks at records and carries out calls as one: those of \"then\" if all conditions hold,"
-          + " else those of \"else\".",
-      "FILE (- is standard input) has a JSON object on each line: docs/api/txn.md has the form. So"
-          + " has the answer; its first line says what was carried out."
+      "Executes a transaction atomically: the \"then\" commands if all conditions hold,"
+          + " otherwise the \"else\" commands.",
+      "FILE (- is standard input) has one JSON object per line; see docs/api/txn.md. So has the"
+          + " output, whose first line says which branch ran."
     },
     footer = {
       "",
@@ -38,8 +38,8 @@ import picocli.CommandLine.Spec;
       "  {\"then\":\"put\",\"key\":\"lock\",\"val\":\"worker-1\",\"ttl\":30}",
       "  END",
       "",
-      "Exit codes: 0 the conditions held, 5 one did not. If a call is refused, nothing is changed:"
-          + " 5 if it was by its version, else 1."
+      "Exit codes: 0 the conditions held, 5 one did not. If a command is rejected, nothing is"
+          + " changed: 5 for a version conflict, otherwise 1."
     })
 final class KvTransaction implements Callable<Integer> {
   private static final int BYTES_MAX = 1 << 25;
@@ -90,11 +90,11 @@ final class KvTransaction implements Callable<Integer> {
       text.append(line.get()).append('\n');
       if (text.length() > BYTES_MAX) {
         throw new CommandFailedException(
-            ExitCode.FAILED, file + ": more than 32 MiB are too much for a transaction");
+            ExitCode.FAILED, file + ": a transaction is limited to 32 MiB");
       }
     }
     if (text.toString().isBlank()) {
-      throw new CommandFailedException(ExitCode.FAILED, file + ": there is no line in it");
+      throw new CommandFailedException(ExitCode.FAILED, file + ": the transaction is empty");
     }
     return text.toString();
   }

@@ -23,35 +23,35 @@ import picocli.CommandLine.Spec;
     name = "watch",
     mixinStandardHelpOptions = true,
     description = {
-      "Prints every change of KEY, of what begins with --prefix, or of everything, as it happens.",
-      "If a node ends or reaches no majority, the next one goes on behind the last change: none is"
-          + " missing, none comes twice."
+      "Streams the changes of KEY, of all names that begin with --prefix, or of everything.",
+      "If a node stops or loses its quorum, the watch resumes on the next node after the last"
+          + " change, with no gaps or duplicates."
     },
     footer = {
       "",
       "  raftwood kv watch --prefix config/",
-      "  raftwood kv watch --prefix config/ --from start     what is there first",
+      "  raftwood kv watch --prefix config/ --from start     the current state first",
       "  raftwood kv watch config/nginx --exec 'systemctl reload nginx'",
       "  raftwood kv watch lock --limit 1                    waits for one change",
       "",
-      "CMD finds the change as JSON in its standard input, and in the variables RAFTWOOD_CHANGE_OP,"
-          + " _KIND, _TABLE, _KEY, _VALUE, _VERSION and _WHY; the next change waits for it."
-          + " _MORE is set if the next change belongs to the same transaction.",
-      "Exit codes: 1 also if CMD fails, or if changes behind CURSOR are gone; 3 if all nodes are"
-          + " away or without a majority for --timeout."
+      "CMD gets the change as JSON on its standard input, and in the variables"
+          + " RAFTWOOD_CHANGE_OP, _KIND, _TABLE, _KEY, _VALUE, _VERSION and _WHY; the next change"
+          + " waits for it. _MORE is set if the next change belongs to the same transaction.",
+      "Exit codes: 1 also if CMD fails, or if the changes after CURSOR are no longer kept; 3 if"
+          + " no node with a quorum is reachable for --timeout."
     })
 final class KvWatch implements Callable<Integer> {
   private final CallStreams streams;
   @Spec private CommandSpec spec;
   @Mixin private CallOptions options;
 
-  @Parameters(paramLabel = "KEY", arity = "0..1", description = "Only this one.")
+  @Parameters(paramLabel = "KEY", arity = "0..1", description = "Watch only this key.")
   private Optional<String> key = Optional.empty();
 
   @Option(
       names = "--prefix",
       paramLabel = "P",
-      description = "Only what begins with P (see --encoding; default: all).")
+      description = "Only names that begin with P (see --encoding; default: all).")
   private Optional<String> prefix = Optional.empty();
 
   @Option(
@@ -71,17 +71,17 @@ final class KvWatch implements Callable<Integer> {
       defaultValue = "now",
       paramLabel = "PLACE",
       description =
-          "now; start: first what is there; or the 'cursor' of a change that -o json has printed:"
-              + " what came behind it (default: ${DEFAULT-VALUE}).")
+          "Where to start: now; start, which prints the current state first; or after the"
+              + " 'cursor' of a change printed with -o json (default: ${DEFAULT-VALUE}).")
   private String from;
 
-  @Option(names = "--no-values", description = "Without the values.")
+  @Option(names = "--no-values", description = "Omit the values.")
   private boolean withoutValues;
 
   @Option(
       names = "--exec",
       paramLabel = "CMD",
-      description = "Runs CMD in the shell for each change, and prints none.")
+      description = "Run CMD in the shell for each change, instead of printing it.")
   private Optional<String> command = Optional.empty();
 
   @Mixin private LimitOption limit;
@@ -108,7 +108,7 @@ final class KvWatch implements Callable<Integer> {
     } catch (CommandFailedException e) {
       boolean resumable = !from.equals("now") && !from.equals("start");
       if (resumable && !e.token().startsWith("gone") && !e.getMessage().isEmpty()) {
-        session.warn("raftwood: to go on behind the last change: --from " + from);
+        session.warn("raftwood: to resume after the last change: --from " + from);
       }
       throw e;
     }
@@ -137,7 +137,7 @@ final class KvWatch implements Callable<Integer> {
       return WatchedLine.parse(line);
     } catch (JSONException e) {
       throw new CommandFailedException(
-          ExitCode.FAILED, "a node sent a line that is no change: " + e.getMessage());
+          ExitCode.FAILED, "a node sent an invalid change: " + e.getMessage());
     }
   }
 

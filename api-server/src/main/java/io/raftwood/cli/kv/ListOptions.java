@@ -21,25 +21,25 @@ final class ListOptions {
   @Option(
       names = "--prefix",
       paramLabel = "P",
-      description = "Only what begins with P (see --encoding; default: all).")
+      description = "Only names that begin with P (see --encoding; default: all).")
   private Optional<String> prefix = Optional.empty();
 
   @Option(
       names = "--from",
       paramLabel = "NAME",
-      description = "Only NAME and what comes behind it (default: from the first one).")
+      description = "Start at NAME, inclusive (default: the first name).")
   private Optional<String> from = Optional.empty();
 
   @Option(
       names = "--to",
       paramLabel = "NAME",
-      description = "Only what comes before NAME (default: to the last one).")
+      description = "Stop before NAME (default: after the last name).")
   private Optional<String> to = Optional.empty();
 
-  @Option(names = "--reverse", description = "The last one first.")
+  @Option(names = "--reverse", description = "List in descending order.")
   private boolean reverse;
 
-  @Option(names = "--count", description = "Only their number.")
+  @Option(names = "--count", description = "Print only the count.")
   private boolean count;
 
   @Mixin private LimitOption limit;

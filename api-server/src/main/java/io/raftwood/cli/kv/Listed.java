@@ -36,7 +36,7 @@ record Listed(Bytes name, Optional<String> value, long version) {
     try {
       return Long.parseLong(value.orElse(""));
     } catch (NumberFormatException e) {
-      throw new JSONException("a score is no number", e);
+      throw new JSONException("a score is not a number", e);
     }
   }
 

@@ -59,7 +59,7 @@ record Listing(Function<CallRequest, CallReply> sender, Consumer<Listed> sink, R
   private static <T> T parsed(CallReply reply, Function<String, T> parser) {
     T value = parser.apply(reply.body().toUtf8());
     if (value == null) {
-      throw new JSONException("the answer is empty");
+      throw new JSONException("the response is empty");
     }
     return value;
   }

@@ -70,7 +70,8 @@ final class PrefixDeletion {
       return line != null && List.of("y", "yes").contains(line.strip().toLowerCase(Locale.ROOT));
     } catch (IOException e) {
       throw new CommandFailedException(
-          ExitCode.FAILED, "nothing was deleted: nobody can be asked; --yes deletes at once");
+          ExitCode.FAILED,
+          "nothing was deleted: there is no terminal to ask for confirmation; use --yes");
     }
   }
 

@@ -10,10 +10,12 @@ final class PrefixOptions {
   @Option(
       names = "--prefix",
       paramLabel = "P",
-      description = "All that begin with P (see --encoding): says how many there are, and asks.")
+      description =
+          "Delete all names that begin with P (see --encoding), after showing their count"
+              + " and asking for confirmation.")
   private Optional<String> prefix = Optional.empty();
 
-  @Option(names = "--yes", description = "With --prefix: does not ask.")
+  @Option(names = "--yes", description = "With --prefix: do not ask for confirmation.")
   private boolean yes;
 
   /**
@@ -24,7 +26,7 @@ final class PrefixOptions {
    */
   boolean areGiven(ChangeOptions options, boolean named) {
     if (prefix.isPresent() && named) {
-      throw CommandFailedException.usage("--prefix takes the place of a name: give one of them");
+      throw CommandFailedException.usage("give either a name or --prefix, not both");
     }
     if (prefix.isPresent()) {
       options.requireCommon();

@@ -14,8 +14,8 @@ final class ReadOptions {
   @Option(
       names = "--consistency",
       description =
-          "How fresh. One of: ${COMPLETION-CANDIDATES} (default: lease; if no leader answers in"
-              + " time, any replica, with a warning).")
+          "Read consistency: ${COMPLETION-CANDIDATES} (default: lease; if no leader responds in"
+              + " time, a stale read from any replica, with a warning).")
   private Optional<Consistency> consistency = Optional.empty();
 
   /** Those of every command. */

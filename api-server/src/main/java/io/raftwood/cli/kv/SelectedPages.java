@@ -95,7 +95,7 @@ final class SelectedPages {
   private static JSONObject parsed(CallReply reply) {
     JSONObject answer = JSON.parseObject(reply.body().toUtf8());
     if (answer == null) {
-      throw new JSONException("the answer is empty");
+      throw new JSONException("the response is empty");
     }
     return answer;
   }

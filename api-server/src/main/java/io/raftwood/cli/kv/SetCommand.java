@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
     mixinStandardHelpOptions = true,
     addMethodSubcommands = false,
     synopsisSubcommandLabel = "COMMAND",
-    description = "Members of sets. A set is there as long as it has members.",
+    description = "Reads and writes members of sets. A set exists as long as it has members.",
     footerHeading = "%nExamples:%n",
     footer = {
       "  raftwood kv set add colours red",
@@ -44,7 +44,7 @@ final class SetCommand extends CommandGroup {
       name = "add",
       mixinStandardHelpOptions = true,
       description =
-          "Adds MEMBER and prints its version: 1 for a new one, one more for one that was there.")
+          "Adds MEMBER and prints its version: 1 if it is new, otherwise the old version plus 1.")
   int add(
       @Mixin StoreOptions options,
       @Mixin ValueOptions source,
@@ -60,7 +60,7 @@ final class SetCommand extends CommandGroup {
       name = "remove",
       mixinStandardHelpOptions = true,
       description =
-          "Removes MEMBER and prints the version that it had. Exit code 7 if there is none.")
+          "Removes MEMBER and prints the version that it had. Exit code 7 if it does not exist.")
   int remove(
       @Mixin ChangeOptions options,
       @Mixin PrefixOptions many,
@@ -82,7 +82,8 @@ final class SetCommand extends CommandGroup {
       name = "has",
       mixinStandardHelpOptions = true,
       description =
-          "Tells whether MEMBER is there, and its version. Exit codes: 0 it is, 7 it is not.")
+          "Checks whether MEMBER exists, and prints its version. Exit codes: 0 it exists, 7 it"
+              + " does not.")
   int has(
       @Mixin ReadOptions options,
       @Mixin ValueOptions source,
@@ -115,7 +116,7 @@ final class SetCommand extends CommandGroup {
       name = "list",
       mixinStandardHelpOptions = true,
       description = "Lists the members in byte order.",
-      footer = {"", "raw form: the member, a tab, its version."})
+      footer = {"", "Raw output: member and version, separated by a tab."})
   int list(@Mixin ListOptions options, @Parameters(paramLabel = "TABLE") String table) {
     return options.print(
         session(options.call()),

@@ -26,8 +26,9 @@ import picocli.CommandLine.Parameters;
     addMethodSubcommands = false,
     synopsisSubcommandLabel = "COMMAND",
     description = {
-      "Members of sorted sets, in order of their scores: whole numbers within -2^63..2^63-1.",
-      "Members of equal scores are in byte order."
+      "Reads and writes sorted sets: members ordered by their scores, which are 64-bit signed"
+          + " integers.",
+      "Members with equal scores are in byte order."
     },
     footerHeading = "%nExamples:%n",
     footer = {
@@ -60,8 +61,8 @@ final class SortedSetCommand extends CommandGroup {
       name = "add",
       mixinStandardHelpOptions = true,
       description = {
-        "Gives MEMBER the score and prints its version.",
-        "The score that it has already changes neither version nor expiry."
+        "Sets the score of MEMBER and prints its version.",
+        "Setting the same score again changes neither version nor expiry."
       },
       footer = {"", "  raftwood kv zset add board bob -5"})
   int add(
@@ -77,7 +78,7 @@ final class SortedSetCommand extends CommandGroup {
       mixinStandardHelpOptions = true,
       description = {
         "Adds DELTA to the score of MEMBER and prints its version. A missing member counts as 0.",
-        "Carried out once, however often it had to be sent."
+        "Applied exactly once, even if the request is retried."
       },
       footer = {"", "  raftwood kv zset incr board bob -5 && raftwood kv zset score board bob"})
   int incr(
@@ -101,7 +102,7 @@ final class SortedSetCommand extends CommandGroup {
       name = "remove",
       mixinStandardHelpOptions = true,
       description =
-          "Removes MEMBER and prints the version that it had. Exit code 7 if there is none.")
+          "Removes MEMBER and prints the version that it had. Exit code 7 if it does not exist.")
   int remove(
       @Mixin ChangeOptions options,
       @Mixin PrefixOptions many,
@@ -120,7 +121,7 @@ final class SortedSetCommand extends CommandGroup {
   @Command(
       name = "score",
       mixinStandardHelpOptions = true,
-      description = "Prints the score of MEMBER. Exit code 7 if there is none.")
+      description = "Prints the score of MEMBER. Exit code 7 if it does not exist.")
   int score(
       @Mixin ReadOptions options,
       @Parameters(paramLabel = "TABLE") String table,
@@ -149,7 +150,8 @@ final class SortedSetCommand extends CommandGroup {
       name = "has",
       mixinStandardHelpOptions = true,
       description =
-          "Tells whether MEMBER is there, and its version. Exit codes: 0 it is, 7 it is not.")
+          "Checks whether MEMBER exists, and prints its version. Exit codes: 0 it exists, 7 it"
+              + " does not.")
   int has(
       @Mixin ReadOptions options,
       @Parameters(paramLabel = "TABLE") String table,
@@ -164,14 +166,14 @@ final class SortedSetCommand extends CommandGroup {
       mixinStandardHelpOptions = true,
       description = {
         "Lists members with their scores, lowest first.",
-        "More than 1000 come in several requests: what is written between them may shift places."
+        "More than 1000 members take several requests; writes between them can shift ranks."
       },
       footer = {
         "",
         "  raftwood kv zset range board --rank 0:10 -o json",
         "  raftwood kv zset range board --score=-5:5 --limit 100",
         "",
-        "raw form: the score, a tab, the version, a tab, the member."
+        "Raw output: score, version and member, separated by tabs."
       })
   int range(
       @Mixin ReadOptions options,
@@ -179,12 +181,12 @@ final class SortedSetCommand extends CommandGroup {
       @Option(
               names = "--rank",
               paramLabel = "FROM:COUNT",
-              description = "COUNT members from place FROM on; the lowest has place 0.")
+              description = "COUNT members starting at rank FROM; the lowest score has rank 0.")
           Optional<String> rank,
       @Option(
               names = "--score",
               paramLabel = "MIN:MAX",
-              description = "All with scores of MIN to MAX, both included.")
+              description = "All members with a score from MIN to MAX, inclusive.")
           Optional<String> score,
       @Mixin LimitOption limit) {
     if (rank.isPresent() == score.isPresent()) {

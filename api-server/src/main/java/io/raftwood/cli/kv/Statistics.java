@@ -28,7 +28,7 @@ final class Statistics {
   /** Prints the figures of {@code table}, or of everything; the exit code. */
   int print(Optional<String> table, boolean tables) {
     if (table.isPresent() && tables) {
-      throw CommandFailedException.usage("TABLE and --tables exclude each other");
+      throw CommandFailedException.usage("give either TABLE or --tables, not both");
     }
     Target target = table.map(KvTarget::table).orElse(KvTarget.CLUSTER);
     long nodes = KvSession.whole(session.send(CallRequest.read("/peer_count", target)));
@@ -65,14 +65,14 @@ final class Statistics {
     session.warn(
         "raftwood: warning: peer "
             + peer
-            + " does not answer; 'raftwood admin status' shows which nodes there are");
+            + " does not respond; 'raftwood admin status' lists the nodes");
   }
 
   private void print(long peer, Object answer) {
     List<Object> parts = answer instanceof JSONArray array ? List.copyOf(array) : List.of(answer);
     for (Object part : parts) {
       if (!(part instanceof JSONObject object)) {
-        throw new JSONException("figures are no object");
+        throw new JSONException("the statistics are not a JSON object");
       }
       JSONObject totals = object.getJSONObject("TOTALIZE");
       if (totals == null) {
@@ -96,7 +96,7 @@ final class Statistics {
 
   private static List<Cell> row(long peer, String table, String kind, JSONObject figures) {
     if (figures == null || table == null) {
-      throw new JSONException("figures are missing");
+      throw new JSONException("the statistics are missing");
     }
     List<Cell> row = new ArrayList<>();
     row.add(Cell.of("peer", peer));

@@ -22,7 +22,7 @@ final class StoreOptions {
   @Option(names = "--ttl", paramLabel = "TIME", description = TimeToLive.DESCRIPTION)
   private Optional<String> ttl = Optional.empty();
 
-  @Option(names = "--keep-ttl", description = "The record keeps the expiry that it has.")
+  @Option(names = "--keep-ttl", description = "Keep the record's current expiry time.")
   private boolean keepTtl;
 
   /** Those of every command. */
@@ -34,7 +34,7 @@ final class StoreOptions {
   CallRequest request(String path, Target target) {
     CallRequest request = change.request(path, target);
     if (keepTtl && ttl.isPresent()) {
-      throw CommandFailedException.usage("--ttl and --keep-ttl exclude each other");
+      throw CommandFailedException.usage("give either --ttl or --keep-ttl, not both");
     }
     if (ttl.isEmpty()) {
       return keepTtl ? inPlaceOfTtl(request.with("keep-ttl", "true")) : request;

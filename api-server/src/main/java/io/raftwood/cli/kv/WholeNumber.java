@@ -26,7 +26,7 @@ final class WholeNumber {
   static String noOption(String name) {
     if (name.startsWith("-")) {
       throw CommandFailedException.usage(
-          "unknown option '" + name + "'; a name that begins with - is given by --encoding hex");
+          "unknown option '" + name + "'; give a name that begins with - with --encoding hex");
     }
     return name;
   }
@@ -41,7 +41,7 @@ final class WholeNumber {
       return Long.parseLong(text);
     } catch (NumberFormatException e) {
       throw CommandFailedException.usage(
-          what + ": '" + text + "' is not a whole number within -2^63..2^63-1");
+          what + ": '" + text + "' is not an integer within -2^63..2^63-1");
     }
   }
 

@@ -22,7 +22,10 @@ import picocli.CommandLine.Spec;
 public final class ManCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
 
-  @Parameters(arity = "0..1", paramLabel = "DIR", description = "Made when it is missing.")
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "DIR",
+      description = "Output directory; created if it does not exist.")
   private Path directory = Path.of("man");
 
   @Option(

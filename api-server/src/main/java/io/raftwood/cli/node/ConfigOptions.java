@@ -14,7 +14,9 @@ public final class ConfigOptions {
   @Option(
       names = {"-c", "--config"},
       paramLabel = "FILE",
-      description = "YAML file; without it: defaults, environment and flags alone.")
+      description =
+          "YAML configuration file; without it only defaults, environment variables and"
+              + " flags apply.")
   private Path file;
 
   @Option(
@@ -25,7 +27,9 @@ public final class ConfigOptions {
 
   @Option(
       names = "--insecure",
-      description = "As --set insecure=true: allows listening beyond loopback without passwords.")
+      description =
+          "The same as --set insecure=true: allow listening beyond loopback without"
+              + " authentication.")
   private boolean insecure;
 
   /** Loads what the options and {@code environment} say. */

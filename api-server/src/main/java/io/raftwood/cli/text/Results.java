@@ -128,6 +128,6 @@ public final class Results {
     // A reader that has seen enough ("| head") is no news.
     return new CommandFailedException(
         ExitCode.FAILED,
-        reason.contains("Broken pipe") ? "" : "standard output takes no more: " + reason);
+        reason.contains("Broken pipe") ? "" : "cannot write to standard output: " + reason);
   }
 }

@@ -52,7 +52,8 @@ final class ElementLines {
         return ScoreValue.of(Double.NEGATIVE_INFINITY);
       default:
         if (!NUMBER.matcher(text).matches() || Double.isInfinite(Double.parseDouble(text))) {
-          throw new MalformedJsonException("score " + ShownBytes.escaped(text) + " is no number");
+          throw new MalformedJsonException(
+              "score " + ShownBytes.escaped(text) + " is not a number");
         }
         return ScoreValue.of(Double.parseDouble(text));
     }

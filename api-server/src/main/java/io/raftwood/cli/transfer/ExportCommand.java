@@ -34,19 +34,19 @@ import picocli.CommandLine.Spec;
     name = "export",
     mixinStandardHelpOptions = true,
     description = {
-      "Writes all records and trees of a running cluster to FILE as JSON lines, one for each"
-          + " record, tree and entry of a tree; - is standard output. Needs the admin role.",
-      "Records and objects come by slot, so two clusters of any shape that hold the same write the"
-          + " same; each group is of one moment. Expired records that are not purged yet are among"
-          + " them."
+      "Writes all records and trees of a running cluster to FILE (- is standard output) as JSON"
+          + " lines, one for each record, tree and tree entry. Needs the admin role.",
+      "Records and objects are ordered by slot, so clusters with the same data produce the same"
+          + " file whatever their layout. Each group is a consistent snapshot. Expired records"
+          + " that are not yet purged are included."
     },
     footer = {
       "",
       "  raftwood export all.jsonl --rate 20",
       "  raftwood export - | gzip >all.jsonl.gz",
       "",
-      "FILE appears when it is whole. An export that was interrupted leaves FILE.partial and"
-          + " FILE.progress: run it again, and it goes on; the rest is then of a later moment."
+      "FILE appears only when it is complete. An interrupted export leaves FILE.partial and"
+          + " FILE.progress: run it again to resume, from a newer snapshot."
     })
 public final class ExportCommand implements Callable<Integer> {
   private static final int RECORDS = 1;
@@ -56,14 +56,14 @@ public final class ExportCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
   @Mixin private CallOptions options;
 
-  @Option(names = "--structure", description = "The nodes of trees, and their properties, too.")
+  @Option(names = "--structure", description = "Include tree nodes and their properties.")
   private boolean structure;
 
   @Option(
       names = "--rate",
       paramLabel = "MIB",
       defaultValue = "0",
-      description = "At most so many mebibytes a second (default: as fast as it goes).")
+      description = "Rate limit in MiB per second (default: unlimited).")
   private double rate;
 
   @Parameters(paramLabel = "FILE")

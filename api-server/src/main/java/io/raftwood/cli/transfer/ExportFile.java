@@ -80,7 +80,8 @@ final class ExportFile implements AutoCloseable {
       Files.move(file, partial, StandardCopyOption.REPLACE_EXISTING);
     }
     if (Files.exists(file)) {
-      throw new CommandFailedException(ExitCode.FAILED, file + " exists: give another name");
+      throw new CommandFailedException(
+          ExitCode.FAILED, file + " already exists: choose another name");
     }
     FileChannel channel =
         FileChannel.open(partial, StandardOpenOption.CREATE, StandardOpenOption.WRITE);

@@ -173,7 +173,7 @@ final class ExportedLine {
     Bytes table = bytes("table", 1, KvLimits.TABLE_BYTES_MAX);
     if (!KvLimits.isTable(table.toUtf8())) {
       throw new MalformedJsonException(
-          "nobody could ask for the table '"
+          "invalid table name '"
               + ShownBytes.escaped(table)
               + "': a table's name has letters, digits, '_', ':' and '.'");
     }
@@ -204,7 +204,7 @@ final class ExportedLine {
       return Optional.empty();
     }
     if (member.kind() == JsonMember.Kind.NESTED) {
-      throw new MalformedJsonException(name + " is no string, number or boolean");
+      throw new MalformedJsonException(name + " is not a string, number or boolean");
     }
     return Optional.of(member.text());
   }
@@ -212,7 +212,7 @@ final class ExportedLine {
   private Bytes text(String name, int least, int most) {
     Bytes bytes = bytes(name, least, most);
     if (bytes.text().isEmpty()) {
-      throw new MalformedJsonException(name + " is not UTF-8, and all of a tree is");
+      throw new MalformedJsonException(name + " is not UTF-8, which trees require");
     }
     return bytes;
   }
@@ -255,7 +255,7 @@ final class ExportedLine {
                     .orElseThrow(
                         () ->
                             new MalformedJsonException(
-                                "%s %s is no whole number within %d..%d"
+                                "%s %s is not an integer within %d..%d"
                                     .formatted(name, ShownBytes.escaped(text), least, most))));
   }
 

@@ -63,7 +63,7 @@ final class FileImport {
     }
     if (line.isEmpty() || !sum().equals(begun.getString("sha256"))) {
       read.reset();
-      position.beginAnew("another file, or of this one before it was changed");
+      position.beginAnew("another file, or to this one before it was changed");
       return false;
     }
     position.goOn(begun, "lines 1 to " + count + " are");
@@ -130,7 +130,12 @@ final class FileImport {
       flush(number - 1);
       throw new CommandFailedException(
           ExitCode.FAILED,
-          "line " + number + " is none of an export: " + e.getMessage() + "; " + before(number));
+          "line "
+              + number
+              + " is not a valid export line: "
+              + e.getMessage()
+              + "; "
+              + before(number));
     }
     sending(number, () -> line.accept(sink));
   }
@@ -141,8 +146,10 @@ final class FileImport {
       return "nothing was imported";
     }
     return sink.refused() == 0
-        ? "those before are in"
-        : "those before are in but for " + sink.refused() + " whose table holds another kind here";
+        ? "the lines before it were imported; fix the line and run the import again"
+        : "the lines before it were imported, except "
+            + sink.refused()
+            + " whose table is of another kind here; fix the line and run the import again";
   }
 
   private void flush(long number) {
@@ -160,7 +167,7 @@ final class FileImport {
       throw new CommandFailedException(
           ExitCode.FAILED,
           e.token(),
-          e.getMessage() + "\nThis is about lines " + (done + 1) + " to " + number);
+          e.getMessage() + "\nThis affects lines " + (done + 1) + " to " + number);
     }
   }
 }

@@ -179,7 +179,7 @@ final class HustdbImport {
               + " keys on its nodes, but its listings showed "
               + keysSeen
               + ": some have expired or were deleted meanwhile, or a page was empty before its"
-              + " file's end; what was listed is in");
+              + " file's end; all listed keys were imported");
     }
   }
 }

@@ -49,7 +49,7 @@ final class HustdbSource {
       return new CommandFailedException(
           ExitCode.FAILED,
           reply.errorToken(),
-          reply.endpoint() + " answered HTTP " + reply.status() + why + " to " + request.uri());
+          reply.endpoint() + " returned HTTP " + reply.status() + why + " to " + request.uri());
     }
   }
 
@@ -74,7 +74,7 @@ final class HustdbSource {
   private long number(String uri) {
     String text = text(uri).strip();
     if (!text.matches("[0-9]{1,9}")) {
-      throw new JSONException("the source answered no number to " + uri);
+      throw new JSONException("the source returned no number for " + uri);
     }
     return Long.parseLong(text);
   }
@@ -161,7 +161,7 @@ final class HustdbSource {
       long score = Long.parseLong(String.valueOf(element.getString("val")));
       return new ByteWriter(Long.BYTES).u64(score).toBytes();
     } catch (NumberFormatException e) {
-      throw new JSONException("a score is no number", e);
+      throw new JSONException("a score is not a number", e);
     }
   }
 

@@ -10,6 +10,7 @@ import io.raftwood.cli.call.CallSession;
 import io.raftwood.cli.command.CallStreams;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
+import io.raftwood.cli.command.Plural;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -30,12 +31,12 @@ import picocli.CommandLine.Spec;
     name = "import",
     mixinStandardHelpOptions = true,
     description = {
-      "Puts the JSON lines of FILE (- is standard input), as 'raftwood export' writes them, or the"
-          + " records of a running hustdb or Redis, into a running cluster. Needs the admin role.",
-      "A record comes with its version, unless one of that version or a higher one is there; a key"
-          + " of a tree that is there keeps its value. Revisions and the ids of tree nodes are new.",
-      "Of Redis or Valkey come strings, hashes, sets and sorted sets, unless the key is there."
-          + " What cannot be taken is named, and the exit code is 1."
+      "Imports into a running cluster: the JSON lines that 'raftwood export' writes (FILE; - is"
+          + " standard input), or the data of a running hustdb or Redis. Needs the admin role.",
+      "A record is imported with its version, unless it exists with the same or a higher"
+          + " version. An existing tree key keeps its value. Revisions and tree node ids are new.",
+      "From Redis or Valkey it copies strings, hashes, sets and sorted sets, and skips existing"
+          + " keys. Keys that cannot be imported are listed, and the exit code is then 1."
     },
     footer = {
       "",
@@ -43,9 +44,9 @@ import picocli.CommandLine.Spec;
       "  raftwood import --from-hustdb 10.0.9.1:8082 --state hustdb.state",
       "  raftwood import redis://user@10.0.9.1:6379/0 --from-password-file secret",
       "",
-      "hustdb's listings say no expiry: what comes from there never expires. Nobody should write"
-          + " there meanwhile. An import that was interrupted leaves FILE.imported, or the file of"
-          + " --state: run it again, and it goes on."
+      "hustdb does not list expiry times, so its records are imported without one. Stop writes"
+          + " to the source first. An interrupted import leaves FILE.imported, or the --state"
+          + " file: run it again to resume."
     })
 public final class ImportCommand implements Callable<Integer> {
   /** The largest value, each byte of it written as six. */
@@ -55,14 +56,14 @@ public final class ImportCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
   @Mixin private CallOptions options;
 
-  @Option(names = "--overwrite", description = "Records replace what is there, whatever version.")
+  @Option(names = "--overwrite", description = "Replace existing records, whatever their version.")
   private boolean overwrite;
 
   @Option(
       names = "--from-hustdb",
       split = ",",
       paramLabel = "HOST:PORT",
-      description = "HTTP addresses of a hustdb, or of a Raftwood, asked in turn.")
+      description = "HTTP addresses of a hustdb or Raftwood cluster, tried in order.")
   private List<String> source = List.of();
 
   @Mixin private SourceOptions from;
@@ -71,15 +72,15 @@ public final class ImportCommand implements Callable<Integer> {
       names = "--state",
       paramLabel = "FILE",
       description =
-          "Where to keep how far the import is (default: FILE.imported, hustdb-import.state,"
-              + " redis-import.state).")
+          "File that records the progress, for resuming (default: FILE.imported,"
+              + " hustdb-import.state, redis-import.state).")
   private Optional<Path> state = Optional.empty();
 
   @Option(
       names = "--rate",
       paramLabel = "MIB",
       defaultValue = "0",
-      description = "At most so many mebibytes a second (default: as fast as it goes).")
+      description = "Rate limit in MiB per second (default: unlimited).")
   private double rate;
 
   @Parameters(
@@ -202,7 +203,9 @@ public final class ImportCommand implements Callable<Integer> {
     if (sink.refused() > 0) {
       throw new CommandFailedException(
           ExitCode.FAILED,
-          sink.refused() + " records were refused: a table of that name holds another kind here");
+          "rejected "
+              + Plural.of(sink.refused(), "record")
+              + ": a table of the same name is of another kind here");
     }
     return ExitCode.OK;
   }

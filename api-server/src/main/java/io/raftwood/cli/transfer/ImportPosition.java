@@ -55,8 +55,8 @@ final class ImportPosition {
     }
     beginAnew(
         same
-            ? "objects and records that expire, for which nobody can ask"
-            : "another cluster, source or way to import");
+            ? "objects and expiring records, which cannot be verified"
+            : "another cluster, source or import mode");
     return new JSONObject();
   }
 
@@ -67,7 +67,7 @@ final class ImportPosition {
 
   /** Says that what is kept does not count, since it is of {@code what}. */
   void beginAnew(String what) {
-    session.warn("raftwood: " + file() + " is of " + what + ": all is imported from the beginning");
+    session.warn("raftwood: " + file() + " belongs to " + what + ": importing from the beginning");
   }
 
   /**
@@ -81,12 +81,12 @@ final class ImportPosition {
     if (denied.isPresent()) {
       throw new CommandFailedException(
           ExitCode.FAILED,
-          "%s says that %s in, but the cluster answers %s when it is asked for a part of them;"
+          "%s says that %s imported, but a spot check of the cluster returned %s;"
                   .formatted(file(), done, denied.get())
-              + " nothing was imported: delete that file to import all from the beginning");
+              + " nothing was imported: delete that file to import from the beginning");
     }
     sink.refusedBefore(begun.getLongValue(REFUSED));
-    session.warn("raftwood: " + done + " in already, as " + file() + " says; going on behind");
+    session.warn("raftwood: " + done + " already imported, according to " + file() + "; resuming");
   }
 
   private String file() {

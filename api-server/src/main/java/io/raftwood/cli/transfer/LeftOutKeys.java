@@ -5,6 +5,7 @@ import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
+import io.raftwood.cli.command.Plural;
 import io.raftwood.cli.text.ShownBytes;
 import java.io.IOException;
 import java.nio.channels.Channels;
@@ -45,7 +46,7 @@ final class LeftOutKeys implements AutoCloseable {
   }
 
   static String counted(long keys) {
-    return keys + (keys == 1 ? " key" : " keys");
+    return Plural.of(keys, "key");
   }
 
   /** Goes back to what {@link #keepIn} has put into {@code position}; to nothing if it is empty. */

@@ -34,7 +34,7 @@ record RedisAddress(boolean encrypted, Optional<String> user, String host, int p
   static RedisAddress of(String text) {
     if (PASSWORD.matcher(text).find()) {
       throw CommandFailedException.usage(
-          "others can read a password in the address: " + SourceOptions.PASSWORD_ADVICE);
+          "a password in the address is visible to other users: " + SourceOptions.PASSWORD_ADVICE);
     }
     Matcher parts = FORM.matcher(text);
     int port = parts.matches() ? number(parts, "port", 6379) : 0;

@@ -30,7 +30,7 @@ final class RedisFacts {
     answeredMillis = System.currentTimeMillis();
     if (fields.containsKey("raftwood_version")) {
       // It may be the target itself, where a large object would be removed before it is read.
-      throw source.failure("is a Raftwood: copy from it by 'raftwood export'");
+      throw source.failure("is a Raftwood node: copy from it with 'raftwood export'");
     }
     if (fields.containsKey("sentinel_masters")) {
       throw source.failure("is a Sentinel: give the address of its master");
@@ -120,13 +120,15 @@ final class RedisFacts {
             LeftOutKeys.counted(keys(name))
                 + " of database "
                 + name.substring(2)
-                + ": import each database by itself");
+                + ": import each database separately");
       }
     }
     // A node that has just started counts one master, however many there are.
     boolean alone = field("cluster_state").equals("ok") && field("cluster_size").equals("1");
     if (isInCluster() && !alone) {
-      gaps.add("the keys of the other masters of this Redis Cluster: import each master by itself");
+      gaps.add(
+          "the keys of the other masters of this Redis Cluster: import each master"
+              + " separately");
     }
     if (field("master_link_status").equals("down")) {
       gaps.add("what this replica has missed: it is not connected to its master");

@@ -35,8 +35,8 @@ final class RedisHeadroom {
   private static final int HARMLESS_BUDGET_MIN = 256 << 10;
 
   private static final String ADVICE =
-      ": raise its maxmemory by a few MiB, or set its maxmemory-policy to noeviction."
-          + " If the keys may be lost, give --allow-eviction";
+      ": raise its maxmemory by a few MiB, or set its maxmemory-policy to noeviction. If losing"
+          + " keys is acceptable, give --allow-eviction";
 
   private final RedisSource source;
   private final boolean evictionAllowed;

@@ -79,8 +79,8 @@ final class RedisImport {
     }
     if (before.hasOtherTime()) {
       session.warn(
-          "raftwood: warning: Redis has another time than this machine:"
-              + " keys may expire sooner or later than there");
+          "raftwood: warning: the clocks of Redis and this machine differ: keys may expire"
+              + " earlier or later than in Redis");
     }
     position.begin(
         source.address() + (overwrite ? " overwrite " : " keep ") + pattern, before, target);
@@ -92,7 +92,8 @@ final class RedisImport {
     if (position.sawWrites(after)) {
       pace.end();
       session.warn(
-          "raftwood: warning: Redis was written to meanwhile: the copy may lack these changes");
+          "raftwood: warning: Redis was written to during the import: the copy may lack these"
+              + " changes");
     }
     List<String> gaps = new ArrayList<>(position.gaps());
     gaps.addAll(after.gaps());
@@ -121,9 +122,7 @@ final class RedisImport {
       // The advice for an unknown outcome is about an option that an import does not have.
       String why = e.exitCode() == ExitCode.UNKNOWN ? e.reason() : e.getMessage();
       throw new CommandFailedException(
-          e.exitCode(),
-          e.token(),
-          why + "\nThe import is not complete. Run it again, and it goes on.");
+          e.exitCode(), e.token(), why + "\nThe import is not complete. Run it again to resume.");
     }
   }
 

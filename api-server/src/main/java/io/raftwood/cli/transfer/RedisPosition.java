@@ -68,8 +68,8 @@ final class RedisPosition {
         throw new CommandFailedException(
             ExitCode.FAILED,
             state.file()
-                + " is of an import into another cluster, or of none from Redis:"
-                + " finish that one, delete the file, or give another --state");
+                + " belongs to an import into another cluster, or not from Redis: finish that"
+                + " import, delete the file, or give another --state");
       }
       target.remove(names(OBJECTS));
       kept.remove(OBJECTS);
@@ -79,11 +79,10 @@ final class RedisPosition {
               + obstacle
                   .map(why -> why + ": all keys are read from the beginning")
                   .orElse(
-                      "going on behind "
+                      "resuming after "
                           + LeftOutKeys.counted(done())
-                          + ", as "
-                          + state.file()
-                          + " says"));
+                          + ", according to "
+                          + state.file()));
       obstacle.ifPresent(why -> kept.clear());
     }
     leftOut.goOn(kept);
@@ -97,11 +96,11 @@ final class RedisPosition {
 
   private Optional<String> obstacle(String what, RedisFacts source, TargetKeys target) {
     if (!what.equals(kept.getString(WHAT))) {
-      return Optional.of(state.file() + " is of another source, pattern or way to import");
+      return Optional.of(state.file() + " belongs to another source, pattern or import mode");
     }
     // Each process of Redis has its keys in another order.
     if (source.runId().isEmpty() || !source.runId().equals(kept.getString(RUN))) {
-      return Optional.of("Redis may have restarted, so its cursor is void");
+      return Optional.of("Redis may have restarted, so its cursor is no longer valid");
     }
     JSONObject witnesses = kept.getJSONObject(WITNESSES);
     List<Bytes> living =
@@ -234,7 +233,8 @@ final class RedisPosition {
     if (kept.getLongValue(REFUSED) > 0) {
       gaps.add(
           kept.getLongValue(REFUSED)
-              + " values: others gave their keys another type in the cluster meanwhile");
+              + " values: another client changed the type of their keys in the cluster during the"
+              + " import");
     }
     return gaps;
   }

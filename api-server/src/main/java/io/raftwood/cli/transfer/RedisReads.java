@@ -284,7 +284,8 @@ final class RedisReads {
         RedisDoubles.number(text)
             .orElseThrow(
                 () ->
-                    source.failure("has a score that is no number: " + ShownBytes.escaped(text))));
+                    source.failure(
+                        "has a score that is not a number: " + ShownBytes.escaped(text))));
   }
 
   /** Without hashes of which a field expires by itself: here it would stay for ever. */
@@ -320,7 +321,7 @@ final class RedisReads {
     }
     List<Long> times = source.parts(reply).stream().map(source::number).toList();
     if (times.stream().anyMatch(left -> left >= 0)) {
-      position.leftOut(name, "fields of the hash expire by themselves");
+      position.leftOut(name, "the hash has fields with their own expiry");
     }
     return times.stream().allMatch(left -> left == NO_EXPIRY);
   }

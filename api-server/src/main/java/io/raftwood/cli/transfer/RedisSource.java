@@ -78,7 +78,7 @@ final class RedisSource implements AutoCloseable {
     Object[] words = Stream.concat(Stream.of("AUTH"), login.stream()).toArray();
     if (!login.isEmpty() && !ask(words).equals(RedisReply.OK)) {
       // Not in its own words: an error may quote the call.
-      throw failure("refuses the login: user or password is wrong, or it asks for none");
+      throw failure("rejected the login: the user or password is wrong, or it requires none");
     }
   }
 
@@ -102,7 +102,7 @@ final class RedisSource implements AutoCloseable {
     try {
       return connection.call(calls).iterator();
     } catch (IOException e) {
-      throw failure("does not answer any more: " + reason(e));
+      throw failure("stopped responding: " + reason(e));
     }
   }
 
@@ -139,10 +139,10 @@ final class RedisSource implements AutoCloseable {
 
   private CommandFailedException refusal(RedisReply reply) {
     if (!(reply instanceof RedisReply.Error error)) {
-      return failure("does not answer as Redis does");
+      return failure("does not speak the Redis protocol");
     }
     return error.code().equals("NOAUTH")
-        ? failure("asks for a password: " + SourceOptions.PASSWORD_ADVICE)
+        ? failure("requires a password: " + SourceOptions.PASSWORD_ADVICE)
         : failure("answers: " + ShownBytes.escaped(error.code() + " " + error.message()));
   }
 

@@ -24,26 +24,28 @@ final class SourceOptions {
 
   private final Map<String, String> environment;
 
-  @Option(names = "--from-user", paramLabel = "NAME", description = "As whom to ask there.")
+  @Option(names = "--from-user", paramLabel = "NAME", description = "User name at the source.")
   private Optional<String> user = Optional.empty();
 
   @Option(
       names = "--from-password-file",
       paramLabel = "FILE",
       description =
-          "The password there is its first line; without it: the variable " + VARIABLE + ".")
+          "File whose first line is the source's password (default: the variable "
+              + VARIABLE
+              + ").")
   private Optional<Path> passwordFile = Optional.empty();
 
   @Option(
       names = "--from-ca",
       paramLabel = "FILE",
-      description = "Whom to trust at rediss:// (default: those that this machine trusts).")
+      description = "CA certificate for rediss:// (default: the CAs that this machine trusts).")
   private Optional<Path> ca = Optional.empty();
 
   @Option(
       names = "--from-cert",
       paramLabel = "FILE",
-      description = "Your certificate, if Redis asks for one.")
+      description = "Client certificate, if Redis requires one.")
   private Optional<Path> certificate = Optional.empty();
 
   @Option(names = "--from-key", paramLabel = "FILE", description = "Private key of --from-cert.")
@@ -52,12 +54,12 @@ final class SourceOptions {
   @Option(
       names = "--match",
       paramLabel = "PATTERN",
-      description = "Only these keys of Redis, as for SCAN: 'user:*'.")
+      description = "Import only the Redis keys that match this SCAN pattern: 'user:*'.")
   private Optional<String> pattern = Optional.empty();
 
   @Option(
       names = "--allow-eviction",
-      description = "Go on though Redis evicts keys; they may be in neither store then.")
+      description = "Continue even if Redis evicts keys; those may then be in neither store.")
   private boolean evictionAllowed;
 
   SourceOptions(Map<String, String> environment) {
@@ -81,7 +83,7 @@ final class SourceOptions {
           "--from-ca, --from-cert and --from-key are for an import from rediss://");
     }
     if (user.isPresent() && redis.flatMap(RedisAddress::user).isPresent()) {
-      throw CommandFailedException.usage("give the user either in the address or by --from-user");
+      throw CommandFailedException.usage("give the user either in the address or with --from-user");
     }
   }
 

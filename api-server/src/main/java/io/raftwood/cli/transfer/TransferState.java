@@ -29,7 +29,10 @@ record TransferState(Path file) {
     } catch (IOException | JSONException e) {
       throw new CommandFailedException(
           ExitCode.FAILED,
-          file + " does not say where to go on: " + e.getMessage() + "; delete it to begin anew");
+          file
+              + " is not a valid state file: "
+              + e.getMessage()
+              + "; delete it to start from the beginning");
     }
   }
 

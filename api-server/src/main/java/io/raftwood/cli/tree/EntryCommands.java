@@ -78,7 +78,7 @@ abstract class EntryCommands {
       mixinStandardHelpOptions = true,
       description = {
         "Adds KEY with a value and prints the id of the leaf that holds it.",
-        "A key that is there keeps its value: exit code 5."
+        "An existing key keeps its value: exit code 5."
       },
       footer = {
         "",
@@ -105,7 +105,7 @@ abstract class EntryCommands {
       throw new CommandFailedException(
           ExitCode.CONFLICT,
           entry.target().text()
-              + " is there already and keeps its value; '"
+              + " already exists and keeps its value; '"
               + entry.target().reading()
               + "' shows it, 'raftwood tree cas' changes it");
     }
@@ -116,12 +116,15 @@ abstract class EntryCommands {
       name = "delete",
       mixinStandardHelpOptions = true,
       description = {
-        "Deletes KEY and prints true. Exit code 7 if it is not there.",
-        "With --old only if its value is that: else exit code 5, and nothing is changed."
+        "Deletes KEY and prints true. Exit code 7 if it does not exist.",
+        "With --old the value must match; otherwise exit code 5, and nothing is changed."
       })
   int delete(
       @Mixin WriteOptions options,
-      @Option(names = "--old", paramLabel = VALUE, description = "Only this value is deleted.")
+      @Option(
+              names = "--old",
+              paramLabel = VALUE,
+              description = "Delete only if KEY has this value.")
           Optional<String> old,
       @Parameters(paramLabel = TREE) String tree,
       @Parameters(paramLabel = KEY) String key) {
@@ -138,20 +141,20 @@ abstract class EntryCommands {
       name = "cas",
       mixinStandardHelpOptions = true,
       description = {
-        "Gives KEY another value if it has the one that is expected, and prints true.",
-        "Else exit code 5, and nothing is changed."
+        "Compare-and-set: replaces the value of KEY if it is the expected one, and prints true.",
+        "Otherwise exit code 5, and nothing is changed."
       },
       footer = {
         "",
         "  raftwood tree cas jobs 17 done --old running",
-        "  raftwood tree cas locks door me --absent    only if nobody has it"
+        "  raftwood tree cas locks door me --absent    only if the key does not exist"
       })
   int cas(
       @Mixin WriteOptions options,
       @Mixin ValueOptions source,
-      @Option(names = "--old", paramLabel = VALUE, description = "The value that is expected.")
+      @Option(names = "--old", paramLabel = VALUE, description = "The expected value.")
           Optional<String> old,
-      @Option(names = "--absent", description = "KEY is expected not to be there, and is added.")
+      @Option(names = "--absent", description = "Expect that KEY does not exist, and add it.")
           boolean absent,
       @Parameters(paramLabel = TREE) String tree,
       @Parameters(paramLabel = KEY) String key,
@@ -174,10 +177,10 @@ abstract class EntryCommands {
       name = "seek",
       mixinStandardHelpOptions = true,
       description = {
-        "Prints the keys next to KEY, on either side, and whether KEY itself is there.",
-        "No key is there where a neighbour is empty; without KEY: before all keys."
+        "Prints the keys before and after KEY, and whether KEY itself exists.",
+        "A missing neighbour is printed as empty. Without KEY the next key is the first one."
       },
-      footer = {"", "raw form: previous key, tab, next key, tab, true or false."})
+      footer = {"", "Raw output: previous key, next key, and true or false, separated by tabs."})
   int seek(
       @Mixin TreeReadOptions options,
       @Parameters(paramLabel = TREE) String tree,
@@ -188,7 +191,7 @@ abstract class EntryCommands {
     JSONObject found = session.send(entry.in(options.request("seek", entry.target())));
     JSONArray keys = found.getJSONArray("data");
     if (keys == null || keys.size() != 2) {
-      throw new JSONException("neighbours are not two");
+      throw new JSONException("expected two neighbours");
     }
     session.row(
         List.of(
@@ -238,7 +241,7 @@ abstract class EntryCommands {
     CommandFailedException absent() {
       return new CommandFailedException(
           ExitCode.NOT_FOUND,
-          target().text() + " does not exist; '" + target().listing() + "' shows what does");
+          target().text() + " does not exist; '" + target().listing() + "' shows what exists");
     }
   }
 }

@@ -32,7 +32,7 @@ final class NodeDrawing {
   void draw(String node, int depth) {
     node(node, Optional.empty(), 0, depth);
     if (drawn && unopened > 0) {
-      session.line("inner nodes not opened: " + unopened + "; --depth " + (depth + 1) + " does");
+      session.line("inner nodes not expanded: " + unopened + "; use --depth " + (depth + 1));
     }
   }
 

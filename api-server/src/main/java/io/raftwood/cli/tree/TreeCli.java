@@ -26,27 +26,27 @@ import picocli.CommandLine.Parameters;
     synopsisSubcommandLabel = "COMMAND",
     description = {
       "Reads and writes trees of a running cluster: ordered maps from keys to values, both UTF-8.",
-      "Every write is sent with an idempotency key, so it is repeated, at other nodes too, without"
-          + " being carried out twice."
+      "Every write has an idempotency key, so it can be retried on any node without being"
+          + " applied twice."
     },
     footerHeading = "%nExamples:%n",
     footer = {
       "  raftwood tree create fruit                 prints the id of the root",
       "  raftwood tree insert fruit apple red       prints the id of the leaf that holds it",
       "  raftwood tree cas fruit apple eaten --old red",
-      "  raftwood tree seek fruit banana            the keys before and behind it",
+      "  raftwood tree seek fruit banana            the keys before and after it",
       "  raftwood tree range fruit --from a --to m  keys above a, up to m, with values",
       "  raftwood tree load words --create --plain /usr/share/dict/words",
       "  raftwood tree range words --encoded >words.tsv && raftwood tree load copy words.tsv",
       "  raftwood tree show words                   the root and its children, with ranges",
-      "  raftwood tree COMMAND --help               more of each",
+      "  raftwood tree COMMAND --help               help for one command",
       "",
       "Exit codes:",
       "  0  done",
-      "  1  refused, or it cannot be done",
+      "  1  rejected or failed",
       "  2  the command line is wrong, nothing was sent",
-      "  3  no node could answer, nothing was changed",
-      "  5  conflict: the key is there already, or its value is not --old",
+      "  3  the cluster is unavailable, nothing was changed",
+      "  5  conflict: the key already exists, or its value is not --old",
       "  6  outcome unknown: the write may have taken effect",
       "  7  no such tree, key or node",
       "",
@@ -77,8 +77,9 @@ public final class TreeCli extends EntryCommands implements Runnable {
       name = "create",
       mixinStandardHelpOptions = true,
       description = {
-        "Creates a tree and prints the id of its root. One that is there stays as it is.",
-        "The setting dt.leaf-max and dt.inner-max of the node that is asked decide about its shape."
+        "Creates a tree and prints the id of its root. An existing tree is left unchanged.",
+        "Its fanout comes from dt.leaf-max and dt.inner-max on the node that receives the"
+            + " request."
       })
   int create(@Mixin WriteOptions options, @Parameters(paramLabel = TREE) String tree) {
     Bytes name = options.call().text(TREE, tree);
@@ -94,8 +95,8 @@ public final class TreeCli extends EntryCommands implements Runnable {
       name = "drop",
       mixinStandardHelpOptions = true,
       description =
-          "Removes a tree with all its entries, for ever, and prints true. Exit code 7 if there is"
-              + " none.")
+          "Permanently deletes a tree with all its entries, and prints true. Exit code 7 if it"
+              + " does not exist.")
   int drop(@Mixin WriteOptions options, @Parameters(paramLabel = TREE) String tree) {
     Bytes name = options.call().text(TREE, tree);
     TreeSession session = session(options.call());
@@ -107,7 +108,7 @@ public final class TreeCli extends EntryCommands implements Runnable {
       name = "info",
       mixinStandardHelpOptions = true,
       description = "Prints a tree's root, height, and numbers of entries and tree nodes.",
-      footer = {"", "raw form: the four of them, tabs between them."})
+      footer = {"", "Raw output: these four values, separated by tabs."})
   int info(@Mixin TreeReadOptions options, @Parameters(paramLabel = TREE) String tree) {
     Bytes name = options.call().text(TREE, tree);
     TreeSession session = session(options.call());
@@ -152,15 +153,15 @@ public final class TreeCli extends EntryCommands implements Runnable {
       mixinStandardHelpOptions = true,
       description = {
         "Prints entries in key order.",
-        "Each thousand of them is of one moment, all of them need not be."
+        "Each page of 1000 entries is a consistent snapshot; the whole listing may not be."
       },
       footer = {
         "",
-        "  raftwood tree range fruit --reverse --limit 10      the last ten, the last one first",
-        "  raftwood tree range fruit --encoded >fruit.tsv      what 'tree load' takes",
+        "  raftwood tree range fruit --reverse --limit 10      the last ten, in descending order",
+        "  raftwood tree range fruit --encoded >fruit.tsv      input for 'tree load'",
         "",
-        "raw form: the key, a tab, the value. Either may contain tabs and line feeds; use json or"
-            + " --encoded where they do."
+        "Raw output: key and value, separated by a tab. Use json or --encoded if they can"
+            + " contain tabs or newlines."
       })
   int range(
       @Mixin TreeReadOptions options,
@@ -168,18 +169,20 @@ public final class TreeCli extends EntryCommands implements Runnable {
       @Option(
               names = "--from",
               paramLabel = "KEY",
-              description = "Behind this key, which is not included (default: the first of all).")
+              description = "Start after this key, exclusive (default: at the first key).")
           Optional<String> from,
       @Option(
               names = "--to",
               paramLabel = "KEY",
-              description = "Up to this key, which is included (default: the last of all).")
+              description = "Stop at this key, inclusive (default: the last key).")
           Optional<String> to,
       @Option(
               names = "--reverse",
-              description = "Downwards: --from is then above --to, and still not included.")
+              description = "Descending order: --from is then above --to, and still exclusive.")
           boolean reverse,
-      @Option(names = "--encoded", description = "Percent-encoded, whatever --output says.")
+      @Option(
+              names = "--encoded",
+              description = "Print percent-encoded lines, whatever --output is.")
           boolean encoded,
       @Parameters(paramLabel = TREE) String tree) {
     Bytes name = options.call().text(TREE, tree);

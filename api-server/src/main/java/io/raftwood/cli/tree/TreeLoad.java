@@ -31,21 +31,22 @@ import picocli.CommandLine.Spec;
     name = "load",
     mixinStandardHelpOptions = true,
     description = {
-      "Adds an entry for each line of FILE, or of standard input if FILE is -, and prints how many"
-          + " there were: lines, inserted, existing. A key that is there keeps its value.",
-      "A line is: key, tab, value, both percent-encoded (%%09 for a tab, %%0A for a line feed, %%0D"
-          + " for a carriage return, %%25 for %%; all but control characters may stand for itself)."
+      "Inserts an entry for each line of FILE (- is standard input), and prints the numbers of"
+          + " lines, inserted keys and existing keys. An existing key keeps its value.",
+      "A line is: key, tab, value, both percent-encoded (%%09 for a tab, %%0A for a line feed,"
+          + " %%0D for a carriage return, %%25 for %%; other characters need no encoding, except"
+          + " control characters)."
     },
     footer = {
       "",
       "  raftwood tree load words --create --plain /usr/share/dict/words",
       "  raftwood tree range words --encoded | raftwood tree load copy --create -",
       "",
-      "The file goes out in parts, one after another; on a terminal a line shows how far it is."
-          + " The first malformed line ends the command and is named by its number: all lines"
-          + " before its part are in the tree then, none of its part. To go on, mend the line and"
-          + " load the whole file again: what is there is only counted. So too if the outcome of a"
-          + " part stays unknown (exit code 6)."
+      "The file is sent in parts, in order; a terminal shows the progress. The command stops at"
+          + " the first malformed line and prints its number. All earlier parts are then loaded,"
+          + " and nothing of the part with that line. Fix the line and load the whole file again:"
+          + " existing keys are only counted. Do the same if the outcome of a part is unknown"
+          + " (exit code 6)."
     })
 final class TreeLoad implements Callable<Integer> {
   private static final int LINES_MAX = 100_000;
@@ -57,7 +58,7 @@ final class TreeLoad implements Callable<Integer> {
 
   @Option(
       names = "--plain",
-      description = "Lines are text as it is, nothing percent-encoded: a key, or key, tab, value.")
+      description = "Lines are plain text, not percent-encoded: a key, or key, tab, value.")
   private boolean plain;
 
   @Option(
@@ -67,7 +68,7 @@ final class TreeLoad implements Callable<Integer> {
       description = "The value for lines without a tab, with --plain (default: empty).")
   private String value;
 
-  @Option(names = "--create", description = "Create the tree if it is not there.")
+  @Option(names = "--create", description = "Create the tree if it does not exist.")
   private boolean create;
 
   @Option(
@@ -75,7 +76,7 @@ final class TreeLoad implements Callable<Integer> {
       paramLabel = "N",
       defaultValue = "10000",
       description =
-          "At most so many lines in a part, 1..100000; it also ends at a mebibyte (default:"
+          "Maximum number of lines in a part, 1..100000; a part also ends at 1 MiB (default:"
               + " ${DEFAULT-VALUE}).")
   private int partLines;
 
@@ -169,7 +170,7 @@ final class TreeLoad implements Callable<Integer> {
     String done = done(before);
     Optional<String> line = malformed(e, before);
     if (line.isPresent()) {
-      String loaded = done + (before == 0 ? "" : ", nothing behind them");
+      String loaded = done + (before == 0 ? "" : ", nothing after them");
       return new CommandFailedException(
           ExitCode.FAILED,
           file
@@ -177,7 +178,7 @@ final class TreeLoad implements Callable<Integer> {
               + line.get()
               + "; "
               + loaded
-              + ": mend the line and load the file again"
+              + ": fix the line and load the file again"
               + (plain ? "" : "; is it plain text? See --plain"));
     }
     boolean unknown = e.exitCode() == ExitCode.UNKNOWN;
@@ -185,7 +186,7 @@ final class TreeLoad implements Callable<Integer> {
         unknown ? ", " + lines(chunk.firstLine(), chunk.lastLine(), "may be", "may be") : "";
     // Another advice than for one request, which has to be repeated under its key.
     return new CommandFailedException(
-        e.exitCode(), e.reason() + "\n" + done + maybe + "; load the file again to have all of it");
+        e.exitCode(), e.reason() + "\n" + done + maybe + "; load the file again to complete it");
   }
 
   private static String done(long lines) {

@@ -49,7 +49,7 @@ record TreeNodeCalls(TreeSession session, TreeReadOptions options, Bytes tree) {
     try {
       return Integer.parseInt(property(node, name).orElse(""));
     } catch (NumberFormatException e) {
-      throw new JSONException(name + " of " + node + " is no number", e);
+      throw new JSONException(name + " of " + node + " is not a number", e);
     }
   }
 

@@ -14,7 +14,7 @@ final class TreeReadOptions {
 
   @Option(
       names = "--consistency",
-      description = "How fresh. One of: ${COMPLETION-CANDIDATES} (default: linearizable).")
+      description = "Read consistency: ${COMPLETION-CANDIDATES} (default: linearizable).")
   private Optional<Consistency> consistency = Optional.empty();
 
   /** Those of every command. */

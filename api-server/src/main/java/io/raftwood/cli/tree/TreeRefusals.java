@@ -30,8 +30,8 @@ final class TreeRefusals implements ApiRefusals {
             ExitCode.NOT_FOUND,
             token,
             target.text()
-                + ": there is no such tree; 'raftwood tree list' shows what trees there are,"
-                + " 'raftwood tree create' makes one");
+                + ": there is no such tree; 'raftwood tree list' lists the trees, 'raftwood tree"
+                + " create' creates one");
       case NO_SUCH_NODE:
         return failure(ExitCode.NOT_FOUND, token, target.text() + ": no such tree node");
       case "compare-failed":
@@ -39,7 +39,7 @@ final class TreeRefusals implements ApiRefusals {
             ExitCode.CONFLICT,
             token,
             target.text()
-                + " is not as expected, nothing was changed; look at it by '"
+                + " is not as expected, nothing was changed; check it with '"
                 + target.reading()
                 + "'");
       case MALFORMED_LINE:

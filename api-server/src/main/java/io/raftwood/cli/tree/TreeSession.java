@@ -32,7 +32,7 @@ final class TreeSession {
     CallReply reply = call.send(request);
     JSONObject envelope = JSON.parseObject(reply.body().toUtf8());
     if (envelope == null || !envelope.containsKey("data")) {
-      throw new JSONException(reply.endpoint() + " answered no envelope");
+      throw new JSONException(reply.endpoint() + " returned a response that is not a DT envelope");
     }
     return envelope;
   }

@@ -20,11 +20,10 @@ import picocli.CommandLine.Spec;
     name = "show",
     mixinStandardHelpOptions = true,
     description = {
-      "Draws the tree nodes of a tree, each below its parent and a little to the right of it: id,"
-          + " level, count, and the range of keys that it may hold, from the first (included) to"
-          + " the second (not included).",
-      "Leaves have level 0 and entries, inner nodes have children. Asks for one node after the"
-          + " other: what changes meanwhile may look odd."
+      "Draws a tree's nodes, each indented below its parent: id, level, count, and key range"
+          + " (lower bound inclusive, upper bound exclusive).",
+      "Leaves have level 0 and entries, inner nodes have children. Nodes are read one at a time,"
+          + " so concurrent writes can make the picture inconsistent."
     },
     footer = {
       "",
@@ -45,13 +44,14 @@ final class TreeShow implements Callable<Integer> {
       names = "--depth",
       paramLabel = "N",
       defaultValue = "1",
-      description = "So many levels below the first node, 0..99 (default: ${DEFAULT-VALUE}).")
+      description =
+          "Number of levels to show below the first node, 0..99 (default: ${DEFAULT-VALUE}).")
   private int depth;
 
   @Option(
       names = "--node",
       paramLabel = "ID",
-      description = "Begin with this node (default: the root).")
+      description = "Start at this node (default: the root).")
   private Optional<String> node = Optional.empty();
 
   @Parameters(paramLabel = "TREE")

@@ -103,7 +103,7 @@ class AdminCommandTest {
 
     assertThat(run.exitCode()).isEqualTo(3);
     assertThat(run.err())
-        .contains("no node answered:")
+        .contains("no node could serve the request; retry")
         .contains("127.0.0.1:" + unused + ": ")
         .contains(endpoint + ": HTTP 503 no leader");
   }

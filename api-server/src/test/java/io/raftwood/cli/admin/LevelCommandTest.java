@@ -102,7 +102,7 @@ class LevelCommandTest {
   void theStatusTellsHowFarRecordsAreInTheirNewOrder() {
     answers.add(status(2).replaceFirst("\\{", "{\"moves\":{\"data-0\":0.425},"));
     assertThat(run("admin", "status").out())
-        .contains("data-0: 43% of the records are in the order of their names\n");
+        .contains("data-0: 43% of the records have been migrated to key order\n");
   }
 
   private static String status(int level) {

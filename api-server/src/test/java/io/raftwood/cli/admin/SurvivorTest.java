@@ -51,7 +51,7 @@ class SurvivorTest {
     assertThat(run.exitCode()).isZero();
     assertThat(run.out()).startsWith("cluster abc, epoch 4");
     assertThat(run.err())
-        .contains("nodes without a cluster")
+        .contains("nodes that belong to no cluster")
         .contains(endpoints.substring(0, endpoints.lastIndexOf(',')).replace(",", ", "));
   }
 
@@ -64,7 +64,7 @@ class SurvivorTest {
             CliRun.of("export", "-", "-e", endpoints))) {
       assertThat(run.exitCode()).isEqualTo(3);
       assertThat(run.err())
-          .contains("data-0 has no majority: of its voters n1, n2, n3 there is only n3 (h:3)");
+          .contains("data-0 has no majority: of its voters n1, n2, n3 only n3 (h:3) is up");
     }
   }
 

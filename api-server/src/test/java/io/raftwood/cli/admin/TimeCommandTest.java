@@ -61,11 +61,11 @@ class TimeCommandTest {
   void saysHowManyRecordsEndAndStepsOnlyWhenThatIsConfirmed() {
     CliRun unconfirmed = run("step");
     assertThat(unconfirmed.exitCode()).isEqualTo(1);
-    assertThat(unconfirmed.err()).contains("at least 30012 record(s) will end");
+    assertThat(unconfirmed.err()).contains("at least 30012 records will expire");
     assertThat(requests).containsExactly("GET /admin/time");
     CliRun run = run("step", "--yes");
     assertThat(run.exitCode()).isZero();
-    assertThat(run.err()).contains("at least 30012 record(s) will end");
+    assertThat(run.err()).contains("at least 30012 records will expire");
     assertThat(run.out()).contains("STEPPED", "25h1m1s");
     assertThat(requests).endsWith("GET /admin/time", "POST /admin/time/step");
   }

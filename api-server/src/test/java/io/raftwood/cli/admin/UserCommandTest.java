@@ -115,7 +115,7 @@ class UserCommandTest {
       assertThat(run.exitCode()).as(hash).isEqualTo(1);
       assertThat(run.out()).isEmpty();
       assertThat(run.err())
-          .contains(htpasswd + ": line 2 has no password but a hash", "nobody was added")
+          .contains(htpasswd + ": line 2 has a hash", "no user was added")
           .doesNotContain(hash);
     }
     Path plain = file("htpasswd", "\ufeffann:correcthorse1\r\nbob:$ecret:{x}\r\n\r\n");
@@ -132,7 +132,7 @@ class UserCommandTest {
             "\"bob:y\"", "line 3 begins with '\"bob': a user's name has 1..64 characters",
             " bob:y", "line 3 begins with ' bob'",
             "bob:", "line 3 has no password for bob",
-            "ann:y", "line 3 has another password for ann than a line before");
+            "ann:y", "line 3 gives ann a different password than an earlier line");
     Path own = file("own", "x");
     for (Map.Entry<String, String> each : why.entrySet()) {
       Path htpasswd = file("htpasswd", "ann:x\n\n" + each.getKey() + "\ncid:z\n");
@@ -153,7 +153,7 @@ class UserCommandTest {
 
   @Test
   void mistakesAreSaid() throws IOException {
-    assertThat(user("", "add", "alice").err()).contains("empty password");
+    assertThat(user("", "add", "alice").err()).contains("the password is empty");
     assertThat(user("x", "add", "al/ice").exitCode()).isEqualTo(2);
     assertThat(user("x", "add", "alice", "--role", "king").err())
         .contains("malformed-parameter:roles");

@@ -108,7 +108,7 @@ class BackupFileTest {
     assertThatThrownBy(() -> verify(damaged))
         .as("byte " + at)
         .isInstanceOf(CommandFailedException.class)
-        .hasMessageContaining("is no whole backup");
+        .hasMessageContaining("is not a complete backup");
   }
 
   @Test

@@ -163,7 +163,7 @@ class ClusterCommandTest {
     Path safe = Files.move(cluster.resolve("ca"), dir.resolve("safe"));
 
     assertThat(cluster("renew", cluster.toString()).err())
-        .contains("ca/ca.crt: there is no such file; --ca DIR says where it is kept");
+        .contains("ca/ca.crt: there is no such file; give its directory with --ca DIR");
     assertThat(cluster("renew", cluster.toString(), "--client", "--ca", safe.toString()).out())
         .contains("a client, user admin, until ");
   }
@@ -178,8 +178,8 @@ class ClusterCommandTest {
 
     assertThat(run.exitCode()).isEqualTo(1);
     assertThat(run.out())
-        .containsPattern("ca.crt: the authority of raftwood, until " + DAY)
-        .containsPattern("node n1 at 10.0.0.1, ENDS IN 19 DAYS, on " + DAY)
+        .containsPattern("ca.crt: the CA of raftwood, until " + DAY)
+        .containsPattern("node n1 at 10.0.0.1, EXPIRES IN 19 DAYS, on " + DAY)
         .containsPattern("node n2 at db2.example, until " + DAY);
   }
 
@@ -193,7 +193,7 @@ class ClusterCommandTest {
         "n1=0.0.0.0 | '0.0.0.0' is no address that a certificate can name",
         "n1=db_1 | 'db_1' is no address that a certificate can name",
         "n1=a:0/1 | 'a:0' is not host:port",
-        "..=a | '..=a': no directory can have this name",
+        "..=a | '..=a': the name cannot be used as a directory name",
         "a b=a | 'a b' is not a name of 1..64 characters A-Za-z0-9_.-",
         "n1=a,n1=b | 'n1' occurs twice",
         "n1=a,n2=a | 'a:8082' occurs twice; give nodes on one host ports of their own",
@@ -222,9 +222,9 @@ class ClusterCommandTest {
     Map<Path, String> before = contents(cluster);
 
     assertThat(cluster("new", "--nodes", "n9=a", "--out", cluster.toString()).err())
-        .contains("c/ca is there already; nothing was written (--force replaces)");
+        .contains("c/ca already exists; nothing was written (--force overwrites it)");
     assertThat(cluster("add-node", cluster.toString(), "n1=a").err())
-        .contains("nodes/n1 is there already");
+        .contains("nodes/n1 already exists");
     assertThat(cluster("renew", cluster.toString(), "n7").err())
         .contains("there is no node 'n7'; there are: n1, n2");
     assertThat(cluster("renew", cluster.toString(), "--days", "99999").err())

@@ -59,7 +59,7 @@ class DevCommandIT {
 
     CliRun again = dev("--detach");
     assertThat(again.exitCode()).isEqualTo(1);
-    assertThat(again.err()).contains("runs already: n1 (pid ").contains("raftwood dev stop");
+    assertThat(again.err()).contains("is already running: n1 (pid ").contains("raftwood dev stop");
 
     assertThat(dev("kill", "2").out()).isEqualToIgnoringNewLines("killed n2");
     assertThat(dev("kill", "2").exitCode()).isEqualTo(1);
@@ -78,7 +78,7 @@ class DevCommandIT {
 
     CliRun otherShape = dev("--detach", "--groups", "3");
     assertThat(otherShape.exitCode()).isEqualTo(1);
-    assertThat(otherShape.err()).contains("holds a cluster of 3 node(s) and 2 data group(s)");
+    assertThat(otherShape.err()).contains("holds a cluster of 3 nodes and 2 data groups");
 
     Files.writeString(dir.resolve("mine.txt"), "not yours");
     Files.writeString(dir.resolve("n1/old"), "old");
@@ -108,7 +108,7 @@ class DevCommandIT {
 
     assertThat(run.exitCode()).isEqualTo(3);
     assertThat(run.err())
-        .contains("ended while starting with exit code 7")
+        .contains("exited during startup with exit code 7")
         .contains("FAULT the disk is on fire");
     assertNothingRuns();
   }
@@ -182,7 +182,7 @@ class DevCommandIT {
       }
       assertThat(line).as("output: %s", lines).startsWith("Ctrl-C stops");
       assertThat(dev("kill", "1").exitCode()).isZero();
-      assertThat(out.readLine()).startsWith("n1 has ended");
+      assertThat(out.readLine()).startsWith("n1 has exited");
 
       new ProcessBuilder("sh", "-c", "kill -INT " + foreground.pid()).start().waitFor();
 

@@ -63,7 +63,7 @@ class DevPortsTest {
     assertThat(dev(taken.getLocalPort(), 10_100).err())
         .contains("keeps its ports")
         .contains("--data DIR --http-port ");
-    assertThat(dev(10_300, 10_100).err()).contains("holds a cluster of 1 node(s)");
+    assertThat(dev(10_300, 10_100).err()).contains("holds a cluster of 1 node and");
   }
 
   @Test

@@ -83,7 +83,7 @@ class KvBatchTest {
     assertThat(run.exitCode()).isEqualTo(1);
     assertThat(run.out().lines()).hasSize(1000);
     assertThat(run.err())
-        .contains("line 1005: no such call in a batch; lines 1 to 1000 were carried out");
+        .contains("line 1005: no such call in a batch; lines 1 to 1000 were executed");
     assertThat(batch("nonsense").err()).contains("line 1: ", "nothing was done");
   }
 
@@ -109,7 +109,7 @@ class KvBatchTest {
       byte[] input = (puts(1000) + one[0]).getBytes(StandardCharsets.ISO_8859_1);
       CliRun run = CliRun.withInput(input, args("batch", "-"));
       assertThat(run.exitCode()).isEqualTo(1);
-      assertThat(run.err()).contains(one[1], "lines 1 to 1000 were carried out");
+      assertThat(run.err()).contains(one[1], "lines 1 to 1000 were executed");
     }
     assertThat(batch("{\"call\":\"put\",\"key\":\"n\",\"val\":1e2}").exitCode()).isZero();
     assertThat(CliRun.of(args("get", "n")).out()).isEqualTo("1e2");

@@ -47,7 +47,8 @@ class KvCacheTest {
     assertThat(done("hash incr h f -2").out().strip()).isEqualTo("40");
     assertThat(done("hash incr h f 0.25").out().strip()).isEqualTo("40.25");
     assertThat(done("hash get h f").out()).isEqualTo("40.25");
-    assertThat(cache("hash incr h f 1").err()).contains("no such number", "with a point");
+    assertThat(cache("hash incr h f 1").err())
+        .contains("not a number of that type", "a decimal point");
     done("hash exist h f");
     done("hash del h f");
     assertThat(cache("hash get h f").exitCode()).isEqualTo(7);
@@ -57,7 +58,7 @@ class KvCacheTest {
   void whatIsRefusedSaysWhatToDo() {
     CliRun absent = cache("get nothing");
     assertThat(absent.exitCode()).isEqualTo(7);
-    assertThat(absent.err()).contains("'nothing' of the cache does not exist: never put");
+    assertThat(absent.err()).contains("'nothing' of the cache does not exist: never written");
     done("hash set h f v");
     CliRun lasting = cache("persist h");
     assertThat(lasting.exitCode()).isEqualTo(1);

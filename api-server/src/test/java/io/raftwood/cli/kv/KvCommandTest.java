@@ -253,7 +253,7 @@ class KvCommandTest {
   @Test
   void refusalsSayWhatToDo() {
     done("hash set h text abc");
-    refused("hash incr h text", "no whole number", "raftwood kv hash get h text");
+    refused("hash incr h text", "not an integer", "raftwood kv hash get h text");
     done("hash set h big " + Long.MAX_VALUE);
     refused("hash incr h big", "nothing was changed");
     refused("set add h m", "another kind", "raftwood kv stat --tables");
@@ -347,7 +347,7 @@ class KvCommandTest {
     CliRun full = kv("put k v --timeout 60");
     assertThat(full.exitCode()).isEqualTo(3);
     assertThat(full.err())
-        .contains("no room for more data, nothing was changed")
+        .contains("disks are full, nothing was changed")
         .contains("docs/runbook.md, Disk full");
   }
 

@@ -205,7 +205,7 @@ class KvListingTest {
     CliRun part = kv("stat");
     assertThat(part.exitCode()).isEqualTo(3);
     assertThat(part.out().lines()).hasSize(2);
-    assertThat(part.err()).contains("peer 1 does not answer").contains("raftwood admin status");
+    assertThat(part.err()).contains("peer 1 does not respond").contains("raftwood admin status");
   }
 
   @Test

@@ -97,7 +97,7 @@ class KvRetryTest {
     assertThat(run.err()).contains("is it a Raftwood node?");
     CliRun list = CliRun.of("kv", "keys", "-e", start(exchange -> reply(exchange, 200, "")));
     assertThat(list.exitCode()).isEqualTo(1);
-    assertThat(list.err()).contains("not what was expected");
+    assertThat(list.err()).contains("unexpected response");
   }
 
   @Test

@@ -72,6 +72,6 @@ class KvTransactionTest {
     CliRun malformed = txn("\n\n{\"then\":\"putt\"}");
     assertThat(malformed.exitCode()).isEqualTo(1);
     assertThat(malformed.err()).contains("line 3: no such call in a transaction; nothing was done");
-    assertThat(txn("\n \n").err()).contains("there is no line in it");
+    assertThat(txn("\n \n").err()).contains("the transaction is empty");
   }
 }

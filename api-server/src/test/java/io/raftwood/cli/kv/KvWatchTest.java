@@ -90,7 +90,7 @@ class KvWatchTest {
             "values=true&key=board&tb=t&from=c1",
             "values=true&key=board&tb=t&from=c2");
     assertThat(run.err())
-        .contains("going on at " + ending, "going on at " + broken, "going on at " + last);
+        .contains("resuming at " + ending, "resuming at " + broken, "resuming at " + last);
   }
 
   @Test
@@ -98,7 +98,7 @@ class KvWatchTest {
     String gone = "{\"op\":\"gone\",\"reason\":\"too-old\"}";
     CliRun during = watch(node(ADA, gone));
     assertThat(during.exitCode()).isEqualTo(1);
-    assertThat(during.err()).contains("changes are missing", "--from start");
+    assertThat(during.err()).contains("changes would be missing", "--from start");
     CliRun before = watch(refusing(410, "gone:other-cluster"), "--from", "c9");
     assertThat(before.exitCode()).isEqualTo(1);
     assertThat(before.err()).contains("another cluster").doesNotContain("--from c9");

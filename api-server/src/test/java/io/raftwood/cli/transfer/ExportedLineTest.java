@@ -87,28 +87,28 @@ class ExportedLineTest {
       {"{'kind':'key','key':null,'value':'v'}", "there is no key"},
       {"{'kind':'key','key':'','value':'v'}", "key is empty"},
       {"{'kind':'field','table':'t','field':'f','value':''}", "value is empty"},
-      {"{'kind':'key','key':['k'],'value':'v'}", "key is no string, number or boolean"},
+      {"{'kind':'key','key':['k'],'value':'v'}", "key is not a string, number or boolean"},
       {"{'kind':'key','key':'k','keyBase64':'aw==','value':'v'}", "both key and keyBase64"},
       {"{'kind':'key','keyBase64':'?','value':'v'}", "keyBase64 is not base64"},
       {key + ",'ttl':60}", "a line of kind key has no member 'ttl'"},
       {key + ",'value':'w'}", "a member is given more than once"},
-      {key + ",'version':0}", "version 0 is no whole number within 1..4294967295"},
-      {key + ",'version':1.5}", "version 1.5 is no whole number within 1..4294967295"},
+      {key + ",'version':0}", "version 0 is not an integer within 1..4294967295"},
+      {key + ",'version':1.5}", "version 1.5 is not an integer within 1..4294967295"},
       {
         key + ",'expires':1e-999999999}",
-        "expires 1e-999999999 is no whole number within 0..9223372036854775807"
+        "expires 1e-999999999 is not an integer within 0..9223372036854775807"
       },
-      {scored + "1.9}", "score 1.9 is no whole number within"},
+      {scored + "1.9}", "score 1.9 is not an integer within"},
       {"{'kind':'element','type':'list','key':'l','element':'e'}", "type list is unknown"},
       {"{'kind':'element','type':'hash','key':'h','element':'f'}", "there is no value"},
       {
         "{'kind':'element','type':'zset','key':'z','element':'m','score':'nan'}",
-        "score nan is no number"
+        "score nan is not a number"
       },
-      {scored + "9223372036854775808}", "score 9223372036854775808 is no whole number within"},
-      {scored + "1e999999999}", "score 1e999999999 is no whole number within"},
+      {scored + "9223372036854775808}", "score 9223372036854775808 is not an integer within"},
+      {scored + "1e999999999}", "score 1e999999999 is not an integer within"},
       {scored + "null}", "there is no score"},
-      {"{'kind':'member','table':'a b','member':'m'}", "nobody could ask for the table 'a b'"},
+      {"{'kind':'member','table':'a b','member':'m'}", "invalid table name 'a b'"},
       {"{'kind':'entry','tree':'t','keyBase64':'/w==','value':''}", "key is not UTF-8"}
     };
     for (String[] one : refusals) {

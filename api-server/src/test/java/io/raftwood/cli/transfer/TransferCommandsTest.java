@@ -65,7 +65,9 @@ class TransferCommandsTest {
     CliRun run = imported(keys("k", 10) + "\noops\n");
     assertThat(run.exitCode()).isEqualTo(1);
     assertThat(run.err())
-        .contains("line 12 is none of an export: not a JSON object; those before are in");
+        .contains(
+            "line 12 is not a valid export line: not a JSON object; the lines before it"
+                + " were imported; fix the line and run the import again");
     assertThat(imported("\ufeff" + keys("k", 11).replace("\n", "\r\n") + "\r\n").out())
         .contains("imported: 1 written, 10 kept as they were");
     Files.write(
@@ -91,11 +93,12 @@ class TransferCommandsTest {
     CliRun emptied = imported(keys("k", 2101));
     assertThat(emptied.exitCode()).isEqualTo(1);
     assertThat(emptied.err())
-        .contains("says that lines 1 to 2000 are in, but", "not-found", "nothing was imported");
+        .contains(
+            "says that lines 1 to 2000 are imported, but", "not-found", "nothing was imported");
 
     assertThat(run("kv", "put", "k2000", "v").exitCode()).isZero();
     CliRun rest = imported(keys("k", 2101));
-    assertThat(rest.err()).contains("lines 1 to 2000 are in already");
+    assertThat(rest.err()).contains("lines 1 to 2000 are already imported");
     assertThat(rest.out()).contains("imported: 1 written, 100 kept as they were");
     assertThat(position).doesNotExist();
 
@@ -110,7 +113,7 @@ class TransferCommandsTest {
       Files.writeString(position, other[0]);
       CliRun anew = imported(other[1]);
       assertThat(anew.exitCode()).as(anew.err()).isZero();
-      assertThat(anew.err()).contains("all is imported from the beginning");
+      assertThat(anew.err()).contains("importing from the beginning");
       assertThat(anew.out()).containsPattern("imported: (0|2101) written, (0|2101) kept");
     }
   }
@@ -125,7 +128,7 @@ class TransferCommandsTest {
     }
     assertThat(imported(lines + "oops\n").exitCode()).isEqualTo(1);
     CliRun again = imported(lines.toString());
-    assertThat(again.err()).contains("all is imported from the beginning");
+    assertThat(again.err()).contains("importing from the beginning");
     assertThat(again.exitCode()).isZero();
   }
 
@@ -156,7 +159,8 @@ class TransferCommandsTest {
     assertThat(files()).isEmpty();
     node.isListed();
     assertThat(imported(keys("k", 3)).exitCode()).isZero();
-    assertThat(run("export", file.toString()).err()).contains("exists: give another name");
+    assertThat(run("export", file.toString()).err())
+        .contains("already exists: choose another name");
     Files.delete(file);
     assertThat(run("export", file.toString()).exitCode()).isZero();
     assertThat(Files.readAllLines(file)).hasSize(3);

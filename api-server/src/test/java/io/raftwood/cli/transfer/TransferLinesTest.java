@@ -134,7 +134,7 @@ class TransferLinesTest {
     Files.writeString(state.file(), "no json");
     assertThatThrownBy(state::load)
         .isInstanceOf(CommandFailedException.class)
-        .hasMessageContaining("delete it to begin anew");
+        .hasMessageContaining("delete it to start from the beginning");
     state.delete();
     state.delete();
     assertThat(state.load()).isEmpty();

@@ -91,7 +91,7 @@ class TreeCommandTest {
     assertThat(json.getString("value")).isEqualTo("red");
     assertThat(json.getString("node") + "\n").isEqualTo(leaf);
     assertThat(json.getLongValue("version")).isEqualTo(2);
-    assertThat(refused("insert t apple green", 5)).contains("there already");
+    assertThat(refused("insert t apple green", 5)).contains("already exists");
     assertThat(done("cas t apple eaten --old red")).isEqualTo("true\n");
     assertThat(refused("cas t apple kept --old red", 5)).contains("raftwood tree get t apple");
     assertThat(refused("delete t apple --old red", 5)).contains("nothing was changed");
@@ -182,7 +182,7 @@ class TreeCommandTest {
             "  " + left + "  leaf, 2 entries  .. 'c'",
             "  " + right + "  leaf, 3 entries  'c' ..");
     assertThat(done("show t --depth 0").lines())
-        .contains("inner nodes not opened: 1; --depth 1 does");
+        .contains("inner nodes not expanded: 1; use --depth 1");
     assertThat(done("show t -o raw"))
         .isEqualTo(
             String.join(

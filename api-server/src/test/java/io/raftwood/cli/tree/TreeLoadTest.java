@@ -90,7 +90,7 @@ class TreeLoadTest {
     CliRun run = load(lines.toString(), "--create", "--part-lines", "10");
     assertThat(run.exitCode()).isEqualTo(1);
     assertThat(run.out()).isEmpty();
-    assertThat(run.err()).contains("line 27: no tab; lines 1 to 20 are loaded, nothing behind");
+    assertThat(run.err()).contains("line 27: no tab; lines 1 to 20 are loaded, nothing after");
     assertThat(range().lines()).hasSize(20);
     assertThat(load("\na\n", "--plain").err())
         .contains("line 1: the key is empty; nothing is loaded");
