@@ -5,6 +5,7 @@ import io.raftwood.admin.ChangeAnswer;
 import io.raftwood.admin.ClusterAdmin;
 import io.raftwood.admin.GroupCheck;
 import io.raftwood.admin.HealthCheck;
+import io.raftwood.admin.JobProgress;
 import io.raftwood.admin.LevelAdmin;
 import io.raftwood.admin.NodeChange;
 import io.raftwood.admin.NodeControls;
@@ -188,9 +189,9 @@ final class NodeAdmin implements ClusterAdmin {
   }
 
   @Override
-  public CompletableFuture<List<GroupCheck>> check(Deadline deadline) {
+  public CompletableFuture<List<GroupCheck>> check(JobProgress progress) {
     return hashes
-        .check(deadline)
+        .check(progress)
         .thenApply(
             checks -> {
               checks.stream()
@@ -232,7 +233,8 @@ final class NodeAdmin implements ClusterAdmin {
   }
 
   @Override
-  public CompletableFuture<List<SnapshotReport>> snapshot(Optional<String> group) {
-    return operations.snapshots().take(group);
+  public CompletableFuture<List<SnapshotReport>> snapshot(
+      Optional<String> group, JobProgress progress) {
+    return operations.snapshots().take(group, progress);
   }
 }

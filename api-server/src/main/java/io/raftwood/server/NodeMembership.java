@@ -200,6 +200,11 @@ final class NodeMembership implements AutoCloseable {
     public Optional<CompletableFuture<StateHash>> stateHash(long barrier) {
       return replica.hashes().find(barrier);
     }
+
+    @Override
+    public long hashedBytes(long barrier) {
+      return replica.hashes().hashedBytes(barrier);
+    }
   }
 
   private Optional<String> clusterId() {

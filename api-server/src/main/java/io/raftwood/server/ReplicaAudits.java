@@ -1,6 +1,7 @@
 package io.raftwood.server;
 
 import io.raftwood.admin.GroupCheck;
+import io.raftwood.admin.JobProgress;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.GroupRecord;
 import io.raftwood.membership.check.HashCheck;
@@ -44,7 +45,8 @@ final class ReplicaAudits {
    * The next audit of a group, if one is needed.
    *
    * @param start its earliest start
-   * @param timeout doubled after each audit without a verdict: a large group takes long to hash
+   * @param timeout for a replica that shows no progress; doubled after each audit without a
+   *     verdict, since older builds show none
    */
   private record Next(Deadline start, Duration timeout) {
     static final Next FIRST = new Next(Deadline.after(Duration.ZERO), FIRST_TIMEOUT);
@@ -85,7 +87,7 @@ final class ReplicaAudits {
             ? hashes.requestAudit(replica.group(), deadline)
             : CompletableFuture.completedFuture(null);
     return announced
-        .thenCompose(done -> compare(replica, deadline))
+        .thenCompose(done -> compare(replica, JobProgress.whileAdvancing(timeout)))
         .exceptionally(
             failure -> {
               LOG.warn(
@@ -109,10 +111,10 @@ final class ReplicaAudits {
   }
 
   /** Completes with whether there is a verdict. */
-  private CompletableFuture<Boolean> compare(JRaftGroup replica, Deadline deadline) {
+  private CompletableFuture<Boolean> compare(JRaftGroup replica, JobProgress progress) {
     ClusterMap map = cluster.map().orElseThrow();
     GroupRecord group = map.group(replica.group()).orElseThrow();
-    return hashes.check(map, group, deadline).thenApply(check -> judge(replica, group, check));
+    return hashes.check(map, group, progress).thenApply(check -> judge(replica, group, check));
   }
 
   private boolean judge(JRaftGroup replica, GroupRecord group, GroupCheck check) {

@@ -51,7 +51,7 @@ public interface ClusterAdmin {
    *
    * <p>Fails with a {@link io.raftwood.raft.failure.ReplicationException}.
    */
-  CompletableFuture<List<GroupCheck>> check(Deadline deadline);
+  CompletableFuture<List<GroupCheck>> check(JobProgress progress);
 
   /** Who may use the HTTP port, as this node knows it. */
   Users users();
@@ -90,5 +90,5 @@ public interface ClusterAdmin {
   boolean settled(String group);
 
   /** Has every replica take a snapshot now: of {@code group}, or of all groups if it is empty. */
-  CompletableFuture<List<SnapshotReport>> snapshot(Optional<String> group);
+  CompletableFuture<List<SnapshotReport>> snapshot(Optional<String> group, JobProgress progress);
 }

@@ -1,6 +1,7 @@
 package io.raftwood.recovery;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.peer.LongCall;
 import io.raftwood.peer.NodeAddress;
 import io.raftwood.peer.PeerMessageKind;
 import io.raftwood.peer.PeerTransport;
@@ -9,7 +10,8 @@ import java.util.concurrent.CompletionException;
 
 /** A survivor that assists from another machine. */
 public final class RemoteSurvivor implements Survivor {
-  private static final Duration STEP_TIMEOUT = Duration.ofMinutes(3);
+  private static final Duration PROBE_TIMEOUT = Duration.ofMinutes(3);
+  private static final Duration PROBE_INTERVAL = Duration.ofSeconds(5);
 
   private final RecoveryFacts facts;
   private final NodeAddress address;
@@ -31,8 +33,16 @@ public final class RemoteSurvivor implements Survivor {
   public String carryOut(RecoveryStep step, RecoveryPlan plan) {
     Bytes message = RecoveryMessages.encode(step, plan);
     try {
-      return transport
-          .call(address, PeerMessageKind.RECOVERY_STEP, message, STEP_TIMEOUT)
+      // A step replays a log and takes a snapshot, which takes as long as the group is large.
+      return LongCall.await(
+              transport.call(address, PeerMessageKind.RECOVERY_STEP, message, LongCall.TIMEOUT),
+              () ->
+                  transport.call(
+                      address,
+                      PeerMessageKind.RECOVERY_FACTS,
+                      RecoveryMessages.question(),
+                      PROBE_TIMEOUT),
+              PROBE_INTERVAL)
           .join()
           .toUtf8();
     } catch (CompletionException e) {

@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.LongSupplier;
 
 /** A replica of a group with one voter, itself a cluster machine; records what control asks. */
 public final class FakeReplica implements RaftGroup, GroupControl {
@@ -41,6 +42,7 @@ public final class FakeReplica implements RaftGroup, GroupControl {
   public ReplicaStatus.Role role = ReplicaStatus.Role.LEADER;
   Optional<RuntimeException> afterApply = Optional.empty();
   public long applied;
+  public LongSupplier hashedBytes = () -> 0;
 
   public FakeReplica(String name) {
     this.name = name;
@@ -66,6 +68,11 @@ public final class FakeReplica implements RaftGroup, GroupControl {
       @Override
       public Optional<CompletableFuture<StateHash>> stateHash(long barrier) {
         return Optional.ofNullable(hashes.get(barrier));
+      }
+
+      @Override
+      public long hashedBytes(long barrier) {
+        return hashedBytes.getAsLong();
       }
     };
   }

@@ -20,14 +20,20 @@ import picocli.CommandLine.Mixin;
     footerHeading = "%nExamples:%n",
     footer = {
       "  raftwood admin status",
-      "  raftwood admin check --endpoints 10.0.0.1:8082,10.0.0.2:8082 --timeout 120",
+      "  raftwood admin check --endpoints 10.0.0.1:8082,10.0.0.2:8082 --progress",
       "  raftwood admin status -o json | jq '.replicas[].role'",
     })
 public final class AdminCommand extends CommandGroup {
+  private final CallStreams streams;
+
+  private AdminCommand(CallStreams streams) {
+    this.streams = streams;
+  }
+
   /** The command with all that belong to it. */
   public static CommandLine line(CliContext context) {
     CallStreams streams = context.streams();
-    return new CommandLine(new AdminCommand())
+    return new CommandLine(new AdminCommand(streams))
         .addSubcommand(new NodesCommand(streams))
         .addSubcommand(new GroupsCommand(streams))
         .addSubcommand(new LeaderCommand(streams))
@@ -72,14 +78,18 @@ public final class AdminCommand extends CommandGroup {
   @Command(
       name = "check",
       mixinStandardHelpOptions = true,
-      description = "Compares the state hashes of all replicas of each group at one log index.",
+      description = {
+        "Compares the state hashes of all replicas of each group at one log index.",
+        "It runs as long as the replicas make progress; --timeout limits the wait for one"
+ + " that makes none."
+      },
       footer = {
         "",
         "Exit codes: 0 all equal, 1 two replicas differ, 3 a replica or the cluster did not"
             + " respond."
       })
-  int check(@Mixin AskOptions options) {
-    String body = ask("POST", "/admin/check", options);
+  int check(@Mixin AskOptions options, @Mixin JobOptions job) {
+    String body = job.follow("/admin/check", options, streams, spec.commandLine().getErr());
     CheckReport report = CheckReport.parse(body);
     PrintWriter out = spec.commandLine().getOut();
     if (options.json()) {
@@ -107,9 +117,5 @@ public final class AdminCommand extends CommandGroup {
               + " docs/operations.md, A majority is lost for good");
       err.flush();
     }
-  }
-
-  private static String ask(String method, String path, AskOptions options) {
-    return new NodeCalls(options).ask(method, path, new byte[0]);
   }
 }

@@ -32,8 +32,7 @@ final class NodeCalls {
   private static final Set<Integer> DEFINITE = Set.of(400, 401, 403, 409);
 
   /** What changes nothing that matters, however often it is done. */
-  private static final List<String> HARMLESS =
-      List.of("/admin/check", "/admin/snapshot", "/admin/level");
+  private static final String HARMLESS = "/admin/level";
 
   private final NodeClient client;
   private final AskOptions options;
@@ -65,12 +64,20 @@ final class NodeCalls {
    * @throws CommandFailedException when there is none
    */
   String ask(String method, String path, byte[] body) {
-    boolean repeatable = method.equals("GET") || HARMLESS.stream().anyMatch(path::startsWith);
+    boolean repeatable = method.equals("GET") || path.startsWith(HARMLESS);
     if (!repeatable && endpoints.size() > 1) {
       // A change goes to one node only, so it has to be one that answers.
       new Round("GET", "/livez", NO_BODY, true).findAnswering();
     }
     return new Round(method, path, body, repeatable).answer();
+  }
+
+  /** As {@link #ask}, for a job: the node that answers runs it, and is asked first from now on. */
+  String poll(String path) {
+    Round round = new Round("POST", path, NO_BODY, true);
+    String body = round.answer();
+    endpoints.sort(Comparator.comparing(endpoint -> !endpoint.equals(round.answering)));
+    return body;
   }
 
   /**

@@ -1,9 +1,11 @@
 package io.raftwood.cli.admin;
 
+import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.cli.command.CallStreams;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.node.TextTable;
+import java.io.PrintWriter;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -24,10 +26,15 @@ final class SnapshotCommand implements Callable<Integer> {
 
   @Spec private CommandSpec spec;
 
-  @Option(names = "--group", defaultValue = "", paramLabel = "GROUP", description = "Only this.")
+  @Option(
+      names = "--group",
+      defaultValue = "",
+      paramLabel = "GROUP",
+      description = "Only this group.")
   private String group;
 
   @Mixin private AskOptions options = new AskOptions();
+  @Mixin private JobOptions job = new JobOptions();
 
   /** Asks as {@code streams} allow. */
   SnapshotCommand(CallStreams streams) {
@@ -36,12 +43,16 @@ final class SnapshotCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    PlacementCalls calls = new PlacementCalls(streams, spec, options);
     String query = group.isEmpty() ? "" : "?" + PlacementCalls.parameter("group", group);
-    if (calls.printedAsIs("POST", "/admin/snapshot" + query)) {
+    String body =
+        job.follow("/admin/snapshot" + query, options, streams, spec.commandLine().getErr());
+    PrintWriter out = spec.commandLine().getOut();
+    if (options.json()) {
+      out.println(body.strip());
+      out.flush();
       return ExitCode.OK;
     }
-    List<JSONObject> reports = calls.ask("POST", "/admin/snapshot" + query);
+    List<JSONObject> reports = JSON.parseArray(body).toList(JSONObject.class);
     TextTable table = new TextTable("GROUP", "NODE", "SNAPSHOT");
     for (JSONObject report : reports) {
       boolean done = report.getBooleanValue("done");
@@ -50,7 +61,8 @@ final class SnapshotCommand implements Callable<Integer> {
           report.getString("node"),
           done ? "taken" : report.getString("detail"));
     }
-    calls.print(table);
+    out.print(table);
+    out.flush();
     boolean all = reports.stream().allMatch(report -> report.getBooleanValue("done"));
     return all ? ExitCode.OK : ExitCode.UNAVAILABLE;
   }

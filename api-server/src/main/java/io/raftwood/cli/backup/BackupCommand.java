@@ -6,6 +6,7 @@ import io.raftwood.cli.command.CallStreams;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.CommandGroup;
 import io.raftwood.cli.command.ExitCode;
+import io.raftwood.cli.text.ProgressLine;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -64,8 +65,9 @@ public final class BackupCommand extends CommandGroup {
               defaultValue = "0",
               description = "Rate limit in MiB per second (default: unlimited).")
           double rate,
+      @Option(names = "--progress", description = ProgressLine.OPTION_HELP) boolean logged,
       @Parameters(paramLabel = "FILE") Path file) {
-    TransferProgress pace = pace(rate);
+    TransferProgress pace = pace(rate, logged);
     try {
       return new BackupSave(session(options), pace, out()).run(file);
     } catch (IOException e) {
@@ -80,8 +82,10 @@ public final class BackupCommand extends CommandGroup {
       mixinStandardHelpOptions = true,
       description = "Verifies the checksums of a backup and prints its manifest.",
       footer = {"", "Exit code 1 if it is damaged."})
-  int inspect(@Parameters(paramLabel = "FILE") Path file) {
-    TransferProgress pace = pace(0);
+  int inspect(
+      @Option(names = "--progress", description = ProgressLine.OPTION_HELP) boolean logged,
+      @Parameters(paramLabel = "FILE") Path file) {
+    TransferProgress pace = pace(0, logged);
     try (BackupReader reader = new BackupReader(file)) {
       Manifest manifest = BackupRestore.verify(reader, pace);
       pace.end();
@@ -113,12 +117,13 @@ public final class BackupCommand extends CommandGroup {
               defaultValue = "0",
               description = "Rate limit in MiB per second (default: unlimited).")
           double rate,
+      @Option(names = "--progress", description = ProgressLine.OPTION_HELP) boolean logged,
       @Parameters(paramLabel = "FILE") Path file) {
-    TransferProgress pace = pace(0);
+    TransferProgress pace = pace(0, logged);
     try (BackupReader reader = new BackupReader(file)) {
       Manifest manifest = BackupRestore.verify(reader, pace);
       pace.end();
-      pace = pace(rate);
+      pace = pace(rate, logged);
       return new BackupRestore(session(options), pace, out()).run(reader, manifest);
     } catch (IOException e) {
       throw failure("cannot read " + file, e);
@@ -131,12 +136,13 @@ public final class BackupCommand extends CommandGroup {
     return new CallSession(options, streams, spec.commandLine().getErr(), new BackupRefusals());
   }
 
-  private TransferProgress pace(double rate) {
+  private TransferProgress pace(double rate, boolean logged) {
     if (rate < 0) {
       throw CommandFailedException.usage("--rate: " + rate + " must not be negative");
     }
     return new TransferProgress(
-        spec.commandLine().getErr(), streams.errTerminal().getAsBoolean(), rate);
+        new ProgressLine(spec.commandLine().getErr(), streams.errTerminal().getAsBoolean(), logged),
+        rate);
   }
 
   private PrintWriter out() {

@@ -2,29 +2,23 @@ package io.raftwood.cli.backup;
 
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
+import io.raftwood.cli.text.ProgressLine;
 import java.io.PrintWriter;
 import java.util.Locale;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 
-/**
- * How fast a long command goes, and how far it is: one line of a terminal that is written again and
- * again, nothing elsewhere. For one thread.
- */
+/** How fast a long command goes, and how far it is: as a {@link ProgressLine}. For one thread. */
 public final class TransferProgress {
-  private static final String START_OF_LINE = "\r\u001b[K";
-  private static final long SHOWN_EVERY_NANOS = 200_000_000;
   private static final double MIB = 1 << 20;
 
-  private final PrintWriter err;
-  private final boolean shown;
+  private final ProgressLine line;
   private final double bytesPerSecond;
   private final long begin = System.nanoTime();
   private OptionalLong total = OptionalLong.empty();
   private OptionalLong totalItems = OptionalLong.empty();
   private long bytes;
   private long items;
-  private long last = begin - SHOWN_EVERY_NANOS;
 
   /**
    * Of a command that begins now.
@@ -33,8 +27,11 @@ public final class TransferProgress {
    * @param mibPerSecond at most so fast; 0 = as fast as it goes
    */
   public TransferProgress(PrintWriter err, boolean shown, double mibPerSecond) {
-    this.err = err;
-    this.shown = shown;
+    this(new ProgressLine(err, shown, false), mibPerSecond);
+  }
+
+  TransferProgress(ProgressLine line, double mibPerSecond) {
+    this.line = line;
     this.bytesPerSecond = mibPerSecond * MIB;
   }
 
@@ -50,14 +47,14 @@ public final class TransferProgress {
 
   /** Whether anybody looks. */
   boolean isShown() {
-    return shown;
+    return line.isShown();
   }
 
   /** So much more is done; waits if that was too fast. {@code what} is being done. */
   public void passed(String what, long moreBytes, long moreItems) {
     bytes += moreBytes;
     items += moreItems;
-    show(what);
+    line.show(() -> text(what, seconds()));
     if (bytesPerSecond > 0) {
       long due = begin + (long) (bytes / bytesPerSecond * 1e9);
       pause(due - System.nanoTime());
@@ -72,15 +69,6 @@ public final class TransferProgress {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new CommandFailedException(ExitCode.FAILED, "interrupted");
-    }
-  }
-
-  private void show(String what) {
-    long now = System.nanoTime();
-    if (shown && now - last >= SHOWN_EVERY_NANOS) {
-      last = now;
-      err.print(START_OF_LINE + text(what, (now - begin) / 1e9));
-      err.flush();
     }
   }
 
@@ -124,9 +112,6 @@ public final class TransferProgress {
 
   /** Clears the line. */
   public void end() {
-    if (shown) {
-      err.print(START_OF_LINE);
-      err.flush();
-    }
+    line.end();
   }
 }

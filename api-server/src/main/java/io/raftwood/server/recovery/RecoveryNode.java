@@ -176,10 +176,10 @@ final class RecoveryNode implements Survivor, AutoCloseable {
       if (group.equals(ClusterMap.META_GROUP)) {
         tell(replica, plan.command());
       }
-      done(replica.control().snapshot(), group);
+      finished(replica.control().snapshot(), group);
       if (lost) {
         // The second snapshot lets the log go that the first one replaces.
-        done(replica.control().snapshot(), group);
+        finished(replica.control().snapshot(), group);
       }
       ReplicaStatus status = replica.status();
       return group
@@ -194,10 +194,15 @@ final class RecoveryNode implements Survivor, AutoCloseable {
     }
   }
 
+  /** A replica leads once it has applied its log, so the time counts from its last progress. */
   private static void awaitLeader(JRaftGroup replica) {
     Deadline deadline = Deadline.after(LEAD_TIME);
+    long applied = 0;
     while (replica.status().role() != ReplicaStatus.Role.LEADER) {
-      if (deadline.passed()) {
+      if (replica.status().appliedIndex() > applied) {
+        applied = replica.status().appliedIndex();
+        deadline = Deadline.after(LEAD_TIME);
+      } else if (deadline.passed()) {
         throw new RecoveryRefusedException(
             replica.group() + " elected no leader within " + LEAD_TIME.toSeconds() + " s");
       }
@@ -225,8 +230,13 @@ final class RecoveryNode implements Survivor, AutoCloseable {
   }
 
   private static <T> T done(CompletableFuture<T> work, String group) {
+    return finished(work.orTimeout(LEAD_TIME.toSeconds(), TimeUnit.SECONDS), group);
+  }
+
+  /** Without a time limit, for local work that grows with the group. */
+  private static <T> T finished(CompletableFuture<T> work, String group) {
     try {
-      return work.orTimeout(LEAD_TIME.toSeconds(), TimeUnit.SECONDS).join();
+      return work.join();
     } catch (CompletionException e) {
       boolean late = e.getCause() instanceof TimeoutException;
       throw new RecoveryRefusedException(

@@ -10,6 +10,8 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -139,6 +141,30 @@ class AdminCommandTest {
     assertThat(unknown.exitCode()).isEqualTo(3);
     assertThat(unknown.out()).contains("unknown: unreachable");
     assertThat(check("[]").exitCode()).isEqualTo(3);
+  }
+
+  @Test
+  void checkPollsOneJobUntilItHasTheResult() {
+    String running = "{\"pending\":[{\"group\":\"data-0\",\"node\":\"n2\",\"bytes\":3145728}]}";
+    List<String> queries = new CopyOnWriteArrayList<>();
+    server.createContext(
+        "/admin/check",
+        exchange -> {
+          queries.add(exchange.getRequestURI().getQuery());
+          String body = queries.size() < 3 ? running : "[" + group("aa", "aa") + "]";
+          exchange.sendResponseHeaders(200, body.length());
+          try (OutputStream out = exchange.getResponseBody()) {
+            out.write(body.getBytes(StandardCharsets.UTF_8));
+          }
+        });
+
+    CliRun run = CliRun.of("admin", "check", "-e", endpoint, "--timeout", "70", "--progress");
+
+    assertThat(run.exitCode()).isZero();
+    assertThat(run.out()).contains("equal");
+    assertThat(run.err()).contains(" s: data-0 on n2 3 MiB\n");
+    assertThat(queries).hasSize(3).containsOnly(queries.get(0));
+    assertThat(queries.get(0)).matches("job=[-0-9a-f]+&timeout=70");
   }
 
   private CliRun check(String body) {

@@ -5,6 +5,7 @@ import io.raftwood.admin.ChangeAnswer;
 import io.raftwood.admin.ClusterAdmin;
 import io.raftwood.admin.GroupCheck;
 import io.raftwood.admin.HealthCheck;
+import io.raftwood.admin.JobProgress;
 import io.raftwood.admin.LevelAdmin;
 import io.raftwood.admin.LevelReport;
 import io.raftwood.admin.NodeChange;
@@ -39,6 +40,7 @@ final class FakeAdmin implements ClusterAdmin {
   private volatile boolean ready = true;
   private volatile boolean joined = true;
   private volatile boolean checks = true;
+  private volatile CompletableFuture<Void> hashed = CompletableFuture.completedFuture(null);
   private volatile boolean formerLeader;
   private final FakeMeta meta = new FakeMeta();
   private volatile List<String> lagging = List.of();
@@ -54,6 +56,11 @@ final class FakeAdmin implements ClusterAdmin {
 
   void joined(boolean value) {
     joined = value;
+  }
+
+  /** From now on checks end when {@code done} completes. */
+  void checksEndWith(CompletableFuture<Void> done) {
+    hashed = done;
   }
 
   void checks(boolean value) {
@@ -239,13 +246,14 @@ final class FakeAdmin implements ClusterAdmin {
   }
 
   @Override
-  public CompletableFuture<List<GroupCheck>> check(Deadline deadline) {
+  public CompletableFuture<List<GroupCheck>> check(JobProgress progress) {
     if (!checks) {
       return CompletableFuture.failedFuture(new GroupUnavailableException("no quorum"));
     }
+    progress.update("data-0", "n1", 3 << 20);
     // On a thread of nobody's: the port names no executor.
-    return CompletableFuture.supplyAsync(
-        () ->
+    return hashed.thenApplyAsync(
+        done ->
             List.of(
                 new GroupCheck(
                     "data-0",
@@ -289,7 +297,8 @@ final class FakeAdmin implements ClusterAdmin {
   }
 
   @Override
-  public CompletableFuture<List<SnapshotReport>> snapshot(Optional<String> group) {
+  public CompletableFuture<List<SnapshotReport>> snapshot(
+      Optional<String> group, JobProgress progress) {
     return CompletableFuture.completedFuture(
         List.of(new SnapshotReport(group.orElse("data-0"), "n1", true, "")));
   }

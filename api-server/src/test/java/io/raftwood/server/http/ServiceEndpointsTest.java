@@ -8,6 +8,7 @@ import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.server.http.RawClient.Response;
 import io.raftwood.server.http.settings.HustdbDialect;
 import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -110,6 +111,23 @@ class ServiceEndpointsTest {
     JSONObject group = JSON.parseArray(server.ask("GET", "/admin/groups").text()).getJSONObject(0);
     assertThat(group.getString("leader")).isEqualTo("n1");
     assertThat(group.getJSONArray("down")).containsExactly("n2");
+  }
+
+  @Test
+  void aCheckAsAJobShowsProgressAndThenTheUsualResult() throws IOException {
+    String usual = server.ask("POST", "/admin/check").text();
+    CompletableFuture<Void> hashed = new CompletableFuture<>();
+    server.admin.checksEndWith(hashed);
+    assertThat(JSON.parseObject(server.ask("POST", "/admin/check?job=a").text()).toString())
+        .isEqualTo(
+            "{\"job\":\"a\",\"pending\":[{\"group\":\"data-0\",\"node\":\"n1\",\"bytes\":3145728}]}");
+    server.admin.checks(false);
+    hashed.complete(null);
+    assertThat(server.ask("POST", "/admin/check?job=a").text()).isEqualTo(usual);
+    assertThat(server.ask("POST", "/admin/check?job=b").header("Error")).isEqualTo("no-quorum");
+    assertThat(server.ask("POST", "/admin/check?job=a%20b").header("Error")).endsWith(":job");
+    assertThat(server.ask("POST", "/admin/check?job=c&timeout=x").header("Error"))
+        .endsWith(":timeout");
   }
 
   @Test

@@ -2,6 +2,7 @@ package io.raftwood.membership.check;
 
 import io.raftwood.admin.GroupCheck;
 import io.raftwood.admin.GroupCheck.ReplicaHash;
+import io.raftwood.admin.JobProgress;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.GroupRecord;
 import io.raftwood.cluster.NodeRecord;
@@ -29,6 +30,7 @@ public final class HashCheck {
   private static final String SKIPPED = "retry: the replica went past the barrier by a snapshot";
   private static final int BARRIERS_MAX = 3;
   private static final Duration ASK_AGAIN = Duration.ofMillis(50);
+  private static final Duration BARRIER_TIMEOUT = Duration.ofSeconds(10);
   private static final Duration ASK_TIMEOUT = Duration.ofSeconds(2);
 
   private final ClusterDirectory directory;
@@ -56,22 +58,30 @@ public final class HashCheck {
   }
 
   /**
-   * Checks all groups. A replica that cannot be reached, or does not answer before the deadline, is
+   * Checks all groups. A replica that cannot be reached, or that {@code progress} gives up, is
    * reported without hash. Fails with a {@link io.raftwood.raft.failure.ReplicationException} when
    * a group takes no barrier.
    */
-  public CompletableFuture<List<GroupCheck>> check(Deadline deadline) {
+  public CompletableFuture<List<GroupCheck>> check(JobProgress progress) {
     Optional<ClusterMap> map = directory.map();
     if (map.isEmpty()) {
       return CompletableFuture.failedFuture(
           new GroupUnavailableException("this node knows no cluster map yet"));
     }
     CompletableFuture<List<GroupCheck>> all = CompletableFuture.completedFuture(List.of());
+    CompletableFuture<List<GroupCheck>> firstFailure = new CompletableFuture<>();
     for (GroupRecord group : map.get().begunGroups()) {
       // All at once: one slow replica must not use up the other groups' time.
-      all = all.thenCombine(check(map.get(), group, deadline, 1), HashCheck::append);
+      CompletableFuture<GroupCheck> one = check(map.get(), group, progress);
+      var unused =
+          one.exceptionally(
+              failure -> {
+                firstFailure.completeExceptionally(failure);
+                return null;
+              });
+      all = all.thenCombine(one, HashCheck::append);
     }
-    return all;
+    return all.applyToEither(firstFailure, checks -> checks);
   }
 
   /** Has every replica of {@code group} compare itself with the others when it gets there. */
@@ -79,32 +89,36 @@ public final class HashCheck {
     return barriers.barrier(group, KernelCommand.Barrier.AUDIT.id(), deadline);
   }
 
-  /** As {@link #check(Deadline)}, for one group of {@code map}. */
-  public CompletableFuture<GroupCheck> check(ClusterMap map, GroupRecord group, Deadline deadline) {
-    return check(map, group, deadline, 1);
+  /** As {@link #check(JobProgress)}, for one group of {@code map}. */
+  public CompletableFuture<GroupCheck> check(
+      ClusterMap map, GroupRecord group, JobProgress progress) {
+    return check(map, group, progress, 1);
   }
 
   private CompletableFuture<GroupCheck> check(
-      ClusterMap map, GroupRecord group, Deadline deadline, int attempt) {
+      ClusterMap map, GroupRecord group, JobProgress progress, int attempt) {
     long id = ids.getAsLong();
+    Deadline deadline =
+        progress.isOpenEnded() ? Deadline.after(BARRIER_TIMEOUT) : progress.nextDeadline();
     return barriers
         .barrier(group.name(), id, deadline)
         .thenCompose(
-            index -> hashes(map, group, new StateHashRequest(group.name(), id, index), deadline))
+            index -> hashes(map, group, new StateHashRequest(group.name(), id, index), progress))
         .thenCompose(
             check -> {
               boolean again =
                   check.replicas().stream().anyMatch(HashCheck::skipped)
                       && attempt < BARRIERS_MAX
-                      && !deadline.passed();
+                      && !progress.nextDeadline().passed()
+                      && !progress.isCancelled();
               return again
-                  ? check(map, group, deadline, attempt + 1)
+                  ? check(map, group, progress, attempt + 1)
                   : CompletableFuture.completedFuture(check);
             });
   }
 
   private CompletableFuture<GroupCheck> hashes(
-      ClusterMap map, GroupRecord group, StateHashRequest request, Deadline deadline) {
+      ClusterMap map, GroupRecord group, StateHashRequest request, JobProgress progress) {
     CompletableFuture<List<ReplicaHash>> all = CompletableFuture.completedFuture(List.of());
     List<NodeRecord> nodes =
         Stream.concat(group.voters().stream(), group.learners().stream())
@@ -114,49 +128,71 @@ public final class HashCheck {
             .toList();
     for (NodeRecord node : nodes) {
       // Started here, for all nodes at once; only gathered one after the other.
-      CompletableFuture<ReplicaHash> one = new CompletableFuture<>();
-      ask(node, request, deadline, one);
-      all = all.thenCombine(one, HashCheck::append);
+      Poll poll = new Poll(node, request, progress);
+      poll.send();
+      all = all.thenCombine(poll.done, HashCheck::append);
     }
     return all.thenApply(replicas -> new GroupCheck(group.name(), request.index(), replicas));
   }
 
-  private void ask(
-      NodeRecord node,
-      StateHashRequest request,
-      Deadline deadline,
-      CompletableFuture<ReplicaHash> done) {
-    transport
-        .call(node.raft(), PeerMessageKind.STATE_HASH, request.encode(), ASK_TIMEOUT)
-        .thenApply(StateHashReply::decode)
-        .whenComplete(
-            (reply, failure) -> {
-              if (failure != null) {
-                done.complete(without(node, "unreachable"));
-              } else if (reply.state() != StateHashReply.State.PENDING) {
-                done.complete(result(node, reply));
-              } else if (deadline.passed()) {
-                done.complete(without(node, "retry: not hashed before the deadline"));
-              } else {
-                askLater(node, request, deadline, done);
-              }
-            });
-  }
+  /** Polls one replica for its hash, one request at a time. */
+  private final class Poll {
+    private final NodeRecord node;
+    private final StateHashRequest request;
+    private final JobProgress progress;
+    private final CompletableFuture<ReplicaHash> done = new CompletableFuture<>();
+    private Deadline deadline;
+    private long bytes;
 
-  private void askLater(
-      NodeRecord node,
-      StateHashRequest request,
-      Deadline deadline,
-      CompletableFuture<ReplicaHash> done) {
-    var unused =
-        scheduler.schedule(
-            () -> ask(node, request, deadline, done), ASK_AGAIN.toMillis(), TimeUnit.MILLISECONDS);
+    Poll(NodeRecord node, StateHashRequest request, JobProgress progress) {
+      this.node = node;
+      this.request = request;
+      this.progress = progress;
+      deadline = progress.nextDeadline();
+    }
+
+    void send() {
+      progress.update(request.group(), node.name(), bytes);
+      var unused =
+          transport
+              .call(node.raft(), PeerMessageKind.STATE_HASH, request.encode(), ASK_TIMEOUT)
+              .thenApply(StateHashReply::decode)
+              .whenComplete(this::received);
+    }
+
+    private void received(StateHashReply reply, Throwable failure) {
+      if (failure != null) {
+        // One lost reply must not undo minutes of hashing.
+        retryOr("unreachable", progress.isOpenEnded() && bytes > 0);
+      } else if (reply.state() != StateHashReply.State.PENDING) {
+        finish(result(node, reply));
+      } else {
+        if (reply.count() > bytes) {
+          bytes = reply.count();
+          deadline = progress.nextDeadline();
+        }
+        retryOr("retry: not hashed before the deadline", true);
+      }
+    }
+
+    private void retryOr(String detail, boolean worthIt) {
+      if (!worthIt || deadline.passed() || progress.isCancelled()) {
+        finish(without(node, detail));
+      } else {
+        var unused = scheduler.schedule(this::send, ASK_AGAIN.toMillis(), TimeUnit.MILLISECONDS);
+      }
+    }
+
+    private void finish(ReplicaHash hash) {
+      progress.finish(request.group(), node.name());
+      done.complete(hash);
+    }
   }
 
   private static ReplicaHash result(NodeRecord node, StateHashReply reply) {
     switch (reply.state()) {
       case HASHED:
-        return new ReplicaHash(node.name(), Optional.of(reply.hash()), reply.rows(), "");
+        return new ReplicaHash(node.name(), Optional.of(reply.hash()), reply.count(), "");
       case NOT_HOSTED:
         return without(node, "retry: the replica does not run yet");
       default:

@@ -1,5 +1,6 @@
 package io.raftwood.membership.check;
 
+import io.raftwood.admin.JobProgress;
 import io.raftwood.admin.SnapshotReport;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.ClusterMap;
@@ -7,17 +8,24 @@ import io.raftwood.cluster.GroupRecord;
 import io.raftwood.cluster.NodeRecord;
 import io.raftwood.membership.meta.ClusterDirectory;
 import io.raftwood.membership.placement.MembershipStepReply;
+import io.raftwood.peer.LongCall;
 import io.raftwood.peer.PeerMessageKind;
 import io.raftwood.peer.PeerTransport;
+import io.raftwood.raft.Deadline;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 
 /** Has replicas on any node take snapshots. Thread-safe; nothing blocks. */
 public final class SnapshotRequests {
-  private static final Duration TIMEOUT = Duration.ofSeconds(25);
+  private static final Duration PAUSE = Duration.ofSeconds(1);
+
+  /** In the detail of a replica that is taking or receiving another snapshot. */
+  private static final String BUSY = "(EBUSY)";
 
   private final ClusterDirectory directory;
   private final PeerTransport transport;
@@ -29,13 +37,14 @@ public final class SnapshotRequests {
   }
 
   /** Asks for one of every replica of {@code group}, or of all groups; does not fail. */
-  public CompletableFuture<List<SnapshotReport>> take(Optional<String> group) {
+  public CompletableFuture<List<SnapshotReport>> take(
+      Optional<String> group, JobProgress progress) {
     List<CompletableFuture<SnapshotReport>> answers = new ArrayList<>();
     for (GroupRecord record : directory.map().map(ClusterMap::begunGroups).orElse(List.of())) {
       if (group.isEmpty() || group.get().equals(record.name())) {
         for (NodeRecord node : directory.map().orElseThrow().nodes()) {
           if (node.registered() && record.hostedBy(node.name())) {
-            answers.add(ask(record.name(), node));
+            answers.add(take(record.name(), node, progress));
           }
         }
       }
@@ -44,10 +53,42 @@ public final class SnapshotRequests {
         .thenApply(done -> answers.stream().map(CompletableFuture::join).toList());
   }
 
-  private CompletableFuture<SnapshotReport> ask(String group, NodeRecord node) {
+  private CompletableFuture<SnapshotReport> take(
+      String group, NodeRecord node, JobProgress progress) {
+    progress.update(group, node.name(), 0);
+    return takeWhenFree(group, node, progress, progress.nextDeadline())
+        .whenComplete((report, failure) -> progress.finish(group, node.name()));
+  }
+
+  private CompletableFuture<SnapshotReport> takeWhenFree(
+      String group, NodeRecord node, JobProgress progress, Deadline deadline) {
+    Executor later = CompletableFuture.delayedExecutor(PAUSE.toMillis(), TimeUnit.MILLISECONDS);
+    return ask(group, node, progress)
+        .thenCompose(
+            report -> {
+              CompletableFuture<SnapshotReport> last = CompletableFuture.completedFuture(report);
+              boolean again =
+                  report.detail().contains(BUSY)
+                      && progress.isOpenEnded()
+                      && !deadline.passed()
+                      && !progress.isCancelled();
+              return again
+                  ? last.thenComposeAsync(
+                      busy -> takeWhenFree(group, node, progress, deadline), later)
+                  : last;
+            });
+  }
+
+  private CompletableFuture<SnapshotReport> ask(
+      String group, NodeRecord node, JobProgress progress) {
     Bytes request = new SnapshotRequest(directory.map().orElseThrow().clusterId(), group).encode();
-    return transport
-        .call(node.raft(), PeerMessageKind.TAKE_SNAPSHOT, request, TIMEOUT)
+    // Every build answers this at once, and it changes nothing.
+    Bytes probe = new StateHashRequest(group, 0, 0).encode();
+    Duration patience = Duration.ofMillis(progress.nextDeadline().remainingMillis());
+    return LongCall.await(
+            transport.call(node.raft(), PeerMessageKind.TAKE_SNAPSHOT, request, LongCall.TIMEOUT),
+            () -> transport.call(node.raft(), PeerMessageKind.STATE_HASH, probe, patience),
+            PAUSE)
         .thenApply(MembershipStepReply::decode)
         .thenApply(reply -> new SnapshotReport(group, node.name(), reply.done(), reply.detail()))
         .exceptionally(

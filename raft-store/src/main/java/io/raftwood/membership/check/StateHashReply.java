@@ -11,9 +11,10 @@ import io.raftwood.cluster.ClusterFields;
  *
  * @param state how far the replica is
  * @param hash hexadecimal; empty unless hashed
- * @param rows number of rows hashed
+ * @param count the number of rows if hashed; if pending, the bytes hashed so far (0 from builds
+ *     that do not count them)
  */
-public record StateHashReply(State state, String hash, long rows) {
+public record StateHashReply(State state, String hash, long count) {
   private static final int FORMAT = 1;
 
   /** How far a replica is with a barrier. */
@@ -47,9 +48,9 @@ public record StateHashReply(State state, String hash, long rows) {
     return new StateHashReply(state, "", 0);
   }
 
-  /** As bytes: format byte, state, hash, rows. */
+  /** As bytes: format byte, state, hash, count. */
   public Bytes encode() {
-    return new ByteWriter().u8(FORMAT).u8(state.tag).text(hash).varint(rows).toBytes();
+    return new ByteWriter().u8(FORMAT).u8(state.tag).text(hash).varint(count).toBytes();
   }
 
   /**

@@ -50,7 +50,8 @@ public final class StateHashService implements PeerService {
     }
     return hash.get().isDone()
         ? hashed(hash.get().join())
-        : StateHashReply.without(StateHashReply.State.PENDING);
+        : new StateHashReply(
+            StateHashReply.State.PENDING, "", replica.hashedBytes(request.barrier()));
   }
 
   private static StateHashReply hashed(StateHash hash) {

@@ -19,4 +19,7 @@ public interface HostedReplica {
    * applied the barrier, has skipped it by a snapshot, or has forgotten it.
    */
   Optional<CompletableFuture<StateHash>> stateHash(long barrier);
+
+  /** How much of the state at that barrier has been hashed. */
+  long hashedBytes(long barrier);
 }

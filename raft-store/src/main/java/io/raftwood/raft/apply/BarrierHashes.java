@@ -1,75 +1,164 @@
 package io.raftwood.raft.apply;
 
+import io.raftwood.storage.KeyRange;
+import io.raftwood.storage.StorageCursor;
 import io.raftwood.storage.StorageException;
 import io.raftwood.storage.StorageSnapshot;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /**
  * The state hashes that one replica took at its last barriers. A barrier's snapshot is taken on the
- * apply thread and hashed in the background. Thread-safe.
+ * apply thread and hashed in the background, in slices: a large group takes minutes, and flushes
+ * and the hashes of other groups share the threads. Thread-safe.
  */
 public final class BarrierHashes {
+  /** A hash that nobody has asked for in this time is abandoned, such as one of a replayed log. */
+  static final Duration IDLE_MAX = Duration.ofMinutes(1);
+
+  static final int SLICE_BYTES = 2 << 20;
+
   /** Barriers remembered; older ones are asked for again with a new barrier. */
   private static final int REMEMBERED = 8;
 
   private final Executor background;
   private final Consumer<RuntimeException> failed;
-  private final Map<Long, CompletableFuture<StateHash>> byBarrier = new LinkedHashMap<>();
+  private final LongSupplier nanoClock;
+  private final Map<Long, Task> byBarrier = new LinkedHashMap<>();
 
   /** Hashes run on {@code background}. */
   public BarrierHashes(Executor background) {
-    this(background, failure -> {});
+    this(background, failure -> {}, System::nanoTime);
   }
 
   /** The same; {@code failed} is told why a state cannot be read. */
-  public BarrierHashes(Executor background, Consumer<RuntimeException> failed) {
+  public BarrierHashes(
+      Executor background, Consumer<RuntimeException> failed, LongSupplier nanoClock) {
     this.background = background;
     this.failed = failed;
+    this.nanoClock = nanoClock;
   }
 
   /** Takes over {@code snapshot}, hashes it and closes it. */
   public void take(long barrier, StorageSnapshot snapshot) {
-    CompletableFuture<StateHash> hash = hash(snapshot);
+    Task task = new Task(snapshot);
+    List<Task> forgotten = new ArrayList<>();
     synchronized (byBarrier) {
-      byBarrier.put(barrier, hash);
+      Optional.ofNullable(byBarrier.put(barrier, task)).ifPresent(forgotten::add);
       if (byBarrier.size() > REMEMBERED) {
-        byBarrier.remove(byBarrier.keySet().iterator().next());
+        forgotten.add(byBarrier.remove(byBarrier.keySet().iterator().next()));
       }
     }
-  }
-
-  /** A replica that is being stopped has no background any more; that must not be a fault. */
-  private CompletableFuture<StateHash> hash(StorageSnapshot snapshot) {
-    try {
-      return CompletableFuture.supplyAsync(
-          () -> {
-            try (snapshot) {
-              return StateHash.of(snapshot);
-            } catch (StorageException e) {
-              failed.accept(e);
-              throw e;
-            }
-          },
-          background);
-    } catch (RejectedExecutionException e) {
-      snapshot.close();
-      return CompletableFuture.failedFuture(e);
-    }
+    forgotten.forEach(Task::cancel);
+    task.schedule();
   }
 
   /**
-   * The hash taken at {@code barrier}: under way or done; absent if this replica has not applied
-   * the barrier yet, skipped it by a snapshot, restarted since, or forgot it.
+   * The hash taken at {@code barrier}: under way, done or abandoned; absent if this replica has not
+   * applied the barrier yet, skipped it by a snapshot, restarted since, or forgot it.
    */
   public Optional<CompletableFuture<StateHash>> find(long barrier) {
+    Optional<Task> task = task(barrier);
+    task.ifPresent(found -> found.askedNanos = nanoClock.getAsLong());
+    return task.map(found -> found.hash);
+  }
+
+  /** How much of the state at {@code barrier} has been hashed. */
+  public long hashedBytes(long barrier) {
+    return task(barrier).map(task -> task.bytes).orElse(0L);
+  }
+
+  private Optional<Task> task(long barrier) {
     synchronized (byBarrier) {
       return Optional.ofNullable(byBarrier.get(barrier));
+    }
+  }
+
+  /** Abandons the hashes under way, so that their tablet can close. Waits for one slice of each. */
+  void cancelAll() {
+    List<Task> tasks;
+    synchronized (byBarrier) {
+      tasks = List.copyOf(byBarrier.values());
+    }
+    tasks.forEach(Task::cancel);
+  }
+
+  private final class Task {
+    private final StorageSnapshot snapshot;
+    private final CompletableFuture<StateHash> hash = new CompletableFuture<>();
+    private final StateHash.Digest digest = new StateHash.Digest();
+    private Optional<StorageCursor> cursor = Optional.empty();
+    private boolean released;
+    private volatile boolean cancelled;
+    private volatile long askedNanos = nanoClock.getAsLong();
+    private volatile long bytes;
+
+    Task(StorageSnapshot snapshot) {
+      this.snapshot = snapshot;
+    }
+
+    /** A replica that is being stopped has no background any more; that must not be a fault. */
+    void schedule() {
+      try {
+        background.execute(this::run);
+      } catch (RejectedExecutionException e) {
+        cancel();
+      }
+    }
+
+    private void run() {
+      try {
+        if (cancelled || nanoClock.getAsLong() - askedNanos > IDLE_MAX.toNanos()) {
+          cancel();
+        } else if (slice()) {
+          schedule();
+        }
+      } catch (RuntimeException e) {
+        release();
+        if (e instanceof StorageException) {
+          failed.accept(e);
+        }
+        hash.completeExceptionally(e);
+      }
+    }
+
+    /** Returns whether another one is needed. */
+    private synchronized boolean slice() {
+      if (released) {
+        return false;
+      }
+      cursor = cursor.or(() -> Optional.of(snapshot.scan(KeyRange.ALL)));
+      boolean more = digest.read(cursor.orElseThrow(), bytes + SLICE_BYTES);
+      bytes = digest.bytes();
+      if (!more) {
+        release();
+        hash.complete(digest.finish());
+      }
+      return more;
+    }
+
+    void cancel() {
+      // First, since monitors are not fair: slice after slice could get ahead of the release.
+      cancelled = true;
+      release();
+      hash.cancel(false);
+    }
+
+    private synchronized void release() {
+      if (!released) {
+        released = true;
+        cursor.ifPresent(StorageCursor::close);
+        snapshot.close();
+      }
     }
   }
 }

@@ -252,6 +252,7 @@ public final class ReplicaState implements AutoCloseable {
     view = new View(installed, applier.position(), applier.level());
     ring.restart(Place.behind(applier.position().revision()));
     held.releaseAll();
+    hashes.cancelAll();
     old.close();
     store.deleteSuperseded(group);
   }
@@ -260,6 +261,7 @@ public final class ReplicaState implements AutoCloseable {
   @Override
   public void close() {
     held.releaseAll();
+    hashes.cancelAll();
     view.tablet.close();
   }
 

@@ -24,22 +24,46 @@ public record StateHash(String hex, long rows) {
    * @throws io.raftwood.storage.StorageException when the store cannot be read; a fault
    */
   public static StateHash of(StorageView view) {
-    MessageDigest digest = sha256();
-    ByteBuffer length = ByteBuffer.allocate(Integer.BYTES);
-    long rows = 0;
+    Digest digest = new Digest();
     try (StorageCursor cursor = view.scan(KeyRange.ALL)) {
-      while (cursor.next()) {
-        update(digest, length, cursor.key());
-        update(digest, length, cursor.value());
-        rows++;
-      }
+      digest.read(cursor, Long.MAX_VALUE);
     }
-    return new StateHash(HexFormat.of().formatHex(digest.digest()), rows);
+    return digest.finish();
   }
 
-  private static void update(MessageDigest digest, ByteBuffer length, Bytes bytes) {
-    digest.update(length.putInt(0, bytes.length()).array());
-    digest.update(bytes.unsafeArray());
+  /** A hash that is computed piece by piece. Not thread-safe. */
+  static final class Digest {
+    private final MessageDigest digest = sha256();
+    private final ByteBuffer length = ByteBuffer.allocate(Integer.BYTES);
+    private long rows;
+    private long bytes;
+
+    /** Adds rows until {@link #bytes} reaches {@code limit}; returns whether more may follow. */
+    boolean read(StorageCursor cursor, long limit) {
+      while (bytes < limit) {
+        if (!cursor.next()) {
+          return false;
+        }
+        update(cursor.key());
+        update(cursor.value());
+        rows++;
+      }
+      return true;
+    }
+
+    private void update(Bytes part) {
+      digest.update(length.putInt(0, part.length()).array());
+      digest.update(part.unsafeArray());
+      bytes += Integer.BYTES + part.length();
+    }
+
+    long bytes() {
+      return bytes;
+    }
+
+    StateHash finish() {
+      return new StateHash(HexFormat.of().formatHex(digest.digest()), rows);
+    }
   }
 
   private static MessageDigest sha256() {

@@ -76,7 +76,9 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
   public JRaftGroup(JRaftRuntime runtime, ReplicaSpec spec, JRaftGroupSettings settings) {
     this.spec = spec;
     long electionNanos = settings.electionTimeout().toNanos();
-    hashes = new BarrierHashes(runtime.background(), failure -> GroupReads.damaged(spec, failure));
+    hashes =
+        new BarrierHashes(
+            runtime.background(), failure -> GroupReads.damaged(spec, failure), System::nanoTime);
     LeaderLease lease = new LeaderLease(System::nanoTime, electionNanos);
     ContainedExceptions contained = new ContainedExceptions(spec.group(), spec.directory());
     state =

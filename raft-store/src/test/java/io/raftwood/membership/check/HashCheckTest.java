@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.raftwood.admin.GroupCheck;
 import io.raftwood.admin.GroupCheck.ReplicaHash;
+import io.raftwood.admin.JobProgress;
+import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.NodeRecord;
 import io.raftwood.cluster.formation.InitialPlacement;
@@ -18,6 +20,7 @@ import io.raftwood.raft.Deadline;
 import io.raftwood.raft.apply.StateHash;
 import io.raftwood.raft.failure.GroupUnavailableException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -102,7 +105,8 @@ class HashCheckTest {
   @Test
   void aReplicaThatIsBehindIsAwaitedUntilTheDeadline() {
     nodes.get(MAP.nodes().get(1).raft()).get("meta").applied = -1;
-    List<GroupCheck> checks = check.check(Deadline.after(Duration.ofMillis(300))).join();
+    List<GroupCheck> checks =
+        check.check(JobProgress.until(Deadline.after(Duration.ofMillis(300)))).join();
     assertThat(checks.get(0).replicas().get(1).detail()).contains("not hashed before the deadline");
   }
 
@@ -116,12 +120,77 @@ class HashCheckTest {
             transport(),
             scheduler,
             ids::incrementAndGet);
-    assertThatThrownBy(() -> without.check(Deadline.after(Duration.ofSeconds(1))).join())
+    assertThatThrownBy(
+            () -> without.check(JobProgress.until(Deadline.after(Duration.ofSeconds(1)))).join())
         .hasCauseInstanceOf(GroupUnavailableException.class);
   }
 
+  /** Each poll finds more hashed, but all of them take far longer than the timeout. */
+  @Test
+  void aJobWaitsForAReplicaThatAdvances() {
+    JobProgress progress = JobProgress.whileAdvancing(Duration.ofMillis(49));
+    List<Long> shown = new ArrayList<>();
+    FakeReplica slow = replicaThatHashesSlowly();
+    slow.hashedBytes =
+        () -> {
+          shown.add(progress.pending().get(0).bytes());
+          if (shown.size() == 4) {
+            slow.hashes.get(1L).complete(new StateHash("aa", 7));
+          }
+          return 100L * shown.size();
+        };
+    assertThat(firstOfMeta(progress).hash()).contains("aa");
+    assertThat(shown).containsExactly(0L, 100L, 200L, 300L);
+    assertThat(progress.pending()).isEmpty();
+  }
+
+  @Test
+  void aJobGivesUpAReplicaThatStalls() {
+    replicaThatHashesSlowly().hashedBytes = () -> 100;
+    assertThat(firstOfMeta(JobProgress.whileAdvancing(Duration.ofMillis(100))).detail())
+        .contains("not hashed before the deadline");
+  }
+
+  @Test
+  void aCancelledJobStopsPolling() {
+    JobProgress progress = JobProgress.whileAdvancing(Duration.ofDays(1));
+    replicaThatHashesSlowly();
+    progress.cancel();
+    assertThat(firstOfMeta(progress).hash()).isEmpty();
+  }
+
+  @Test
+  void aJobOutlivesALostReply() {
+    FakeReplica slow = replicaThatHashesSlowly();
+    AtomicLong polls = new AtomicLong();
+    slow.hashedBytes =
+        () -> {
+          if (polls.incrementAndGet() == 2) {
+            slow.hashes.get(1L).complete(new StateHash("aa", 7));
+            throw new MalformedBytesException("lost");
+          }
+          return 100;
+        };
+    assertThat(firstOfMeta(JobProgress.whileAdvancing(Duration.ofDays(1))).hash()).contains("aa");
+  }
+
+  /** The only one that is left of meta; it has applied the first barrier. */
+  private FakeReplica replicaThatHashesSlowly() {
+    nodes.keySet().retainAll(List.of(MAP.nodes().get(0).raft()));
+    FakeReplica replica = nodes.get(MAP.nodes().get(0).raft()).get("meta");
+    replica.applied = -1;
+    replica.hashes.put(1L, new CompletableFuture<>());
+    return replica;
+  }
+
+  private ReplicaHash firstOfMeta(JobProgress progress) {
+    return check.check(MAP, MAP.group("meta").orElseThrow(), progress).join().replicas().get(0);
+  }
+
   private List<GroupCheck> run() throws Exception {
-    return check.check(Deadline.after(Duration.ofSeconds(20))).get(30, TimeUnit.SECONDS);
+    return check
+        .check(JobProgress.until(Deadline.after(Duration.ofSeconds(20))))
+        .get(30, TimeUnit.SECONDS);
   }
 
   /** Every replica takes the barrier, but those that are behind or skip it. */

@@ -8,11 +8,14 @@ import io.raftwood.storage.StorageBatch;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 class BarrierHashesTest {
   private final Queue<Runnable> background = new ArrayDeque<>();
-  private final BarrierHashes hashes = new BarrierHashes(background::add);
+  private final AtomicLong nanos = new AtomicLong();
+  private final BarrierHashes hashes =
+      new BarrierHashes(background::add, failure -> {}, nanos::get);
   private final InMemoryTablet tablet = new InMemoryTablet("data-0");
 
   @Test
@@ -55,6 +58,54 @@ class BarrierHashesTest {
     stopped.take(1, tablet.snapshot());
     assertThat(stopped.find(1).orElseThrow()).isCompletedExceptionally();
     tablet.close(); // waits for every snapshot
+  }
+
+  @Test
+  void aLargeStateIsHashedInSlicesWhileSomebodyAsks() {
+    fill(3);
+    hashes.take(1, tablet.snapshot());
+    for (int slice = 1; slice <= 3; slice++) {
+      background.remove().run();
+      nanos.addAndGet(BarrierHashes.IDLE_MAX.toNanos());
+      assertThat(hashes.find(1).orElseThrow()).isNotDone();
+      assertThat(hashes.hashedBytes(1) / BarrierHashes.SLICE_BYTES).isEqualTo(slice);
+    }
+    background.remove().run();
+    assertThat(hashes.find(1).orElseThrow()).isCompletedWithValue(StateHash.of(tablet));
+    tablet.close();
+  }
+
+  @Test
+  void aHashThatNobodyAsksForIsAbandoned() {
+    fill(3);
+    hashes.take(1, tablet.snapshot());
+    background.remove().run();
+    nanos.addAndGet(BarrierHashes.IDLE_MAX.toNanos() + 1);
+    background.remove().run();
+    assertThat(background).isEmpty();
+    assertThat(hashes.find(1).orElseThrow()).isCompletedExceptionally();
+    tablet.close();
+  }
+
+  @Test
+  void aTabletClosesWithoutWaitingForItsHashes() {
+    fill(3);
+    hashes.take(1, tablet.snapshot());
+    background.remove().run();
+    hashes.take(2, tablet.snapshot());
+    hashes.cancelAll();
+    tablet.close();
+    background.forEach(Runnable::run);
+    assertThat(hashes.find(1).orElseThrow()).isCompletedExceptionally();
+    assertThat(hashes.find(2).orElseThrow()).isCompletedExceptionally();
+  }
+
+  private void fill(int slices) {
+    StorageBatch batch = tablet.newBatch();
+    for (int i = 0; i < slices; i++) {
+      batch.put(Bytes.of(i), Bytes.wrap(new byte[BarrierHashes.SLICE_BYTES]));
+    }
+    tablet.commit(batch);
   }
 
   private void put(String text) {

@@ -37,6 +37,7 @@ public final class AdminHandler {
   private static final String DOWN = "DOWN";
 
   private final ClusterAdmin admin;
+  private final AdminJobs checks = new AdminJobs(System::nanoTime);
 
   /** Asks {@code admin}. */
   public AdminHandler(ClusterAdmin admin) {
@@ -51,9 +52,13 @@ public final class AdminHandler {
   }
 
   private void check(Call call) {
-    call.answerWhen(
-        admin.check(call.deadline()),
-        checks -> json(checks.stream().map(AdminHandler::fields).toList()));
+    checks.serve(
+        call,
+        "",
+        progress ->
+            admin
+                .check(progress)
+                .thenApply(groups -> json(groups.stream().map(AdminHandler::fields).toList())));
   }
 
   private Map<String, Object> status() {
@@ -186,7 +191,7 @@ public final class AdminHandler {
     return fields;
   }
 
-  private static Reply json(Object value) {
+  static Reply json(Object value) {
     byte[] text = JSON.toJSONBytes(value, JSONWriter.Feature.PrettyFormat);
     return Reply.body(Outcome.OK, Bytes.wrap(text).concat(Bytes.utf8("\n")), JSON_TYPE);
   }

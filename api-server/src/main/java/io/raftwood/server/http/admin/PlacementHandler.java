@@ -34,6 +34,7 @@ public final class PlacementHandler {
   private static final String JSON_TYPE = "application/json";
 
   private final ClusterAdmin admin;
+  private final AdminJobs snapshots = new AdminJobs(System::nanoTime);
 
   /** Asks {@code admin}. */
   public PlacementHandler(ClusterAdmin admin) {
@@ -184,9 +185,14 @@ public final class PlacementHandler {
       call.answer(Reply.of(Outcome.NO_SUCH_GROUP, group.get()));
       return;
     }
-    call.answerWhen(
-        admin.snapshot(group),
-        reports -> json(reports.stream().map(PlacementHandler::fields).toList()));
+    snapshots.serve(
+        call,
+        group.orElse(""),
+        progress ->
+            admin
+                .snapshot(group, progress)
+                .thenApply(
+                    reports -> json(reports.stream().map(PlacementHandler::fields).toList())));
   }
 
   private static Map<String, Object> fields(SnapshotReport report) {
