@@ -69,6 +69,8 @@
           - nodes
           - spread
           - --wait
+          - --wait-timeout
+          - "{{ raftwood_copy_seconds }}"
           - -e
           - "{{ raftwood_endpoints }}"
       environment: "{{ raftwood_environment }}"

@@ -51,6 +51,8 @@
           - "{{ item }}"
           - "{{ name }}"
           - --wait
+          - --wait-timeout
+          - "{{ raftwood_copy_seconds }}"
           - -e
           - "{{ raftwood_this.endpoint }}"
       environment: "{{ raftwood_environment }}"

@@ -74,6 +74,8 @@
       ansible.builtin.include_role:
         name: raftwood
         tasks_from: caught-up.yml
+      vars:
+        raftwood_copying: true
 
     - name: Check that all replicas are equal
       ansible.builtin.include_role:

@@ -25,5 +25,6 @@ raftwood_memory_max: ""
 raftwood_settings: {}
 raftwood_secret_files: []
 raftwood_ready_seconds: 180
+raftwood_copy_seconds: 21600
 raftwood_lag_max: 100
 raftwood_keep_releases: 3

@@ -96,7 +96,10 @@ argument_specs:
             description: What is in it. Keep it in a vault.
       raftwood_ready_seconds:
         type: int
-        description: How long a node may take until /readyz says ready.
+        description: How long a node may take until /readyz says ready, not counting the time in which its replicas catch up.
+      raftwood_copy_seconds:
+        type: int
+        description: How long replicas may take to be copied to a node and to catch up there.
       raftwood_lag_max:
         type: int
         description: Most log entries that a replica may be behind when a node is touched or the next one's turn comes.

@@ -1,5 +1,6 @@
 ---
-# Every replica of every group is there, has a leader and is near the end of the log.
+# Every replica of every group is there, has a leader and is near the end of the log. raftwood_copying: a replica may still
+# be receiving its group.
 - name: Wait until every replica has caught up
   ansible.builtin.command:
     argv:
@@ -12,7 +13,7 @@
       - "{{ raftwood_endpoints }}"
   register: raftwood_status
   until: raftwood_doubt | length == 0
-  retries: 30
+  retries: "{{ (raftwood_copy_seconds / 2) | int if raftwood_copying | default(false) else 30 }}"
   delay: 2
   environment: "{{ raftwood_environment }}"
   changed_when: false

@@ -99,6 +99,7 @@ final class CliImports {
           row(
               "cli.backup",
               "cli.command",
+              "cli.text",
               "cli.call",
               "backup",
               "bytes",

@@ -81,7 +81,7 @@ public final class AdminCommand extends CommandGroup {
       description = {
         "Compares the state hashes of all replicas of each group at one log index.",
         "It runs as long as the replicas make progress; --timeout limits the wait for one"
- + " that makes none."
+            + " that makes none."
       },
       footer = {
         "",

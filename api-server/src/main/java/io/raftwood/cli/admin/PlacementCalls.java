@@ -175,11 +175,6 @@ final class PlacementCalls {
     return options.json();
   }
 
-  /** The objects of the array that {@code method} of {@code path} answers. */
-  List<JSONObject> ask(String method, String path) {
-    return objects(JSON.parseArray(calls.ask(method, path, NO_BODY)));
-  }
-
   /** The body that {@code path} answers. */
   String text(String path) {
     return calls.ask("GET", path, NO_BODY);
