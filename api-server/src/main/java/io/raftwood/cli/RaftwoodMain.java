@@ -1,18 +1,10 @@
 package io.raftwood.cli;
 
 import com.alibaba.fastjson2.JSONException;
-import io.raftwood.bench.compare.ColdCommand;
-import io.raftwood.bench.compare.CompareCommand;
-import io.raftwood.bench.load.LoadCommand;
-import io.raftwood.bench.scale.ScaleCommand;
-import io.raftwood.bench.servers.TlsServers;
-import io.raftwood.bench.torture.TortureCommand;
-import io.raftwood.bench.watch.WatchCommand;
 import io.raftwood.bytes.UnreadableTextException;
 import io.raftwood.cli.admin.AdminCommand;
 import io.raftwood.cli.admin.UserCommand;
 import io.raftwood.cli.backup.BackupCommand;
-import io.raftwood.cli.call.Encryption;
 import io.raftwood.cli.cluster.ClusterCli;
 import io.raftwood.cli.command.CallStreams;
 import io.raftwood.cli.command.CommandFailedException;
@@ -143,7 +135,7 @@ public final class RaftwoodMain implements Runnable {
       case "cluster" -> ClusterCli.line();
       case "wipe" -> new WipeCommand(context);
       case "class-data" -> new ClassDataCommand(context);
-      case "torture" -> new TortureCommand(this::process);
+      case "torture" -> new BenchCommands(context).torture();
       case "generate-completion" -> new CommandLine(new GenerateCompletion());
       case "man" -> new ManCommand();
       case "version" -> new VersionCommand();
@@ -162,12 +154,7 @@ public final class RaftwoodMain implements Runnable {
       case "backup" -> BackupCommand.line(streams);
       case "export" -> ExportCommand.line(streams);
       case "import" -> ImportCommand.line(streams, context.environment());
-      case "bench" ->
-          new CommandLine(new LoadCommand(Encryption::contextOf))
-              .addSubcommand(new CompareCommand(tlsServers()))
-              .addSubcommand(new ColdCommand())
-              .addSubcommand(new ScaleCommand())
-              .addSubcommand(new WatchCommand());
+      case "bench" -> new BenchCommands(context).bench();
       default -> throw new IllegalArgumentException(name);
     };
   }
@@ -175,14 +162,6 @@ public final class RaftwoodMain implements Runnable {
   /** {@code kv} with those below it. */
   static LazySubcommands kv(CliContext context) {
     return KvCli.with(context.streams()).with("shell", words -> new KvShellCommand(context));
-  }
-
-  private TlsServers tlsServers() {
-    return new TlsServers(arguments -> process(List.of(), arguments), Encryption::contextOf);
-  }
-
-  private List<String> process(List<String> jvmFlags, List<String> arguments) {
-    return context.launch().get().with(jvmFlags).command(arguments);
   }
 
   /**

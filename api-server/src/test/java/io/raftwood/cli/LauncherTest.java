@@ -92,6 +92,19 @@ class LauncherTest {
         .containsExactly(448L, 448L, 448L, 1024L);
   }
 
+  @Test
+  void aNodeRunsWithoutBenchAndOtherCommandsHaveItLast() throws IOException {
+    String calls =
+        """
+        cp lib/program.jar lib/bench-1.jar
+        for command in server torture; do
+          RAFTWOOD_JAVA_OPTS=-XshowSettings:properties bash raftwood $command x 2>&1 |
+            grep -o '[^/]*jar$' | xargs
+        done
+        """;
+    assertThat(said(calls).lines()).containsExactly("program.jar", "program.jar bench-1.jar");
+  }
+
   private String said(String calls) throws IOException {
     Path script = Files.writeString(directory.resolve("calls"), calls);
     ProcessBuilder builder =

@@ -7,6 +7,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * How the development cluster starts a node's process.
@@ -17,6 +19,7 @@ import java.util.Map;
  */
 public record NodeLaunch(List<String> jvmFlags, String classPath, String mainClass) {
   private static final Path SETSID = Path.of("/usr/bin/setsid");
+  private static final Pattern BENCH_JAR = Pattern.compile("/(bench|HdrHistogram)-[^/]*\\.jar$");
   private static final String USE_CLASS_DATA = "-XX:SharedArchiveFile=";
   private static final String CLASS_DATA_LOG = "-Xlog:cds";
 
@@ -50,7 +53,8 @@ public record NodeLaunch(List<String> jvmFlags, String classPath, String mainCla
     }
     flags.addAll(words(environment.getOrDefault("RAFTWOOD_SERVER_FLAGS", "")));
     flags.addAll(words(environment.getOrDefault("RAFTWOOD_JAVA_OPTS", "")));
-    return new NodeLaunch(flags, absoluteClassPath(), mainClass.getName());
+    return new NodeLaunch(
+        flags, nodeClassPath(System.getProperty("java.class.path")), mainClass.getName());
   }
 
   private static List<String> words(String text) {
@@ -140,11 +144,11 @@ public record NodeLaunch(List<String> jvmFlags, String classPath, String mainCla
     return Path.of(System.getProperty("java.home"), "bin", "java").toString();
   }
 
-  private static String absoluteClassPath() {
-    return String.join(
-        File.pathSeparator,
-        Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
-            .map(entry -> Path.of(entry).toAbsolutePath().toString())
-            .toList());
+  /** Absolute, and as the launcher has it for a node: else its class data would not fit. */
+  static String nodeClassPath(String classPath) {
+    return Arrays.stream(classPath.split(File.pathSeparator))
+        .map(entry -> Path.of(entry).toAbsolutePath().toString())
+        .filter(entry -> !BENCH_JAR.matcher(entry).find())
+        .collect(Collectors.joining(File.pathSeparator));
   }
 }
