@@ -34,6 +34,7 @@ abstract class Attempts {
   private final CompletableFuture<Replicated<Bytes>> result = new CompletableFuture<>();
   private long pauseMillis = FIRST_PAUSE_MILLIS;
   private Optional<String> hint = Optional.empty();
+  private volatile Thread executing;
 
   Attempts(RequestRouter router, Supplier<Optional<String>> owner, RequestOptions options) {
     this.router = router;
@@ -109,7 +110,26 @@ abstract class Attempts {
     }
   }
 
-  /** Goes on with {@code next}: at once if {@code asked} is done, else on the executor. */
+  /** Runs {@code task} on the request's executor, and knows the thread meanwhile. */
+  final void execute(Runnable task) {
+    options
+        .executor()
+        .execute(
+            () -> {
+              executing = Thread.currentThread();
+              try {
+                task.run();
+              } finally {
+                executing = null;
+              }
+            });
+  }
+
+  /**
+   * Goes on with {@code next} on the executor, unless {@code asked} is done or completes there.
+   * Queued once more, the results of all queries that shared a read index would be in memory
+   * together, before anybody has counted them.
+   */
   private void onceDone(CompletableFuture<?> asked, Runnable next) {
     if (asked.isDone()) {
       next.run();
@@ -121,8 +141,16 @@ abstract class Attempts {
               next.run();
               return true;
             },
-            options.executor())
+            this::executeUnlessThere)
         .exceptionally(refused -> result.completeExceptionally(unanswered("stopping: " + refused)));
+  }
+
+  private void executeUnlessThere(Runnable task) {
+    if (Thread.currentThread().equals(executing)) {
+      task.run();
+    } else {
+      options.executor().execute(task);
+    }
   }
 
   /** Takes what the local replica said; {@code asked} is complete. */

@@ -45,7 +45,7 @@ final class ReadAttempts extends Attempts {
   @Override
   CompletableFuture<Replicated<Bytes>> askHere(RaftGroup replica) {
     return replica
-        .query(query, consistency, deadline(), options.executor())
+        .query(query, consistency, deadline(), this::execute)
         .thenApply(
             answer -> {
               if (isOutdated(answer.consistency())) {

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.Await;
 import io.raftwood.peer.PeerException;
+import io.raftwood.raft.Answer;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Committed;
 import io.raftwood.raft.Deadline;
@@ -24,9 +25,11 @@ import io.raftwood.raft.transaction.Transaction;
 import io.raftwood.raft.transaction.Transaction.Step;
 import io.raftwood.raft.transaction.TransactionResult;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
@@ -78,6 +81,37 @@ class RequestRouterTest {
     assertThat(read(ReadConsistency.LEASE, PATIENCE).join())
         .isEqualTo(new Replicated<>(FakeGroup.RESULT, 7, false));
     assertThat(network.asked).isEmpty();
+  }
+
+  /** Else all that waited for one read index would be in memory together, uncounted. */
+  @Test
+  void aResultThatWasReadOnTheExecutorIsDeliveredBeforeTheNextQueryRuns() {
+    CompletableFuture<Void> readIndex = new CompletableFuture<>();
+    List<String> events = new ArrayList<>();
+    Queue<Runnable> tasks = new ArrayDeque<>();
+    replica.onQuery =
+        consistency ->
+            readIndex.thenApplyAsync(
+                confirmed -> {
+                  events.add("read");
+                  return new Answer(FakeGroup.RESULT, 7, consistency);
+                },
+                replica.executors.get(replica.executors.size() - 1));
+    RequestOptions options =
+        new RequestOptions(
+            ReadConsistency.LINEARIZABLE,
+            false,
+            Deadline.after(PATIENCE),
+            Optional.empty(),
+            tasks::add);
+    for (int i = 0; i < 2; i++) {
+      router.read(FakeGroup.NAME, QUERY, options).thenRun(() -> events.add("delivered"));
+    }
+    readIndex.complete(null);
+    while (!tasks.isEmpty()) {
+      tasks.remove().run();
+    }
+    assertThat(events).containsExactly("read", "delivered", "read", "delivered");
   }
 
   @Test

@@ -51,12 +51,9 @@ final class CallQueue {
   private final Session session;
   private final ReplyWriter out;
   private final UntakenReplies untaken;
-  private final Runnable goOn;
+  private final PendingResult result;
   private final Deque<Call> waiting = new ArrayDeque<>();
   private long waitingBytes;
-
-  /** Whether an answer is awaited. */
-  private boolean busy;
 
   /** How to go on with calls that travelled together, if one of them has to be asked again. */
   private Optional<Runnable> rest = Optional.empty();
@@ -74,7 +71,7 @@ final class CallQueue {
     this.session = session;
     this.out = out;
     this.untaken = new UntakenReplies(out, edge.shared().answers());
-    this.goOn = goOn;
+    this.result = new PendingResult(session.executor(), goOn);
   }
 
   /** Takes a request. */
@@ -105,12 +102,12 @@ final class CallQueue {
 
   /** Whether everything is answered that will be. */
   boolean isIdle() {
-    return !busy && rest.isEmpty() && (waiting.isEmpty() || session.isEnded());
+    return !result.isPending() && rest.isEmpty() && (waiting.isEmpty() || session.isEnded());
   }
 
   /** Whether {@link #run} would go on. */
   boolean isReady() {
-    return !busy && !isIdle();
+    return !result.isPending() && !isIdle();
   }
 
   /** Carries out calls until one has to be awaited, or the client has to take replies first. */
@@ -201,7 +198,7 @@ final class CallQueue {
     // Some say again what they were told.
     UntakenReplies.requireRoom(call.request().bytes(), edge.shared().answers());
     CompletableFuture<Reply> reply = command.run(session, call.request().words());
-    await(reply, () -> answerOwn(call, reply));
+    result.await(reply, () -> answerOwn(call, reply));
   }
 
   private void answerOwn(Call call, CompletableFuture<Reply> reply) {
@@ -219,7 +216,7 @@ final class CallQueue {
   private void runData(Call first) {
     if (first.lists()) {
       CompletableFuture<Replicated<RedisReply>> listing = list(first);
-      await(listing, () -> answer(first, listing));
+      result.await(listing, () -> answer(first, listing));
       return;
     }
     if (session.transaction().watchesAbsence()) {
@@ -294,7 +291,7 @@ final class CallQueue {
     if (!call.writes() && !call.isAlone()) {
       readsHere = answer.isDone();
     }
-    await(answer, () -> answer(call, answer));
+    result.await(answer, () -> answer(call, answer));
   }
 
   /**
@@ -305,7 +302,7 @@ final class CallQueue {
     RedisTransaction looking =
         new RedisTransaction(session.transaction().watched(), List.of(call.data().orElseThrow()));
     CompletableFuture<Replicated<RedisReply>> looked = execute(looking, alone());
-    await(looked, () -> answerWatching(call, looked));
+    result.await(looked, () -> answerWatching(call, looked));
   }
 
   private void answerWatching(Call call, CompletableFuture<Replicated<RedisReply>> looked) {
@@ -338,7 +335,7 @@ final class CallQueue {
     if (!calls.get(0).writes()) {
       readsHere = all.isDone();
     }
-    await(all, () -> answerAll(calls, answers));
+    result.await(all, () -> answerAll(calls, answers));
   }
 
   /**
@@ -364,7 +361,7 @@ final class CallQueue {
 
   private void askAgain(Call call, Runnable then) {
     CompletableFuture<Replicated<RedisReply>> again = execute(call, alone());
-    await(
+    result.await(
         again,
         () -> {
           answer(call, again);
@@ -414,24 +411,6 @@ final class CallQueue {
 
   private RequestOptions options(Executor executor, Optional<Bundle> bundle) {
     return RedisEdge.options(edge.shared(), executor, bundle);
-  }
-
-  private void await(CompletableFuture<?> future, Runnable then) {
-    if (future.isDone()) {
-      then.run();
-      return;
-    }
-    busy = true;
-    future.whenComplete(
-        (value, failure) ->
-            session
-                .executor()
-                .execute(
-                    () -> {
-                      busy = false;
-                      then.run();
-                      goOn.run();
-                    }));
   }
 
   private void answer(Call call, CompletableFuture<Replicated<RedisReply>> answer) {

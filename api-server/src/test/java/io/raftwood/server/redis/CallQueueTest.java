@@ -64,6 +64,20 @@ class CallQueueTest {
     }
   }
 
+  /** Behind the tasks of other connections, each with a long value, it would not be counted. */
+  @Test
+  void aResultThatArrivesOnTheIoThreadIsWrittenInTheSameTask() throws IOException {
+    try (TestServer http = new TestServer(TestServer.settings())) {
+      CallQueue queue = queue(http);
+      store.follow();
+      queue.add(request("GET", "nothing"), 0);
+      queue.run();
+      tasks.remove().run();
+      assertThat(replies.length()).isEqualTo("$-1\r\n".length());
+      assertThat(queue.isIdle()).isTrue();
+    }
+  }
+
   /** Most libraries take the first reply when all calls are sent. */
   @Test
   void manyShortRepliesDoNotHoldUpTheCalls() throws IOException {
