@@ -33,7 +33,16 @@
     <property name="files" value="[/\\]src[/\\]test[/\\]|[/\\](bench|api-server)[/\\]src[/\\]main[/\\]"/>
   </module>
 
+  <module name="SuppressionSingleFilter">
+    <property name="id" value="noSkipInFirstTier"/>
+    <property name="files" value="(?&lt;!Test)\.java$"/>
+  </module>
   <module name="TreeWalker">
+    <module name="RegexpSinglelineJava">
+      <property name="id" value="noSkipInFirstTier"/>
+      <property name="format" value="^import .*\.(Assumptions|Disabled|TestAbortedException|api\.condition)\b"/>
+      <property name="message" value="A *Test needs only a JDK and is never skipped: move this test to an *IT."/>
+    </module>
     <module name="MethodLength">
       <property name="max" value="70"/>
     </module>

@@ -38,7 +38,7 @@ final class AcknowledgedWrites {
   }
 
   /** Writes through {@code cluster}'s nodes in turn until told to stop. */
-  void write(ProcessCluster cluster, int client, BooleanSupplier stopped) {
+  void write(Cluster cluster, int client, BooleanSupplier stopped) {
     int node = client % cluster.size();
     HustdbClient connection = cluster.client(node, TIMEOUT);
     try {
@@ -61,7 +61,7 @@ final class AcknowledgedWrites {
   }
 
   /** Fails if an acknowledged write is not there, read through node {@code node}. */
-  void assertAllReadable(ProcessCluster cluster, int node) throws InterruptedException {
+  void assertAllReadable(Cluster cluster, int node) throws InterruptedException {
     Queue<String> left = new ConcurrentLinkedQueue<>(acknowledged);
     RunningClients.Client reader =
         number -> {

@@ -22,13 +22,13 @@ final class BackupLoad implements AutoCloseable {
       List.of(new HttpReply.Header("Content-Type", "application/x-www-form-urlencoded"));
   private static final byte[] NO_BODY = new byte[0];
 
-  private final ProcessCluster cluster;
+  private final Cluster cluster;
   private final AtomicLong acknowledged = new AtomicLong();
   private final AtomicReference<Throwable> failure = new AtomicReference<>();
   private final Thread thread = new Thread(this::run, "backup-load");
   private volatile boolean closed;
 
-  BackupLoad(ProcessCluster cluster) {
+  BackupLoad(Cluster cluster) {
     this.cluster = cluster;
     thread.start();
   }

@@ -26,11 +26,11 @@ final class CacheWrites {
   private static final long RETRY_NANOS = 20_000_000;
   private static final byte[] NO_BODY = new byte[0];
 
-  private final ProcessCluster cluster;
+  private final Cluster cluster;
   private final AtomicInteger number = new AtomicInteger();
   private final List<String> acknowledged = new ArrayList<>();
 
-  CacheWrites(ProcessCluster cluster) {
+  CacheWrites(Cluster cluster) {
     this.cluster = cluster;
   }
 

@@ -40,7 +40,7 @@ final class CliProcess {
   }
 
   /** Starts {@code raftwood args} against the cluster's nodes; output goes below {@code home}. */
-  static CliProcess start(ProcessCluster cluster, Path home, String... args) throws IOException {
+  static CliProcess start(Cluster cluster, Path home, String... args) throws IOException {
     Path out = Files.createTempFile(home, "cli", ".out");
     List<String> flags = List.of("-XX:+UseSerialGC", PackagedProgram.QUICK_COMPILER, "-Xmx256m");
     Map<String, String> environment =
@@ -49,7 +49,7 @@ final class CliProcess {
   }
 
   /** Runs it to its end. */
-  static Ending run(ProcessCluster cluster, Path home, String... args) throws Exception {
+  static Ending run(Cluster cluster, Path home, String... args) throws Exception {
     long begin = System.nanoTime();
     CliProcess started = start(cluster, home, args);
     int exitCode = started.await();
@@ -57,7 +57,7 @@ final class CliProcess {
   }
 
   /** The HTTP addresses of all nodes. */
-  static String endpoints(ProcessCluster cluster) {
+  static String endpoints(Cluster cluster) {
     List<String> all = new ArrayList<>();
     for (int i = 0; i < cluster.size(); i++) {
       all.add("127.0.0.1:" + cluster.node(i).httpPort());

@@ -6,7 +6,7 @@ import java.util.TreeMap;
 /**
  * What cluster a test wants.
  *
- * @param nodes number of processes
+ * @param nodes number of nodes
  * @param dataGroups number of data groups
  * @param settings further settings by their dotted names, e.g. {@code raft.election-timeout}
  * @param environments what single nodes find in their environment, by the nodes' numbers

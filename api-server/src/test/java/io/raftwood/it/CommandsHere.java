@@ -17,7 +17,7 @@ final class CommandsHere {
   private final Map<String, String> environment;
 
   /** Against {@code cluster}'s nodes. */
-  CommandsHere(ProcessCluster cluster) {
+  CommandsHere(Cluster cluster) {
     environment =
         Map.of("RAFTWOOD_ENDPOINTS", CliProcess.endpoints(cluster), "RAFTWOOD_TIMEOUT", "60");
   }

@@ -27,7 +27,7 @@ final class ExpiringRecords {
   private static final long PAUSE_NANOS = 20_000_000;
   private static final byte[] VALUE = "value".getBytes(StandardCharsets.US_ASCII);
 
-  private final ProcessCluster cluster;
+  private final Cluster cluster;
   private final int count;
   private final int ttlSecondsMin;
   private final int ttlSecondsMax;
@@ -37,7 +37,7 @@ final class ExpiringRecords {
   private final boolean[] gone;
   private final AtomicLong lastWrite = new AtomicLong(System.nanoTime());
 
-  ExpiringRecords(ProcessCluster cluster, int count, int ttlSecondsMin, int ttlSecondsMax) {
+  ExpiringRecords(Cluster cluster, int count, int ttlSecondsMin, int ttlSecondsMax) {
     this.cluster = cluster;
     this.count = count;
     this.ttlSecondsMin = ttlSecondsMin;

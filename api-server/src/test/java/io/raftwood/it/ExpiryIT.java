@@ -1,6 +1,7 @@
 package io.raftwood.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.raftwood.bench.client.HttpReply;
 import io.raftwood.bench.client.HustdbClient;
@@ -17,8 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Records expire while leaders are killed and one node's wall clock is an hour ahead (Debian's
- * package {@code faketime}; where it is not installed, all clocks are right): none early, none
- * late, none comes back.
+ * package {@code faketime}): none early, none late, none comes back.
  */
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
 class ExpiryIT {
@@ -47,11 +47,8 @@ class ExpiryIT {
     long seed = TestSettings.seed(NAME);
     int count = TestSettings.number("expiring", 100_000);
     Optional<Path> library = LIBRARIES.stream().filter(Files::exists).findFirst();
-    TestSettings.say(NAME, library.map(path -> "n1 runs an hour ahead").orElse("all clocks right"));
-    ClusterSpec spec = ClusterSpec.threeNodes();
-    if (library.isPresent()) {
-      spec = spec.withEnvironment(0, anHourAhead(library.get()));
-    }
+    assumeTrue(library.isPresent(), "needs libfaketime");
+    ClusterSpec spec = ClusterSpec.threeNodes().withEnvironment(0, anHourAhead(library.get()));
     try (ProcessCluster cluster = ProcessCluster.start(spec, directory)) {
       ExpiringRecords records =
           new ExpiringRecords(cluster, count, TTL_SECONDS_MIN, TTL_SECONDS_MAX);

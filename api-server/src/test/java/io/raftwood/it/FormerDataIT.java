@@ -1,6 +1,7 @@
 package io.raftwood.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.raftwood.bench.torture.machine.FakeClocks;
 import io.raftwood.fixtures.FreePorts;
@@ -12,7 +13,6 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -20,8 +20,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.AfterEach;
@@ -35,8 +33,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * directory, a backup and an export of one cluster, and answers that it gave. {@code
  * src/test/former/make-data} makes them.
  *
- * <p>Records of the fixtures expire, so the node's wall clock is set to when they were made. Where
- * libfaketime is not installed, records whose time is up are left out of the comparison.
+ * <p>Records of the fixtures expire, so the node's wall clock is set to when they were made.
  */
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
 class FormerDataIT {
@@ -55,17 +52,12 @@ class FormerDataIT {
               .replaceAll("^(\\{\"kind\":\"entry\".*),\"version\":[0-9]+", "$1");
 
   private static final Optional<FakeClocks> CLOCKS = FakeClocks.find();
-  private static final Pattern EXPIRES = Pattern.compile(",\"expires\":([0-9]+)");
 
   @TempDir Path directory;
 
   private final int redisPort = FreePorts.take(1).get(0);
 
   private long pid;
-
-  /** Records that expire before this moment may or may not be there. */
-  private final Instant uncertainUntil =
-      CLOCKS.isPresent() ? Instant.EPOCH : Instant.now().plus(Duration.ofHours(1));
 
   /**
    * The files of one commit.
@@ -115,7 +107,8 @@ class FormerDataIT {
   private ClusterSpec oneNode(Fixture fixture) {
     Map<String, String> environment = new HashMap<>();
     environment.put("RAFTWOOD_REDIS_PORT", Integer.toString(redisPort));
-    CLOCKS.ifPresent(clocks -> environment.putAll(clocks.startingAt(fixture.made())));
+    assumeTrue(CLOCKS.isPresent(), "needs libfaketime");
+    environment.putAll(CLOCKS.get().startingAt(fixture.made()));
     return ClusterSpec.calm().withNodes(1).withEnvironment(0, environment);
   }
 
@@ -192,12 +185,7 @@ class FormerDataIT {
   }
 
   private List<String> comparable(Path export) throws IOException {
-    return Files.readAllLines(export).stream().filter(this::lasts).sorted().toList();
-  }
-
-  private boolean lasts(String line) {
-    Matcher expires = EXPIRES.matcher(line);
-    return !expires.find() || Long.parseLong(expires.group(1)) > uncertainUntil.toEpochMilli();
+    return Files.readAllLines(export).stream().sorted().toList();
   }
 
   private Path copy(String name) throws IOException {

@@ -17,14 +17,14 @@ import java.util.stream.IntStream;
 final class JRaftCommands {
   private static final int WIRE_DIGITS = 16;
 
-  private final ProcessCluster cluster;
+  private final Cluster cluster;
   private final String group;
   private final String raftGroup;
   private final List<PeerId> peers;
   private final Configuration all;
 
   /** Commands for {@code group}, in which all nodes vote. */
-  JRaftCommands(ProcessCluster cluster, String group) throws Exception {
+  JRaftCommands(Cluster cluster, String group) throws Exception {
     this.cluster = cluster;
     this.group = group;
     this.raftGroup = group + "-" + cluster.status(0).clusterId().substring(0, WIRE_DIGITS);

@@ -30,7 +30,7 @@ final class ModelClient implements AutoCloseable {
   private long steps;
   private long repeated;
 
-  ModelClient(int number, ProcessCluster cluster, int dataGroups, long seed) {
+  ModelClient(int number, Cluster cluster, int dataGroups, long seed) {
     this.number = number;
     this.random = new SplittableRandom(seed * 1000 + number);
     for (int i = 0; i < cluster.size(); i++) {

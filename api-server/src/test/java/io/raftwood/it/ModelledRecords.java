@@ -32,7 +32,7 @@ final class ModelledRecords {
   }
 
   /** Fails if a node lists or counts anything else; the number of records. */
-  int assertEqualThroughEachNode(ProcessCluster cluster) throws Exception {
+  int assertEqualThroughEachNode(Cluster cluster) throws Exception {
     TreeMap<String, String> records = modelled();
     for (int peer = 0; peer < cluster.size(); peer++) {
       assertThat(listed(cluster, peer)).as("peer %d", peer).isEqualTo(records);
@@ -42,7 +42,7 @@ final class ModelledRecords {
   }
 
   /** All records that a node lists, by where they are and what they are called. */
-  private static TreeMap<String, String> listed(ProcessCluster cluster, int peer) throws Exception {
+  private static TreeMap<String, String> listed(Cluster cluster, int peer) throws Exception {
     TreeMap<String, String> records = new TreeMap<>();
     // Asked of another node: it has to pass the question on.
     try (HustdbClient client = cluster.client((peer + 1) % cluster.size(), TIMEOUT)) {
@@ -99,8 +99,7 @@ final class ModelledRecords {
   }
 
   /** The counts of a node's {@code stat_all}, a full recount of what the models hold beside it. */
-  private static TreeMap<String, String> figures(ProcessCluster cluster, int peer)
-      throws Exception {
+  private static TreeMap<String, String> figures(Cluster cluster, int peer) throws Exception {
     TreeMap<String, String> figures = new TreeMap<>();
     try (HustdbClient client = cluster.client(peer, TIMEOUT)) {
       JSONArray all = page(client, "/stat_all?peer=" + peer);

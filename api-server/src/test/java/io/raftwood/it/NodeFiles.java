@@ -24,6 +24,25 @@ record NodeFiles(String name, Path directory, int httpPort, int raftPort) {
   private static final String HOST = "127.0.0.1";
   private static final int LOG_LINES_SHOWN = 60;
 
+  /**
+   * Writes the configurations of all nodes of {@code spec} below {@code directory}.
+   *
+   * @param ports of HTTP and Raft for each node
+   */
+  static List<NodeFiles> configure(ClusterSpec spec, Path directory, List<Integer> ports)
+      throws IOException {
+    List<NodeFiles> nodes = new ArrayList<>();
+    for (int i = 0; i < spec.nodes(); i++) {
+      String name = "n" + (i + 1);
+      nodes.add(
+          new NodeFiles(name, directory.resolve(name), ports.get(2 * i), ports.get(2 * i + 1)));
+    }
+    for (NodeFiles node : nodes) {
+      node.writeConfig(spec, nodes);
+    }
+    return nodes;
+  }
+
   /** The data directory. */
   Path data() {
     return directory.resolve("data");

@@ -8,9 +8,9 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * For tests that take a {@link ProcessCluster} as a parameter and leave it as whole as they found
- * it: no node is stopped, no setting changed, and names are the test's own, since the others' are
- * there, too. They come before all others, so that one cluster does for them.
+ * For tests that take a cluster as a parameter: a {@link ProcessCluster} if they ask for that type,
+ * otherwise an {@link EmbeddedCluster}. They stop no node, change no setting and use keys of their
+ * own. They run before all others, so that one cluster serves them all.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)

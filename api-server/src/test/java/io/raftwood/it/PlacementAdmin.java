@@ -13,10 +13,10 @@ import java.util.TreeMap;
 final class PlacementAdmin {
   private static final Duration LIMIT = Duration.ofSeconds(120);
 
-  private final ProcessCluster cluster;
+  private final Cluster cluster;
   private final PlainHttp http;
 
-  PlacementAdmin(ProcessCluster cluster) {
+  PlacementAdmin(Cluster cluster) {
     this.cluster = cluster;
     this.http = new PlainHttp(cluster);
   }

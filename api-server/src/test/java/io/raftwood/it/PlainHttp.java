@@ -9,7 +9,7 @@ import java.util.Base64;
 import java.util.List;
 
 /** Requests of any kind to the nodes of a cluster, with a connection for each. Thread-safe. */
-record PlainHttp(ProcessCluster cluster) {
+record PlainHttp(Cluster cluster) {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   /**

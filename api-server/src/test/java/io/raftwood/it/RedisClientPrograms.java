@@ -1,6 +1,7 @@
 package io.raftwood.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.io.OutputStream;
@@ -44,14 +45,12 @@ final class RedisClientPrograms implements AutoCloseable {
     this.directory = directory;
   }
 
-  /** Starts those that are installed; one by one, which leaves the nodes a processor. */
+  /** Starts them one by one, which leaves the nodes a processor. */
   void start(List<Integer> ports) throws IOException, InterruptedException {
-    if (isInstalled("redis-tools", "redis-benchmark", "--version")) {
-      start("tools.sh", ports, "bash");
-    }
-    if (isInstalled("python3-redis", PYTHON, "-c", "import redis")) {
-      start("redis_py.py", ports, PYTHON);
-    }
+    assumeTrue(succeeds("redis-benchmark", "--version"), "needs redis-tools");
+    assumeTrue(succeeds(PYTHON, "-c", "import redis"), "needs python3-redis");
+    start("tools.sh", ports, "bash");
+    start("redis_py.py", ports, PYTHON);
     if (!LARGE.isEmpty()) {
       String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
       String jars = Files.readString(Path.of(LARGE, "class-path"));
@@ -77,17 +76,12 @@ final class RedisClientPrograms implements AutoCloseable {
     assertThat(process.isAlive()).as(program::output).isTrue();
   }
 
-  private static boolean isInstalled(String name, String... probe) throws InterruptedException {
-    boolean installed;
+  private static boolean succeeds(String... command) throws InterruptedException {
     try {
-      installed = new ProcessBuilder(probe).start().waitFor() == 0;
+      return new ProcessBuilder(command).start().waitFor() == 0;
     } catch (IOException absent) {
-      installed = false;
+      return false;
     }
-    if (!installed) {
-      TestSettings.say("RedisIT", name + " is not installed: left out");
-    }
-    return installed;
   }
 
   /** Tells all that the leader is dead. */

@@ -47,7 +47,7 @@ final class RegisterClient implements AutoCloseable {
   }
 
   /** Client {@code number} of {@code registers}. */
-  RegisterClient(int number, ProcessCluster cluster, Registers registers, long seed) {
+  RegisterClient(int number, Cluster cluster, Registers registers, long seed) {
     this.number = number;
     this.registers = registers;
     this.random = new Random(seed * 1000 + number);

@@ -22,12 +22,12 @@ final class RetryingLoad {
   private static final long PACE_NANOS = 4_000_000;
   private static final long PAUSE_NANOS = 100_000_000;
 
-  private final ProcessCluster cluster;
+  private final Cluster cluster;
   private final Queue<String> acknowledged = new ConcurrentLinkedQueue<>();
   private final Queue<Long> failures = new ConcurrentLinkedQueue<>();
   private final AtomicInteger operations = new AtomicInteger();
 
-  RetryingLoad(ProcessCluster cluster) {
+  RetryingLoad(Cluster cluster) {
     this.cluster = cluster;
   }
 

@@ -23,31 +23,35 @@ final class SharedCluster implements ParameterResolver {
 
   private static Optional<SharedCluster.Running> running = Optional.empty();
 
-  private record Running(ProcessCluster cluster, Path directory) {}
+  private record Running(Cluster cluster, Path directory) {}
 
   @Override
   public boolean supportsParameter(ParameterContext parameter, ExtensionContext test) {
-    return parameter.getParameter().getType() == ProcessCluster.class;
+    return Cluster.class.isAssignableFrom(parameter.getParameter().getType());
   }
 
   @Override
-  public ProcessCluster resolveParameter(ParameterContext parameter, ExtensionContext test) {
+  public Cluster resolveParameter(ParameterContext parameter, ExtensionContext test) {
     test.getRoot()
         .getStore(Namespace.create(SharedCluster.class))
         .getOrComputeIfAbsent("stop", key -> (AutoCloseable) SharedCluster::stop);
-    return whole();
+    return cluster(parameter.getParameter().getType() == ProcessCluster.class);
   }
 
-  private static synchronized ProcessCluster whole() {
-    if (running.isEmpty()) {
-      try {
+  private static synchronized Cluster cluster(boolean processes) {
+    try {
+      if (running.isEmpty() || (running.get().cluster() instanceof ProcessCluster) != processes) {
         Path directory = Files.createTempDirectory("raftwood-shared");
-        running = Optional.of(new Running(ProcessCluster.start(SPEC, directory), directory));
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
+        Cluster cluster =
+            processes
+                ? ProcessCluster.start(SPEC, directory)
+                : EmbeddedCluster.start(SPEC, directory);
+        running = Optional.of(new Running(cluster, directory));
       }
+      return running.get().cluster();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
-    return running.get().cluster();
   }
 
   /** Stops it if it runs. */

@@ -12,6 +12,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
@@ -50,11 +51,22 @@ class TortureIT {
 
   private static TortureProcess.Ending judged(Callable<TortureProcess.Ending> run)
       throws Exception {
+    return repeatedWhile(TortureIT::saysNothing, run);
+  }
+
+  private static TortureProcess.Ending repeatedWhile(
+      Predicate<TortureProcess.Ending> inconclusive, Callable<TortureProcess.Ending> run)
+      throws Exception {
     TortureProcess.Ending ending = run.call();
-    for (int runs = 1; runs < RUNS_MAX && saysNothing(ending); runs++) {
+    for (int runs = 1; runs < RUNS_MAX && inconclusive.test(ending); runs++) {
+      TestSettings.say(NAME, "inconclusive, and repeated:\n" + ending.text());
       ending = run.call();
     }
     return ending;
+  }
+
+  private static boolean lacksAFault(TortureProcess.Ending ending) {
+    return ending.text().contains("SKIPPED fault ");
   }
 
   /** It could not be judged, or not be done: the machine was too busy for it. */
@@ -219,9 +231,12 @@ class TortureIT {
   private TortureProcess.Ending defective(String testFault, String... options) throws Exception {
     List<String> all = new ArrayList<>(List.of("--test-fault", testFault, "--seed", "1"));
     all.addAll(List.of(options));
-    TortureProcess.Ending ending = TortureProcess.run(directory, all.toArray(String[]::new));
+    TortureProcess.Ending ending =
+        repeatedWhile(
+            TortureIT::lacksAFault,
+            () -> TortureProcess.run(directory, all.toArray(String[]::new)));
     TestSettings.say(NAME, ending.text());
-    Assumptions.assumeFalse(ending.text().contains("SKIPPED fault "), "the fault did not strike");
+    Assumptions.assumeFalse(lacksAFault(ending), "the fault could not be injected");
     assertThat(ending.exitCode()).as(ending.text()).isEqualTo(1);
     assertThat(ending.text()).contains("DEFECTIVE ON PURPOSE", "RED  ./raftwood torture");
     Path log = directory.resolve("clusters").resolve("seed-1").resolve("n1").resolve("server.log");

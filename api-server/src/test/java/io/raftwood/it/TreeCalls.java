@@ -25,7 +25,7 @@ final class TreeCalls implements AutoCloseable {
   private int unknown;
 
   /** A client that begins with node {@code first}. */
-  TreeCalls(ProcessCluster cluster, int first) {
+  TreeCalls(Cluster cluster, int first) {
     for (int i = 0; i < cluster.size(); i++) {
       nodes.add(cluster.client(i, TIMEOUT));
     }

@@ -24,12 +24,12 @@ final class TreeStructure {
   private static final int CLIENTS = 8;
   private static final Duration LIMIT = Duration.ofMinutes(10);
 
-  private final ProcessCluster cluster;
+  private final Cluster cluster;
   private final String tree;
   private final Map<String, Node> nodes = new ConcurrentHashMap<>();
 
   /** The nodes of {@code tree}. */
-  TreeStructure(ProcessCluster cluster, String tree) {
+  TreeStructure(Cluster cluster, String tree) {
     this.cluster = cluster;
     this.tree = tree;
   }

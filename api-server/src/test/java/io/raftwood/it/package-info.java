@@ -1,8 +1,6 @@
 /**
- * Tests of whole clusters: real server processes on loopback, killed, paused and restarted, spoken
- * to by HTTP only. Slow; sizes are system properties (see {@link io.raftwood.it.TestSettings}).
- *
- * <p>Belongs here: the cluster kit and the {@code *IT}. Does not belong here: anything that can be
- * seen within one process.
+ * Tests of whole clusters on loopback, with their workloads and checks. A {@code *Test} has the tag
+ * {@code cluster} and an {@link io.raftwood.it.EmbeddedCluster}; an {@code *IT} may start server
+ * processes. Sizes are system properties (see {@link io.raftwood.it.TestSettings}).
  */
 package io.raftwood.it;

@@ -10,7 +10,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -130,6 +132,7 @@ class CacheDirectoryTest {
   @Test
   void nodesThatStartAtOnceSweepTheSameDirectories() throws Exception {
     Path parent = directory().getParent();
+    Map<Path, String> incarnations = new ConcurrentHashMap<>();
     for (int round = 0; round < 20; round++) {
       List<CompletableFuture<Void>> nodes = new ArrayList<>();
       for (int i = 0; i < 8; i++) {
@@ -144,10 +147,19 @@ class CacheDirectoryTest {
             CompletableFuture.runAsync(
                 () -> {
                   CacheDirectory.sweep(parent);
-                  CacheDirectory.open(mine, living).close();
+                  try (CacheDirectory opened = CacheDirectory.open(mine, living)) {
+                    String first = incarnations.computeIfAbsent(mine, path -> opened.incarnation());
+                    assertThat(opened.incarnation())
+                        .as("a live node's cache stays")
+                        .isEqualTo(first);
+                  }
                 }));
       }
       CompletableFuture.allOf(nodes.toArray(CompletableFuture[]::new)).get(60, TimeUnit.SECONDS);
+      for (int i = 0; i < 8; i++) {
+        assertThat(parent.resolve("gone-" + round + "-" + i).resolve("identity")).doesNotExist();
+        assertThat(parent.resolve("mine-" + i).resolve("identity")).exists();
+      }
     }
   }
 }

@@ -25,10 +25,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A name that always stands for something does so for every reader, though it becomes another. */
+@Tag("long")
 class NamesUnderCommitsTest {
   private static final int COMMITS = 5000;
   private static final int READERS = 3;

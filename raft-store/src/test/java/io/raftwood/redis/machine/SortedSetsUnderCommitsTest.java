@@ -24,10 +24,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Answers made of several rows are of one state, while members come and go. */
+@Tag("long")
 class SortedSetsUnderCommitsTest {
   private static final int SIZE = 1_000;
   private static final int COMMITS = 6_000;

@@ -15,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Rows change, move, are written to RocksDB, and leave their memory to another tablet's, while
  * others read them. Each value says under which key it is, and how often that was written.
  */
+@Tag("long")
 class GetsUnderCommitsTest {
   private static final int KEYS = 2000;
   private static final int COMMITS = 12_000;

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Snapshots share what they have read, but only with those of the same state. And no read finds an
  * older state than one that has ended before.
  */
+@Tag("long")
 class SnapshotsUnderCommitsTest {
   private static final Bytes ROW = Bytes.utf8("row");
   private static final Bytes TWIN = Bytes.utf8("twin");

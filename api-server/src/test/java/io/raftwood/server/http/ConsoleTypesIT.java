@@ -5,12 +5,10 @@ import static org.junit.jupiter.api.Assumptions.abort;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The console's JavaScript keeps to the types in its comments. */
-@Tag("long")
-class ConsoleTypesTest {
+class ConsoleTypesIT {
   private static final String PROJECT =
       "src/main/resources/io/raftwood/server/http/console/jsconfig.json";
 

@@ -9,13 +9,15 @@ import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** What {@code raftwood bench} sends is answered, whatever was sent to the cluster before. */
-class LoadMixesIT {
+@Tag("cluster")
+class LoadMixesTest {
   private static final List<String> MIXES =
       List.of(
           "50/50",
@@ -36,7 +38,7 @@ class LoadMixesIT {
   @Test
   @Timeout(value = 5, unit = TimeUnit.MINUTES)
   void everyMixIsAnsweredWithoutErrors(@TempDir Path directory) throws IOException {
-    try (ProcessCluster cluster = ProcessCluster.start(ClusterSpec.calm(), directory)) {
+    try (Cluster cluster = EmbeddedCluster.start(ClusterSpec.calm(), directory)) {
       int port = cluster.node(0).http().getPort();
       assertThat(MIXES)
           .allSatisfy(

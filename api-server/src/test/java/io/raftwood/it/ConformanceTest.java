@@ -10,17 +10,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Three processes answer each endpoint in each case as the table of {@code
+ * Three nodes answer each endpoint in each case as the table of {@code
  * docs/api/hustdb-conformance.md} says; the page has a reason for each cell that differs from the
  * original.
  */
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
-class ConformanceIT {
+@Tag("cluster")
+class ConformanceTest {
   private static final int STOPPED = 2;
   private static final Duration TIMEOUT = Duration.ofSeconds(15);
   private static final Duration CATCH_UP = Duration.ofSeconds(2);
@@ -34,15 +36,14 @@ class ConformanceIT {
     ConformancePage page = ConformancePage.load();
     ConformancePage found = page.withoutAnswers();
     ClusterSpec spec = new TableKey().knownIn(ClusterSpec.calm(), directory);
-    try (ProcessCluster cluster = ProcessCluster.start(spec, directory)) {
+    try (Cluster cluster = EmbeddedCluster.start(spec, directory)) {
       List<ConformanceCase.Kind> whole = new ArrayList<>(List.of(ConformanceCase.Kind.values()));
       whole.remove(ConformanceCase.Kind.NODE_DOWN);
       new CacheWrites(cluster).awaitWhole();
       try (HustdbClient client = cluster.client(0, TIMEOUT)) {
         play(client, endpoints, whole, found);
       }
-      cluster.process(STOPPED).terminate();
-      cluster.process(STOPPED).awaitExit(TIMEOUT);
+      assertThat(cluster.stop(STOPPED)).isZero();
       try (HustdbClient client = cluster.client(0, TIMEOUT)) {
         awaitNamed(client, cluster.node(STOPPED));
         play(client, endpoints, List.of(ConformanceCase.Kind.NODE_DOWN), found);

@@ -9,22 +9,24 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Each command of {@code kv}, {@code tree} and {@code user}, against three processes: a line of
- * {@code data-commands.txt} is a command and, behind {@code =>}, what it prints with its line ends
- * as spaces.
+ * Each command of {@code kv}, {@code tree} and {@code user}, against three nodes: a line of {@code
+ * data-commands.txt} is a command and, behind {@code =>}, what it prints with its line ends as
+ * spaces.
  */
 @OnSharedCluster
-class DataCommandsIT {
+@Tag("cluster")
+class DataCommandsTest {
   private static final String HEADING = "## raftwood ";
 
   @TempDir Path directory;
 
   @Test
-  void everyCommandDoesWhatItSays(ProcessCluster cluster) throws Exception {
+  void everyCommandDoesWhatItSays(Cluster cluster) throws Exception {
     List<String> lines =
         new String(
                 getClass().getResourceAsStream("data-commands.txt").readAllBytes(),

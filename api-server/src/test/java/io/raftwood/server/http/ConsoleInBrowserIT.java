@@ -22,7 +22,6 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,9 +29,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The console as people use it, in Chromium; without one the test is skipped. */
-@Tag("long")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-class ConsoleInBrowserTest {
+class ConsoleInBrowserIT {
   private static final Bytes KEY = Bytes.utf8("user:1");
   private static final String SCRIPT = "<img src=x onerror=\"document.title='run'\"><b>bold</b>";
 

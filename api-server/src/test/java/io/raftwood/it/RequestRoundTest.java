@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -17,7 +18,8 @@ import org.junit.jupiter.api.Timeout;
  */
 @OnSharedCluster
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
-class RequestRoundIT {
+@Tag("cluster")
+class RequestRoundTest {
   private static final String NAME = "request-round";
   private static final int ROUNDS = 20;
   private static final int KEYS = 30;
@@ -27,7 +29,7 @@ class RequestRoundIT {
   private static final String SORTED_SET = "tb=hustdbhazsettbloop";
 
   @Test
-  void everyRoundPassesThroughEachNode(ProcessCluster cluster) throws Exception {
+  void everyRoundPassesThroughEachNode(Cluster cluster) throws Exception {
     new CacheWrites(cluster).awaitWhole();
     for (int node = 0; node < cluster.size(); node++) {
       rounds(cluster, node);
@@ -37,7 +39,7 @@ class RequestRoundIT {
   }
 
   /** Each client has keys of its own: a round expects to find what it left. */
-  private static void rounds(ProcessCluster cluster, int node) throws Exception {
+  private static void rounds(Cluster cluster, int node) throws Exception {
     RunningClients.Client looping =
         number -> {
           try (HustdbClient client = cluster.client(node, Duration.ofSeconds(12))) {

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,7 +17,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The original's test actions pass through each of three nodes, without users and with them. */
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
-class TestActionsIT {
+@Tag("cluster")
+class TestActionsTest {
   private static final String NAME = "test-actions";
   private static final Duration TIMEOUT = Duration.ofSeconds(15);
   private static final Duration LIMIT = Duration.ofSeconds(60);
@@ -33,7 +35,7 @@ class TestActionsIT {
             .with("auth.enabled", Boolean.toString(users))
             .with("auth.iterations", "1000");
     Optional<String> credentials = Optional.of(CREDENTIALS).filter(some -> users);
-    try (ProcessCluster cluster = ProcessCluster.start(spec, directory)) {
+    try (Cluster cluster = EmbeddedCluster.start(spec, directory)) {
       if (users) {
         addUser(cluster);
       }
@@ -51,7 +53,7 @@ class TestActionsIT {
     }
   }
 
-  private static void addUser(ProcessCluster cluster) throws Exception {
+  private static void addUser(Cluster cluster) throws Exception {
     try (HustdbClient client = cluster.client(0, TIMEOUT)) {
       String target = "/admin/users/put?name=" + USER + "&roles=read,write,admin";
       byte[] password = USER.getBytes(StandardCharsets.US_ASCII);

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Where there is a C compiler the syncs of a process are hindered, but not its writes. */
-class SyncFaultsTest {
+class SyncFaultsIT {
   private static final Duration DELAY = Duration.ofMillis(300);
 
   @TempDir Path directory;

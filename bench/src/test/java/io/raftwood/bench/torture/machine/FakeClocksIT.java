@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Where libfaketime is installed a process is told another time. */
-class FakeClocksTest {
+class FakeClocksIT {
   private static final long HOUR = 3600;
 
   @TempDir Path directory;

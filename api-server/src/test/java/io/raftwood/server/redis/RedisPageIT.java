@@ -1,0 +1,36 @@
+package io.raftwood.server.redis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.raftwood.fixtures.FreePorts;
+import io.raftwood.redis.machine.RedisServer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The manual's table of commands leaves out none of Redis 7.0. */
+class RedisPageIT {
+
+  @Test
+  void itNamesEveryCommandOfRedisOnce(@TempDir Path directory) throws IOException {
+    Optional<Path> program = RedisServer.program();
+    assumeTrue(program.isPresent(), "Redis is not installed");
+    int port = FreePorts.take(1).get(0);
+    RedisServer redis = RedisServer.start(program.get(), directory, "--port", "" + port);
+    try (redis;
+        RespClient client = new RespClient(new Socket(InetAddress.getLoopbackAddress(), port))) {
+      assumeTrue(client.ask("INFO").contains("redis_version:7.0."), "this Redis is not 7.0");
+      List<String> all = new ArrayList<>(RedisPageTest.commands(client));
+      // Redis has it only when it runs as a Sentinel.
+      all.add("SENTINEL");
+      assertThat(RedisPageTest.listed(answer -> true)).containsExactlyInAnyOrderElementsOf(all);
+    }
+  }
+}
