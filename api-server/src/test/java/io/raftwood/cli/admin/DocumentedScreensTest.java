@@ -17,7 +17,7 @@ class DocumentedScreensTest {
   private static final long GIB = 1L << 30;
 
   @Test
-  void statusIsThatOfTheOperationsPage() throws IOException {
+  void statusIsThatOfTheMonitoringPage() throws IOException {
     List<Map<String, Object>> nodes = new ArrayList<>();
     List<Map<String, Object>> replicas = new ArrayList<>();
     for (int i = 1; i <= 3; i++) {
@@ -49,7 +49,7 @@ class DocumentedScreensTest {
         StatusReport.parse(
             JSON.toJSONString(Map.of("cluster", Map.of("nodes", nodes), "replicas", replicas)));
 
-    assertThat(Files.readString(DOCS.resolve("operations.md")))
+    assertThat(Files.readString(DOCS.resolve("monitoring.md")))
         .contains(report.nodeTable(Map.of()) + "\n" + report.replicaTable() + "```");
   }
 
