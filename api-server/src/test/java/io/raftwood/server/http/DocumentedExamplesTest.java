@@ -30,9 +30,9 @@ class DocumentedExamplesTest {
       value = {
         "hustdb.md|## Hashes, sets, sorted sets|15",
         "hustdb.md|## The cache|15",
-        "hustdb.md|## Listings, figures, scans|15",
-        "range.md|# Names in order|10",
-        "watch.md|## One answer at a time|7"
+        "hustdb.md|## Listings and statistics|15",
+        "range.md|# Range scans|10",
+        "watch.md|## Long polling|7"
       })
   void examplesAreAnsweredAsThePageSays(String name, String title, int atLeast) throws IOException {
     String heading = title + "\n";

@@ -12,7 +12,7 @@ import java.util.concurrent.Executor;
 /**
  * Reads parameters from a raw query. Default mode refuses what is ambiguous or unreadable; strict
  * mode reads it as the original does: the last of several wins, broken percent-encoding is mended,
- * numbers are read up to the first strange character. docs/api/outcomes.md, "How input is read",
+ * numbers are read up to the first strange character. docs/api/outcomes.md, "How input is parsed",
  * has all of it. An empty value counts as absent in both. Methods throw {@link
  * RequestRefusedException}.
  */

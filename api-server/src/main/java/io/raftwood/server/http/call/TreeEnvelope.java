@@ -10,8 +10,8 @@ import java.util.Map;
 
 /**
  * The answers of {@code /dt/...}: {@code {"status":...,"code":...,"data":...}} and what a call adds
- * behind; the only place that knows codes (docs/api/dt.md, "Answers"). Compact JSON, fields in this
- * order.
+ * behind; the only place that knows codes (docs/api/dt.md, "Responses"). Compact JSON, fields in
+ * this order.
  */
 public final class TreeEnvelope {
   /** The content type of every envelope. */
