@@ -232,7 +232,8 @@ final class Forwarder {
       }
       if (parts.size() < together.size()) {
         // Only queries are left out, behind long answers. Alone each might bring another at once.
-        sendAgain(together.subList(parts.size(), together.size()));
+        // A copy, since a view would keep those answers until the last query has its own.
+        sendAgain(List.copyOf(together.subList(parts.size(), together.size())));
       }
       for (int i = 0; i < parts.size(); i++) {
         together

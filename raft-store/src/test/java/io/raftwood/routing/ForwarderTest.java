@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
+import io.raftwood.fixtures.Await;
 import io.raftwood.peer.NodeAddress;
 import io.raftwood.peer.PeerException;
 import io.raftwood.peer.PeerMessageKind;
@@ -15,6 +16,7 @@ import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.entry.BundleCodec;
 import io.raftwood.raft.failure.DiskFullException;
 import io.raftwood.raft.failure.OverloadedException;
+import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -157,6 +159,23 @@ class ForwarderTest {
     assertThat(sent).hasSize(3);
     reply(2, results("2", "3", "4", "5", "6", "7", "8"));
     assertThat(asked.get(8).join().result()).isEqualTo(Bytes.utf8("8"));
+  }
+
+  @Test
+  void aDeliveredResultIsNotKeptForTheQueriesThatWereLeftOut() {
+    read(1);
+    WeakReference<?> delivered = new WeakReference<>(read(1));
+    CompletableFuture<ForwardReply.Result> leftOut = read(1);
+    replyToTheFirst();
+    reply(1, results("long"));
+    Await.until(
+        PATIENCE,
+        () -> "the delivered result is collected",
+        () -> {
+          System.gc();
+          return delivered.refersTo(null);
+        });
+    assertThat(leftOut).isNotDone();
   }
 
   /** One of them may have an answer for which there is no room. */
