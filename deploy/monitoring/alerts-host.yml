@@ -17,5 +17,5 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: "The clock of {{ $labels.instance }} runs at a wrong rate or is not kept in time"
+          summary: "The clock of {{ $labels.instance }} runs at a wrong rate or is not synchronized"
           runbook: docs/runbook.md#raftwoodclockdrift

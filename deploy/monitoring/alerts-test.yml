@@ -13,7 +13,7 @@ tests:
         eval_time: 3m
         exp_alerts:
           - exp_labels: {severity: warning, job: raftwood, instance: c}
-            exp_annotations: {summary: c does not answer, runbook: docs/runbook.md#raftwoodnodedown}
+            exp_annotations: {summary: c is unreachable, runbook: docs/runbook.md#raftwoodnodedown}
       - {alertname: RaftwoodMajorityDown, eval_time: 3m, exp_alerts: []}
 
   - name: two nodes of three are off
@@ -30,20 +30,20 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical}
             exp_annotations:
-              summary: "Half of the nodes or more do not answer: groups have no majority"
+              summary: "Half of the nodes or more are unreachable: groups have no majority"
               runbook: docs/runbook.md#raftwoodmajoritydown
       - alertname: RaftwoodNoLeader
         eval_time: 3m
         exp_alerts:
           - exp_labels: {severity: critical, group: data-0}
             exp_annotations:
-              summary: "No node knows a leader of data-0: no writes there"
+              summary: "No node knows a leader of data-0: it accepts no writes"
               runbook: docs/runbook.md#raftwoodnoleader
       - alertname: RaftwoodNoQuorum
         eval_time: 4m
         exp_alerts:
           - exp_labels: {severity: critical, instance: a}
-            exp_annotations: {summary: a answers no-quorum, runbook: docs/runbook.md#raftwoodnoquorum}
+            exp_annotations: {summary: a responds with no-quorum, runbook: docs/runbook.md#raftwoodnoquorum}
 
   - name: one disk is short of room, another full
     interval: 15s
@@ -56,13 +56,13 @@ tests:
         eval_time: 2m
         exp_alerts:
           - exp_labels: {severity: warning, instance: b}
-            exp_annotations: {summary: The disk of b is short of room, runbook: docs/runbook.md#raftwooddiskshort}
+            exp_annotations: {summary: The disk of b is low on free space, runbook: docs/runbook.md#raftwooddiskshort}
       - alertname: RaftwoodDiskFull
         eval_time: 2m
         exp_alerts:
           - exp_labels: {severity: critical, instance: c}
             exp_annotations:
-              summary: "The disk of c is full: writes are refused, or soon will be"
+              summary: "The disk of c is full: writes are rejected, or soon will be"
               runbook: docs/runbook.md#raftwooddiskfull
 
   - name: one replica is cut off, another applies nothing
@@ -138,29 +138,29 @@ tests:
         eval_time: 10m
         exp_alerts:
           - exp_labels: {severity: warning, instance: a}
-            exp_annotations: {summary: a refuses requests for want of room, runbook: docs/runbook.md#raftwoodoverloaded}
+            exp_annotations: {summary: a is overloaded and rejects requests, runbook: docs/runbook.md#raftwoodoverloaded}
       - alertname: RaftwoodOutcomeUnknown
         eval_time: 15m
         exp_alerts:
           - exp_labels: {severity: warning, instance: a}
-            exp_annotations: {summary: a keeps answering outcome-unknown, runbook: docs/runbook.md#raftwoodoutcomeunknown}
+            exp_annotations: {summary: a keeps responding with outcome-unknown, runbook: docs/runbook.md#raftwoodoutcomeunknown}
       - alertname: RaftwoodInternalFault
         eval_time: 5m
         exp_alerts:
           - exp_labels: {severity: warning, instance: a}
-            exp_annotations: {summary: "a answered internal-fault: a defect", runbook: docs/runbook.md#raftwoodinternalfault}
+            exp_annotations: {summary: "a responded with internal-fault, which is a bug", runbook: docs/runbook.md#raftwoodinternalfault}
       - alertname: RaftwoodSlow
         eval_time: 15m
         exp_alerts:
           - exp_labels: {severity: warning, instance: a, op: put}
             exp_annotations:
-              summary: One in a hundred put through a takes longer than 0.5 s
+              summary: The p99 latency of put on a is above 0.5 s
               runbook: docs/runbook.md#raftwoodslow
       - alertname: RaftwoodConnectionsRefused
         eval_time: 5m
         exp_alerts:
           - exp_labels: {severity: warning, instance: a, reason: connections}
-            exp_annotations: {summary: a refuses connections (connections), runbook: docs/runbook.md#raftwoodconnectionsrefused}
+            exp_annotations: {summary: a rejects connections (connections), runbook: docs/runbook.md#raftwoodconnectionsrefused}
       - alertname: RaftwoodQueueLong
         eval_time: 5m
         exp_alerts:
@@ -183,7 +183,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: raftwood, instance: a}
             exp_annotations:
-              summary: a has nearly all file descriptors open that it may
+              summary: a is close to its limit of open files
               runbook: docs/runbook.md#raftwoodfileslow
 
   - name: replicas differ, a disk is slow, the cache was lost, an upgrade stopped half-way
@@ -207,27 +207,27 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, instance: b}
             exp_annotations:
-              summary: b found two replicas that hold different copies of a record
+              summary: b found that two replicas have diverged
               runbook: docs/runbook.md#raftwooddivergence
       - alertname: RaftwoodExceptionContained
         eval_time: 1m
         exp_alerts:
           - exp_labels: {severity: warning, instance: a}
             exp_annotations:
-              summary: a command met a bug on a and was undone
+              summary: a command hit a bug on a and was rolled back
               runbook: docs/runbook.md#raftwoodexceptioncontained
       - alertname: RaftwoodLogSyncSlow
         eval_time: 20m
         exp_alerts:
           - exp_labels: {severity: warning, instance: a}
             exp_annotations:
-              summary: The disk of a takes longer than 0.25 s for one log write in a hundred
+              summary: The p99 latency of log writes on a is above 0.25 s
               runbook: docs/runbook.md#raftwoodlogsyncslow
       - alertname: RaftwoodCacheLost
         eval_time: 14m
         exp_alerts:
           - exp_labels: {severity: warning, group: cache}
-            exp_annotations: {summary: "The cache has begun anew, empty", runbook: docs/runbook.md#raftwoodcachelost}
+            exp_annotations: {summary: "The cache was lost and has restarted empty", runbook: docs/runbook.md#raftwoodcachelost}
       - {alertname: RaftwoodCacheLost, eval_time: 30m, exp_alerts: []}
       - {alertname: RaftwoodVersionsMixed, eval_time: 30m, exp_alerts: []}
       - alertname: RaftwoodVersionsMixed
@@ -293,7 +293,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, instance: a}
             exp_annotations:
-              summary: "The certificate of a ends in 23d 3h 23m 20s"
+              summary: "The certificate of a expires in 23d 3h 23m 20s"
               runbook: docs/runbook.md#raftwoodcertificateends
 
   - name: one client reads more slowly than others write
@@ -308,5 +308,5 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, instance: a, group: data-0}
             exp_annotations:
-              summary: Somebody who watches data-0 at a will soon miss changes
+              summary: A watcher of data-0 at a will soon miss changes
               runbook: docs/runbook.md#raftwoodwatcherfallsbehind

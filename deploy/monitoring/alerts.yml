@@ -20,7 +20,7 @@ groups:
         for: 1m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} does not answer"
+          summary: "{{ $labels.instance }} is unreachable"
           runbook: docs/runbook.md#raftwoodnodedown
 
       - alert: RaftwoodMajorityDown
@@ -28,7 +28,7 @@ groups:
         for: 30s
         labels: {severity: critical}
         annotations:
-          summary: "Half of the nodes or more do not answer: groups have no majority"
+          summary: "Half of the nodes or more are unreachable: groups have no majority"
           runbook: docs/runbook.md#raftwoodmajoritydown
 
       - alert: RaftwoodNoLeader
@@ -36,7 +36,7 @@ groups:
         for: 30s
         labels: {severity: critical}
         annotations:
-          summary: "No node knows a leader of {{ $labels.group }}: no writes there"
+          summary: "No node knows a leader of {{ $labels.group }}: it accepts no writes"
           runbook: docs/runbook.md#raftwoodnoleader
 
       - alert: RaftwoodNodeWithoutLeader
@@ -76,14 +76,14 @@ groups:
         expr: max by (instance) (raftwood_alarms{kind="divergence"}) > 0
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.instance }} found two replicas that hold different copies of a record"
+          summary: "{{ $labels.instance }} found that two replicas have diverged"
           runbook: docs/runbook.md#raftwooddivergence
 
       - alert: RaftwoodExceptionContained
         expr: max by (instance) (raftwood_alarms{kind="exception"}) > 0
         labels: {severity: warning}
         annotations:
-          summary: "a command met a bug on {{ $labels.instance }} and was undone"
+          summary: "a command hit a bug on {{ $labels.instance }} and was rolled back"
           runbook: docs/runbook.md#raftwoodexceptioncontained
 
       - alert: RaftwoodElections
@@ -98,7 +98,7 @@ groups:
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.instance }} answers no-quorum"
+          summary: "{{ $labels.instance }} responds with no-quorum"
           runbook: docs/runbook.md#raftwoodnoquorum
 
       - alert: RaftwoodOverloaded
@@ -106,7 +106,7 @@ groups:
         for: 2m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} refuses requests for want of room"
+          summary: "{{ $labels.instance }} is overloaded and rejects requests"
           runbook: docs/runbook.md#raftwoodoverloaded
 
       - alert: RaftwoodOutcomeUnknown
@@ -114,14 +114,14 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} keeps answering outcome-unknown"
+          summary: "{{ $labels.instance }} keeps responding with outcome-unknown"
           runbook: docs/runbook.md#raftwoodoutcomeunknown
 
       - alert: RaftwoodInternalFault
         expr: sum by (instance) (increase(raftwood_http_requests_total{outcome="internal-fault"}[10m])) > 0
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} answered internal-fault: a defect"
+          summary: "{{ $labels.instance }} responded with internal-fault, which is a bug"
           runbook: docs/runbook.md#raftwoodinternalfault
 
       - alert: RaftwoodDiskShort
@@ -129,14 +129,14 @@ groups:
         for: 1m
         labels: {severity: warning}
         annotations:
-          summary: "The disk of {{ $labels.instance }} is short of room"
+          summary: "The disk of {{ $labels.instance }} is low on free space"
           runbook: docs/runbook.md#raftwooddiskshort
 
       - alert: RaftwoodDiskFull
         expr: raftwood_disk_room >= 2
         labels: {severity: critical}
         annotations:
-          summary: "The disk of {{ $labels.instance }} is full: writes are refused, or soon will be"
+          summary: "The disk of {{ $labels.instance }} is full: writes are rejected, or soon will be"
           runbook: docs/runbook.md#raftwooddiskfull
 
       - alert: RaftwoodSlow
@@ -146,7 +146,7 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: "One in a hundred {{ $labels.op }} through {{ $labels.instance }} takes longer than 0.5 s"
+          summary: "The p99 latency of {{ $labels.op }} on {{ $labels.instance }} is above 0.5 s"
           runbook: docs/runbook.md#raftwoodslow
 
       - alert: RaftwoodLogSyncSlow
@@ -155,14 +155,14 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: "The disk of {{ $labels.instance }} takes longer than 0.25 s for one log write in a hundred"
+          summary: "The p99 latency of log writes on {{ $labels.instance }} is above 0.25 s"
           runbook: docs/runbook.md#raftwoodlogsyncslow
 
       - alert: RaftwoodCacheLost
         expr: max by (group) (increase(raftwood_cache_epoch[10m])) > 0
         labels: {severity: warning}
         annotations:
-          summary: "The cache has begun anew, empty"
+          summary: "The cache was lost and has restarted empty"
           runbook: docs/runbook.md#raftwoodcachelost
 
       - alert: RaftwoodCacheMissing
@@ -178,7 +178,7 @@ groups:
         for: 30s
         labels: {severity: warning}
         annotations:
-          summary: "Somebody who watches {{ $labels.group }} at {{ $labels.instance }} will soon miss changes"
+          summary: "A watcher of {{ $labels.group }} at {{ $labels.instance }} will soon miss changes"
           runbook: docs/runbook.md#raftwoodwatcherfallsbehind
 
       - alert: RaftwoodVersionsMixed
@@ -194,7 +194,7 @@ groups:
         for: 1m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} refuses connections ({{ $labels.reason }})"
+          summary: "{{ $labels.instance }} rejects connections ({{ $labels.reason }})"
           runbook: docs/runbook.md#raftwoodconnectionsrefused
 
       - alert: RaftwoodQueueLong
@@ -210,7 +210,7 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "The certificate of {{ $labels.instance }} ends in {{ humanizeDuration $value }}"
+          summary: "The certificate of {{ $labels.instance }} expires in {{ humanizeDuration $value }}"
           runbook: docs/runbook.md#raftwoodcertificateends
 
       - alert: RaftwoodFeatureLevelHeldBack
@@ -250,5 +250,5 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} has nearly all file descriptors open that it may"
+          summary: "{{ $labels.instance }} is close to its limit of open files"
           runbook: docs/runbook.md#raftwoodfileslow

@@ -17,8 +17,8 @@ final class ChangeMetrics {
   private ChangeMetrics() {}
 
   static void register(NodeChanges changes, ReplicaHost replicas, PrometheusRegistry registry) {
-    counter(registry, "read", "Changes given to those who watch.", changes::read);
-    counter(registry, "fetched", "Changes asked of other nodes.", changes::fetched);
+    counter(registry, "read", "Changes delivered to watchers.", changes::read);
+    counter(registry, "fetched", "Changes fetched from other nodes.", changes::fetched);
     gauge(registry, replicas, "kept", "Changes in memory.", group -> group.changes().changes());
     gauge(
         registry,
@@ -35,7 +35,7 @@ final class ChangeMetrics {
         registry,
         replicas,
         "reach_used_ratio",
-        "Part of the changes in memory that the slowest who watches has still to read.",
+        "Fraction of the changes in memory that the slowest watcher has yet to read.",
         group -> changes.unread(group.group(), group.changes()));
   }
 

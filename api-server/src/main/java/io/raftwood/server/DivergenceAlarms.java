@@ -48,7 +48,7 @@ final class DivergenceAlarms implements DivergenceListener {
     this.counter =
         Counter.builder()
             .name("raftwood_divergence_total")
-            .help("Comparisons that found two replicas to contradict each other, by group.")
+            .help("Comparisons that found two replicas with different copies, by group.")
             .labelNames("group")
             .withoutExemplars()
             .register(registry);
@@ -96,7 +96,10 @@ final class DivergenceAlarms implements DivergenceListener {
               String[] title = entry.getKey().split(" ", 2);
               return new Alarm(
                   "divergence:" + title[0],
-                  title[1] + " hold different copies of " + entry.getValue() + " record(s)");
+                  title[1]
+                      + " hold different copies of "
+                      + entry.getValue()
+                      + (entry.getValue() == 1 ? " record" : " records"));
             })
         .toList();
   }

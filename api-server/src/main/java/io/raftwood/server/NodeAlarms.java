@@ -60,7 +60,9 @@ record NodeAlarms(
       alarms.add(
           new Alarm(
               "divergence:" + group,
-              self + " differs from the majority and does not serve this group: empty its disk"));
+              self
+                  + " has diverged from the majority and does not serve this group: stop it"
+                  + " and run 'raftwood wipe'"));
     }
     if (cacheExpected.getAsBoolean()) {
       cluster.map().map(NodeAlarms::cache).ifPresent(alarms::addAll);
@@ -80,7 +82,8 @@ record NodeAlarms(
         alarms.add(
             new Alarm(
                 "cache:" + group.base(),
-                "cannot begin, its calls are refused: no memory for it on "
+                "cannot start, so cache requests are rejected: there is no memory file system"
+                    + " for it on "
                     + String.join(", ", without)));
       }
     }
@@ -91,7 +94,7 @@ record NodeAlarms(
     List<String> said = new ArrayList<>();
     group.contained().recent().ifPresent(said::add);
     if (group.contained().step() != Step.NONE) {
-      said.add("the audit of this replica is under way");
+      said.add("the audit of this replica is in progress");
     }
     return said.isEmpty()
         ? Optional.empty()
@@ -122,9 +125,9 @@ record NodeAlarms(
   static String refused(Room room, List<String> full) {
     String disks = full.stream().collect(Collectors.joining(", ", "the disks of ", ""));
     return (room == Room.EXHAUSTED
-            ? "all are refused, deletes too"
-            : "those that add data are refused, deletes go on")
-        + ", for want of disk room"
+            ? "all writes are rejected, including deletes"
+            : "writes that add data are rejected, deletes still work")
+        + ", because disk space is low"
         + (full.isEmpty() ? "" : ": see " + disks);
   }
 }

@@ -34,7 +34,7 @@ final class NodeBackups {
             System::nanoTime);
     GaugeWithCallback.builder()
         .name("raftwood_backup_views")
-        .help("Views that backups read here.")
+        .help("Snapshots open on this node for backups.")
         .callback(callback -> callback.call(views.open()))
         .register(registry);
     CounterWithCallback.builder()

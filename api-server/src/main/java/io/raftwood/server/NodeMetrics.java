@@ -29,7 +29,7 @@ final class NodeMetrics {
   static void register(Supplier<List<Alarm>> alarms, PrometheusRegistry registry) {
     Info.builder()
         .name("raftwood_build_info")
-        .help("The program that runs.")
+        .help("The build that this node runs.")
         .labelNames("version")
         .register(registry)
         .setLabelValues(BuildVersion.text());
@@ -44,7 +44,7 @@ final class NodeMetrics {
   static void registerCertificate(TlsIdentity identity, PrometheusRegistry registry) {
     GaugeWithCallback.builder()
         .name("raftwood_certificate_end_timestamp_seconds")
-        .help("When the first certificate of the node's chains ends, in seconds since 1970.")
+        .help("Earliest expiry time in the node's certificate chains, in seconds since 1970.")
         .callback(callback -> callback.call(identity.expires().getEpochSecond()))
         .register(registry);
   }
@@ -57,7 +57,7 @@ final class NodeMetrics {
         .register(registry);
     GaugeWithCallback.builder()
         .name("raftwood_feature_level_newest")
-        .help("The highest feature level that this node's build knows.")
+        .help("The highest feature level that this node's build supports.")
         .callback(callback -> callback.call(levels.newest()))
         .register(registry);
   }

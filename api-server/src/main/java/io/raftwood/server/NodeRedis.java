@@ -63,10 +63,10 @@ final class NodeRedis {
     }
     RedisEndpoint redis = endpoint.get();
     redis.start();
-    redis.port().ifPresent(port -> LOG.info("port {} for clients of Redis is open", port));
+    redis.port().ifPresent(port -> LOG.info("port {} for Redis clients is open", port));
     redis
         .encryptedPort()
-        .ifPresent(port -> LOG.info("port {} for clients of Redis over TLS is open", port));
+        .ifPresent(port -> LOG.info("port {} for Redis clients over TLS is open", port));
   }
 
   /** Closes them, before HTTP stops. Blocks. */

@@ -24,8 +24,7 @@ import org.slf4j.LoggerFactory;
 public final class NodeTls implements PeerNames {
   private static final Logger LOG = LoggerFactory.getLogger(NodeTls.class);
 
-  private static final String LEFTOVER =
-      "insecure: true is still set and not needed any more: remove it";
+  private static final String LEFTOVER = "insecure: true is set but no longer needed: remove it";
 
   private final FormationPlan plan;
   private final ClusterDirectory cluster;
@@ -58,8 +57,8 @@ public final class NodeTls implements PeerNames {
     }
     String pass =
         switch (config.tls().betweenNodes()) {
-          case ACCEPT -> "accept: takes plain connections and TLS, opens plain ones";
-          case DIAL -> "dial: takes plain connections and TLS, opens TLS";
+          case ACCEPT -> "accept: accepts plain connections and TLS, opens plain ones";
+          case DIAL -> "dial: accepts plain connections and TLS, opens TLS";
           case REQUIRE -> "require: TLS only";
           default -> "off: plain connections only";
         };

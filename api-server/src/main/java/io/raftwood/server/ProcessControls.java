@@ -80,7 +80,7 @@ final class ProcessControls implements NodeControls {
     boolean changed = levels.set(logger, level.map(LogLevel::word));
     if (changed) {
       String word = level.map(LogLevel::word).orElse("what the configuration says");
-      LOG.warn("log level of {} is now {}, as asked by an operator", logger, word);
+      LOG.warn("log level of {} is now {}, as requested by an operator", logger, word);
     }
     return changed;
   }

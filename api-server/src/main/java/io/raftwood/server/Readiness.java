@@ -78,15 +78,16 @@ final class Readiness {
             "cluster",
             map.isPresent(),
             map.map(known -> "member of " + known.clusterId())
-                .orElse("waits for the other initial nodes, or is not a member")));
+                .orElse("waiting for the other initial nodes, or not a member")));
     boolean recorded = meta.startRecorded().getAsBoolean();
     checks.add(
         new HealthCheck(
             "start-recorded",
             recorded,
-            recorded ? "" : "waits for the meta group to count this process start"));
+            recorded ? "" : "waiting for the meta group to record this start"));
     if (!meta.usersConfirmed().getAsBoolean()) {
-      checks.add(new HealthCheck("users", false, "waits for the meta group's list of users"));
+      checks.add(
+          new HealthCheck("users", false, "waiting for the list of users from the meta group"));
     }
     for (GroupRecord group : map.map(ClusterMap::begunGroups).orElse(List.of())) {
       checks.add(leaderKnown(group));
@@ -102,11 +103,11 @@ final class Readiness {
   /** What is about to come, so that this node would be ready too early. */
   private Optional<String> cacheMissing(ClusterMap map) {
     if (cache.takesPart() && map.cache().member(self).isEmpty()) {
-      return Optional.of("waits for the meta group to know of this node's memory");
+      return Optional.of("waiting for the meta group to register this node's cache memory");
     }
     boolean begun = map.begunGroups().size() == map.groups().size();
     return !begun && cache.awaited().getAsBoolean()
-        ? Optional.of("begins once a majority of the nodes is there")
+        ? Optional.of("starts once a majority of the nodes is up")
         : Optional.empty();
   }
 
@@ -142,7 +143,7 @@ final class Readiness {
     String name = "replica:" + group.name();
     Optional<ReplicaStatus> replica = replicas.apply(group.name());
     if (replica.isEmpty()) {
-      return new HealthCheck(name, false, "is not started yet, or quarantined");
+      return new HealthCheck(name, false, "not started yet, or quarantined");
     }
     ReplicaStatus status = replica.get();
     long commit =

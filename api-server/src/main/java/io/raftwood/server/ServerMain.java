@@ -131,7 +131,7 @@ public final class ServerMain {
     try {
       stopped.get(STOP_TIME.toSeconds(), TimeUnit.SECONDS);
     } catch (TimeoutException e) {
-      LOG.warn("not stopped within {}; ending anyway", STOP_TIME);
+      LOG.warn("graceful shutdown did not finish within {}; exiting anyway", STOP_TIME);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (java.util.concurrent.ExecutionException e) {

@@ -375,7 +375,7 @@ public final class ServerNode implements AutoCloseable {
               return thread;
             },
             (task, pool) -> {
-              throw new OverloadedException("too many long queries wait");
+              throw new OverloadedException("too many long queries are queued");
             });
     threads.allowCoreThreadTimeOut(true);
     return threads;

@@ -15,13 +15,13 @@ final class SyncMetrics {
         status,
         registry,
         "raftwood_sync_owed_entries_total",
-        "Log entries committed while the node lagged behind.",
+        "Log entries committed while the node was lagging.",
         Count::owed);
     counter(
         status,
         registry,
         "raftwood_sync_delivered_entries_total",
-        "Of the entries owed, those that the node has applied since.",
+        "How many of those entries the node has applied since.",
         Count::delivered);
   }
 

@@ -79,7 +79,7 @@ class ContainmentIT {
     HttpReply ready = ask(node, "/readyz?verbose");
     return ready.status() == 200
         && ready.text().contains("[!]exception:data-0 a command of family 1")
-        && !ready.text().contains("under way");
+        && !ready.text().contains("in progress");
   }
 
   private void thrownInTheLeaderAlone(List<String> defective) throws Exception {
@@ -95,7 +95,7 @@ class ContainmentIT {
     assertTheOthersGoOn("two");
 
     for (int other : List.of(1, 2)) {
-      await("the audit ends", () -> !ask(other, "/readyz?verbose").text().contains("under way"));
+      await("the audit ends", () -> !ask(other, "/readyz?verbose").text().contains("in progress"));
     }
     // It is as defective as before, so it must not get the entry again.
     cluster.kill(0);

@@ -101,9 +101,12 @@ class RefusedPeersIT {
     refused(
         shown(other.node("n2", HERE, VALID), other),
         "it does not accept this node's certificate",
-        "is not from this cluster's authority");
-    refused(shown(own.client("admin", VALID), own), "is no node's", "is no node's");
-    refused(shown(own.node("n2", HERE, ENDED), own), "has ended", "which has ended");
+        "was not issued by this cluster's CA");
+    refused(
+        shown(own.client("admin", VALID), own),
+        "is not a node certificate",
+        "is not a node certificate");
+    refused(shown(own.node("n2", HERE, ENDED), own), "has expired", "which has expired");
     refused(
         shown(own.node("n2", HERE, TO_COME), own), "is not valid yet", "which is not valid yet");
     refused(
@@ -141,10 +144,10 @@ class RefusedPeersIT {
         assertThat(socket.getInputStream().readAllBytes()).as("an alert of TLS").hasSize(7);
       }
     }
-    assertSaidOnce(from, "it speaks plain");
+    assertSaidOnce(from, "it does not use TLS");
     try (Peer peer = new Peer(anonymous(), TlsPass.ACCEPT)) {
       peer.failure();
-      assertThat(peer.log()).singleElement().asString().contains("it takes TLS only");
+      assertThat(peer.log()).singleElement().asString().contains("it requires TLS");
     }
   }
 

@@ -157,7 +157,7 @@ class TortureIT {
             "10");
     assertThat(ending.text())
         .contains("FAILED register: linearizable: VIOLATION")
-        .contains("FAILED counter: repetitions answered alike");
+        .contains("FAILED counter: retries get the same response");
   }
 
   /** Negative control: without it a green run says nothing about bytes altered between nodes. */
@@ -179,7 +179,7 @@ class TortureIT {
     TestSettings.say(NAME, ending.text());
     assertThat(ending.exitCode()).as(ending.text()).isZero();
     assertThat(ending.text())
-        .contains("PASSED watch: every change once, in order", "PASSED txn: every answer");
+        .contains("PASSED watch: every change once, in order", "PASSED txn: every response");
   }
 
   @Test

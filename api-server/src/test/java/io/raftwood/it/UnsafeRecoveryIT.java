@@ -42,7 +42,10 @@ class UnsafeRecoveryIT {
       assertThat(recover("--confirm", "lose n1 n2")).as(cluster::logs).isZero();
       assertThat(account())
           .contains("given up: n1, n2", "confirmed: lose n1 n2")
-          .contains("meta goes on here", "data-0 goes on here", "data-1 goes on here");
+          .contains(
+              "meta is recovered on this node",
+              "data-0 is recovered on this node",
+              "data-1 is recovered on this node");
       cluster.start(2);
       writes.assertAllReadable(cluster, 2);
       assertThat(cluster.status(2).clusterId()).isNotEqualTo(former);

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 class WarmUpIT {
   private static final Duration LIMIT = Duration.ofMinutes(2);
   private static final Map<String, String> WARMS_UP = Map.of(PackagedProgram.WARM_UP, "1m");
-  private static final String DONE = "warmed up by";
+  private static final String DONE = "warmed up with";
 
   @TempDir Path directory;
 

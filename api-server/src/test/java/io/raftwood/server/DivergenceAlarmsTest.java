@@ -23,7 +23,7 @@ class DivergenceAlarmsTest {
   private static final RecordId TWO = RecordId.member(Bytes.utf8("t"), Bytes.of(0, 0xff));
   private static final String GROUP = "data-0";
   private static final Alarm BOTH =
-      new Alarm("divergence:data-0", "n1 and n2 hold different copies of 2 record(s)");
+      new Alarm("divergence:data-0", "n1 and n2 hold different copies of 2 records");
 
   private final ClusterDirectory cluster = new ClusterDirectory();
   private final PrometheusRegistry registry = new PrometheusRegistry();
@@ -45,7 +45,7 @@ class DivergenceAlarmsTest {
     alarms.agreed(GROUP, ONE);
     assertThat(alarms.alarms())
         .extracting(Alarm::detail)
-        .containsExactly("n1 and n2 hold different copies of 1 record(s)");
+        .containsExactly("n1 and n2 hold different copies of 1 record");
     alarms.agreed(GROUP, TWO);
     assertThat(alarms.alarms()).isEmpty();
     assertThat(counted()).isEqualTo(3);

@@ -30,16 +30,19 @@ class NodeAlarmsTest {
             "full: 101.0 MiB of disk.quota (100.0 MiB) used; the file system has 50000.0 MiB free");
     assertThat(QUOTA.of(new NodeFigures("1", 50_000 * MIB, 90_000 * MIB, Room.FULL)))
         .isEqualTo(
-            "full: by its disk.quota (here 100.0 MiB); the file system has 50000.0 MiB free");
+            "full: it has reached a threshold of its disk.quota (here 100.0 MiB); the file"
+                + " system has 50000.0 MiB free");
   }
 
   @Test
   void theFreeSpaceIsNamedWhereItIsTheReason() {
     assertThat(QUOTA.of(Room.FULL, new Disk(400 * MIB, 90_000 * MIB, 10 * MIB)))
-        .isEqualTo("full: 400.0 MiB of 90000.0 MiB free; the bound is 500.0 MiB (disk.min-free)");
+        .isEqualTo(
+            "full: 400.0 MiB of 90000.0 MiB free; the threshold is 500.0 MiB (disk.min-free)");
     assertThat(QUOTA.of(new NodeFigures("1", 1_500 * MIB, 90_000 * MIB, Room.SHORT)))
         .isEqualTo(
-            "short: 1500.0 MiB of 90000.0 MiB free; the bound is 2000.0 MiB (disk.alarm-free)");
+            "short: 1500.0 MiB of 90000.0 MiB free; the threshold is 2000.0 MiB"
+                + " (disk.alarm-free)");
   }
 
   @Test
@@ -58,7 +61,8 @@ class NodeAlarmsTest {
         .containsExactly(
             new Alarm(
                 "cache:cache-0",
-                "cannot begin, its calls are refused: no memory for it on n1, n3"));
+                "cannot start, so cache requests are rejected: there is no memory file system"
+                    + " for it on n1, n3"));
     assertThat(NodeAlarms.cache(withMemory())).hasSize(1);
     assertThat(NodeAlarms.cache(withMemory(1, 2))).isEmpty();
   }
@@ -77,7 +81,7 @@ class NodeAlarmsTest {
   void refusedWritesNameTheDisks() {
     assertThat(NodeAlarms.refused(Room.FULL, List.of("n1", "n3")))
         .isEqualTo(
-            "those that add data are refused, deletes go on, for want of disk room: see the disks"
-                + " of n1, n3");
+            "writes that add data are rejected, deletes still work, because disk space is"
+                + " low: see the disks of n1, n3");
   }
 }

@@ -79,7 +79,7 @@ public final class BackupViews implements AutoCloseable {
     if (taken.incrementAndGet() > VIEWS_MAX) {
       taken.decrementAndGet();
       return CompletableFuture.failedFuture(
-          new OverloadedException(VIEWS_MAX + " views for backups are open"));
+          new OverloadedException(VIEWS_MAX + " snapshots for backups are open"));
     }
     return source
         .hold(group, deadline, executor)

@@ -163,17 +163,21 @@ public final class TextLines implements Closeable {
   private String wanted() {
     return encoding.unit() == 1
         ? "UTF-8; save it as UTF-8"
-        : "whole UTF-16, as the text before it is; save it as UTF-8";
+        : "valid UTF-16, unlike the text before it; save it as UTF-8";
   }
 
   private String checked(String line) {
     if (line.startsWith("\ufeff")) {
       throw new UnreadableTextException(
-          at(lines) + " begins with a byte-order mark, as files do that were joined; delete it");
+          at(lines)
+              + " begins with a byte-order mark, as happens when files are concatenated;"
+              + " delete the mark");
     }
     if (lineEnd == '\r' && line.indexOf('\n') >= 0) {
       throw new UnreadableTextException(
-          at(lines) + " is ended by a line feed, those before by a carriage return; save it anew");
+          at(lines)
+              + " ends with a line feed, but earlier lines end with a carriage return; use"
+              + " one kind of line ending");
     }
     boolean both = lineEnd == '\n' && line.endsWith("\r");
     return both ? line.substring(0, line.length() - 1) : line;

@@ -12,7 +12,8 @@ public final class RecoveryAccount {
   /** The plan. */
   public static List<String> lines(RecoveryPlan plan) {
     List<String> lines = new ArrayList<>();
-    lines.add("cluster " + plan.formerClusterId() + " goes on as " + plan.formation().clusterId());
+    lines.add(
+        "cluster " + plan.formerClusterId() + " continues as " + plan.formation().clusterId());
     lines.add(
         "survivors: "
             + plan.formation().members().stream()

@@ -56,7 +56,7 @@ public final class RecoveryPlanner {
     boolean needed = groups.stream().anyMatch(group -> !planner.electable(group.name()));
     if (!needed) {
       throw new RecoveryRefusedException(
-          "a majority of every group is here: nothing is lost for good; start "
+          "every group still has a majority: no recovery is needed; start "
               + planner.names()
               + " as usual");
     }

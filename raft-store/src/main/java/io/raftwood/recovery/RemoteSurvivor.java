@@ -47,7 +47,7 @@ public final class RemoteSurvivor implements Survivor {
           .toUtf8();
     } catch (CompletionException e) {
       throw new RecoveryRefusedException(
-          "node '" + facts.node() + "' could not: " + e.getCause().getMessage());
+          "node '" + facts.node() + "' failed: " + e.getCause().getMessage());
     }
   }
 }

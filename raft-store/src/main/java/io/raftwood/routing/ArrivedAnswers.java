@@ -22,7 +22,7 @@ final class ArrivedAnswers {
   ForwardReply.Result admit(ForwardReply.Result reply) {
     int bytes = reply.result().length();
     if (LongAnswers.count(bytes) && !budget.tryAcquire(bytes)) {
-      throw new OverloadedException("too many long answers wait for their turn");
+      throw new OverloadedException("too many large responses are queued");
     }
     return reply;
   }

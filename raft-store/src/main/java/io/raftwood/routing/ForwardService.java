@@ -34,7 +34,7 @@ public final class ForwardService implements PeerService {
   private static final Bytes WRITE = Bytes.of(ForwardRequest.FORMAT, ForwardRequest.WRITE);
 
   private static final Bytes NO_ROOM =
-      ForwardReply.encode(new OverloadedException("too many long answers are on their way"));
+      ForwardReply.encode(new OverloadedException("too many large responses are in flight"));
 
   private final LocalReplicas replicas;
   private final Predicate<Query> isLong;
@@ -146,7 +146,7 @@ public final class ForwardService implements PeerService {
     /** Reads now, or on {@code afterwards} if that has to wait for a read index. */
     private CompletableFuture<Bytes> ask(Executor afterwards) {
       if (deadline.passed()) {
-        throw new GroupUnavailableException("waited too long for its turn");
+        throw new GroupUnavailableException("timed out in the queue");
       }
       return replica
           .query(read.query(), read.consistency(), deadline, afterwards)

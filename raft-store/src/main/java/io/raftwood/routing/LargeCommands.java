@@ -146,8 +146,7 @@ final class LargeCommands {
     }
 
     void refuse() {
-      result.completeExceptionally(
-          new OverloadedException("too many large values are on their way"));
+      result.completeExceptionally(new OverloadedException("too many large values are in flight"));
     }
   }
 }

@@ -76,7 +76,7 @@ final class ReadAttempts extends Attempts {
   @Override
   Replicated<Bytes> answer(ForwardReply.Result reply) {
     if (isOutdated(reply.consistency())) {
-      throw new GroupUnavailableException("the node that was asked does not lead");
+      throw new GroupUnavailableException("the node is not the leader");
     }
     int bytes = router.arrived().admit(reply).result().length();
     atEnd(() -> router.arrived().taken(bytes));
@@ -119,7 +119,7 @@ final class ReadAttempts extends Attempts {
     }
     CompletableFuture<Replicated<Bytes>> answer =
         CompletableFuture.failedFuture(
-            new GroupUnavailableException("no replica of " + group + " answers"));
+            new GroupUnavailableException("no replica of " + group + " responds"));
     List<NodeAddress> hosts =
         router.locator().hostsOf(group).stream()
             .flatMap(host -> router.locator().raftAddressOf(host).stream())

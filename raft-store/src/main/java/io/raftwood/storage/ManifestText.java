@@ -65,7 +65,7 @@ final class ManifestText {
     }
     String end = new String(content, bodyLength, END_LINE_BYTES, StandardCharsets.UTF_8);
     if (!end.equals(END + hash(content, bodyLength) + "\n")) {
-      throw damaged("is altered or cut (its own checksum)");
+      throw damaged("is modified or truncated (its own checksum does not match)");
     }
     String body = new String(content, 0, bodyLength, StandardCharsets.UTF_8);
     return decodeBody(List.of(body.split("\n")));

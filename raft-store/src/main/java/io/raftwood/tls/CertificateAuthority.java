@@ -40,7 +40,7 @@ public final class CertificateAuthority {
   public static CertificateAuthority load(Path certificate, Path key) {
     X509Certificate own = PemFile.certificates(certificate).get(0);
     if (own.getBasicConstraints() < 0) {
-      throw new BadCertificateException(certificate + ": is no authority's certificate");
+      throw new BadCertificateException(certificate + ": is not a CA certificate");
     }
     return new CertificateAuthority(new IssuedCertificate(own, PemFile.key(key, own, certificate)));
   }
@@ -95,7 +95,7 @@ public final class CertificateAuthority {
       throw new BadCertificateException(
           "'"
               + address
-              + "' is no address that a certificate can name; allowed: an IPv4 address of one"
+              + "' is not a valid address for a certificate; allowed: an IPv4 address of one"
               + " machine, or a host name of letters, digits, hyphens and dots");
     }
   }
@@ -112,7 +112,7 @@ public final class CertificateAuthority {
   private static String checked(String name) {
     if (!NAME.matcher(name).matches()) {
       throw new BadCertificateException(
-          "'" + name + "' cannot stand in a certificate; allowed: 1..64 characters A-Za-z0-9_.-");
+          "'" + name + "' cannot be used in a certificate; allowed: 1..64 characters A-Za-z0-9_.-");
     }
     return name;
   }

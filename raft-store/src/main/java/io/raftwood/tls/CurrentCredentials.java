@@ -48,7 +48,7 @@ final class CurrentCredentials {
     this.authorities = Authorities.read(files.ca());
     this.current = read();
     this.previous = current;
-    invalidity(current).ifPresent(why -> LOG.warn("Others will refuse this node: {}", why));
+    invalidity(current).ifPresent(why -> LOG.warn("Other nodes will reject this node: {}", why));
   }
 
   /** After a look at the files, if the last one was a second ago. */
@@ -99,7 +99,7 @@ final class CurrentCredentials {
       stamps = found;
       damaged = List.of();
       invalidity.ifPresentOrElse(
-          why -> LOG.warn("Others will refuse this node: {}", why),
+          why -> LOG.warn("Other nodes will reject this node: {}", why),
           () ->
               LOG.info(
                   "New certificate from {}, valid until {}",
@@ -129,7 +129,7 @@ final class CurrentCredentials {
   private void trust(Authorities read) {
     if (!read.sameAs(authorities)) {
       authorities = read;
-      LOG.info("New authorities from {}: {}", files.ca(), read.certificates().size());
+      LOG.info("New CA certificates from {}: {}", files.ca(), read.certificates().size());
     }
   }
 
@@ -143,7 +143,7 @@ final class CurrentCredentials {
     if (mutual && authorities.path(read.chain(), Instant.now()).isEmpty()) {
       throw new BadCertificateException(
           files.certificate()
-              + ": was not issued by the authority in "
+              + ": was not issued by the CA in "
               + files.ca()
               + ", or lacks an intermediate certificate");
     }

@@ -94,8 +94,8 @@ public final class PemFile {
     if (block.group(1).startsWith("ENCRYPTED") || block.group(2).contains("4,ENCRYPTED")) {
       throw new BadCertificateException(
           file
-              + ": the private key has a password; a node cannot ask for it"
-              + " (openssl pkcs8 -topk8 -nocrypt removes it)");
+              + ": the private key has a password, which a node cannot prompt for (openssl pkcs8"
+              + " -topk8 -nocrypt removes it)");
     }
     Optional<PrivateKey> key;
     try {
@@ -137,7 +137,7 @@ public final class PemFile {
         throw new BadCertificateException(file + ": not a file");
       }
       if (Files.size(file) > BYTES_MAX) {
-        throw new BadCertificateException(file + ": longer than 1 MiB, so it is no PEM file");
+        throw new BadCertificateException(file + ": longer than 1 MiB, so it is not a PEM file");
       }
       // PEM is ASCII, and so is UTF-16 without its zeros. Text around it may have any encoding.
       String text = Files.readString(file, StandardCharsets.ISO_8859_1).replace("\0", "");

@@ -153,7 +153,7 @@ public final class NodeChanges implements ChangeFeed, AutoCloseable {
     if (reply instanceof ChangeReply.Page page) {
       return page;
     }
-    throw new GroupUnavailableException(group + ": no replica says where it is");
+    throw new GroupUnavailableException(group + ": no replica reports its position");
   }
 
   @Override
@@ -207,7 +207,7 @@ public final class NodeChanges implements ChangeFeed, AutoCloseable {
 
   private static GroupUnavailableException unavailable(String group, Place from) {
     return new GroupUnavailableException(
-        group + ": no node that answers has the changes from " + from);
+        group + ": no reachable node has the changes from " + from);
   }
 
   @Override

@@ -83,7 +83,7 @@ final class RemoteChanges {
 
     private GroupUnavailableException unavailable() {
       return new GroupUnavailableException(
-          question.group() + ": no node that has a replica tells its changes");
+          question.group() + ": no node with a replica provides its changes");
     }
   }
 }

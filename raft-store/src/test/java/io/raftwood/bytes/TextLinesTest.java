@@ -82,7 +82,7 @@ class TextLinesTest {
   @Test
   void refusesOtherEncodingsByTheLine() {
     assertRefused("a\nb\nK\u00f6ln\n".getBytes(StandardCharsets.ISO_8859_1), 3, "not UTF-8");
-    assertRefused(new byte[] {'a', 0, '\n', 0, 1, (byte) 0xd8, '\n', 0}, 2, "not whole UTF-16");
+    assertRefused(new byte[] {'a', 0, '\n', 0, 1, (byte) 0xd8, '\n', 0}, 2, "not valid UTF-16");
     assertRefused(new byte[] {'a', '\n', (byte) 0xc0, (byte) 0x80}, 2, "not UTF-8");
     assertRefused((MARK + MARK + "a").getBytes(StandardCharsets.UTF_8), 1, "byte-order mark");
     assertRefused(("a\n" + MARK + "b").getBytes(StandardCharsets.UTF_8), 2, "byte-order mark");

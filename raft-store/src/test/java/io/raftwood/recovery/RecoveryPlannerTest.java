@@ -75,7 +75,7 @@ class RecoveryPlannerTest {
 
     assertThatThrownBy(() -> plan(facts(2, all), facts(3, all), facts(4, all)))
         .isInstanceOf(RecoveryRefusedException.class)
-        .hasMessageContaining("a majority of every group is here")
+        .hasMessageContaining("every group still has a majority")
         .hasMessageContaining("n2, n3, n4");
   }
 

@@ -100,7 +100,7 @@ class TlsIdentityTest {
         other.key() + ": is not the private key of the certificate in " + n1.certificate());
     assertBad(
         new TlsFiles(other.ca(), n1.certificate(), n1.key()),
-        n1.certificate() + ": was not issued by the authority in " + other.ca());
+        n1.certificate() + ": was not issued by the CA in " + other.ca());
   }
 
   private static void assertBad(TlsFiles files, String why) {

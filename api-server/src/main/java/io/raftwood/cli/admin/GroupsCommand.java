@@ -40,7 +40,7 @@ final class GroupsCommand extends CommandGroup {
     return print("/admin/groups", options);
   }
 
-  @Command(name = "show", mixinStandardHelpOptions = true, description = "One group.")
+  @Command(name = "show", mixinStandardHelpOptions = true, description = "Shows one group.")
   int show(@Parameters(paramLabel = "GROUP") String group, @Mixin AskOptions options) {
     return print("/admin/groups?" + PlacementCalls.parameter("group", group), options);
   }

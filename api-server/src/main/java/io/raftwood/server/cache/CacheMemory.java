@@ -75,7 +75,7 @@ final class CacheMemory implements AutoCloseable {
     String why = "cache.directory: '" + root + "' cannot hold the cache: " + objection.get();
     if (config.directory().isPresent()) {
       throw new StartFailedException(
-          why + "; choose one on tmpfs, or cache.allow-disk: true, or cache.enabled: false");
+          why + "; choose one on tmpfs, or set cache.allow-disk: true, or cache.enabled: false");
     }
     LOG.warn("{}; this node takes no part in the cache", why);
     return Optional.empty();

@@ -45,19 +45,15 @@ public final class CacheMetrics {
     figure(registry, "bytes", "Bytes counted against the budget.", CacheResult.Figures::bytes);
     figure(registry, "budget_bytes", "The byte budget.", CacheResult.Figures::budget);
     figure(registry, "records", "Keys and fields of hashes.", CacheResult.Figures::records);
-    figure(
-        registry,
-        "evicted",
-        "Records removed for want of room in this epoch.",
-        CacheResult.Figures::evicted);
+    figure(registry, "evicted", "Records evicted in this epoch.", CacheResult.Figures::evicted);
     figure(
         registry,
         "expired",
-        "Keys and hashes removed after their time in this epoch.",
+        "Keys and hashes that expired in this epoch.",
         CacheResult.Figures::expired);
     GaugeWithCallback.builder()
         .name("raftwood_cache_epoch")
-        .help("How often the cache has begun, empty; above 1 its content was lost.")
+        .help("How often the cache has started empty; above 1 its content was lost.")
         .labelNames("group")
         .callback(
             callback ->
@@ -66,8 +62,8 @@ public final class CacheMetrics {
                     .flatMap(cache -> cache.groups().stream())
                     .forEach(group -> callback.call(group.epoch(), group.base())))
         .register(registry);
-    counter(registry, "hits", "Reads answered on this node that found a value.", activity::hits);
-    counter(registry, "misses", "Reads answered on this node that found none.", activity::misses);
+    counter(registry, "hits", "Cache hits served by this node.", activity::hits);
+    counter(registry, "misses", "Cache misses served by this node.", activity::misses);
   }
 
   private void figure(

@@ -68,7 +68,7 @@ final class CacheReplicas {
     left.addAll(memory.groups());
     for (String group : left) {
       if (map.cache().groups().stream().anyMatch(now -> now.hasLeftBehind(group))) {
-        LOG.info("{} is over: it is deleted here", group);
+        LOG.info("{} has ended: deleting its replica on this node", group);
         host.stop(group);
         running.remove(group);
         memory.destroy(group);
@@ -121,7 +121,7 @@ final class CacheReplicas {
             host.faults()),
         ConfigTranslation.cacheGroups(host.settings()));
     running.add(group.name());
-    LOG.info("{} runs here as {}", group.name(), self);
+    LOG.info("{} runs on this node as {}", group.name(), self);
   }
 
   private static List<PeerId> peers(ClusterMap map, List<CacheSeat> seats) {

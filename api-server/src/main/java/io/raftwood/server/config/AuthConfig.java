@@ -9,7 +9,7 @@ public record AuthConfig(SettingValues values) {
           "auth.enabled",
           SettingTypes.flag(),
           "false",
-          "Whether clients of HTTP and Redis need a user's name and password. Equal on all nodes.");
+          "Whether HTTP and Redis clients must authenticate. Must be the same on all nodes.");
 
   public boolean enabled() {
     return values.get(ENABLED);

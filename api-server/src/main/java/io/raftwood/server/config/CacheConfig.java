@@ -27,8 +27,8 @@ public record CacheConfig(SettingValues values) {
           "cache.directory",
           SettingTypes.optionalPath(),
           "",
-          "Directory for the cache, on tmpfs or ramfs; a node whose directory will not do does"
-              + " not start. Empty = below /dev/shm; if that will not do, the node holds no"
+          "Directory for the cache, on tmpfs or ramfs; the node does not start if it is"
+              + " unsuitable. Empty = below /dev/shm; if that is unsuitable, the node holds no"
               + " replica of the cache.");
 
   public Optional<Path> directory() {
@@ -52,8 +52,8 @@ public record CacheConfig(SettingValues values) {
           SettingTypes.bytes(MIB, 64 * GIB),
           "64MiB",
           "Bytes of names and values that the cache may hold; it evicts records before it is"
-              + " full. Equal on all nodes. The directory's file system needs three times as"
-              + " much, and 128 MiB.");
+              + " full. Must be the same on all nodes. The directory's file system needs three"
+              + " times as much, and 128 MiB.");
 
   public long maxBytes() {
     return values.get(MAX_BYTES);

@@ -15,7 +15,7 @@ public record ClientPortsConfig(SettingValues values) {
           "tls.client-ca",
           SettingTypes.optionalPath(),
           "",
-          "Authorities of the clients' certificates, in PEM; empty = tls.ca.");
+          "CA certificates for client certificates, in PEM; empty = tls.ca.");
 
   public Optional<Path> ca() {
     return values.get(CA);
@@ -26,7 +26,7 @@ public record ClientPortsConfig(SettingValues values) {
           "tls.server-certificate",
           SettingTypes.optionalPath(),
           "",
-          "Certificate and chain for https.port and redis.tls-port, of any authority; empty ="
+          "Certificate and chain for https.port and redis.tls-port, from any CA; empty ="
               + " tls.certificate.");
 
   public Optional<Path> certificate() {
@@ -49,7 +49,7 @@ public record ClientPortsConfig(SettingValues values) {
     if (values.get(CERTIFICATE).isPresent() != values.get(KEY).isPresent()) {
       throw new ConfigException(
           (values.get(KEY).isEmpty() ? KEY : CERTIFICATE).key()
-              + ": is missing; tls.server-certificate and tls.server-key are given together");
+              + ": is missing; tls.server-certificate and tls.server-key must be set together");
     }
   }
 }

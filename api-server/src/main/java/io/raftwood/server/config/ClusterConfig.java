@@ -16,7 +16,7 @@ public record ClusterConfig(SettingValues values) {
           "cluster.name",
           SettingTypes.optionalText("1..64 characters A-Za-z0-9_.-, or empty", InitialNode::isName),
           "",
-          "A name for people. Nodes make no use of it.");
+          "Display name of the cluster. Nodes do not use it.");
 
   public Optional<String> name() {
     return values.get(NAME);
@@ -27,7 +27,7 @@ public record ClusterConfig(SettingValues values) {
           "cluster.initial-nodes",
           SettingTypes.nodes(NODES_MAX),
           "",
-          "The nodes that a new cluster begins with, equal and in the same order on all of them."
+          "The initial nodes of a new cluster: the same list in the same order on all of them."
               + " Empty = this node alone.");
 
   public List<InitialNode> initialNodes() {
@@ -39,8 +39,8 @@ public record ClusterConfig(SettingValues values) {
           "cluster.data-groups",
           SettingTypes.integer(1, 64),
           "1",
-          "Raft groups that share the 1024 slots. It counts when the cluster is created and"
-              + " cannot be changed later.");
+          "Number of Raft groups that share the 1024 slots. It is fixed when the cluster is"
+              + " created.");
 
   public int dataGroups() {
     return values.get(DATA_GROUPS);

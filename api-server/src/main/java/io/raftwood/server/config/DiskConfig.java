@@ -11,8 +11,8 @@ public record DiskConfig(SettingValues values) {
           "disk.alarm-free",
           SettingTypes.bytes(0, 1024 * TIB),
           "2GiB",
-          "There is an alarm while the data directory's file system has less than this free. On a"
-              + " small file system half of its size counts instead. At least disk.min-free.");
+          "An alarm is raised while the data directory's file system has less free space than"
+              + " this, or than half of its size if that is smaller. At least disk.min-free.");
 
   public long alarmFree() {
     return values.get(ALARM_FREE);
@@ -23,9 +23,9 @@ public record DiskConfig(SettingValues values) {
           "disk.min-free",
           SettingTypes.bytes(0, 1024 * TIB),
           "512MiB",
-          "Writes that add data are refused (disk-full) while less than this is free. Below a"
-              + " quarter of it deletes are refused, too. On a small file system a quarter of its"
-              + " size counts instead. 0B = never.");
+          "Writes that add data are rejected (disk-full) while there is less free space than"
+              + " this, or than a quarter of the file system's size if that is smaller. Below a"
+              + " quarter of the threshold, deletes are rejected too. 0B = never.");
 
   public long minFree() {
     return values.get(MIN_FREE);
@@ -36,9 +36,8 @@ public record DiskConfig(SettingValues values) {
           "disk.quota",
           SettingTypes.bytes(0, 1024 * TIB),
           "0B",
-          "Writes that add data are refused (disk-full) once the files of the data directory take"
-              + " this many bytes; deletes go on. There is an alarm from nine tenths on. 0B = no"
-              + " quota.");
+          "Writes that add data are rejected (disk-full) once the data directory reaches this"
+              + " size; deletes still work. An alarm is raised at 90%. 0B = no quota.");
 
   public long quota() {
     return values.get(QUOTA);

@@ -23,7 +23,7 @@ public record DtConfig(SettingValues values) {
           "dt.leaf-max",
           SettingTypes.integer(FANOUT_MIN, FANOUT_MAX),
           "64",
-          "Most entries of a leaf, for trees that are created through this node.");
+          "Maximum number of entries of a leaf, for trees that are created through this node.");
 
   public int leafMax() {
     return values.get(LEAF_MAX);
@@ -34,7 +34,8 @@ public record DtConfig(SettingValues values) {
           "dt.inner-max",
           SettingTypes.integer(FANOUT_MIN, FANOUT_MAX),
           "64",
-          "Most children of an inner node, for trees that are created through this node.");
+          "Maximum number of children of an inner node, for trees that are created through this"
+              + " node.");
 
   public int innerMax() {
     return values.get(INNER_MAX);

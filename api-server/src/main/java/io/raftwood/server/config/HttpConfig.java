@@ -34,9 +34,9 @@ public record HttpConfig(SettingValues values) {
           "http.names",
           SettingTypes.hosts(100),
           "",
-          "More names under which browsers reach the node, for example a proxy's. Browsers are"
-              + " served under addresses, localhost, the names in this configuration and these."
-              + " Programs may use any name.");
+          "Additional host names that browsers may use to reach the node, for example a proxy's."
+              + " IP addresses, localhost and the names in this configuration are always allowed."
+              + " Other clients may use any name.");
 
   public List<String> names() {
     return values.get(NAMES);
@@ -58,7 +58,7 @@ public record HttpConfig(SettingValues values) {
           "http.body-max",
           SettingTypes.bytes(KIB, 32 * MIB),
           "32MiB",
-          "Longest request body. The default is the longest value.");
+          "Maximum size of a request body. The default is the maximum size of a value.");
 
   public long bodyMax() {
     return values.get(BODY_MAX);
@@ -69,10 +69,10 @@ public record HttpConfig(SettingValues values) {
           "http.bytes-in-flight-max",
           SettingTypes.bytes(MIB, 64 * GIB),
           "128MiB",
-          "Bytes that the bodies of all requests under way may take together; a request beyond"
-              + " that is refused (overloaded). Requests of up to 64 KiB may take an eighth more."
-              + " At least http.body-max. Long answers that clients have not taken yet may take as"
-              + " much again; further ones wait.");
+          "Total size of all request bodies in flight; further requests are rejected"
+              + " (overloaded). Requests of up to 64 KiB may use an eighth more. At least"
+              + " http.body-max. Large responses that clients have not read yet may use the same"
+              + " amount again; further ones wait.");
 
   public long bytesInFlightMax() {
     return values.get(BYTES_IN_FLIGHT_MAX);
@@ -83,7 +83,7 @@ public record HttpConfig(SettingValues values) {
           "http.connections-max",
           SettingTypes.integer(1, 1_000_000),
           "4096",
-          "Most open HTTP connections; further ones are closed at once.");
+          "Maximum number of open HTTP connections; further ones are closed at once.");
 
   public int connectionsMax() {
     return values.get(CONNECTIONS_MAX);
@@ -94,9 +94,8 @@ public record HttpConfig(SettingValues values) {
           "http.connections-per-address",
           SettingTypes.integer(0, 1_000_000),
           "0",
-          "Most open HTTP connections from one client address, so that one client leaves room for"
-              + " others; 0 = nine tenths of http.connections-max. All clients behind a proxy have"
-              + " the proxy's address.");
+          "Maximum number of open HTTP connections from one client address; 0 = 90% of"
+              + " http.connections-max. All clients behind a proxy have the proxy's address.");
 
   public int connectionsPerAddress() {
     return values.get(CONNECTIONS_PER_ADDRESS);
@@ -107,7 +106,7 @@ public record HttpConfig(SettingValues values) {
           "http.request-timeout",
           SettingTypes.duration(Duration.ofMillis(100), Duration.ofMinutes(10)),
           "10s",
-          "Longest time from the end of a request's headers until its answer is known.");
+          "Maximum time from the end of a request's headers until its response is ready.");
 
   public Duration requestTimeout() {
     return values.get(REQUEST_TIMEOUT);
@@ -118,8 +117,8 @@ public record HttpConfig(SettingValues values) {
           "http.stale-fallback-after",
           SettingTypes.duration(Duration.ofMillis(10), Duration.ofMinutes(10)),
           "1s",
-          "A plain read waits this long for a leader. Then the node answers from its own replica,"
-              + " with the header Stale: true. At most http.request-timeout.");
+          "A plain read waits this long for a leader. Then the node serves a stale read from its"
+              + " own replica, with the header Stale: true. At most http.request-timeout.");
 
   public Duration staleFallbackAfter() {
     return values.get(STALE_FALLBACK_AFTER);
@@ -130,7 +129,8 @@ public record HttpConfig(SettingValues values) {
           "http.plain",
           SettingTypes.flag(),
           "true",
-          "Whether http.port serves others than this machine. With false they need https.port.");
+          "Whether http.port accepts clients from other machines. With false they need"
+              + " https.port.");
 
   public boolean plain() {
     return values.get(PLAIN);

@@ -21,7 +21,7 @@ public record HttpsConfig(SettingValues values) {
           "https.client-certificates",
           SettingTypes.flag(),
           "false",
-          "Whether a client's certificate stands for its user, who then needs no password.");
+          "Whether a client certificate authenticates its user, who then needs no password.");
 
   public boolean clientCertificates() {
     return values.get(CLIENT_CERTIFICATES);

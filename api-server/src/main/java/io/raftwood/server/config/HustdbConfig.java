@@ -13,7 +13,7 @@ public record HustdbConfig(SettingValues values) {
           "hustdb.strict",
           SettingTypes.flag(),
           "false",
-          "Answers exactly as the original hustdb does, also where the default answer is more"
+          "Responds exactly as the original hustdb does, also where the default response is more"
               + " precise: see [outcomes](api/outcomes.md).");
 
   public boolean strict() {
@@ -48,8 +48,8 @@ public record HustdbConfig(SettingValues values) {
           "hustdb.sync-lag-entries",
           SettingTypes.integer(1, 1_000_000_000),
           "10000",
-          "Answers to writes name a voter in the header Sync while it is more log entries behind"
-              + " than this.");
+          "Responses to writes name a voter in the Sync header while its replication lag exceeds"
+              + " this many log entries.");
 
   public int syncLagEntries() {
     return values.get(SYNC_LAG_ENTRIES);
@@ -60,7 +60,7 @@ public record HustdbConfig(SettingValues values) {
           "hustdb.sync-lag-time",
           SettingTypes.duration(Duration.ofSeconds(1), Duration.ofMinutes(10)),
           "3s",
-          "Answers to writes also name a voter that has been silent, or has lacked committed"
+          "Responses to writes also name a voter that has been silent, or has lacked committed"
               + " entries, for longer than this. Voters report twice a second.");
 
   public Duration syncLagTime() {

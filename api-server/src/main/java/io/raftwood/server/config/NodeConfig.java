@@ -23,8 +23,8 @@ public record NodeConfig(SettingValues values) {
           "node.data-dir",
           SettingTypes.path(),
           "data/server",
-          "Directory for everything that the node keeps. It is created if it does not exist."
-              + " A relative path starts at the working directory.");
+          "Directory for all of the node's data. It is created if it does not exist. A relative"
+              + " path starts at the working directory.");
 
   public Path dataDir() {
     return values.get(DATA_DIR);
@@ -35,9 +35,9 @@ public record NodeConfig(SettingValues values) {
           "node.warm-up",
           SettingTypes.duration(Duration.ZERO, Duration.ofMinutes(1)),
           "12s",
-          "After its start a node runs requests on scratch data for at most this long, so that its"
-              + " code is compiled before clients come. Its optimizing compiler also yields to"
-              + " requests. 0s = neither.");
+          "Maximum warm-up time: after it starts, a node runs requests on scratch data so that"
+              + " the JIT compiles its code before clients arrive. The optimizing JIT compiler"
+              + " also runs at a lower priority than requests. 0s turns both off.");
 
   public Duration warmUp() {
     return values.get(WARM_UP);
@@ -48,8 +48,8 @@ public record NodeConfig(SettingValues values) {
           "insecure",
           SettingTypes.flag(),
           "false",
-          "Allows ports beyond loopback without authentication. Whoever reaches such a port can"
-              + " read and change everything.");
+          "Allows ports beyond loopback without authentication. Anyone who can reach such a port"
+              + " can read and change everything.");
 
   public boolean insecure() {
     return values.get(INSECURE);

@@ -35,8 +35,8 @@ public record RaftConfig(SettingValues values) {
           "raft.election-timeout",
           SettingTypes.duration(Duration.ofMillis(100), Duration.ofMinutes(1)),
           "2s",
-          "Once a leader has been silent for this long, the others elect a new one. Each waits up"
-              + " to a quarter longer, at random. Equal on all nodes.");
+          "Once a leader has been silent for this long, the others elect a new one. Each waits"
+              + " up to a quarter longer, at random. Must be the same on all nodes.");
 
   public Duration electionTimeout() {
     return values.get(ELECTION_TIMEOUT);
@@ -47,8 +47,8 @@ public record RaftConfig(SettingValues values) {
           "raft.snapshot-interval",
           SettingTypes.duration(Duration.ofSeconds(1), Duration.ofDays(1)),
           "5m",
-          "Time between two snapshots of a group, which let older log be deleted. After 128 MiB"
-              + " of log there is one in any case; for the cache after 32 MiB.");
+          "Interval between snapshots of a group, which allow the Raft log to be truncated. A"
+              + " snapshot is also taken after 128 MiB of log (the cache: 32 MiB).");
 
   public Duration snapshotInterval() {
     return values.get(SNAPSHOT_INTERVAL);
@@ -59,7 +59,7 @@ public record RaftConfig(SettingValues values) {
           "raft.snapshot-log-margin",
           SettingTypes.integer(0, 10_000_000),
           "10000",
-          "No snapshot is taken by time alone while there are fewer new log entries than this.");
+          "The periodic snapshot is skipped while there are fewer new log entries than this.");
 
   public int snapshotLogMargin() {
     return values.get(SNAPSHOT_LOG_MARGIN);
@@ -70,8 +70,8 @@ public record RaftConfig(SettingValues values) {
           "raft.in-flight-entries",
           SettingTypes.integer(1, 16),
           "2",
-          "Log entries of a group that may be under way at once. Commands that wait meanwhile"
-              + " share the next entry.");
+          "Maximum number of a group's log entries in flight. Commands that wait meanwhile are"
+              + " batched into the next entry.");
 
   public int inFlightEntries() {
     return values.get(IN_FLIGHT_ENTRIES);
@@ -82,8 +82,8 @@ public record RaftConfig(SettingValues values) {
           "raft.queue-commands-max",
           SettingTypes.integer(1, 1_000_000),
           "16384",
-          "Commands that may wait or be under way in one group; further ones are refused"
-              + " (overloaded).");
+          "Maximum number of queued and in-flight commands in one group; further ones are"
+              + " rejected (overloaded).");
 
   public int queueCommandsMax() {
     return values.get(QUEUE_COMMANDS_MAX);
@@ -94,8 +94,8 @@ public record RaftConfig(SettingValues values) {
           "raft.queue-bytes-max",
           SettingTypes.bytes(MIB, 64 * GIB),
           "100MiB",
-          "Bytes of commands that may wait or be under way in all groups of the node together;"
-              + " further ones are refused (overloaded).");
+          "Total size of queued and in-flight commands in all groups of the node; further ones"
+              + " are rejected (overloaded).");
 
   public long queueBytesMax() {
     return values.get(QUEUE_BYTES_MAX);
@@ -106,8 +106,8 @@ public record RaftConfig(SettingValues values) {
           "raft.prefer-leader",
           SettingTypes.flag(),
           "true",
-          "Whether a group's first voter (master1) becomes its leader again once it is up and has"
-              + " caught up. Equal on all nodes.");
+          "Whether a group's first voter (master1) becomes its leader again once it is up and"
+              + " has caught up. Must be the same on all nodes.");
 
   public boolean preferLeader() {
     return values.get(PREFER_LEADER);
@@ -118,7 +118,7 @@ public record RaftConfig(SettingValues values) {
           "raft.cli-rpc",
           SettingTypes.flag(),
           "false",
-          "Whether the Raft port answers clients of JRaft's CliService. They need no password.");
+          "Whether the Raft port serves clients of JRaft's CliService. They need no password.");
 
   public boolean cliRpc() {
     return values.get(CLI_RPC);
@@ -130,7 +130,7 @@ public record RaftConfig(SettingValues values) {
           SettingTypes.duration(Duration.ZERO, Duration.ofDays(3650)),
           "30d",
           "After an outage up to this long, a group's time steps forward by its length, so that"
-              + " records expire on time. 0s turns steps off. Equal on all nodes.");
+              + " records expire on time. 0s turns steps off. Must be the same on all nodes.");
 
   public Duration timeStepMax() {
     return values.get(TIME_STEP_MAX);

@@ -9,7 +9,7 @@ public record RedisConfig(SettingValues values) {
           "redis.port",
           SettingTypes.integer(0, 65_535),
           "0",
-          "Port for clients of Redis, on the address http.host; 0 = none. With http.plain: false it"
+          "Port for Redis clients, on the address http.host; 0 = none. With http.plain: false it"
               + " serves this machine only.");
 
   public int port() {

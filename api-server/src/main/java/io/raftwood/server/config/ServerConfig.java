@@ -28,13 +28,13 @@ public record ServerConfig(
         requireLoopback(
             HttpConfig.HOST,
             http.host(),
-            "without auth.enabled whoever reaches the port may read and change everything");
+            "without auth.enabled anyone who reaches the port may read and change everything");
       }
       if (tls.betweenNodes() != BetweenNodes.REQUIRE) {
         requireLoopback(
             RaftConfig.HOST,
             raft.host(),
-            "without TLS between nodes whoever reaches the port may change everything");
+            "without TLS between nodes anyone who reaches the port may change everything");
       }
     }
     if (https.port() > 0) {
@@ -43,7 +43,8 @@ public record ServerConfig(
     requirePortsOfRedis(redis, tls, http, https, raft);
     if (https.clientCertificates() && !auth.enabled()) {
       throw new ConfigException(
-          "https.client-certificates: 'true' needs auth.enabled: else nobody is asked for one");
+          "https.client-certificates: 'true' needs auth.enabled: otherwise no certificate is"
+              + " requested");
     }
     if (!cluster.initialNodes().isEmpty()) {
       requireMember(node.name(), raft.endpoint(), cluster.initialNodes());
@@ -115,7 +116,7 @@ public record ServerConfig(
               + "' needs certificates: tls.ca, tls.certificate and tls.key");
     }
     if (https.port() == http.port()) {
-      throw new ConfigException("https.port: '" + https.port() + "' is http.port already");
+      throw new ConfigException("https.port: '" + https.port() + "' is already used by http.port");
     }
   }
 
@@ -139,7 +140,7 @@ public record ServerConfig(
   private static void requireFree(Setting<Integer> setting, int port, Map<Integer, String> taken) {
     if (port > 0 && taken.containsKey(port)) {
       throw new ConfigException(
-          setting.key() + ": '" + port + "' is " + taken.get(port) + " already");
+          setting.key() + ": '" + port + "' is already used by " + taken.get(port));
     }
   }
 

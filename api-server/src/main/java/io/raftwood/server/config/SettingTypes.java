@@ -139,7 +139,7 @@ final class SettingTypes {
     try {
       return Integer.parseInt(text);
     } catch (NumberFormatException e) {
-      throw new ConfigException("not a whole number", e);
+      throw new ConfigException("not an integer", e);
     }
   }
 

@@ -8,7 +8,7 @@ public final class SettingsDocument {
 
       `./raftwood config docs` writes this page; a test compares the two. Do not edit it by hand.
 
-      A node looks for each setting in these places. The last one that has it wins:
+      A node reads its settings from these sources; a later one overrides an earlier one:
 
       1. the defaults below;
       2. the YAML file of `--config FILE`;
@@ -18,9 +18,9 @@ public final class SettingsDocument {
       An unknown key is an error, in the file and in flags. So is an environment variable that
       begins like a section (`RAFTWOOD_HTTP_...`) or resembles a setting (`RAFTWOOD_HTTPPORT`,
       `RAFTWOOD_DATA_DIR`). Other variables that begin with `RAFTWOOD_` are ignored, and so are
-      those that Kubernetes makes for a service named `raftwood`.
+      those that Kubernetes sets for a service named `raftwood`.
 
-      Sizes take a unit: B (or none), KiB, MiB, GiB or TiB. Times need one: ms, s, m, h or d.
+      Sizes take a unit: B (or none), KiB, MiB, GiB or TiB. Durations need one: ms, s, m, h or d.
 
       ```bash
       ./raftwood config validate --config FILE        # checks the file
@@ -42,8 +42,8 @@ public final class SettingsDocument {
       ```
 
       A node does not start with a port beyond loopback that has no authentication, unless
-      `insecure` is true (`./raftwood server --insecure`). `auth.enabled` gives one to HTTP and Redis.
-      `tls.between-nodes: require` gives the Raft port one.
+      `insecure` is true (`./raftwood server --insecure`). `auth.enabled` authenticates HTTP and Redis.
+      `tls.between-nodes: require` authenticates the Raft port.
 
       | key | environment | default | allowed | meaning |
       |---|---|---|---|---|

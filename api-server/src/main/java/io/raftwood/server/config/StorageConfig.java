@@ -16,8 +16,8 @@ public record StorageConfig(SettingValues values) {
           "storage.block-cache",
           SettingTypes.bytes(MIB, 1024 * GIB),
           "256MiB",
-          "Memory for blocks read from disk, shared by all tablets on disk; outside the Java heap."
-              + " Below 64 MiB a large value is read from disk each time.");
+          "RocksDB block cache, shared by all tablets on disk; outside the Java heap. Below 64"
+              + " MiB a large value is read from disk each time.");
 
   public long blockCache() {
     return values.get(BLOCK_CACHE);
@@ -61,8 +61,8 @@ public record StorageConfig(SettingValues values) {
           "storage.flush-interval",
           SettingTypes.duration(Duration.ofSeconds(1), Duration.ofDays(1)),
           "30s",
-          "Longest time that a write is in a tablet's memory only. The Raft log has it on disk;"
-              + " after a crash the node applies it again from there.");
+          "Maximum time that a write stays in a memtable before it is flushed. The Raft log has"
+              + " it on disk; after a crash the node replays it from there.");
 
   public Duration flushInterval() {
     return values.get(FLUSH_INTERVAL);

@@ -14,8 +14,8 @@ public record TlsConfig(SettingValues values) {
           "tls.ca",
           SettingTypes.optionalPath(),
           "",
-          "Certificates of the trusted authorities, in PEM. In a configuration file, relative paths"
-              + " of this section start at that file.");
+          "Trusted CA certificates, in PEM. In a configuration file, relative paths of this"
+              + " section start at that file.");
 
   public Optional<Path> ca() {
     return values.get(CA);
@@ -48,8 +48,9 @@ public record TlsConfig(SettingValues values) {
           "tls.between-nodes",
           SettingTypes.choice(BetweenNodes.class),
           "auto",
-          "TLS on the Raft port: off; accept = take both, open plain connections; dial = take both,"
-              + " open TLS; require = TLS only; auto = require with certificates, else off.");
+          "TLS on the Raft port: off; accept = accept both, open plain connections; dial ="
+              + " accept both, open TLS; require = TLS only; auto = require if there are"
+              + " certificates, otherwise off.");
 
   /** Never {@code AUTO}. */
   public BetweenNodes betweenNodes() {
@@ -75,8 +76,8 @@ public record TlsConfig(SettingValues values) {
     if (given == 1 || given == 2) {
       throw new ConfigException(
           missing(ca, certificate)
-              + ": is missing; tls.ca, tls.certificate and tls.key are given"
-              + " together or not at all");
+              + ": is missing; tls.ca, tls.certificate and tls.key must be set together or not at"
+              + " all");
     }
     if (given == 0 && (clientPorts.ca().isPresent() || clientPorts.certificate().isPresent())) {
       throw new ConfigException(

@@ -61,7 +61,7 @@ public final class Units {
     }
     throw new ConfigException(
         unit.isEmpty()
-            ? "without a unit: say ms, s, m, h or d"
+            ? "without a unit: use ms, s, m, h or d"
             : "'" + unit + "' is not one of the units ms, s, m, h, d");
   }
 

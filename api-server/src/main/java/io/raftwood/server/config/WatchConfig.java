@@ -12,9 +12,9 @@ public record WatchConfig(SettingValues values) {
           "watch.memory",
           SettingTypes.bytes(MIB, 64 * GIB),
           "32MiB",
-          "Part of the Java heap for the newest changes, shared equally by the groups. A client"
-              + " that was away can go on as far back as they reach: some 100,000 changes with"
-              + " names and values of 100 bytes.");
+          "Java heap for the change history, shared equally by the groups. A watcher can resume"
+              + " as far back as it reaches: about 100,000 changes with names and values of 100"
+              + " bytes.");
 
   public long memory() {
     return values.get(MEMORY);
@@ -25,8 +25,8 @@ public record WatchConfig(SettingValues values) {
           "watch.watchers-max",
           SettingTypes.integer(1, 1_000_000),
           "3000",
-          "Most requests that watch changes at this node; further ones are refused"
-              + " (too-many-watchers). Each has a connection: see http.connections-max.");
+          "Maximum number of watches on this node; further ones are rejected"
+              + " (too-many-watchers). Each needs a connection: see http.connections-max.");
 
   public int watchersMax() {
     return values.get(WATCHERS_MAX);
@@ -37,7 +37,7 @@ public record WatchConfig(SettingValues values) {
           "watch.watchers-per-user",
           SettingTypes.integer(0, 1_000_000),
           "0",
-          "Most of them from one user, where users are asked for their names; 0 = nine tenths of"
+          "Maximum number of watches of one user, if authentication is enabled; 0 = 90% of"
               + " watch.watchers-max.");
 
   public int watchersPerUser() {

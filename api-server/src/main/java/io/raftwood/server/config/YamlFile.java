@@ -122,7 +122,7 @@ final class YamlFile {
     if (node instanceof ScalarNode scalar) {
       return scalar.getValue();
     }
-    throw new ConfigException(at(node) + ": a single value is wanted here, not a list or section");
+    throw new ConfigException(at(node) + ": expected a single value, not a list or section");
   }
 
   private String at(Node node) {

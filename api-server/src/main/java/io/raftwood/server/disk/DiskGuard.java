@@ -68,7 +68,7 @@ public final class DiskGuard implements AutoCloseable {
     try {
       look();
     } catch (RuntimeException e) {
-      LOG.error("the disk cannot be measured", e);
+      LOG.error("the free disk space cannot be measured", e);
     }
   }
 
@@ -89,24 +89,24 @@ public final class DiskGuard implements AutoCloseable {
   private void say(Room before, State now) {
     switch (now.room()) {
       case AMPLE:
-        LOG.info("disk: there is room again ({})", figures(now));
+        LOG.info("disk: there is enough free space again ({})", figures(now));
         break;
       case SHORT:
         if (before == Room.AMPLE) {
           LOG.warn("DISK SHORT: {}; see docs/runbook.md, Disk full", figures(now));
         } else {
-          LOG.info("disk: what adds data is let in again ({})", figures(now));
+          LOG.info("disk: writes that add data are accepted again ({})", figures(now));
         }
         break;
       case FULL:
         LOG.error(
-            "DISK FULL: {}; this node has no room for what adds data, deletes and reads go on; see"
-                + " docs/runbook.md, Disk full",
+            "DISK FULL: {}; this node has no space for writes that add data, deletes and reads"
+                + " still work; see docs/runbook.md, Disk full",
             figures(now));
         break;
       default:
         LOG.error(
-            "DISK EXHAUSTED: {}; this node has no room for any write, deletes included; see"
+            "DISK EXHAUSTED: {}; this node has no space for any write, deletes included; see"
                 + " docs/runbook.md, Disk full",
             figures(now));
         break;
@@ -156,7 +156,7 @@ public final class DiskGuard implements AutoCloseable {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (ExecutionException | TimeoutException | RejectedExecutionException e) {
-      LOG.warn("the disk did not answer: what follows is of the last measurement");
+      LOG.warn("the disk did not respond: these values are from the last measurement");
     }
     State now = state;
     return now.room().atMost(Room.FULL) ? "; the disk is full (" + figures(now) + ")" : "";

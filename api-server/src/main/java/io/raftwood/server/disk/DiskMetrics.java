@@ -14,10 +14,14 @@ public final class DiskMetrics {
     gauge(
         registry,
         "room",
-        "Room on the disk: 0 ample, 1 short, 2 full (what adds data is refused), 3 exhausted"
-            + " (all).",
+        "Free disk space: 0 ample, 1 short, 2 full (writes that add data are rejected), 3"
+            + " exhausted (all writes are).",
         () -> disk.room().ordinal());
-    gauge(registry, "free_bytes", "Free for this process.", () -> (double) disk.disk().freeBytes());
+    gauge(
+        registry,
+        "free_bytes",
+        "Free disk space available to this process.",
+        () -> (double) disk.disk().freeBytes());
     gauge(
         registry,
         "total_bytes",
@@ -26,11 +30,11 @@ public final class DiskMetrics {
     gauge(
         registry,
         "used_bytes",
-        "In the data directory; 0 without disk.quota.",
+        "Size of the data directory; 0 without disk.quota.",
         () -> (double) disk.disk().usedBytes());
     CounterWithCallback.builder()
         .name("raftwood_disk_refused_total")
-        .help("Commands refused here for want of disk room, by group.")
+        .help("Commands rejected on this node because a disk is full, by group.")
         .labelNames("group")
         .callback(
             callback ->

@@ -40,7 +40,7 @@ public record RoomReason(RoomThresholds thresholds) {
         ? free(room, disk)
         : String.format(
             Locale.ROOT,
-            "%s: by its disk.quota%s; the file system has %s free",
+            "%s: it has reached a threshold of its disk.quota%s; the file system has %s free",
             room.word(),
             thresholds.quotaBytes() == 0 ? "" : " (here " + shown(thresholds.quotaBytes()) + ")",
             shown(disk.freeBytes()));
@@ -49,7 +49,7 @@ public record RoomReason(RoomThresholds thresholds) {
   private String free(Room room, Disk disk) {
     return String.format(
         Locale.ROOT,
-        "%s: %s of %s free; the bound is %s (%s)",
+        "%s: %s of %s free; the threshold is %s (%s)",
         room.word(),
         shown(disk.freeBytes()),
         shown(disk.totalBytes()),

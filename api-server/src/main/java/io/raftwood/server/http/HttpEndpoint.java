@@ -386,16 +386,16 @@ public final class HttpEndpoint {
 
   private void showGauges() {
     HttpMetrics metrics = edge.metrics();
-    metrics.gauge("raftwood_http_inflight", "Requests under way.", this::requestsInFlight);
-    metrics.gauge("raftwood_http_long_reads", "Listings and scans under way.", longReads::underWay);
+    metrics.gauge("raftwood_http_inflight", "Requests in flight.", this::requestsInFlight);
+    metrics.gauge("raftwood_http_long_reads", "Listings and scans in flight.", longReads::underWay);
     metrics.gauge(
-        "raftwood_http_passwords_waiting", "Passwords to be checked.", passwords::waiting);
+        "raftwood_http_passwords_waiting", "Password checks in the queue.", passwords::waiting);
     metrics.gauge("raftwood_http_connections", "Open connections.", gate::open);
     metrics.gauge(
         "raftwood_http_body_bytes", "Request bodies being held, in bytes.", this::bodyBytesHeld);
     metrics.gauge(
         "raftwood_http_answer_bytes",
-        "Long answers that clients have not taken yet, in bytes.",
+        "Large responses that clients have not read yet, in bytes.",
         edge.answers()::used);
     ByteBudget account = edge.budget().account();
     metrics.gauge(

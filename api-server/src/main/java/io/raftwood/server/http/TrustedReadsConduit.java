@@ -85,7 +85,7 @@ final class TrustedReadsConduit extends AbstractStreamSourceConduit<StreamSource
         socket::isOpen,
         why -> {
           LOG.info(
-              "Closing a connection of '{}', whose certificate is not trusted any more: {}",
+              "Closing a connection of '{}', whose certificate is no longer trusted: {}",
               CertificateNames.subject((X509Certificate) presented[0]),
               why.getMessage());
           close();

@@ -183,7 +183,7 @@ final class RecoveryNode implements Survivor, AutoCloseable {
       }
       ReplicaStatus status = replica.status();
       return group
-          + " goes on here in term "
+          + " is recovered on this node in term "
           + status.term()
           + ", applied to "
           + status.appliedIndex()

@@ -136,8 +136,8 @@ public final class UnsafeRecovery implements AutoCloseable {
               + other.name()
               + "' runs at "
               + other.raft()
-              + ": if a majority can be had, start the nodes as usual; if not, stop it and run"
-              + " 'raftwood admin unsafe-recover --assist' there");
+              + ": if a majority can be started, start the nodes as usual; if not, stop it and"
+              + " run 'raftwood admin unsafe-recover --assist' there");
     }
     return false;
   }
@@ -249,7 +249,7 @@ public final class UnsafeRecovery implements AutoCloseable {
       DurableFiles.write(
           file, (String.join("\n", account) + "\n").getBytes(StandardCharsets.UTF_8));
     } catch (IOException e) {
-      throw new RecoveryRefusedException("the account cannot be written to " + file + ": " + e);
+      throw new RecoveryRefusedException("the report cannot be written to " + file + ": " + e);
     }
     return file;
   }

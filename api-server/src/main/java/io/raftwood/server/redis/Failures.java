@@ -25,8 +25,8 @@ final class Failures {
       case OUTCOME_UNKNOWN ->
           RedisReply.Error.of("outcome unknown, the call may or may not take effect: " + detail);
       case PASSWORD_DELAYED ->
-          new RedisReply.Error("WRONGPASS", "too many were wrong: wait for " + detail);
-      default -> RedisReply.Error.of("a fault of the node; its log has it under " + detail);
+          new RedisReply.Error("WRONGPASS", "too many failed logins: wait for " + detail);
+      default -> RedisReply.Error.of("internal error; the node's log has it under " + detail);
     };
   }
 }

@@ -22,7 +22,7 @@ public final class DurationMetrics {
     register(
         registry,
         "raftwood_raft_log_sync_seconds",
-        "Time to write log entries and sync the disk.",
+        "Time to write log entries and fsync them.",
         JRaftGroup::logSyncs);
     register(
         registry,

@@ -41,7 +41,7 @@ public final class LeadershipHandover {
   public void awaitWarmSuccessors() {
     Deadline end = Deadline.after(WARM_UP_LIMIT);
     if (hasOnlySlowSuccessors()) {
-      LOG.info("waiting until a node that can take over has warmed up");
+      LOG.info("waiting for another node to warm up, so that it can take over leadership");
     }
     while (hasOnlySlowSuccessors() && !end.passed()) {
       LockSupport.parkNanos(POLL_NANOS);
@@ -81,7 +81,7 @@ public final class LeadershipHandover {
         .transferLeadership(peer)
         .exceptionally(
             failure -> {
-              LOG.info("{}: not handed over: {}", group.group(), failure.getMessage());
+              LOG.info("{}: leadership transfer failed: {}", group.group(), failure.getMessage());
               return null;
             });
   }

@@ -225,7 +225,7 @@ public final class ReplicaHost implements LocalReplicas, LogPositions, AutoClose
 
   /** The same for a replica that lives elsewhere. */
   public synchronized void retire(String group, ReplicaDirectory directory, TabletStore tablets) {
-    LOG.info("{} has no replica here any more: it is deleted", group);
+    LOG.info("{} is no longer placed on this node: deleting its replica", group);
     stop(group);
     directory.beginRetirement(group);
     tablets.destroy(group);

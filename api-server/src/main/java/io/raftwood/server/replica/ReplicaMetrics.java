@@ -17,7 +17,7 @@ public final class ReplicaMetrics {
   }
 
   public void register(PrometheusRegistry registry) {
-    status(registry, "raft_is_leader", "1 if this replica leads.", s -> flag(leads(s)));
+    status(registry, "raft_is_leader", "1 if this replica is the leader.", s -> flag(leads(s)));
     status(
         registry, "raft_has_leader", "1 if a leader is known.", s -> flag(s.leader().isPresent()));
     status(registry, "raft_term", "The current term.", ReplicaStatus::term);
@@ -25,10 +25,18 @@ public final class ReplicaMetrics {
     status(registry, "raft_applied_index", "Highest index applied.", s -> s.appliedIndex());
     status(registry, "raft_last_log_index", "Last index on disk.", s -> s.lastLogIndex());
     status(registry, "raft_snapshot_index", "Index of the last snapshot.", s -> s.snapshotIndex());
-    status(registry, "store_revision", "Commands applied in the group's life.", s -> s.revision());
+    status(
+        registry,
+        "store_revision",
+        "Commands applied since the group was created.",
+        s -> s.revision());
     gauge(registry, "raft_pending_commands", "Commands not yet applied.", g -> g.pendingCommands());
     gauge(registry, "store_disk_bytes", "Size on disk.", g -> g.figures().diskBytes());
-    gauge(registry, "store_memtable_bytes", "Not yet flushed.", g -> g.figures().memtableBytes());
+    gauge(
+        registry,
+        "store_memtable_bytes",
+        "Bytes not yet flushed.",
+        g -> g.figures().memtableBytes());
     gauge(registry, "store_rows", "Rows, estimated.", g -> g.figures().estimatedKeys());
     CounterWithCallback.builder()
         .name("raftwood_contained_exceptions_total")

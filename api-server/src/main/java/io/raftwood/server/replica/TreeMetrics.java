@@ -27,9 +27,14 @@ public final class TreeMetrics {
   public TreeMetrics(PrometheusRegistry registry) {
     commands =
         counter(
-            registry, "commands", "Commands on trees applied here.", "group", "command", "result");
-    splits = counter(registry, "splits", "Tree nodes cut in two here.", "group", "node");
-    merges = counter(registry, "merges", "Pairs of tree nodes made one here.", "group", "node");
+            registry,
+            "commands",
+            "Tree commands applied on this node.",
+            "group",
+            "command",
+            "result");
+    splits = counter(registry, "splits", "Tree node splits on this node.", "group", "node");
+    merges = counter(registry, "merges", "Tree node merges on this node.", "group", "node");
   }
 
   private static Counter counter(
@@ -46,7 +51,7 @@ public final class TreeMetrics {
   public void register(PrometheusRegistry registry, ReplicaHost replicas) {
     GaugeWithCallback.builder()
         .name("raftwood_tree_height")
-        .help("Levels of the highest tree, where this node leads the group.")
+        .help("Height of the tallest tree, in groups that this node leads.")
         .labelNames("group")
         .callback(
             callback ->

@@ -41,12 +41,12 @@ final class PublicPem {
     } catch (UnreadableTextException e) {
       throw failed(file, e.getMessage(), e);
     } catch (GeneralSecurityException | ClassCastException | IllegalArgumentException e) {
-      throw failed(file, "what is in it is another kind of key, or damaged", e);
+      throw failed(file, "it holds another kind of key, or is damaged", e);
     }
   }
 
   private static StartFailedException failed(Path file, String why, Throwable cause) {
     return new StartFailedException(
-        "hustdb.public-pem: '" + file + "' is no RSA public key of 2048 bits: " + why, cause);
+        "hustdb.public-pem: '" + file + "' is not an RSA public key of 2048 bits: " + why, cause);
   }
 }

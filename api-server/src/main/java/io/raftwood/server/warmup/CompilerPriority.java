@@ -36,7 +36,7 @@ public final class CompilerPriority {
             .start();
       }
     } catch (IOException e) {
-      LOG.info("the compiler keeps its priority: {}", e.getMessage());
+      LOG.info("cannot lower the priority of the JIT compiler: {}", e.getMessage());
     }
   }
 

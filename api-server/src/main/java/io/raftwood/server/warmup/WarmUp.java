@@ -78,7 +78,7 @@ public final class WarmUp implements AutoCloseable {
         exercise(ports);
       }
     } catch (IOException | InterruptedException | RuntimeException e) {
-      LOG.warn("the warm-up has ended early; the node goes on: {}", e.toString());
+      LOG.warn("the warm-up has ended early; the node keeps running: {}", e.toString());
     } finally {
       enough = true;
       scratch = Optional.empty();
@@ -105,11 +105,11 @@ public final class WarmUp implements AutoCloseable {
       }
     }
     long millis = Duration.ofNanos(System.nanoTime() - start).toMillis();
-    LOG.info("warmed up by {} requests in {} ms", answered, millis);
+    LOG.info("warmed up with {} requests in {} ms", answered, millis);
   }
 
   private void fault(String what, Throwable cause) {
-    LOG.warn("the warm-up ends early; the node goes on: {}: {}", what, String.valueOf(cause));
+    LOG.warn("the warm-up ends early; the node keeps running: {}: {}", what, String.valueOf(cause));
     enough = true;
   }
 

@@ -52,7 +52,9 @@ public final class Warmth {
         new HealthCheck(
             "warm-up",
             needed,
-            needed ? "is under way; the node serves meanwhile" : "is under way; others are warm"));
+            needed
+                ? "in progress; the node already serves requests"
+                : "in progress; other nodes are warm"));
     return checks;
   }
 

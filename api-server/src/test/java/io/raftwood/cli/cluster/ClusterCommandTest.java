@@ -189,9 +189,9 @@ class ClusterCommandTest {
       value = {
         "n1 | 'n1' is not NAME=HOST or NAME=HOST:HTTPPORT/RAFTPORT",
         "n1=a:80 | is not NAME=HOST or NAME=HOST:HTTPPORT/RAFTPORT",
-        "n1=10.0.0.256 | '10.0.0.256' is no address that a certificate can name",
-        "n1=0.0.0.0 | '0.0.0.0' is no address that a certificate can name",
-        "n1=db_1 | 'db_1' is no address that a certificate can name",
+        "n1=10.0.0.256 | '10.0.0.256' is not a valid address for a certificate",
+        "n1=0.0.0.0 | '0.0.0.0' is not a valid address for a certificate",
+        "n1=db_1 | 'db_1' is not a valid address for a certificate",
         "n1=a:0/1 | 'a:0' is not host:port",
         "..=a | '..=a': the name cannot be used as a directory name",
         "a b=a | 'a b' is not a name of 1..64 characters A-Za-z0-9_.-",

@@ -254,7 +254,7 @@ class PeerEndpointsTest {
 
   @Test
   void anOverloadOfTheNodeThatIsAskedIsTold() throws IOException {
-    server.store.failWith(new OverloadedException("too many long queries wait"));
+    server.store.failWith(new OverloadedException("too many long queries are queued"));
     refused("/stat?peer=0", 404, "overloaded");
   }
 

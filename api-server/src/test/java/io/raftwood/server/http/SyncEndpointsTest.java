@@ -118,11 +118,11 @@ class SyncEndpointsTest {
 
   @Test
   void alarmsAreShownAndDoNotKeepTheNodeFromBeingReady() throws IOException {
-    server.admin.alarm("divergence:data-0", "n1 and n2 hold different copies of 1 record(s)");
+    server.admin.alarm("divergence:data-0", "n1 and n2 hold different copies of 1 record");
     Response verbose = server.ask("GET", "/readyz?verbose");
     assertThat(verbose.status()).isEqualTo(200);
     assertThat(verbose.text())
-        .contains("[!]divergence:data-0 n1 and n2 hold different copies of 1 record(s)\n")
+        .contains("[!]divergence:data-0 n1 and n2 hold different copies of 1 record\n")
         .endsWith("ok\n");
     assertThat(server.ask("GET", "/readyz").text()).isEqualTo("ok\n");
     assertThat(server.ask("GET", "/admin/status").text())

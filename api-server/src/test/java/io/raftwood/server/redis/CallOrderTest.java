@@ -114,9 +114,7 @@ class CallOrderTest {
     assertThat(replies("SET k 1\r\n"))
         .isEqualTo("-ERR outcome unknown, the call may or may not take effect: why\r\n");
     server.store.fail(new IllegalStateException("secret"), options -> true);
-    assertThat(replies("SET k 1\r\n"))
-        .startsWith("-ERR a fault of the node")
-        .doesNotContain("secret");
+    assertThat(replies("SET k 1\r\n")).startsWith("-ERR internal error").doesNotContain("secret");
   }
 
   @Test

@@ -30,7 +30,7 @@ class PublicPemTest {
     for (String text : new String[] {pem(key("EC", 256)), pem(key("RSA", 2048)).replace("A", "")}) {
       assertThatThrownBy(() -> PublicPem.read(file(text.getBytes(StandardCharsets.UTF_8))))
           .isInstanceOf(StartFailedException.class)
-          .hasMessageContaining("another kind of key, or damaged")
+          .hasMessageContaining("another kind of key, or is damaged")
           .hasMessageNotContaining("Exception");
     }
     assertThatThrownBy(() -> PublicPem.read(file(new byte[] {'\n', (byte) 0xf6})))

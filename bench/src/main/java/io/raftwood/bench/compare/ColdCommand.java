@@ -42,9 +42,9 @@ import picocli.CommandLine.Spec;
     aliases = "--cold",
     mixinStandardHelpOptions = true,
     description = {
-      "Measure the latency of each second after a start.",
-      "Starts three fresh nodes on loopback and sends puts at a constant rate as soon as they are"
-          + " ready; then the same with etcd, if it is installed, by its JSON gateway."
+      "Measure latency, second by second, after a cold start.",
+      "Starts three fresh nodes on loopback and sends puts at a constant rate as soon as they"
+          + " are ready; then the same with etcd, if it is installed, through its JSON gateway."
     },
     footer = {
       "",
@@ -60,28 +60,33 @@ public final class ColdCommand implements Callable<Integer> {
 
   @Spec private CommandSpec spec;
 
-  @Option(names = "--rate", defaultValue = "2000", description = "requests a second (2000)")
+  @Option(names = "--rate", defaultValue = "2000", description = "requests per second (2000)")
   private long rate;
 
-  @Option(names = "--connections", defaultValue = "64", description = "over all nodes (64)")
+  @Option(
+      names = "--connections",
+      defaultValue = "64",
+      description = "number of connections, over all nodes (64)")
   private int connections;
 
   @Option(
       names = "--duration",
       defaultValue = "20s",
       converter = DurationConverter.class,
-      description = "of the load; with --restart before the restarts, and again after them (20s)")
+      description =
+          "duration of the load; with --restart, before the restarts and again after them"
+              + " (20s)")
   private Duration duration;
 
   @Option(
       names = "--restart",
       description = {
-        "restart each node of Raftwood instead, while half of the requests are gets;",
+        "restart each Raftwood node instead, while half of the requests are gets;",
         "as behind a load balancer, a node gets new connections only when it is ready"
       })
   private boolean restart;
 
-  @Option(names = "--without-etcd", description = "measure Raftwood alone")
+  @Option(names = "--without-etcd", description = "measure only Raftwood")
   private boolean alone;
 
   @Mixin private ScratchOptions output;
@@ -91,7 +96,8 @@ public final class ColdCommand implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     if (rate < 1 || duration.toSeconds() < 1) {
-      throw new ParameterException(spec.commandLine(), "--rate is 1 or more, --duration 1s");
+      throw new ParameterException(
+          spec.commandLine(), "--rate must be at least 1, and --duration at least 1s");
     }
     PrintWriter err = spec.commandLine().getErr();
     progress = ProgressLine.on(err);

@@ -39,9 +39,9 @@ import picocli.CommandLine.TypeConversionException;
     name = "compare",
     mixinStandardHelpOptions = true,
     description = {
-      "Measure Raftwood and its peers in turn, with the same load.",
-      "Starts three fresh nodes of each on loopback and takes them away again. Peers that are"
-          + " installed take part; the others are named as absent, with the package to install."
+      "Compare Raftwood with other stores under the same load, one after another.",
+      "Starts three fresh nodes of each store on loopback and removes them afterwards. Stores"
+          + " that are not installed are listed with the package to install."
     },
     sortOptions = false)
 public final class CompareCommand implements Callable<Integer> {
@@ -55,9 +55,9 @@ public final class CompareCommand implements Callable<Integer> {
       defaultValue = "put,get-linearizable,get-plain,range",
       converter = WorkloadConverter.class,
       description = {
-        "of put, get-linearizable, get-plain, range (default: these four);",
-        "range-plain: as fresh as get-plain; put-range: nine puts to one range-plain;",
-        "put-16, get-16: an operation is a pipeline of 16 calls of Redis"
+        "any of put, get-linearizable, get-plain, range (default: these four);",
+        "range-plain: the consistency of get-plain; put-range: nine puts per range-plain;",
+        "put-16, get-16: each operation is a pipeline of 16 Redis commands"
       })
   private List<ComparedWorkload> workloads;
 
@@ -65,7 +65,7 @@ public final class CompareCommand implements Callable<Integer> {
       names = "--peers",
       split = ",",
       description = {
-        "of etcd, zookeeper, redis (or Valkey), nats",
+        "any of etcd, zookeeper, redis (or Valkey), nats",
         "(default: all; with --other-build, --tls or --also-leader none)"
       })
   private List<Software> software = new ArrayList<>();
@@ -76,47 +76,46 @@ public final class CompareCommand implements Callable<Integer> {
       names = "--connections",
       split = ",",
       defaultValue = "64",
-      description = "of each load; several make a curve, such as 1,8,64 (64)")
+      description = "number of connections; a list such as 1,8,64 gives a curve (64)")
   private List<Integer> connections;
 
-  @Option(names = "--keys", defaultValue = "20000", description = "different keys (20000)")
+  @Option(names = "--keys", defaultValue = "20000", description = "number of distinct keys (20000)")
   private int keys;
 
-  @Option(names = "--value-bytes", defaultValue = "100", description = "size of a value (100)")
+  @Option(names = "--value-bytes", defaultValue = "100", description = "value size in bytes (100)")
   private int valueBytes;
 
-  @Option(names = "--rounds", defaultValue = "3", description = "turns of each server (3)")
+  @Option(names = "--rounds", defaultValue = "3", description = "number of runs for each store (3)")
   private int rounds;
 
   @Option(
       names = "--alternate",
-      description = "each round has all workloads (default: one workload after the other)")
+      description = "run all workloads in each round (default: one workload after the other)")
   private boolean alternate;
 
   @Option(
       names = "--warmup",
       defaultValue = "30s",
       converter = DurationConverter.class,
-      description = "load before the first turn of a workload, for servers in Java (30s)")
+      description = "warm-up load before a workload's first run, for servers in Java (30s)")
   private Duration warmUp;
 
   @Option(
       names = "--duration",
       defaultValue = "8s",
       converter = DurationConverter.class,
-      description = "of each turn (8s)")
+      description = "duration of each run (8s)")
   private Duration duration;
 
   @Option(
       names = "--rate",
       defaultValue = "0",
-      description =
-          "requests a second to each, whatever it does (default: as fast as answers come)")
+      description = "constant requests per second to each store (open loop; default: closed loop)")
   private long rate;
 
   @Option(
       names = "--to-leader",
-      description = "connect to the leader alone, where there is one (default: to all nodes)")
+      description = "connect only to the leader, if there is one (default: to all nodes)")
   private boolean toLeader;
 
   @Mixin private ReportOptions output;

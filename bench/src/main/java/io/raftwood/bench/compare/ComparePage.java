@@ -28,7 +28,7 @@ final class ComparePage {
   Page page() {
     Page page = new Page("raftwood bench compare");
     page.list(Stream.concat(report.notes().stream(), report.floors().notes().stream()).toList());
-    page.text("Charts and rows are of the round whose throughput is the median one.");
+    page.text("Charts and rows show the round with the median throughput.");
     Stream.of(ComparedWorkload.values())
         .filter(workload -> cells(workload).findAny().isPresent())
         .forEach(workload -> add(page, workload));
@@ -53,7 +53,7 @@ final class ComparePage {
     if (byServer.values().stream().anyMatch(reports -> reports.size() > 1)) {
       page.chart(
           new Chart(
-              "p99 at a throughput",
+              "p99 latency by throughput",
               "operations/s",
               "us",
               lines(
@@ -62,14 +62,14 @@ final class ComparePage {
     }
     page.chart(
         new Chart(
-            "Latency that so many percent did not exceed, at the most connections",
+            "Latency percentiles, at the highest number of connections",
             "percent of the requests",
             List.of("50", "90", "99", "99.9"),
             "us",
             lines(byServer, (name, reports) -> percentiles(name, last(reports)))));
     page.chart(
         new Chart(
-            "p99 over time, at the most connections",
+            "p99 over time, at the highest number of connections",
             "s",
             "us",
             lines(

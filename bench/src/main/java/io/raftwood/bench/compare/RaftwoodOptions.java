@@ -14,23 +14,23 @@ import picocli.CommandLine.Option;
 
 /** In which ways Raftwood takes part in a comparison. */
 final class RaftwoodOptions {
-  @Option(names = "--redis", description = "ask Raftwood by its port for Redis instead of HTTP")
+  @Option(names = "--redis", description = "use Raftwood's Redis port instead of HTTP")
   private boolean byRedis;
 
   @Option(
       names = "--other-build",
       paramLabel = "LAUNCHER",
-      description = "the 'raftwood' of another checkout or installation: it takes part, by HTTP")
+      description = "also measure the 'raftwood' of another checkout or installation, over HTTP")
   private Optional<Path> otherBuild = Optional.empty();
 
   @Option(
       names = "--tls",
-      description = "three nodes with TLS between them take part, by plain HTTP and by HTTPS")
+      description = "also measure three nodes with TLS between them, over HTTP and HTTPS")
   private boolean tls;
 
   @Option(
       names = "--also-leader",
-      description = "Raftwood has a second turn in each round, with all connections to its leader")
+      description = "also measure Raftwood with all connections to its leader")
   private boolean alsoLeader;
 
   /** Why this cannot be measured; empty if it can. */
@@ -49,7 +49,7 @@ final class RaftwoodOptions {
             () ->
                 otherBuild
                     .filter(file -> Files.isDirectory(file) || !Files.isExecutable(file))
-                    .map(file -> "--other-build: " + file + " is no program"));
+                    .map(file -> "--other-build: " + file + " is not executable"));
   }
 
   /** Whether Raftwood is compared with itself. */

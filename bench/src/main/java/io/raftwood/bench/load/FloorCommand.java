@@ -22,7 +22,7 @@ import picocli.CommandLine.Spec;
     name = "floor",
     mixinStandardHelpOptions = true,
     description = {
-      "Measure what HTTP alone costs on this machine, now.",
+      "Measure the cost of HTTP alone on this machine, as a baseline.",
       "Starts an empty server on the same HTTP library and puts the load of 'bench --mix get' on"
           + " it."
     },
@@ -30,21 +30,24 @@ import picocli.CommandLine.Spec;
 final class FloorCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
 
-  @Option(names = "--connections", defaultValue = "64", description = "as of bench (64)")
+  @Option(
+      names = "--connections",
+      defaultValue = "64",
+      description = "number of connections, as for bench (64)")
   private int connections;
 
   @Option(
       names = "--duration",
       defaultValue = "10s",
       converter = DurationConverter.class,
-      description = "measured time (10s)")
+      description = "duration of the measurement (10s)")
   private Duration duration;
 
   @Option(
       names = "--warmup",
       defaultValue = "10s",
       converter = DurationConverter.class,
-      description = "time before measuring (10s)")
+      description = "warm-up before the measurement (10s)")
   private Duration warmUp;
 
   @Option(

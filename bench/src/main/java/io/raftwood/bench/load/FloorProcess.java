@@ -37,7 +37,7 @@ public final class FloorProcess implements AutoCloseable {
     String port = output.readLine();
     if (port == null) {
       process.destroyForcibly();
-      throw new IOException("the empty HTTP server ended at once: try again, with free memory");
+      throw new IOException("the empty HTTP server exited at once: free some memory and try again");
     }
     return new FloorProcess(
         process, new InetSocketAddress("127.0.0.1", Integer.parseInt(port.trim())));

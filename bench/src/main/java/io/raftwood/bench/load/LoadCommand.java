@@ -45,7 +45,7 @@ public final class LoadCommand implements Callable<Integer> {
   @Option(
       names = "--pipeline",
       defaultValue = "1",
-      description = "requests under way on each connection, at most (1)")
+      description = "maximum requests in flight on each connection (1)")
   private int pipeline;
 
   @Mixin private TlsOptions tls;
@@ -56,7 +56,7 @@ public final class LoadCommand implements Callable<Integer> {
 
   @Mixin private ServerOptions servers;
 
-  @Option(names = "--threads", defaultValue = "1", description = "threads of the generator (1)")
+  @Option(names = "--threads", defaultValue = "1", description = "load generator threads (1)")
   private int threads;
 
   @Option(

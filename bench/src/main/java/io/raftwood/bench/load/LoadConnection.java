@@ -190,7 +190,7 @@ final class LoadConnection {
       input.compact();
     }
     if (complete ? underWay.count() == 0 : !input.hasRemaining()) {
-      throw new IOException("an answer that is not as expected");
+      throw new IOException("an unexpected response");
     }
     return complete;
   }

@@ -36,10 +36,10 @@ public final class LoadPage {
     if (steps.size() > 1) {
       List<String> head = new ArrayList<>(List.of("load"));
       head.addAll(COLUMNS);
-      page.heading("Ever more load").table(head, steps.stream().map(LoadPage::row).toList());
+      page.heading("Increasing load").table(head, steps.stream().map(LoadPage::row).toList());
       page.chart(
           new Chart(
-              "Latency at a throughput",
+              "Latency by throughput",
               "operations/s",
               "us",
               List.of(

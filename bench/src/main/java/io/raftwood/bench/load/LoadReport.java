@@ -190,7 +190,7 @@ public record LoadReport(
             plan.connections(),
             plan.endpoints().size(),
             loop,
-            plan.pipeline() == 1 ? "" : ", " + plan.pipeline() + " under way on each"));
+            plan.pipeline() == 1 ? "" : ", " + plan.pipeline() + " in flight on each"));
     lines.add(row("throughput", "%.0f/s (%d in %.1f s)", perSecond(), succeeded(), seconds));
     if (commands() > 1) {
       lines.add(row("commands", "%.0f/s, %d a request", commandsPerSecond(), commands()));

@@ -11,18 +11,20 @@ final class LoadReportOptions {
   @Option(
       names = "--html",
       paramLabel = "FILE",
-      description = "also write a page with charts, which needs nothing beside itself")
+      description = "also write a self-contained HTML page with charts")
   private Optional<Path> html;
 
   @Option(
       names = "--curve",
       description = {
-        "measure with ever more connections, or at ever higher rates, up to what is asked for;",
+        "measure in steps of increasing connections or rate, up to the given value;",
         "each step takes --duration"
       })
   private boolean curve;
 
-  @Option(names = "--gc", description = "ask the servers' /metrics for their garbage collections")
+  @Option(
+      names = "--gc",
+      description = "read garbage collection statistics from the servers' /metrics")
   private boolean gc;
 
   /** The loads up to {@code last}, which is the last one. */

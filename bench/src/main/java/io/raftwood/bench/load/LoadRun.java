@@ -130,7 +130,7 @@ public final class LoadRun {
         last = new IOException("cannot connect to " + endpoint + ": " + e.getMessage(), e);
       }
     }
-    throw new IOException(last.getMessage() + ": say with --endpoints where the servers are", last);
+    throw new IOException(last.getMessage() + ": give the servers with --endpoints", last);
   }
 
   private List<LoadLoop> loops() {

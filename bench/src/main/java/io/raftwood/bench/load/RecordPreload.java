@@ -83,7 +83,7 @@ final class RecordPreload {
           Optional<String> other =
               reply.text().lines().filter(line -> !line.startsWith(STORED)).findFirst();
           throw new IOException(
-              "HTTP %d, %d of %d stored, first other answer: %s"
+              "HTTP %d, %d of %d stored, first failure: %s"
                   .formatted(reply.status(), stored, end - first, other.orElse("none")));
         }
         progress.accept(first);

@@ -61,7 +61,7 @@ public final class ServerProcesses {
    */
   public long cpuMicros() throws IOException {
     return usage()
-        .orElseThrow(() -> new IOException("a server has ended: its log says why"))
+        .orElseThrow(() -> new IOException("a server has exited: its log says why"))
         .stream()
         .mapToLong(ProcessUsage::cpuMicros)
         .sum();

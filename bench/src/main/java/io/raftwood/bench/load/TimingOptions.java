@@ -9,29 +9,29 @@ final class TimingOptions {
       names = "--duration",
       defaultValue = "10s",
       converter = DurationConverter.class,
-      description = "measured time (10s)")
+      description = "duration of the measurement (10s)")
   private Duration duration;
 
   @Option(
       names = "--warmup",
       defaultValue = "5s",
       converter = DurationConverter.class,
-      description = "time before measuring (5s)")
+      description = "warm-up before the measurement (5s)")
   private Duration warmUp;
 
   @Option(
       names = "--timeout",
       defaultValue = "5s",
       converter = DurationConverter.class,
-      description = "of one request (5s)")
+      description = "timeout of each request (5s)")
   private Duration timeout;
 
   @Option(
       names = "--rate",
       defaultValue = "0",
       description = {
-        "requests a second, at a constant rate whatever the servers do (open loop);",
-        "latencies count from when a request was due (default: as fast as answers come)"
+        "constant requests per second, however slow the servers are (open loop);",
+        "latency counts from when a request was due (default: closed loop)"
       })
   private long rate;
 

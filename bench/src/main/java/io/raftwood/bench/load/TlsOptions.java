@@ -13,13 +13,13 @@ public final class TlsOptions {
   @Option(
       names = "--ca",
       paramLabel = "FILE",
-      description = "certificate of the authority that servers at https:// have theirs from")
+      description = "CA certificate for https:// endpoints")
   private Optional<Path> ca = Optional.empty();
 
   @Option(
       names = "--cert",
       paramLabel = "FILE",
-      description = "certificate that stands for the user, where the servers take one")
+      description = "client certificate that identifies the user, if the servers accept one")
   private Optional<Path> certificate = Optional.empty();
 
   @Option(names = "--key", paramLabel = "FILE", description = "private key of --cert")

@@ -15,38 +15,35 @@ final class WorkloadOptions {
       description = {
         "put, get, or PUTS/GETS in percent (default: 50/50);",
         "get2, hset, zadd, cache-put, cache-get;",
-        "range: the hundred records whose keys begin alike, with values;",
-        "put-range: nine puts to one range;",
-        "batch: requests of 50 puts each, as JSON; batch-binary: the same in the binary form;",
-        "txn: a look at a record, then puts of two as one;",
+        "range: a range scan of 100 records with a common prefix, with values;",
+        "put-range: nine puts per range scan;",
+        "batch: requests of 50 puts each, as JSON; batch-binary: the same in the binary format;",
+        "txn: one condition and two puts in a transaction;",
         "tree-insert, tree-get or tree-seek: on the tree 'bench', which is loaded with the keys"
       })
   private LoadMix mix;
 
   @Option(
       names = "--consistency",
-      description = "of the gets: linearizable, lease or local (default: the server's)")
+      description = "read consistency: linearizable, lease or local (default: the server's)")
   private Optional<String> consistency;
 
-  @Option(names = "--keys", defaultValue = "20000", description = "different keys (20000)")
+  @Option(names = "--keys", defaultValue = "20000", description = "number of distinct keys (20000)")
   private int keys;
 
   @Option(
       names = "--distribution",
       defaultValue = "uniform",
-      description = "of the keys: uniform, or zipf: a few often, most seldom (uniform)")
+      description = "key distribution: uniform or zipf (uniform)")
   private KeyDistribution distribution;
 
-  @Option(names = "--value-bytes", defaultValue = "100", description = "size of a value (100)")
+  @Option(names = "--value-bytes", defaultValue = "100", description = "value size in bytes (100)")
   private int valueBytes;
 
-  @Option(
-      names = "--seed",
-      defaultValue = "1",
-      description = "of keys and values; the same seed draws the same keys again (1)")
+  @Option(names = "--seed", defaultValue = "1", description = "random seed for keys and values (1)")
   private long seed;
 
-  @Option(names = "--no-preload", description = "keys are there: neither put nor load them first")
+  @Option(names = "--no-preload", description = "skip the preload: the keys already exist")
   private boolean withoutPreload;
 
   /**

@@ -32,10 +32,11 @@ import picocli.CommandLine.Spec;
     name = "scale",
     mixinStandardHelpOptions = true,
     description = {
-      "Measure puts and gets while one thing grows: records, value-bytes, connections, groups,"
-          + " nodes.",
-      "Starts fresh clusters on loopback and takes them away again. Everything else is as usual:"
-          + " three nodes, one group, 20,000 records of 100 bytes, 64 connections over all nodes."
+      "Measure puts and gets while one dimension grows: records, value-bytes, connections,"
+          + " groups, nodes.",
+      "Starts fresh clusters on loopback and removes them afterwards. The other dimensions keep"
+          + " their defaults: three nodes, one group, 20,000 records of 100 bytes, 64 connections"
+          + " over all nodes."
     },
     footer = {
       "",
@@ -49,21 +50,21 @@ public final class ScaleCommand implements Callable<Integer> {
   @Parameters(
       arity = "0..*",
       paramLabel = "DIMENSION[=N,...]",
-      description = "what grows, and through which numbers (default: all, from small to large)")
+      description = "the dimensions to vary, and their values (default: all, from small to large)")
   private List<String> names = List.of();
 
   @Option(
       names = "--warmup",
       defaultValue = "30s",
       converter = DurationConverter.class,
-      description = "load on each new cluster before it is measured (30s)")
+      description = "warm-up on each new cluster (30s)")
   private Duration warmUp;
 
   @Option(
       names = "--duration",
       defaultValue = "5s",
       converter = DurationConverter.class,
-      description = "of each load (5s)")
+      description = "duration of each measurement (5s)")
   private Duration duration;
 
   @Mixin private ReportOptions report;
@@ -131,7 +132,7 @@ public final class ScaleCommand implements Callable<Integer> {
   private List<Integer> numbers(String text) {
     if (!text.matches("[1-9][0-9]{0,7}(,[1-9][0-9]{0,7})*")) {
       throw new ParameterException(
-          spec.commandLine(), "'" + text + "' are no numbers such as 1,8,64");
+          spec.commandLine(), "'" + text + "' is not a list of numbers such as 1,8,64");
     }
     return Stream.of(text.split(",")).map(Integer::valueOf).sorted().toList();
   }
@@ -146,7 +147,7 @@ public final class ScaleCommand implements Callable<Integer> {
                     spec.commandLine(),
                     "'"
                         + name
-                        + "' is none of "
+                        + "' is not one of "
                         + Stream.of(Dimension.values())
                             .map(Dimension::word)
                             .collect(Collectors.joining(", "))));

@@ -18,7 +18,7 @@ final class ScalePage {
   /** The page. */
   static Page of(List<ScalePoint> points) {
     Page page = new Page("raftwood bench scale");
-    page.text("One thing grows, everything else stays. CPU is that of all nodes.");
+    page.text("One dimension grows, the others are fixed. CPU is the total of all nodes.");
     Map<Dimension, List<ScalePoint>> byDimension = new EnumMap<>(Dimension.class);
     points.forEach(
         point ->

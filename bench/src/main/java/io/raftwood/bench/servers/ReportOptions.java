@@ -9,7 +9,7 @@ public final class ReportOptions extends ScratchOptions {
   @Option(
       names = "--html",
       paramLabel = "FILE",
-      description = "also write a page with charts, which needs nothing beside itself")
+      description = "also write a self-contained HTML page with charts")
   private Optional<Path> html;
 
   /** Where a page is to be written, if one is. */

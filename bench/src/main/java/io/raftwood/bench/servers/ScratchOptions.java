@@ -9,7 +9,8 @@ import picocli.CommandLine.Option;
 public class ScratchOptions {
   @Option(
       names = "--directory",
-      description = "on the disk to measure; emptied afterwards (default: for temporary files)")
+      description =
+          "directory on the disk to measure; emptied afterwards (default: the temp" + " directory)")
   private Optional<Path> parent;
 
   @Option(

@@ -7,14 +7,14 @@ final class DiskOptions {
   @Option(
       names = "--power-cuts",
       paramLabel = "N",
-      description = "instead of other faults: the power of all nodes fails N times")
+      description = "instead of other faults, cut the power of all nodes N times")
   int cuts;
 
   @Option(
       names = "--writes",
       paramLabel = "W",
       defaultValue = "100000",
-      description = "answered at least before the last power cut (default: 100000)")
+      description = "minimum of completed writes before the last power cut (default: 100000)")
   int writes;
 
   @Option(

@@ -11,13 +11,13 @@ final class NetworkOptions {
       description = "auto, namespaces or loopback (default: auto)")
   String network;
 
-  @Option(names = "--tls", description = "nodes speak TLS with each other")
+  @Option(names = "--tls", description = "use TLS between the nodes")
   boolean tls;
 
   @Option(
       names = "--port",
       paramLabel = "P",
       defaultValue = "24000",
-      description = "on loopback: where free ports are looked for first (default: 24000)")
+      description = "on loopback: the first port to try (default: 24000)")
   int port;
 }

@@ -38,9 +38,10 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "Starts a cluster, puts load and faults on it, and judges what its clients saw.",
-      "For developers. As root each node gets a network namespace of its own; otherwise all are on"
-          + " loopback and faults of the network are skipped."
+      "Starts a cluster, injects faults under load, and checks the histories that its clients"
+          + " recorded.",
+      "For developers. As root each node gets a network namespace of its own; otherwise all are"
+          + " on loopback and network faults are skipped."
     },
     footerHeading = "%nExamples:%n",
     footer = {
@@ -62,10 +63,16 @@ public final class TortureCommand implements Callable<Integer> {
 
   @Spec private CommandSpec spec;
 
-  @Option(names = "--seed", paramLabel = "N", description = "of all choices (default: a new one)")
+  @Option(
+      names = "--seed",
+      paramLabel = "N",
+      description = "random seed of the run (default: a new one)")
   private Optional<Long> seed = Optional.empty();
 
-  @Option(names = "--seeds", paramLabel = "A..B", description = "one run for each of them")
+  @Option(
+      names = "--seeds",
+      paramLabel = "A..B",
+      description = "one run for each seed in the range")
   private Optional<String> seeds = Optional.empty();
 
   @Option(
@@ -82,21 +89,21 @@ public final class TortureCommand implements Callable<Integer> {
       names = "--fault",
       split = ",",
       paramLabel = "NAME",
-      description = "see docs/torture.md; 'none' for none (default: all)")
+      description = "faults to inject, see docs/torture.md; or 'none' (default: all)")
   private List<String> faults = new ArrayList<>();
 
   @Option(
       names = "--duration",
       paramLabel = "SECONDS",
       defaultValue = "30",
-      description = "of load and faults in each run (default: 30)")
+      description = "duration of load and faults in each run (default: 30)")
   private int seconds;
 
   @Option(
       names = "--rest",
       paramLabel = "SECONDS",
       defaultValue = "0",
-      description = "more time without a fault before each one (default: 0)")
+      description = "extra fault-free time before each fault (default: 0)")
   private int restSeconds;
 
   @Mixin private DiskOptions diskOptions = new DiskOptions();
@@ -104,7 +111,9 @@ public final class TortureCommand implements Callable<Integer> {
   @Option(
       names = "--nodes",
       paramLabel = "N",
-      description = "1..9 (default: 3; 4 if a named fault needs them, or for each fourth seed)")
+      description =
+          "number of nodes, 1..9 (default: 3; 4 if a named fault needs them, or for each"
+              + " fourth seed)")
   private Optional<Integer> nodes = Optional.empty();
 
   @Option(
@@ -120,17 +129,22 @@ public final class TortureCommand implements Callable<Integer> {
       names = "--data",
       paramLabel = "DIR",
       description =
-          "of the clusters; kept if a run is not green (default: below the system's temp)")
+          "directory for the clusters; kept if a run is not green (default: the temp directory)")
   private Optional<Path> data = Optional.empty();
 
-  @Option(names = "--report", paramLabel = "FILE", description = "writes a page with pictures")
+  @Option(
+      names = "--report",
+      paramLabel = "FILE",
+      description = "write an HTML report with timelines")
   private Optional<Path> report = Optional.empty();
 
   @Option(
       names = "--test-fault",
       split = ",",
       paramLabel = "NAME",
-      description = "a defect that the servers are to have, see docs/torture.md; must be red")
+      description =
+          "a deliberate defect in the servers, as a negative control: the run must be red."
+              + " See docs/torture.md")
   private List<String> testFaults = new ArrayList<>();
 
   /** A command that starts servers by {@code command}. */
@@ -259,13 +273,13 @@ public final class TortureCommand implements Callable<Integer> {
       throw new IllegalArgumentException("--power-cuts or --writes is out of range");
     }
     if (diskOptions.cuts > 0 && !faults.isEmpty()) {
-      throw new IllegalArgumentException("--power-cuts: no --fault beside it");
+      throw new IllegalArgumentException("--power-cuts cannot be combined with --fault");
     }
   }
 
   private Duration rest() {
     if (restSeconds < 0 || restSeconds >= seconds) {
-      throw new IllegalArgumentException("--rest is 0 or more, and less than --duration");
+      throw new IllegalArgumentException("--rest must be at least 0 and less than --duration");
     }
     return Duration.ofSeconds(restSeconds);
   }
@@ -274,7 +288,7 @@ public final class TortureCommand implements Callable<Integer> {
     for (String name : workloads) {
       if (!Workloads.NAMES.contains(name)) {
         throw new IllegalArgumentException(
-            "'" + name + "' is no workload; there are " + String.join(", ", Workloads.NAMES));
+            "'" + name + "' is not a workload; there are " + String.join(", ", Workloads.NAMES));
       }
       if (workloads.contains(Workloads.LEVEL) && Workloads.OF_LATER_LEVELS.contains(name)) {
         throw new IllegalArgumentException(
@@ -303,7 +317,8 @@ public final class TortureCommand implements Callable<Integer> {
     }
     Matcher range = RANGE.matcher(seeds.get());
     if (seed.isPresent() || !range.matches()) {
-      throw new ParameterException(spec.commandLine(), "--seeds: A..B, and no --seed beside it");
+      throw new ParameterException(
+          spec.commandLine(), "--seeds must be A..B, and cannot be combined with --seed");
     }
     List<Long> all = new ArrayList<>();
     for (long one = Long.parseLong(range.group(1)); one <= Long.parseLong(range.group(2)); one++) {

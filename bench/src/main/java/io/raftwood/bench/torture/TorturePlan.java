@@ -85,7 +85,7 @@ record TorturePlan(
    */
   Optional<String> cacheForgets() {
     return cuts > 0 || faults.contains(FaultKind.POWER_CUT)
-        ? Optional.of("power-cut would take the memory of all machines at once")
+        ? Optional.of("power-cut would erase the memory of all machines at once")
         : Optional.empty();
   }
 

@@ -230,7 +230,7 @@ final class TortureRun {
     List<String> surprises = cluster.processes().surprises();
     results.add(
         surprises.isEmpty()
-            ? CheckResult.passed("processes", "none ended by itself")
+            ? CheckResult.passed("processes", "none exited unexpectedly")
             : CheckResult.failed("processes", String.join("\n", surprises)));
     results.add(leaders.result());
     if (plan.calm()) {
@@ -255,7 +255,7 @@ final class TortureRun {
       workload.finish(endpoints);
       return Optional.empty();
     } catch (IOException e) {
-      return Optional.of(CheckResult.failed(workload.name() + ": last looks", e.getMessage()));
+      return Optional.of(CheckResult.failed(workload.name() + ": final reads", e.getMessage()));
     }
   }
 

@@ -32,9 +32,9 @@ import picocli.CommandLine.Spec;
     name = "watch",
     mixinStandardHelpOptions = true,
     description = {
-      "Measure puts at a constant rate while nobody watches, and while many clients do.",
-      "Starts three fresh nodes on loopback and takes them away again; then the same with etcd, if"
-          + " it is installed, by its JSON gateway."
+      "Measure puts at a constant rate, without watchers and with many.",
+      "Starts three fresh nodes on loopback and removes them afterwards; then the same with"
+          + " etcd, if it is installed, through its JSON gateway."
     },
     footer = {
       "",
@@ -45,47 +45,50 @@ import picocli.CommandLine.Spec;
 public final class WatchCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
 
-  @Option(names = "--watchers", defaultValue = "100", description = "how many clients watch (100)")
+  @Option(names = "--watchers", defaultValue = "100", description = "number of watchers (100)")
   private int watchers;
 
   @Option(
       names = "--apart",
-      description = "each watches a prefix of its own (default: all of them all keys)")
+      description = "each watcher has its own prefix (default: all watch all keys)")
   private boolean apart;
 
   @Option(
       names = "--rate",
       defaultValue = "2000",
-      description = "puts a second; 0: as fast as answers come (2000)")
+      description = "puts per second; 0 = closed loop (2000)")
   private long rate;
 
-  @Option(names = "--connections", defaultValue = "64", description = "that put (64)")
+  @Option(
+      names = "--connections",
+      defaultValue = "64",
+      description = "number of connections that put (64)")
   private int connections;
 
-  @Option(names = "--keys", defaultValue = "20000", description = "different keys (20000)")
+  @Option(names = "--keys", defaultValue = "20000", description = "number of distinct keys (20000)")
   private int keys;
 
-  @Option(names = "--value-bytes", defaultValue = "100", description = "size of a value (100)")
+  @Option(names = "--value-bytes", defaultValue = "100", description = "value size in bytes (100)")
   private int valueBytes;
 
-  @Option(names = "--rounds", defaultValue = "3", description = "turns of each server (3)")
+  @Option(names = "--rounds", defaultValue = "3", description = "number of runs for each store (3)")
   private int rounds;
 
   @Option(
       names = "--warmup",
       defaultValue = "20s",
       converter = DurationConverter.class,
-      description = "load before each measured turn (20s)")
+      description = "warm-up before each run (20s)")
   private Duration warmUp;
 
   @Option(
       names = "--duration",
       defaultValue = "10s",
       converter = DurationConverter.class,
-      description = "of each turn (10s)")
+      description = "duration of each run (10s)")
   private Duration duration;
 
-  @Option(names = "--without-etcd", description = "measure Raftwood alone")
+  @Option(names = "--without-etcd", description = "measure only Raftwood")
   private boolean alone;
 
   @Mixin private ScratchOptions output;
@@ -94,7 +97,7 @@ public final class WatchCommand implements Callable<Integer> {
   public Integer call() throws InterruptedException {
     if (watchers < 1 || keys < 1 || rounds < 1) {
       throw new ParameterException(
-          spec.commandLine(), "--watchers, --keys and --rounds are 1 or more");
+          spec.commandLine(), "--watchers, --keys and --rounds must be at least 1");
     }
     PrintWriter err = spec.commandLine().getErr();
     Consumer<String> progress = ProgressLine.on(err);

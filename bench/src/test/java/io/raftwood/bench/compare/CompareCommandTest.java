@@ -61,7 +61,7 @@ class CompareCommandTest {
           .anyMatch(line -> line.matches("get-plain +two +2 +[0-9]+ \\([0-9]+\\.\\.[0-9]+\\).* 0"))
           .contains("a note");
       assertThat(new ComparePage(report).page().html())
-          .contains("<h2>put</h2>", "<td>two</td><td>2</td>", "p99 at a throughput", "a note")
+          .contains("<h2>put</h2>", "<td>two</td><td>2</td>", "p99 latency by throughput", "a note")
           .doesNotContain("src=", "href=", "<script");
       assertThat(report.toJson()).contains("\"workload\":\"get-plain\"", "\"notes\":\"a note\"");
     }
@@ -157,7 +157,7 @@ class CompareCommandTest {
   @CsvSource({
     "--workloads=get-16, get-16 needs --redis",
     "--duration=0s, --duration: at least 10ms",
-    "--other-build=., . is no program",
+    "--other-build=., . is not executable",
     "--also-leader --to-leader, the same twice",
     "--tls --redis, leave out --redis"
   })

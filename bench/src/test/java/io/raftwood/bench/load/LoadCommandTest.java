@@ -179,7 +179,7 @@ class LoadCommandTest {
           .contains("\"curve\":[{", "\"connections\":1,", "\"connections\":4,")
           .contains("\"seconds_us\":[{\"operations\":", "\"gc\":null");
       assertThat(Files.readString(page))
-          .contains("<td>1 connections</td>", "Latency at a throughput", "<polyline", "</html>")
+          .contains("<td>1 connections</td>", "Latency by throughput", "<polyline", "</html>")
           .doesNotContain("src=", "href=", "<script", "NaN");
     }
   }

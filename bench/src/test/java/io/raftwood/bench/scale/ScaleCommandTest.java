@@ -60,8 +60,8 @@ class ScaleCommandTest {
 
   @Test
   void wrongOptionsAreNamed() {
-    assertThat(refusal("time")).contains("'time' is none of value-bytes, connections, records");
-    assertThat(refusal("groups=1,x")).contains("'1,x' are no numbers such as 1,8,64");
+    assertThat(refusal("time")).contains("'time' is not one of value-bytes, connections, records");
+    assertThat(refusal("groups=1,x")).contains("'1,x' is not a list of numbers such as 1,8,64");
   }
 
   private static String refusal(String argument) {

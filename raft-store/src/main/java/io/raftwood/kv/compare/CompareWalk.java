@@ -109,7 +109,7 @@ final class CompareWalk {
   private CompletableFuture<List<Copy>> gather(int at, Optional<Copy> first) {
     if (at >= group.hosts().size()) {
       return CompletableFuture.failedFuture(
-          new GroupUnavailableException(group.name() + ": no two replicas answer"));
+          new GroupUnavailableException(group.name() + ": fewer than two replicas responded"));
     }
     if (first.isPresent()) {
       return withSecond(first.get(), copyOf(at, ReadConsistency.LOCAL), at + 1);
@@ -129,7 +129,7 @@ final class CompareWalk {
       String node, ReadConsistency consistency, Deadline deadline) {
     if (deadline.passed()) {
       return CompletableFuture.failedFuture(
-          new GroupUnavailableException("no time left to ask " + node));
+          new GroupUnavailableException("the deadline passed before querying " + node));
     }
     if (memory.isRefused()) {
       return CompletableFuture.failedFuture(CopyMemory.refusal());

@@ -25,7 +25,7 @@ final class Freshness {
       Supplier<CompletableFuture<Replicated<KvResult>>> query) {
     if (options.deadline().passed()) {
       return CompletableFuture.failedFuture(
-          new GroupUnavailableException("no time left to ask " + asked));
+          new GroupUnavailableException("the deadline passed before querying " + asked));
     }
     return query.get().thenApply(answer -> take(asked, answer));
   }

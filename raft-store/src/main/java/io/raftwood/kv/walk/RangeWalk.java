@@ -105,7 +105,7 @@ public final class RangeWalk {
   private CompletableFuture<Boolean> round() {
     if (options.deadline().passed()) {
       return CompletableFuture.failedFuture(
-          new GroupUnavailableException("no time left to ask for the rest"));
+          new GroupUnavailableException("the deadline passed before the range scan was complete"));
     }
     int limit = share;
     share = request.limit();

@@ -93,7 +93,7 @@ public final class CacheDirectory implements AutoCloseable {
     try (Stream<Path> children = Files.list(parent)) {
       children.filter(Files::isDirectory).forEach(CacheDirectory::sweepOne);
     } catch (IOException | UncheckedIOException e) {
-      LOG.warn("cannot tidy up cache directories in {}: {}", parent, e.toString());
+      LOG.warn("cannot clean up cache directories in {}: {}", parent, e.toString());
     }
   }
 

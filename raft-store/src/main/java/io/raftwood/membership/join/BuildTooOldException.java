@@ -9,7 +9,7 @@ public final class BuildTooOldException extends DataDirectoryException {
   /** Says what {@code needs} a build that knows {@code level}. */
   public BuildTooOldException(String needs, int level) {
     super(
-        "%s is at feature level %d, and this build knows levels up to %d: install a newer one"
+        "%s is at feature level %d, and this build supports levels up to %d: install a newer one"
             .formatted(needs, level, FeatureLevel.NEWEST));
   }
 }

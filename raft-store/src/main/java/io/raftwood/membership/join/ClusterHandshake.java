@@ -180,7 +180,7 @@ public final class ClusterHandshake {
 
   private static void undecodable(String name, Throwable failure) {
     if (failure.getCause() instanceof MalformedBytesException) {
-      LOG.warn("node '{}' gave an answer of another format: {}", name, failure.getMessage());
+      LOG.warn("node '{}' sent a response in an unknown format: {}", name, failure.getMessage());
     }
   }
 
@@ -188,7 +188,7 @@ public final class ClusterHandshake {
     long now = nanoClock.getAsLong();
     if (lastLogNanos.isEmpty() || now - lastLogNanos.get() >= LOG_EVERY.toNanos()) {
       lastLogNanos = Optional.of(now);
-      LOG.info("node '{}' waits for {}", identities.current().name(), reason);
+      LOG.info("node '{}' is waiting for {}", identities.current().name(), reason);
     }
   }
 
@@ -209,7 +209,8 @@ public final class ClusterHandshake {
     @Override
     public Boolean abandon(JoinStep.Abandon step) {
       NodeIdentity self = identities.current();
-      LOG.warn("node '{}' gives up an undecided formation: {}", self.name(), step.reason());
+      LOG.warn(
+          "node '{}' abandons an unfinished cluster formation: {}", self.name(), step.reason());
       // A new incarnation, because this one has promised itself to the old formation for good.
       identities.save(NodeIdentity.fresh(self.name(), identities.newIncarnation(), self.starts()));
       answers.clear();

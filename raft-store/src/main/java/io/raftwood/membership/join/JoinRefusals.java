@@ -59,11 +59,11 @@ final class JoinRefusals {
         Reason.STARTS_ROLLED_BACK,
         "the data directory of node '"
             + self.name()
-            + "' counts "
+            + "' records "
             + self.starts()
             + " starts but the cluster has seen "
             + recorded
-            + ", it is an old copy"
+            + ", so it is an old copy"
             + REPLACE);
   }
 
@@ -116,7 +116,8 @@ final class JoinRefusals {
             + self.name()
             + "' was removed from cluster "
             + self.clusterId().orElse("(none)")
-            + ": to have it back, empty its data directory, add it with 'raftwood admin nodes add "
+            + ": to bring it back, empty its data directory, add it with 'raftwood admin nodes"
+            + " add "
             + self.name()
             + "' and start it again");
   }

@@ -59,7 +59,7 @@ final class JoinRules {
       return refusal.get();
     }
     if (!facts.everyoneAnswered() && !facts.patienceOver()) {
-      return new JoinStep.Wait("an answer of " + facts.silent());
+      return new JoinStep.Wait("a response from " + facts.silent());
     }
     Formation formation = self.formation().orElseThrow();
     return new JoinStep.Enter(formation, self.index(), facts.newestMap(formation.clusterId()));
@@ -184,7 +184,9 @@ final class JoinRules {
     }
     if (!facts.everyoneAnswered()) {
       return new JoinStep.Wait(
-          "an answer of " + facts.silent() + ": the first start needs every initial node once");
+          "a response from "
+              + facts.silent()
+              + ": all initial nodes must be up for the first start");
     }
     switch (self.phase()) {
       case NEW:
@@ -212,7 +214,7 @@ final class JoinRules {
             });
     return committedElsewhere.isEmpty()
         ? new JoinStep.Prepare(formation)
-        : new JoinStep.Wait(committedElsewhere + " to give up an earlier formation");
+        : new JoinStep.Wait(committedElsewhere + " to abandon an earlier formation");
   }
 
   private JoinStep decide() {

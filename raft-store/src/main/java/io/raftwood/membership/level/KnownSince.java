@@ -48,7 +48,7 @@ public final class KnownSince {
       Files.writeString(written, content.formatted(FeatureLevel.NEWEST, starts, since));
       Files.move(written, file, StandardCopyOption.REPLACE_EXISTING);
     } catch (IOException e) {
-      LOG.warn("cannot keep since when this build has run: {}", e.toString());
+      LOG.warn("cannot record when this build first ran: {}", e.toString());
     }
     return new KnownSince(clockMillis, since);
   }

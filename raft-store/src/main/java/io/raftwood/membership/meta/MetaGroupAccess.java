@@ -155,7 +155,7 @@ public final class MetaGroupAccess {
 
     void begin() {
       // An attempt may take longer than there is time.
-      later(() -> end("no answer in time"), deadline.remainingMillis());
+      later(() -> end("no response in time"), deadline.remainingMillis());
       attempt();
     }
 

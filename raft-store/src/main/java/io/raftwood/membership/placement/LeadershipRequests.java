@@ -63,7 +63,7 @@ public final class LeadershipRequests implements Consumer<String> {
           .whenComplete(
               (reply, failure) ->
                   LOG.info(
-                      "leadership of {} asked of node '{}': {}",
+                      "requested a leadership transfer of {} from node '{}': {}",
                       group.name(),
                       leader.get().name(),
                       failure == null ? "answered" : failure.toString()));

@@ -48,7 +48,7 @@ public final class NodeDepartures {
     }
     for (NodeRecord node : map.get().nodes()) {
       if (node.standing() == NodeStanding.LEAVING && gone(map.get(), node)) {
-        LOG.info("node '{}' has left every group: it is taken off the map", node.name());
+        LOG.info("node '{}' has left every group: removing it from the cluster map", node.name());
         propose.accept(new ClusterCommand.ForgetNode(node.name()));
       }
     }

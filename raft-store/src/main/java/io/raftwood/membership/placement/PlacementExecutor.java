@@ -81,7 +81,10 @@ public final class PlacementExecutor {
     }
     underWay.add(group.name());
     LOG.info(
-        "placement of {}: {} asked of node '{}'", group.name(), step.get(), leader.get().name());
+        "placement of {}: {} requested from node '{}'",
+        group.name(),
+        step.get(),
+        leader.get().name());
     send(
         leader.get(),
         map,
@@ -108,9 +111,9 @@ public final class PlacementExecutor {
             (reply, failure) -> {
               underWay.remove(request.group());
               if (failure != null) {
-                LOG.info("placement of {}: no answer: {}", request.group(), failure.toString());
+                LOG.info("placement of {}: no response: {}", request.group(), failure.toString());
               } else if (!reply.done()) {
-                LOG.info("placement of {}: refused: {}", request.group(), reply.detail());
+                LOG.info("placement of {}: rejected: {}", request.group(), reply.detail());
               } else if (CacheRoster.names(request.group())) {
                 seats.done(map, request.group(), request.step());
               }

@@ -26,7 +26,7 @@ import javax.net.ssl.SSLSession;
  * take the other for the node it should be, and then leaves.
  */
 abstract class Greeting extends ByteToMessageDecoder {
-  private static final String SILENT = "it has not proved who it is within seconds";
+  private static final String SILENT = "it did not authenticate in time";
 
   final PeerTls tls;
   private Optional<ScheduledFuture<?>> patience = Optional.empty();
@@ -129,7 +129,7 @@ abstract class Greeting extends ByteToMessageDecoder {
 
   /** The other side does not want this one. */
   final void refusedThere(ChannelHandlerContext context, PeerVerdict verdict) {
-    refuse(context, "it refuses this node, with the words \"" + verdict.objection() + "\"");
+    refuse(context, "it rejects this node: \"" + verdict.objection() + "\"");
     context.close();
     if (verdict.unknownSince() > 0) {
       tls.unlisted(verdict.unknownSince());

@@ -18,7 +18,7 @@ final class HandshakeErrors {
   /** {@link #ofOwn} may say more. */
   static final String OWN_CERTIFICATE = "it does not accept this node's certificate";
 
-  static final String HUNG_UP = "it hung up before it had proved who it is";
+  static final String HUNG_UP = "it closed the connection before it had authenticated";
 
   private static final String ALERT = "Received fatal alert: ";
 
@@ -37,13 +37,13 @@ final class HandshakeErrors {
   private static Optional<String> known(Throwable cause) {
     String message = String.valueOf(cause.getMessage());
     if (cause instanceof CertificateExpiredException) {
-      return Optional.of("its certificate has ended (" + message + ")");
+      return Optional.of("its certificate has expired (" + message + ")");
     }
     if (cause instanceof CertificateNotYetValidException) {
       return Optional.of("its certificate is not valid yet (" + message + ")");
     }
     if (isForeign(cause)) {
-      return Optional.of("its certificate is not from this cluster's authority");
+      return Optional.of("its certificate was not issued by this cluster's CA");
     }
     if (cause instanceof NotSslRecordException) {
       return Optional.of("it does not speak TLS");
@@ -55,7 +55,7 @@ final class HandshakeErrors {
     }
     if (message.startsWith("Empty client certificate chain")) {
       // Who has another cluster's shows none: only this authority's was asked for.
-      return Optional.of("it has no certificate of this cluster's authority");
+      return Optional.of("it has no certificate from this cluster's CA");
     }
     int alert = message.indexOf(ALERT);
     return alert < 0
@@ -73,8 +73,8 @@ final class HandshakeErrors {
     return switch (alert) {
       case "bad_certificate", "certificate_expired", "certificate_unknown", "unknown_ca" ->
           OWN_CERTIFICATE;
-      case "protocol_version" -> "it speaks plain only: see tls.between-nodes there";
-      case "certificate_required" -> "it wants a certificate";
+      case "protocol_version" -> "it does not accept TLS: see tls.between-nodes there";
+      case "certificate_required" -> "it requires a certificate";
       default -> "it ended the TLS handshake: " + alert;
     };
   }
@@ -87,7 +87,7 @@ final class HandshakeErrors {
       }
       return "";
     } catch (CertificateExpiredException e) {
-      return ", which has ended (" + e.getMessage() + ")";
+      return ", which has expired (" + e.getMessage() + ")";
     } catch (CertificateNotYetValidException e) {
       return ", which is not valid yet (" + e.getMessage() + ")";
     }

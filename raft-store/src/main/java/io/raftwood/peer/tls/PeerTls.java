@@ -140,11 +140,12 @@ public final class PeerTls {
   PeerVerdict judge(X509Certificate certificate, Optional<NodeAddress> dialed) {
     Optional<String> node = CertificateNames.node(certificate);
     if (node.isEmpty()) {
-      return PeerVerdict.refusal("its certificate is no node's");
+      return PeerVerdict.refusal("its certificate is not a node certificate");
     }
     String name = node.get();
     if (name.equals(self)) {
-      return PeerVerdict.refusal("its certificate is that of node '" + self + "', which is here");
+      return PeerVerdict.refusal(
+          "its certificate is that of node '" + self + "', which is this node");
     }
     Optional<NodeAddress> known = names.address(name);
     if (known.isEmpty() && names.epoch() > 0) {
@@ -169,7 +170,8 @@ public final class PeerTls {
   private PeerVerdict judge(String name, Optional<NodeAddress> known, NodeAddress dialed) {
     Optional<String> meant = names.name(dialed);
     if (meant.isPresent() && !meant.get().equals(name)) {
-      return PeerVerdict.refusal("it is node '" + name + "', and '" + meant.get() + "' was meant");
+      return PeerVerdict.refusal(
+          "it is node '" + name + "', but '" + meant.get() + "' was expected");
     }
     if (known.isPresent() && !known.get().equals(dialed)) {
       return PeerVerdict.refusal("it is node '" + name + "', which should be at " + known.get());

@@ -43,7 +43,7 @@ record PeerVerdict(String objection, long unknownSince) {
     int start = in.readerIndex();
     int length = in.getUnsignedShort(start + HEAD_BYTES - 2);
     if (in.getByte(start) != FORMAT || length > TEXT_MAX) {
-      throw new CorruptedFrameException("it does not speak as a node does");
+      throw new CorruptedFrameException("it does not speak the node protocol");
     }
     if (in.readableBytes() < HEAD_BYTES + length) {
       return Optional.empty();

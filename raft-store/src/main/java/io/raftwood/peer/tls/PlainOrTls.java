@@ -77,14 +77,16 @@ final class PlainOrTls extends ChannelInboundHandlerAdapter {
                 + host
                 + ": "
                 + Strangers.FROM_ONE_ADDRESS
-                + " connections from there have not proved yet who they are");
+                + " connections from there have not authenticated yet");
     context.close();
   }
 
   private void refuse(ChannelHandlerContext context) {
     String host = PeerTls.host((InetSocketAddress) context.channel().remoteAddress());
     tls.refusals()
-        .tell(host, "refused " + host + ": it speaks plain, and tls.between-nodes is require here");
+        .tell(
+            host,
+            "refused " + host + ": it does not use TLS, and tls.between-nodes is require here");
     context
         .writeAndFlush(Unpooled.wrappedBuffer(TLS_WANTED))
         .addListener(ChannelFutureListener.CLOSE);

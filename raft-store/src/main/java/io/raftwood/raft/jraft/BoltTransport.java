@@ -88,7 +88,7 @@ public final class BoltTransport implements PeerTransport {
           });
     } catch (RejectedExecutionException e) {
       call.answer.completeExceptionally(
-          new PeerException("too many calls wait for a connection", false));
+          new PeerException("too many requests are waiting for a connection", false));
     }
   }
 
@@ -151,7 +151,7 @@ public final class BoltTransport implements PeerTransport {
       try {
         client.invokeWithCallback(address.toString(), request, this, millisLeft());
       } catch (InvokeTimeoutException e) {
-        fail("no answer in time", true);
+        fail("no response in time", true);
       } catch (RemotingException e) {
         // Thrown before anything was written.
         fail(e.getMessage(), false);
@@ -171,7 +171,7 @@ public final class BoltTransport implements PeerTransport {
       } catch (PeerException e) {
         answer.completeExceptionally(e);
       } catch (ClassCastException e) {
-        fail("answered with something else", true);
+        fail("sent an unexpected response", true);
       }
     }
 

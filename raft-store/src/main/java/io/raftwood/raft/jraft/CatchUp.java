@@ -80,7 +80,7 @@ final class CatchUp {
     void look() {
       long now = nanoClock.getAsLong();
       if (!leader.leads()) {
-        fail("this replica leads no longer");
+        fail("this replica is no longer the leader");
       } else if (!leader.has(learner, target)) {
         if (now - startNanos > PATIENCE.toNanos()) {
           fail(learner + " has not caught up yet");

@@ -263,8 +263,8 @@ public record ReplicaDirectory(Path path) {
       String unknown =
           "the Raft log in "
               + log()
-              + " cannot be opened; see the lines before. If they speak of damage: wipe the node,"
-              + " and it rejoins as a replacement";
+              + " cannot be opened; see the log lines above. If they report damage, wipe the"
+              + " node, and it rejoins as a replacement";
       throw new StorageException(storage.damage().orElse(unknown));
     }
     return storage;

@@ -100,14 +100,14 @@ final class ReplicaRole {
     leadershipEnd = new CompletableFuture<>();
     time.leaderStarting();
     leaderTerm = newTerm;
-    LOG.info("{}: leads in term {}", spec.group(), newTerm);
+    LOG.info("{}: became leader in term {}", spec.group(), newTerm);
     time.leaderStarted();
   }
 
   /** This replica does not lead any more. */
   void leaderStopped() {
     if (leaderTerm >= 0) {
-      LOG.info("{}: leads no longer (term {})", spec.group(), leaderTerm);
+      LOG.info("{}: is no longer the leader (term {})", spec.group(), leaderTerm);
     }
     leaderTerm = -1;
     time.leaderStopped();

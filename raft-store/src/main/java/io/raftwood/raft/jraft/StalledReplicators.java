@@ -65,7 +65,7 @@ final class StalledReplicators {
       if (stalled(follower, lastIndex, now)) {
         stands.remove(follower);
         // Also after its node has opened its port and before the replica there has started.
-        LOG.info("{}: {} lacks entries and has got none; begun anew", group, follower);
+        LOG.info("{}: replication to {} has stalled; restarting it", group, follower);
         background.execute(() -> node.renewReplicator(follower));
       }
     }

@@ -81,12 +81,12 @@ public final class ProposalQueue {
     if (commands.incrementAndGet() > settings.commandsMax()) {
       commands.decrementAndGet();
       return CompletableFuture.failedFuture(
-          new OverloadedException(group + ": " + settings.commandsMax() + " commands wait"));
+          new OverloadedException(group + ": " + settings.commandsMax() + " commands are queued"));
     }
     if (!budget.tryAcquire(pending.bytes())) {
       commands.decrementAndGet();
       return CompletableFuture.failedFuture(
-          new OverloadedException("the node's proposal byte budget is spent"));
+          new OverloadedException("the node's proposal byte budget is exhausted"));
     }
     waiting.add(pending);
     pump();
@@ -271,7 +271,7 @@ public final class ProposalQueue {
   }
 
   private String tooSlow() {
-    return group + ": there is no time left for so large a command";
+    return group + ": too little time is left for a command of this size";
   }
 
   private GroupUnavailableException tooLate() {

@@ -146,7 +146,8 @@ public final class TimeKeeper {
     return compareSettled()
         .thenCompose(
             found -> {
-              LOG.warn("{}: time steps {} ms forward, as an operator asks", group, found.lag());
+              LOG.warn(
+                  "{}: time steps {} ms forward, as requested by an operator", group, found.lag());
               return commit(Optional.of(found.stepTo(found.clock() + found.lag())))
                   .thenApply(done -> new Lag(found.clock(), found.lag()));
             });
@@ -196,7 +197,11 @@ public final class TimeKeeper {
     Duration limit = stepMax.orElseThrow();
     long seconds = Duration.ofMillis(found.outage()).toSeconds();
     if (seconds > 0 && found.outage() > limit.toMillis()) {
-      LOG.warn("{}: an outage of {} s is beyond raft.time-step-max: time lags", group, seconds);
+      LOG.warn(
+          "{}: an outage of {} s exceeds raft.time-step-max: replicated time now lags; see"
+              + " 'raftwood admin time'",
+          group,
+          seconds);
     } else if (seconds > 0) {
       LOG.info("{}: time steps over an outage of {} s", group, seconds);
     }

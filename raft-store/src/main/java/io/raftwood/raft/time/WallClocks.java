@@ -121,7 +121,8 @@ public final class WallClocks {
               result::complete,
               () ->
                   result.completeExceptionally(
-                      new GroupUnavailableException("no majority of the voters tells the time")));
+                      new GroupUnavailableException(
+                          "no majority of the voters has reported its clock")));
     }
 
     private synchronized boolean add(Optional<Long> wall) {

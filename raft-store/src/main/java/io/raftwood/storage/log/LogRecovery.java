@@ -73,7 +73,7 @@ final class LogRecovery {
     } else if (header.next() != entries.last() + 1) {
       throw new DamagedLogException(
           file
-              + " goes on behind entry "
+              + " continues after entry "
               + (header.next() - 1)
               + ", but "
               + entries.last()
@@ -91,7 +91,7 @@ final class LogRecovery {
     int behind = Frame.next(bytes, header.salt(), position);
     if (behind >= 0) {
       throw new DamagedLogException(
-          file + " is damaged at byte " + position + ", and goes on at byte " + behind);
+          file + " is damaged at byte " + position + ", and continues at byte " + behind);
     }
     segment.endAt(position);
   }

@@ -141,7 +141,7 @@ class ReplicatedCompareStoreTest {
   @Test
   void oneReplicaAloneIsNotEnough() {
     replicas.always("n3", at(9, 9, found(1, 5, "a")));
-    assertUnavailable("no two replicas answer");
+    assertUnavailable("fewer than two replicas responded");
     assertThat(told).isEmpty();
   }
 

@@ -41,7 +41,7 @@ class JoinRulesTest {
       answer(fresh(2));
       assertThat(next(FRESH)).isInstanceOf(JoinStep.Wait.class);
       assertThat(((JoinStep.Wait) next(FRESH)).reason())
-          .contains("[n3]", "the first start needs every initial node once");
+          .contains("[n3]", "all initial nodes must be up for the first start");
     }
 
     @Test

@@ -71,7 +71,7 @@ class PeerTlsTest {
       TlsNode.introduce("n1", dialing, "n2", plain);
       assertThat(dialing.failure(plain).maybeDelivered()).isFalse();
       assertThat(plain.served).hasValue(0);
-      assertThat(dialing.log).singleElement().asString().contains("speaks plain only");
+      assertThat(dialing.log).singleElement().asString().contains("does not accept TLS");
     }
   }
 
@@ -82,22 +82,23 @@ class PeerTlsTest {
       TlsNode.introduce("n1", plain, "n2", strict);
       plain.failure(strict);
       assertThat(strict.served).hasValue(0);
-      assertThat(strict.log).singleElement().asString().contains("it speaks plain");
+      assertThat(strict.log).singleElement().asString().contains("it does not use TLS");
     }
   }
 
   @Test
   void aCertificateThatIsNoGoodIsRefusedInWordsOnBothSides() throws Exception {
-    refused(TestCertificates.expiredNode("n1"), "has ended", "which has ended");
+    refused(TestCertificates.expiredNode("n1"), "has expired", "which has expired");
     refused(TestCertificates.notYetValidNode("n1"), "not valid yet", "which is not valid yet");
-    refused(TestCertificates.client("n1"), "is no node's", "is no node's");
+    refused(
+        TestCertificates.client("n1"), "is not a node certificate", "is not a node certificate");
     refused(TestCertificates.node("n2"), "is that of node 'n2'", "is that of node 'n2'");
     refused(TestCertificates.node("n9"), "does not list it", "does not list it");
   }
 
   @Test
   void anotherClustersNodeIsRefusedInWordsOnBothSides() {
-    refused(TestCertificates.nodeOfOtherCluster("n1"), "", "this cluster's authority");
+    refused(TestCertificates.nodeOfOtherCluster("n1"), "", "this cluster's CA");
   }
 
   private static void refused(TlsFiles shown, String there, String here) {
@@ -145,10 +146,7 @@ class PeerTlsTest {
         silent.add(new Socket(strict.address.host(), strict.address.port()));
       }
       assertThat(silent).hasSizeGreaterThan(Strangers.FROM_ONE_ADDRESS);
-      assertThat(strict.log)
-          .singleElement()
-          .asString()
-          .contains("have not proved yet who they are");
+      assertThat(strict.log).singleElement().asString().contains("have not authenticated yet");
       for (Socket one : silent) {
         one.close();
       }
@@ -165,9 +163,9 @@ class PeerTlsTest {
       asking.map.put("n2", answering.address);
       asking.epoch.set(0);
       assertThat(asking.failure(answering).maybeDelivered()).isFalse();
-      assertThat(asking.log).singleElement().asString().contains("it is node 'n3', and 'n2' was");
+      assertThat(asking.log).singleElement().asString().contains("it is node 'n3', but 'n2' was");
       Await.until(PATIENCE, () -> answering.log + "", () -> !answering.log.isEmpty());
-      assertThat(answering.log).singleElement().asString().contains("and 'n2' was meant");
+      assertThat(answering.log).singleElement().asString().contains("but 'n2' was expected");
       assertThat(answering.served).hasValue(0);
     }
   }
@@ -248,7 +246,7 @@ class PeerTlsTest {
       assertThat(two.reaches(one)).isTrue();
       Files.copy(own.ca(), shrinking, StandardCopyOption.REPLACE_EXISTING);
       Await.until(PATIENCE, () -> one.log + "", () -> !one.answered(two) && !two.answered(one));
-      assertThat(one.log).anyMatch(line -> line.contains("not from this cluster's authority"));
+      assertThat(one.log).anyMatch(line -> line.contains("not issued by this cluster's CA"));
     }
   }
 

@@ -88,6 +88,6 @@ class CatchUpTest {
     CompletableFuture<Void> done = catchUp.of(LEARNER);
     leader.leads = false;
     after(1);
-    assertThatThrownBy(done::join).hasMessageContaining("leads no longer");
+    assertThatThrownBy(done::join).hasMessageContaining("no longer the leader");
   }
 }

@@ -151,7 +151,7 @@ class SegmentedLogTest {
     tear(SegmentHeader.BYTES);
     assertThatThrownBy(() -> SegmentedLog.open(directory, true))
         .isInstanceOf(DamagedLogException.class)
-        .hasMessageContaining("is damaged at byte 80, and goes on at byte 4096");
+        .hasMessageContaining("is damaged at byte 80, and continues at byte 4096");
   }
 
   private static List<LogItem> items(SplittableRandom random) {

@@ -41,7 +41,7 @@ public final class PasswordWork {
 
   /** What {@link #submit} fails with then. */
   static OverloadedException overloaded() {
-    return new OverloadedException("too many passwords wait to be checked");
+    return new OverloadedException("too many password checks are queued");
   }
 
   /** Does {@code work}; fails with {@link OverloadedException} when too much waits. */

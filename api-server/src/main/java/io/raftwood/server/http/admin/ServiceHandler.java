@@ -46,7 +46,7 @@ public final class ServiceHandler {
 
   private void readiness(Call call) {
     List<HealthCheck> checks = new ArrayList<>(admin.readiness());
-    checks.add(new HealthCheck("draining", !draining.getAsBoolean(), "the node is being stopped"));
+    checks.add(new HealthCheck("draining", !draining.getAsBoolean(), "the node is shutting down"));
     boolean ready = checks.stream().allMatch(HealthCheck::passed);
     StringBuilder text = new StringBuilder();
     for (HealthCheck check : checks) {

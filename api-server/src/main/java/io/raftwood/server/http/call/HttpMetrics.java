@@ -29,14 +29,16 @@ public final class HttpMetrics {
     requests =
         Counter.builder()
             .name("raftwood_http_requests_total")
-            .help("Requests answered, by operation and outcome.")
+            .help("Requests completed, by operation and outcome.")
             .labelNames("op", "outcome")
             .withoutExemplars()
             .register(registry);
     durations =
         Histogram.builder()
             .name("raftwood_http_request_duration_seconds")
-            .help("Time from the end of a request's headers until its answer is taken.")
+            .help(
+                "Time from the end of a request's headers until the client has read its"
+                    + " response.")
             .labelNames("op", "outcome")
             .classicOnly()
             .classicUpperBounds(
@@ -46,21 +48,21 @@ public final class HttpMetrics {
     batched =
         Counter.builder()
             .name("raftwood_http_batch_commands_total")
-            .help("Commands of batches and transactions answered, by operation and outcome.")
+            .help("Commands of batches and transactions completed, by operation and outcome.")
             .labelNames("op", "outcome")
             .withoutExemplars()
             .register(registry);
     transactions =
         Counter.builder()
             .name("raftwood_http_transactions_total")
-            .help("Transactions carried out, by the branch that was taken.")
+            .help("Transactions executed, by the branch that was taken.")
             .labelNames("branch")
             .withoutExemplars()
             .register(registry);
     refusedConnections =
         Counter.builder()
             .name("raftwood_http_rejected_total")
-            .help("Connections refused at once, by reason.")
+            .help("Connections rejected on accept, by reason.")
             .labelNames("reason")
             .withoutExemplars()
             .register(registry);

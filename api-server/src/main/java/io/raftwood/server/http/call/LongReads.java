@@ -70,7 +70,7 @@ public final class LongReads {
     if (underWay.incrementAndGet() > UNDER_WAY_MAX) {
       underWay.decrementAndGet();
       return CompletableFuture.failedFuture(
-          new OverloadedException(UNDER_WAY_MAX + " long reads are under way"));
+          new OverloadedException(UNDER_WAY_MAX + " long reads are in progress"));
     }
     return queue(deadline, read).whenComplete((answer, failure) -> underWay.decrementAndGet());
   }
@@ -88,8 +88,7 @@ public final class LongReads {
   private static <T> CompletableFuture<T> begin(
       Deadline deadline, Supplier<CompletableFuture<T>> read) {
     return deadline.passed()
-        ? CompletableFuture.failedFuture(
-            new GroupUnavailableException("waited too long for its turn"))
+        ? CompletableFuture.failedFuture(new GroupUnavailableException("timed out in the queue"))
         : read.get();
   }
 

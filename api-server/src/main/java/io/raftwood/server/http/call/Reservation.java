@@ -40,7 +40,7 @@ public final class Reservation {
    */
   public void add(long bytes) {
     if (!tryAdd(bytes)) {
-      throw new OverloadedException("the memory for clients is spent");
+      throw new OverloadedException("the memory budget for clients is exhausted");
     }
   }
 

@@ -75,7 +75,7 @@ public final class SlowLog {
     }
     try (MDC.MDCCloseable ignored = MDC.putCloseable(LOG_KEY, request.id())) {
       LOG.warn(
-          "slow request {}: {} took {} ms, answered {} after {} ms; {} more since the last line",
+          "slow request {}: {} took {} ms, response {} after {} ms; {} more since the last line",
           request.id(),
           request.operation(),
           request.totalMillis(),

@@ -285,7 +285,7 @@ final class Watch implements Holder {
 
   private void look() {
     if (!walk.isOpening() && contact() == QuorumProbes.Contact.LOST) {
-      refuse(ErrorMapper.reply(new GroupUnavailableException("this node reaches no majority")));
+      refuse(ErrorMapper.reply(new GroupUnavailableException("this node cannot reach a majority")));
       return;
     }
     if (seat.isCrowded() && seat.memory().isHolding()) {

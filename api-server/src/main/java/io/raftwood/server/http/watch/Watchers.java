@@ -63,7 +63,7 @@ final class Watchers implements WatchMemory.Budget {
     this.values = account.part(settings.longValuesMax());
     GaugeWithCallback.builder()
         .name("raftwood_watchers")
-        .help("Requests that watch changes.")
+        .help("Open watches.")
         .callback(callback -> callback.call(count.get()))
         .register(registry);
     GaugeWithCallback.builder()

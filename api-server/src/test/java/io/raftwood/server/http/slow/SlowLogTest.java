@@ -60,9 +60,9 @@ class SlowLogTest {
     assertThat(lines.list)
         .extracting(ILoggingEvent::getFormattedMessage)
         .containsExactly(
-            "slow request first: get took 300 ms, answered ok after 200 ms; 0 more since the last"
+            "slow request first: get took 300 ms, response ok after 200 ms; 0 more since the last"
                 + " line",
-            "slow request third: get took 300 ms, answered ok after 200 ms; 1 more since the last"
+            "slow request third: get took 300 ms, response ok after 200 ms; 1 more since the last"
                 + " line");
     assertThat(lines.list)
         .extracting(event -> event.getMDCPropertyMap().get(SlowLog.LOG_KEY))

@@ -33,12 +33,12 @@ public final class CounterCheck {
     long raises = history.stream().filter(one -> one.change() && one.value().isPresent()).count();
     long unknown = history.stream().filter(one -> one.value().isEmpty()).count();
     if (raises == 0) {
-      return CheckResult.unknown(name, "no raise was answered");
+      return CheckResult.unknown(name, "no increment was answered");
     }
     return CheckResult.passed(
         name,
         String.format(
-            "%d counters, %d raises, %d of unknown outcome, %d reads",
+            "%d counters, %d increments, %d of unknown outcome, %d reads",
             counters.size(), raises, unknown, history.size() - raises - unknown));
   }
 
@@ -50,7 +50,7 @@ public final class CounterCheck {
       if (one.change() && one.value().isPresent()) {
         Observation twin = made.put(one.value().getAsLong(), one);
         if (twin != null) {
-          return Optional.of("two raises made the same number: " + twin + " and " + one);
+          return Optional.of("two increments returned the same number: " + twin + " and " + one);
         }
       }
     }
@@ -69,7 +69,8 @@ public final class CounterCheck {
     if (untold.size() > open.size()) {
       return Optional.of(
           String.format(
-              "it went up to %d by %d raises and at most %d of unknown outcome; nobody was told %s",
+              "it went up to %d by %d increments and at most %d of unknown outcome; no client"
+                  + " received %s",
               highest, made.size(), open.size(), untold));
     }
     return tooEarly(counter, untold, open);

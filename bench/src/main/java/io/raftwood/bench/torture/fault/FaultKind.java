@@ -152,7 +152,7 @@ public enum FaultKind {
                 new IllegalArgumentException(
                     "'"
                         + word
-                        + "' is no fault; there are "
+                        + "' is not a fault; there are "
                         + Arrays.stream(values())
                             .map(FaultKind::word)
                             .collect(Collectors.joining(", "))));

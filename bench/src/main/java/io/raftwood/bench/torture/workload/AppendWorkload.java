@@ -86,7 +86,7 @@ public final class AppendWorkload implements Workload {
     }
     return List.of(
         AppendCheck.check("append: every piece once, in order", List.copyOf(appends)),
-        CounterCheck.check("append: every raise once", List.copyOf(counters)));
+        CounterCheck.check("append: every increment once", List.copyOf(counters)));
   }
 
   @Override

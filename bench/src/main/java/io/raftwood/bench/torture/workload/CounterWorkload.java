@@ -53,13 +53,13 @@ public final class CounterWorkload implements Workload {
 
   @Override
   public List<CheckResult> check() {
-    String name = "counter: repetitions answered alike";
+    String name = "counter: retries get the same response";
     CheckResult alike =
         unlike.isEmpty()
             ? CheckResult.passed(name, repetitions + " after success")
             : CheckResult.failed(name, unlike.toString());
     return List.of(
-        CounterCheck.check("counter: every raise once", List.copyOf(values)),
+        CounterCheck.check("counter: every increment once", List.copyOf(values)),
         alike,
         MonotonicCheck.check("counter: versions never go back", List.copyOf(versions)));
   }

@@ -67,7 +67,7 @@ public final class LargeWorkload implements Workload {
 
   @Override
   public List<CheckResult> check() {
-    String name = "large: values whole and the last ones";
+    String name = "large: values complete and current";
     String puts = done + " written, " + refused + " refused, " + unknown.size() + " unknown";
     if (!wrong.isEmpty()) {
       return List.of(CheckResult.failed(name, puts + "; " + wrong));

@@ -85,7 +85,7 @@ public final class ObjectsWorkload implements Workload {
 
   @Override
   public List<CheckResult> check() {
-    String name = "objects: whole, in order, none expires early or comes back";
+    String name = "objects: complete, in order, none expires early or comes back";
     return List.of(
         Linearizability.check("objects: every element linearizable", recorder),
         faults.isEmpty()

@@ -84,15 +84,15 @@ public final class RedisWorkload implements Workload {
 
   @Override
   public List<CheckResult> check() {
-    String name = "redis: transfers are whole, none from an old balance";
+    String name = "redis: transfers are atomic, none from a stale balance";
     long done = clients.stream().mapToLong(client -> client.done.get()).sum();
     long lost = clients.stream().mapToLong(client -> client.lost.get()).sum();
-    String figures = done + " transfers, " + lost + " gave way to others, " + looks + " looks";
+    String figures = done + " transfers, " + lost + " aborted by conflicts, " + looks + " reads";
     return List.of(
         faults.isEmpty()
             ? CheckResult.passed(name, figures)
             : CheckResult.failed(name, faults.toString()),
-        CounterCheck.check("redis: every raise once", List.copyOf(counts)),
+        CounterCheck.check("redis: every increment once", List.copyOf(counts)),
         strings.checkRegisters(),
         strings.checkPipelines());
   }

@@ -50,7 +50,7 @@ public final class TransactionWorkload implements Workload {
 
   @Override
   public List<CheckResult> check() {
-    String name = "txn: every answer is the model's";
+    String name = "txn: every response matches the model";
     if (!wrong.isEmpty()) {
       return List.of(CheckResult.failed(name, wrong.size() + " differ, first " + wrong.peek()));
     }

@@ -76,7 +76,7 @@ public final class TransferWorkload implements Workload {
 
   @Override
   public List<CheckResult> check() {
-    String name = "transfer: the same sum at every moment, each transfer once";
+    String name = "transfer: the same sum in every read, each transfer once";
     long done = clients.stream().mapToLong(client -> client.done.get()).sum();
     return List.of(
         faults.isEmpty()

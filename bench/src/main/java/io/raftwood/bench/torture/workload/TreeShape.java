@@ -17,7 +17,7 @@ import java.util.TreeMap;
  * must be ASCII.
  */
 final class TreeShape {
-  private static final String NAME = "tree: a B+tree by its nodes";
+  private static final String NAME = "tree: a valid B+tree";
 
   private final WorkloadClient session;
   private final int leafMax;

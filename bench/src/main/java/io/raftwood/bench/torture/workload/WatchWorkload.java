@@ -107,7 +107,7 @@ public final class WatchWorkload implements Workload {
     List<CheckResult> results = new ArrayList<>();
     results.add(forgotten());
     results.add(result("watch: every change once, in order", false, OwnChanges::difference));
-    results.add(result("watch: what is there first", true, OwnChanges::differenceOfState));
+    results.add(result("watch: the initial state", true, OwnChanges::differenceOfState));
     return results;
   }
 

@@ -91,7 +91,7 @@ public final class Workloads {
       case "bank" -> new BankWorkload();
       default ->
           throw new IllegalArgumentException(
-              "'" + name + "' is no workload; there are " + String.join(", ", NAMES));
+              "'" + name + "' is not a workload; there are " + String.join(", ", NAMES));
     };
   }
 }

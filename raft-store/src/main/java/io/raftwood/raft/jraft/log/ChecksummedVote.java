@@ -90,7 +90,7 @@ public final class ChecksummedVote implements RaftMetaStorage {
     } catch (BufferUnderflowException | InvalidProtocolBufferException e) {
       throw new StorageException(file + " is damaged", e);
     }
-    throw new StorageException(file + " is damaged: its checksum is another one");
+    throw new StorageException(file + " is damaged: its checksum does not match");
   }
 
   private static boolean isSeal(ByteBuffer rest, byte[] content) {

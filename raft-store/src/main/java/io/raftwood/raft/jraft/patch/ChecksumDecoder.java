@@ -49,7 +49,7 @@ final class ChecksumDecoder extends RpcCommandDecoderV2 {
     int start = in.readerIndex();
     int length = (int) frame.length() - MessageHead.CHECKSUM_BYTES;
     if (in.getInt(start + length) != ChecksumEncoder.checksum(in, start, length)) {
-      throw damaged(context, in, "was altered on its way");
+      throw damaged(context, in, "was corrupted in transit");
     }
     in.setByte(start + MessageHead.SWITCHES, 0);
     super.decode(context, in, out);

@@ -62,7 +62,7 @@ final class Reachability {
 
     private synchronized void endSilence() {
       if (silent && told) {
-        log.accept(address + " answers again, after " + seconds() + " s");
+        log.accept(address + " is reachable again after " + seconds() + " s");
       }
       silent = false;
       told = false;
@@ -77,10 +77,10 @@ final class Reachability {
       } else if (!told && now - sinceNanos >= PATIENCE_NANOS) {
         told = true;
         toldNanos = now;
-        log.accept(address + " does not answer: " + why);
+        log.accept(address + " is unreachable: " + why);
       } else if (told && now - toldNanos >= REMINDER_NANOS) {
         toldNanos = now;
-        log.accept(address + " has not answered for " + seconds() + " s: " + why);
+        log.accept(address + " has been unreachable for " + seconds() + " s: " + why);
       }
     }
 

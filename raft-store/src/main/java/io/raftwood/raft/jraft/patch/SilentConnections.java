@@ -57,7 +57,7 @@ final class SilentConnections {
   /** A question was not answered in time. */
   void gaveUp(Connection connection, long nowNanos) {
     if (answerOwed) {
-      peer.failed("no answer in time");
+      peer.failed("no response in time");
       if (nowNanos - sinceNanos >= LIMIT_NANOS) {
         connection.close();
       }

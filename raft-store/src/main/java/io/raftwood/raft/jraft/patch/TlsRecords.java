@@ -58,7 +58,7 @@ final class TlsRecords implements Protocol, CommandDecoder {
           peer,
           "no connection to "
               + peer
-              + ": it takes TLS only, and this node speaks plain: see tls.between-nodes");
+              + ": it requires TLS, and this node does not use it: see tls.between-nodes");
       context.close();
     }
   }

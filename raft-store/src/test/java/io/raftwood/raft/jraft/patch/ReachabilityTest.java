@@ -17,10 +17,10 @@ class ReachabilityTest {
   @Test
   void aDeadPeerIsSaidOnceAndItsReturnOnce() {
     failFor(60);
-    assertThat(log).containsExactly(ADDRESS + " does not answer: refused");
+    assertThat(log).containsExactly(ADDRESS + " is unreachable: refused");
     peer.answered();
     peer.answered();
-    assertThat(log).hasSize(2).last().isEqualTo(ADDRESS + " answers again, after 60 s");
+    assertThat(log).hasSize(2).last().isEqualTo(ADDRESS + " is reachable again after 60 s");
   }
 
   @Test
@@ -35,7 +35,7 @@ class ReachabilityTest {
   @Test
   void thereIsAReminderNowAndThen() {
     failFor((int) TimeUnit.HOURS.toSeconds(2));
-    assertThat(log).hasSizeBetween(3, 5).last().asString().contains("has not answered for");
+    assertThat(log).hasSizeBetween(3, 5).last().asString().contains("has been unreachable for");
   }
 
   private void failFor(int seconds) {
