@@ -314,7 +314,7 @@ final class PackageImports extends ArchCondition<JavaClass> {
               "raft",
               "raft.entry",
               "raft.failure"),
-          row("tree.model", "bytes"),
+          row("tree.model", "bytes", "raft"),
           row("tree.structure", "tree.model", "storage", "bytes"),
           row(
               "tree",

@@ -2,6 +2,7 @@ package io.raftwood.cache;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.StrictNumbers;
+import io.raftwood.raft.Slot;
 import java.util.List;
 
 /**
@@ -12,8 +13,16 @@ public sealed interface CacheCommand {
   /** The tag of the cache's commands and queries in log entries. */
   int FAMILY = 2;
 
-  /** Calls the handler's method for this command. */
   <R> R dispatch(Handler<R> handler);
+
+  /**
+   * The slot that routes it.
+   *
+   * @throws IllegalArgumentException when it has none: a leader proposes it for its own group
+   */
+  default int slot() {
+    throw new IllegalArgumentException("not routed: " + this);
+  }
 
   /**
    * Stores a value. A plain key takes the place of a hash of its name; a field needs a hash, or no
@@ -24,6 +33,11 @@ public sealed interface CacheCommand {
    *     expiry
    */
   record Put(CacheId id, Bytes value, long ttlSeconds) implements CacheCommand {
+    @Override
+    public int slot() {
+      return id.slot();
+    }
+
     @Override
     public <R> R dispatch(Handler<R> handler) {
       return handler.put(this);
@@ -36,6 +50,11 @@ public sealed interface CacheCommand {
    */
   record Append(Bytes key, Bytes value) implements CacheCommand {
     @Override
+    public int slot() {
+      return Slot.of(key);
+    }
+
+    @Override
     public <R> R dispatch(Handler<R> handler) {
       return handler.append(this);
     }
@@ -46,6 +65,11 @@ public sealed interface CacheCommand {
    * {@link CacheResult.Absent}, {@link CacheResult.WrongKind}.
    */
   record Delete(CacheId id) implements CacheCommand {
+    @Override
+    public int slot() {
+      return id.slot();
+    }
+
     @Override
     public <R> R dispatch(Handler<R> handler) {
       return handler.delete(this);
@@ -59,6 +83,11 @@ public sealed interface CacheCommand {
    */
   record Expire(Bytes key, long ttlSeconds) implements CacheCommand {
     @Override
+    public int slot() {
+      return Slot.of(key);
+    }
+
+    @Override
     public <R> R dispatch(Handler<R> handler) {
       return handler.expire(this);
     }
@@ -69,6 +98,11 @@ public sealed interface CacheCommand {
    * CacheResult.NoExpiry}.
    */
   record Persist(Bytes key) implements CacheCommand {
+    @Override
+    public int slot() {
+      return Slot.of(key);
+    }
+
     @Override
     public <R> R dispatch(Handler<R> handler) {
       return handler.persist(this);
@@ -82,6 +116,11 @@ public sealed interface CacheCommand {
    */
   record Increment(CacheId id, long delta) implements CacheCommand {
     @Override
+    public int slot() {
+      return id.slot();
+    }
+
+    @Override
     public <R> R dispatch(Handler<R> handler) {
       return handler.increment(this);
     }
@@ -93,6 +132,11 @@ public sealed interface CacheCommand {
    * @param delta a number as {@link StrictNumbers#decimal} reads it
    */
   record IncrementDecimal(CacheId id, Bytes delta) implements CacheCommand {
+    @Override
+    public int slot() {
+      return id.slot();
+    }
+
     @Override
     public <R> R dispatch(Handler<R> handler) {
       return handler.incrementDecimal(this);
@@ -140,34 +184,24 @@ public sealed interface CacheCommand {
 
   /** One method for each command: a new command does not compile until everyone handles it. */
   interface Handler<R> {
-    /** Handles {@link Put}. */
     R put(Put command);
 
-    /** Handles {@link Append}. */
     R append(Append command);
 
-    /** Handles {@link Delete}. */
     R delete(Delete command);
 
-    /** Handles {@link Expire}. */
     R expire(Expire command);
 
-    /** Handles {@link Persist}. */
     R persist(Persist command);
 
-    /** Handles {@link Increment}. */
     R increment(Increment command);
 
-    /** Handles {@link IncrementDecimal}. */
     R incrementDecimal(IncrementDecimal command);
 
-    /** Handles {@link SetBudget}. */
     R setBudget(SetBudget command);
 
-    /** Handles {@link Purge}. */
     R purge(Purge command);
 
-    /** Handles {@link Evict}. */
     R evict(Evict command);
   }
 }

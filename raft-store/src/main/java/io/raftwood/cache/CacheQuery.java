@@ -1,17 +1,31 @@
 package io.raftwood.cache;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.raft.Slot;
 
 /**
  * What reads the cache. Immutable; encoded by {@link CacheQueryCodec}; answered by {@code
  * cache.machine.CacheMachine}. What has expired is absent.
  */
 public sealed interface CacheQuery {
-  /** Calls the handler's method for this query. */
   <R> R dispatch(Handler<R> handler);
+
+  /**
+   * The slot that routes it.
+   *
+   * @throws IllegalArgumentException when it has none: it is sent to a group
+   */
+  default int slot() {
+    throw new IllegalArgumentException("not routed: " + this);
+  }
 
   /** {@link CacheResult.Found}, {@link CacheResult.Absent}, {@link CacheResult.WrongKind}. */
   record Get(CacheId id) implements CacheQuery {
+    @Override
+    public int slot() {
+      return id.slot();
+    }
+
     @Override
     public <R> R dispatch(Handler<R> handler) {
       return handler.get(this);
@@ -24,6 +38,11 @@ public sealed interface CacheQuery {
    */
   record Exist(CacheId id) implements CacheQuery {
     @Override
+    public int slot() {
+      return id.slot();
+    }
+
+    @Override
     public <R> R dispatch(Handler<R> handler) {
       return handler.exist(this);
     }
@@ -31,6 +50,11 @@ public sealed interface CacheQuery {
 
   /** Of a plain key or a hash: {@link CacheResult.TimeLeft}, {@link CacheResult.Absent}. */
   record TimeLeft(Bytes key) implements CacheQuery {
+    @Override
+    public int slot() {
+      return Slot.of(key);
+    }
+
     @Override
     public <R> R dispatch(Handler<R> handler) {
       return handler.timeLeft(this);
@@ -47,16 +71,12 @@ public sealed interface CacheQuery {
 
   /** One method for each query. */
   interface Handler<R> {
-    /** Handles {@link Get}. */
     R get(Get query);
 
-    /** Handles {@link Exist}. */
     R exist(Exist query);
 
-    /** Handles {@link TimeLeft}. */
     R timeLeft(TimeLeft query);
 
-    /** Handles {@link Figures}. */
     R figures(Figures query);
   }
 }

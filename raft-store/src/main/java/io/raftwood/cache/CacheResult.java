@@ -4,7 +4,6 @@ import io.raftwood.bytes.Bytes;
 
 /** Every outcome of a command or query of the cache. Encoded by {@link CacheResultCodec}. */
 public sealed interface CacheResult {
-  /** Calls the handler's method for this result. */
   <R> R dispatch(Handler<R> handler);
 
   /** It is so. */
@@ -118,40 +117,28 @@ public sealed interface CacheResult {
 
   /** One method for each result. */
   interface Handler<R> {
-    /** Handles {@link Done}. */
     R done(Done result);
 
-    /** Handles {@link Absent}. */
     R absent(Absent result);
 
-    /** Handles {@link WrongKind}. */
     R wrongKind(WrongKind result);
 
-    /** Handles {@link NotANumber}. */
     R notANumber(NotANumber result);
 
-    /** Handles {@link OutOfRange}. */
     R outOfRange(OutOfRange result);
 
-    /** Handles {@link NoExpiry}. */
     R noExpiry(NoExpiry result);
 
-    /** Handles {@link TooLarge}. */
     R tooLarge(TooLarge result);
 
-    /** Handles {@link Found}. */
     R found(Found result);
 
-    /** Handles {@link TimeLeft}. */
     R timeLeft(TimeLeft result);
 
-    /** Handles {@link Number}. */
     R number(Number result);
 
-    /** Handles {@link Removed}. */
     R removed(Removed result);
 
-    /** Handles {@link Figures}. */
     R figures(Figures result);
   }
 }

@@ -13,8 +13,16 @@ public sealed interface KvCommand {
   /** The family of records in log entries ({@link io.raftwood.raft.machine.Machine#family}). */
   int FAMILY = 1;
 
-  /** Calls the handler's method for this command. */
   <R> R dispatch(Handler<R> handler);
+
+  /**
+   * The slot that routes it.
+   *
+   * @throws IllegalArgumentException when it has none: a leader proposes it for its own group
+   */
+  default int slot() {
+    throw new IllegalArgumentException("not routed: " + this);
+  }
 
   /**
    * Stores a key's or field's value, or makes a set contain a member.
@@ -28,6 +36,11 @@ public sealed interface KvCommand {
     /** With a time to live by hustdb's rule. */
     public Put(RecordId id, Bytes value, long ttlSeconds, long expectedVersion) {
       this(id, value, Ttl.capped(ttlSeconds), expectedVersion);
+    }
+
+    @Override
+    public int slot() {
+      return id.slot();
     }
 
     @Override
@@ -61,6 +74,11 @@ public sealed interface KvCommand {
     }
 
     @Override
+    public int slot() {
+      return id.slot();
+    }
+
+    @Override
     public <R> R dispatch(Handler<R> handler) {
       return handler.setScore(this);
     }
@@ -80,6 +98,11 @@ public sealed interface KvCommand {
     }
 
     @Override
+    public int slot() {
+      return id.slot();
+    }
+
+    @Override
     public <R> R dispatch(Handler<R> handler) {
       return handler.increment(this);
     }
@@ -93,6 +116,11 @@ public sealed interface KvCommand {
    * @param expectedVersion u32
    */
   record Delete(RecordId id, long expectedVersion) implements KvCommand {
+    @Override
+    public int slot() {
+      return id.slot();
+    }
+
     @Override
     public <R> R dispatch(Handler<R> handler) {
       return handler.delete(this);
@@ -127,22 +155,16 @@ public sealed interface KvCommand {
 
   /** One method for each command: a new command does not compile until everyone handles it. */
   interface Handler<R> {
-    /** Handles {@link Put}. */
     R put(Put command);
 
-    /** Handles {@link SetScore}. */
     R setScore(SetScore command);
 
-    /** Handles {@link Increment}. */
     R increment(Increment command);
 
-    /** Handles {@link Delete}. */
     R delete(Delete command);
 
-    /** Handles {@link PurgeExpired}. */
     R purgeExpired(PurgeExpired command);
 
-    /** Handles {@link MoveRecords}. */
     R moveRecords(MoveRecords command);
   }
 }

@@ -1,6 +1,7 @@
 package io.raftwood.kv;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.raft.Slot;
 import java.util.Optional;
 
 /**
@@ -13,14 +14,27 @@ import java.util.Optional;
  * yet.
  */
 public sealed interface KvQuery {
-  /** Calls the handler's method for this query. */
   <R> R dispatch(Handler<R> handler);
+
+  /**
+   * The slot that routes it.
+   *
+   * @throws IllegalArgumentException when it has none: it is sent to a group or a replica
+   */
+  default int slot() {
+    throw new IllegalArgumentException("not routed: " + this);
+  }
 
   /**
    * The record: {@link KvResult.Found}, {@link KvResult.Absent}, or {@link KvResult.WrongKind} if
    * the table holds another kind.
    */
   record Get(RecordId id) implements KvQuery {
+    @Override
+    public int slot() {
+      return id.slot();
+    }
+
     @Override
     public <R> R dispatch(Handler<R> handler) {
       return handler.get(this);
@@ -29,6 +43,11 @@ public sealed interface KvQuery {
 
   /** As {@link Get} without the value: {@link KvResult.Exists}. */
   record Exist(RecordId id) implements KvQuery {
+    @Override
+    public int slot() {
+      return id.slot();
+    }
+
     @Override
     public <R> R dispatch(Handler<R> handler) {
       return handler.exist(this);
@@ -53,6 +72,11 @@ public sealed interface KvQuery {
    */
   record RangeByRank(Bytes table, long offset, int size, boolean withScores) implements KvQuery {
     @Override
+    public int slot() {
+      return Slot.of(table);
+    }
+
+    @Override
     public <R> R dispatch(Handler<R> handler) {
       return handler.rangeByRank(this);
     }
@@ -61,6 +85,11 @@ public sealed interface KvQuery {
   /** As {@link RangeByRank} among the members with {@code min <= score <= max}. */
   record RangeByScore(Bytes table, long min, long max, long offset, int size, boolean withScores)
       implements KvQuery {
+    @Override
+    public int slot() {
+      return Slot.of(table);
+    }
+
     @Override
     public <R> R dispatch(Handler<R> handler) {
       return handler.rangeByScore(this);
@@ -198,43 +227,30 @@ public sealed interface KvQuery {
 
   /** One method for each query. */
   interface Handler<R> {
-    /** Handles {@link Get}. */
     R get(Get query);
 
-    /** Handles {@link Exist}. */
     R exist(Exist query);
 
-    /** Handles {@link Observe}. */
     R observe(Observe query);
 
-    /** Handles {@link RangeByRank}. */
     R rangeByRank(RangeByRank query);
 
-    /** Handles {@link RangeByScore}. */
     R rangeByScore(RangeByScore query);
 
-    /** Handles {@link ListRecords}. */
     R listRecords(ListRecords query);
 
-    /** Handles {@link ListTable}. */
     R listTable(ListTable query);
 
-    /** Handles {@link Scan}. */
     R scan(Scan query);
 
-    /** Handles {@link Range}. */
     R range(Range query);
 
-    /** Handles {@link CountRange}. */
     R countRange(CountRange query);
 
-    /** Handles {@link CountAll}. */
     R countAll(CountAll query);
 
-    /** Handles {@link CountTable}. */
     R countTable(CountTable query);
 
-    /** Handles {@link CountTables}. */
     R countTables(CountTables query);
   }
 }

@@ -10,7 +10,6 @@ import java.util.Optional;
  * 1). Mod-revisions are the group's revision at the last write.
  */
 public sealed interface KvResult {
-  /** Calls the handler's method for this result. */
   <R> R dispatch(Handler<R> handler);
 
   /** A write happened, or was not needed; {@code version} is the record's version after it. */
@@ -254,61 +253,42 @@ public sealed interface KvResult {
 
   /** One method for each result. */
   interface Handler<R> {
-    /** Handles {@link Stored}. */
     R stored(Stored result);
 
-    /** Handles {@link Deleted}. */
     R deleted(Deleted result);
 
-    /** Handles {@link Absent}. */
     R absent(Absent result);
 
-    /** Handles {@link VersionMismatch}. */
     R versionMismatch(VersionMismatch result);
 
-    /** Handles {@link Found}. */
     R found(Found result);
 
-    /** Handles {@link Exists}. */
     R exists(Exists result);
 
-    /** Handles {@link Expiring}. */
     R expiring(Expiring result);
 
-    /** Handles {@link Observed}. */
     R observed(Observed result);
 
-    /** Handles {@link Purged}. */
     R purged(Purged result);
 
-    /** Handles {@link WrongKind}. */
     R wrongKind(WrongKind result);
 
-    /** Handles {@link NotANumber}. */
     R notANumber(NotANumber result);
 
-    /** Handles {@link OutOfRange}. */
     R outOfRange(OutOfRange result);
 
-    /** Handles {@link Incremented}. */
     R incremented(Incremented result);
 
-    /** Handles {@link Page}. */
     R page(Page result);
 
-    /** Handles {@link PageTooLarge}. */
     R pageTooLarge(PageTooLarge result);
 
-    /** Handles {@link Range}. */
     R range(Range result);
 
-    /** Handles {@link RangeCount}. */
     R rangeCount(RangeCount result);
 
-    /** Handles {@link Totals}. */
     R totals(Totals result);
 
-    /** Handles {@link Tables}. */
     R tables(Tables result);
   }
 }

@@ -13,11 +13,24 @@ import java.util.Optional;
  * and the empty value differs from none.
  */
 public sealed interface TreeCommand {
-  /** Calls the handler's method for this command. */
   <R> R dispatch(Handler<R> handler);
+
+  /**
+   * The slot that routes it.
+   *
+   * @throws IllegalArgumentException when it has none: a leader proposes it for its own group
+   */
+  default int slot() {
+    throw new IllegalArgumentException("not routed: " + this);
+  }
 
   /** Creates a tree: {@link TreeResult.Created}, also if it exists. */
   record Create(TreeId tree, Fanout fanout) implements TreeCommand {
+    @Override
+    public int slot() {
+      return tree.slot();
+    }
+
     @Override
     public <R> R dispatch(Handler<R> handler) {
       return handler.create(this);
@@ -29,6 +42,11 @@ public sealed interface TreeCommand {
    * TreeResult.NoSuchTree}. Its rows go later, by {@link Purge}.
    */
   record Drop(TreeId tree) implements TreeCommand {
+    @Override
+    public int slot() {
+      return tree.slot();
+    }
+
     @Override
     public <R> R dispatch(Handler<R> handler) {
       return handler.drop(this);
@@ -42,6 +60,11 @@ public sealed interface TreeCommand {
   record Insert(TreeId tree, Bytes key, Bytes value, Optional<Fanout> creation)
       implements TreeCommand {
     @Override
+    public int slot() {
+      return tree.slot();
+    }
+
+    @Override
     public <R> R dispatch(Handler<R> handler) {
       return handler.insert(this);
     }
@@ -53,6 +76,11 @@ public sealed interface TreeCommand {
    * the key must be there with this value.
    */
   record Delete(TreeId tree, Bytes key, Optional<Bytes> expected) implements TreeCommand {
+    @Override
+    public int slot() {
+      return tree.slot();
+    }
+
     @Override
     public <R> R dispatch(Handler<R> handler) {
       return handler.delete(this);
@@ -70,6 +98,11 @@ public sealed interface TreeCommand {
       TreeId tree, Bytes key, Optional<Bytes> expected, Bytes value, Optional<Fanout> creation)
       implements TreeCommand {
     @Override
+    public int slot() {
+      return tree.slot();
+    }
+
+    @Override
     public <R> R dispatch(Handler<R> handler) {
       return handler.setCas(this);
     }
@@ -83,6 +116,11 @@ public sealed interface TreeCommand {
    */
   record CasMetaProp(NodeId node, Bytes name, Optional<Bytes> expected, Bytes value)
       implements TreeCommand {
+    @Override
+    public int slot() {
+      return node.slot();
+    }
+
     @Override
     public <R> R dispatch(Handler<R> handler) {
       return handler.casMetaProp(this);
@@ -101,6 +139,11 @@ public sealed interface TreeCommand {
     /** Copies the list. */
     public Load {
       entries = List.copyOf(entries);
+    }
+
+    @Override
+    public int slot() {
+      return tree.slot();
     }
 
     @Override
@@ -124,28 +167,20 @@ public sealed interface TreeCommand {
 
   /** One method for each command: a new command does not compile until everyone handles it. */
   interface Handler<R> {
-    /** Handles {@link Create}. */
     R create(Create command);
 
-    /** Handles {@link Drop}. */
     R drop(Drop command);
 
-    /** Handles {@link Insert}. */
     R insert(Insert command);
 
-    /** Handles {@link Delete}. */
     R delete(Delete command);
 
-    /** Handles {@link SetCas}. */
     R setCas(SetCas command);
 
-    /** Handles {@link CasMetaProp}. */
     R casMetaProp(CasMetaProp command);
 
-    /** Handles {@link Load}. */
     R load(Load command);
 
-    /** Handles {@link Purge}. */
     R purge(Purge command);
   }
 }

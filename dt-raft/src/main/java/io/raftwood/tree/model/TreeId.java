@@ -1,6 +1,7 @@
 package io.raftwood.tree.model;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.raft.Slot;
 
 /**
  * A tree's name. Ordered by its bytes.
@@ -23,6 +24,10 @@ public record TreeId(Bytes name) implements Comparable<TreeId> {
   /** The name as text. */
   public String text() {
     return name.toUtf8();
+  }
+
+  public int slot() {
+    return Slot.of(name);
   }
 
   @Override

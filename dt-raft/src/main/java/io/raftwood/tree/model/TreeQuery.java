@@ -8,11 +8,24 @@ import io.raftwood.bytes.Bytes;
  * with {@link TreeResult.NoSuchNode}.
  */
 public sealed interface TreeQuery {
-  /** Calls the handler's method for this query. */
   <R> R dispatch(Handler<R> handler);
+
+  /**
+   * The slot that routes it.
+   *
+   * @throws IllegalArgumentException when it has none: it is sent to a group
+   */
+  default int slot() {
+    throw new IllegalArgumentException("not routed: " + this);
+  }
 
   /** A key's value: {@link TreeResult.Found} or {@link TreeResult.Absent}. */
   record Get(TreeId tree, Bytes key) implements TreeQuery {
+    @Override
+    public int slot() {
+      return tree.slot();
+    }
+
     @Override
     public <R> R dispatch(Handler<R> handler) {
       return handler.get(this);
@@ -25,6 +38,11 @@ public sealed interface TreeQuery {
    * @param key 0..{@link TreeLimits#KEY_BYTES_MAX} bytes; empty = before every key
    */
   record Seek(TreeId tree, Bytes key) implements TreeQuery {
+    @Override
+    public int slot() {
+      return tree.slot();
+    }
+
     @Override
     public <R> R dispatch(Handler<R> handler) {
       return handler.seek(this);
@@ -41,6 +59,11 @@ public sealed interface TreeQuery {
    */
   record Range(TreeId tree, Bytes from, Bytes to, int limit, boolean reverse) implements TreeQuery {
     @Override
+    public int slot() {
+      return tree.slot();
+    }
+
+    @Override
     public <R> R dispatch(Handler<R> handler) {
       return handler.range(this);
     }
@@ -48,6 +71,11 @@ public sealed interface TreeQuery {
 
   /** A tree's figures: {@link TreeResult.Info}. */
   record GetInfo(TreeId tree) implements TreeQuery {
+    @Override
+    public int slot() {
+      return tree.slot();
+    }
+
     @Override
     public <R> R dispatch(Handler<R> handler) {
       return handler.getInfo(this);
@@ -70,6 +98,11 @@ public sealed interface TreeQuery {
   /** A tree's root: {@link TreeResult.Root}. */
   record GetRoot(TreeId tree) implements TreeQuery {
     @Override
+    public int slot() {
+      return tree.slot();
+    }
+
+    @Override
     public <R> R dispatch(Handler<R> handler) {
       return handler.getRoot(this);
     }
@@ -77,6 +110,11 @@ public sealed interface TreeQuery {
 
   /** A node's children: {@link TreeResult.DownNodes}. */
   record GetDownNodes(NodeId node) implements TreeQuery {
+    @Override
+    public int slot() {
+      return node.slot();
+    }
+
     @Override
     public <R> R dispatch(Handler<R> handler) {
       return handler.getDownNodes(this);
@@ -86,6 +124,11 @@ public sealed interface TreeQuery {
   /** A node's parent: {@link TreeResult.UpNode}. */
   record GetUpNode(NodeId node) implements TreeQuery {
     @Override
+    public int slot() {
+      return node.slot();
+    }
+
+    @Override
     public <R> R dispatch(Handler<R> handler) {
       return handler.getUpNode(this);
     }
@@ -94,6 +137,11 @@ public sealed interface TreeQuery {
   /** A node's property, a client's or a system's: {@link TreeResult.Property}. */
   record GetMetaProp(NodeId node, Bytes name) implements TreeQuery {
     @Override
+    public int slot() {
+      return node.slot();
+    }
+
+    @Override
     public <R> R dispatch(Handler<R> handler) {
       return handler.getMetaProp(this);
     }
@@ -101,31 +149,22 @@ public sealed interface TreeQuery {
 
   /** One method for each query. */
   interface Handler<R> {
-    /** Handles {@link Get}. */
     R get(Get query);
 
-    /** Handles {@link Seek}. */
     R seek(Seek query);
 
-    /** Handles {@link Range}. */
     R range(Range query);
 
-    /** Handles {@link GetInfo}. */
     R getInfo(GetInfo query);
 
-    /** Handles {@link ListTrees}. */
     R listTrees(ListTrees query);
 
-    /** Handles {@link GetRoot}. */
     R getRoot(GetRoot query);
 
-    /** Handles {@link GetDownNodes}. */
     R getDownNodes(GetDownNodes query);
 
-    /** Handles {@link GetUpNode}. */
     R getUpNode(GetUpNode query);
 
-    /** Handles {@link GetMetaProp}. */
     R getMetaProp(GetMetaProp query);
   }
 }

@@ -11,7 +11,6 @@ import java.util.Optional;
  * never repeat.
  */
 public sealed interface TreeResult {
-  /** Calls the handler's method for this result. */
   <R> R dispatch(Handler<R> handler);
 
   /** The tree is there; {@code existed} says whether it was before. */
@@ -237,70 +236,48 @@ public sealed interface TreeResult {
 
   /** One method for each result: a new result does not compile until everyone handles it. */
   interface Handler<R> {
-    /** Handles {@link Created}. */
     R created(Created result);
 
-    /** Handles {@link Dropped}. */
     R dropped(Dropped result);
 
-    /** Handles {@link Inserted}. */
     R inserted(Inserted result);
 
-    /** Handles {@link KeyExists}. */
     R keyExists(KeyExists result);
 
-    /** Handles {@link Deleted}. */
     R deleted(Deleted result);
 
-    /** Handles {@link ValueSet}. */
     R valueSet(ValueSet result);
 
-    /** Handles {@link PropertySet}. */
     R propertySet(PropertySet result);
 
-    /** Handles {@link Loaded}. */
     R loaded(Loaded result);
 
-    /** Handles {@link Purged}. */
     R purged(Purged result);
 
-    /** Handles {@link NoSuchTree}. */
     R noSuchTree(NoSuchTree result);
 
-    /** Handles {@link CompareFailed}. */
     R compareFailed(CompareFailed result);
 
-    /** Handles {@link NoSuchNode}. */
     R noSuchNode(NoSuchNode result);
 
-    /** Handles {@link Found}. */
     R found(Found result);
 
-    /** Handles {@link Absent}. */
     R absent(Absent result);
 
-    /** Handles {@link Neighbours}. */
     R neighbours(Neighbours result);
 
-    /** Handles {@link Page}. */
     R page(Page result);
 
-    /** Handles {@link Info}. */
     R info(Info result);
 
-    /** Handles {@link Trees}. */
     R trees(Trees result);
 
-    /** Handles {@link Root}. */
     R root(Root result);
 
-    /** Handles {@link DownNodes}. */
     R downNodes(DownNodes result);
 
-    /** Handles {@link UpNode}. */
     R upNode(UpNode result);
 
-    /** Handles {@link Property}. */
     R property(Property result);
   }
 }

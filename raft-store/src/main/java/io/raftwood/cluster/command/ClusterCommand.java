@@ -20,7 +20,6 @@ public sealed interface ClusterCommand {
   /** Ids of the slot table have 16 decimal digits: they end below this. */
   long TABLE_ID_END = 10_000_000_000_000_000L;
 
-  /** Calls the handler's method for this command. */
   <R> R dispatch(Handler<R> handler);
 
   /**
@@ -351,52 +350,36 @@ public sealed interface ClusterCommand {
 
   /** One method for each command: a new command does not compile until everyone handles it. */
   interface Handler<R> {
-    /** Handles {@link FormCluster}. */
     R formCluster(FormCluster command);
 
-    /** Handles {@link RegisterIncarnation}. */
     R registerIncarnation(RegisterIncarnation command);
 
-    /** Handles {@link RecordStart}. */
     R recordStart(RecordStart command);
 
-    /** Handles {@link ChangePlacement}. */
     R changePlacement(ChangePlacement command);
 
-    /** Handles {@link AddNode}. */
     R addNode(AddNode command);
 
-    /** Handles {@link RemoveNode}. */
     R removeNode(RemoveNode command);
 
-    /** Handles {@link ForgetNode}. */
     R forgetNode(ForgetNode command);
 
-    /** Handles {@link RevokeCertificates}. */
     R revokeCertificates(RevokeCertificates command);
 
-    /** Handles {@link RecoverCluster}. */
     R recoverCluster(RecoverCluster command);
 
-    /** Handles {@link PutUser}. */
     R putUser(PutUser command);
 
-    /** Handles {@link RemoveUser}. */
     R removeUser(RemoveUser command);
 
-    /** Handles {@link IssueTableId}. */
     R issueTableId(IssueTableId command);
 
-    /** Handles {@link RedeemTableId}. */
     R redeemTableId(RedeemTableId command);
 
-    /** Handles {@link RegisterCache}. */
     R registerCache(RegisterCache command);
 
-    /** Handles {@link BeginCacheEpoch}. */
     R beginCacheEpoch(BeginCacheEpoch command);
 
-    /** Handles {@link SeatCacheVoters}. */
     R seatCacheVoters(SeatCacheVoters command);
   }
 }

@@ -13,7 +13,6 @@ import java.util.Optional;
 
 /** The answer to {@link ClusterCommandRequest}. */
 public sealed interface ClusterCommandReply {
-  /** Calls the handler's method for this reply. */
   <R> R dispatch(Handler<R> handler);
 
   /**
@@ -52,13 +51,10 @@ public sealed interface ClusterCommandReply {
 
   /** One method for each reply. */
   interface Handler<R> {
-    /** Handles {@link Decided}. */
     R decided(Decided reply);
 
-    /** Handles {@link Elsewhere}. */
     R elsewhere(Elsewhere reply);
 
-    /** Handles {@link Failed}. */
     R failed(Failed reply);
   }
 

@@ -10,7 +10,6 @@ import java.util.List;
 
 /** One change of a group's configuration or leadership, for the replica that leads it. */
 public sealed interface MembershipStep {
-  /** Calls the handler's method for this step. */
   <R> R dispatch(Handler<R> handler);
 
   /** Let {@code peer} follow without a vote. */
@@ -52,16 +51,12 @@ public sealed interface MembershipStep {
 
   /** One method for each step. */
   interface Handler<R> {
-    /** Handles {@link AddLearner}. */
     R addLearner(AddLearner step);
 
-    /** Handles {@link RemoveLearner}. */
     R removeLearner(RemoveLearner step);
 
-    /** Handles {@link ChangeVoters}. */
     R changeVoters(ChangeVoters step);
 
-    /** Handles {@link TransferLeadership}. */
     R transferLeadership(TransferLeadership step);
   }
 
