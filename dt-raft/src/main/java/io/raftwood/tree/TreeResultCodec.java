@@ -1,173 +1,129 @@
 package io.raftwood.tree;
 
-import io.raftwood.bytes.ByteReader;
+import static io.raftwood.tree.TreeFields.BOUND;
+import static io.raftwood.tree.TreeFields.ENTRY;
+import static io.raftwood.tree.TreeFields.FORMAT;
+import static io.raftwood.tree.TreeFields.NODE;
+import static io.raftwood.tree.TreeFields.PROPERTY_VALUE;
+import static io.raftwood.tree.TreeFields.TREE;
+import static io.raftwood.tree.TreeFields.VALUE;
+import static io.raftwood.tree.model.TreeLimits.LOAD_ENTRIES_MAX;
+import static io.raftwood.tree.model.TreeLimits.PAGE_ENTRIES_MAX;
+import static io.raftwood.tree.model.TreeLimits.PURGE_ROWS_MAX;
+
 import io.raftwood.bytes.Bytes;
+import io.raftwood.bytes.Fields;
+import io.raftwood.bytes.Layout;
 import io.raftwood.bytes.MalformedBytesException;
+import io.raftwood.bytes.Variants;
 import io.raftwood.tree.model.NodeId;
-import io.raftwood.tree.model.TreeEntry;
-import io.raftwood.tree.model.TreeId;
 import io.raftwood.tree.model.TreeLimits;
 import io.raftwood.tree.model.TreeResult;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
-import java.util.function.Supplier;
+import io.raftwood.tree.model.TreeResult.Absent;
+import io.raftwood.tree.model.TreeResult.CompareFailed;
+import io.raftwood.tree.model.TreeResult.Created;
+import io.raftwood.tree.model.TreeResult.Deleted;
+import io.raftwood.tree.model.TreeResult.DownNodes;
+import io.raftwood.tree.model.TreeResult.Dropped;
+import io.raftwood.tree.model.TreeResult.Found;
+import io.raftwood.tree.model.TreeResult.Info;
+import io.raftwood.tree.model.TreeResult.Inserted;
+import io.raftwood.tree.model.TreeResult.KeyExists;
+import io.raftwood.tree.model.TreeResult.Loaded;
+import io.raftwood.tree.model.TreeResult.Neighbours;
+import io.raftwood.tree.model.TreeResult.NoSuchNode;
+import io.raftwood.tree.model.TreeResult.NoSuchTree;
+import io.raftwood.tree.model.TreeResult.Page;
+import io.raftwood.tree.model.TreeResult.Property;
+import io.raftwood.tree.model.TreeResult.PropertySet;
+import io.raftwood.tree.model.TreeResult.Purged;
+import io.raftwood.tree.model.TreeResult.Root;
+import io.raftwood.tree.model.TreeResult.Trees;
+import io.raftwood.tree.model.TreeResult.UpNode;
+import io.raftwood.tree.model.TreeResult.ValueSet;
 
 /**
- * Results of family {@link TreeMachine#FAMILY}, format 1, byte by byte in {@code docs/formats.md}.
- * Pure functions; thread-safe.
- *
- * <p>Results of commands are part of the replicated state (by idempotency key), so their bytes may
- * not change within a format. Tags are never reused: of commands 1 created, 2 dropped, 3 inserted,
- * 4 key exists, 5 deleted, 6 value set, 7 property set, 8 loaded, 9 purged; of both 10 no such
- * tree, 11 compare failed, 12 no such node; of queries 16 found, 17 absent, 18 neighbours, 19 page,
- * 20 info, 21 trees, 22 root, 23 down nodes, 24 up node, 25 property.
+ * Results of family {@link TreeMachine#FAMILY}, byte by byte in {@code docs/formats.md}. Results of
+ * commands are stored by idempotency key, so their bytes may not change within a format.
  */
 public final class TreeResultCodec {
-  /** The format that is written, and the only one that is read. */
-  public static final int FORMAT = 1;
-
-  private static final TreeResult.Handler<Bytes> ENCODER = new TreeResultEncoder();
+  private static final Layout<TreeResult> LAYOUT =
+      Variants.of(TreeResult.class)
+          .add(
+              1,
+              Created.class,
+              f -> new Created(f.field(Created::root, NODE), f.flag(Created::existed)))
+          .add(2, Dropped.class, f -> new Dropped())
+          .add(3, Inserted.class, f -> new Inserted(f.field(Inserted::leaf, NODE)))
+          .add(4, KeyExists.class, f -> new KeyExists())
+          .add(5, Deleted.class, f -> new Deleted(f.flag(Deleted::existed)))
+          .add(6, ValueSet.class, f -> new ValueSet())
+          .add(7, PropertySet.class, f -> new PropertySet())
+          .add(
+              8,
+              Loaded.class,
+              f ->
+                  new Loaded(
+                      f.count(Loaded::inserted, 0, LOAD_ENTRIES_MAX),
+                      f.count(Loaded::existing, 0, LOAD_ENTRIES_MAX)))
+          .add(
+              9,
+              Purged.class,
+              f -> new Purged(f.count(Purged::removed, 0, PURGE_ROWS_MAX), f.flag(Purged::more)))
+          .add(10, NoSuchTree.class, f -> new NoSuchTree())
+          .add(11, CompareFailed.class, f -> new CompareFailed())
+          .add(12, NoSuchNode.class, f -> new NoSuchNode())
+          .add(16, Found.class, TreeResultCodec::found)
+          .add(17, Absent.class, f -> new Absent())
+          .add(
+              18,
+              Neighbours.class,
+              f ->
+                  new Neighbours(
+                      f.field(Neighbours::previous, BOUND),
+                      f.field(Neighbours::next, BOUND),
+                      f.flag(Neighbours::exact)))
+          .add(
+              19,
+              Page.class,
+              f -> new Page(f.list(Page::entries, ENTRY, PAGE_ENTRIES_MAX), f.flag(Page::more)))
+          .add(
+              20,
+              Info.class,
+              f ->
+                  new Info(
+                      f.field(Info::root, NODE),
+                      f.u16(Info::height),
+                      f.varint(Info::entries),
+                      f.varint(Info::nodes)))
+          .add(
+              21,
+              Trees.class,
+              f -> new Trees(f.list(Trees::trees, TREE, PAGE_ENTRIES_MAX), f.flag(Trees::more)))
+          .add(22, Root.class, f -> new Root(f.field(Root::node, NODE)))
+          .add(
+              23,
+              DownNodes.class,
+              f -> new DownNodes(f.list(DownNodes::nodes, NODE, TreeLimits.FANOUT_MAX)))
+          .add(24, UpNode.class, f -> new UpNode(f.optional(UpNode::node, NODE)))
+          .add(25, Property.class, f -> new Property(f.optional(Property::value, PROPERTY_VALUE)))
+          .exhaustive()
+          .inFormat(FORMAT);
 
   private TreeResultCodec() {}
 
-  /** Encodes a result. */
   public static Bytes encode(TreeResult result) {
-    return result.dispatch(ENCODER);
+    return LAYOUT.encode(result);
   }
 
-  /**
-   * Decodes a result.
-   *
-   * @throws MalformedBytesException when {@code bytes} are not a result of a known format; nothing
-   *     else is ever thrown
-   */
+  /** Throws {@link MalformedBytesException}, and nothing else, when the bytes are no result. */
   public static TreeResult decode(Bytes bytes) {
-    ByteReader reader = new ByteReader(bytes);
-    int format = reader.u8();
-    if (format != FORMAT) {
-      throw new MalformedBytesException("tree result of format " + format + " is unknown");
-    }
-    int tag = reader.u8();
-    TreeResult result =
-        tag < TreeResultEncoder.FOUND ? readOfCommand(reader, tag) : readOfQuery(reader, tag);
-    reader.expectEnd();
-    return result;
+    return LAYOUT.decode(bytes);
   }
 
-  private static TreeResult readOfCommand(ByteReader reader, int tag) {
-    switch (tag) {
-      case TreeResultEncoder.CREATED:
-        NodeId root = TreeFields.readNode(reader);
-        return new TreeResult.Created(root, TreeFields.readFlag(reader));
-      case TreeResultEncoder.INSERTED:
-        return new TreeResult.Inserted(TreeFields.readNode(reader));
-      case TreeResultEncoder.DELETED:
-        return new TreeResult.Deleted(TreeFields.readFlag(reader));
-      case TreeResultEncoder.LOADED:
-        int inserted = reader.count(TreeLimits.LOAD_ENTRIES_MAX);
-        return new TreeResult.Loaded(inserted, reader.count(TreeLimits.LOAD_ENTRIES_MAX));
-      case TreeResultEncoder.PURGED:
-        int removed = reader.count(TreeLimits.PURGE_ROWS_MAX);
-        return new TreeResult.Purged(removed, TreeFields.readFlag(reader));
-      default:
-        return readBare(tag);
-    }
-  }
-
-  /** Reads a result that is its tag alone. */
-  private static TreeResult readBare(int tag) {
-    switch (tag) {
-      case TreeResultEncoder.DROPPED:
-        return new TreeResult.Dropped();
-      case TreeResultEncoder.KEY_EXISTS:
-        return new TreeResult.KeyExists();
-      case TreeResultEncoder.VALUE_SET:
-        return new TreeResult.ValueSet();
-      case TreeResultEncoder.PROPERTY_SET:
-        return new TreeResult.PropertySet();
-      case TreeResultEncoder.NO_SUCH_TREE:
-        return new TreeResult.NoSuchTree();
-      case TreeResultEncoder.COMPARE_FAILED:
-        return new TreeResult.CompareFailed();
-      case TreeResultEncoder.NO_SUCH_NODE:
-        return new TreeResult.NoSuchNode();
-      case TreeResultEncoder.ABSENT:
-        return new TreeResult.Absent();
-      default:
-        throw new MalformedBytesException("tree result of tag " + tag + " is unknown");
-    }
-  }
-
-  private static TreeResult readOfQuery(ByteReader reader, int tag) {
-    switch (tag) {
-      case TreeResultEncoder.FOUND:
-        return readFound(reader);
-      case TreeResultEncoder.NEIGHBOURS:
-        return readNeighbours(reader);
-      case TreeResultEncoder.PAGE:
-        return readPage(reader);
-      case TreeResultEncoder.INFO:
-        return readInfo(reader);
-      case TreeResultEncoder.TREES:
-        return readTrees(reader);
-      case TreeResultEncoder.ROOT:
-        return new TreeResult.Root(TreeFields.readNode(reader));
-      case TreeResultEncoder.DOWN_NODES:
-        return new TreeResult.DownNodes(
-            readList(reader, TreeLimits.FANOUT_MAX, () -> TreeFields.readNode(reader)));
-      case TreeResultEncoder.UP_NODE:
-        boolean hasParent = TreeFields.readFlag(reader);
-        return new TreeResult.UpNode(
-            hasParent ? Optional.of(TreeFields.readNode(reader)) : Optional.empty());
-      case TreeResultEncoder.PROPERTY:
-        return new TreeResult.Property(
-            TreeFields.readOptional(reader, TreeLimits.PROPERTY_VALUE_BYTES_MAX));
-      default:
-        return readBare(tag);
-    }
-  }
-
-  private static TreeResult readFound(ByteReader reader) {
-    long version = reader.u64();
-    NodeId leaf = TreeFields.readNode(reader);
-    return new TreeResult.Found(TreeFields.readValue(reader), version, leaf);
-  }
-
-  private static TreeResult readNeighbours(ByteReader reader) {
-    Bytes previous = TreeFields.readPoint(reader);
-    Bytes next = TreeFields.readPoint(reader);
-    return new TreeResult.Neighbours(previous, next, TreeFields.readFlag(reader));
-  }
-
-  private static TreeResult readPage(ByteReader reader) {
-    List<TreeEntry> entries =
-        readList(
-            reader,
-            TreeLimits.PAGE_ENTRIES_MAX,
-            () -> new TreeEntry(TreeFields.readKey(reader), TreeFields.readValue(reader)));
-    return new TreeResult.Page(entries, TreeFields.readFlag(reader));
-  }
-
-  private static TreeResult readInfo(ByteReader reader) {
-    NodeId root = TreeFields.readNode(reader);
-    int height = reader.u16();
-    return new TreeResult.Info(root, height, reader.varint(), reader.varint());
-  }
-
-  private static TreeResult readTrees(ByteReader reader) {
-    List<TreeId> trees =
-        readList(reader, TreeLimits.PAGE_ENTRIES_MAX, () -> TreeFields.readTree(reader));
-    return new TreeResult.Trees(trees, TreeFields.readFlag(reader));
-  }
-
-  private static <T> List<T> readList(ByteReader reader, int max, Supplier<T> item) {
-    // Every item has at least 2 bytes: a false count allocates no more than was sent.
-    int count = reader.count(Math.min(max, reader.remaining() / 2));
-    List<T> items = new ArrayList<>(count);
-    for (int i = 0; i < count; i++) {
-      items.add(item.get());
-    }
-    return items;
+  private static Found found(Fields<Found> f) {
+    long version = f.u64(Found::version);
+    NodeId leaf = f.field(Found::leaf, NODE);
+    return new Found(f.field(Found::value, VALUE), version, leaf);
   }
 }

@@ -36,7 +36,13 @@ public final class ByteReader {
 
   /** Reads 32 bits, big-endian. */
   public int u32() {
-    return u16() << 16 | u16();
+    need(Integer.BYTES);
+    int at = position;
+    position += Integer.BYTES;
+    return array[at] << 24
+        | (array[at + 1] & 0xff) << 16
+        | (array[at + 2] & 0xff) << 8
+        | (array[at + 3] & 0xff);
   }
 
   /** Reads 64 bits, big-endian. */

@@ -1,10 +1,19 @@
 package io.raftwood.cluster;
 
-import io.raftwood.bytes.ByteReader;
-import io.raftwood.bytes.ByteWriter;
+import static io.raftwood.cluster.ClusterFields.ADDRESS;
+import static io.raftwood.cluster.ClusterFields.ID;
+import static io.raftwood.cluster.ClusterFields.NAME;
+import static io.raftwood.cluster.ClusterFields.SEAT;
+import static io.raftwood.cluster.ClusterFields.STANDING;
+
 import io.raftwood.bytes.Bytes;
+import io.raftwood.bytes.Fields;
+import io.raftwood.bytes.Layout;
 import io.raftwood.bytes.MalformedBytesException;
+import io.raftwood.bytes.Variants;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The cluster map as bytes: format byte, cluster id, epoch, nodes, groups, cache ({@code
@@ -14,93 +23,90 @@ import java.util.List;
  * it has the first one, which builds of the first feature levels read, too.
  */
 public final class ClusterMapCodec {
-  private static final int FIRST = 1;
-  private static final int WITH_CERTIFICATES = 2;
+  private static final Layout<NodeRecord> NODE =
+      f ->
+          new NodeRecord(
+              f.field(NodeRecord::name, NAME),
+              f.field(NodeRecord::http, ADDRESS),
+              f.field(NodeRecord::raft, ADDRESS),
+              f.field(NodeRecord::incarnation, ID),
+              f.count(NodeRecord::index, 0, Integer.MAX_VALUE),
+              f.counter(NodeRecord::starts),
+              f.field(NodeRecord::standing, STANDING));
+
+  private static final Layout<GroupRecord> GROUP =
+      f ->
+          new GroupRecord(
+              f.text(GroupRecord::name),
+              f.u16(GroupRecord::firstSlot),
+              f.u16(GroupRecord::endSlot),
+              f.list(GroupRecord::voters, NAME),
+              f.list(GroupRecord::learners, NAME));
+
+  private static final Layout<CacheMember> CACHE_MEMBER =
+      f ->
+          new CacheMember(
+              f.text(CacheMember::node),
+              f.field(CacheMember::incarnation, ID),
+              f.count(CacheMember::index, 0, Integer.MAX_VALUE));
+
+  private static final Layout<CacheGroup> CACHE_GROUP =
+      f ->
+          new CacheGroup(
+              f.text(CacheGroup::base),
+              f.counter(CacheGroup::epoch),
+              f.list(CacheGroup::founders, SEAT),
+              f.list(CacheGroup::seated, SEAT),
+              f.list(CacheGroup::next, SEAT));
+
+  private static final Layout<CacheRoster> CACHE =
+      f ->
+          new CacheRoster(
+              f.list(CacheRoster::members, CACHE_MEMBER), f.list(CacheRoster::groups, CACHE_GROUP));
+
+  private static final Layout<ClusterMap> FIRST_FORMAT =
+      f ->
+          new ClusterMap(
+              f.field(ClusterMap::clusterId, ID),
+              f.counter(ClusterMap::epoch),
+              f.list(ClusterMap::nodes, NODE),
+              f.list(ClusterMap::groups, GROUP),
+              f.field(ClusterMap::cache, CACHE));
+
+  /** The tag is the number of the format. */
+  private static final Layout<ClusterMap> LAYOUT =
+      Variants.of(ClusterMap.class)
+          .add(
+              2,
+              ClusterMap.class,
+              map -> map.nodes().stream().anyMatch(node -> node.certificatesFrom() > 0),
+              ClusterMapCodec::withCertificates)
+          .add(1, ClusterMap.class, FIRST_FORMAT);
+
+  /** A map as a field of a message: after its length, which is 0 when there is none. */
+  public static final Layout<Optional<ClusterMap>> MAP_OR_NONE =
+      f -> {
+        Bytes bytes = f.sized(map -> map.map(LAYOUT::encode).orElse(Bytes.EMPTY));
+        return bytes.isEmpty() ? Optional.empty() : Optional.of(decode(bytes));
+      };
 
   private ClusterMapCodec() {}
 
-  /** Encodes {@code map}. */
   public static Bytes encode(ClusterMap map) {
-    boolean certificates = map.nodes().stream().anyMatch(node -> node.certificatesFrom() > 0);
-    ByteWriter out = new ByteWriter(256).u8(certificates ? WITH_CERTIFICATES : FIRST);
-    ClusterFields.writeId(out, map.clusterId());
-    out.varint(map.epoch());
-    ClusterFields.writeList(out, map.nodes(), ClusterMapCodec::writeNode);
-    ClusterFields.writeList(out, map.groups(), ClusterMapCodec::writeGroup);
-    CacheRosterFields.writeRoster(out, map.cache());
-    if (certificates) {
-      map.nodes().forEach(node -> out.varint(node.certificatesFrom()));
-    }
-    return out.toBytes();
+    return LAYOUT.encode(map);
   }
 
-  /**
-   * Decodes what {@link #encode} wrote.
-   *
-   * @throws MalformedBytesException for anything else
-   */
+  /** Throws {@link MalformedBytesException}, and nothing else, when the bytes are no map. */
   public static ClusterMap decode(Bytes bytes) {
-    ByteReader in = new ByteReader(bytes);
-    int format = in.u8();
-    if (format != FIRST && format != WITH_CERTIFICATES) {
-      throw new MalformedBytesException("format " + format + ", expected 1 or 2");
+    return LAYOUT.decode(bytes);
+  }
+
+  private static ClusterMap withCertificates(Fields<ClusterMap> f) {
+    ClusterMap map = FIRST_FORMAT.fields(f);
+    List<NodeRecord> nodes = new ArrayList<>();
+    for (NodeRecord node : map.nodes()) {
+      nodes.add(node.withCertificatesFrom(f.counter(unused -> node.certificatesFrom())));
     }
-    ClusterMap map =
-        new ClusterMap(
-            ClusterFields.readId(in),
-            ClusterFields.readCounter(in),
-            ClusterFields.readList(in, ClusterMapCodec::readNode),
-            ClusterFields.readList(in, ClusterMapCodec::readGroup),
-            CacheRosterFields.readRoster(in));
-    ClusterMap whole = format == FIRST ? map : withCertificates(map, in);
-    in.expectEnd();
-    return whole;
-  }
-
-  private static ClusterMap withCertificates(ClusterMap map, ByteReader in) {
-    List<NodeRecord> nodes =
-        map.nodes().stream()
-            .map(node -> node.withCertificatesFrom(ClusterFields.readCounter(in)))
-            .toList();
     return new ClusterMap(map.clusterId(), map.epoch(), nodes, map.groups(), map.cache());
-  }
-
-  private static void writeNode(ByteWriter out, NodeRecord node) {
-    out.text(node.name());
-    ClusterFields.writeAddress(out, node.http());
-    ClusterFields.writeAddress(out, node.raft());
-    ClusterFields.writeId(out, node.incarnation());
-    out.varint(node.index()).varint(node.starts()).u8(node.standing().tag());
-  }
-
-  private static NodeRecord readNode(ByteReader in) {
-    return new NodeRecord(
-        ClusterFields.readName(in),
-        ClusterFields.readAddress(in),
-        ClusterFields.readAddress(in),
-        ClusterFields.readId(in),
-        in.count(Integer.MAX_VALUE),
-        ClusterFields.readCounter(in),
-        readStanding(in));
-  }
-
-  private static NodeStanding readStanding(ByteReader in) {
-    int tag = in.u8();
-    return ClusterFields.checked(() -> NodeStanding.of(tag));
-  }
-
-  private static void writeGroup(ByteWriter out, GroupRecord group) {
-    out.text(group.name()).u16(group.firstSlot()).u16(group.endSlot());
-    ClusterFields.writeList(out, group.voters(), ByteWriter::text);
-    ClusterFields.writeList(out, group.learners(), ByteWriter::text);
-  }
-
-  private static GroupRecord readGroup(ByteReader in) {
-    return new GroupRecord(
-        in.text(),
-        in.u16(),
-        in.u16(),
-        ClusterFields.readList(in, ClusterFields::readName),
-        ClusterFields.readList(in, ClusterFields::readName));
   }
 }

@@ -1,71 +1,165 @@
 package io.raftwood.kv;
 
-import static io.raftwood.kv.RecordFields.require;
+import static io.raftwood.kv.KvLimits.OFFSET_MAX;
+import static io.raftwood.kv.KvLimits.PAGE_RECORDS_MAX;
+import static io.raftwood.kv.RecordLayouts.BYTES;
+import static io.raftwood.kv.RecordLayouts.KIND;
+import static io.raftwood.kv.RecordLayouts.TABLE;
+import static io.raftwood.kv.RecordLayouts.TABLE_KIND;
+import static io.raftwood.kv.RecordLayouts.tableOf;
 
 import io.raftwood.bytes.ByteReader;
-import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
+import io.raftwood.bytes.Fields;
+import io.raftwood.bytes.Layout;
 import io.raftwood.bytes.MalformedBytesException;
+import io.raftwood.bytes.Variants;
+import io.raftwood.kv.KvQuery.CountAll;
+import io.raftwood.kv.KvQuery.CountRange;
+import io.raftwood.kv.KvQuery.CountTable;
+import io.raftwood.kv.KvQuery.CountTables;
+import io.raftwood.kv.KvQuery.Exist;
+import io.raftwood.kv.KvQuery.Get;
+import io.raftwood.kv.KvQuery.ListRecords;
+import io.raftwood.kv.KvQuery.ListTable;
+import io.raftwood.kv.KvQuery.Observe;
+import io.raftwood.kv.KvQuery.Range;
+import io.raftwood.kv.KvQuery.RangeByRank;
+import io.raftwood.kv.KvQuery.RangeByScore;
+import io.raftwood.kv.KvQuery.Scan;
 import io.raftwood.raft.FeatureLevel;
 import java.util.Optional;
 
-/**
- * Query payloads of family {@link KvCommand#FAMILY}, format 1, byte by byte in {@code
- * docs/formats.md}. Pure functions; thread-safe.
- *
- * <p>Tags are never reused. 16 for each kind of record: 1 get, 2 exist, 5 observe; sorted sets also
- * 3 range by rank, 4 range by score. From 64 on: 64 list records, 65 list table, 66 scan, 67 count
- * all, 68 count table, 69 count tables, 70 range, 71 count range, 72 range with folders.
- */
+/** Queries of family {@link KvCommand#FAMILY}, byte by byte in {@code docs/formats.md}. */
 public final class KvQueryCodec {
-  /** The format that is written, and the only one that is read. */
-  public static final int FORMAT = 1;
+  private static final int FORMAT = 1;
 
+  /** Added to 16 times the number of the record's kind. */
   private static final int GET = 1;
+
   private static final int EXIST = 2;
   private static final int OBSERVE = 5;
+
   private static final int RANGE_BY_RANK = 51;
-  private static final int RANGE_BY_SCORE = 52;
   private static final int LIST_RECORDS = 64;
   private static final int LIST_TABLE = 65;
   private static final int SCAN = 66;
-  private static final int COUNT_ALL = 67;
-  private static final int COUNT_TABLE = 68;
   private static final int COUNT_TABLES = 69;
   private static final int RANGE = 70;
   private static final int COUNT_RANGE = 71;
   private static final int FOLDER_RANGE = 72;
-  private static final int OVERHEAD_BYTES = 40;
 
-  private static final KvQuery.Handler<Bytes> ENCODER = new Encoder();
+  private static final Layout<SlotRange> SLOTS =
+      f -> new SlotRange(f.u16(SlotRange::from), f.u16(SlotRange::to));
+
+  private static final Layout<NameRange> NAMES =
+      f -> new NameRange(f.sized(NameRange::from), f.optional(NameRange::to, BYTES));
+
+  private static final Layout<Folders> FOLDERS =
+      f ->
+          new Folders(
+              f.count(Folders::start, 0, KvLimits.MEMBER_BYTES_MAX),
+              f.sized(Folders::separator, 1, Folders.SEPARATOR_BYTES_MAX));
+
+  /** All but the queries for one record: see {@link RecordFields}. */
+  private static final Layout<KvQuery> LISTINGS =
+      Variants.of(KvQuery.class)
+          .add(
+              RANGE_BY_RANK,
+              RangeByRank.class,
+              f ->
+                  new RangeByRank(
+                      f.field(RangeByRank::table, TABLE),
+                      f.varint(RangeByRank::offset, 0, OFFSET_MAX),
+                      f.count(RangeByRank::size, 0, PAGE_RECORDS_MAX),
+                      f.flag(RangeByRank::withScores)))
+          .add(
+              52,
+              RangeByScore.class,
+              f ->
+                  new RangeByScore(
+                      f.field(RangeByScore::table, TABLE),
+                      f.u64(RangeByScore::min),
+                      f.u64(RangeByScore::max),
+                      f.varint(RangeByScore::offset, 0, OFFSET_MAX),
+                      f.count(RangeByScore::size, 0, PAGE_RECORDS_MAX),
+                      f.flag(RangeByScore::withScores)))
+          .add(
+              LIST_RECORDS,
+              ListRecords.class,
+              f ->
+                  new ListRecords(
+                      f.field(ListRecords::slots, SLOTS),
+                      f.varint(ListRecords::offset, 0, OFFSET_MAX),
+                      f.count(ListRecords::size, 0, PAGE_RECORDS_MAX),
+                      f.flag(ListRecords::withValues)))
+          .add(
+              LIST_TABLE,
+              ListTable.class,
+              f ->
+                  new ListTable(
+                      f.field(ListTable::kind, TABLE_KIND),
+                      f.field(ListTable::table, TABLE),
+                      f.field(ListTable::slots, SLOTS),
+                      f.varint(ListTable::offset, 0, OFFSET_MAX),
+                      f.count(ListTable::size, 0, PAGE_RECORDS_MAX),
+                      f.flag(ListTable::withValues)))
+          .add(
+              SCAN,
+              Scan.class,
+              f ->
+                  new Scan(
+                      f.flag(scan -> !scan.table().isEmpty())
+                          ? f.field(Scan::table, TABLE)
+                          : Bytes.EMPTY,
+                      f.sized(Scan::prefix),
+                      f.optional(Scan::after, BYTES),
+                      f.count(Scan::size, 1, PAGE_RECORDS_MAX),
+                      f.flag(Scan::withValues)))
+          .add(67, CountAll.class, f -> new CountAll())
+          .add(68, CountTable.class, f -> new CountTable(f.field(CountTable::table, TABLE)))
+          .add(
+              COUNT_TABLES,
+              CountTables.class,
+              f ->
+                  new CountTables(
+                      f.sized(CountTables::after), f.count(CountTables::size, 1, PAGE_RECORDS_MAX)))
+          .add(RANGE, Range.class, query -> query.folders().isEmpty(), f -> range(f, false))
+          .add(COUNT_RANGE, CountRange.class, KvQueryCodec::countRange)
+          .add(FOLDER_RANGE, Range.class, query -> !query.reverse(), f -> range(f, true))
+          .inFormat(FORMAT);
 
   private KvQueryCodec() {}
 
-  /**
-   * Encodes a query.
-   *
-   * @throws IllegalArgumentException when it breaks {@link KvLimits}
-   */
+  /** Throws {@link IllegalArgumentException} when the query breaks {@link KvLimits}. */
   public static Bytes encode(KvQuery query) {
-    return query.dispatch(ENCODER);
+    if (query instanceof Get get) {
+      return ofRecord(get.id(), GET);
+    }
+    if (query instanceof Exist exist) {
+      return ofRecord(exist.id(), EXIST);
+    }
+    return query instanceof Observe observe
+        ? ofRecord(observe.id(), OBSERVE)
+        : LISTINGS.encode(query);
   }
 
-  /**
-   * Decodes a query.
-   *
-   * @throws MalformedBytesException when {@code bytes} are not a query of a known format; nothing
-   *     else is ever thrown
-   */
+  /** Throws {@link MalformedBytesException}, and nothing else, when the bytes are no query. */
   public static KvQuery decode(Bytes bytes) {
-    ByteReader reader = new ByteReader(bytes);
-    int format = reader.u8();
-    if (format != FORMAT) {
-      throw new MalformedBytesException("kv query of format " + format + " is unknown");
+    if (!isOfOneRecord(bytes) || bytes.at(0) != FORMAT) {
+      return LISTINGS.decode(bytes);
     }
+    ByteReader reader = new ByteReader(bytes);
+    reader.u8();
     int tag = reader.u8();
-    KvQuery query = tag < LIST_RECORDS ? readOfKind(reader, tag) : readOfGroup(reader, tag);
+    RecordId id = RecordFields.readId(reader, RecordFields.kindOf(tag));
     reader.expectEnd();
-    return query;
+    return switch (tag % RecordFields.TAGS_PER_KIND) {
+      case GET -> new Get(id);
+      case EXIST -> new Exist(id);
+      case OBSERVE -> new Observe(id);
+      default -> throw new MalformedBytesException("no KvQuery has tag " + tag);
+    };
   }
 
   /** Whether {@code bytes} are a query for one record; never throws. */
@@ -110,247 +204,28 @@ public final class KvQueryCodec {
     return bytes.length() >= 2 && bytes.at(1) == RANGE;
   }
 
-  private static KvQuery readOfKind(ByteReader reader, int tag) {
-    if (tag == RANGE_BY_RANK) {
-      Bytes table = RecordFields.readTable(reader);
-      return new KvQuery.RangeByRank(
-          table,
-          RecordFields.readOffset(reader),
-          RecordFields.readSize(reader),
-          RecordFields.readFlag(reader));
-    }
-    if (tag == RANGE_BY_SCORE) {
-      Bytes table = RecordFields.readTable(reader);
-      return new KvQuery.RangeByScore(
-          table,
-          reader.u64(),
-          reader.u64(),
-          RecordFields.readOffset(reader),
-          RecordFields.readSize(reader),
-          RecordFields.readFlag(reader));
-    }
-    RecordKind kind = RecordFields.kindOf(tag);
-    switch (tag % RecordFields.TAGS_PER_KIND) {
-      case GET:
-        return new KvQuery.Get(RecordFields.readId(reader, kind));
-      case EXIST:
-        return new KvQuery.Exist(RecordFields.readId(reader, kind));
-      case OBSERVE:
-        return new KvQuery.Observe(RecordFields.readId(reader, kind));
-      default:
-        throw unknown(tag);
-    }
+  private static Bytes ofRecord(RecordId id, int operation) {
+    int tag = RecordFields.tag(id.kind(), operation);
+    return RecordFields.writeId(RecordFields.start(id, FORMAT, tag, 0), id).toBytes();
   }
 
-  private static KvQuery readOfGroup(ByteReader reader, int tag) {
-    switch (tag) {
-      case LIST_RECORDS:
-        return new KvQuery.ListRecords(
-            RecordFields.readSlots(reader),
-            RecordFields.readOffset(reader),
-            RecordFields.readSize(reader),
-            RecordFields.readFlag(reader));
-      case LIST_TABLE:
-        return new KvQuery.ListTable(
-            RecordFields.readTableKind(reader),
-            RecordFields.readTable(reader),
-            RecordFields.readSlots(reader),
-            RecordFields.readOffset(reader),
-            RecordFields.readSize(reader),
-            RecordFields.readFlag(reader));
-      case SCAN:
-        return readScan(reader);
-      case COUNT_ALL:
-        return new KvQuery.CountAll();
-      case COUNT_TABLE:
-        return new KvQuery.CountTable(RecordFields.readTable(reader));
-      case COUNT_TABLES:
-        return new KvQuery.CountTables(reader.sized(), readSizeOfOne(reader));
-      case RANGE:
-      case FOLDER_RANGE:
-        return readRange(reader, tag == FOLDER_RANGE);
-      case COUNT_RANGE:
-        RecordKind kind = RecordFields.readKind(reader);
-        return new KvQuery.CountRange(
-            kind, readTableOf(reader, kind), RecordFields.readNames(reader));
-      default:
-        throw unknown(tag);
-    }
-  }
-
-  private static KvQuery readScan(ByteReader reader) {
-    Bytes table = RecordFields.readFlag(reader) ? RecordFields.readTable(reader) : Bytes.EMPTY;
-    Bytes prefix = reader.sized();
-    Optional<Bytes> after =
-        RecordFields.readFlag(reader) ? Optional.of(reader.sized()) : Optional.empty();
-    int size = readSizeOfOne(reader);
-    return new KvQuery.Scan(table, prefix, after, size, RecordFields.readFlag(reader));
-  }
-
-  private static KvQuery readRange(ByteReader reader, boolean withFolders) {
-    RecordKind kind = RecordFields.readKind(reader);
-    return new KvQuery.Range(
+  private static Range range(Fields<Range> f, boolean withFolders) {
+    RecordKind kind = f.field(Range::kind, KIND);
+    return new Range(
         kind,
-        readTableOf(reader, kind),
-        RecordFields.readNames(reader),
-        !withFolders && RecordFields.readFlag(reader),
-        readSizeOfOne(reader),
-        RecordFields.readFlag(reader),
-        withFolders ? Optional.of(readFolders(reader)) : Optional.empty());
+        f.field(Range::table, tableOf(kind)),
+        f.field(Range::names, NAMES),
+        !withFolders && f.flag(Range::reverse),
+        f.count(Range::limit, 1, PAGE_RECORDS_MAX),
+        f.flag(Range::withValues),
+        withFolders
+            ? Optional.of(f.field(query -> query.folders().orElseThrow(), FOLDERS))
+            : Optional.empty());
   }
 
-  private static Folders readFolders(ByteReader reader) {
-    long start = reader.varint();
-    Bytes separator = reader.sized();
-    if (!areFolders(start, separator)) {
-      throw new MalformedBytesException("folders beyond their limits");
-    }
-    return new Folders((int) start, separator);
-  }
-
-  private static boolean areFolders(long start, Bytes separator) {
-    return start >= 0
-        && start <= KvLimits.MEMBER_BYTES_MAX
-        && !separator.isEmpty()
-        && separator.length() <= Folders.SEPARATOR_BYTES_MAX;
-  }
-
-  private static Bytes readTableOf(ByteReader reader, RecordKind kind) {
-    return kind.inTable() ? RecordFields.readTable(reader) : Bytes.EMPTY;
-  }
-
-  private static int readSizeOfOne(ByteReader reader) {
-    int size = RecordFields.readSize(reader);
-    if (size == 0) {
-      throw new MalformedBytesException("a page of no records");
-    }
-    return size;
-  }
-
-  private static MalformedBytesException unknown(int tag) {
-    return new MalformedBytesException("kv query of tag " + tag + " is unknown");
-  }
-
-  private static final class Encoder implements KvQuery.Handler<Bytes> {
-    @Override
-    public Bytes get(KvQuery.Get query) {
-      return record(query.id(), GET);
-    }
-
-    @Override
-    public Bytes exist(KvQuery.Exist query) {
-      return record(query.id(), EXIST);
-    }
-
-    @Override
-    public Bytes observe(KvQuery.Observe query) {
-      return record(query.id(), OBSERVE);
-    }
-
-    private static Bytes record(RecordId id, int operation) {
-      int tag = RecordFields.tag(id.kind(), operation);
-      return RecordFields.writeId(RecordFields.start(id, FORMAT, tag, 0), id).toBytes();
-    }
-
-    @Override
-    public Bytes rangeByRank(KvQuery.RangeByRank query) {
-      ByteWriter writer = start(RANGE_BY_RANK, query.table().length());
-      RecordFields.writeTable(writer, query.table());
-      RecordFields.writeWindow(writer, query.offset(), query.size());
-      return RecordFields.writeFlag(writer, query.withScores()).toBytes();
-    }
-
-    @Override
-    public Bytes rangeByScore(KvQuery.RangeByScore query) {
-      ByteWriter writer = start(RANGE_BY_SCORE, query.table().length());
-      RecordFields.writeTable(writer, query.table()).u64(query.min()).u64(query.max());
-      RecordFields.writeWindow(writer, query.offset(), query.size());
-      return RecordFields.writeFlag(writer, query.withScores()).toBytes();
-    }
-
-    @Override
-    public Bytes listRecords(KvQuery.ListRecords query) {
-      ByteWriter writer = RecordFields.writeSlots(start(LIST_RECORDS, 0), query.slots());
-      RecordFields.writeWindow(writer, query.offset(), query.size());
-      return RecordFields.writeFlag(writer, query.withValues()).toBytes();
-    }
-
-    @Override
-    public Bytes listTable(KvQuery.ListTable query) {
-      ByteWriter writer = start(LIST_TABLE, query.table().length());
-      RecordFields.writeTableKind(writer, query.kind());
-      RecordFields.writeTable(writer, query.table());
-      RecordFields.writeSlots(writer, query.slots());
-      RecordFields.writeWindow(writer, query.offset(), query.size());
-      return RecordFields.writeFlag(writer, query.withValues()).toBytes();
-    }
-
-    @Override
-    public Bytes scan(KvQuery.Scan query) {
-      requirePage(query.size());
-      ByteWriter writer = start(SCAN, query.prefix().length() + query.table().length());
-      RecordFields.writeFlag(writer, !query.table().isEmpty());
-      if (!query.table().isEmpty()) {
-        RecordFields.writeTable(writer, query.table());
-      }
-      RecordFields.writeFlag(writer.sized(query.prefix()), query.after().isPresent());
-      query.after().ifPresent(writer::sized);
-      return RecordFields.writeFlag(writer.varint(query.size()), query.withValues()).toBytes();
-    }
-
-    @Override
-    public Bytes countAll(KvQuery.CountAll query) {
-      return start(COUNT_ALL, 0).toBytes();
-    }
-
-    @Override
-    public Bytes countTable(KvQuery.CountTable query) {
-      ByteWriter writer = start(COUNT_TABLE, query.table().length());
-      return RecordFields.writeTable(writer, query.table()).toBytes();
-    }
-
-    @Override
-    public Bytes countTables(KvQuery.CountTables query) {
-      requirePage(query.size());
-      ByteWriter writer = start(COUNT_TABLES, query.after().length());
-      return writer.sized(query.after()).varint(query.size()).toBytes();
-    }
-
-    @Override
-    public Bytes range(KvQuery.Range query) {
-      requirePage(query.limit());
-      if (query.folders().isPresent()) {
-        return folderRange(query, query.folders().get());
-      }
-      ByteWriter writer = rangeOf(RANGE, query.kind(), query.table(), query.names());
-      RecordFields.writeFlag(writer, query.reverse()).varint(query.limit());
-      return RecordFields.writeFlag(writer, query.withValues()).toBytes();
-    }
-
-    @Override
-    public Bytes countRange(KvQuery.CountRange query) {
-      return rangeOf(COUNT_RANGE, query.kind(), query.table(), query.names()).toBytes();
-    }
-
-    private static Bytes folderRange(KvQuery.Range query, Folders folders) {
-      require(!query.reverse() && areFolders(folders.start(), folders.separator()), "folders");
-      ByteWriter writer = rangeOf(FOLDER_RANGE, query.kind(), query.table(), query.names());
-      RecordFields.writeFlag(writer.varint(query.limit()), query.withValues());
-      return writer.varint(folders.start()).sized(folders.separator()).toBytes();
-    }
-
-    private static ByteWriter rangeOf(int tag, RecordKind kind, Bytes table, NameRange names) {
-      int bytes = names.from().length() + names.to().map(Bytes::length).orElse(0);
-      ByteWriter writer = start(tag, table.length() + bytes);
-      return RecordFields.writeNames(RecordFields.writePlace(writer, kind, table), names);
-    }
-
-    private static void requirePage(int size) {
-      require(size >= 1 && size <= KvLimits.PAGE_RECORDS_MAX, "size");
-    }
-
-    private static ByteWriter start(int tag, int payloadBytes) {
-      return new ByteWriter(OVERHEAD_BYTES + payloadBytes).u8(FORMAT).u8(tag);
-    }
+  private static CountRange countRange(Fields<CountRange> f) {
+    RecordKind kind = f.field(CountRange::kind, KIND);
+    return new CountRange(
+        kind, f.field(CountRange::table, tableOf(kind)), f.field(CountRange::names, NAMES));
   }
 }

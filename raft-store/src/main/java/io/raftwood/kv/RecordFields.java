@@ -4,12 +4,12 @@ import io.raftwood.bytes.ByteReader;
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
-import io.raftwood.raft.Slot;
-import java.util.Optional;
 
 /**
- * The fields that commands, queries and results share, with their bounds. Writing throws {@link
- * IllegalArgumentException}, reading {@link MalformedBytesException} when a bound is broken.
+ * Fields of the formats that name one record, with their bounds. Every put and get passes here, so
+ * they are read and written by hand, which is faster than a {@link io.raftwood.bytes.Layout}.
+ * Writing throws {@link IllegalArgumentException}, reading {@link MalformedBytesException} when a
+ * bound is broken.
  */
 final class RecordFields {
   /** Each kind has the tags from its number times this on. */
@@ -37,8 +37,7 @@ final class RecordFields {
   }
 
   static ByteWriter writeId(ByteWriter writer, RecordId id) {
-    int length = id.name().length();
-    require(length > 0 && length <= KvLimits.nameBytesMax(id.kind()), "name length");
+    require(isName(id.kind(), id.name()), "name length");
     require(id.kind().inTable() || id.table().isEmpty(), "a key in a table");
     return (id.kind().inTable() ? writeTable(writer, id.table()) : writer).sized(id.name());
   }
@@ -46,63 +45,18 @@ final class RecordFields {
   static RecordId readId(ByteReader reader, RecordKind kind) {
     Bytes table = kind.inTable() ? readTable(reader) : Bytes.EMPTY;
     Bytes name = reader.sized();
-    if (name.isEmpty() || name.length() > KvLimits.nameBytesMax(kind)) {
+    if (!isName(kind, name)) {
       throw new MalformedBytesException("a name of " + name.length() + " bytes");
     }
     return new RecordId(kind, table, name);
   }
 
-  /** A kind, and the table of a record in one. */
-  static ByteWriter writePlace(ByteWriter writer, RecordKind kind, Bytes table) {
-    require(kind.inTable() || table.isEmpty(), "a key in a table");
-    writer.u8(kind.number());
-    return kind.inTable() ? writeTable(writer, table) : writer;
-  }
-
-  static RecordKind readKind(ByteReader reader) {
-    int number = reader.u8();
-    if (number >= RecordKind.values().length) {
-      throw new MalformedBytesException("records of kind " + number + " are unknown");
-    }
-    return RecordKind.of(number);
-  }
-
-  static ByteWriter writeNames(ByteWriter writer, NameRange names) {
-    return writeOptional(writer.sized(names.from()), names.to());
-  }
-
-  static NameRange readNames(ByteReader reader) {
-    return new NameRange(reader.sized(), readOptional(reader));
-  }
-
-  static ByteWriter writeOptional(ByteWriter writer, Optional<Bytes> bytes) {
-    writeFlag(writer, bytes.isPresent());
-    return bytes.isPresent() ? writer.sized(bytes.get()) : writer;
-  }
-
-  static Optional<Bytes> readOptional(ByteReader reader) {
-    return readFlag(reader) ? Optional.of(reader.sized()) : Optional.empty();
-  }
-
-  static ByteWriter writeTableKind(ByteWriter writer, RecordKind kind) {
-    require(kind.inTable(), "a table's kind");
-    return writer.u8(kind.number());
-  }
-
-  static RecordKind readTableKind(ByteReader reader) {
-    int number = reader.u8();
-    if (number < 1 || number >= RecordKind.values().length) {
-      throw new MalformedBytesException("tables of kind " + number + " are unknown");
-    }
-    return RecordKind.of(number);
-  }
-
-  static ByteWriter writeTable(ByteWriter writer, Bytes table) {
+  private static ByteWriter writeTable(ByteWriter writer, Bytes table) {
     require(isTable(table), "table");
     return writer.sized(table);
   }
 
-  static Bytes readTable(ByteReader reader) {
+  private static Bytes readTable(ByteReader reader) {
     Bytes table = reader.sized();
     if (!isTable(table)) {
       throw new MalformedBytesException("a table name of " + table.length() + " bytes or with NUL");
@@ -110,8 +64,12 @@ final class RecordFields {
     return table;
   }
 
+  static boolean isName(RecordKind kind, Bytes name) {
+    return !name.isEmpty() && name.length() <= KvLimits.nameBytesMax(kind);
+  }
+
   /** NUL ends a table's name in row keys, so it cannot be part of one. */
-  private static boolean isTable(Bytes table) {
+  static boolean isTable(Bytes table) {
     for (int i = 0; i < table.length(); i++) {
       if (table.at(i) == 0) {
         return false;
@@ -152,45 +110,6 @@ final class RecordFields {
       throw new MalformedBytesException("a value of " + value.length() + " bytes");
     }
     return value;
-  }
-
-  static ByteWriter writeWindow(ByteWriter writer, long offset, int size) {
-    require(offset >= 0 && offset <= KvLimits.OFFSET_MAX, "offset");
-    require(size >= 0 && size <= KvLimits.PAGE_RECORDS_MAX, "size");
-    return writer.varint(offset).varint(size);
-  }
-
-  static long readOffset(ByteReader reader) {
-    return reader.count((int) KvLimits.OFFSET_MAX);
-  }
-
-  static int readSize(ByteReader reader) {
-    return reader.count(KvLimits.PAGE_RECORDS_MAX);
-  }
-
-  static ByteWriter writeSlots(ByteWriter writer, SlotRange slots) {
-    return writer.u16(slots.from()).u16(slots.to());
-  }
-
-  static SlotRange readSlots(ByteReader reader) {
-    int from = reader.u16();
-    int to = reader.u16();
-    if (to < from || to > Slot.COUNT) {
-      throw new MalformedBytesException("slots " + from + ".." + to);
-    }
-    return new SlotRange(from, to);
-  }
-
-  static ByteWriter writeFlag(ByteWriter writer, boolean flag) {
-    return writer.u8(flag ? 1 : 0);
-  }
-
-  static boolean readFlag(ByteReader reader) {
-    int flag = reader.u8();
-    if (flag > 1) {
-      throw new MalformedBytesException(flag + " is neither 0 nor 1");
-    }
-    return flag == 1;
   }
 
   /** Refuses what must not be encoded: in the log it would stop every node. */

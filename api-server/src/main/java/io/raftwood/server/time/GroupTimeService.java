@@ -42,8 +42,7 @@ record GroupTimeService(ClusterDirectory cluster, ReplicaHost replicas, Executor
   private static final int COUNT_MIN = 10_000;
 
   static Bytes request(String clusterId, String group, boolean step) {
-    ByteWriter out = new ByteWriter().u8(FORMAT);
-    ClusterFields.writeId(out, clusterId);
+    ByteWriter out = new ByteWriter().u8(FORMAT).raw(ClusterFields.ID.encode(clusterId));
     return out.text(group).u8(step ? 1 : 0).toBytes();
   }
 
@@ -66,7 +65,7 @@ record GroupTimeService(ClusterDirectory cluster, ReplicaHost replicas, Executor
     ByteReader in = new ByteReader(request);
     ClusterFields.expectFormat(in, FORMAT);
     boolean ours =
-        cluster.map().map(ClusterMap::clusterId).equals(Optional.of(ClusterFields.readId(in)));
+        cluster.map().map(ClusterMap::clusterId).equals(Optional.of(ClusterFields.ID.read(in)));
     Optional<JRaftGroup> led = replicas.replica(in.text()).filter(JRaftGroup::leads);
     boolean step = in.u8() == 1;
     in.expectEnd();

@@ -1,114 +1,73 @@
 package io.raftwood.cluster.command;
 
-import io.raftwood.bytes.ByteReader;
-import io.raftwood.bytes.ByteWriter;
-import io.raftwood.bytes.Bytes;
-import io.raftwood.bytes.MalformedBytesException;
-import io.raftwood.cluster.ClusterFields;
+import static io.raftwood.cluster.ClusterFields.ID;
+import static io.raftwood.cluster.ClusterFields.NAME;
 
-/** Format byte, tag, fields ({@code docs/formats.md}). Tags are never reused. */
+import io.raftwood.bytes.Bytes;
+import io.raftwood.bytes.Layout;
+import io.raftwood.bytes.MalformedBytesException;
+import io.raftwood.bytes.Variants;
+import io.raftwood.cluster.command.ClusterResult.Accepted;
+import io.raftwood.cluster.command.ClusterResult.EpochMismatch;
+import io.raftwood.cluster.command.ClusterResult.InvalidPlacement;
+import io.raftwood.cluster.command.ClusterResult.NotFormed;
+import io.raftwood.cluster.command.ClusterResult.OtherCluster;
+import io.raftwood.cluster.command.ClusterResult.Registered;
+import io.raftwood.cluster.command.ClusterResult.RolledBack;
+import io.raftwood.cluster.command.ClusterResult.Superseded;
+import io.raftwood.cluster.command.ClusterResult.TableIdRefusal;
+import io.raftwood.cluster.command.ClusterResult.TableIdRefused;
+import io.raftwood.cluster.command.ClusterResult.UnknownNode;
+import io.raftwood.cluster.command.ClusterResult.UserRefusal;
+import io.raftwood.cluster.command.ClusterResult.UserRefused;
+import java.util.List;
+
+/** Results of the meta group, byte by byte in {@code docs/formats.md}. */
 public final class ClusterResultCodec {
-  private static final int FORMAT = 1;
-  private static final int ACCEPTED = 1;
-  private static final int REGISTERED = 2;
-  private static final int NOT_FORMED = 3;
-  private static final int OTHER_CLUSTER = 4;
-  private static final int UNKNOWN_NODE = 5;
-  private static final int SUPERSEDED = 6;
-  private static final int ROLLED_BACK = 7;
-  private static final int EPOCH_MISMATCH = 8;
-  private static final int INVALID_PLACEMENT = 9;
-  private static final int USER_REFUSED = 20;
-  private static final int TABLE_ID_REFUSED = 21;
+  public static final Layout<ClusterResult> LAYOUT =
+      Variants.of(ClusterResult.class)
+          .add(
+              1,
+              Accepted.class,
+              f -> new Accepted(f.counter(Accepted::epoch), f.flag(Accepted::changed)))
+          .add(
+              2,
+              Registered.class,
+              f ->
+                  new Registered(
+                      f.count(Registered::index, 0, Integer.MAX_VALUE),
+                      f.counter(Registered::epoch)))
+          .add(3, NotFormed.class, f -> new NotFormed())
+          .add(4, OtherCluster.class, f -> new OtherCluster(f.field(OtherCluster::clusterId, ID)))
+          .add(5, UnknownNode.class, f -> new UnknownNode(f.field(UnknownNode::name, NAME)))
+          .add(6, Superseded.class, f -> new Superseded(f.field(Superseded::current, ID)))
+          .add(7, RolledBack.class, f -> new RolledBack(f.counter(RolledBack::recorded)))
+          .add(8, EpochMismatch.class, f -> new EpochMismatch(f.counter(EpochMismatch::current)))
+          .add(
+              9,
+              InvalidPlacement.class,
+              f -> new InvalidPlacement(f.text(InvalidPlacement::reason)))
+          .add(
+              20,
+              UserRefused.class,
+              f -> new UserRefused(f.oneOf(UserRefused::reason, List.of(UserRefusal.values()))))
+          .add(
+              21,
+              TableIdRefused.class,
+              f ->
+                  new TableIdRefused(
+                      f.oneOf(TableIdRefused::reason, List.of(TableIdRefusal.values()))))
+          .exhaustive()
+          .inFormat(1);
 
   private ClusterResultCodec() {}
 
-  /** Encodes {@code result}. */
   public static Bytes encode(ClusterResult result) {
-    return write(new ByteWriter().u8(FORMAT), result).toBytes();
+    return LAYOUT.encode(result);
   }
 
-  /**
-   * Decodes what {@link #encode} wrote.
-   *
-   * @throws MalformedBytesException for anything else
-   */
+  /** Throws {@link MalformedBytesException}, and nothing else, when the bytes are no result. */
   public static ClusterResult decode(Bytes bytes) {
-    ByteReader in = new ByteReader(bytes);
-    ClusterFields.expectFormat(in, FORMAT);
-    ClusterResult result = body(in.u8(), in);
-    in.expectEnd();
-    return result;
-  }
-
-  private static ClusterResult body(int tag, ByteReader in) {
-    switch (tag) {
-      case ACCEPTED:
-        return new ClusterResult.Accepted(
-            ClusterFields.readCounter(in), ClusterFields.readFlag(in));
-      case REGISTERED:
-        return new ClusterResult.Registered(
-            in.count(Integer.MAX_VALUE), ClusterFields.readCounter(in));
-      case NOT_FORMED:
-        return new ClusterResult.NotFormed();
-      case OTHER_CLUSTER:
-        return new ClusterResult.OtherCluster(ClusterFields.readId(in));
-      case UNKNOWN_NODE:
-        return new ClusterResult.UnknownNode(ClusterFields.readName(in));
-      case SUPERSEDED:
-        return new ClusterResult.Superseded(ClusterFields.readId(in));
-      case ROLLED_BACK:
-        return new ClusterResult.RolledBack(ClusterFields.readCounter(in));
-      case EPOCH_MISMATCH:
-        return new ClusterResult.EpochMismatch(ClusterFields.readCounter(in));
-      case INVALID_PLACEMENT:
-        return new ClusterResult.InvalidPlacement(in.text());
-      case USER_REFUSED:
-        ClusterResult.UserRefusal[] users = ClusterResult.UserRefusal.values();
-        return new ClusterResult.UserRefused(users[in.count(users.length - 1)]);
-      case TABLE_ID_REFUSED:
-        ClusterResult.TableIdRefusal[] ids = ClusterResult.TableIdRefusal.values();
-        return new ClusterResult.TableIdRefused(ids[in.count(ids.length - 1)]);
-      default:
-        throw new MalformedBytesException("no cluster result has tag " + tag);
-    }
-  }
-
-  /** Appends tag and fields. */
-  private static ByteWriter write(ByteWriter out, ClusterResult result) {
-    if (result instanceof ClusterResult.Accepted accepted) {
-      return out.u8(ACCEPTED).varint(accepted.epoch()).u8(accepted.changed() ? 1 : 0);
-    }
-    if (result instanceof ClusterResult.Registered registered) {
-      return out.u8(REGISTERED).varint(registered.index()).varint(registered.epoch());
-    }
-    if (result instanceof ClusterResult.NotFormed) {
-      return out.u8(NOT_FORMED);
-    }
-    if (result instanceof ClusterResult.OtherCluster other) {
-      ClusterFields.writeId(out.u8(OTHER_CLUSTER), other.clusterId());
-      return out;
-    }
-    if (result instanceof ClusterResult.UnknownNode unknown) {
-      return out.u8(UNKNOWN_NODE).text(unknown.name());
-    }
-    if (result instanceof ClusterResult.Superseded superseded) {
-      ClusterFields.writeId(out.u8(SUPERSEDED), superseded.current());
-      return out;
-    }
-    if (result instanceof ClusterResult.RolledBack rolledBack) {
-      return out.u8(ROLLED_BACK).varint(rolledBack.recorded());
-    }
-    if (result instanceof ClusterResult.EpochMismatch mismatch) {
-      return out.u8(EPOCH_MISMATCH).varint(mismatch.current());
-    }
-    if (result instanceof ClusterResult.InvalidPlacement invalid) {
-      return out.u8(INVALID_PLACEMENT).text(invalid.reason());
-    }
-    if (result instanceof ClusterResult.UserRefused user) {
-      return out.u8(USER_REFUSED).varint(user.reason().ordinal());
-    }
-    ClusterResult.TableIdRefused refused = (ClusterResult.TableIdRefused) result;
-    return out.u8(TABLE_ID_REFUSED).varint(refused.reason().ordinal());
+    return LAYOUT.decode(bytes);
   }
 }

@@ -148,7 +148,6 @@ final class ClusterState {
 
   private static Bytes retiredKey(String incarnation) {
     ByteWriter key = new ByteWriter().u8(Keyspace.CLUSTER.tag()).u8(RETIRED);
-    ClusterFields.writeId(key, incarnation);
-    return key.toBytes();
+    return key.raw(ClusterFields.ID.encode(incarnation)).toBytes();
   }
 }

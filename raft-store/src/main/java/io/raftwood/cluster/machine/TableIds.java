@@ -1,10 +1,7 @@
 package io.raftwood.cluster.machine;
 
-import io.raftwood.bytes.ByteReader;
-import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
-import io.raftwood.bytes.MalformedBytesException;
-import io.raftwood.cluster.ClusterFields;
+import io.raftwood.bytes.Layout;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -22,7 +19,12 @@ record TableIds(List<Issued> list) {
   /** So long an id is good for. */
   static final long TIMEOUT_MILLIS = 10_000;
 
-  private static final int FORMAT = 1;
+  private static final Layout<Issued> ISSUED =
+      f -> new Issued(f.counter(Issued::id), f.counter(Issued::millis));
+
+  private static final Layout<TableIds> LAYOUT =
+      Layout.inFormat(1, f -> new TableIds(f.list(TableIds::list, ISSUED, COUNT_MAX)));
+
   private static final TableIds NONE = new TableIds(List.of());
 
   TableIds {
@@ -58,27 +60,11 @@ record TableIds(List<Issued> list) {
   }
 
   Bytes encode() {
-    ByteWriter out = new ByteWriter().u8(FORMAT);
-    ClusterFields.writeList(
-        out, list, (to, issued) -> to.varint(issued.id()).varint(issued.millis()));
-    return out.toBytes();
+    return LAYOUT.encode(this);
   }
 
   /** Reads the row, if there is one. */
   static TableIds decode(Optional<Bytes> row) {
-    if (row.isEmpty()) {
-      return NONE;
-    }
-    ByteReader in = new ByteReader(row.get());
-    ClusterFields.expectFormat(in, FORMAT);
-    List<Issued> list =
-        ClusterFields.readList(
-            in,
-            from -> new Issued(ClusterFields.readCounter(from), ClusterFields.readCounter(from)));
-    if (list.size() > COUNT_MAX) {
-      throw new MalformedBytesException(list.size() + " table ids");
-    }
-    in.expectEnd();
-    return new TableIds(list);
+    return row.map(LAYOUT::decode).orElse(NONE);
   }
 }

@@ -1,9 +1,7 @@
 package io.raftwood.cluster.user;
 
-import io.raftwood.bytes.ByteReader;
-import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
-import io.raftwood.cluster.ClusterFields;
+import io.raftwood.bytes.Layout;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
@@ -33,6 +31,13 @@ public record PasswordHash(int iterations, Bytes salt, Bytes hash) {
 
   /** Longest password, in bytes. */
   public static final int PASSWORD_BYTES_MAX = 256;
+
+  public static final Layout<PasswordHash> LAYOUT =
+      f ->
+          new PasswordHash(
+              f.count(PasswordHash::iterations, 0, ITERATIONS_MAX),
+              f.raw(PasswordHash::salt, SALT_BYTES),
+              f.raw(PasswordHash::hash, HASH_BYTES));
 
   private static final String ALGORITHM = "PBKDF2WithHmacSHA256";
 
@@ -79,17 +84,6 @@ public record PasswordHash(int iterations, Bytes salt, Bytes hash) {
     } finally {
       spec.clearPassword();
     }
-  }
-
-  public void write(ByteWriter out) {
-    out.varint(iterations).raw(salt).raw(hash);
-  }
-
-  public static PasswordHash read(ByteReader in) {
-    int iterations = in.count(ITERATIONS_MAX);
-    Bytes salt = in.raw(SALT_BYTES);
-    Bytes hash = in.raw(HASH_BYTES);
-    return ClusterFields.checked(() -> new PasswordHash(iterations, salt, hash));
   }
 
   /** Says nothing of what it holds. */

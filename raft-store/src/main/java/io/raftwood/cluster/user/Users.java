@@ -1,10 +1,8 @@
 package io.raftwood.cluster.user;
 
-import io.raftwood.bytes.ByteReader;
-import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
+import io.raftwood.bytes.Layout;
 import io.raftwood.bytes.MalformedBytesException;
-import io.raftwood.cluster.ClusterFields;
 import java.util.List;
 import java.util.Optional;
 
@@ -27,7 +25,16 @@ public record Users(long version, List<UserRecord> list, boolean confirmed) {
   /** The most users. */
   public static final int COUNT_MAX = 1_000;
 
-  private static final int FORMAT = 1;
+  private static final Layout<UserRecord> USER =
+      f ->
+          new UserRecord(
+              f.text(UserRecord::name),
+              Role.ofBits(f.u8(user -> Role.bits(user.roles()))),
+              f.field(UserRecord::password, PasswordHash.LAYOUT),
+              f.counter(UserRecord::version));
+
+  private static final Layout<Users> LAYOUT =
+      Layout.inFormat(1, f -> new Users(f.counter(Users::version), f.list(Users::list, USER)));
 
   /** Copies the list. */
   public Users {
@@ -55,11 +62,8 @@ public record Users(long version, List<UserRecord> list, boolean confirmed) {
     return list.stream().filter(user -> user.name().equals(name)).findFirst();
   }
 
-  /** As bytes: format byte, version, users. */
   public Bytes encode() {
-    ByteWriter out = new ByteWriter().u8(FORMAT).varint(version);
-    ClusterFields.writeList(out, list, Users::write);
-    return out.toBytes();
+    return LAYOUT.encode(this);
   }
 
   /**
@@ -68,27 +72,6 @@ public record Users(long version, List<UserRecord> list, boolean confirmed) {
    * @throws MalformedBytesException for anything else
    */
   public static Users decode(Bytes bytes) {
-    if (bytes.isEmpty()) {
-      return NONE;
-    }
-    ByteReader in = new ByteReader(bytes);
-    ClusterFields.expectFormat(in, FORMAT);
-    Users users = new Users(ClusterFields.readCounter(in), ClusterFields.readList(in, Users::read));
-    in.expectEnd();
-    return users;
-  }
-
-  private static void write(ByteWriter out, UserRecord user) {
-    out.text(user.name()).u8(Role.bits(user.roles()));
-    user.password().write(out);
-    out.varint(user.version());
-  }
-
-  private static UserRecord read(ByteReader in) {
-    String name = in.text();
-    int bits = in.u8();
-    PasswordHash password = PasswordHash.read(in);
-    long version = ClusterFields.readCounter(in);
-    return ClusterFields.checked(() -> new UserRecord(name, Role.ofBits(bits), password, version));
+    return bytes.isEmpty() ? NONE : LAYOUT.decode(bytes);
   }
 }

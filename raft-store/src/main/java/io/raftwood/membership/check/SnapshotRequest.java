@@ -1,10 +1,9 @@
 package io.raftwood.membership.check;
 
-import io.raftwood.bytes.ByteReader;
-import io.raftwood.bytes.ByteWriter;
+import static io.raftwood.cluster.ClusterFields.ID;
+
 import io.raftwood.bytes.Bytes;
-import io.raftwood.bytes.MalformedBytesException;
-import io.raftwood.cluster.ClusterFields;
+import io.raftwood.bytes.Layout;
 import io.raftwood.membership.placement.MembershipStepReply;
 
 /**
@@ -15,25 +14,18 @@ import io.raftwood.membership.placement.MembershipStepReply;
  * @param group the group's name
  */
 public record SnapshotRequest(String clusterId, String group) {
-  private static final int FORMAT = 1;
+  private static final Layout<SnapshotRequest> LAYOUT =
+      Layout.inFormat(
+          1,
+          f ->
+              new SnapshotRequest(
+                  f.field(SnapshotRequest::clusterId, ID), f.text(SnapshotRequest::group)));
 
-  /** As bytes: format byte, id of the cluster, group. */
   public Bytes encode() {
-    ByteWriter out = new ByteWriter().u8(FORMAT);
-    ClusterFields.writeId(out, clusterId);
-    return out.text(group).toBytes();
+    return LAYOUT.encode(this);
   }
 
-  /**
-   * Reads what {@link #encode} wrote.
-   *
-   * @throws MalformedBytesException for anything else
-   */
   public static SnapshotRequest decode(Bytes bytes) {
-    ByteReader in = new ByteReader(bytes);
-    ClusterFields.expectFormat(in, FORMAT);
-    SnapshotRequest request = new SnapshotRequest(ClusterFields.readId(in), in.text());
-    in.expectEnd();
-    return request;
+    return LAYOUT.decode(bytes);
   }
 }

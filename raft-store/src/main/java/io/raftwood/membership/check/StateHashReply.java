@@ -1,10 +1,8 @@
 package io.raftwood.membership.check;
 
-import io.raftwood.bytes.ByteReader;
-import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
+import io.raftwood.bytes.Layout;
 import io.raftwood.bytes.MalformedBytesException;
-import io.raftwood.cluster.ClusterFields;
 
 /**
  * The answer to {@link StateHashRequest}.
@@ -15,7 +13,14 @@ import io.raftwood.cluster.ClusterFields;
  *     that do not count them)
  */
 public record StateHashReply(State state, String hash, long count) {
-  private static final int FORMAT = 1;
+  private static final Layout<StateHashReply> LAYOUT =
+      Layout.inFormat(
+          1,
+          f ->
+              new StateHashReply(
+                  State.of(f.u8(reply -> reply.state.tag)),
+                  f.text(StateHashReply::hash),
+                  f.counter(StateHashReply::count)));
 
   /** How far a replica is with a barrier. */
   public enum State {
@@ -48,22 +53,11 @@ public record StateHashReply(State state, String hash, long count) {
     return new StateHashReply(state, "", 0);
   }
 
-  /** As bytes: format byte, state, hash, count. */
   public Bytes encode() {
-    return new ByteWriter().u8(FORMAT).u8(state.tag).text(hash).varint(count).toBytes();
+    return LAYOUT.encode(this);
   }
 
-  /**
-   * Reads what {@link #encode} wrote.
-   *
-   * @throws MalformedBytesException for anything else
-   */
   public static StateHashReply decode(Bytes bytes) {
-    ByteReader in = new ByteReader(bytes);
-    ClusterFields.expectFormat(in, FORMAT);
-    StateHashReply reply =
-        new StateHashReply(State.of(in.u8()), in.text(), ClusterFields.readCounter(in));
-    in.expectEnd();
-    return reply;
+    return LAYOUT.decode(bytes);
   }
 }

@@ -1,109 +1,80 @@
 package io.raftwood.membership.join;
 
-import io.raftwood.bytes.ByteReader;
-import io.raftwood.bytes.ByteWriter;
+import static io.raftwood.cluster.ClusterFields.ID;
+import static io.raftwood.cluster.ClusterFields.NAME;
+import static io.raftwood.cluster.ClusterMapCodec.MAP_OR_NONE;
+import static io.raftwood.cluster.formation.FormationCodec.FORMATION;
+import static io.raftwood.cluster.formation.FormationCodec.PLAN;
+
 import io.raftwood.bytes.Bytes;
-import io.raftwood.bytes.MalformedBytesException;
-import io.raftwood.cluster.ClusterFields;
-import io.raftwood.cluster.ClusterMapCodec;
+import io.raftwood.bytes.Layout;
 import io.raftwood.cluster.formation.Formation;
-import io.raftwood.cluster.formation.FormationCodec;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
 /** The handshake's messages as bytes: format byte, fields. Decoding is total. */
 public final class HelloCodec {
-  private static final int FORMAT = 1;
+  private static final Layout<NodeIdentity> IDENTITY =
+      f -> {
+        String name = f.field(NodeIdentity::name, NAME);
+        String incarnation = f.field(NodeIdentity::incarnation, ID);
+        long starts = f.counter(NodeIdentity::starts);
+        FormationPhase phase = FormationPhase.of(f.u8(identity -> identity.phase().tag()));
+        int index = f.count(NodeIdentity::index, 0, Integer.MAX_VALUE);
+        Optional<Formation> formation =
+            phase == FormationPhase.NEW
+                ? Optional.empty()
+                : Optional.of(f.field(identity -> identity.formation().orElseThrow(), FORMATION));
+        return new NodeIdentity(name, incarnation, starts, phase, index, formation);
+      };
+
+  private static final Layout<Map.Entry<String, Long>> COMMIT =
+      f -> Map.entry(f.text(Map.Entry::getKey), f.counter(Map.Entry::getValue));
+
+  /** In the order of the groups' names. */
+  private static final Layout<Map<String, Long>> COMMITS =
+      f -> {
+        Map<String, Long> commits = new TreeMap<>();
+        f.list(all -> List.copyOf(new TreeMap<>(all).entrySet()), COMMIT)
+            .forEach(commit -> commits.put(commit.getKey(), commit.getValue()));
+        return commits;
+      };
+
+  private static final Layout<HelloRequest> REQUEST =
+      Layout.inFormat(
+          1,
+          f ->
+              new HelloRequest(
+                  f.field(HelloRequest::identity, IDENTITY), f.field(HelloRequest::plan, PLAN)));
+
+  private static final Layout<HelloAnswer> ANSWER =
+      Layout.inFormat(
+          1,
+          f ->
+              new HelloAnswer(
+                  f.field(HelloAnswer::identity, IDENTITY),
+                  f.oneOf(HelloAnswer::serving, List.of(false, true)),
+                  f.field(HelloAnswer::plan, PLAN),
+                  f.field(HelloAnswer::map, MAP_OR_NONE),
+                  f.field(HelloAnswer::reportedCommits, COMMITS)));
 
   private HelloCodec() {}
 
-  /** Encodes {@code request}. */
   public static Bytes encode(HelloRequest request) {
-    ByteWriter out = new ByteWriter().u8(FORMAT);
-    writeIdentity(out, request.identity());
-    FormationCodec.writePlan(out, request.plan());
-    return out.toBytes();
+    return REQUEST.encode(request);
   }
 
-  /**
-   * Decodes a request.
-   *
-   * @throws MalformedBytesException when the bytes are something else
-   */
   public static HelloRequest decodeRequest(Bytes bytes) {
-    ByteReader in = new ByteReader(bytes);
-    ClusterFields.expectFormat(in, FORMAT);
-    HelloRequest request = new HelloRequest(readIdentity(in), FormationCodec.readPlan(in));
-    in.expectEnd();
-    return request;
+    return REQUEST.decode(bytes);
   }
 
-  /** Encodes {@code answer}. */
   public static Bytes encode(HelloAnswer answer) {
-    ByteWriter out = new ByteWriter(256).u8(FORMAT);
-    writeIdentity(out, answer.identity());
-    out.u8(answer.serving() ? 1 : 0);
-    FormationCodec.writePlan(out, answer.plan());
-    out.sized(answer.map().map(ClusterMapCodec::encode).orElse(Bytes.EMPTY));
-    writeIndexes(out, answer.reportedCommits());
-    return out.toBytes();
+    return ANSWER.encode(answer);
   }
 
-  /**
-   * Decodes an answer.
-   *
-   * @throws MalformedBytesException when the bytes are something else
-   */
   public static HelloAnswer decodeAnswer(Bytes bytes) {
-    ByteReader in = new ByteReader(bytes);
-    ClusterFields.expectFormat(in, FORMAT);
-    NodeIdentity identity = readIdentity(in);
-    boolean serving = in.count(1) == 1;
-    var plan = FormationCodec.readPlan(in);
-    Bytes map = in.sized();
-    HelloAnswer answer =
-        new HelloAnswer(
-            identity,
-            serving,
-            plan,
-            map.isEmpty() ? Optional.empty() : Optional.of(ClusterMapCodec.decode(map)),
-            readIndexes(in));
-    in.expectEnd();
-    return answer;
-  }
-
-  private static void writeIdentity(ByteWriter out, NodeIdentity identity) {
-    out.text(identity.name());
-    ClusterFields.writeId(out, identity.incarnation());
-    out.varint(identity.starts()).u8(identity.phase().tag()).varint(identity.index());
-    identity.formation().ifPresent(formation -> FormationCodec.write(out, formation));
-  }
-
-  private static NodeIdentity readIdentity(ByteReader in) {
-    String name = ClusterFields.readName(in);
-    String incarnation = ClusterFields.readId(in);
-    long starts = ClusterFields.readCounter(in);
-    int tag = in.u8();
-    FormationPhase phase = ClusterFields.checked(() -> FormationPhase.of(tag));
-    int index = in.count(Integer.MAX_VALUE);
-    Optional<Formation> formation =
-        phase == FormationPhase.NEW ? Optional.empty() : Optional.of(FormationCodec.read(in));
-    return ClusterFields.checked(
-        () -> new NodeIdentity(name, incarnation, starts, phase, index, formation));
-  }
-
-  private static void writeIndexes(ByteWriter out, Map<String, Long> indexes) {
-    out.varint(indexes.size());
-    new TreeMap<>(indexes).forEach((group, index) -> out.text(group).varint(index));
-  }
-
-  private static Map<String, Long> readIndexes(ByteReader in) {
-    int count = in.count(in.remaining());
-    Map<String, Long> indexes = new TreeMap<>();
-    for (int i = 0; i < count; i++) {
-      indexes.put(in.text(), ClusterFields.readCounter(in));
-    }
-    return indexes;
+    return ANSWER.decode(bytes);
   }
 }

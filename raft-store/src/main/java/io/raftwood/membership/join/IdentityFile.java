@@ -1,7 +1,5 @@
 package io.raftwood.membership.join;
 
-import io.raftwood.bytes.ByteReader;
-import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.cluster.ClusterFields;
@@ -111,16 +109,11 @@ final class IdentityFile {
     if (value.equals(NO_FORMATION)) {
       return Optional.empty();
     }
-    ByteReader in = new ByteReader(Bytes.fromHex(value));
-    Formation formation = FormationCodec.read(in);
-    in.expectEnd();
-    return Optional.of(formation);
+    return Optional.of(FormationCodec.FORMATION.decode(Bytes.fromHex(value)));
   }
 
   private static String hex(Formation formation) {
-    ByteWriter out = new ByteWriter();
-    FormationCodec.write(out, formation);
-    return out.toBytes().toHex();
+    return FormationCodec.FORMATION.encode(formation).toHex();
   }
 
   private static String checksum(String body) {

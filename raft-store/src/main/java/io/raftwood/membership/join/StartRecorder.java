@@ -33,8 +33,7 @@ public final class StartRecorder {
   public StartRecorder(NodeIdentity identity, ClusterCommands commands, Bytes nonce) {
     this.identity = identity;
     this.commands = commands;
-    ByteWriter key = new ByteWriter();
-    ClusterFields.writeId(key, identity.incarnation());
+    ByteWriter key = new ByteWriter().raw(ClusterFields.ID.encode(identity.incarnation()));
     this.keyPrefix = key.u64(identity.starts()).raw(nonce).toBytes();
   }
 

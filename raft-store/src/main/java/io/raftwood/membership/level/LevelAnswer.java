@@ -1,10 +1,10 @@
 package io.raftwood.membership.level;
 
-import io.raftwood.bytes.ByteReader;
-import io.raftwood.bytes.ByteWriter;
+import static io.raftwood.cluster.ClusterFields.ID;
+import static io.raftwood.cluster.ClusterFields.NAME;
+
 import io.raftwood.bytes.Bytes;
-import io.raftwood.bytes.MalformedBytesException;
-import io.raftwood.cluster.ClusterFields;
+import io.raftwood.bytes.Layout;
 
 /**
  * What a node says of the feature levels that it reads.
@@ -16,30 +16,22 @@ import io.raftwood.cluster.ClusterFields;
  * @param secondsKnown how long its builds have read {@code newest} without a break
  */
 record LevelAnswer(String node, String incarnation, int newest, int noted, long secondsKnown) {
-  private static final int FORMAT = 1;
+  private static final Layout<LevelAnswer> LAYOUT =
+      Layout.inFormat(
+          1,
+          f ->
+              new LevelAnswer(
+                  f.field(LevelAnswer::node, NAME),
+                  f.field(LevelAnswer::incarnation, ID),
+                  f.u16(LevelAnswer::newest),
+                  f.u16(LevelAnswer::noted),
+                  f.counter(LevelAnswer::secondsKnown)));
 
   Bytes encode() {
-    ByteWriter out = new ByteWriter().u8(FORMAT).text(node);
-    ClusterFields.writeId(out, incarnation);
-    return out.u16(newest).u16(noted).varint(secondsKnown).toBytes();
+    return LAYOUT.encode(this);
   }
 
-  /**
-   * Reads what {@link #encode} wrote.
-   *
-   * @throws MalformedBytesException for anything else
-   */
   static LevelAnswer decode(Bytes bytes) {
-    ByteReader in = new ByteReader(bytes);
-    ClusterFields.expectFormat(in, FORMAT);
-    LevelAnswer answer =
-        new LevelAnswer(
-            ClusterFields.readName(in),
-            ClusterFields.readId(in),
-            in.u16(),
-            in.u16(),
-            ClusterFields.readCounter(in));
-    in.expectEnd();
-    return answer;
+    return LAYOUT.decode(bytes);
   }
 }

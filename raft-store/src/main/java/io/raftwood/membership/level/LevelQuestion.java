@@ -1,10 +1,9 @@
 package io.raftwood.membership.level;
 
-import io.raftwood.bytes.ByteReader;
-import io.raftwood.bytes.ByteWriter;
+import static io.raftwood.cluster.ClusterFields.ID;
+
 import io.raftwood.bytes.Bytes;
-import io.raftwood.bytes.MalformedBytesException;
-import io.raftwood.cluster.ClusterFields;
+import io.raftwood.bytes.Layout;
 
 /**
  * Asks a node which feature levels it reads.
@@ -13,24 +12,17 @@ import io.raftwood.cluster.ClusterFields;
  * @param note the level that the node is to note first, if it has noted a lower one
  */
 record LevelQuestion(String clusterId, int note) {
-  private static final int FORMAT = 1;
+  private static final Layout<LevelQuestion> LAYOUT =
+      Layout.inFormat(
+          1,
+          f ->
+              new LevelQuestion(f.field(LevelQuestion::clusterId, ID), f.u16(LevelQuestion::note)));
 
   Bytes encode() {
-    ByteWriter out = new ByteWriter().u8(FORMAT);
-    ClusterFields.writeId(out, clusterId);
-    return out.u16(note).toBytes();
+    return LAYOUT.encode(this);
   }
 
-  /**
-   * Reads what {@link #encode} wrote.
-   *
-   * @throws MalformedBytesException for anything else
-   */
   static LevelQuestion decode(Bytes bytes) {
-    ByteReader in = new ByteReader(bytes);
-    ClusterFields.expectFormat(in, FORMAT);
-    LevelQuestion question = new LevelQuestion(ClusterFields.readId(in), in.u16());
-    in.expectEnd();
-    return question;
+    return LAYOUT.decode(bytes);
   }
 }

@@ -1,14 +1,16 @@
 package io.raftwood.membership.meta;
 
-import io.raftwood.bytes.ByteReader;
-import io.raftwood.bytes.ByteWriter;
+import static io.raftwood.cluster.ClusterFields.TEXT_OR_NONE;
+import static io.raftwood.cluster.ClusterMapCodec.MAP_OR_NONE;
+
 import io.raftwood.bytes.Bytes;
+import io.raftwood.bytes.Layout;
 import io.raftwood.bytes.MalformedBytesException;
-import io.raftwood.cluster.ClusterFields;
+import io.raftwood.bytes.Variants;
 import io.raftwood.cluster.ClusterMap;
-import io.raftwood.cluster.ClusterMapCodec;
 import io.raftwood.cluster.command.ClusterResult;
 import io.raftwood.cluster.command.ClusterResultCodec;
+import java.util.List;
 import java.util.Optional;
 
 /** The answer to {@link ClusterCommandRequest}. */
@@ -60,67 +62,35 @@ public sealed interface ClusterCommandReply {
 
   /** Replies as bytes: format byte, tag, fields. Decoding is total. */
   final class Codec {
-    private static final int FORMAT = 1;
-    private static final int DECIDED = 1;
-    private static final int ELSEWHERE = 2;
-    private static final int FAILED = 3;
+    private static final Layout<ClusterCommandReply> LAYOUT =
+        Variants.of(ClusterCommandReply.class)
+            .add(
+                1,
+                Decided.class,
+                f ->
+                    new Decided(
+                        f.embedded(Decided::result, ClusterResultCodec.LAYOUT),
+                        f.field(Decided::map, MAP_OR_NONE)))
+            .add(2, Elsewhere.class, f -> new Elsewhere(f.field(Elsewhere::leader, TEXT_OR_NONE)))
+            .add(
+                3,
+                Failed.class,
+                f ->
+                    new Failed(
+                        f.text(Failed::message),
+                        f.oneOf(Failed::certainlyNotApplied, List.of(false, true))))
+            .exhaustive()
+            .inFormat(1);
 
     private Codec() {}
 
-    /** Encodes {@code reply}. */
     public static Bytes encode(ClusterCommandReply reply) {
-      return reply.dispatch(new Writer()).toBytes();
+      return LAYOUT.encode(reply);
     }
 
-    /**
-     * Decodes what {@link #encode} wrote.
-     *
-     * @throws MalformedBytesException for anything else
-     */
+    /** Throws {@link MalformedBytesException}, and nothing else, when the bytes are no reply. */
     public static ClusterCommandReply decode(Bytes bytes) {
-      ByteReader in = new ByteReader(bytes);
-      ClusterFields.expectFormat(in, FORMAT);
-      ClusterCommandReply reply = body(in.u8(), in);
-      in.expectEnd();
-      return reply;
-    }
-
-    private static ClusterCommandReply body(int tag, ByteReader in) {
-      switch (tag) {
-        case DECIDED:
-          ClusterResult result = ClusterResultCodec.decode(in.sized());
-          Bytes map = in.sized();
-          return new Decided(
-              result, map.isEmpty() ? Optional.empty() : Optional.of(ClusterMapCodec.decode(map)));
-        case ELSEWHERE:
-          String leader = in.text();
-          return new Elsewhere(leader.isEmpty() ? Optional.empty() : Optional.of(leader));
-        case FAILED:
-          return new Failed(in.text(), in.count(1) == 1);
-        default:
-          throw new MalformedBytesException("no cluster command reply has tag " + tag);
-      }
-    }
-
-    private static final class Writer implements Handler<ByteWriter> {
-      private final ByteWriter out = new ByteWriter().u8(FORMAT);
-
-      @Override
-      public ByteWriter decided(Decided reply) {
-        return out.u8(DECIDED)
-            .sized(ClusterResultCodec.encode(reply.result()))
-            .sized(reply.map().map(ClusterMapCodec::encode).orElse(Bytes.EMPTY));
-      }
-
-      @Override
-      public ByteWriter elsewhere(Elsewhere reply) {
-        return out.u8(ELSEWHERE).text(reply.leader().orElse(""));
-      }
-
-      @Override
-      public ByteWriter failed(Failed reply) {
-        return out.u8(FAILED).text(reply.message()).u8(reply.certainlyNotApplied() ? 1 : 0);
-      }
+      return LAYOUT.decode(bytes);
     }
   }
 }

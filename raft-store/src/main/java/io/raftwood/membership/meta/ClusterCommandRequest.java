@@ -1,10 +1,9 @@
 package io.raftwood.membership.meta;
 
-import io.raftwood.bytes.ByteReader;
-import io.raftwood.bytes.ByteWriter;
+import static io.raftwood.cluster.ClusterFields.ID;
+
 import io.raftwood.bytes.Bytes;
-import io.raftwood.bytes.MalformedBytesException;
-import io.raftwood.cluster.ClusterFields;
+import io.raftwood.bytes.Layout;
 import io.raftwood.cluster.command.ClusterCommand;
 import io.raftwood.cluster.command.ClusterCommandCodec;
 import java.util.Optional;
@@ -18,29 +17,23 @@ import java.util.Optional;
  */
 public record ClusterCommandRequest(
     String clusterId, Optional<Bytes> idempotencyKey, ClusterCommand command) {
-  private static final int FORMAT = 1;
+  private static final Layout<Optional<Bytes>> KEY_OR_NONE =
+      f -> Optional.of(f.sized(key -> key.orElse(Bytes.EMPTY))).filter(key -> !key.isEmpty());
 
-  /** As bytes: format byte, cluster id, key (empty = none), command. */
+  private static final Layout<ClusterCommandRequest> LAYOUT =
+      Layout.inFormat(
+          1,
+          f ->
+              new ClusterCommandRequest(
+                  f.field(ClusterCommandRequest::clusterId, ID),
+                  f.field(ClusterCommandRequest::idempotencyKey, KEY_OR_NONE),
+                  f.embedded(ClusterCommandRequest::command, ClusterCommandCodec.LAYOUT)));
+
   public Bytes encode() {
-    ByteWriter out = new ByteWriter().u8(FORMAT);
-    ClusterFields.writeId(out, clusterId);
-    out.sized(idempotencyKey.orElse(Bytes.EMPTY));
-    return out.sized(ClusterCommandCodec.encode(command)).toBytes();
+    return LAYOUT.encode(this);
   }
 
-  /**
-   * Reads what {@link #encode} wrote.
-   *
-   * @throws MalformedBytesException for anything else
-   */
   public static ClusterCommandRequest decode(Bytes bytes) {
-    ByteReader in = new ByteReader(bytes);
-    ClusterFields.expectFormat(in, FORMAT);
-    String clusterId = ClusterFields.readId(in);
-    Bytes key = in.sized();
-    ClusterCommand command = ClusterCommandCodec.decode(in.sized());
-    in.expectEnd();
-    return new ClusterCommandRequest(
-        clusterId, key.isEmpty() ? Optional.empty() : Optional.of(key), command);
+    return LAYOUT.decode(bytes);
   }
 }

@@ -1,10 +1,8 @@
 package io.raftwood.membership.placement;
 
-import io.raftwood.bytes.ByteReader;
-import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
-import io.raftwood.bytes.MalformedBytesException;
-import io.raftwood.cluster.ClusterFields;
+import io.raftwood.bytes.Layout;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
@@ -15,7 +13,13 @@ import java.util.concurrent.CompletionException;
  * @param detail why not; empty when it was
  */
 public record MembershipStepReply(boolean done, String detail) {
-  private static final int FORMAT = 1;
+  private static final Layout<MembershipStepReply> LAYOUT =
+      Layout.inFormat(
+          1,
+          f ->
+              new MembershipStepReply(
+                  f.oneOf(MembershipStepReply::done, List.of(false, true)),
+                  f.text(MembershipStepReply::detail)));
 
   /** The answer once {@code step} has ended, either way. */
   public static CompletableFuture<MembershipStepReply> to(CompletableFuture<Void> step) {
@@ -28,21 +32,11 @@ public record MembershipStepReply(boolean done, String detail) {
     return new MembershipStepReply(false, String.valueOf(cause.getMessage()));
   }
 
-  /** As bytes: format byte, flag, text. */
   public Bytes encode() {
-    return new ByteWriter().u8(FORMAT).u8(done ? 1 : 0).text(detail).toBytes();
+    return LAYOUT.encode(this);
   }
 
-  /**
-   * Reads what {@link #encode} wrote.
-   *
-   * @throws MalformedBytesException for anything else
-   */
   public static MembershipStepReply decode(Bytes bytes) {
-    ByteReader in = new ByteReader(bytes);
-    ClusterFields.expectFormat(in, FORMAT);
-    MembershipStepReply reply = new MembershipStepReply(in.count(1) == 1, in.text());
-    in.expectEnd();
-    return reply;
+    return LAYOUT.decode(bytes);
   }
 }

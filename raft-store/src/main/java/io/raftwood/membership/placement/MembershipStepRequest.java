@@ -1,11 +1,15 @@
 package io.raftwood.membership.placement;
 
-import io.raftwood.bytes.ByteReader;
-import io.raftwood.bytes.ByteWriter;
+import static io.raftwood.cluster.ClusterFields.ID;
+import static io.raftwood.cluster.ClusterFields.PEER;
+
 import io.raftwood.bytes.Bytes;
-import io.raftwood.bytes.MalformedBytesException;
-import io.raftwood.cluster.ClusterFields;
-import io.raftwood.membership.report.NodeReportCodec;
+import io.raftwood.bytes.Layout;
+import io.raftwood.bytes.Variants;
+import io.raftwood.membership.placement.MembershipStep.AddLearner;
+import io.raftwood.membership.placement.MembershipStep.ChangeVoters;
+import io.raftwood.membership.placement.MembershipStep.RemoveLearner;
+import io.raftwood.membership.placement.MembershipStep.TransferLeadership;
 
 /**
  * A step on its way to a group's leader.
@@ -17,36 +21,37 @@ import io.raftwood.membership.report.NodeReportCodec;
  */
 public record MembershipStepRequest(
     String clusterId, String group, GroupPlacement expected, MembershipStep step) {
-  private static final int FORMAT = 1;
+  private static final Layout<GroupPlacement> PLACEMENT =
+      f ->
+          new GroupPlacement(
+              f.list(GroupPlacement::voters, PEER), f.list(GroupPlacement::learners, PEER));
 
-  /** As bytes: format byte, cluster id, group, expected voters and learners, step. */
+  private static final Layout<MembershipStep> STEP =
+      Variants.of(MembershipStep.class)
+          .add(1, AddLearner.class, f -> new AddLearner(f.field(AddLearner::peer, PEER)))
+          .add(2, RemoveLearner.class, f -> new RemoveLearner(f.field(RemoveLearner::peer, PEER)))
+          .add(3, ChangeVoters.class, f -> new ChangeVoters(f.list(ChangeVoters::voters, PEER)))
+          .add(
+              4,
+              TransferLeadership.class,
+              f -> new TransferLeadership(f.field(TransferLeadership::peer, PEER)))
+          .exhaustive();
+
+  private static final Layout<MembershipStepRequest> LAYOUT =
+      Layout.inFormat(
+          1,
+          f ->
+              new MembershipStepRequest(
+                  f.field(MembershipStepRequest::clusterId, ID),
+                  f.text(MembershipStepRequest::group),
+                  f.field(MembershipStepRequest::expected, PLACEMENT),
+                  f.field(MembershipStepRequest::step, STEP)));
+
   public Bytes encode() {
-    ByteWriter out = new ByteWriter().u8(FORMAT);
-    ClusterFields.writeId(out, clusterId);
-    out.text(group);
-    ClusterFields.writeList(out, expected.voters(), NodeReportCodec::writePeer);
-    ClusterFields.writeList(out, expected.learners(), NodeReportCodec::writePeer);
-    MembershipStep.Codec.write(out, step);
-    return out.toBytes();
+    return LAYOUT.encode(this);
   }
 
-  /**
-   * Reads what {@link #encode} wrote.
-   *
-   * @throws MalformedBytesException for anything else
-   */
   public static MembershipStepRequest decode(Bytes bytes) {
-    ByteReader in = new ByteReader(bytes);
-    ClusterFields.expectFormat(in, FORMAT);
-    MembershipStepRequest request =
-        new MembershipStepRequest(
-            ClusterFields.readId(in),
-            in.text(),
-            new GroupPlacement(
-                ClusterFields.readList(in, NodeReportCodec::readPeer),
-                ClusterFields.readList(in, NodeReportCodec::readPeer)),
-            MembershipStep.Codec.read(in));
-    in.expectEnd();
-    return request;
+    return LAYOUT.decode(bytes);
   }
 }

@@ -54,7 +54,7 @@ public final class WarmingNodes implements PeerService {
   public CompletableFuture<Bytes> serve(Optional<String> sender, Bytes request) {
     ByteReader in = new ByteReader(request);
     ClusterFields.expectFormat(in, FORMAT);
-    String node = ClusterFields.readName(in);
+    String node = ClusterFields.NAME.read(in);
     in.expectEnd();
     return PeerService.refusal(sender, node).orElseGet(() -> heard(node));
   }
