@@ -93,6 +93,29 @@ class BatchEndpointTest {
   }
 
   @Test
+  void fieldsOfTreeOperationsAreNotDecodedButCheckedAsAForm() throws IOException {
+    String entry = "\"tree_id\":\"t\",\"key\":\"%41+&=\"";
+    try (TestServer server = new TestServer(TestServer.settings())) {
+      List<String> lines =
+          answers(
+              server,
+              "{\"call\":\"dt/create\",\"tree_id\":\"t\"}",
+              "{\"call\":\"dt/insert\"," + entry + ",\"value\":\"%zz+ \"}",
+              "{\"call\":\"dt/get\"," + entry + "}",
+              "{\"call\":\"dt/seek\",\"tree_id\":\"t\",\"key\":\"\"}",
+              "{\"call\":\"dt/get\"," + entry + ",\"key\":\"b\"}",
+              "{\"call\":\"dt/insert\"," + entry + ",\"value64\":\"/w==\"}",
+              "{\"call\":\"dt/delete\"," + entry + ",\"oldValue\":\"x\"}");
+
+      assertThat(lines.get(2)).contains("\"%zz+ \"");
+      assertThat(lines.get(3)).contains("\"%41+&=\"");
+      assertThat(lines.get(4)).contains("duplicate-parameter:key");
+      assertThat(lines.get(5)).contains("value is not percent-encoded UTF-8");
+      assertThat(lines.get(6)).contains("misspelled-guard:oldValue");
+    }
+  }
+
+  @Test
   void keysAndValuesAreAnyBytes() throws IOException {
     byte[] key = {0, '&', '%', '=', '+', (byte) 0xff, ' '};
     String encoded = Base64.getEncoder().encodeToString(key);

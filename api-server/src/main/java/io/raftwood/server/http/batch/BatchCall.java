@@ -6,9 +6,12 @@ import io.raftwood.raft.Deadline;
 import io.raftwood.server.http.call.Access;
 import io.raftwood.server.http.call.Call;
 import io.raftwood.server.http.call.ErrorMapper;
+import io.raftwood.server.http.call.IdempotencyKey;
+import io.raftwood.server.http.call.Parameter;
 import io.raftwood.server.http.call.RawQuery;
 import io.raftwood.server.http.call.Reply;
 import io.raftwood.server.http.call.Reservation;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -19,8 +22,6 @@ import java.util.function.UnaryOperator;
 
 /** A line of a batch as its endpoint sees it. Answered from any thread. */
 final class BatchCall implements Call {
-  private static final String FORM = "application/x-www-form-urlencoded";
-
   private final Call batch;
   private final BatchLine line;
   private final Bundle bundle;
@@ -67,20 +68,18 @@ final class BatchCall implements Call {
   }
 
   @Override
+  public Optional<List<Parameter>> parsedForm() {
+    return Optional.of(line.form());
+  }
+
+  @Override
   public Bytes body() {
     return line.body();
   }
 
   @Override
   public Optional<String> header(String name) {
-    switch (name) {
-      case "Idempotency-Key":
-        return line.idempotencyKey();
-      case "Content-Type":
-        return Optional.of(FORM);
-      default:
-        return Optional.empty();
-    }
+    return name.equals(IdempotencyKey.HEADER) ? line.idempotencyKey() : Optional.empty();
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.raftwood.server.http.batch;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.server.http.call.Parameter;
 import io.raftwood.server.http.call.QueryText;
 import io.raftwood.server.http.call.RawQuery;
 import io.raftwood.server.http.call.Route;
@@ -45,9 +46,6 @@ final class BatchFields implements LineFields<BatchLine> {
       super(why, null, false, false);
     }
   }
-
-  /** A parameter of the call, as bytes. */
-  private record Parameter(String name, Bytes value) {}
 
   @Override
   public boolean isCall(String name) {
@@ -95,10 +93,10 @@ final class BatchFields implements LineFields<BatchLine> {
       if (body.isPresent()) {
         throw new MalformedException("a call on trees has no body");
       }
-      return new BatchLine(number, route, new RawQuery(""), Bytes.utf8(text(true)), key);
+      return new BatchLine(number, route, new RawQuery(""), bounded(), Bytes.EMPTY, key);
     }
     Bytes content = route.takesBody() ? content() : noContent();
-    return new BatchLine(number, route, new RawQuery(text(false)), content, key);
+    return new BatchLine(number, route, QueryText.of(bounded()), List.of(), content, key);
   }
 
   private Bytes content() {
@@ -116,8 +114,8 @@ final class BatchFields implements LineFields<BatchLine> {
     return Bytes.EMPTY;
   }
 
-  private String text(boolean form) {
-    StringBuilder text = new StringBuilder();
+  private List<Parameter> bounded() {
+    List<Parameter> bounded = new ArrayList<>(parameters.size());
     long bytes = 0;
     for (Parameter parameter : parameters) {
       Bytes value = parameter.value();
@@ -127,8 +125,8 @@ final class BatchFields implements LineFields<BatchLine> {
       if (bytes > PARAMETERS_BYTES_MAX) {
         throw new MalformedException("parameters of more than " + PARAMETERS_BYTES_MAX + " bytes");
       }
-      QueryText.append(text, Bytes.utf8(parameter.name()), kept, form);
+      bounded.add(new Parameter(parameter.name(), kept));
     }
-    return text.toString();
+    return bounded;
   }
 }

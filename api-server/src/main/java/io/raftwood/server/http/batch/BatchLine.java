@@ -1,8 +1,10 @@
 package io.raftwood.server.http.batch;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.server.http.call.Parameter;
 import io.raftwood.server.http.call.RawQuery;
 import io.raftwood.server.http.call.Route;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -11,11 +13,17 @@ import java.util.Optional;
  * @param number of its line in the request, from 1
  * @param route the endpoint
  * @param query the parameters as they would stand in a query
+ * @param form the parameters of an operation on trees, which has neither query nor body
  * @param body as it would come with the call
  * @param idempotencyKey as it would stand in the header
  */
 public record BatchLine(
-    int number, Route route, RawQuery query, Bytes body, Optional<String> idempotencyKey) {
+    int number,
+    Route route,
+    RawQuery query,
+    List<Parameter> form,
+    Bytes body,
+    Optional<String> idempotencyKey) {
   /** Most lines of a batch. */
   public static final int LINES_MAX = 1000;
 }

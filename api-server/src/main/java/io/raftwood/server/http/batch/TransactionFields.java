@@ -5,6 +5,7 @@ import io.raftwood.raft.transaction.Expectation;
 import io.raftwood.server.http.batch.BatchFields.MalformedException;
 import io.raftwood.server.http.batch.TransactionLine.Place;
 import io.raftwood.server.http.call.NumberText;
+import io.raftwood.server.http.call.Parameter;
 import io.raftwood.server.http.call.Route;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -34,7 +35,7 @@ final class TransactionFields implements LineFields<TransactionLine> {
 
   private final Map<String, Route> calls;
   private final BatchFields fields;
-  private final List<Field> taken = new ArrayList<>();
+  private final List<Parameter> taken = new ArrayList<>();
   private Optional<Place> place = Optional.empty();
   private String name = "";
 
@@ -43,8 +44,6 @@ final class TransactionFields implements LineFields<TransactionLine> {
     this.calls = calls;
     this.fields = new BatchFields(calls);
   }
-
-  private record Field(String name, Bytes value) {}
 
   private static Map<String, Set<String>> conditions() {
     Map<String, Set<String>> all = new HashMap<>();
@@ -78,7 +77,7 @@ final class TransactionFields implements LineFields<TransactionLine> {
 
   @Override
   public void take(String field, Bytes value) {
-    taken.add(new Field(field, value));
+    taken.add(new Parameter(field, value));
   }
 
   @Override
@@ -90,7 +89,7 @@ final class TransactionFields implements LineFields<TransactionLine> {
     }
     fields.call("", name);
     Map<String, Bytes> expected = new HashMap<>();
-    for (Field field : taken) {
+    for (Parameter field : taken) {
       if (field.name().equals("idempotency-key")) {
         throw new MalformedException("a transaction has one key, in the header");
       }

@@ -3,6 +3,7 @@ package io.raftwood.server.http.call;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.raft.Bundle;
 import io.raftwood.raft.Deadline;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -16,6 +17,11 @@ public interface Call {
 
   /** The body; empty unless the route takes one. */
   Bytes body();
+
+  /** In a batch, the parameters that a single request would have as a form in its body. */
+  default Optional<List<Parameter>> parsedForm() {
+    return Optional.empty();
+  }
 
   /** The first value of a header, one character for each byte. */
   Optional<String> header(String name);

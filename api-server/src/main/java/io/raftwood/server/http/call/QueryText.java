@@ -1,33 +1,34 @@
 package io.raftwood.server.http.call;
 
 import io.raftwood.bytes.Bytes;
+import java.util.List;
 
-/** Writes names and values as a query or a form would have them; the reverse of reading them. */
+/**
+ * Writes parameters as a query string. Some are never decoded, such as the name of a cache hash, so
+ * a batch must give them this form to mean what a single request means.
+ */
 public final class QueryText {
   private static final String DIGITS = "0123456789ABCDEF";
 
   private QueryText() {}
 
-  /**
-   * Appends a pair. Only what would be read as something else is percent-encoded, so that values
-   * which are never decoded arrive as they are wherever they can.
-   *
-   * @param form whether {@code +} would be read as a blank
-   */
-  public static void append(StringBuilder text, Bytes name, Bytes value, boolean form) {
-    if (text.length() > 0) {
-      text.append('&');
+  /** Only what would be read as something else is percent-encoded. */
+  public static RawQuery of(List<Parameter> parameters) {
+    StringBuilder text = new StringBuilder();
+    for (Parameter parameter : parameters) {
+      if (text.length() > 0) {
+        text.append('&');
+      }
+      append(text, Bytes.utf8(parameter.name()));
+      append(text.append('='), parameter.value());
     }
-    append(text, name, form);
-    text.append('=');
-    append(text, value, form);
+    return new RawQuery(text.toString());
   }
 
-  private static void append(StringBuilder text, Bytes bytes, boolean form) {
+  private static void append(StringBuilder text, Bytes bytes) {
     for (int i = 0; i < bytes.length(); i++) {
       int next = bytes.at(i);
-      boolean plain =
-          next > ' ' && next < 0x7f && next != '%' && next != '&' && (!form || next != '+');
+      boolean plain = next > ' ' && next < 0x7f && next != '%' && next != '&';
       if (plain) {
         text.append((char) next);
       } else {

@@ -1,12 +1,10 @@
 package io.raftwood.server.http.settings;
 
-import io.raftwood.server.http.call.RequestParameters;
-
 /**
  * How hustdb's requests are read and answered.
  *
  * @param strict whether to follow the original also where it is questionable; the differences are
- *     the outcome table's {@code strict} rows and the lenient readings of {@link RequestParameters}
+ *     the outcome table's {@code strict} rows and the lenient parsing of parameters
  * @param decodeVal whether {@code val} in the query is percent-decoded; the original stores it raw
  * @param staleFallback whether a plain read may be answered by any replica, marked {@code Stale:
  *     true}, when no leader answers in time

@@ -6,6 +6,7 @@ import io.raftwood.server.http.call.FormBody;
 import io.raftwood.server.http.call.Guard;
 import io.raftwood.server.http.call.IdempotencyKey;
 import io.raftwood.server.http.call.Outcome;
+import io.raftwood.server.http.call.Parameter;
 import io.raftwood.server.http.call.PercentCode;
 import io.raftwood.server.http.call.RequestRefusedException;
 import java.util.ArrayList;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * A form: {@code name=value} pairs separated by {@code &}, both percent-encoded UTF-8 with {@code
@@ -37,7 +39,9 @@ final class TreeForm {
           "reverse",
           "consistency");
 
-  private final Map<String, String> values = new HashMap<>();
+  /** Decoded when they are needed; empty if the percent-encoding is broken. */
+  private final Map<String, Supplier<Optional<Bytes>>> values = new HashMap<>();
+
   private final Set<String> repeated = new HashSet<>();
 
   /** Names that are not read: unknown ones, and of a write those in its query. */
@@ -56,9 +60,16 @@ final class TreeForm {
     }
   }
 
-  /** The form in the body of {@code call}. */
+  private TreeForm(List<Parameter> parsed) {
+    if (parsed.size() > PAIRS_MAX) {
+      throw new RequestRefusedException(Outcome.TOO_LONG, "body");
+    }
+    parsed.forEach(parameter -> add(parameter.name(), () -> Optional.of(parameter.value())));
+  }
+
+  /** The form in the body of {@code call}, or in its line of a batch. */
   static TreeForm of(Call call) {
-    return of(FormBody.text(call));
+    return call.parsedForm().map(TreeForm::new).orElseGet(() -> of(FormBody.text(call)));
   }
 
   /** The form that {@code text} is, one character for each byte. */
@@ -81,14 +92,16 @@ final class TreeForm {
     while (nameEnd < end && text.charAt(nameEnd) != '=') {
       nameEnd++;
     }
-    Optional<String> name = decoded(text.substring(start, nameEnd)).map(Bytes::toUtf8);
-    if (name.isEmpty() || !NAMES.contains(name.get())) {
-      name.ifPresent(ignored::add);
-      return;
-    }
-    String value = text.substring(Math.min(nameEnd + 1, end), end);
-    if (values.put(name.get(), value) != null) {
-      repeated.add(name.get());
+    int valueStart = Math.min(nameEnd + 1, end);
+    decoded(text.substring(start, nameEnd))
+        .ifPresent(name -> add(name.toUtf8(), () -> decoded(text.substring(valueStart, end))));
+  }
+
+  private void add(String name, Supplier<Optional<Bytes>> value) {
+    if (!NAMES.contains(name)) {
+      ignored.add(name);
+    } else if (values.put(name, value) != null) {
+      repeated.add(name);
     }
   }
 
@@ -97,7 +110,8 @@ final class TreeForm {
     if (repeated.contains(name)) {
       throw new RequestRefusedException(Outcome.DUPLICATE_PARAMETER, name);
     }
-    Optional<Bytes> value = Optional.ofNullable(values.get(name)).map(text -> decode(name, text));
+    Optional<Bytes> value =
+        Optional.ofNullable(values.get(name)).map(given -> checked(name, given.get()));
     if (value.isPresent() && value.get().length() > bytesMax) {
       throw new RequestRefusedException(Outcome.TOO_LONG, name);
     }
@@ -126,8 +140,8 @@ final class TreeForm {
         .orElseThrow(() -> new RequestRefusedException(Outcome.MISSING_PARAMETER, name));
   }
 
-  private static Bytes decode(String name, String text) {
-    return decoded(text)
+  private static Bytes checked(String name, Optional<Bytes> value) {
+    return value
         .filter(TreeForm::isUtf8)
         .orElseThrow(() -> new RequestRefusedException(Outcome.MALFORMED_ENCODING, name));
   }
