@@ -13,7 +13,6 @@ import java.util.List;
  */
 public record ChangeAnswer(
     Verdict verdict, String message, long epoch, List<GroupPreference> groups) {
-  /** Copies the list. */
   public ChangeAnswer {
     groups = List.copyOf(groups);
   }

@@ -13,7 +13,6 @@ import java.util.Optional;
  * @param replicas one for each replica
  */
 public record GroupCheck(String group, long index, List<ReplicaHash> replicas) {
-  /** Copies the list. */
   public GroupCheck {
     replicas = List.copyOf(replicas);
   }

@@ -11,7 +11,6 @@ import java.util.Optional;
  * @param nodes all members, in the order of the cluster map
  */
 public record LevelReport(int level, int newest, List<Node> nodes) {
-  /** Copies the list. */
   public LevelReport {
     nodes = List.copyOf(nodes);
   }

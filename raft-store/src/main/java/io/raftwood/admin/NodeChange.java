@@ -6,7 +6,6 @@ import java.util.Map;
 
 /** What an operator wants of nodes, replicas and leadership. */
 public sealed interface NodeChange {
-  /** Calls the handler's method for this change. */
   <R> R dispatch(Handler<R> handler);
 
   /** Adds a node, which then may be started with an empty disk. */
@@ -74,7 +73,6 @@ public sealed interface NodeChange {
    * @param mayShrink whether they may be fewer than now
    */
   record Place(String group, List<String> voters, boolean mayShrink) implements NodeChange {
-    /** Copies the list. */
     public Place {
       voters = List.copyOf(voters);
     }
@@ -115,7 +113,6 @@ public sealed interface NodeChange {
    * @param firsts nodes by group
    */
   record Table(Map<String, List<String>> firsts) implements NodeChange {
-    /** Copies the map. */
     public Table {
       firsts = Map.copyOf(firsts);
     }
@@ -128,34 +125,24 @@ public sealed interface NodeChange {
 
   /** One method for each change. */
   interface Handler<R> {
-    /** Handles {@link Add}. */
     R add(Add change);
 
-    /** Handles {@link Remove}. */
     R remove(Remove change);
 
-    /** Handles {@link Drain}. */
     R drain(Drain change);
 
-    /** Handles {@link Undrain}. */
     R undrain(Undrain change);
 
-    /** Handles {@link Replace}. */
     R replace(Replace change);
 
-    /** Handles {@link Place}. */
     R place(Place change);
 
-    /** Handles {@link Lead}. */
     R lead(Lead change);
 
-    /** Handles {@link BalanceLeaders}. */
     R balanceLeaders(BalanceLeaders change);
 
-    /** Handles {@link Spread}. */
     R spread(Spread change);
 
-    /** Handles {@link Table}. */
     R table(Table change);
   }
 }

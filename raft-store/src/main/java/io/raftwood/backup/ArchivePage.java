@@ -20,7 +20,6 @@ public record ArchivePage(List<Bytes> items, Optional<Bytes> next) {
 
   private static final int FORMAT = 1;
 
-  /** Copies the list. */
   public ArchivePage {
     items = List.copyOf(items);
   }

@@ -23,7 +23,6 @@ public sealed interface RestoreCommand {
   /** Most items of one command. */
   int ITEMS_MAX = 4096;
 
-  /** Calls the handler's method for this command. */
   <R> R dispatch(Handler<R> handler);
 
   /** The payload. */
@@ -74,7 +73,6 @@ public sealed interface RestoreCommand {
   record Put(Bytes id, RestoreRule rule, int family, List<Bytes> items) implements RestoreCommand {
     private static final int TAG = 3;
 
-    /** Copies the list. */
     public Put {
       items = List.copyOf(items);
     }
@@ -110,13 +108,10 @@ public sealed interface RestoreCommand {
 
   /** One method for each command. */
   interface Handler<R> {
-    /** Handles {@link Begin}. */
     R begin(Begin command);
 
-    /** Handles {@link End}. */
     R end(End command);
 
-    /** Handles {@link Put}. */
     R put(Put command);
   }
 

@@ -33,7 +33,6 @@ public final class Bytes implements Comparable<Bytes> {
     return array.length == 0 ? EMPTY : new Bytes(array);
   }
 
-  /** Copies {@code array}. */
   public static Bytes copyOf(byte[] array) {
     return wrap(array.clone());
   }

@@ -170,7 +170,6 @@ public sealed interface CacheCommand {
    * CacheResult.Removed}.
    */
   record Evict(List<CachePlace> removed, List<CachePlace> kept) implements CacheCommand {
-    /** Copies the lists. */
     public Evict {
       removed = List.copyOf(removed);
       kept = List.copyOf(kept);

@@ -20,7 +20,6 @@ public record ChangeFilter(
   public static final ChangeFilter ALL =
       new ChangeFilter(EnumSet.allOf(ChangeKind.class), Optional.empty(), Bytes.EMPTY, false);
 
-  /** Copies the set. */
   public ChangeFilter {
     if (kinds.isEmpty()) {
       throw new IllegalArgumentException("no kind of change");

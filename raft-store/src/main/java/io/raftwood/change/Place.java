@@ -13,7 +13,6 @@ public record Place(long revision, int number) implements Comparable<Place> {
   /** Before every change. */
   public static final Place FIRST = new Place(0, 0);
 
-  /** Checks the bounds. */
   public Place {
     if (revision < 0 || number < 0) {
       throw new IllegalArgumentException("no place: " + revision + ", " + number);

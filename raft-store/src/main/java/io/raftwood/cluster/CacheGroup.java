@@ -21,7 +21,6 @@ public record CacheGroup(
     List<CacheSeat> next) {
   private static final String EPOCH = "-e";
 
-  /** Copies the lists. */
   public CacheGroup {
     founders = List.copyOf(founders);
     seated = List.copyOf(seated);

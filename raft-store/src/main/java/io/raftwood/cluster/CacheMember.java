@@ -9,7 +9,6 @@ package io.raftwood.cluster;
  *     replicas of cache groups
  */
 public record CacheMember(String node, String incarnation, int index) {
-  /** Checks the forms. */
   public CacheMember {
     ClusterFields.checkName(node);
     ClusterFields.checkIncarnation(incarnation);

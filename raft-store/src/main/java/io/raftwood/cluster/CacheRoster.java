@@ -22,7 +22,6 @@ public record CacheRoster(List<CacheMember> members, List<CacheGroup> groups) {
 
   private static final String PREFIX = "cache-";
 
-  /** Copies the lists. */
   public CacheRoster {
     members = List.copyOf(members);
     groups = List.copyOf(groups);

@@ -23,7 +23,6 @@ public record ClusterMap(
   /** The meta group's name. */
   public static final String META_GROUP = "meta";
 
-  /** Copies the lists. */
   public ClusterMap {
     nodes = List.copyOf(nodes);
     groups = List.copyOf(groups);

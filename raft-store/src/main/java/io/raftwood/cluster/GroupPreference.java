@@ -9,7 +9,6 @@ import java.util.List;
  * @param voters all its voters, each once: master1, master2, ...
  */
 public record GroupPreference(String group, List<String> voters) {
-  /** Copies the list. */
   public GroupPreference {
     voters = List.copyOf(voters);
   }

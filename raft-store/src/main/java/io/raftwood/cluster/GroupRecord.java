@@ -13,7 +13,6 @@ import java.util.List;
  */
 public record GroupRecord(
     String name, int firstSlot, int endSlot, List<String> voters, List<String> learners) {
-  /** Copies the lists. */
   public GroupRecord {
     voters = List.copyOf(voters);
     learners = List.copyOf(learners);

@@ -20,7 +20,6 @@ public interface KvGroups {
    *     preference order: what the map wants, which for a while may differ from what runs
    */
   record Group(String name, SlotRange slots, List<String> hosts) {
-    /** Copies the list. */
     public Group {
       hosts = List.copyOf(hosts);
     }

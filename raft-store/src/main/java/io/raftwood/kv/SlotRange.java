@@ -12,7 +12,6 @@ public record SlotRange(int from, int to) {
   /** All slots. */
   public static final SlotRange ALL = new SlotRange(0, Slot.COUNT);
 
-  /** Checks the bounds. */
   public SlotRange {
     if (from < 0 || to < from || to > Slot.COUNT) {
       throw new IllegalArgumentException("slots " + from + ".." + to);

@@ -7,7 +7,6 @@ package io.raftwood.peer;
  * @param port 1..65535
  */
 public record NodeAddress(String host, int port) {
-  /** Checks the bounds. */
   public NodeAddress {
     if (host.isEmpty() || port < 1 || port > 65535) {
       throw new IllegalArgumentException("not host:port: " + host + ":" + port);

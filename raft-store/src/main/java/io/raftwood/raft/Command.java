@@ -16,7 +16,6 @@ public record Command(int family, Optional<Bytes> idempotencyKey, Bytes payload)
   /** Longest idempotency key, in bytes. */
   public static final int IDEMPOTENCY_KEY_BYTES_MAX = 128;
 
-  /** Checks the bounds. */
   public Command {
     if (family < 0 || family > 255) {
       throw new IllegalArgumentException("family " + family + " is not within 0..255");

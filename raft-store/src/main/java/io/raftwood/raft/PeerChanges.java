@@ -30,7 +30,6 @@ public interface PeerChanges {
      * @param after the voters now
      */
     record Done(List<PeerId> before, List<PeerId> after) implements Outcome {
-      /** Copies the lists. */
       public Done {
         before = List.copyOf(before);
         after = List.copyOf(after);

@@ -10,7 +10,6 @@ package io.raftwood.raft;
  * @param index the incarnation's number in the cluster map, from 0
  */
 public record PeerId(String host, int port, int index) {
-  /** Checks the bounds. */
   public PeerId {
     if (host.isEmpty() || port < 1 || port > 65535 || index < 0) {
       throw new IllegalArgumentException("not a peer: " + host + ":" + port + ":" + index);

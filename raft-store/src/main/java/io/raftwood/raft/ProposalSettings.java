@@ -17,7 +17,6 @@ public record ProposalSettings(int entriesInFlightMax, int fullEntryCommands, in
   /** Two entries in flight, without waiting for full ones. */
   public static final ProposalSettings DEFAULT = new ProposalSettings(2, 1, 65_536);
 
-  /** Checks the ranges. */
   public ProposalSettings {
     if (entriesInFlightMax < 1 || entriesInFlightMax > 16) {
       throw new IllegalArgumentException(

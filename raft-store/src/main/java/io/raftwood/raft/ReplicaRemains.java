@@ -15,7 +15,6 @@ import java.util.List;
  */
 public record ReplicaRemains(
     String group, long lastTerm, long lastIndex, List<PeerId> voters, List<PeerId> formerVoters) {
-  /** Copies the lists. */
   public ReplicaRemains {
     voters = List.copyOf(voters);
     formerVoters = List.copyOf(formerVoters);

@@ -23,7 +23,6 @@ public record RoomThresholds(long alarmFreeBytes, long minFreeBytes, long quotaB
   private static final double QUOTA_SHORT_OVER = 0.85;
   private static final double QUOTA_FULL_OVER = 0.95;
 
-  /** Checks the bounds. */
   public RoomThresholds {
     if (alarmFreeBytes < minFreeBytes || minFreeBytes < 0 || quotaBytes < 0) {
       throw new IllegalArgumentException(

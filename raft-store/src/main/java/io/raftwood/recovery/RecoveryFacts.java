@@ -24,7 +24,6 @@ public record RecoveryFacts(
     Formation formation,
     Optional<ClusterMap> map,
     List<ReplicaRemains> replicas) {
-  /** Copies the list. */
   public RecoveryFacts {
     replicas = List.copyOf(replicas);
   }

@@ -17,7 +17,6 @@ import java.util.Optional;
  */
 public record RecoveryPlan(
     String formerClusterId, Formation formation, List<String> lost, List<Choice> groups) {
-  /** Copies the lists. */
   public RecoveryPlan {
     lost = List.copyOf(lost);
     groups = List.copyOf(groups);
@@ -40,7 +39,6 @@ public record RecoveryPlan(
       long lastIndex,
       List<String> dropped,
       List<String> others) {
-    /** Copies the lists. */
     public Choice {
       dropped = List.copyOf(dropped);
       others = List.copyOf(others);

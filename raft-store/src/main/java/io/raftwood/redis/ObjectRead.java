@@ -11,7 +11,6 @@ import java.util.Optional;
  * redis.machine.ObjectReader}, encoded by {@code ObjectReadCodec}.
  */
 public sealed interface ObjectRead extends RedisRead.OfObjects {
-  /** Calls the handler's method for this query. */
   <R> R dispatch(Handler<R> handler);
 
   /**
@@ -20,7 +19,6 @@ public sealed interface ObjectRead extends RedisRead.OfObjects {
    * @param together whether they are an array; else there is one field
    */
   record GetFields(Bytes key, List<Bytes> fields, boolean together) implements ObjectRead {
-    /** Copies the list. */
     public GetFields {
       fields = List.copyOf(fields);
     }
@@ -48,7 +46,6 @@ public sealed interface ObjectRead extends RedisRead.OfObjects {
    */
   record HasElements(ObjectType type, Bytes key, List<Bytes> elements, boolean together)
       implements ObjectRead {
-    /** Copies the list. */
     public HasElements {
       elements = List.copyOf(elements);
     }
@@ -176,7 +173,6 @@ public sealed interface ObjectRead extends RedisRead.OfObjects {
 
   /** What several sets make: {@code SINTER SUNION SDIFF}. */
   record CombineSets(SetOperation operation, List<Bytes> keys) implements ObjectRead {
-    /** Copies the list. */
     public CombineSets {
       keys = List.copyOf(keys);
     }
@@ -193,7 +189,6 @@ public sealed interface ObjectRead extends RedisRead.OfObjects {
    * @param limit where to stop counting; 0 = nowhere
    */
   record CountCommon(List<Bytes> keys, long limit) implements ObjectRead {
-    /** Copies the list. */
     public CountCommon {
       keys = List.copyOf(keys);
     }
@@ -251,37 +246,26 @@ public sealed interface ObjectRead extends RedisRead.OfObjects {
 
   /** One method for each query. */
   interface Handler<R> {
-    /** Handles {@link GetFields}. */
     R getFields(GetFields query);
 
-    /** Handles {@link HasElements}. */
     R hasElements(HasElements query);
 
-    /** Handles {@link CountElements}. */
     R countElements(CountElements query);
 
-    /** Handles {@link FieldLength}. */
     R fieldLength(FieldLength query);
 
-    /** Handles {@link ListElements}. */
     R listElements(ListElements query);
 
-    /** Handles {@link ChooseElements}. */
     R chooseElements(ChooseElements query);
 
-    /** Handles {@link ScanElements}. */
     R scanElements(ScanElements query);
 
-    /** Handles {@link CombineSets}. */
     R combineSets(CombineSets query);
 
-    /** Handles {@link CountCommon}. */
     R countCommon(CountCommon query);
 
-    /** Handles {@link ListNames}. */
     R listNames(ListNames query);
 
-    /** Handles {@link CountNames}. */
     R countNames(CountNames query);
   }
 }

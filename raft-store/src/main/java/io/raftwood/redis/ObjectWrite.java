@@ -11,7 +11,6 @@ import java.util.List;
  * its first element, and goes with the last one.
  */
 public sealed interface ObjectWrite extends RedisWrite.OfObjects {
-  /** Calls the handler's method for this command. */
   <R> R dispatch(Handler<R> handler);
 
   /** What {@link SetFields} answers. */
@@ -27,7 +26,6 @@ public sealed interface ObjectWrite extends RedisWrite.OfObjects {
   /** Gives fields of a hash their values: {@code HSET HMSET HSETNX}. */
   record SetFields(Bytes key, List<RedisWrite.Pair> fields, FieldAnswer answer)
       implements ObjectWrite {
-    /** Copies the list. */
     public SetFields {
       fields = List.copyOf(fields);
     }
@@ -75,7 +73,6 @@ public sealed interface ObjectWrite extends RedisWrite.OfObjects {
 
   /** Removes elements, and answers with how many there were: {@code HDEL SREM ZREM}. */
   record RemoveElements(ObjectType type, Bytes key, List<Bytes> elements) implements ObjectWrite {
-    /** Copies the list. */
     public RemoveElements {
       elements = List.copyOf(elements);
     }
@@ -93,7 +90,6 @@ public sealed interface ObjectWrite extends RedisWrite.OfObjects {
 
   /** Adds members to a set, and answers with how many are new: {@code SADD}. */
   record AddMembers(Bytes key, List<Bytes> members) implements ObjectWrite {
-    /** Copies the list. */
     public AddMembers {
       members = List.copyOf(members);
     }
@@ -153,7 +149,6 @@ public sealed interface ObjectWrite extends RedisWrite.OfObjects {
    * size: {@code SINTERSTORE SUNIONSTORE SDIFFSTORE}.
    */
   record StoreSet(Bytes to, SetOperation operation, List<Bytes> sets) implements ObjectWrite {
-    /** Copies the list. */
     public StoreSet {
       sets = List.copyOf(sets);
     }
@@ -173,28 +168,20 @@ public sealed interface ObjectWrite extends RedisWrite.OfObjects {
 
   /** One method for each command. */
   interface Handler<R> {
-    /** Handles {@link SetFields}. */
     R setFields(SetFields command);
 
-    /** Handles {@link IncrementField}. */
     R incrementField(IncrementField command);
 
-    /** Handles {@link IncrementFieldDecimal}. */
     R incrementFieldDecimal(IncrementFieldDecimal command);
 
-    /** Handles {@link RemoveElements}. */
     R removeElements(RemoveElements command);
 
-    /** Handles {@link AddMembers}. */
     R addMembers(AddMembers command);
 
-    /** Handles {@link PopMembers}. */
     R popMembers(PopMembers command);
 
-    /** Handles {@link MoveMember}. */
     R moveMember(MoveMember command);
 
-    /** Handles {@link StoreSet}. */
     R storeSet(StoreSet command);
   }
 }

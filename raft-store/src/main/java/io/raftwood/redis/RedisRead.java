@@ -16,7 +16,6 @@ public sealed interface RedisRead extends RedisCommand {
   /** The keys that it looks at. */
   List<Bytes> keys();
 
-  /** Calls the handler's method for this command. */
   <R> R dispatch(Handler<R> handler);
 
   /** The value of a key; nil if there is none: {@code GET}. */
@@ -34,7 +33,6 @@ public sealed interface RedisRead extends RedisCommand {
 
   /** The values of several keys at one moment: {@code MGET}. */
   record GetMany(List<Bytes> keys) implements RedisRead {
-    /** Copies the list. */
     public GetMany {
       keys = List.copyOf(keys);
     }
@@ -65,7 +63,6 @@ public sealed interface RedisRead extends RedisCommand {
 
   /** How many of the keys exist; one that is named twice counts twice: {@code EXISTS TOUCH}. */
   record Exists(List<Bytes> keys) implements RedisRead {
-    /** Copies the list. */
     public Exists {
       keys = List.copyOf(keys);
     }
@@ -150,25 +147,18 @@ public sealed interface RedisRead extends RedisCommand {
 
   /** One method for each command. */
   interface Handler<R> {
-    /** Handles {@link Get}. */
     R get(Get command);
 
-    /** Handles {@link GetMany}. */
     R getMany(GetMany command);
 
-    /** Handles {@link GetRange}. */
     R getRange(GetRange command);
 
-    /** Handles {@link Exists}. */
     R exists(Exists command);
 
-    /** Handles {@link Inspect}. */
     R inspect(Inspect command);
 
-    /** Handles {@link OfObjects}. */
     R ofObjects(OfObjects query);
 
-    /** Handles {@link IfShort}. */
     R ifShort(IfShort query);
   }
 }

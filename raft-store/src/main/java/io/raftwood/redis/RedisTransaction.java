@@ -20,7 +20,6 @@ public record RedisTransaction(Map<Bytes, Long> watched, List<RedisCommand> call
   /** Most calls and watched keys, together. */
   public static final int PARTS_MAX = Transaction.LARGE_PARTS_MAX;
 
-  /** Copies what it is given. */
   public RedisTransaction {
     watched = Map.copyOf(watched);
     calls = List.copyOf(calls);

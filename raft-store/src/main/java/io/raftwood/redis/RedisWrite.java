@@ -16,7 +16,6 @@ public sealed interface RedisWrite extends RedisCommand {
   /** The keys that it looks at or changes. */
   List<Bytes> keys();
 
-  /** Calls the handler's method for this command. */
   <R> R dispatch(Handler<R> handler);
 
   /** Which keys a write is for. */
@@ -68,7 +67,6 @@ public sealed interface RedisWrite extends RedisCommand {
    *     answers with 1 or 0, else with {@code OK}
    */
   record SetMany(List<Pair> pairs, boolean ifNoneExists) implements RedisWrite {
-    /** Copies the list. */
     public SetMany {
       pairs = List.copyOf(pairs);
     }
@@ -183,7 +181,6 @@ public sealed interface RedisWrite extends RedisCommand {
 
   /** Removes keys, and answers with how many there were: {@code DEL UNLINK}. */
   record Delete(List<Bytes> keys) implements RedisWrite {
-    /** Copies the list. */
     public Delete {
       keys = List.copyOf(keys);
     }
@@ -285,46 +282,32 @@ public sealed interface RedisWrite extends RedisCommand {
 
   /** One method for each command. */
   interface Handler<R> {
-    /** Handles {@link Set}. */
     R set(Set command);
 
-    /** Handles {@link SetMany}. */
     R setMany(SetMany command);
 
-    /** Handles {@link GetAndDelete}. */
     R getAndDelete(GetAndDelete command);
 
-    /** Handles {@link GetAndExpire}. */
     R getAndExpire(GetAndExpire command);
 
-    /** Handles {@link Append}. */
     R append(Append command);
 
-    /** Handles {@link SetRange}. */
     R setRange(SetRange command);
 
-    /** Handles {@link Increment}. */
     R increment(Increment command);
 
-    /** Handles {@link IncrementDecimal}. */
     R incrementDecimal(IncrementDecimal command);
 
-    /** Handles {@link Delete}. */
     R delete(Delete command);
 
-    /** Handles {@link Expire}. */
     R expire(Expire command);
 
-    /** Handles {@link Persist}. */
     R persist(Persist command);
 
-    /** Handles {@link Rename}. */
     R rename(Rename command);
 
-    /** Handles {@link Copy}. */
     R copy(Copy command);
 
-    /** Handles {@link OfObjects}. */
     R ofObjects(OfObjects command);
   }
 }

@@ -8,7 +8,6 @@ import java.util.List;
  * SortedSetReadCodec}.
  */
 public sealed interface SortedSetRead extends RedisRead.OfObjects {
-  /** Calls the handler's method for this command. */
   <R> R dispatch(Handler<R> handler);
 
   /**
@@ -17,7 +16,6 @@ public sealed interface SortedSetRead extends RedisRead.OfObjects {
    * @param inArray whether they come in an array; else it is one
    */
   record Scores(Bytes key, boolean inArray, List<Bytes> members) implements SortedSetRead {
-    /** Copies the list. */
     public Scores {
       members = List.copyOf(members);
     }
@@ -95,7 +93,6 @@ public sealed interface SortedSetRead extends RedisRead.OfObjects {
    * @param limit where to stop counting; 0 = nowhere
    */
   record CountCommon(List<Bytes> keys, long limit) implements SortedSetRead {
-    /** Copies the list. */
     public CountCommon {
       keys = List.copyOf(keys);
     }
@@ -108,22 +105,16 @@ public sealed interface SortedSetRead extends RedisRead.OfObjects {
 
   /** One method for each command. */
   interface Handler<R> {
-    /** Handles {@link Scores}. */
     R scores(Scores query);
 
-    /** Handles {@link Rank}. */
     R rank(Rank query);
 
-    /** Handles {@link Count}. */
     R count(Count query);
 
-    /** Handles {@link Select}. */
     R select(Select query);
 
-    /** Handles {@link Combine}. */
     R combine(Combine query);
 
-    /** Handles {@link CountCommon}. */
     R countCommon(CountCommon query);
   }
 }

@@ -9,7 +9,6 @@ import java.util.List;
  * SortedSetWriteCodec}.
  */
 public sealed interface SortedSetWrite extends RedisWrite.OfObjects {
-  /** Calls the handler's method for this command. */
   <R> R dispatch(Handler<R> handler);
 
   /** A member and its score, or what is added to it. */
@@ -42,7 +41,6 @@ public sealed interface SortedSetWrite extends RedisWrite.OfObjects {
    */
   record Add(Bytes key, RedisWrite.When when, Than than, AddAnswer answer, List<Scored> members)
       implements SortedSetWrite {
-    /** Copies the list. */
     public Add {
       members = List.copyOf(members);
     }
@@ -90,7 +88,6 @@ public sealed interface SortedSetWrite extends RedisWrite.OfObjects {
    */
   record Pop(List<Bytes> keys, boolean greatest, long count, PopAnswer answer)
       implements SortedSetWrite {
-    /** Copies the list. */
     public Pop {
       keys = List.copyOf(keys);
     }
@@ -139,19 +136,14 @@ public sealed interface SortedSetWrite extends RedisWrite.OfObjects {
 
   /** One method for each command. */
   interface Handler<R> {
-    /** Handles {@link Add}. */
     R add(Add command);
 
-    /** Handles {@link RemoveRange}. */
     R removeRange(RemoveRange command);
 
-    /** Handles {@link Pop}. */
     R pop(Pop command);
 
-    /** Handles {@link StoreSelection}. */
     R storeSelection(StoreSelection command);
 
-    /** Handles {@link StoreCombination}. */
     R storeCombination(StoreCombination command);
   }
 }

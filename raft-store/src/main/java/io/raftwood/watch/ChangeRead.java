@@ -15,7 +15,6 @@ public sealed interface ChangeRead {
    * @param end whether there is nothing behind {@code next} yet: wait for the next wake
    */
   record Page(List<Change> changes, Place next, boolean end) implements ChangeRead {
-    /** Copies the list. */
     public Page {
       changes = List.copyOf(changes);
     }

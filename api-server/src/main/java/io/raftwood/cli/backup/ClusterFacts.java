@@ -42,7 +42,6 @@ public record ClusterFacts(
    *     leader, then those that are down
    */
   public record Group(String name, List<String> hosts) {
-    /** Copies the list. */
     public Group {
       hosts = List.copyOf(hosts);
     }

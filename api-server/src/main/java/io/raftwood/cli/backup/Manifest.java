@@ -19,7 +19,6 @@ record Manifest(JSONObject json, List<Part> parts) {
   /** The families in a backup, in the order in which they are restored. */
   static final List<Integer> FAMILIES = List.of(1, 4);
 
-  /** Copies the list. */
   Manifest {
     parts = List.copyOf(parts);
   }

@@ -17,7 +17,6 @@ public record CliContext(
     Supplier<NodeLaunch> launch,
     Map<String, String> environment,
     CallStreams streams) {
-  /** Copies the map. */
   public CliContext {
     environment = Map.copyOf(environment);
   }

@@ -31,7 +31,6 @@ public record NodeLaunch(List<String> jvmFlags, String classPath, String mainCla
   /** The first Java whose class data can have profiles in it (JEP 515). */
   private static final int PROFILES_SINCE = 25;
 
-  /** Copies the list. */
   public NodeLaunch {
     jvmFlags = List.copyOf(jvmFlags);
   }

@@ -12,7 +12,6 @@ import java.util.Optional;
  * @param body decoded from chunks if it came in chunks; not to be changed
  */
 public record HttpReply(int status, List<Header> headers, byte[] body) {
-  /** Copies the list of headers. */
   public HttpReply {
     headers = List.copyOf(headers);
   }

@@ -24,7 +24,6 @@ public sealed interface Verdict {
    */
   record Violation(String key, Operation offender, int prefixLength, List<Operation> window)
       implements Verdict {
-    /** Copies the list. */
     public Violation {
       window = List.copyOf(window);
     }

@@ -25,7 +25,6 @@ public record LoadPlan(
     int threads,
     Workload workload,
     Timing timing) {
-  /** Copies the list and checks the ranges. */
   public LoadPlan {
     endpoints = List.copyOf(endpoints);
     require(!endpoints.isEmpty(), "at least one endpoint is needed");
@@ -116,7 +115,6 @@ public record LoadPlan(
     /** The shortest load that is measured. */
     public static final Duration DURATION_MIN = Duration.ofMillis(10);
 
-    /** Checks the ranges. */
     public Timing {
       require(!warmUp.isNegative(), "warmup: not negative");
       require(duration.compareTo(DURATION_MIN) >= 0, "duration: at least 10ms");

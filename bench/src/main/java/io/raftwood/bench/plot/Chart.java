@@ -29,7 +29,6 @@ public record Chart(
   private static final List<String> COLOURS =
       List.of("#1668b8", "#d1495b", "#2e9e5b", "#8f5fbf", "#c77d0a", "#4a4a4a");
 
-  /** Copies the lists. */
   public Chart {
     places = List.copyOf(places);
     series = series.stream().filter(line -> !line.points().isEmpty()).toList();

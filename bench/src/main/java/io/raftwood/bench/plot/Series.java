@@ -9,7 +9,6 @@ import java.util.List;
  * @param points in the order in which they are joined
  */
 public record Series(String name, List<Point> points) {
-  /** Copies the list. */
   public Series {
     points = List.copyOf(points);
   }

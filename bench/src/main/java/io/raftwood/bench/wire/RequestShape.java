@@ -16,7 +16,6 @@ public record RequestShape(
   private static final int KEYS_MAX = 99_999_999;
   private static final int VALUE_BYTES_MAX = 32 << 20;
 
-  /** Checks the ranges. */
   public RequestShape {
     require(keys >= 1 && keys <= KEYS_MAX, "keys: 1..99999999");
     require(valueBytes >= 1 && valueBytes <= VALUE_BYTES_MAX, "value-bytes: 1..33554432");

@@ -136,7 +136,6 @@ public sealed interface TreeCommand {
    */
   record Load(TreeId tree, List<TreeEntry> entries, Optional<Fanout> creation)
       implements TreeCommand {
-    /** Copies the list. */
     public Load {
       entries = List.copyOf(entries);
     }

@@ -147,7 +147,6 @@ public sealed interface TreeResult {
    *     TreeLimits#PAGE_BYTES_MAX}, was reached; the last key is where to go on from
    */
   record Page(List<TreeEntry> entries, boolean more) implements TreeResult {
-    /** Copies the list. */
     public Page {
       entries = List.copyOf(entries);
     }
@@ -172,7 +171,6 @@ public sealed interface TreeResult {
    * @param more whether further ones follow the last
    */
   record Trees(List<TreeId> trees, boolean more) implements TreeResult {
-    /** Copies the list. */
     public Trees {
       trees = List.copyOf(trees);
     }
@@ -207,7 +205,6 @@ public sealed interface TreeResult {
 
   /** A node's children in key order; none for a leaf. */
   record DownNodes(List<NodeId> nodes) implements TreeResult {
-    /** Copies the list. */
     public DownNodes {
       nodes = List.copyOf(nodes);
     }

@@ -94,7 +94,6 @@ public sealed interface TreeItem {
    * @param children in key order, at least one
    */
   record Inner(NodeId node, int level, List<Child> children) implements TreeItem {
-    /** Copies the list. */
     public Inner {
       children = List.copyOf(children);
     }

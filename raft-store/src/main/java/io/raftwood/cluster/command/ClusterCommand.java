@@ -45,7 +45,6 @@ public sealed interface ClusterCommand {
    */
   record RegisterIncarnation(String name, String incarnation, long starts)
       implements ClusterCommand {
-    /** Checks the forms. */
     public RegisterIncarnation {
       ClusterFields.checkName(name);
       ClusterFields.checkIncarnation(incarnation);
@@ -66,7 +65,6 @@ public sealed interface ClusterCommand {
    * @param starts the number of its process starts, this one included
    */
   record RecordStart(String name, String incarnation, long starts) implements ClusterCommand {
-    /** Checks the forms. */
     public RecordStart {
       ClusterFields.checkName(name);
       ClusterFields.checkIncarnation(incarnation);
@@ -89,7 +87,6 @@ public sealed interface ClusterCommand {
    */
   record ChangePlacement(List<NodeMark> marks, List<GroupPreference> groups, long expectedEpoch)
       implements ClusterCommand {
-    /** Copies the lists. */
     public ChangePlacement {
       marks = List.copyOf(marks);
       groups = List.copyOf(groups);
@@ -126,7 +123,6 @@ public sealed interface ClusterCommand {
    * it should host a replica of another group. Repeating it changes nothing.
    */
   record RemoveNode(String name) implements ClusterCommand {
-    /** Checks the form. */
     public RemoveNode {
       ClusterFields.checkName(name);
     }
@@ -143,7 +139,6 @@ public sealed interface ClusterCommand {
    * no peer id comes back; its name is free again.
    */
   record ForgetNode(String name) implements ClusterCommand {
-    /** Checks the form. */
     public ForgetNode {
       ClusterFields.checkName(name);
     }
@@ -162,7 +157,6 @@ public sealed interface ClusterCommand {
    * @param from certificates that begin before this are refused; in seconds since 1970, 0 = none is
    */
   record RevokeCertificates(String name, long from) implements ClusterCommand {
-    /** Checks the forms. */
     public RevokeCertificates {
       ClusterFields.checkName(name);
       if (from < 0) {
@@ -186,7 +180,6 @@ public sealed interface ClusterCommand {
    */
   record RecoverCluster(Formation formation, List<GroupPreference> leaders)
       implements ClusterCommand {
-    /** Copies the list. */
     public RecoverCluster {
       leaders = List.copyOf(leaders);
     }
@@ -208,7 +201,6 @@ public sealed interface ClusterCommand {
    */
   record PutUser(UserRule rule, String name, Set<Role> roles, PasswordHash password)
       implements ClusterCommand {
-    /** Checks the forms. */
     public PutUser {
       UserRecord.checkName(name);
       roles = UserRecord.checkedRoles(roles);
@@ -234,7 +226,6 @@ public sealed interface ClusterCommand {
 
   /** Removes a user; refused for the last one with {@link Role#ADMIN}. */
   record RemoveUser(String name) implements ClusterCommand {
-    /** Checks the form. */
     public RemoveUser {
       UserRecord.checkName(name);
     }
@@ -252,7 +243,6 @@ public sealed interface ClusterCommand {
    * @param id drawn by the proposer, 0..10^16-1
    */
   record IssueTableId(long id) implements ClusterCommand {
-    /** Checks the range. */
     public IssueTableId {
       checkTableId(id);
     }
@@ -273,7 +263,6 @@ public sealed interface ClusterCommand {
    */
   record RedeemTableId(long id, List<GroupPreference> preferences, long expectedEpoch)
       implements ClusterCommand {
-    /** Checks the range and copies the list. */
     public RedeemTableId {
       checkTableId(id);
       preferences = List.copyOf(preferences);
@@ -300,7 +289,6 @@ public sealed interface ClusterCommand {
    * @param memory the memory's incarnation, 32 lower-case hexadecimal digits
    */
   record RegisterCache(String name, String incarnation, String memory) implements ClusterCommand {
-    /** Checks the forms. */
     public RegisterCache {
       ClusterFields.checkName(name);
       ClusterFields.checkIncarnation(incarnation);
@@ -337,7 +325,6 @@ public sealed interface ClusterCommand {
    */
   record SeatCacheVoters(String group, List<CacheSeat> voters, boolean settled)
       implements ClusterCommand {
-    /** Copies the list. */
     public SeatCacheVoters {
       voters = List.copyOf(voters);
     }

@@ -22,7 +22,6 @@ import java.util.stream.Collectors;
 public record Formation(int dataGroups, List<Member> members) {
   private static final int CLUSTER_ID_BYTES = 16;
 
-  /** Checks the bounds and copies the list. */
   public Formation {
     members = List.copyOf(members);
     FormationPlan.check(dataGroups, members.stream().map(Member::name).toList());

@@ -17,7 +17,6 @@ public record FormationPlan(int dataGroups, List<Node> nodes) {
   /** The most initial nodes. */
   public static final int NODES_MAX = 256;
 
-  /** Checks the bounds and copies the list. */
   public FormationPlan {
     nodes = List.copyOf(nodes);
     check(dataGroups, nodes.stream().map(Node::name).toList());

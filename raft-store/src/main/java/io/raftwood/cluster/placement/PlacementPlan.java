@@ -12,7 +12,6 @@ import java.util.List;
  * @param groups the groups that get other voters, or the same in another order
  */
 public record PlacementPlan(List<NodeMark> marks, List<GroupPreference> groups) {
-  /** Copies the lists. */
   public PlacementPlan {
     marks = List.copyOf(marks);
     groups = List.copyOf(groups);

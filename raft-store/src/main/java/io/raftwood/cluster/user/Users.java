@@ -36,7 +36,6 @@ public record Users(long version, List<UserRecord> list, boolean confirmed) {
   private static final Layout<Users> LAYOUT =
       Layout.inFormat(1, f -> new Users(f.counter(Users::version), f.list(Users::list, USER)));
 
-  /** Copies the list. */
   public Users {
     list = List.copyOf(list);
   }

@@ -21,7 +21,6 @@ public record HelloAnswer(
     FormationPlan plan,
     Optional<ClusterMap> map,
     Map<String, Long> reportedCommits) {
-  /** Copies the map of indexes. */
   public HelloAnswer {
     reportedCommits = Map.copyOf(reportedCommits);
   }

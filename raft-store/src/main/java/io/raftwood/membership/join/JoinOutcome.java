@@ -6,7 +6,6 @@ import java.util.Optional;
 
 /** How a node's handshake at start ended. */
 public sealed interface JoinOutcome {
-  /** Calls the handler's method for this outcome. */
   <R> R dispatch(Handler<R> handler);
 
   /**
@@ -67,10 +66,8 @@ public sealed interface JoinOutcome {
 
   /** One method for each outcome. */
   interface Handler<R> {
-    /** Handles {@link Joined}. */
     R joined(Joined outcome);
 
-    /** Handles {@link Refused}. */
     R refused(Refused outcome);
   }
 }

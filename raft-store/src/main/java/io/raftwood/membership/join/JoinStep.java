@@ -6,7 +6,6 @@ import java.util.Optional;
 
 /** What a node's handshake does next, as {@link JoinRules} decide. */
 sealed interface JoinStep {
-  /** Calls the handler's method for this step. */
   <R> R dispatch(Handler<R> handler);
 
   /** Ask on; {@code reason} says what is missing. */
@@ -59,22 +58,16 @@ sealed interface JoinStep {
 
   /** One method for each step. */
   interface Handler<R> {
-    /** Handles {@link Wait}. */
     R waitFor(Wait step);
 
-    /** Handles {@link Prepare}. */
     R prepare(Prepare step);
 
-    /** Handles {@link Abandon}. */
     R abandon(Abandon step);
 
-    /** Handles {@link Register}. */
     R register(Register step);
 
-    /** Handles {@link Enter}. */
     R enter(Enter step);
 
-    /** Handles {@link Refuse}. */
     R refuse(Refuse step);
   }
 }

@@ -23,7 +23,6 @@ public record GroupObservation(
     Map<PeerId, Long> appliedIndexes,
     Set<PeerId> full,
     Set<PeerId> warming) {
-  /** Copies the map and the sets. */
   public GroupObservation {
     appliedIndexes = Map.copyOf(appliedIndexes);
     full = Set.copyOf(full);

@@ -16,7 +16,6 @@ import java.util.stream.Stream;
  * @param learners distinct, none of them a voter
  */
 public record GroupPlacement(List<PeerId> voters, List<PeerId> learners) {
-  /** Copies the lists. */
   public GroupPlacement {
     voters = List.copyOf(voters);
     learners = List.copyOf(learners);

@@ -25,7 +25,6 @@ public sealed interface MembershipStep {
 
   /** Make {@code voters} the voters in one joint change; learners among them are promoted. */
   record ChangeVoters(List<PeerId> voters) implements MembershipStep {
-    /** Copies the list. */
     public ChangeVoters {
       voters = List.copyOf(voters);
     }

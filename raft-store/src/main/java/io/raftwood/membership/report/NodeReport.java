@@ -22,7 +22,6 @@ public record NodeReport(
     long epoch,
     List<ReplicaStatus> replicas,
     NodeFigures figures) {
-  /** Copies the list. */
   public NodeReport {
     replicas = List.copyOf(replicas);
   }

@@ -15,7 +15,6 @@ public record AppliedEntry(List<Bytes> results, OptionalLong barrier) {
   /** The entry is part of the state already (replayed after a restart); nothing was done. */
   public static final AppliedEntry SKIPPED = new AppliedEntry(List.of(), OptionalLong.empty());
 
-  /** Copies the list. */
   public AppliedEntry {
     results = List.copyOf(results);
   }

@@ -11,7 +11,6 @@ import java.util.List;
  * @param commands 1..{@link EntryCodec#COMMANDS_MAX} commands in the order in which they apply
  */
 public record Entry(long stampMillis, List<Command> commands) {
-  /** Copies the list. */
   public Entry {
     commands = List.copyOf(commands);
   }

@@ -19,7 +19,6 @@ public sealed interface KernelCommand {
   /** The payload format that is written, and the only one that is read. */
   int FORMAT = 1;
 
-  /** Calls the handler's method for this command. */
   <R> R dispatch(Handler<R> handler);
 
   /** The command as it travels: alone in its entry. */
@@ -88,7 +87,6 @@ public sealed interface KernelCommand {
   record RaiseLevel(int level) implements KernelCommand {
     private static final int TAG = 3;
 
-    /** Checks the bounds. */
     public RaiseLevel {
       if (level < FeatureLevel.FIRST) {
         throw new IllegalArgumentException("level " + level);
@@ -119,7 +117,6 @@ public sealed interface KernelCommand {
 
     private static final int TAG = 4;
 
-    /** Checks the bounds. */
     public StepTime {
       if (toMillis < 0 || toMillis > EntryCodec.STAMP_MILLIS_MAX || lagMillis < 0) {
         throw new IllegalArgumentException("time " + toMillis + ", lag " + lagMillis);
@@ -140,16 +137,12 @@ public sealed interface KernelCommand {
 
   /** One method for each command. */
   interface Handler<R> {
-    /** Handles {@link Barrier}. */
     R barrier(Barrier command);
 
-    /** Handles {@link Raise}. */
     R raise(Raise command);
 
-    /** Handles {@link RaiseLevel}. */
     R raiseLevel(RaiseLevel command);
 
-    /** Handles {@link StepTime}. */
     R stepTime(StepTime command);
   }
 

@@ -12,7 +12,6 @@ public sealed interface TransactionResult {
    * @param results of the steps that were carried out, in order
    */
   record Done(int unmet, List<Bytes> results) implements TransactionResult {
-    /** Copies the list. */
     public Done {
       results = List.copyOf(results);
     }

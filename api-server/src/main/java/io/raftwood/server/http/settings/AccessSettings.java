@@ -18,7 +18,6 @@ public record AccessSettings(
   /** No passwords, no key. */
   public static final AccessSettings OPEN = new AccessSettings(false, 600_000, Optional.empty());
 
-  /** Checks the range. */
   public AccessSettings {
     Bounds.check(
         "iterations", iterations, PasswordHash.ITERATIONS_MIN, PasswordHash.ITERATIONS_MAX);

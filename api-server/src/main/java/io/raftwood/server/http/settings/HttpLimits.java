@@ -29,7 +29,6 @@ public record HttpLimits(
       new HttpLimits(
           16_384, 100, 100, KvLimits.KEY_BYTES_MAX, KvLimits.VALUE_BYTES_MAX, 67_108_864L, 4096);
 
-  /** Checks the bounds. */
   public HttpLimits {
     Bounds.check("headBytesMax", headBytesMax, 1024, 1_048_576);
     Bounds.check("headersMax", headersMax, 1, 1000);

@@ -30,7 +30,6 @@ public record HttpSettings(
     Duration slow,
     Optional<HttpsSettings> https,
     WatchSettings watch) {
-  /** Checks the bounds. */
   public HttpSettings {
     if (host.isEmpty()) {
       throw new IllegalArgumentException("host is empty");

@@ -32,7 +32,6 @@ public record HttpTimeouts(
           Duration.ofSeconds(30),
           Duration.ofSeconds(1));
 
-  /** Checks the bounds. */
   public HttpTimeouts {
     Bounds.check("head", head);
     Bounds.check("keepAlive", keepAlive);

@@ -12,7 +12,6 @@ import io.raftwood.tls.TlsIdentity;
  */
 public record HttpsSettings(
     String host, int port, TlsIdentity identity, boolean clientCertificates) {
-  /** Checks the bounds. */
   public HttpsSettings {
     if (host.isEmpty()) {
       throw new IllegalArgumentException("host is empty");

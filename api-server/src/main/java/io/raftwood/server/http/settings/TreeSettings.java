@@ -13,7 +13,6 @@ public record TreeSettings(boolean autocreate, Fanout fanout) {
   /** Unknown trees stay unknown; 64 entries, 64 children. */
   public static final TreeSettings DEFAULT = new TreeSettings(false, Fanout.DEFAULT);
 
-  /** Checks the bounds. */
   public TreeSettings {
     if (!fanout.isValid()) {
       throw new IllegalArgumentException("fanout is out of bounds: " + fanout);

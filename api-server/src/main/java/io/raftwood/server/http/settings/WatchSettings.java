@@ -17,7 +17,6 @@ public record WatchSettings(
   public static final WatchSettings DEFAULT =
       new WatchSettings(3000, 3000, Duration.ofSeconds(10), 128L << 20);
 
-  /** Checks the bounds. */
   public WatchSettings {
     Bounds.check("watchersMax", watchersMax, 1, 1_000_000);
     Bounds.check("watchersPerUser", watchersPerUser, 1, 1_000_000);

@@ -15,7 +15,6 @@ import java.util.TreeMap;
  */
 public record ClusterShape(
     int nodes, int groups, Map<String, String> settings, List<String> jvmFlags, boolean tls) {
-  /** Copies the collections. */
   public ClusterShape {
     settings = new TreeMap<>(settings);
     jvmFlags = List.copyOf(jvmFlags);

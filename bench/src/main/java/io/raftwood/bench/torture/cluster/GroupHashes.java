@@ -13,7 +13,6 @@ import java.util.TreeMap;
  * @param hashes by node; a node that could not answer is missing
  */
 public record GroupHashes(String group, long index, Map<String, String> hashes) {
-  /** Copies the map. */
   public GroupHashes {
     hashes = new TreeMap<>(hashes);
   }

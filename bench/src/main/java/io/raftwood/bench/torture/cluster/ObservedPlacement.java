@@ -20,7 +20,6 @@ public record ObservedPlacement(
     List<String> wanted,
     List<String> actual,
     List<String> learners) {
-  /** Copies the lists. */
   public ObservedPlacement {
     wanted = List.copyOf(wanted);
     actual = List.copyOf(actual);

@@ -28,7 +28,6 @@ public record LinkRules(
 
   private static final int IP_HEADER = 20;
 
-  /** Copies the collections. */
   public LinkRules {
     cut = Set.copyOf(cut);
     lossPercent = Map.copyOf(lossPercent);

@@ -17,7 +17,6 @@ import java.util.TreeMap;
  */
 public record RunReport(
     String title, String command, List<String> facts, List<CheckResult> checks, Timeline timeline) {
-  /** Copies the lists. */
   public RunReport {
     facts = List.copyOf(facts);
     checks = List.copyOf(checks);

@@ -22,7 +22,6 @@ public record Endpoints(
     Duration timeout,
     Timeline timeline,
     long seed) {
-  /** Copies the lists. */
   public Endpoints {
     nodes = List.copyOf(nodes);
     redis = List.copyOf(redis);
