@@ -46,6 +46,7 @@ class ArchitectureTest {
   private static final DescribedPredicate<JavaClass> DETERMINISTIC =
       resideInAnyPackage(
               "io.raftwood.kv..",
+              "io.raftwood.lua..",
               "io.raftwood.redis.machine..",
               "io.raftwood.cache..",
               "io.raftwood.tree..",

@@ -25,6 +25,8 @@ final class PackageImports extends ArchCondition<JavaClass> {
           // slf4j-api: RocksDB's own log is handed to it.
           row("storage.rocksdb", "storage", "bytes", "org.rocksdb.", "org.slf4j."),
           row("change", "bytes"),
+          row("lua"),
+          row("lua.library", "lua"),
           row(
               "raft.apply",
               "bytes",

@@ -1,0 +1,100 @@
+package io.raftwood.lua;
+
+/**
+ * Counts the steps and the allocated bytes of one run. Work is counted before it is done, and
+ * memory is never given back, so the counts do not depend on a garbage collector.
+ */
+public final class Budget {
+  public static final long MAX_STEPS = 10_000_000;
+  public static final long MAX_BYTES = 64 << 20;
+
+  private static final int STRING_BYTES = 32;
+  private static final int SCANNED_BYTES_PER_STEP = 64;
+  private static final int MOVED_VALUES_PER_STEP = 16;
+  private static final int FRACTION_STEPS = 16;
+
+  private final long maxSteps;
+  private final long maxBytes;
+  private long steps;
+  private long bytes;
+
+  public Budget(long maxSteps, long maxBytes) {
+    this.maxSteps = maxSteps;
+    this.maxBytes = maxBytes;
+  }
+
+  public static Budget standard() {
+    return new Budget(MAX_STEPS, MAX_BYTES);
+  }
+
+  /** For building the tables that runs share. */
+  public static Budget unlimited() {
+    return new Budget(Long.MAX_VALUE, Long.MAX_VALUE);
+  }
+
+  /** The steps so far; never more than the limit. */
+  public long steps() {
+    return steps;
+  }
+
+  /** The bytes so far; never more than the limit. */
+  public long bytes() {
+    return bytes;
+  }
+
+  public void step(long count) {
+    if (count > maxSteps - steps) {
+      steps = maxSteps;
+      throw new LimitExceededException(LimitExceededException.Limit.STEPS, maxSteps);
+    }
+    steps += count;
+  }
+
+  public void allocate(long count) {
+    if (count > maxBytes - bytes) {
+      bytes = maxBytes;
+      throw new LimitExceededException(LimitExceededException.Limit.BYTES, maxBytes);
+    }
+    bytes += count;
+  }
+
+  /** Counts comparing or searching so many bytes. */
+  public void scan(long length) {
+    step(length / SCANNED_BYTES_PER_STEP);
+  }
+
+  /** Counts copying or passing over so many values. */
+  public void move(long values) {
+    step(values / MOVED_VALUES_PER_STEP);
+  }
+
+  /** Counts a string that is about to be created. */
+  public void allocateString(long length) {
+    allocate(STRING_BYTES + length);
+  }
+
+  /** Counts a new string that is no longer than what was counted before it. */
+  public String string(String created) {
+    allocateString(created.length());
+    return created;
+  }
+
+  /** {@link Numbers#format(double, int)}, counted. */
+  public String format(double number, int digits) {
+    if (!Numbers.isShortInteger(number, digits)) {
+      expand(number);
+    }
+    return string(Numbers.format(number, digits));
+  }
+
+  /** Counts the exact decimal expansion of a number, which grows with its exponent. */
+  public void expand(double number) {
+    step(FRACTION_STEPS + (number == 0 ? 0 : Math.abs(Math.getExponent(number)) / 2));
+  }
+
+  /** {@link Numbers#parse}, counted. */
+  public Double parse(String text) {
+    step(1L + text.length());
+    return Numbers.parse(text);
+  }
+}

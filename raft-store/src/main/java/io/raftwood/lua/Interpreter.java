@@ -1,0 +1,210 @@
+package io.raftwood.lua;
+
+import java.util.IdentityHashMap;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/** The state of one run, and what host functions can ask of it. For one thread. */
+public final class Interpreter {
+  /**
+   * How deep calls from Java into Lua (pcall, metamethods, callbacks, resumes) and levels of syntax
+   * may nest together. Nothing else uses Java's stack without a small limit of its own.
+   */
+  public static final int MAX_NESTING = 200;
+
+  private static final int ERROR_STEPS = 64;
+  private static final int COMPILE_STEPS = 64;
+  private static final int COMPILED_BYTES = 512;
+  private static final int COMPILED_BYTES_PER_SOURCE_BYTE = 48;
+  private static final int ADDRESS_BYTES = 48;
+
+  private final Globals globals;
+  private final Budget budget;
+  private final long seed;
+  private final Object host;
+  private final Operators operators;
+
+  private CallStack stack;
+  private Coroutine running;
+  private int nesting;
+  private Map<Object, Integer> addresses;
+  private Map<Class<?>, Object> libraryStates;
+
+  /** How a protected call ended: with its results, or with the error's value as the only one. */
+  public record Outcome(boolean succeeded, Object[] values) {
+    public static Outcome failure(Object error) {
+      return new Outcome(false, new Object[] {error});
+    }
+
+    /** The flag and then the values, as {@code pcall} returns them. */
+    public Object[] withFlag() {
+      Object[] all = new Object[values.length + 1];
+      all[0] = succeeded;
+      System.arraycopy(values, 0, all, 1, values.length);
+      return all;
+    }
+  }
+
+  public Interpreter(
+      Globals globals, LuaTable stringMetatable, Budget budget, long seed, Object host) {
+    this.globals = globals;
+    this.budget = budget;
+    this.seed = seed;
+    this.host = host;
+    this.operators = new Operators(this, budget, stringMetatable);
+    this.stack = new CallStack(this);
+  }
+
+  /** Runs a chunk, and returns its first result. */
+  public Object run(Chunk chunk) {
+    try {
+      return callForValue(chunk.instantiate());
+    } catch (LuaError error) {
+      error.locate(stack);
+      throw error;
+    }
+  }
+
+  public Budget budget() {
+    return budget;
+  }
+
+  public Operators operators() {
+    return operators;
+  }
+
+  public long seed() {
+    return seed;
+  }
+
+  Object host() {
+    return host;
+  }
+
+  Object global(String name) {
+    return globals.get(name, budget);
+  }
+
+  /** Calls a value, and returns its first result. */
+  public Object callForValue(Object function, Object... arguments) {
+    call(function, arguments, 1);
+    return stack.pop();
+  }
+
+  public Outcome protectedCall(Object function, Object... arguments) {
+    Frame frame = stack.frame;
+    int top = stack.top;
+    try {
+      call(function, arguments, CallStack.ALL);
+      return new Outcome(true, stack.popFrom(top));
+    } catch (LuaError error) {
+      Outcome failure = caught(error);
+      stack.frame = frame;
+      stack.top = top;
+      return failure;
+    }
+  }
+
+  /** Compiles a source into a function. */
+  public Outcome load(String source, String name) {
+    budget.step(COMPILE_STEPS + 4L * source.length());
+    budget.allocate(
+        COMPILED_BYTES + name.length() + (long) COMPILED_BYTES_PER_SOURCE_BYTE * source.length());
+    try {
+      return new Outcome(true, new Object[] {Chunk.compile(source, name, nesting).instantiate()});
+    } catch (LuaError error) {
+      return caught(error);
+    }
+  }
+
+  /** Null in the main chunk. */
+  public Coroutine running() {
+    return running;
+  }
+
+  /** Continues a suspended coroutine. */
+  public Outcome resume(Coroutine coroutine, Object[] arguments) {
+    if (nesting + 1 >= MAX_NESTING) {
+      return Outcome.failure("C stack overflow");
+    }
+    Coroutine resumer = running;
+    CallStack resumerStack = stack;
+    switchTo(coroutine, coroutine.stack, Coroutine.Status.NORMAL);
+    coroutine.nesting = ++nesting;
+    try {
+      return new Outcome(true, coroutine.run(arguments));
+    } catch (LuaError error) {
+      return caught(error);
+    } finally {
+      nesting--;
+      switchTo(
+          resumer,
+          resumerStack,
+          coroutine.hasYielded() ? Coroutine.Status.SUSPENDED : Coroutine.Status.DEAD);
+    }
+  }
+
+  /** Suspends the running coroutine once the calling host function returns. */
+  public void suspend(Object[] values) {
+    if (running == null || running.nesting != nesting) {
+      throw LuaError.here("attempt to yield across metamethod/C-call boundary");
+    }
+    running.suspend(values);
+  }
+
+  /** "chunk:line: " of a call level, of which 1 called the host function; or an empty string. */
+  public String position(int level) {
+    return stack.position(level);
+  }
+
+  /** A number in place of an address: values are numbered as they are first asked about. */
+  public int address(Object value) {
+    if (addresses == null) {
+      addresses = new IdentityHashMap<>();
+    }
+    if (!addresses.containsKey(value)) {
+      budget.allocate(ADDRESS_BYTES);
+      addresses.put(value, addresses.size() + 1);
+    }
+    return addresses.get(value);
+  }
+
+  /** What a library keeps during this run, since the library itself is shared. */
+  public <T> T state(Class<T> type, Supplier<T> initial) {
+    if (libraryStates == null) {
+      libraryStates = new IdentityHashMap<>();
+    }
+    return type.cast(libraryStates.computeIfAbsent(type, unused -> initial.get()));
+  }
+
+  private void call(Object function, Object[] arguments, int wanted) {
+    if (nesting + 1 >= MAX_NESTING) {
+      throw LuaError.here("C stack overflow");
+    }
+    Frame caller = stack.frame;
+    nesting++;
+    try {
+      stack.call(stack.pushCall(function, arguments), wanted, Variable.UNKNOWN);
+      stack.runUntil(caller);
+    } finally {
+      nesting--;
+    }
+  }
+
+  private Outcome caught(LuaError error) {
+    budget.step(ERROR_STEPS);
+    error.locate(stack);
+    return Outcome.failure(error.value());
+  }
+
+  private void switchTo(Coroutine next, CallStack nextStack, Coroutine.Status statusOfPrevious) {
+    if (running != null) {
+      running.status = statusOfPrevious;
+    }
+    if (next != null) {
+      next.status = Coroutine.Status.RUNNING;
+    }
+    running = next;
+    stack = nextStack;
+  }
+}
