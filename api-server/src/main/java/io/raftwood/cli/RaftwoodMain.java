@@ -27,6 +27,7 @@ import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -108,6 +109,8 @@ public final class RaftwoodMain implements Runnable {
       // What a command prints is its result; no library adds to it.
       System.setProperty(StartupLogging.SILENT, "true");
     }
+    // Scripts can store the texts of errors, so all replicas have to format numbers alike.
+    Locale.setDefault(Locale.ROOT);
     System.setProperty("picocli.converters.excludes", UNUSED_TYPES);
     Map<String, String> environment = System.getenv();
     CliContext context =

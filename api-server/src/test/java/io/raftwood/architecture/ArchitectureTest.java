@@ -48,6 +48,7 @@ class ArchitectureTest {
               "io.raftwood.kv..",
               "io.raftwood.lua..",
               "io.raftwood.redis.machine..",
+              "io.raftwood.redis.script..",
               "io.raftwood.cache..",
               "io.raftwood.tree..",
               "io.raftwood.cluster..")

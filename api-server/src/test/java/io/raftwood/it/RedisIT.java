@@ -2,7 +2,9 @@ package io.raftwood.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.FreePorts;
+import io.raftwood.redis.syntax.LockScript;
 import io.raftwood.server.redis.RespClient;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -23,6 +25,8 @@ import org.junit.jupiter.api.io.TempDir;
 class RedisIT {
   private static final Duration LIMIT = Duration.ofSeconds(60);
 
+  private static final String COUNT = "return redis.call('incr', KEYS[1])";
+
   @TempDir Path directory;
 
   @Test
@@ -38,6 +42,7 @@ class RedisIT {
         assertPipeline(port);
         assertTransaction(port);
         assertManyGets(port);
+        assertScripts(port);
       }
       assertThat(new PlainHttp(cluster).status(0, "GET", "/get?key=n", "", "")).isEqualTo(200);
       int leader = cluster.awaitLeader("data-0");
@@ -48,6 +53,8 @@ class RedisIT {
           LIMIT,
           () -> ask(other, "SET", "after", "1").equals("+OK\r\n"),
           cluster::logs);
+      assertThat(ask(other, "EVALSHA", LockScript.digest(Bytes.utf8(COUNT)), "1", "runs"))
+          .isEqualTo(":10\r\n");
       assertThat(ask(other, "GET", "n")).isEqualTo("$1\r\n6\r\n");
     }
   }
@@ -82,6 +89,24 @@ class RedisIT {
       assertThat(client.reply()).isEqualTo("+OK\r\n");
       assertThat(client.reply()).isEqualTo("$1\r\nv\r\n");
       assertThat(client.reply()).isEqualTo("$-1\r\n");
+    }
+  }
+
+  /**
+   * Scripts in a pipeline share an entry of the log with their neighbours, and keep their order.
+   */
+  private static void assertScripts(int port) throws IOException {
+    try (RespClient client = connect(port)) {
+      String count = RespClient.request("EVAL", COUNT, "1", "runs");
+      long before = Long.parseLong(client.send(count).reply().substring(1).strip());
+      client.send(count + "INCR runs\r\n");
+      client.send(RespClient.request("EVAL", "redis.call('del','runs') while true do end", "0"));
+      client.send(
+          RespClient.request("EVAL_RO", "return redis.call('get','runs') + 0", "1", "runs"));
+      assertThat(client.reply()).isEqualTo(":" + (before + 1) + "\r\n");
+      assertThat(client.reply()).isEqualTo(":" + (before + 2) + "\r\n");
+      assertThat(client.reply()).startsWith("-ERR the script exceeded its limit");
+      assertThat(client.reply()).isEqualTo(":" + (before + 2) + "\r\n");
     }
   }
 

@@ -9,6 +9,8 @@ import java.net.Socket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * A Redis client that works in numbered rounds on keys of its own, so that every reply follows from
@@ -27,9 +29,13 @@ final class RedisLoad {
           "-ERR outcome unknown",
           "-ERR nothing was done: needs feature level");
 
+  private static final String RELEASE =
+      "if redis.call('get',KEYS[1]) == ARGV[1] then return redis.call('del',KEYS[1]) end return 0";
+
   private final String prefix;
   private final List<Integer> ports;
   private int node;
+  private int locks;
   private volatile int rounds;
 
   /** Client {@code number}, which begins at the node of that number. */
@@ -55,6 +61,7 @@ final class RedisLoad {
     node = (node + 1) % ports.size();
     try (RespClient client = connect(ports.get(node))) {
       writePlainly(client, round);
+      lockAndRelease(client);
       ask(client, "WATCH @count");
       if (!ask(client, "GET @count").equals(bulk(round)) && !transact(client, round)) {
         return false;
@@ -74,6 +81,21 @@ final class RedisLoad {
     ask(client, "SPOP @loose");
     ask(client, "HSET @brief f" + round + " v");
     ask(client, "PEXPIRE @brief 30");
+  }
+
+  /** In one pipeline: below feature level 6 the script must not fail or overtake its neighbours. */
+  private void lockAndRelease(RespClient client) throws IOException {
+    // An attempt that failed may still take effect, so each has its own key.
+    String key = prefix + "lock:" + ++locks;
+    client.send(
+        RespClient.request("SET", key, "me", "PX", "600000")
+            + RespClient.request("EVAL", RELEASE, "1", key, "me")
+            + RespClient.request("DEL", key));
+    List<String> replies = List.of(client.reply(), client.reply(), client.reply());
+    if (replies.stream().anyMatch(reply -> RETRYABLE.stream().anyMatch(reply::startsWith))) {
+      throw new IOException("a lock: " + replies);
+    }
+    assertThat(replies).containsExactly("+OK\r\n", number(1), number(0));
   }
 
   /** False if an earlier attempt has taken effect meanwhile. */
@@ -140,6 +162,11 @@ final class RedisLoad {
     try (RespClient client = connect(ports.get(0))) {
       ask(client, "DEL @count @totals @queue @newest @pool @copy @fields @seen @ranks @loose");
       ask(client, "DEL @brief " + strings);
+      ask(
+          client,
+          IntStream.rangeClosed(1, locks)
+              .mapToObj(lock -> " @lock:" + lock)
+              .collect(Collectors.joining("", "DEL", "")));
     }
   }
 

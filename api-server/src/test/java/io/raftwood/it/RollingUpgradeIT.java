@@ -90,7 +90,9 @@ class RollingUpgradeIT {
         RunningClients running = new RunningClients(CLIENTS + 1 + ports.size())) {
       startClients(cluster, running);
       upgradeBySnapshots(cluster, running);
+      awaitScriptReply(cluster, ports, "-ERR nothing was done: needs feature level 6");
       raiseLevel(cluster);
+      awaitScriptReply(cluster, ports, ":2\r\n");
       awaitWhole(cluster, running);
       running.stop(LIMIT);
       for (RedisLoad client : redisClients) {
@@ -133,6 +135,16 @@ class RollingUpgradeIT {
       awaitWhole(cluster, running);
       assertThat(cluster.node(node).logLines())
           .anyMatch(line -> line.contains("data-0: installed the snapshot"));
+    }
+  }
+
+  private static void awaitScriptReply(ProcessCluster cluster, List<Integer> ports, String start) {
+    for (int port : ports) {
+      Await.until(
+          "a script's reply " + start,
+          LIMIT,
+          () -> RedisIT.ask(port, "EVAL", "return 1 + 1", "0").startsWith(start),
+          cluster::logs);
     }
   }
 

@@ -26,8 +26,13 @@ import java.util.Optional;
 public final class RestoreMachine implements Machine {
   private static final int FORMAT = 1;
   private static final Bytes MARK = Bytes.of(Keyspace.RESTORE.tag(), 0);
-  private static final KeyRange CONTENT =
-      new KeyRange(Bytes.of(Keyspace.META.tag() + 1), Optional.empty());
+
+  /** Without the texts of scripts, which clients load as soon as they connect. */
+  private static final List<KeyRange> CONTENT =
+      List.of(
+          new KeyRange(
+              Bytes.of(Keyspace.META.tag() + 1), Optional.of(Bytes.of(Keyspace.SCRIPT.tag()))),
+          new KeyRange(Bytes.of(Keyspace.SCRIPT.tag() + 1), Optional.empty()));
 
   private final List<Archive> archives;
 
@@ -148,8 +153,13 @@ public final class RestoreMachine implements Machine {
   }
 
   private static boolean isEmpty(StorageView view) {
-    try (StorageCursor rows = view.scan(CONTENT)) {
-      return !rows.next();
+    for (KeyRange range : CONTENT) {
+      try (StorageCursor rows = view.scan(range)) {
+        if (rows.next()) {
+          return false;
+        }
+      }
     }
+    return true;
   }
 }

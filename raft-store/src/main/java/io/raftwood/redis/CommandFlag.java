@@ -12,5 +12,14 @@ public enum CommandFlag {
    */
   RETURNS_DATA,
   /** Scripts cannot call it. */
-  NO_SCRIPT
+  NO_SCRIPT,
+  /**
+   * It runs a script. As a write it is the one step of a large transaction, and while disks are
+   * full it is tried in {@link Invocation.Mode#REMOVE_ONLY}.
+   */
+  SCRIPT,
+  /** It is sent to every data group. */
+  ALL_GROUPS,
+  /** It needs the role {@code admin}, and no other. */
+  ADMIN
 }

@@ -32,7 +32,7 @@ public record GenericCommand(Invocation invocation, List<Bytes> keys, Set<Comman
     return has(CommandFlag.RETURNS_DATA);
   }
 
-  /** Whether its entry in the table has {@code flag}. */
+  @Override
   public boolean has(CommandFlag flag) {
     return flags.contains(flag);
   }

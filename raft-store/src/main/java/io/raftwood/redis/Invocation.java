@@ -23,7 +23,9 @@ public record Invocation(
     /** None. */
     NORMAL,
     /** A query on an I/O thread: if it is much work, the reply is {@link RedisErrors#LONG}. */
-    BRIEF
+    BRIEF,
+    /** A script while disks are full: it is undone if it calls a command that may add data. */
+    REMOVE_ONLY
   }
 
   /** Copies the list. */

@@ -22,4 +22,9 @@ public sealed interface RedisCommand
   default boolean answersWithValue() {
     return false;
   }
+
+  /** Whether it is a generic command whose entry in the table has {@code flag}. */
+  default boolean has(CommandFlag flag) {
+    return false;
+  }
 }

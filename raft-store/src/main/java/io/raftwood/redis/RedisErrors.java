@@ -40,5 +40,21 @@ public final class RedisErrors {
   /** A name that must exist does not. */
   public static final Error NO_SUCH_KEY = Error.of("no such key");
 
+  /** No script has that SHA-1; clients send its text then. */
+  public static final Error NO_SCRIPT =
+      new Error("NOSCRIPT", "No matching script. Please use EVAL.");
+
+  /** A script has run out of steps. */
+  public static final Error SCRIPT_STEPS =
+      Error.of("the script exceeded its limit of 10000000 steps, nothing was changed");
+
+  /** A script has allocated all that it may. */
+  public static final Error SCRIPT_MEMORY =
+      Error.of("the script exceeded its limit of 64 MiB of memory, nothing was changed");
+
+  /** A script has passed the limits of a transaction. */
+  public static final Error SCRIPT_TOO_LARGE =
+      Error.of("the script reads, writes or returns too much at once, nothing was changed");
+
   private RedisErrors() {}
 }

@@ -29,5 +29,8 @@ public final class RedisLimits {
   /** Most elements of objects that one call looks at; those of others wait meanwhile. */
   public static final int LOOKS_MAX = 1_000_000;
 
+  /** How deep the arrays of a script's reply may be nested. */
+  public static final int REPLY_DEPTH_MAX = 100;
+
   private RedisLimits() {}
 }

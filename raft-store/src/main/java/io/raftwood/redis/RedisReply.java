@@ -110,7 +110,7 @@ public sealed interface RedisReply {
   }
 
   /**
-   * A refusal; nothing was changed.
+   * A refusal; nothing was changed, unless a script gives it.
    *
    * @param code what clients look at: {@code ERR}, {@code WRONGTYPE}, {@code CROSSSLOT}
    * @param message what follows the code on the line, without line ends
@@ -121,9 +121,39 @@ public sealed interface RedisReply {
       return new Error("ERR", message);
     }
 
+    /** Code and message, as a client gets them. */
+    public String line() {
+      return message.isEmpty() ? code : code + " " + message;
+    }
+
     @Override
     public <R> R dispatch(Handler<R> handler) {
       return handler.error(this);
+    }
+  }
+
+  /**
+   * A value of a type that only RESP3 has, as a script may return it. Clients of RESP2 get a number
+   * for a boolean, else a string.
+   *
+   * @param text as RESP3 writes it: {@code t}, {@code 1.5}, {@code txt:hello}
+   */
+  record Resp3(Type type, Bytes text) implements RedisReply {
+    /** Ordinals are part of the format. */
+    public enum Type {
+      /** True or false. */
+      BOOLEAN,
+      /** Any double, also one that is not a number. */
+      DOUBLE,
+      /** An integer of any length. */
+      BIG_NUMBER,
+      /** A string after three bytes that name its format, and a colon. */
+      VERBATIM
+    }
+
+    @Override
+    public <R> R dispatch(Handler<R> handler) {
+      return handler.resp3(this);
     }
   }
 
@@ -155,5 +185,8 @@ public sealed interface RedisReply {
 
     /** Handles {@link Error}. */
     R error(Error reply);
+
+    /** Handles {@link Resp3}. */
+    R resp3(Resp3 reply);
   }
 }

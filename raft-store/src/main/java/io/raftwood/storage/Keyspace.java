@@ -38,7 +38,9 @@ public enum Keyspace {
   /** Objects of Redis' clients, without their elements: slot, name. */
   OBJECT(14),
   /** Elements of objects: number of the object, place. */
-  ELEMENT(15);
+  ELEMENT(15),
+  /** Texts of Lua scripts by SHA-1, and their order. */
+  SCRIPT(16);
 
   private final int tag;
 

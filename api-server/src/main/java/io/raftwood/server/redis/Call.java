@@ -1,6 +1,7 @@
 package io.raftwood.server.redis;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisListing;
 import io.raftwood.redis.RedisRead;
@@ -64,6 +65,11 @@ record Call(
     return !writes() || data.get().answersWithValue();
   }
 
+  /** Whether its entry in the command table has {@code flag}. */
+  boolean has(CommandFlag flag) {
+    return data.isPresent() && data.get().has(flag);
+  }
+
   /** Its key, if it is a {@code GET}. */
   Optional<Bytes> getsKey() {
     return data.isPresent() && data.get() instanceof RedisRead.Get get
@@ -78,7 +84,9 @@ record Call(
 
   /** Whether it is carried out without neighbours: others would wait for their answers. */
   boolean isAlone() {
-    return lists() || data.filter(PatientStore::hasManyKeys).isPresent();
+    return lists()
+        || has(CommandFlag.ALL_GROUPS)
+        || data.filter(PatientStore::hasManyKeys).isPresent();
   }
 
   /** Whether it is carried out even in the middle of a transaction. */

@@ -306,6 +306,10 @@ final class CallQueue {
   }
 
   private void answerWatching(Call call, CompletableFuture<Replicated<RedisReply>> looked) {
+    if (failure(looked).filter(LevelTooLowException.class::isInstance).isPresent()) {
+      ask(call);
+      return;
+    }
     if (failure(looked).isPresent()) {
       answer(call, looked);
       return;

@@ -9,6 +9,7 @@ import io.raftwood.redis.syntax.CommandForm;
 import io.raftwood.server.http.SharedEdge;
 import io.raftwood.server.http.access.ConnectionUser;
 import io.raftwood.server.http.settings.HttpsSettings;
+import io.raftwood.server.redis.resp.Reply;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -62,7 +63,8 @@ public final class RedisEndpoint {
     this.view =
         new NodeView(() -> node.ready().getAsBoolean() && !shared.isDraining(), node.heard());
     RedisMetrics metrics = new RedisMetrics(registry, connections::size);
-    RedisStore patient = new PatientStore(store, shared.longReads());
+    RedisStore patient =
+        new PatientStore(new ScriptGuard(store, System::nanoTime, registry), shared.longReads());
     this.edge = new RedisEdge(shared, patient, bundles, commands(patient, shared), metrics);
   }
 
@@ -75,7 +77,9 @@ public final class RedisEndpoint {
     own.addAll(SubscribeCommands.all(view));
     TransactionCaller caller = new TransactionCaller(store, shared);
     own.addAll(TransactionCommands.all(caller));
-    own.addAll(ScriptCommands.all(caller));
+    own.add(
+        Subcommands.of(
+            "script", false, OwnCommand.of("script|kill", 2, RedisEndpoint::killScript)));
     Stream<CommandForm> forms =
         Stream.concat(CommandTable.forms().stream(), own.stream().map(OwnCommand::form));
     own.add(CommandList.command(forms.toList()));
@@ -83,6 +87,11 @@ public final class RedisEndpoint {
     Map<String, OwnCommand> byName = new HashMap<>();
     own.forEach(command -> byName.put(command.form().name(), command));
     return Map.copyOf(byName);
+  }
+
+  /** A script ends at its limits, at the same step on every replica, and in no other way. */
+  private static Reply killScript(Session session, List<Bytes> arguments) {
+    throw OwnCommand.refused("NOTBUSY", "No scripts in execution right now.");
   }
 
   /** What its connections share. */

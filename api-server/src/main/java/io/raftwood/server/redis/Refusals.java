@@ -1,6 +1,7 @@
 package io.raftwood.server.redis;
 
 import io.raftwood.cluster.user.Role;
+import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisSyntaxException;
 import io.raftwood.server.http.access.ConnectionUser;
@@ -39,6 +40,9 @@ final class Refusals {
 
   /** Whether {@code user} has the roles for {@code call}, which is about data. */
   static boolean isAllowed(ConnectionUser user, Call call) {
+    if (call.has(CommandFlag.ADMIN)) {
+      return user.may(Role.ADMIN);
+    }
     return (!call.writes() || user.may(Role.WRITE)) && (!call.reads() || user.may(Role.READ));
   }
 

@@ -1,12 +1,16 @@
 package io.raftwood.server.redis;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.redis.machine.CommandTable;
+import io.raftwood.redis.syntax.CommandForm;
 import io.raftwood.server.redis.resp.Reply;
 import io.raftwood.server.redis.resp.ReplyWriter;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 
 /** A command whose second word says what it does. Immutable. */
@@ -41,9 +45,14 @@ final class Subcommands implements OwnCommand.Body {
   }
 
   private void help(ReplyWriter out) {
-    out.array(all.size() + 1);
+    Set<String> names = new TreeSet<>(all.keySet());
+    CommandTable.forms().stream()
+        .map(CommandForm::name)
+        .filter(each -> each.startsWith(name + "|"))
+        .forEach(names::add);
+    out.array(names.size() + 1);
     out.status(name.toUpperCase(Locale.ROOT) + " <subcommand> [<arg> ...]. Subcommands are:");
-    for (String each : all.keySet()) {
+    for (String each : names) {
       out.status(each.substring(name.length() + 1).toUpperCase(Locale.ROOT));
     }
   }

@@ -1,6 +1,7 @@
 package io.raftwood.server.redis;
 
 import io.raftwood.raft.transaction.Transaction;
+import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisSyntaxException;
 import io.raftwood.server.http.call.ByteBudget;
@@ -51,7 +52,12 @@ final class UntakenReplies {
 
   /** Whether {@code call} may be carried out: a write's reply cannot be given up afterwards. */
   static boolean hasRoomFor(Call call, ByteBudget answers) {
-    return !call.writes() || !call.reads() || answers.hasRoom(Transaction.RESULTS_BYTES_MAX);
+    return !call.writes()
+        || !call.reads()
+        || answers.hasRoom(
+            call.has(CommandFlag.SCRIPT)
+                ? Transaction.LARGE_RESULTS_BYTES_MAX
+                : Transaction.RESULTS_BYTES_MAX);
   }
 
   /** Refuses {@code call} unless it {@link #hasRoomFor has room}. */
@@ -69,6 +75,15 @@ final class UntakenReplies {
   static long length(RedisReply reply) {
     if (reply instanceof RedisReply.Bulk bulk) {
       return bulk.value().length();
+    }
+    if (reply instanceof RedisReply.Resp3 value) {
+      return value.text().length();
+    }
+    if (reply instanceof RedisReply.Status status) {
+      return status.text().length();
+    }
+    if (reply instanceof RedisReply.Error error) {
+      return (long) error.code().length() + error.message().length();
     }
     if (reply instanceof RedisReply.Array array) {
       return length(array.replies());

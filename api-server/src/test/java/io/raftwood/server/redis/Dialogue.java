@@ -20,6 +20,7 @@ public record Dialogue(String name, String sent, String replies, boolean closed)
           "dialogues.txt",
           "transactions.txt",
           "scripts.txt",
+          "lua-scripts.txt",
           "hashes-and-sets.txt",
           "sorted-sets.txt",
           "bitmaps.txt");
@@ -31,7 +32,7 @@ public record Dialogue(String name, String sent, String replies, boolean closed)
     return FILES.stream().flatMap(file -> read(file).stream()).toList();
   }
 
-  private static List<Dialogue> read(String file) {
+  static List<Dialogue> read(String file) {
     try (InputStream in = Dialogue.class.getResourceAsStream(file)) {
       String text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
       List<Dialogue> all = new ArrayList<>();

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -102,6 +103,28 @@ class RedisAccessTest {
         assertThat(client.reply()).startsWith("-NOPERM ");
       }
       assertThat(client.reply()).isEqualTo(":1\r\n");
+    }
+  }
+
+  @Test
+  void aScriptNeedsTheRolesOfAllThatItCouldCall() throws IOException {
+    server.http.user("carl", "pc", Role.WRITE);
+    server.http.user("dora", "pw", Role.READ, Role.WRITE);
+    Map<String, List<String>> allowed =
+        Map.of(
+            "anna pa", List.of("EVAL_RO x 0"),
+            "carl pc", List.of("SCRIPT LOAD x"),
+            "dora pw", List.of("EVAL x 0", "EVAL_RO x 0", "SCRIPT LOAD x"),
+            "default pd", List.of("EVAL x 0", "EVAL_RO x 0", "SCRIPT LOAD x", "SCRIPT FLUSH"));
+    for (Map.Entry<String, List<String>> user : allowed.entrySet()) {
+      try (RespClient client = server.connect()) {
+        client.send("AUTH " + user.getKey() + "\r\n").reply();
+        for (String request : allowed.get("default pd")) {
+          assertThat(client.send(request + "\r\n").reply().startsWith("-NOPERM "))
+              .as("%s: %s", user.getKey(), request)
+              .isEqualTo(!user.getValue().contains(request));
+        }
+      }
     }
   }
 

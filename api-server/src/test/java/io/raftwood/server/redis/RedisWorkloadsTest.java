@@ -28,7 +28,7 @@ class RedisWorkloadsTest {
   private static final int STEPS = 250;
 
   @ParameterizedTest
-  @ValueSource(strings = {Workloads.REDIS, Workloads.OBJECTS})
+  @ValueSource(strings = {Workloads.REDIS, Workloads.OBJECTS, Workloads.SCRIPTS})
   void nothingIsWrongWithoutFaults(String name) throws Exception {
     try (TestRedis server = new TestRedis(TestServer.settings(), inTime())) {
       InetSocketAddress port =
@@ -45,7 +45,7 @@ class RedisWorkloadsTest {
       clients.forEach(CompletableFuture::join);
       workload.finish(endpoints);
       assertThat(workload.check())
-          .hasSize(name.equals(Workloads.REDIS) ? 4 : 2)
+          .hasSize(Map.of(Workloads.REDIS, 4, Workloads.OBJECTS, 2, Workloads.SCRIPTS, 3).get(name))
           .allMatch(result -> result.status() == CheckResult.Status.PASSED);
     }
   }

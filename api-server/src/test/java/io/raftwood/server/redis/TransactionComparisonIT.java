@@ -54,6 +54,8 @@ class TransactionComparisonIT {
           "SREM k 1",
           "HGET k f",
           "SCARD k",
+          "EVAL \"return redis.pcall('incr',KEYS[1])\" 1 k",
+          "EVAL_RO \"return redis.call('get',KEYS[1])\" 1 k",
           "PING",
           "ECHO k",
           "SET k 1 WHAT",

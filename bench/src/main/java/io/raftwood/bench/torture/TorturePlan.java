@@ -76,7 +76,9 @@ record TorturePlan(
 
   /** Whether any workload has clients of Redis. */
   boolean needsRedis() {
-    return workloads.contains(Workloads.REDIS) || workloads.contains(Workloads.OBJECTS);
+    return workloads.contains(Workloads.REDIS)
+        || workloads.contains(Workloads.OBJECTS)
+        || workloads.contains(Workloads.SCRIPTS);
   }
 
   /**

@@ -169,11 +169,14 @@ final class TransactionRun {
     if (!step.writes()) {
       return machine.queryWithin(view(), step.payload());
     }
-    // Each command has a revision of its own, as if it had come alone.
+    return machine.applyWithin(nextRevision(), step.payload(), this::nextRevision);
+  }
+
+  /** Each command has a revision of its own, as if it had come alone. */
+  private ApplyContext nextRevision() {
     revision++;
     reported.begin(revision, clockMillis);
-    return machine.apply(
-        new ApplyContext(seen, revision, clockMillis, level, reported, room), step.payload());
+    return new ApplyContext(seen, revision, clockMillis, level, reported, room);
   }
 
   private QueryContext view() {

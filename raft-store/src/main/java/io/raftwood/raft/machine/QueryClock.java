@@ -51,6 +51,11 @@ public final class QueryClock {
     return expiryMillis - (present < expiryMillis ? present : appliedMillis);
   }
 
+  /** The leader's clock if it is known and plays a part, else the replicated time. */
+  public long nowMillis() {
+    return presentMillis() == UNKNOWN ? appliedMillis : presentMillis();
+  }
+
   /** Whether {@link #isLive} has said yes of a record that has ended by the leader's clock. */
   public boolean isOutdated() {
     return outdated;

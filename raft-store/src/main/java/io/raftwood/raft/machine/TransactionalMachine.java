@@ -5,12 +5,23 @@ import io.raftwood.raft.CorruptEntryException;
 import io.raftwood.raft.transaction.Finding;
 import io.raftwood.raft.transaction.Transaction;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * A machine whose commands and queries can be parts of a {@link Transaction}. Its methods are
  * called on the apply thread, and depend on what they are given and on nothing else.
  */
 public interface TransactionalMachine extends Machine {
+  /**
+   * Applies a command that is a step of a transaction.
+   *
+   * @param nextRevision begins another revision, for a command that is made of several
+   */
+  default Bytes applyWithin(
+      ApplyContext context, Bytes command, Supplier<ApplyContext> nextRevision) {
+    return apply(context, command);
+  }
+
   /**
    * Answers a query in the middle of a transaction. What it sees may be undone: nothing of it may
    * be kept for later queries.

@@ -5,6 +5,7 @@ import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.redis.RedisCommand;
+import io.raftwood.redis.RedisLimits;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisReply.Shape;
 import java.util.ArrayList;
@@ -24,9 +25,10 @@ public final class RedisReplyCodec {
   private static final int DECIMAL = 7;
   private static final int SHAPED = 8;
   private static final int NO_ARRAY = 9;
+  private static final int RESP3 = 10;
 
   /** How deep arrays stand within each other, at most. */
-  private static final int DEPTH_MAX = 8;
+  private static final int DEPTH_MAX = RedisLimits.REPLY_DEPTH_MAX;
 
   private static final Shape[] SHAPES = Shape.values();
 
@@ -103,6 +105,9 @@ public final class RedisReplyCodec {
       case ARRAY -> new RedisReply.Array(readList(reader, depthLeft));
       case SHAPED -> readShaped(reader, depthLeft);
       case ERROR -> new RedisReply.Error(reader.text(), reader.text());
+      case RESP3 ->
+          new RedisReply.Resp3(
+              RedisFields.readOne(reader, RedisReply.Resp3.Type.values()), reader.sized());
       default -> throw new MalformedBytesException("reply " + tag + " is unknown");
     };
   }
@@ -152,6 +157,11 @@ public final class RedisReplyCodec {
       begun.varint(replies.size());
       replies.forEach(part -> part.dispatch(this));
       return begun;
+    }
+
+    @Override
+    public ByteWriter resp3(RedisReply.Resp3 reply) {
+      return writer.u8(RESP3).u8(reply.type().ordinal()).sized(reply.text());
     }
 
     @Override

@@ -8,14 +8,17 @@ import io.raftwood.raft.machine.MeteredView;
 import io.raftwood.raft.machine.QueryContext;
 import io.raftwood.redis.Invocation;
 import io.raftwood.redis.RedisCommand;
+import io.raftwood.redis.RedisErrors;
 import io.raftwood.redis.RedisRead;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisSyntaxException;
 import io.raftwood.redis.RedisTransaction;
 import io.raftwood.redis.RedisWrite;
+import io.raftwood.redis.syntax.RedisSyntax;
 import io.raftwood.redis.syntax.Words;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * All that a generic command may know and use on a replica. Its view is metered. For one command,
@@ -26,22 +29,35 @@ final class CommandContext {
       new RedisReply.Error(
           "CROSSSLOT", "a key belongs to another data group than the others, nothing was changed");
 
+  private static final RedisReply.Error DISK_FULL =
+      new RedisReply.Error("OOM", "disk full, nothing was done: the script would add data");
+
+  /** About what the rows of an argument take on the heap beside its bytes. */
+  private static final long ARGUMENT_OVERHEAD = 100;
+
   private final Invocation invocation;
   private final QueryContext reads;
-  private final Optional<ApplyContext> writes;
+  private final Supplier<ApplyContext> nextRevision;
   private final SeededNumbers random;
+  private Optional<ApplyContext> writes;
 
   /** For a query. */
   CommandContext(Invocation invocation, QueryContext context) {
-    this(invocation, context, Optional.empty());
+    this(invocation, context, Optional.empty(), Optional.<ApplyContext>empty()::orElseThrow);
   }
 
-  /** For a command of the log. */
-  CommandContext(Invocation invocation, ApplyContext context) {
-    this(invocation, new StoredNames(context).found().context(), Optional.of(context));
+  /** For a command of the log; a script gets further revisions from {@code nextRevision}. */
+  CommandContext(Invocation invocation, ApplyContext context, Supplier<ApplyContext> nextRevision) {
+    this(
+        invocation, new StoredNames(context).found().context(), Optional.of(context), nextRevision);
   }
 
-  private CommandContext(Invocation invocation, QueryContext reads, Optional<ApplyContext> writes) {
+  private CommandContext(
+      Invocation invocation,
+      QueryContext reads,
+      Optional<ApplyContext> writes,
+      Supplier<ApplyContext> nextRevision) {
+    this.nextRevision = nextRevision;
     this.invocation = invocation;
     this.reads = reads;
     this.writes = writes;
@@ -52,17 +68,51 @@ final class CommandContext {
   RedisReply run(CommandSpec spec) {
     Runnable undo = writes.map(ApplyContext::savepoint).orElse(() -> {});
     try {
-      return run(spec, invocation.arguments());
+      return reply(() -> implement(spec, invocation.arguments()));
     } catch (AbortedException e) {
       undo.run();
       return e.reply();
     }
   }
 
-  private RedisReply run(CommandSpec spec, List<Bytes> arguments) {
+  /** Runs a command that a script calls, with the checks that the port makes for a client. */
+  RedisReply call(CommandSpec spec, List<Bytes> arguments) {
+    return reply(
+        () -> {
+          RedisSyntax.check(spec.form(), arguments);
+          spec.keyFinder().apply(arguments).forEach(this::requireInGroup);
+          if (spec.form().writes()) {
+            beginWrite(spec, arguments);
+          }
+          return implement(spec, arguments);
+        });
+  }
+
+  /**
+   * Each write has its own revision, which numbers the object that it creates. Its arguments were
+   * not in the log entry, so they take from the entry's budget.
+   */
+  private void beginWrite(CommandSpec spec, List<Bytes> arguments) {
+    ApplyContext before = writes.orElseThrow();
+    if (!before.room().isLeft()) {
+      throw new AbortedException(RedisErrors.CROWDED);
+    }
+    if (mode() == Invocation.Mode.REMOVE_ONLY && !spec.isAllowedWhenFull(arguments)) {
+      throw new AbortedException(DISK_FULL);
+    }
+    for (Bytes argument : arguments) {
+      before.room().take(argument.length() + ARGUMENT_OVERHEAD);
+    }
+    writes = Optional.of(nextRevision.get().with(before.batch()));
+  }
+
+  private RedisReply implement(CommandSpec spec, List<Bytes> arguments) {
+    return spec.implementation().run(this, new Words(spec.form().name(), arguments, this::seed));
+  }
+
+  private static RedisReply reply(Supplier<RedisReply> command) {
     try {
-      return spec.implementation()
-          .run(this, new Words(spec.form().name(), arguments, random::next));
+      return command.get();
     } catch (RefusedException e) {
       return e.reply();
     } catch (RedisSyntaxException e) {
@@ -98,5 +148,14 @@ final class CommandContext {
   /** Rows are charged by the view; a command charges what else takes its time. */
   WorkAccount account() {
     return ((MeteredView) reads.view()).account();
+  }
+
+  /** The next of the numbers that follow from the command's seed. */
+  long seed() {
+    return random.next();
+  }
+
+  Invocation.Mode mode() {
+    return invocation.mode();
   }
 }

@@ -7,6 +7,8 @@ import io.raftwood.redis.GenericCommand;
 import io.raftwood.redis.Invocation;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisReply;
+import io.raftwood.redis.RedisWrite;
+import io.raftwood.redis.codec.RedisWriteCodec;
 import io.raftwood.redis.syntax.CommandForm;
 import io.raftwood.redis.syntax.FormReader;
 import io.raftwood.redis.syntax.RedisSyntax;
@@ -102,6 +104,14 @@ record CommandSpec(
     RedisSyntax.check(form, arguments);
     Invocation invocation = new Invocation(arguments, 0, SlotRange.ALL, 0, Invocation.Mode.NORMAL);
     return new GenericCommand(invocation, keyFinder.apply(arguments), flags);
+  }
+
+  /** Whether this write, with {@code arguments}, is accepted while disks are full. */
+  boolean isAllowedWhenFull(List<Bytes> arguments) {
+    return parser.isPresent()
+        ? RedisWriteCodec.removes(
+            RedisWriteCodec.encode((RedisWrite) parser.get().parse(arguments)))
+        : flags.contains(CommandFlag.ALLOWED_WHEN_FULL);
   }
 
   private static List<Bytes> positionalKeys(CommandForm form, List<Bytes> arguments) {

@@ -22,7 +22,8 @@ public final class CommandTable {
   private static final Map<String, CommandSpec> BY_NAME =
       Stream.of(
               RedisSyntax.parsers().stream().map(CommandSpec::ofRecord).toList(),
-              BitmapCommands.ALL)
+              BitmapCommands.ALL,
+              ScriptingCommands.ALL)
           .flatMap(List::stream)
           .collect(Collectors.toUnmodifiableMap(spec -> spec.form().name(), Function.identity()));
 
@@ -69,7 +70,7 @@ public final class CommandTable {
     return find(Words.lower(arguments.get(0)), arguments);
   }
 
-  private static Optional<CommandSpec> find(String name, List<Bytes> arguments) {
+  static Optional<CommandSpec> find(String name, List<Bytes> arguments) {
     if (arguments.size() > 1 && WITH_SUBCOMMANDS.contains(name)) {
       return Optional.ofNullable(BY_NAME.get(name + "|" + Words.lower(arguments.get(1))));
     }

@@ -50,10 +50,20 @@ public final class RedisMachine implements TransactionalMachine {
    */
   @Override
   public Bytes apply(ApplyContext context, Bytes command) {
+    return applyWithin(context, command, RedisMachine::noFurtherRevision);
+  }
+
+  private static ApplyContext noFurtherRevision() {
+    throw new IllegalStateException("a script has come outside of a transaction");
+  }
+
+  @Override
+  public Bytes applyWithin(
+      ApplyContext context, Bytes command, Supplier<ApplyContext> nextRevision) {
     if (!context.room().isLeft()) {
       return CROWDED;
     }
-    Function<ApplyContext, RedisReply> write = decode(command);
+    Function<ApplyContext, RedisReply> write = decode(command, nextRevision);
     // The steps of a large transaction share its account, and are undone together.
     return RedisReplyCodec.encode(
         context.batch() instanceof MeteredBatch ? write.apply(context) : metered(context, write));
@@ -76,7 +86,8 @@ public final class RedisMachine implements TransactionalMachine {
     }
   }
 
-  private static Function<ApplyContext, RedisReply> decode(Bytes command) {
+  private static Function<ApplyContext, RedisReply> decode(
+      Bytes command, Supplier<ApplyContext> nextRevision) {
     if (!InvocationCodec.isInvocation(command)) {
       RedisWrite write = RedisWriteCodec.decode(command);
       return context -> reply(() -> write.dispatch(new KeyWriter(context)));
@@ -84,7 +95,7 @@ public final class RedisMachine implements TransactionalMachine {
     try {
       Invocation invocation = InvocationCodec.decode(command);
       CommandSpec spec = spec(invocation);
-      return context -> new CommandContext(invocation, context).run(spec);
+      return context -> new CommandContext(invocation, context, nextRevision).run(spec);
     } catch (MalformedBytesException e) {
       throw new CorruptEntryException("redis command: " + e.getMessage(), e);
     }
@@ -129,9 +140,10 @@ public final class RedisMachine implements TransactionalMachine {
   @Override
   public boolean adds(Bytes command) {
     if (InvocationCodec.isInvocation(command)) {
-      return specOf(command)
-          .filter(spec -> spec.flags().contains(CommandFlag.ALLOWED_WHEN_FULL))
-          .isEmpty();
+      return !InvocationCodec.isInMode(command, Invocation.Mode.REMOVE_ONLY)
+          && specOf(command)
+              .filter(spec -> spec.flags().contains(CommandFlag.ALLOWED_WHEN_FULL))
+              .isEmpty();
     }
     return !RedisWriteCodec.removes(command);
   }

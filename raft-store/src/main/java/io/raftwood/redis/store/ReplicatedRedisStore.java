@@ -8,10 +8,14 @@ import io.raftwood.raft.Query;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.Slot;
+import io.raftwood.raft.failure.DiskFullException;
 import io.raftwood.raft.failure.GroupUnavailableException;
 import io.raftwood.raft.transaction.Transaction;
 import io.raftwood.raft.transaction.Transaction.Step;
 import io.raftwood.raft.transaction.TransactionCodec;
+import io.raftwood.redis.CommandFlag;
+import io.raftwood.redis.GenericCommand;
+import io.raftwood.redis.Invocation.Mode;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisErrors;
 import io.raftwood.redis.RedisListing;
@@ -20,6 +24,7 @@ import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisTransaction;
 import io.raftwood.redis.RedisWrite;
 import io.raftwood.redis.codec.RedisReplyCodec;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -68,10 +73,43 @@ public final class ReplicatedRedisStore implements RedisStore {
     if (owned.isEmpty()) {
       return withoutMap();
     }
-    if (all.size() > 1 && !keys.stream().allMatch(key -> owned.get().contains(Slot.of(key)))) {
+    if (all.size() > 1 && command.has(CommandFlag.ALL_GROUPS)) {
+      return sendToAll(command, all, options.alone());
+    }
+    if (all.size() > 1 && !isWithin(owned.get(), command, keys)) {
       return answered(apart(all.size()));
     }
     return send(command, slot, owned.get(), options);
+  }
+
+  private static boolean isWithin(SlotRange slots, RedisCommand command, List<Bytes> keys) {
+    return keys.stream().allMatch(key -> slots.contains(Slot.of(key)))
+        && !(command instanceof RedisTransaction transaction
+            && transaction.calls().stream().anyMatch(call -> call.has(CommandFlag.ALL_GROUPS)));
+  }
+
+  private CompletableFuture<Replicated<RedisReply>> sendToAll(
+      RedisCommand command, List<KvGroups.Group> all, RequestOptions options) {
+    return all.stream()
+        .map(group -> send(command, group.slots().from(), group.slots(), options))
+        .reduce((one, other) -> one.thenCombine(other, ReplicatedRedisStore::common))
+        .orElseThrow();
+  }
+
+  /** An error of either group; of two arrays of 0 and 1, what both groups have. */
+  private static Replicated<RedisReply> common(
+      Replicated<RedisReply> one, Replicated<RedisReply> other) {
+    if (one.value() instanceof RedisReply.Array first
+        && other.value() instanceof RedisReply.Array second) {
+      List<RedisReply> both = new ArrayList<>(first.replies());
+      for (int i = 0; i < both.size(); i++) {
+        if (!both.get(i).equals(second.replies().get(i))) {
+          both.set(i, new RedisReply.Number(0));
+        }
+      }
+      return new Replicated<>(new RedisReply.Array(both), -1, false);
+    }
+    return one.value() instanceof RedisReply.Error ? one : other;
   }
 
   /** Sends {@code command} to the group that owns {@code slot}, as one of {@code slots}. */
@@ -87,7 +125,32 @@ public final class ReplicatedRedisStore implements RedisStore {
     }
     // What travels with others is sent again by whoever knows their order.
     int attempts = options.bundle().isPresent() ? 1 : ATTEMPTS;
-    return attempt(attempts, () -> write(slot, step, command.answersWithValue(), options));
+    if (!command.has(CommandFlag.SCRIPT)) {
+      return attempt(attempts, () -> write(slot, step, command.answersWithValue(), options));
+    }
+    GenericCommand script = (GenericCommand) command;
+    CompletableFuture<Replicated<RedisReply>> reply =
+        attempt(attempts, () -> script(slot, step, options));
+    if (options.bundle().isPresent() || script.invocation().mode() == Mode.REMOVE_ONLY) {
+      return reply;
+    }
+    // Only running it shows whether a script adds data.
+    return reply.exceptionallyCompose(
+        failure ->
+            failure.getCause() instanceof DiskFullException
+                ? send(script.inMode(Mode.REMOVE_ONLY), slot, slots, options)
+                : CompletableFuture.failedFuture(failure));
+  }
+
+  /** A script has the limits of a large transaction, and may share its log entry. */
+  private CompletableFuture<Replicated<RedisReply>> script(
+      int slot, Step step, RequestOptions options) {
+    Bytes payload = TransactionCodec.encode(Transaction.large(List.of(), List.of(step)));
+    return client
+        .write(slot, Transaction.FAMILY, payload, options)
+        .thenApply(
+            done ->
+                answer(done, TransactionSteps.scriptReply(TransactionCodec.result(done.value()))));
   }
 
   /** Commands of strangers that share its log entry must not make a write fail. */

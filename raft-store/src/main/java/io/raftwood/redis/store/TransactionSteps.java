@@ -52,6 +52,13 @@ final class TransactionSteps {
     return result instanceof TransactionResult.TooLong ? TOO_LONG : RedisErrors.CROWDED;
   }
 
+  /** The reply to a large transaction whose one step is a script. */
+  static RedisReply scriptReply(TransactionResult result) {
+    return result instanceof TransactionResult.TooLong
+        ? RedisErrors.SCRIPT_TOO_LARGE
+        : reply(result);
+  }
+
   /** Many commands, for the group that owns {@code slots}. */
   static Transaction together(RedisTransaction calls, SlotRange slots) {
     return Transaction.large(

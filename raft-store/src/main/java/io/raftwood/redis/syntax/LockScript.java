@@ -3,10 +3,8 @@ package io.raftwood.redis.syntax;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisSyntaxException;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
+import io.raftwood.redis.script.Script;
 import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,8 +15,8 @@ import java.util.stream.Stream;
 
 /**
  * What a script does by which a client library gives a lock back, or keeps it for longer: if the
- * key has the value that only the lock's owner knows, it changes the key. Scripts are not run but
- * recognised, whatever their spaces, quotes, comments and capitals.
+ * key has the value that only the lock's owner knows, it changes the key. Below the feature level
+ * of Lua, scripts are not run but recognised, whatever their spaces, quotes, comments and capitals.
  */
 public enum LockScript {
   /** Deletes the key. */
@@ -47,12 +45,7 @@ public enum LockScript {
 
   /** The name by which clients call the script {@code text} again: its SHA-1. */
   public static String digest(Bytes text) {
-    try {
-      byte[] digest = MessageDigest.getInstance("SHA-1").digest(text.unsafeArray());
-      return HexFormat.of().formatHex(digest);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java has it", e);
-    }
+    return Script.sha1(text).toHex();
   }
 
   private static String plain(String text) {

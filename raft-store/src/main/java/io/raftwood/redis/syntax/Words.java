@@ -159,6 +159,13 @@ public final class Words {
     }
   }
 
+  /** All words that are left, whatever they are. */
+  public List<Bytes> rest() {
+    List<Bytes> rest = all.subList(next, all.size());
+    next = all.size();
+    return rest;
+  }
+
   /** How many words are left. */
   public int left() {
     return all.size() - next;

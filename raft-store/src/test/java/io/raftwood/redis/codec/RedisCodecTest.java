@@ -156,7 +156,7 @@ class RedisCodecTest {
   @Test
   void arraysAreReadToABoundedDepth() {
     RedisReply reply = RedisReply.NIL;
-    for (int depth = 0; depth < 8; depth++) {
+    for (int depth = 0; depth < 100; depth++) {
       reply = new RedisReply.Array(List.of(reply));
     }
     assertThat(RedisReplyCodec.decode(RedisReplyCodec.encode(reply))).isEqualTo(reply);

@@ -63,7 +63,12 @@ class RedisComparisonIT {
 
   private static final RedisReply NONE = new RedisReply.Array(List.of());
 
+  /** They span groups; and Redis has other errors in scripts for subcommands of OBJECT. */
+  private static final Set<String> NOT_IN_SCRIPTS =
+      Set.of("keys", "scan", "dbsize", "randomkey", "flushdb", "flushall", "object");
+
   @TempDir Path directory;
+  private boolean inScripts;
 
   @Test
   void answersAboutStringsAsRedisDoes() throws IOException {
@@ -80,14 +85,42 @@ class RedisComparisonIT {
     compare(new SortedSetCalls(new SplittableRandom(SEED))::next);
   }
 
+  @Test
+  void answersThroughScriptsAsRedisDoes() throws IOException {
+    SplittableRandom random = new SplittableRandom(SEED);
+    List<Supplier<List<Bytes>>> kinds =
+        List.of(
+            new RandomCalls(random, RandomCalls.OF_KEYS)::next,
+            new RandomCalls(random, RandomCalls.OF_OBJECTS)::next,
+            new SortedSetCalls(random)::next);
+    inScripts = true;
+    for (Supplier<List<Bytes>> kind : kinds) {
+      compare(kind, CALLS / kinds.size());
+    }
+  }
+
+  /** {@code call} as it is sent. */
+  private List<Bytes> sent(List<Bytes> call) {
+    return inScripts && !NOT_IN_SCRIPTS.contains(call.get(0).toUtf8())
+        ? Stream.concat(
+                Stream.of("eval", "return redis.pcall(unpack(ARGV))", "0").map(Bytes::utf8),
+                call.stream())
+            .toList()
+        : call;
+  }
+
   private void compare(Supplier<List<Bytes>> ordinary) throws IOException {
+    compare(ordinary, CALLS);
+  }
+
+  private void compare(Supplier<List<Bytes>> ordinary, int count) throws IOException {
     ExtremeArguments extreme = new ExtremeArguments(new SplittableRandom(SEED));
     Supplier<List<Bytes>> random = () -> extreme.comparable(ordinary.get());
     Optional<Path> program = RedisServer.program();
     assumeTrue(program.isPresent(), "Redis is not installed");
     List<Difference> differences = new ArrayList<>();
     try (RedisServer redis = RedisServer.start(program.get(), directory, "--databases", "1")) {
-      for (int done = 0; done < CALLS && differences.size() < SHOWN; done += CALLS_PER_ROUND) {
+      for (int done = 0; done < count && differences.size() < SHOWN; done += CALLS_PER_ROUND) {
         List<List<Bytes>> calls = Stream.generate(random).limit(CALLS_PER_ROUND).toList();
         Optional<Difference> found = difference(redis, calls);
         if (found.isPresent()) {
@@ -111,15 +144,15 @@ class RedisComparisonIT {
     }
   }
 
-  private static Optional<Difference> difference(RedisServer redis, List<List<Bytes>> calls)
+  private Optional<Difference> difference(RedisServer redis, List<List<Bytes>> calls)
       throws IOException {
     redis.call(List.of(List.of(Bytes.utf8("flushall"))));
-    List<RedisReply> theirs = redis.call(calls);
+    List<RedisReply> theirs = redis.call(calls.stream().map(this::sent).toList());
     InMemoryRedis ours = new InMemoryRedis();
     ours.pass(System.currentTimeMillis() - ours.clockMillis());
     for (int i = 0; i < calls.size(); i++) {
       List<Bytes> call = calls.get(i);
-      RedisReply here = comparable(call, ours.call(call));
+      RedisReply here = comparable(call, ours.call(sent(call)));
       RedisReply there = comparable(call, theirs.get(i));
       boolean same = isSameOrSum(call, here, there) || isSameTime(here, there);
       if (!same && !isEarlier(call, here, there)) {
@@ -130,7 +163,7 @@ class RedisComparisonIT {
   }
 
   /** Leaves out one call after another, as long as there still is a difference. */
-  private static Difference shortest(RedisServer redis, Difference found) throws IOException {
+  private Difference shortest(RedisServer redis, Difference found) throws IOException {
     Difference shortest = found;
     for (int at = found.calls().size() - 1; at >= 0; at--) {
       if (at < shortest.calls().size()) {

@@ -9,6 +9,7 @@ import io.raftwood.raft.WorkAccount;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.machine.MeteredBatch;
 import io.raftwood.raft.machine.QueryContext;
+import io.raftwood.redis.GenericCommand;
 import io.raftwood.redis.ObjectRead;
 import io.raftwood.redis.ObjectWrite;
 import io.raftwood.redis.RedisCommand;
@@ -75,6 +76,9 @@ class RedisMachinePropertyTest {
     fill(redis);
     for (int i = 0; i < CALLS_PER_ROUND; i++) {
       RedisCommand command = random.nextInt(10) == 0 ? transaction() : command();
+      if (level >= GenericCommand.FIRST_LEVEL && random.nextInt(4) == 0) {
+        assertThat(redis.execute(script(), TestOptions.INLINE)).isCompleted();
+      }
       if (level >= WorkAccount.LEVEL) {
         tryWithinSmallAccount(redis, command, level);
       }
@@ -100,6 +104,26 @@ class RedisMachinePropertyTest {
     }
     history.add("the last " + calls.size() + " together");
     return new RedisTransaction(Map.of(), calls);
+  }
+
+  /** A script that makes several calls, also those that the syntax rejects, some with numbers. */
+  private RedisCommand script() {
+    String script =
+        "local replies, at = {}, 1 while ARGV[at] do local n = tonumber(ARGV[at])"
+            + " local call = {unpack(ARGV, at + 1, at + n)} at = at + n + 1"
+            + " if at % 2 == 0 then for i = 2, n do call[i] = tonumber(call[i]) or call[i] end end"
+            + " redis.setresp(2 + n % 2) replies[#replies + 1] = redis.pcall(unpack(call)) end"
+            + " return replies";
+    List<Bytes> arguments = new ArrayList<>();
+    List.of(random.nextInt(5) == 0 ? "eval_ro" : "eval", script, "0")
+        .forEach(each -> arguments.add(Bytes.utf8(each)));
+    for (int left = 1 + random.nextInt(4); left > 0; left--) {
+      List<Bytes> words = extreme.any(ordinary.get(random.nextInt(ordinary.size())).get());
+      history.add("in a script: " + shown(words));
+      arguments.add(Bytes.utf8(Integer.toString(words.size())));
+      arguments.addAll(words);
+    }
+    return CommandTable.parse(arguments).orElseThrow();
   }
 
   /** The next call that the syntax accepts. */

@@ -87,7 +87,7 @@ public final class ReplyWriter {
 
   /** A refusal; what would break the line is replaced. */
   public void error(String code, String message) {
-    line('-', (code + " " + message).replaceAll("[\\r\\n]", " "));
+    line('-', new RedisReply.Error(code, message).line().replaceAll("[\\r\\n]", " "));
   }
 
   /** An integer. */
@@ -230,6 +230,28 @@ public final class ReplyWriter {
         }
         ReplyWriter.this.reply(parts.get(i));
       }
+      return null;
+    }
+
+    @Override
+    public Void resp3(RedisReply.Resp3 reply) {
+      Bytes text = reply.text();
+      if (version < NEWEST_VERSION) {
+        switch (reply.type()) {
+          case BOOLEAN -> ReplyWriter.this.number(text.at(0) == 't' ? 1 : 0);
+          case VERBATIM -> ReplyWriter.this.bulk(text.slice(TEXT_FORMAT.length()));
+          case DOUBLE, BIG_NUMBER -> ReplyWriter.this.bulk(text);
+        }
+        return null;
+      }
+      switch (reply.type()) {
+        case BOOLEAN -> bytes.put((byte) '#');
+        case DOUBLE -> bytes.put((byte) ',');
+        case BIG_NUMBER -> bytes.put((byte) '(');
+        case VERBATIM -> header('=', text.length());
+      }
+      bytes.put(text);
+      bytes.put(LINE_END);
       return null;
     }
 

@@ -35,6 +35,9 @@ public final class Workloads {
   /** Hashes, sets and sorted sets of Redis' clients, which need the same. */
   public static final String OBJECTS = "objects";
 
+  /** Lua scripts, which need feature level 6. */
+  public static final String SCRIPTS = "scripts";
+
   /** The change feed, which builds of before it do not have. */
   public static final String WATCH = "watch";
 
@@ -43,13 +46,15 @@ public final class Workloads {
 
   /** Those that cannot begin at the first feature level. */
   public static final List<String> OF_LATER_LEVELS =
-      List.of(RANGE, TRANSFER, TXN, REDIS, OBJECTS, LARGE);
+      List.of(RANGE, TRANSFER, TXN, REDIS, OBJECTS, SCRIPTS, LARGE);
 
   /** All names. */
   public static final List<String> NAMES =
       Stream.concat(
               USUAL.stream(),
-              Stream.of(RANGE, TRANSFER, TXN, LEVEL, REDIS, OBJECTS, WATCH, APPEND, LARGE, WRITES))
+              Stream.of(
+                  RANGE, TRANSFER, TXN, LEVEL, REDIS, OBJECTS, SCRIPTS, WATCH, APPEND, LARGE,
+                  WRITES))
           .toList();
 
   private Workloads() {}
@@ -70,6 +75,7 @@ public final class Workloads {
       case LEVEL -> new LevelWorkload();
       case REDIS -> new RedisWorkload();
       case OBJECTS -> new ObjectsWorkload();
+      case SCRIPTS -> new ScriptsWorkload();
       case WATCH -> new WatchWorkload();
       case APPEND -> new AppendWorkload(cacheForgets);
       case LARGE -> new LargeWorkload();

@@ -1,0 +1,154 @@
+package io.raftwood.server.redis;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.raft.RequestOptions;
+import io.raftwood.redis.RedisCommand;
+import io.raftwood.redis.RedisErrors;
+import io.raftwood.redis.RedisNumbers;
+import io.raftwood.redis.RedisRead;
+import io.raftwood.redis.RedisReply;
+import io.raftwood.redis.RedisSyntaxException;
+import io.raftwood.redis.RedisTransaction;
+import io.raftwood.redis.store.RedisStore;
+import io.raftwood.redis.syntax.LockScript;
+import io.raftwood.redis.syntax.Words;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Serves the usual scripts of locks while the feature level is too low for Lua. They are recognised
+ * and done as a client would do them with {@code WATCH}. Thread-safe.
+ */
+final class LockScriptFallback {
+  private static final RedisReply BUSY =
+      new RedisReply.Error("TRYAGAIN", "others change the key all the time, nothing was done");
+  private static final RedisReply NOT_THE_OWNER = new RedisReply.Number(0);
+  private static final int ATTEMPTS = 10;
+
+  /** With more, all are forgotten: clients send again what they need. */
+  private static final int LOADED_MAX = 1000;
+
+  private final RedisStore store;
+  private final Map<String, LockScript> loaded = new ConcurrentHashMap<>();
+
+  /** A script with what it is called with. */
+  private record Run(LockScript script, Bytes key, List<Bytes> arguments, RequestOptions options) {}
+
+  LockScriptFallback(RedisStore store) {
+    this.store = store;
+  }
+
+  /**
+   * The reply to a command that has passed the command table; empty if it needs the higher level.
+   */
+  Optional<CompletableFuture<RedisReply>> execute(List<Bytes> arguments, RequestOptions options) {
+    return switch (Words.lower(arguments.get(0))) {
+      case "eval" -> load(arguments.get(1)).map(script -> run(script, arguments, options));
+      case "evalsha" -> {
+        LockScript script = loaded.get(Words.lower(arguments.get(1)));
+        yield Optional.of(
+            script == null ? done(RedisErrors.NO_SCRIPT) : run(script, arguments, options));
+      }
+      case "script" -> script(arguments).map(LockScriptFallback::done);
+      default -> Optional.empty();
+    };
+  }
+
+  private Optional<RedisReply> script(List<Bytes> arguments) {
+    List<Bytes> rest = arguments.subList(2, arguments.size());
+    return switch (Words.lower(arguments.get(1))) {
+      case "load" ->
+          load(rest.get(0))
+              .map(script -> new RedisReply.Bulk(Bytes.utf8(LockScript.digest(rest.get(0)))));
+      case "exists" -> Optional.of(new RedisReply.Array(rest.stream().map(this::exists).toList()));
+      default -> Optional.empty();
+    };
+  }
+
+  private RedisReply exists(Bytes sha) {
+    return new RedisReply.Number(loaded.containsKey(Words.lower(sha)) ? 1 : 0);
+  }
+
+  private Optional<LockScript> load(Bytes text) {
+    Optional<LockScript> script = LockScript.of(text);
+    if (script.isPresent()) {
+      if (loaded.size() >= LOADED_MAX) {
+        loaded.clear();
+      }
+      loaded.put(LockScript.digest(text), script.get());
+    }
+    return script;
+  }
+
+  /** After the script come the number of keys, the keys, and arguments. */
+  private CompletableFuture<RedisReply> run(
+      LockScript script, List<Bytes> arguments, RequestOptions options) {
+    if (RedisNumbers.whole(arguments.get(2)).orElseThrow() != 1 || arguments.size() < 5) {
+      return done(
+          RedisReply.Error.of("a lock's script has one key, and the owner's value behind it"));
+    }
+    try {
+      Bytes key = Words.key(arguments.get(3));
+      return attempt(
+          new Run(script, key, arguments.subList(4, arguments.size()), options), ATTEMPTS);
+    } catch (RedisSyntaxException e) {
+      return done(e.reply());
+    }
+  }
+
+  private CompletableFuture<RedisReply> attempt(Run run, int attempts) {
+    if (attempts == 0) {
+      return done(BUSY);
+    }
+    List<RedisCommand> reads =
+        List.of(
+            new RedisRead.Get(run.key()),
+            new RedisRead.Inspect(run.key(), RedisRead.Trait.EXPIRY_MILLIS),
+            new RedisRead.Inspect(run.key(), RedisRead.Trait.REVISION));
+    return store
+        .execute(new RedisTransaction(Map.of(), reads), run.options())
+        .thenCompose(
+            found ->
+                found.value() instanceof RedisReply.Array all
+                    ? change(run, all.replies(), attempts)
+                    : done(found.value()));
+  }
+
+  private CompletableFuture<RedisReply> change(Run run, List<RedisReply> found, int attempts) {
+    if (!found.get(0).equals(new RedisReply.Bulk(run.arguments().get(0)))) {
+      return done(found.get(0) instanceof RedisReply.Error error ? error : NOT_THE_OWNER);
+    }
+    Optional<RedisCommand> change;
+    try {
+      change = run.script().change(run.key(), number(found.get(1)), run.arguments());
+    } catch (RedisSyntaxException e) {
+      return done(e.reply());
+    }
+    if (change.isEmpty()) {
+      return done(NOT_THE_OWNER);
+    }
+    Map<Bytes, Long> unchanged = Map.of(run.key(), number(found.get(2)));
+    return store
+        .execute(new RedisTransaction(unchanged, List.of(change.get())), run.options())
+        .thenCompose(
+            result -> {
+              if (result.value() instanceof RedisReply.Array all) {
+                return done(all.replies().get(0));
+              }
+              return result.value() instanceof RedisReply.Error error
+                  ? done(error)
+                  : attempt(run, attempts - 1);
+            });
+  }
+
+  private static CompletableFuture<RedisReply> done(RedisReply reply) {
+    return CompletableFuture.completedFuture(reply);
+  }
+
+  private static long number(RedisReply reply) {
+    return ((RedisReply.Number) reply).number();
+  }
+}

@@ -1,0 +1,97 @@
+package io.raftwood.redis.script;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.lua.Chunk;
+import io.raftwood.lua.LuaError;
+import io.raftwood.lua.Values;
+import io.raftwood.redis.RedisSyntaxException;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * A compiled script. Immutable.
+ *
+ * @param sha the SHA-1 of its text, by which clients name it
+ * @param access what its shebang line declares
+ */
+public record Script(Bytes sha, Chunk chunk, Access access) {
+  /** The longest text. */
+  public static final int MAX_BYTES = Chunk.MAX_SOURCE_BYTES;
+
+  private static final String FLAGS_OPTION = "flags=";
+  private static final String NO_WRITES = "no-writes";
+
+  /** The others are about states that a node here does not have, and change nothing. */
+  private static final Set<String> FLAGS =
+      Set.of(NO_WRITES, "allow-oom", "allow-stale", "no-cluster", "allow-cross-slot-keys");
+
+  /** Whether a script says that it writes. */
+  public enum Access {
+    /** It has no shebang line. */
+    UNDECLARED,
+    /** It has one without the flag {@code no-writes}. */
+    WRITES,
+    /** It has that flag. */
+    READ_ONLY
+  }
+
+  /** The SHA-1 of {@code text}, 20 bytes. */
+  public static Bytes sha1(Bytes text) {
+    try {
+      return Bytes.wrap(MessageDigest.getInstance("SHA-1").digest(text.unsafeArray()));
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("every Java platform has SHA-1", e);
+    }
+  }
+
+  /**
+   * Compiles {@code text}, whose SHA-1 is {@code sha}.
+   *
+   * @throws RedisSyntaxException when it is no valid script
+   */
+  static Script compile(Bytes sha, Bytes text) {
+    String source = Values.string(text.unsafeArray());
+    Access access = Access.UNDECLARED;
+    if (source.startsWith("#!")) {
+      int end = source.indexOf('\n');
+      if (end < 0) {
+        throw invalid("Invalid script shebang");
+      }
+      access = shebang(source.substring(0, end));
+      // The line break stays, so that errors have the right line numbers.
+      source = source.substring(end);
+    }
+    try {
+      return new Script(sha, Chunk.compile(source, "@user_script"), access);
+    } catch (LuaError e) {
+      throw invalid("Error compiling script (new function): " + e.value());
+    }
+  }
+
+  private static Access shebang(String line) {
+    List<String> parts = List.of(line.split("\\s+", 0));
+    if (!parts.get(0).equals("#!lua")) {
+      throw invalid("Unexpected engine in script shebang: " + parts.get(0));
+    }
+    boolean readOnly = false;
+    for (String option : parts.subList(1, parts.size())) {
+      if (!option.startsWith(FLAGS_OPTION)) {
+        throw invalid("Unknown lua shebang option: " + option);
+      }
+      String flags = option.substring(FLAGS_OPTION.length());
+      for (String flag : flags.isEmpty() ? new String[0] : flags.split(",", -1)) {
+        if (!FLAGS.contains(flag)) {
+          throw invalid("Unexpected flag in script shebang: " + flag);
+        }
+        readOnly |= flag.equals(NO_WRITES);
+      }
+    }
+    return readOnly ? Access.READ_ONLY : Access.WRITES;
+  }
+
+  private static RedisSyntaxException invalid(String message) {
+    return new RedisSyntaxException(LuaToReply.error("ERR " + message));
+  }
+}

@@ -1,0 +1,52 @@
+package io.raftwood.redis.script;
+
+import io.raftwood.bytes.Bytes;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/**
+ * The compiled forms of the scripts that ran last. A hit saves time and changes nothing else, so
+ * replicas may differ in what they hold. Thread-safe.
+ */
+public final class ScriptCache {
+  /** Of source text; the compiled form is about ten times as large. */
+  private static final int MAX_BYTES = 1 << 20;
+
+  private static final int ENTRY_OVERHEAD = 100;
+
+  private final Map<Bytes, Script> scripts = new LinkedHashMap<>(16, 0.75f, true);
+  private long bytes;
+
+  /**
+   * The script {@code text}, whose SHA-1 is {@code sha}.
+   *
+   * @throws io.raftwood.redis.RedisSyntaxException when it is no valid script
+   */
+  public Script compile(Bytes sha, Bytes text) {
+    Script script;
+    synchronized (this) {
+      script = scripts.get(sha);
+    }
+    if (script == null) {
+      script = Script.compile(sha, text);
+      add(script);
+    }
+    return script;
+  }
+
+  private synchronized void add(Script script) {
+    if (scripts.put(script.sha(), script) == null) {
+      bytes += weight(script);
+    }
+    Iterator<Script> oldest = scripts.values().iterator();
+    while (bytes > MAX_BYTES) {
+      bytes -= weight(oldest.next());
+      oldest.remove();
+    }
+  }
+
+  private static int weight(Script script) {
+    return script.chunk().sourceBytes() + ENTRY_OVERHEAD;
+  }
+}
