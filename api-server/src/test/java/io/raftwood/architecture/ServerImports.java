@@ -163,6 +163,7 @@ final class ServerImports {
               "tls",
               "io.prometheus.",
               "javax.net.ssl.",
+              "org.slf4j.",
               "org.xnio."),
           row(
               "server.settings",
