@@ -7,6 +7,7 @@ import io.raftwood.lua.LuaError;
 import io.raftwood.lua.LuaTable;
 import io.raftwood.lua.Numbers;
 import io.raftwood.lua.Values;
+import io.raftwood.redis.RedisLimits;
 import io.raftwood.redis.RedisReply;
 import java.util.ArrayList;
 import java.util.List;
@@ -86,12 +87,18 @@ final class RedisLibrary {
       throw failure(arguments, NO_COMMAND);
     }
     List<Bytes> command = new ArrayList<>(arguments.count());
+    long bytes = 0;
     for (int position = 1; position <= arguments.count(); position++) {
       Object value = arguments.get(position);
       // With all its digits: tostring would round a score.
       Object text = value instanceof Double number ? budget.format(number, 17) : value;
       if (!(text instanceof String string)) {
         throw failure(arguments, "Lua redis lib command arguments must be strings or integers");
+      }
+      // Before the copy: one string can be passed many times.
+      bytes += string.length();
+      if (bytes > RedisLimits.CALL_BYTES_MAX) {
+        throw failure(arguments, "a command has at most " + RedisLimits.CALL_BYTES_MAX + " bytes");
       }
       budget.step(ARGUMENT_STEPS + string.length() / BYTES_PER_STEP);
       command.add(Bytes.wrap(Values.bytes(string)));

@@ -91,7 +91,8 @@ public record Script(Bytes sha, Chunk chunk, Access access) {
     return readOnly ? Access.READ_ONLY : Access.WRITES;
   }
 
+  /** The message may quote the script, and has to fit the result of a plain command. */
   private static RedisSyntaxException invalid(String message) {
-    return new RedisSyntaxException(LuaToReply.error("ERR " + message));
+    return new RedisSyntaxException(LuaToReply.error(LuaToReply.line("ERR " + message)));
   }
 }

@@ -29,6 +29,7 @@ import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisTransaction;
 import io.raftwood.redis.codec.InvocationCodec;
 import io.raftwood.storage.StorageBatch;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -169,6 +170,22 @@ class ScriptingTest {
         .isEqualTo(RedisReply.Error.of("a script has at most 1048576 bytes, not 2096958"));
     assertThat(redis.call("script", "flush")).isEqualTo(RedisReply.OK);
     assertThat(StateHash.of(redis.tablet().newBatch()).rows()).isEqualTo(rows);
+  }
+
+  @Test
+  void anErrorThatQuotesALongScriptIsCut() {
+    byte[] notUtf8 = new byte[100_000];
+    Arrays.fill(notUtf8, (byte) 0xff);
+    Bytes script = Bytes.utf8("#!").concat(Bytes.wrap(notUtf8)).concat(Bytes.utf8("\n"));
+
+    assertThat(redis.call(List.of(Bytes.utf8("script"), Bytes.utf8("load"), script)))
+        .isInstanceOf(RedisReply.Error.class);
+  }
+
+  @Test
+  void argumentsAreNotCopiedBeyondTheLimitOfACommand() {
+    assertThat(eval("local s=string.rep('x',2e7) return redis.pcall('mset',s,s,s,s,s,s)"))
+        .isEqualTo(RedisReply.Error.of("a command has at most 33620991 bytes"));
   }
 
   @Test
