@@ -71,7 +71,7 @@ final class CallQueue {
     this.session = session;
     this.out = out;
     this.untaken = new UntakenReplies(out, edge.shared().answers());
-    this.result = new PendingResult(session.executor(), goOn);
+    this.result = new PendingResult(session.executor(), goOn, session::end);
   }
 
   /** Takes a request. */

@@ -11,12 +11,17 @@ final class PendingResult {
 
   private final Executor ioThread;
   private final Runnable resume;
+  private final Runnable end;
   private boolean pending;
 
-  /** {@code resume} is called after each result that had to be awaited. */
-  PendingResult(Executor ioThread, Runnable resume) {
+  /**
+   * {@code resume} is called after each result that had to be awaited, and {@code end} before it if
+   * a reply was lost.
+   */
+  PendingResult(Executor ioThread, Runnable resume, Runnable end) {
     this.ioThread = ioThread;
     this.resume = resume;
+    this.end = end;
   }
 
   boolean isPending() {
@@ -50,8 +55,11 @@ final class PendingResult {
     try {
       then.run();
       resume.run();
-    } catch (RuntimeException e) {
-      LOG.error("a reply could not be written", e);
+    } catch (RuntimeException | OutOfMemoryError e) {
+      // A future would swallow either, and the client would take the next reply for the lost one.
+      end.run();
+      ioThread.execute(resume);
+      LOG.error("a reply could not be written; the connection is closed", e);
     }
   }
 }

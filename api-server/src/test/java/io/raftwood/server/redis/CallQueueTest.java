@@ -17,6 +17,7 @@ import io.raftwood.redis.RedisTransaction;
 import io.raftwood.redis.store.RedisStore;
 import io.raftwood.server.http.TestServer;
 import io.raftwood.server.http.access.ConnectionUser;
+import io.raftwood.server.redis.resp.Reply;
 import io.raftwood.server.redis.resp.ReplyWriter;
 import io.raftwood.server.redis.resp.Request;
 import java.io.IOException;
@@ -75,6 +76,32 @@ class CallQueueTest {
       tasks.remove().run();
       assertThat(replies.length()).isEqualTo("$-1\r\n".length());
       assertThat(queue.isIdle()).isTrue();
+    }
+  }
+
+  /** The client would wait for ever, or take the next reply for the lost one. */
+  @Test
+  void aReplyThatCannotBeWrittenEndsTheConnection() throws IOException {
+    try (TestServer http = new TestServer(TestServer.settings())) {
+      CompletableFuture<Reply> late = new CompletableFuture<>();
+      OwnCommand command = new OwnCommand(OwnCommand.form("late", 1), true, (any, words) -> late);
+      RedisMetrics metrics = new RedisMetrics(new PrometheusRegistry(), () -> 1);
+      RedisEdge edge =
+          new RedisEdge(http.shared(), store, store::bundle, Map.of("late", command), metrics);
+      Session session = session(http);
+      AtomicLong resumed = new AtomicLong();
+      CallQueue queue = new CallQueue(edge, session, replies, resumed::incrementAndGet);
+      queue.add(request("LATE"), 0);
+      queue.add(request("GET", "nothing"), 0);
+      queue.run();
+      late.complete(
+          out -> {
+            throw new OutOfMemoryError("of the test");
+          });
+      turn(queue);
+      assertThat(replies.length()).as("bytes of later replies").isZero();
+      assertThat(session.isEnded()).isTrue();
+      assertThat(resumed).hasValue(1);
     }
   }
 
