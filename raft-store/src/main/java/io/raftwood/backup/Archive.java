@@ -26,6 +26,14 @@ public interface Archive {
   ArchivePage page(StorageView view, Bytes after, int bytesMax);
 
   /**
+   * As {@link #page}, but in the order in which the items are stored, which reads each block of the
+   * tablet once. A cursor is then valid only in the view that it came from.
+   */
+  default ArchivePage pageAsStored(StorageView view, Bytes after, int bytesMax) {
+    return page(view, after, bytesMax);
+  }
+
+  /**
    * About how many items there are, for whoever wants to know how long they will take. Reads a row
    * for each table or tree, not the items.
    */

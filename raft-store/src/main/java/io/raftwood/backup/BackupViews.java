@@ -14,6 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -107,13 +108,22 @@ public final class BackupViews implements AutoCloseable {
    * @throws io.raftwood.bytes.MalformedBytesException when the family or place is unknown
    */
   public ArchivePage page(String id, int family, Bytes after, int bytesMax) {
+    return read(id, view -> archive(family).page(view, after, bytesMax));
+  }
+
+  /** The same by {@link Archive#pageAsStored}. */
+  public ArchivePage pageAsStored(String id, int family, Bytes after, int bytesMax) {
+    return read(id, view -> archive(family).pageAsStored(view, after, bytesMax));
+  }
+
+  private ArchivePage read(String id, Function<StorageSnapshot, ArchivePage> reader) {
     Open view = open.get(id);
     if (view == null) {
       throw new NoSuchViewException(id);
     }
     view.lastUseNanos = nanoClock.getAsLong();
     try {
-      ArchivePage page = archive(family).page(view.moment, after, bytesMax);
+      ArchivePage page = reader.apply(view.moment);
       bytesRead.addAndGet(page.items().stream().mapToLong(Bytes::length).sum());
       view.lastUseNanos = nanoClock.getAsLong();
       return page;

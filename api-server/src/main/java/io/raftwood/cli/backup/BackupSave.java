@@ -107,7 +107,7 @@ final class BackupSave {
       throws IOException {
     try (GroupReader reader = GroupReader.open(session, endpoint, group)) {
       for (int family : Manifest.FAMILIES) {
-        reader.read(family, Bytes.EMPTY, page -> write(writer, group, page));
+        reader.readAsStored(family, page -> write(writer, group, page));
         writer.endPart(group, family);
       }
       JSONObject view = new JSONObject(reader.view());

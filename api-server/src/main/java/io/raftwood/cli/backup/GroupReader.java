@@ -52,11 +52,20 @@ public final class GroupReader implements AutoCloseable {
 
   /** Hands all items of {@code family} behind {@code after} to {@code sink}, page by page. */
   public void read(int family, Bytes after, Consumer<ArchivePage> sink) {
+    read(CallRequest.read("/admin/backup/page", target), family, after, sink);
+  }
+
+  /** The same from the beginning, in the cheapest order; an older node takes that of slots. */
+  void readAsStored(int family, Consumer<ArchivePage> sink) {
+    CallRequest page = CallRequest.read("/admin/backup/page", target).with("order", "stored");
+    read(page, family, Bytes.EMPTY, sink);
+  }
+
+  private void read(CallRequest base, int family, Bytes after, Consumer<ArchivePage> sink) {
     Optional<Bytes> place = Optional.of(after);
     while (place.isPresent()) {
       CallRequest request =
-          CallRequest.read("/admin/backup/page", target)
-              .with("view", view.getString("view"))
+          base.with("view", view.getString("view"))
               .with("family", family)
               .with("bytes", PAGE_BYTES)
               .withBody(place.get());

@@ -15,9 +15,11 @@ import io.raftwood.kv.RecordKind;
 import io.raftwood.raft.Slot;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.storage.KeyRange;
+import io.raftwood.storage.Keyspace;
 import io.raftwood.storage.StorageCursor;
 import io.raftwood.storage.StorageException;
 import io.raftwood.storage.StorageView;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -27,6 +29,12 @@ import java.util.Optional;
  * others: whoever puts them judges by his own time.
  */
 public final class RecordArchive implements Archive {
+  private static final KeyRange BY_NAME =
+      KeyRange.of(Keyspace.KV_BY_NAME.range().from(), Keyspace.OBJECT.range().from());
+
+  /** Begins a cursor of {@link #pageAsStored} that is past the records by name; no key space. */
+  private static final Bytes AFTER_NAMES = Bytes.of(0xff);
+
   @Override
   public int family() {
     return KvCommand.FAMILY;
@@ -34,11 +42,41 @@ public final class RecordArchive implements Archive {
 
   @Override
   public ArchivePage page(StorageView view, Bytes after, int bytesMax) {
+    return bySlot(view, after, List.of(RecordKind.values()), new PageBuilder(bytesMax));
+  }
+
+  /** First the records that are stored by name, then sorted sets and objects by slot. */
+  @Override
+  public ArchivePage pageAsStored(StorageView view, Bytes after, int bytesMax) {
     PageBuilder page = new PageBuilder(bytesMax);
+    if (after.startsWith(AFTER_NAMES)) {
+      return afterNames(view, after.slice(AFTER_NAMES.length()), page);
+    }
+    if (after.isEmpty() ? !isAllByName(view) : !BY_NAME.contains(after)) {
+      return page(view, after, bytesMax);
+    }
+    Optional<Bytes> end = take(view, behind(BY_NAME, after), page);
+    return end.isPresent() ? page.page(end) : afterNames(view, Bytes.EMPTY, page);
+  }
+
+  private static ArchivePage afterNames(StorageView view, Bytes after, PageBuilder builder) {
+    ArchivePage page = bySlot(view, after, List.of(RecordKind.SORTED_SET_MEMBER), builder);
+    return new ArchivePage(page.items(), page.next().map(AFTER_NAMES::concat));
+  }
+
+  /** The move begins in the commit that allows the first row by name. */
+  private static boolean isAllByName(StorageView view) {
+    try (StorageCursor rows = view.scan(BY_NAME)) {
+      return rows.next() && !RecordMove.isUnderWay(view);
+    }
+  }
+
+  private static ArchivePage bySlot(
+      StorageView view, Bytes after, List<RecordKind> kinds, PageBuilder page) {
     boolean objects = Catalogue.objects(view).count() > 0;
     int first = after.isEmpty() ? 0 : slotOfPlace(after);
     for (int slot = first; slot < Slot.COUNT; slot++) {
-      for (RecordKind kind : RecordKind.values()) {
+      for (RecordKind kind : kinds) {
         KeyRange range = RowKeys.slot(kind, slot);
         Optional<Bytes> end = take(view, slot == first ? behind(range, after) : range, page);
         if (end.isPresent()) {
@@ -86,7 +124,7 @@ public final class RecordArchive implements Archive {
     }
     try (StorageCursor rows = view.scan(range)) {
       while (rows.next()) {
-        RecordId id = RowKeys.recordId(rows.key());
+        RecordId id = RowKeys.anyId(rows.key());
         RecordRow row = RecordPlace.of(view, id, rows.value());
         page.add(
             new RecordItem(id, row.version(), row.modRevision(), row.expiryMillis(), row.value())

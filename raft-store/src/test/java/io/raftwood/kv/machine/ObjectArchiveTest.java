@@ -81,6 +81,22 @@ class ObjectArchiveTest {
     assertThat(items(target, 1 << 20)).isEqualTo(all);
   }
 
+  @Test
+  void theStoredOrderHasTheSameItems() {
+    fill();
+    for (int pageBytes : new int[] {1, 3000}) {
+      List<Bytes> items = new ArrayList<>();
+      Optional<Bytes> cursor = Optional.of(Bytes.EMPTY);
+      while (cursor.isPresent()) {
+        ArchivePage page = archive.pageAsStored(source.tablet, cursor.get(), pageBytes);
+        items.addAll(page.items());
+        cursor = page.next();
+      }
+      assertThat(items.subList(0, 300)).noneMatch(ElementItem::isOne);
+      assertThat(items).containsExactlyInAnyOrderElementsOf(items(source, 1 << 20));
+    }
+  }
+
   /** A page can be asked of a replica whose objects have changed, or are gone. */
   @Test
   void aPageGoesOnBehindWhatIsGone() {

@@ -27,6 +27,7 @@ import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.StorageBatch;
 import io.raftwood.storage.StorageCursor;
+import io.raftwood.storage.StorageView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -81,6 +82,8 @@ class RecordMoveTest {
       assertThat(run.query(range(RecordKind.KEY, Bytes.EMPTY))).isEqualTo(keys);
       assertThat(items(700)).isEqualTo(items);
       run.apply(new KvCommand.MoveRecords(17));
+      assertThat(items(new RecordArchive()::pageAsStored, 700))
+          .containsExactlyInAnyOrderElementsOf(items);
       steps++;
     }
     assertThat(steps).isEqualTo((RECORDS * 3 / 4 + 16) / 17);
@@ -111,7 +114,14 @@ class RecordMoveTest {
 
   /** What a backup would hold, in its order. */
   private List<RecordItem> items(int pageBytes) {
-    RecordArchive archive = new RecordArchive();
+    return items(new RecordArchive()::page, pageBytes);
+  }
+
+  private interface Pages {
+    ArchivePage page(StorageView view, Bytes after, int bytesMax);
+  }
+
+  private List<RecordItem> items(Pages archive, int pageBytes) {
     List<Bytes> items = new ArrayList<>();
     Optional<Bytes> place = Optional.of(Bytes.EMPTY);
     while (place.isPresent()) {
@@ -120,6 +130,22 @@ class RecordMoveTest {
       place = page.next();
     }
     return items.stream().map(RecordItem::decode).toList();
+  }
+
+  @Test
+  void aBackupReadsRecordsInTheOrderInWhichTheyAreStored() {
+    fill();
+    List<RecordItem> bySlot = items(700);
+    assertThat(items(new RecordArchive()::pageAsStored, 700)).isEqualTo(bySlot);
+    run.raise();
+    run.apply(new KvCommand.MoveRecords(1000));
+    for (int pageBytes : new int[] {1, 700, 1 << 20}) {
+      List<RecordItem> stored = items(new RecordArchive()::pageAsStored, pageBytes);
+      assertThat(stored).containsExactlyInAnyOrderElementsOf(bySlot);
+      assertThat(stored.subList(0, RECORDS * 3 / 4))
+          .map(item -> RowKeys.named(item.id()))
+          .isSorted();
+    }
   }
 
   @Test

@@ -13,11 +13,14 @@ import io.raftwood.server.http.call.LongReads;
 import io.raftwood.server.http.call.Outcome;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.Reply;
+import io.raftwood.server.http.call.RequestRefusedException;
 import io.raftwood.server.http.call.Route;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /**
  * {@code admin/backup/...}: reads what this node's replicas hold, page by page from a view of one
@@ -74,13 +77,20 @@ public final class BackupHandler {
     int family = (int) AdminParameters.number(call, "family", 255);
     int bytes = (int) Math.max(1, AdminParameters.number(call, "bytes", PAGE_BYTES_MAX));
     Bytes after = call.body();
-    reads.answer(call, () -> CompletableFuture.completedFuture(page(view, family, after, bytes)));
+    Optional<String> order = AdminParameters.optional(call, "order");
+    if (order.isPresent() && !order.get().equals("stored")) {
+      throw new RequestRefusedException(Outcome.MALFORMED_PARAMETER, "order");
+    }
+    Supplier<ArchivePage> page =
+        order.isPresent()
+            ? () -> views.pageAsStored(view, family, after, bytes)
+            : () -> views.page(view, family, after, bytes);
+    reads.answer(call, () -> CompletableFuture.completedFuture(reply(page)));
   }
 
-  private Reply page(String view, int family, Bytes after, int bytes) {
+  private static Reply reply(Supplier<ArchivePage> page) {
     try {
-      ArchivePage page = views.page(view, family, after, bytes);
-      return Reply.body(Outcome.OK, page.encode(), "application/octet-stream");
+      return Reply.body(Outcome.OK, page.get().encode(), "application/octet-stream");
     } catch (NoSuchViewException e) {
       return Reply.of(Outcome.NO_SUCH_VIEW);
     } catch (MalformedBytesException e) {
