@@ -21,7 +21,7 @@ final class JobOptions {
   private boolean logged;
 
   /**
-   * Starts the job of {@code path} and polls it. A node holds each poll for up to a second.
+   * Starts the job of {@code path} and polls it. A node holds each poll for up to half a second.
    *
    * @param path with or without a query
    * @return the body of the last response

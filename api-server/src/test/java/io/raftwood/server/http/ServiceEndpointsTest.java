@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONArray;
 import com.alibaba.fastjson2.JSONObject;
+import io.raftwood.cli.CliRun;
 import io.raftwood.server.http.RawClient.Response;
 import io.raftwood.server.http.settings.HustdbDialect;
 import java.io.IOException;
@@ -128,6 +129,23 @@ class ServiceEndpointsTest {
     assertThat(server.ask("POST", "/admin/check?job=a%20b").header("Error")).endsWith(":job");
     assertThat(server.ask("POST", "/admin/check?job=c&timeout=x").header("Error"))
         .endsWith(":timeout");
+  }
+
+  /** A model of a large group: its hash takes longer than a request may. */
+  @Test
+  void theCommandFollowsACheckBeyondTheRequestTimeout() throws IOException {
+    try (TestServer hasty = new TestServer(TestServer.settings().with(TestServer.briefly()))) {
+      CompletableFuture<Void> hashed = new CompletableFuture<>();
+      hasty.admin.checksEndWith(hashed);
+      CompletableFuture<CliRun> command =
+          CompletableFuture.supplyAsync(
+              () -> CliRun.of("admin", "check", "-e", "127.0.0.1:" + hasty.port()),
+              task -> new Thread(task).start());
+      TestServer.await("the check begins", () -> hashed.getNumberOfDependents() > 0);
+      assertThat(hasty.ask("POST", "/admin/check").header("Error")).isEqualTo("no-quorum");
+      hashed.complete(null);
+      assertThat(command.join().out()).containsPattern("data-0 +n1 +5 +ab +equal");
+    }
   }
 
   @Test

@@ -28,7 +28,10 @@ final class AdminJobs {
   static final Duration IDLE_MAX = Duration.ofMinutes(1);
 
   private static final int KEPT_MAX = 64;
-  private static final Duration POLL_WAIT = Duration.ofSeconds(1);
+
+  /** Below the default of {@code log.slow-requests}. */
+  private static final Duration POLL_WAIT = Duration.ofMillis(500);
+
   private static final long TIMEOUT_SECONDS = 30;
   private static final long TIMEOUT_SECONDS_MAX = 86_400;
 
