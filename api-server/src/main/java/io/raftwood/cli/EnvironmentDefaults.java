@@ -55,9 +55,11 @@ final class EnvironmentDefaults implements IDefaultValueProvider {
       return null;
     }
     boolean ofDev = command.startsWith("raftwood_dev");
-    String variable =
-        (ofDev ? "RAFTWOOD_DEV_" : "RAFTWOOD_")
-            + name.substring(2).toUpperCase(Locale.ROOT).replace('-', '_');
+    String variable = variable(ofDev ? "RAFTWOOD_DEV_" : "RAFTWOOD_", option);
     return environment.getOrDefault(variable, clientFile.get(name));
+  }
+
+  static String variable(String prefix, OptionSpec option) {
+    return prefix + option.longestName().substring(2).toUpperCase(Locale.ROOT).replace('-', '_');
   }
 }

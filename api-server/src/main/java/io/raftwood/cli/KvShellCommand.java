@@ -1,6 +1,7 @@
 package io.raftwood.cli;
 
 import io.raftwood.bytes.TextLines;
+import io.raftwood.cli.call.ConnectionOptions;
 import io.raftwood.cli.command.CallStreams;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.node.CliContext;
@@ -16,7 +17,9 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
@@ -56,42 +59,10 @@ final class KvShellCommand implements Callable<Integer> {
   private final CliContext context;
   @Spec private CommandSpec spec;
 
-  @Option(
-      names = {"-e", "--endpoints"},
-      paramLabel = "HOST:PORT,...",
-      description = "HTTP addresses of nodes, for all commands.")
-  private Optional<String> endpoints = Optional.empty();
-
-  @Option(names = "--user", paramLabel = "NAME", description = "User name, for all commands.")
-  private Optional<String> user = Optional.empty();
-
-  @Option(
-      names = "--password-file",
-      paramLabel = "FILE",
-      description =
-          "File whose first line is the password (default: the variable RAFTWOOD_PASSWORD).")
-  private Optional<String> passwordFile = Optional.empty();
-
-  @Option(
-      names = "--ca",
-      paramLabel = "FILE",
-      description = "CA certificate of the cluster, for https:// endpoints.")
-  private Optional<String> ca = Optional.empty();
-
-  @Option(
-      names = "--cert",
-      paramLabel = "FILE",
-      description = "Client certificate that identifies the user, for all commands.")
-  private Optional<String> certificate = Optional.empty();
-
-  @Option(names = "--key", paramLabel = "FILE", description = "Private key of --cert.")
-  private Optional<String> key = Optional.empty();
-
-  @Option(
-      names = "--client-config",
-      paramLabel = "FILE",
-      description = "Client configuration file, for all commands.")
-  private Optional<String> clientFile = Optional.empty();
+  // Only declares the options: environment() passes them on as they were given.
+  @SuppressWarnings("UnusedVariable")
+  @Mixin
+  private ConnectionOptions connection;
 
   @Option(
       names = {"-o", "--output"},
@@ -227,13 +198,13 @@ final class KvShellCommand implements Callable<Integer> {
 
   private Map<String, String> environment() {
     Map<String, String> environment = new HashMap<>(context.environment());
-    endpoints.ifPresent(value -> environment.put("RAFTWOOD_ENDPOINTS", value));
-    user.ifPresent(value -> environment.put("RAFTWOOD_USER", value));
-    passwordFile.ifPresent(value -> environment.put("RAFTWOOD_PASSWORD_FILE", value));
-    ca.ifPresent(value -> environment.put("RAFTWOOD_CA", value));
-    certificate.ifPresent(value -> environment.put("RAFTWOOD_CERT", value));
-    key.ifPresent(value -> environment.put("RAFTWOOD_KEY", value));
-    clientFile.ifPresent(value -> environment.put("RAFTWOOD_CLIENT_CONFIG", value));
+    for (OptionSpec option : spec.mixins().get("connection").options()) {
+      if (spec.commandLine().getParseResult().hasMatchedOption(option)) {
+        environment.put(
+            EnvironmentDefaults.variable("RAFTWOOD_", option),
+            String.join(",", option.originalStringValues()));
+      }
+    }
     output.ifPresent(value -> environment.put("RAFTWOOD_OUTPUT", value));
     timeout.ifPresent(value -> environment.put("RAFTWOOD_TIMEOUT", value.toString()));
     return environment;

@@ -97,7 +97,6 @@ public final class RaftwoodMain implements Runnable {
   private final CliContext context;
   @Spec private CommandSpec spec;
 
-  /** With everything that the commands need from outside. */
   public RaftwoodMain(CliContext context) {
     this.context = context;
   }

@@ -1,7 +1,8 @@
 /**
- * JSON that a client or a file sent, read exactly.
+ * Strict reading of JSON from clients and files, and writing of objects whose format is fixed.
  *
- * <p>Belongs here: what is stored afterwards, so that nothing of it may change on the way. Does not
- * belong here: answers of our own nodes, which fastjson2 reads.
+ * <p>Belongs here: input that is stored afterwards and must not change on the way. Does not belong
+ * here: responses of our own nodes, which fastjson2 reads; listings, batches and changes, which are
+ * written straight into buffers of a known size because they can be large.
  */
 package io.raftwood.json;

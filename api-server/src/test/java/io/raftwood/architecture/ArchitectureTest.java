@@ -89,10 +89,10 @@ class ArchitectureTest {
       confined(
           "com.alibaba.fastjson2..",
           "io.raftwood.server.http..",
+          "io.raftwood.json",
           "io.raftwood.cli",
           "io.raftwood.cli.admin",
           "io.raftwood.cli.call",
-          "io.raftwood.cli.text",
           "io.raftwood.cli.kv",
           "io.raftwood.cli.tree",
           "io.raftwood.cli.backup",

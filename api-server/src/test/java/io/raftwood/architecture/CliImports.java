@@ -10,7 +10,7 @@ final class CliImports {
   static final Map<String, List<String>> ALLOWED =
       Map.ofEntries(
           row("cli.command", "picocli."),
-          row("cli.text", "cli.command", "bytes", "com.alibaba.fastjson2."),
+          row("cli.text", "cli.command", "bytes", "json"),
           row(
               "cli.admin",
               "cli.command",

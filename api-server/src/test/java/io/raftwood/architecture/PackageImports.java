@@ -332,7 +332,7 @@ final class PackageImports extends ArchCondition<JavaClass> {
               "storage",
               "tree.model",
               "tree.structure"),
-          row("json", "bytes"));
+          row("json", "bytes", "com.alibaba.fastjson2."));
 
   PackageImports() {
     super("import only what PackageImports lists for their package");

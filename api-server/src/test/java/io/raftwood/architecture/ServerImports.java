@@ -50,6 +50,7 @@ final class ServerImports {
               "com.alibaba.fastjson2."),
           row(
               "server.http.hustdb",
+              "json",
               "admin",
               "bytes",
               "cache",

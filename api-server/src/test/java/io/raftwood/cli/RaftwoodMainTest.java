@@ -173,4 +173,21 @@ class RaftwoodMainTest {
         .contains("'http.port' is set by 'raftwood dev'");
     assertThat(dir).isEmptyDirectory();
   }
+
+  @Test
+  void commandsThatAreMethodsHaveHelpAndTheirArgumentsInOrder() {
+    Map.of(
+            "kv hash set",
+            "TABLE FIELD [VALUE]",
+            "tree cas",
+            "TREE KEY [VALUE]",
+            "tree drop",
+            "TREE")
+        .forEach(
+            (command, arguments) -> {
+              CliRun run = CliRun.of((command + " --help").split(" "));
+              assertThat(run.exitCode()).as(command).isZero();
+              assertThat(run.out().replaceAll("\\s+", " ")).contains("]... " + arguments + " ");
+            });
+  }
 }

@@ -1,22 +1,11 @@
 package io.raftwood.cli.admin;
 
-import io.raftwood.cli.call.CredentialOptions;
-import io.raftwood.cli.call.Identity;
+import io.raftwood.cli.call.ConnectionOptions;
 import java.time.Duration;
-import java.util.List;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Whom to ask, as whom, and how to print. */
-final class AskOptions {
-  @Option(
-      names = {"-e", "--endpoints"},
-      split = ",",
-      paramLabel = "HOST:PORT",
-      defaultValue = "127.0.0.1:8082,127.0.0.1:8083,127.0.0.1:8084",
-      description = "HTTP addresses of nodes, tried in order (default: ${DEFAULT-VALUE}).")
-  private List<String> endpoints;
-
+/** Options of every admin command. */
+final class AskOptions extends ConnectionOptions {
   @Option(
       names = {"-o", "--output"},
       defaultValue = "table",
@@ -30,19 +19,12 @@ final class AskOptions {
       description = "Timeout for each node (default: ${DEFAULT-VALUE}).")
   private int timeoutSeconds;
 
-  @Mixin private CredentialOptions credentials = new CredentialOptions();
-
   /** How a result is printed. */
   enum Output {
     /** For people. */
     table,
     /** For programs: the node's answer as it is. */
     json
-  }
-
-  /** The nodes. */
-  List<String> endpoints() {
-    return endpoints;
   }
 
   /** Whether the node's answer is wanted as it is. */
@@ -53,10 +35,5 @@ final class AskOptions {
   /** How long to wait for each node. */
   Duration timeout() {
     return Duration.ofSeconds(timeoutSeconds);
-  }
-
-  /** As whom to ask. */
-  Identity identity() {
-    return credentials.identity();
   }
 }

@@ -42,7 +42,6 @@ final class NodeCalls {
 
   private Optional<String> authorization;
 
-  /** Asks whom {@code options} name. */
   NodeCalls(AskOptions options) {
     this.options = options;
     this.endpoints = new ArrayList<>(options.endpoints());

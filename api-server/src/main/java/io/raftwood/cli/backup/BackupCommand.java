@@ -6,6 +6,7 @@ import io.raftwood.cli.command.CallStreams;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.CommandGroup;
 import io.raftwood.cli.command.ExitCode;
+import io.raftwood.cli.command.RateOption;
 import io.raftwood.cli.text.ProgressLine;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -59,15 +60,10 @@ public final class BackupCommand extends CommandGroup {
       })
   int save(
       @Mixin CallOptions options,
-      @Option(
-              names = "--rate",
-              paramLabel = "MIB",
-              defaultValue = "0",
-              description = "Rate limit in MiB per second (default: unlimited).")
-          double rate,
+      @Mixin RateOption rate,
       @Option(names = "--progress", description = ProgressLine.OPTION_HELP) boolean logged,
       @Parameters(paramLabel = "FILE") Path file) {
-    TransferProgress pace = pace(rate, logged);
+    TransferProgress pace = pace(rate.mibPerSecond(), logged);
     try {
       return new BackupSave(session(options), pace, out()).run(file);
     } catch (IOException e) {
@@ -111,19 +107,14 @@ public final class BackupCommand extends CommandGroup {
       })
   int restore(
       @Mixin CallOptions options,
-      @Option(
-              names = "--rate",
-              paramLabel = "MIB",
-              defaultValue = "0",
-              description = "Rate limit in MiB per second (default: unlimited).")
-          double rate,
+      @Mixin RateOption rate,
       @Option(names = "--progress", description = ProgressLine.OPTION_HELP) boolean logged,
       @Parameters(paramLabel = "FILE") Path file) {
     TransferProgress pace = pace(0, logged);
     try (BackupReader reader = new BackupReader(file)) {
       Manifest manifest = BackupRestore.verify(reader, pace);
       pace.end();
-      pace = pace(rate, logged);
+      pace = pace(rate.mibPerSecond(), logged);
       return new BackupRestore(session(options), pace, out()).run(reader, manifest);
     } catch (IOException e) {
       throw failure("cannot read " + file, e);
@@ -137,9 +128,7 @@ public final class BackupCommand extends CommandGroup {
   }
 
   private TransferProgress pace(double rate, boolean logged) {
-    if (rate < 0) {
-      throw CommandFailedException.usage("--rate: " + rate + " must not be negative");
-    }
+
     return new TransferProgress(
         new ProgressLine(spec.commandLine().getErr(), streams.errTerminal().getAsBoolean(), logged),
         rate);

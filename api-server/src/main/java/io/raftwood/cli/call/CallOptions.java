@@ -4,23 +4,13 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.text.Encoding;
 import io.raftwood.cli.text.Output;
-import java.util.List;
 import java.util.Optional;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Options of every command. */
-public final class CallOptions {
+/** Options of every command that reads or writes data. */
+public class CallOptions extends ConnectionOptions {
   /** A node remembers an idempotency key for ten minutes: no repetition may come later. */
   private static final int TIMEOUT_MAX = 300;
-
-  @Option(
-      names = {"-e", "--endpoints"},
-      split = ",",
-      paramLabel = "HOST:PORT",
-      defaultValue = "127.0.0.1:8082,127.0.0.1:8083,127.0.0.1:8084",
-      description = "HTTP addresses of nodes, tried in order (default: ${DEFAULT-VALUE}).")
-  private List<String> endpoints;
 
   @Option(
       names = {"-o", "--output"},
@@ -49,19 +39,11 @@ public final class CallOptions {
               + " decoded.")
   private Encoding encoding;
 
-  @Mixin private CredentialOptions credentials = new CredentialOptions();
-
-  /** As whom to ask. */
-  public Identity identity() {
-    return credentials.identity();
+  /** A request to {@code path} that carries these options: a read, unless they are for writes. */
+  public CallRequest request(String path, Target target) {
+    return CallRequest.read(path, target);
   }
 
-  /** The endpoints as given. */
-  public List<String> endpoints() {
-    return endpoints;
-  }
-
-  /** How long a request may take. */
   public int timeoutSeconds() {
     if (timeoutSeconds < 1 || timeoutSeconds > TIMEOUT_MAX) {
       throw CommandFailedException.usage("--timeout: " + timeoutSeconds + " is not within 1..300");

@@ -36,17 +36,14 @@ public record CallRequest(
     return new CallRequest(target, path, "", Bytes.EMPTY, BYTES, Optional.of(idempotencyKey));
   }
 
-  /** With a parameter. */
   public CallRequest with(String name, Bytes value) {
     return withPlain(name, encoded(value));
   }
 
-  /** With a parameter. */
   public CallRequest with(String name, String value) {
     return with(name, Bytes.utf8(value));
   }
 
-  /** With a parameter. */
   public CallRequest with(String name, long value) {
     return with(name, Long.toString(value));
   }
@@ -57,7 +54,6 @@ public record CallRequest(
     return new CallRequest(target, path, more, body, type, idempotencyKey);
   }
 
-  /** With a body. */
   public CallRequest withBody(Bytes content) {
     return new CallRequest(target, path, query, content, type, idempotencyKey);
   }

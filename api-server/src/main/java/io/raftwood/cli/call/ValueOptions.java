@@ -12,6 +12,9 @@ import picocli.CommandLine.Option;
 
 /** Where a value comes from, if not from an argument. */
 public final class ValueOptions {
+  /** The help of the argument that {@code --file} replaces. */
+  public static final String HELP = "Give - to read it from standard input.";
+
   @Option(
       names = {"-f", "--file"},
       paramLabel = "FILE",

@@ -4,14 +4,11 @@ import io.raftwood.cli.command.CommandFailedException;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.Optional;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Options of every command that changes something, in one request. */
-public final class WriteOptions {
+public class WriteOptions extends CallOptions {
   private static final int RANDOM_KEY_BYTES = 16;
-
-  @Mixin private CallOptions call;
 
   @Option(
       names = "--idempotency-key",
@@ -21,9 +18,9 @@ public final class WriteOptions {
               + " a command whose outcome is unknown (default: random).")
   private Optional<String> idempotencyKey = Optional.empty();
 
-  /** Those of every command. */
-  public CallOptions call() {
-    return call;
+  @Override
+  public CallRequest request(String path, Target target) {
+    return CallRequest.write(path, target, idempotencyKey());
   }
 
   /** Whether the request's key was given. */
@@ -36,7 +33,7 @@ public final class WriteOptions {
    *
    * @throws CommandFailedException (usage) when a node would not take it
    */
-  public String idempotencyKey() {
+  private String idempotencyKey() {
     String key = idempotencyKey.orElseGet(WriteOptions::randomKey);
     if (!key.matches("[!-~]{1,128}")) {
       throw CommandFailedException.usage(

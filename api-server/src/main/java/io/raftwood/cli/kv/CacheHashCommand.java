@@ -1,13 +1,10 @@
 package io.raftwood.cli.kv;
 
-import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.call.CallOptions;
-import io.raftwood.cli.call.CallRequest;
-import io.raftwood.cli.call.Target;
+import io.raftwood.cli.call.ReadOptions;
 import io.raftwood.cli.call.ValueOptions;
 import io.raftwood.cli.call.WriteOptions;
 import io.raftwood.cli.command.CallStreams;
-import io.raftwood.cli.command.CommandGroup;
 import io.raftwood.cli.command.LazySubcommands;
 import java.util.List;
 import java.util.Optional;
@@ -32,14 +29,10 @@ import picocli.CommandLine.Parameters;
       "  raftwood kv cache hash incr hits home",
       "  raftwood kv cache hash incr weights cat 0.25"
     })
-final class CacheHashCommand extends CommandGroup {
-  private static final String FIELD = "FIELD";
+final class CacheHashCommand extends RecordCommands {
 
-  private final CallStreams streams;
-
-  /** With {@code streams}. */
   CacheHashCommand(CallStreams streams) {
-    this.streams = streams;
+    super(streams, new CacheRefusals());
   }
 
   /** The command with what {@code words} name below it. */
@@ -53,11 +46,9 @@ final class CacheHashCommand extends CommandGroup {
       description = "Prints the value of FIELD. Exit code 7 if it is not in the cache.")
   int get(
       @Mixin ReadOptions options,
-      @Parameters(paramLabel = "TABLE") String table,
+      @Parameters(paramLabel = TABLE) String table,
       @Parameters(paramLabel = FIELD) String field) {
-    Bytes name = options.call().bytes(FIELD, field);
-    CallRequest request = options.fresh(read("hget", table, name));
-    return session(options.call()).value(request, HashCommand.cells(table, name));
+    return request(options, "/cache/hget", table, field).printValue();
   }
 
   @Command(
@@ -66,18 +57,14 @@ final class CacheHashCommand extends CommandGroup {
       description = "Stores a value in FIELD, and creates the hash if it does not exist.")
   int set(
       @Mixin WriteOptions options,
-      @Mixin ValueOptions source,
-      @Parameters(paramLabel = "TABLE") String table,
+      @Parameters(paramLabel = TABLE) String table,
       @Parameters(paramLabel = FIELD) String field,
-      @Parameters(
-              paramLabel = "VALUE",
-              arity = "0..1",
-              description = "The value; - reads it from standard input.")
-          Optional<String> value) {
-    Bytes name = options.call().bytes(FIELD, field);
-    Bytes content = RecordValue.of(source, value, options.call(), streams.in());
-    CallRequest request = write("hset", options, table, name).withBody(content);
-    return session(options.call()).done(request, HashCommand.cells(table, name));
+      @Parameters(paramLabel = VALUE, arity = "0..1", description = ValueOptions.HELP)
+          Optional<String> value,
+      @Mixin ValueOptions source) {
+    return request(options, "/cache/hset", table, field)
+        .withBody(readNonEmpty(options, source, value))
+        .printOk();
   }
 
   @Command(
@@ -86,11 +73,9 @@ final class CacheHashCommand extends CommandGroup {
       description = "Deletes FIELD if it exists.")
   int del(
       @Mixin WriteOptions options,
-      @Parameters(paramLabel = "TABLE") String table,
+      @Parameters(paramLabel = TABLE) String table,
       @Parameters(paramLabel = FIELD) String field) {
-    Bytes name = options.call().bytes(FIELD, field);
-    return session(options.call())
-        .done(write("hdel", options, table, name), HashCommand.cells(table, name));
+    return request(options, "/cache/hdel", table, field).printOk();
   }
 
   @Command(
@@ -99,11 +84,9 @@ final class CacheHashCommand extends CommandGroup {
       description = "Checks whether FIELD exists. Exit codes: 0 it exists, 7 it does not.")
   int exist(
       @Mixin ReadOptions options,
-      @Parameters(paramLabel = "TABLE") String table,
+      @Parameters(paramLabel = TABLE) String table,
       @Parameters(paramLabel = FIELD) String field) {
-    Bytes name = options.call().bytes(FIELD, field);
-    CallRequest request = options.fresh(read("hexist", table, name));
-    return session(options.call()).done(request, HashCommand.cells(table, name));
+    return request(options, "/cache/hexist", table, field).printOk();
   }
 
   @Command(
@@ -116,7 +99,7 @@ final class CacheHashCommand extends CommandGroup {
       })
   int incr(
       @Mixin WriteOptions options,
-      @Parameters(paramLabel = "TABLE") String table,
+      @Parameters(paramLabel = TABLE) String table,
       @Parameters(paramLabel = FIELD) String field,
       @Parameters(
               paramLabel = "DELTA",
@@ -124,29 +107,15 @@ final class CacheHashCommand extends CommandGroup {
               defaultValue = "1",
               description = "May be negative (default: ${DEFAULT-VALUE}).")
           String delta) {
-    Bytes name = options.call().bytes(FIELD, WholeNumber.noOption(field));
     boolean decimal = delta.indexOf('.') >= 0;
-    CallRequest request =
-        write(decimal ? "hincrbyfloat" : "hincrby", options, table, name)
-            .with("val", decimal ? delta : Long.toString(WholeNumber.of("DELTA", delta)));
-    return session(options.call()).value(request, HashCommand.cells(table, name));
+    String path = decimal ? "/cache/hincrbyfloat" : "/cache/hincrby";
+    return request(options, path, table, WholeNumber.noOption(field))
+        .with("val", decimal ? delta : Long.toString(WholeNumber.of("DELTA", delta)))
+        .printValue();
   }
 
-  private static CallRequest read(String verb, String table, Bytes field) {
-    return HashCommand.of(CallRequest.read("/cache/" + verb, target(table, field)), table, field);
-  }
-
-  private static CallRequest write(String verb, WriteOptions options, String table, Bytes field) {
-    Target target = target(table, field);
-    return HashCommand.of(
-        CallRequest.write("/cache/" + verb, target, options.idempotencyKey()), table, field);
-  }
-
-  private static Target target(String table, Bytes field) {
-    return KvTarget.cachedField(TableName.checked(table), field);
-  }
-
-  private KvSession session(CallOptions options) {
-    return KvSession.ofCache(options, streams, spec.commandLine().getErr());
+  private RecordRequest request(CallOptions options, String path, String table, String field) {
+    return session(options)
+        .request(path, RecordRef.cachedField(table, options.bytes(FIELD, field)));
   }
 }

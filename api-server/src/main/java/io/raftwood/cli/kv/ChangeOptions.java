@@ -1,20 +1,15 @@
 package io.raftwood.cli.kv;
 
-import io.raftwood.cli.call.CallOptions;
 import io.raftwood.cli.call.CallRequest;
 import io.raftwood.cli.call.Target;
 import io.raftwood.cli.call.WriteOptions;
 import io.raftwood.cli.command.CommandFailedException;
 import java.util.Optional;
-import java.util.OptionalLong;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Options of every command that writes. */
-final class ChangeOptions {
+class ChangeOptions extends WriteOptions {
   private static final long VERSION_MAX = 0xffff_ffffL;
-
-  @Mixin private WriteOptions write;
 
   @Option(
       names = "--ver",
@@ -22,30 +17,20 @@ final class ChangeOptions {
       description = "Only if the record exists and has version N (default: unconditional).")
   private Optional<Long> version = Optional.empty();
 
-  /** Those of every command. */
-  CallOptions call() {
-    return write.call();
-  }
-
   /**
-   * Nothing is wished that only one record can have.
+   * Checks that no option is given that applies to a single record.
    *
-   * @throws CommandFailedException (usage) when something is
+   * @throws CommandFailedException (usage) if one is
    */
   void requireCommon() {
-    if (version.isPresent() || write.isNamed()) {
+    if (version.isPresent() || isNamed()) {
       throw CommandFailedException.usage("--ver and --idempotency-key apply to a single record");
     }
   }
 
-  /** The version that is expected. */
-  OptionalLong version() {
-    return version.map(OptionalLong::of).orElse(OptionalLong.empty());
-  }
-
-  /** A write to {@code path} with the wishes. */
-  CallRequest request(String path, Target target) {
-    CallRequest request = CallRequest.write(path, target, write.idempotencyKey());
+  @Override
+  public CallRequest request(String path, Target target) {
+    CallRequest request = super.request(path, target);
     if (version.isEmpty()) {
       return request;
     }

@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /**
  * A program that runs once for each change, one after the other. It finds the change as an object
@@ -59,8 +58,7 @@ final class ChangeProgram {
   }
 
   private static void give(Process process, WatchedLine change) {
-    String object =
-        change.object().stream().map(Cell::json).collect(Collectors.joining(",", "{", "}\n"));
+    String object = Cell.jsonLine(change.object());
     try (OutputStream in = process.getOutputStream()) {
       in.write(Bytes.utf8(object).unsafeArray());
     } catch (IOException e) {

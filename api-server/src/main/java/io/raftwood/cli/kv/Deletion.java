@@ -3,12 +3,11 @@ package io.raftwood.cli.kv;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
-import io.raftwood.cli.text.Cell;
 import java.util.List;
 import java.util.stream.Collectors;
 
 /** Deletes keys, one after another, and says what became of each. */
-record Deletion(KvSession session, ChangeOptions options) {
+record Deletion(KvSession session) {
   /**
    * Deletes {@code keys} and prints their versions.
    *
@@ -20,8 +19,7 @@ record Deletion(KvSession session, ChangeOptions options) {
     for (int at = 0; at < keys.size(); at++) {
       Bytes key = keys.get(at);
       try {
-        session.version(
-            options.request("/del", KvTarget.key(key)).with("key", key), Cell.of("key", key));
+        session.request("/del", RecordRef.key(key)).printVersion();
       } catch (CommandFailedException e) {
         if (keys.size() == 1) {
           throw e;

@@ -1,14 +1,10 @@
 package io.raftwood.cli.kv;
 
-import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.call.CallOptions;
-import io.raftwood.cli.call.CallRequest;
-import io.raftwood.cli.call.Target;
+import io.raftwood.cli.call.ReadOptions;
 import io.raftwood.cli.call.ValueOptions;
 import io.raftwood.cli.command.CallStreams;
-import io.raftwood.cli.command.CommandGroup;
 import io.raftwood.cli.command.LazySubcommands;
-import io.raftwood.cli.text.Cell;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine;
@@ -33,14 +29,10 @@ import picocli.CommandLine.Parameters;
       "",
       "Exit codes: see 'raftwood kv --help'."
     })
-final class HashCommand extends CommandGroup {
-  private static final String FIELD = "FIELD";
+final class HashCommand extends RecordCommands {
 
-  private final CallStreams streams;
-
-  /** With {@code streams}. */
   HashCommand(CallStreams streams) {
-    this.streams = streams;
+    super(streams, new KvRefusals());
   }
 
   /** The command with what {@code words} name below it. */
@@ -54,11 +46,9 @@ final class HashCommand extends CommandGroup {
       description = "Prints the value of FIELD. Exit code 7 if it does not exist.")
   int get(
       @Mixin ReadOptions options,
-      @Parameters(paramLabel = "TABLE") String table,
+      @Parameters(paramLabel = TABLE) String table,
       @Parameters(paramLabel = FIELD) String field) {
-    Bytes name = options.call().bytes(FIELD, field);
-    CallRequest request = of(CallRequest.read("/hget", target(table, name)), table, name);
-    return session(options.call()).value(options.fresh(request), cells(table, name));
+    return request(options, "/hget", table, field).printValue();
   }
 
   @Command(
@@ -69,11 +59,9 @@ final class HashCommand extends CommandGroup {
               + " they differ.")
   int get2(
       @Mixin CallOptions options,
-      @Parameters(paramLabel = "TABLE") String table,
+      @Parameters(paramLabel = TABLE) String table,
       @Parameters(paramLabel = FIELD) String field) {
-    Bytes name = options.bytes(FIELD, field);
-    CallRequest request = of(CallRequest.read("/hget2", target(table, name)), table, name);
-    return session(options).compared(request, true, cells(table, name));
+    return request(options, "/hget2", table, field).printComparison(true);
   }
 
   @Command(
@@ -82,18 +70,14 @@ final class HashCommand extends CommandGroup {
       description = "Stores a value in FIELD and prints the record's version.")
   int set(
       @Mixin StoreOptions options,
-      @Mixin ValueOptions source,
-      @Parameters(paramLabel = "TABLE") String table,
+      @Parameters(paramLabel = TABLE) String table,
       @Parameters(paramLabel = FIELD) String field,
-      @Parameters(
-              paramLabel = "VALUE",
-              arity = "0..1",
-              description = "The value; - reads it from standard input.")
-          Optional<String> value) {
-    Bytes name = options.call().bytes(FIELD, field);
-    CallRequest request = of(options.request("/hset", target(table, name)), table, name);
-    Bytes content = RecordValue.of(source, value, options.call(), streams.in());
-    return session(options.call()).version(request.withBody(content), cells(table, name));
+      @Parameters(paramLabel = VALUE, arity = "0..1", description = ValueOptions.HELP)
+          Optional<String> value,
+      @Mixin ValueOptions source) {
+    return request(options, "/hset", table, field)
+        .withBody(readNonEmpty(options, source, value))
+        .printVersion();
   }
 
   @Command(
@@ -104,16 +88,13 @@ final class HashCommand extends CommandGroup {
   int del(
       @Mixin ChangeOptions options,
       @Mixin PrefixOptions many,
-      @Parameters(paramLabel = "TABLE") String table,
+      @Parameters(paramLabel = TABLE) String table,
       @Parameters(paramLabel = FIELD, arity = "0..1") Optional<String> field) {
     if (many.areGiven(options, field.isPresent())) {
       Selection all = many.records(options, "fields", TableName.checked(table));
-      return new PrefixDeletion(session(options.call()), all, "hdel", "key")
-          .run(many.yes(), streams.in());
+      return new PrefixDeletion(session(options), all, "hdel", "key").run(many.yes(), streams.in());
     }
-    Bytes name = options.call().bytes(FIELD, field.orElse(""));
-    CallRequest request = of(options.request("/hdel", target(table, name)), table, name);
-    return session(options.call()).version(request, cells(table, name));
+    return request(options, "/hdel", table, field.orElse("")).printVersion();
   }
 
   @Command(
@@ -124,11 +105,9 @@ final class HashCommand extends CommandGroup {
               + " does not.")
   int exist(
       @Mixin ReadOptions options,
-      @Parameters(paramLabel = "TABLE") String table,
+      @Parameters(paramLabel = TABLE) String table,
       @Parameters(paramLabel = FIELD) String field) {
-    Bytes name = options.call().bytes(FIELD, field);
-    CallRequest request = of(CallRequest.read("/hexist", target(table, name)), table, name);
-    return session(options.call()).existence(options.fresh(request), cells(table, name));
+    return request(options, "/hexist", table, field).printExistence();
   }
 
   @Command(
@@ -141,7 +120,7 @@ final class HashCommand extends CommandGroup {
       footer = {"", "  raftwood kv hash incr stock bolts -12"})
   int incr(
       @Mixin StoreOptions options,
-      @Parameters(paramLabel = "TABLE") String table,
+      @Parameters(paramLabel = TABLE) String table,
       @Parameters(paramLabel = FIELD) String field,
       @Parameters(
               paramLabel = "DELTA",
@@ -149,11 +128,9 @@ final class HashCommand extends CommandGroup {
               defaultValue = "1",
               description = "May be negative (default: ${DEFAULT-VALUE}).")
           String delta) {
-    Bytes name = options.call().bytes(FIELD, WholeNumber.noOption(field));
-    CallRequest request =
-        of(options.request("/hincrby", target(table, name)), table, name)
-            .with("val", WholeNumber.of("DELTA", delta));
-    return session(options.call()).number(request, "value", cells(table, name));
+    return request(options, "/hincrby", table, WholeNumber.noOption(field))
+        .with("val", WholeNumber.of("DELTA", delta))
+        .printNumber("value");
   }
 
   @Command(
@@ -163,31 +140,17 @@ final class HashCommand extends CommandGroup {
       footer = {"", "Raw output: field, version and, with --values, the value, separated by tabs."})
   int list(
       @Mixin ListOptions options,
-      @Parameters(paramLabel = "TABLE") String table,
+      @Parameters(paramLabel = TABLE) String table,
       @Option(names = "--values", description = "Include the values.") boolean values) {
     return options.print(
-        session(options.call()),
+        session(options),
         KvTarget.table(table),
         Optional.of(TableName.checked(table)),
         values,
         record -> KvCli.keyed(record, "field", values));
   }
 
-  private static Target target(String table, Bytes field) {
-    return KvTarget.field(TableName.checked(table), field);
-  }
-
-  /** {@code request} about a field, as hashes of records and of the cache have them. */
-  static CallRequest of(CallRequest request, String table, Bytes field) {
-    return request.withPlain("tb", table).with("key", field);
-  }
-
-  /** What a row about a field begins with. */
-  static Cell[] cells(String table, Bytes field) {
-    return new Cell[] {Cell.of("table", Bytes.utf8(table)), Cell.of("field", field)};
-  }
-
-  private KvSession session(CallOptions options) {
-    return new KvSession(options, streams, spec.commandLine().getErr());
+  private RecordRequest request(CallOptions options, String path, String table, String field) {
+    return session(options).request(path, RecordRef.field(table, options.bytes(FIELD, field)));
   }
 }

@@ -80,7 +80,6 @@ final class KvBatch implements Callable<Integer> {
   private long sent;
   private long failed;
 
-  /** With {@code streams}. */
   KvBatch(CallStreams streams) {
     this.streams = streams;
   }

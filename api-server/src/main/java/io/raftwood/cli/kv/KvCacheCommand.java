@@ -1,14 +1,11 @@
 package io.raftwood.cli.kv;
 
-import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.call.CallOptions;
-import io.raftwood.cli.call.CallRequest;
+import io.raftwood.cli.call.ReadOptions;
 import io.raftwood.cli.call.ValueOptions;
 import io.raftwood.cli.call.WriteOptions;
 import io.raftwood.cli.command.CallStreams;
-import io.raftwood.cli.command.CommandGroup;
 import io.raftwood.cli.command.LazySubcommands;
-import io.raftwood.cli.text.Cell;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine;
@@ -37,14 +34,10 @@ import picocli.CommandLine.Parameters;
       "",
       "Exit codes: see 'raftwood kv --help'."
     })
-final class KvCacheCommand extends CommandGroup {
-  private static final String KEY = "KEY";
+final class KvCacheCommand extends RecordCommands {
 
-  private final CallStreams streams;
-
-  /** With {@code streams}. */
   KvCacheCommand(CallStreams streams) {
-    this.streams = streams;
+    super(streams, new CacheRefusals());
   }
 
   /** The command with what {@code words} name below it. */
@@ -59,7 +52,7 @@ final class KvCacheCommand extends CommandGroup {
       mixinStandardHelpOptions = true,
       description = "Prints the value of KEY. Exit code 7 if it is not in the cache.")
   int get(@Mixin ReadOptions options, @Parameters(paramLabel = KEY) String key) {
-    return session(options.call()).value(read("get", options, key), cell(options.call(), key));
+    return request(options, "/cache/get", key).printValue();
   }
 
   @Command(
@@ -68,21 +61,17 @@ final class KvCacheCommand extends CommandGroup {
       description = "Stores a value under KEY, replacing any key or hash of that name.")
   int put(
       @Mixin WriteOptions options,
-      @Mixin ValueOptions source,
       @Option(names = "--ttl", paramLabel = "TIME", description = TimeToLive.DESCRIPTION)
           Optional<String> ttl,
       @Parameters(paramLabel = KEY) String key,
-      @Parameters(
-              paramLabel = "VALUE",
-              arity = "0..1",
-              description = "The value; - reads it from standard input.")
-          Optional<String> value) {
-    CallRequest request = write("put", options, key);
+      @Parameters(paramLabel = VALUE, arity = "0..1", description = ValueOptions.HELP)
+          Optional<String> value,
+      @Mixin ValueOptions source) {
+    RecordRequest request = request(options, "/cache/put", key);
     if (ttl.isPresent()) {
       request = request.with("ttl", TimeToLive.seconds("--ttl", ttl.get()));
     }
-    Bytes content = RecordValue.of(source, value, options.call(), streams.in());
-    return session(options.call()).done(request.withBody(content), cell(options.call(), key));
+    return request.withBody(readNonEmpty(options, source, value)).printOk();
   }
 
   @Command(
@@ -91,16 +80,13 @@ final class KvCacheCommand extends CommandGroup {
       description = "Appends VALUE to the value of KEY, and creates KEY if it does not exist.")
   int append(
       @Mixin WriteOptions options,
-      @Mixin ValueOptions source,
       @Parameters(paramLabel = KEY) String key,
-      @Parameters(
-              paramLabel = "VALUE",
-              arity = "0..1",
-              description = "The bytes to append; - reads them from standard input.")
-          Optional<String> value) {
-    Bytes content = RecordValue.of(source, value, options.call(), streams.in());
-    CallRequest request = write("append", options, key).withBody(content);
-    return session(options.call()).done(request, cell(options.call(), key));
+      @Parameters(paramLabel = VALUE, arity = "0..1", description = ValueOptions.HELP)
+          Optional<String> value,
+      @Mixin ValueOptions source) {
+    return request(options, "/cache/append", key)
+        .withBody(readNonEmpty(options, source, value))
+        .printOk();
   }
 
   @Command(
@@ -108,7 +94,7 @@ final class KvCacheCommand extends CommandGroup {
       mixinStandardHelpOptions = true,
       description = "Deletes KEY, or the whole hash of that name, if it exists.")
   int del(@Mixin WriteOptions options, @Parameters(paramLabel = KEY) String key) {
-    return session(options.call()).done(write("del", options, key), cell(options.call(), key));
+    return request(options, "/cache/del", key).printOk();
   }
 
   @Command(
@@ -116,7 +102,7 @@ final class KvCacheCommand extends CommandGroup {
       mixinStandardHelpOptions = true,
       description = "Checks whether KEY exists. Exit codes: 0 it exists, 7 it does not.")
   int exist(@Mixin ReadOptions options, @Parameters(paramLabel = KEY) String key) {
-    return session(options.call()).done(read("exist", options, key), cell(options.call(), key));
+    return request(options, "/cache/exist", key).printOk();
   }
 
   @Command(
@@ -125,8 +111,7 @@ final class KvCacheCommand extends CommandGroup {
       description =
           "Prints the remaining time to live of KEY in seconds, or -1 if it never expires.")
   int ttl(@Mixin ReadOptions options, @Parameters(paramLabel = KEY) String key) {
-    return session(options.call())
-        .number(read("ttl", options, key), "ttl", cell(options.call(), key));
+    return request(options, "/cache/ttl", key).printNumber("ttl");
   }
 
   @Command(
@@ -137,9 +122,9 @@ final class KvCacheCommand extends CommandGroup {
       @Mixin WriteOptions options,
       @Parameters(paramLabel = KEY) String key,
       @Parameters(paramLabel = "TIME", description = TimeToLive.FORM) String time) {
-    CallRequest request =
-        write("expire", options, key).with("ttl", TimeToLive.seconds("TIME", time));
-    return session(options.call()).done(request, cell(options.call(), key));
+    return request(options, "/cache/expire", key)
+        .with("ttl", TimeToLive.seconds("TIME", time))
+        .printOk();
   }
 
   @Command(
@@ -147,26 +132,10 @@ final class KvCacheCommand extends CommandGroup {
       mixinStandardHelpOptions = true,
       description = "Removes the time to live of KEY, or of the whole hash of that name.")
   int persist(@Mixin WriteOptions options, @Parameters(paramLabel = KEY) String key) {
-    return session(options.call()).done(write("persist", options, key), cell(options.call(), key));
+    return request(options, "/cache/persist", key).printOk();
   }
 
-  private static CallRequest read(String verb, ReadOptions options, String key) {
-    Bytes name = options.call().bytes(KEY, key);
-    return options.fresh(
-        CallRequest.read("/cache/" + verb, KvTarget.cached(name)).with("key", name));
-  }
-
-  private static CallRequest write(String verb, WriteOptions options, String key) {
-    Bytes name = options.call().bytes(KEY, key);
-    return CallRequest.write("/cache/" + verb, KvTarget.cached(name), options.idempotencyKey())
-        .with("key", name);
-  }
-
-  private static Cell cell(CallOptions options, String key) {
-    return Cell.of("key", options.bytes(KEY, key));
-  }
-
-  private KvSession session(CallOptions options) {
-    return KvSession.ofCache(options, streams, spec.commandLine().getErr());
+  private RecordRequest request(CallOptions options, String path, String key) {
+    return session(options).request(path, RecordRef.cachedKey(options.bytes(KEY, key)));
   }
 }

@@ -2,11 +2,10 @@ package io.raftwood.cli.kv;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.call.CallOptions;
-import io.raftwood.cli.call.CallRequest;
+import io.raftwood.cli.call.ReadOptions;
 import io.raftwood.cli.call.ValueOptions;
 import io.raftwood.cli.command.CallStreams;
 import io.raftwood.cli.command.CommandFailedException;
-import io.raftwood.cli.command.CommandGroup;
 import io.raftwood.cli.command.LazySubcommands;
 import io.raftwood.cli.text.Cell;
 import java.util.List;
@@ -52,11 +51,10 @@ import picocli.CommandLine.Parameters;
       "",
       "Variables: RAFTWOOD_ENDPOINTS, RAFTWOOD_TIMEOUT, RAFTWOOD_OUTPUT, RAFTWOOD_CONSISTENCY."
     })
-public final class KvCli extends CommandGroup {
-  private final CallStreams streams;
+public final class KvCli extends RecordCommands {
 
   private KvCli(CallStreams streams) {
-    this.streams = streams;
+    super(streams, new KvRefusals());
   }
 
   /** The command with those below it, to be added to a program. */
@@ -83,10 +81,8 @@ public final class KvCli extends CommandGroup {
         "",
         "Exit code 7 if there is no such key."
       })
-  int get(@Mixin ReadOptions options, @Parameters(paramLabel = "KEY") String key) {
-    Bytes name = key(options.call(), key);
-    CallRequest request = CallRequest.read("/get", KvTarget.key(name)).with("key", name);
-    return session(options.call()).value(options.fresh(request), Cell.of("key", name));
+  int get(@Mixin ReadOptions options, @Parameters(paramLabel = KEY) String key) {
+    return request(options, "/get", key).printValue();
   }
 
   @Command(
@@ -97,10 +93,8 @@ public final class KvCli extends CommandGroup {
         "Replication lag does not count as a difference."
       },
       footer = {"", "Exit codes: 7 if there is no such key, 8 if the copies differ."})
-  int get2(@Mixin CallOptions options, @Parameters(paramLabel = "KEY") String key) {
-    Bytes name = key(options, key);
-    CallRequest request = CallRequest.read("/get2", KvTarget.key(name)).with("key", name);
-    return session(options).compared(request, true, Cell.of("key", name));
+  int get2(@Mixin CallOptions options, @Parameters(paramLabel = KEY) String key) {
+    return request(options, "/get2", key).printComparison(true);
   }
 
   @Command(
@@ -116,19 +110,14 @@ public final class KvCli extends CommandGroup {
       })
   int put(
       @Mixin StoreOptions options,
-      @Mixin ValueOptions source,
-      @Parameters(paramLabel = "KEY") String key,
-      @Parameters(
-              paramLabel = "VALUE",
-              arity = "0..1",
-              description = "The value; - reads it from standard input.")
-          Optional<String> value) {
-    Bytes name = key(options.call(), key);
-    CallRequest request = options.request("/put", KvTarget.key(name)).with("key", name);
-    Bytes content = RecordValue.ofKey(source, value, options.call(), streams.in());
-    CallRequest put =
-        content.isEmpty() ? request.with("allow-empty", "true") : request.withBody(content);
-    return session(options.call()).version(put, Cell.of("key", name));
+      @Parameters(paramLabel = KEY) String key,
+      @Parameters(paramLabel = VALUE, arity = "0..1", description = ValueOptions.HELP)
+          Optional<String> value,
+      @Mixin ValueOptions source) {
+    RecordRequest request = request(options, "/put", key);
+    Bytes body = read(options, source, value);
+    return (body.isEmpty() ? request.with("allow-empty", true) : request.withBody(body))
+        .printVersion();
   }
 
   @Command(
@@ -148,13 +137,12 @@ public final class KvCli extends CommandGroup {
   int del(
       @Mixin ChangeOptions options,
       @Mixin PrefixOptions many,
-      @Parameters(paramLabel = "KEY", arity = "0..*") List<String> given) {
+      @Parameters(paramLabel = KEY, arity = "0..*") List<String> given) {
     // picocli has null where there is none.
     List<String> keys = given == null ? List.of() : given;
     if (many.areGiven(options, !keys.isEmpty())) {
       Selection all = many.keys(options);
-      return new PrefixDeletion(session(options.call()), all, "del", "key")
-          .run(many.yes(), streams.in());
+      return new PrefixDeletion(session(options), all, "del", "key").run(many.yes(), streams.in());
     }
     if (keys.isEmpty()) {
       throw CommandFailedException.usage("give a KEY, or --prefix P");
@@ -162,9 +150,9 @@ public final class KvCli extends CommandGroup {
     if (keys.size() > 1) {
       options.requireCommon();
     }
-    // All are looked at before the first is deleted.
-    List<Bytes> names = keys.stream().map(key -> key(options.call(), key)).toList();
-    return new Deletion(session(options.call()), options).of(names);
+    // All are validated before the first is deleted.
+    List<Bytes> names = keys.stream().map(key -> options.bytes(KEY, key)).toList();
+    return new Deletion(session(options)).of(names);
   }
 
   @Command(
@@ -177,10 +165,8 @@ public final class KvCli extends CommandGroup {
         "",
         "Exit codes: 0 it exists, 7 it does not."
       })
-  int exist(@Mixin ReadOptions options, @Parameters(paramLabel = "KEY") String key) {
-    Bytes name = key(options.call(), key);
-    CallRequest request = CallRequest.read("/exist", KvTarget.key(name)).with("key", name);
-    return session(options.call()).existence(options.fresh(request), Cell.of("key", name));
+  int exist(@Mixin ReadOptions options, @Parameters(paramLabel = KEY) String key) {
+    return request(options, "/exist", key).printExistence();
   }
 
   @Command(
@@ -218,7 +204,7 @@ public final class KvCli extends CommandGroup {
 
   private int listed(ListOptions options, boolean values) {
     return options.print(
-        session(options.call()),
+        session(options),
         KvTarget.CLUSTER,
         Optional.empty(),
         values,
@@ -250,15 +236,11 @@ public final class KvCli extends CommandGroup {
   int stat(
       @Mixin CallOptions options,
       @Option(names = "--tables", description = "Include every table.") boolean tables,
-      @Parameters(paramLabel = "TABLE", arity = "0..1") Optional<String> table) {
+      @Parameters(paramLabel = TABLE, arity = "0..1") Optional<String> table) {
     return new Statistics(session(options)).print(table.map(TableName::checked), tables);
   }
 
-  private static Bytes key(CallOptions options, String key) {
-    return options.bytes("KEY", key);
-  }
-
-  private KvSession session(CallOptions options) {
-    return new KvSession(options, streams, spec.commandLine().getErr());
+  private RecordRequest request(CallOptions options, String path, String key) {
+    return session(options).request(path, RecordRef.key(options.bytes(KEY, key)));
   }
 }

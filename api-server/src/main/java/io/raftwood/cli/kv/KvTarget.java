@@ -10,12 +10,10 @@ final class KvTarget {
 
   private KvTarget() {}
 
-  /** A key. */
   static Target key(Bytes key) {
     return new Target("key " + Target.quoted(key), command("get", key), "raftwood kv keys");
   }
 
-  /** A field of a hash. */
   static Target field(String table, Bytes field) {
     return new Target(
         "field " + Target.quoted(field) + " of hash '" + table + "'",
@@ -23,7 +21,6 @@ final class KvTarget {
         "raftwood kv hash list " + table);
   }
 
-  /** A key of the cache. */
   static Target cached(Bytes key) {
     return new Target(
         "key " + Target.quoted(key) + " of the cache",
@@ -31,7 +28,6 @@ final class KvTarget {
         command("cache exist", key));
   }
 
-  /** A field of a hash in the cache. */
   static Target cachedField(String table, Bytes field) {
     return new Target(
         "field " + Target.quoted(field) + " of hash '" + table + "' in the cache",
@@ -39,7 +35,6 @@ final class KvTarget {
         command("cache hash exist " + table, field));
   }
 
-  /** A member of a set. */
   static Target member(String table, Bytes member) {
     return new Target(
         "member " + Target.quoted(member) + " of set '" + table + "'",
@@ -47,7 +42,6 @@ final class KvTarget {
         "raftwood kv set list " + table);
   }
 
-  /** A member of a sorted set. */
   static Target scored(String table, Bytes member) {
     return new Target(
         "member " + Target.quoted(member) + " of sorted set '" + table + "'",
@@ -70,7 +64,6 @@ final class KvTarget {
     return new Target(text, stat, stat);
   }
 
-  /** A table. */
   static Target table(String table) {
     return new Target(
         "table '" + table + "'", "raftwood kv stat " + table, "raftwood kv stat --tables");

@@ -53,18 +53,15 @@ final class KvTransaction implements Callable<Integer> {
   @Parameters(paramLabel = "FILE")
   private String file;
 
-  /** With {@code streams}. */
   KvTransaction(CallStreams streams) {
     this.streams = streams;
   }
 
   @Override
   public Integer call() {
-    CallRequest request =
-        CallRequest.write("/txn", KvTarget.CLUSTER, options.idempotencyKey())
-            .withBody(Bytes.utf8(text()));
+    CallRequest request = options.request("/txn", KvTarget.CLUSTER).withBody(Bytes.utf8(text()));
     CallSession session =
-        new CallSession(options.call(), streams, spec.commandLine().getErr(), this::refusal);
+        new CallSession(options, streams, spec.commandLine().getErr(), this::refusal);
     String answer = session.send(request).body().toUtf8();
     answer.lines().forEach(session::line);
     session.end();

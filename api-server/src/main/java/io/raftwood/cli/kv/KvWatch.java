@@ -88,7 +88,6 @@ final class KvWatch implements Callable<Integer> {
 
   private long left;
 
-  /** With {@code streams}. */
   KvWatch(CallStreams streams) {
     this.streams = streams;
   }

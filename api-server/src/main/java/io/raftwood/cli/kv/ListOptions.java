@@ -1,7 +1,7 @@
 package io.raftwood.cli.kv;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.cli.call.CallOptions;
+import io.raftwood.cli.call.ReadOptions;
 import io.raftwood.cli.call.Target;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.command.LimitOption;
@@ -15,8 +15,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Options of the commands that list records of the whole cluster. */
-final class ListOptions {
-  @Mixin private ReadOptions read;
+final class ListOptions extends ReadOptions {
 
   @Option(
       names = "--prefix",
@@ -44,11 +43,6 @@ final class ListOptions {
 
   @Mixin private LimitOption limit;
 
-  /** Those of every command. */
-  CallOptions call() {
-    return read.call();
-  }
-
   /**
    * Prints what is asked for: records of {@code table}, or keys, a row for each.
    *
@@ -60,7 +54,7 @@ final class ListOptions {
       Optional<String> table,
       boolean values,
       Function<Listed, List<Cell>> toRow) {
-    Selection selection = new Selection(target, table, bounds(), reverse, read::fresh);
+    Selection selection = new Selection(target, table, bounds(), reverse, this::withConsistency);
     SelectedPages pages = new SelectedPages(session::send, selection);
     if (count) {
       return session.total("count", pages.count());
@@ -78,9 +72,9 @@ final class ListOptions {
 
   private Map<String, Bytes> bounds() {
     Map<String, Bytes> bounds = new HashMap<>();
-    prefix.ifPresent(text -> bounds.put("prefix", call().bytes("--prefix", text)));
-    from.ifPresent(text -> bounds.put("from", call().bytes("--from", text)));
-    to.ifPresent(text -> bounds.put("to", call().bytes("--to", text)));
+    prefix.ifPresent(text -> bounds.put("prefix", bytes("--prefix", text)));
+    from.ifPresent(text -> bounds.put("from", bytes("--from", text)));
+    to.ifPresent(text -> bounds.put("to", bytes("--to", text)));
     return bounds;
   }
 }

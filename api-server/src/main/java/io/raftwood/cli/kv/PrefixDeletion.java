@@ -8,12 +8,12 @@ import io.raftwood.cli.call.CallRequest;
 import io.raftwood.cli.call.WriteOptions;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
+import io.raftwood.json.JsonWriter;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 
@@ -27,6 +27,7 @@ final class PrefixDeletion {
   private final KvSession session;
   private final Selection selection;
   private final String call;
+  private final String field;
   private final String run = WriteOptions.randomKey();
   private long sent;
   private long deleted;
@@ -40,8 +41,8 @@ final class PrefixDeletion {
   PrefixDeletion(KvSession session, Selection selection, String call, String name) {
     this.session = session;
     this.selection = selection;
-    String table = selection.table().map(one -> "\"tb\":\"" + one + "\",").orElse("");
-    this.call = "{\"call\":\"" + call + "\"," + table + "\"" + name + "64\":\"";
+    this.call = call;
+    this.field = name + "64";
   }
 
   /**
@@ -82,10 +83,10 @@ final class PrefixDeletion {
     StringBuilder calls = new StringBuilder();
     for (Listed record : records) {
       sent++;
-      calls.append(call);
-      calls.append(Base64.getEncoder().encodeToString(record.name().unsafeArray()));
-      calls.append("\",\"idempotency-key\":\"").append(run).append('-').append(sent);
-      calls.append("\"}\n");
+      JsonWriter line = new JsonWriter().put("call", call);
+      selection.table().ifPresent(table -> line.put("tb", table));
+      line.base64(field, record.name()).put("idempotency-key", run + "-" + sent);
+      calls.append(line).append('\n');
     }
     CallRequest batch = CallRequest.read("/batch", selection.target());
     CallReply reply = session.send(batch.withBody(Bytes.utf8(calls.toString())));

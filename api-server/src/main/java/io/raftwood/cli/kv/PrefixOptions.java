@@ -47,7 +47,7 @@ final class PrefixOptions {
   }
 
   private Bytes start(ChangeOptions options) {
-    return options.call().bytes("--prefix", prefix.orElse(""));
+    return options.bytes("--prefix", prefix.orElse(""));
   }
 
   /** Whether nobody is to be asked. */

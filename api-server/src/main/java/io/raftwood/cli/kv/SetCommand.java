@@ -1,12 +1,9 @@
 package io.raftwood.cli.kv;
 
-import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.call.CallOptions;
-import io.raftwood.cli.call.CallRequest;
-import io.raftwood.cli.call.Target;
+import io.raftwood.cli.call.ReadOptions;
 import io.raftwood.cli.call.ValueOptions;
 import io.raftwood.cli.command.CallStreams;
-import io.raftwood.cli.command.CommandGroup;
 import io.raftwood.cli.text.Cell;
 import java.util.List;
 import java.util.Optional;
@@ -30,14 +27,10 @@ import picocli.CommandLine.Parameters;
       "",
       "Exit codes: see 'raftwood kv --help'."
     })
-final class SetCommand extends CommandGroup {
-  private static final String MEMBER_TEXT = "The member; - reads it from standard input.";
+final class SetCommand extends RecordCommands {
 
-  private final CallStreams streams;
-
-  /** With {@code streams}. */
   SetCommand(CallStreams streams) {
-    this.streams = streams;
+    super(streams, new KvRefusals());
   }
 
   @Command(
@@ -47,13 +40,11 @@ final class SetCommand extends CommandGroup {
           "Adds MEMBER and prints its version: 1 if it is new, otherwise the old version plus 1.")
   int add(
       @Mixin StoreOptions options,
-      @Mixin ValueOptions source,
-      @Parameters(paramLabel = "TABLE") String table,
-      @Parameters(paramLabel = "MEMBER", arity = "0..1", description = MEMBER_TEXT)
-          Optional<String> member) {
-    Bytes name = RecordValue.of(source, member, options.call(), streams.in());
-    CallRequest request = options.request("/sadd", target(table, name));
-    return session(options.call()).version(of(request, table, name), cells(table, name));
+      @Parameters(paramLabel = TABLE) String table,
+      @Parameters(paramLabel = MEMBER, arity = "0..1", description = ValueOptions.HELP)
+          Optional<String> member,
+      @Mixin ValueOptions source) {
+    return request(options, "/sadd", table, member, source).printVersion();
   }
 
   @Command(
@@ -64,18 +55,16 @@ final class SetCommand extends CommandGroup {
   int remove(
       @Mixin ChangeOptions options,
       @Mixin PrefixOptions many,
-      @Mixin ValueOptions source,
-      @Parameters(paramLabel = "TABLE") String table,
-      @Parameters(paramLabel = "MEMBER", arity = "0..1", description = MEMBER_TEXT)
-          Optional<String> member) {
+      @Parameters(paramLabel = TABLE) String table,
+      @Parameters(paramLabel = MEMBER, arity = "0..1", description = ValueOptions.HELP)
+          Optional<String> member,
+      @Mixin ValueOptions source) {
     if (many.areGiven(options, member.isPresent() || source.hasFile())) {
       Selection all = many.records(options, "members", TableName.checked(table));
-      return new PrefixDeletion(session(options.call()), all, "srem", "body")
+      return new PrefixDeletion(session(options), all, "srem", "body")
           .run(many.yes(), streams.in());
     }
-    Bytes name = RecordValue.of(source, member, options.call(), streams.in());
-    CallRequest request = options.request("/srem", target(table, name));
-    return session(options.call()).version(of(request, table, name), cells(table, name));
+    return request(options, "/srem", table, member, source).printVersion();
   }
 
   @Command(
@@ -86,13 +75,11 @@ final class SetCommand extends CommandGroup {
               + " does not.")
   int has(
       @Mixin ReadOptions options,
-      @Mixin ValueOptions source,
-      @Parameters(paramLabel = "TABLE") String table,
-      @Parameters(paramLabel = "MEMBER", arity = "0..1", description = MEMBER_TEXT)
-          Optional<String> member) {
-    Bytes name = RecordValue.of(source, member, options.call(), streams.in());
-    CallRequest request = options.fresh(CallRequest.read("/sismember", target(table, name)));
-    return session(options.call()).existence(of(request, table, name), cells(table, name));
+      @Parameters(paramLabel = TABLE) String table,
+      @Parameters(paramLabel = MEMBER, arity = "0..1", description = ValueOptions.HELP)
+          Optional<String> member,
+      @Mixin ValueOptions source) {
+    return request(options, "/sismember", table, member, source).printExistence();
   }
 
   @Command(
@@ -103,13 +90,11 @@ final class SetCommand extends CommandGroup {
               + " if they differ.")
   int has2(
       @Mixin CallOptions options,
-      @Mixin ValueOptions source,
-      @Parameters(paramLabel = "TABLE") String table,
-      @Parameters(paramLabel = "MEMBER", arity = "0..1", description = MEMBER_TEXT)
-          Optional<String> member) {
-    Bytes name = RecordValue.of(source, member, options, streams.in());
-    CallRequest request = CallRequest.read("/sismember2", target(table, name));
-    return session(options).compared(of(request, table, name), false, cells(table, name));
+      @Parameters(paramLabel = TABLE) String table,
+      @Parameters(paramLabel = MEMBER, arity = "0..1", description = ValueOptions.HELP)
+          Optional<String> member,
+      @Mixin ValueOptions source) {
+    return request(options, "/sismember2", table, member, source).printComparison(false);
   }
 
   @Command(
@@ -117,28 +102,22 @@ final class SetCommand extends CommandGroup {
       mixinStandardHelpOptions = true,
       description = "Lists the members in byte order.",
       footer = {"", "Raw output: member and version, separated by a tab."})
-  int list(@Mixin ListOptions options, @Parameters(paramLabel = "TABLE") String table) {
+  int list(@Mixin ListOptions options, @Parameters(paramLabel = TABLE) String table) {
     return options.print(
-        session(options.call()),
+        session(options),
         KvTarget.table(table),
         Optional.of(TableName.checked(table)),
         false,
         record -> List.of(Cell.of("member", record.name()), Cell.of("version", record.version())));
   }
 
-  private static Target target(String table, Bytes member) {
-    return KvTarget.member(TableName.checked(table), member);
-  }
-
-  private static CallRequest of(CallRequest request, String table, Bytes member) {
-    return request.withPlain("tb", table).withBody(member);
-  }
-
-  private static Cell[] cells(String table, Bytes member) {
-    return new Cell[] {Cell.of("table", Bytes.utf8(table)), Cell.of("member", member)};
-  }
-
-  private KvSession session(CallOptions options) {
-    return new KvSession(options, streams, spec.commandLine().getErr());
+  private RecordRequest request(
+      CallOptions options,
+      String path,
+      String table,
+      Optional<String> member,
+      ValueOptions source) {
+    return session(options)
+        .request(path, RecordRef.member(table, readNonEmpty(options, source, member)));
   }
 }

@@ -1,12 +1,11 @@
 package io.raftwood.cli.kv;
 
-import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.call.CallOptions;
 import io.raftwood.cli.call.CallRequest;
+import io.raftwood.cli.call.ReadOptions;
 import io.raftwood.cli.call.Target;
 import io.raftwood.cli.command.CallStreams;
 import io.raftwood.cli.command.CommandFailedException;
-import io.raftwood.cli.command.CommandGroup;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.command.LazySubcommands;
 import io.raftwood.cli.command.LimitOption;
@@ -39,17 +38,10 @@ import picocli.CommandLine.Parameters;
       "",
       "Exit codes: see 'raftwood kv --help'."
     })
-final class SortedSetCommand extends CommandGroup {
-  /** Longer members go in the body, which a node in strict mode percent-decodes. */
-  private static final int MEMBER_IN_QUERY_MAX = 8000;
+final class SortedSetCommand extends RecordCommands {
 
-  private static final String MEMBER = "MEMBER";
-
-  private final CallStreams streams;
-
-  /** With {@code streams}. */
   SortedSetCommand(CallStreams streams) {
-    this.streams = streams;
+    super(streams, new KvRefusals());
   }
 
   /** The command with what {@code words} name below it. */
@@ -67,7 +59,7 @@ final class SortedSetCommand extends CommandGroup {
       footer = {"", "  raftwood kv zset add board bob -5"})
   int add(
       @Mixin StoreOptions options,
-      @Parameters(paramLabel = "TABLE") String table,
+      @Parameters(paramLabel = TABLE) String table,
       @Parameters(paramLabel = MEMBER) String member,
       @Parameters(paramLabel = "SCORE", description = "May be negative.") String score) {
     return change(options, table, member, WholeNumber.of("SCORE", score), 0);
@@ -83,19 +75,17 @@ final class SortedSetCommand extends CommandGroup {
       footer = {"", "  raftwood kv zset incr board bob -5 && raftwood kv zset score board bob"})
   int incr(
       @Mixin StoreOptions options,
-      @Parameters(paramLabel = "TABLE") String table,
+      @Parameters(paramLabel = TABLE) String table,
       @Parameters(paramLabel = MEMBER) String member,
       @Parameters(paramLabel = "DELTA", description = "May be negative.") String delta) {
     return change(options, table, member, WholeNumber.of("DELTA", delta), 1);
   }
 
   private int change(StoreOptions options, String table, String member, long score, int opt) {
-    Bytes name = options.call().bytes(MEMBER, WholeNumber.noOption(member));
-    CallRequest request =
-        of(options.request("/zadd", target(table, name)), table, name)
-            .with("score", score)
-            .with("opt", opt);
-    return session(options.call()).version(request, cells(table, name));
+    return request(options, "/zadd", table, WholeNumber.noOption(member))
+        .with("score", score)
+        .with("opt", opt)
+        .printVersion();
   }
 
   @Command(
@@ -106,16 +96,14 @@ final class SortedSetCommand extends CommandGroup {
   int remove(
       @Mixin ChangeOptions options,
       @Mixin PrefixOptions many,
-      @Parameters(paramLabel = "TABLE") String table,
+      @Parameters(paramLabel = TABLE) String table,
       @Parameters(paramLabel = MEMBER, arity = "0..1") Optional<String> member) {
     if (many.areGiven(options, member.isPresent())) {
       Selection all = many.records(options, "members", TableName.checked(table));
-      return new PrefixDeletion(session(options.call()), all, "zrem", "body")
+      return new PrefixDeletion(session(options), all, "zrem", "body")
           .run(many.yes(), streams.in());
     }
-    Bytes name = options.call().bytes(MEMBER, member.orElse(""));
-    CallRequest request = of(options.request("/zrem", target(table, name)), table, name);
-    return session(options.call()).version(request, cells(table, name));
+    return request(options, "/zrem", table, member.orElse("")).printVersion();
   }
 
   @Command(
@@ -124,11 +112,9 @@ final class SortedSetCommand extends CommandGroup {
       description = "Prints the score of MEMBER. Exit code 7 if it does not exist.")
   int score(
       @Mixin ReadOptions options,
-      @Parameters(paramLabel = "TABLE") String table,
+      @Parameters(paramLabel = TABLE) String table,
       @Parameters(paramLabel = MEMBER) String member) {
-    Bytes name = options.call().bytes(MEMBER, member);
-    CallRequest request = of(CallRequest.read("/zscore", target(table, name)), table, name);
-    return session(options.call()).number(options.fresh(request), "score", cells(table, name));
+    return request(options, "/zscore", table, member).printNumber("score");
   }
 
   @Command(
@@ -139,11 +125,9 @@ final class SortedSetCommand extends CommandGroup {
               + " copies, if they differ.")
   int score2(
       @Mixin CallOptions options,
-      @Parameters(paramLabel = "TABLE") String table,
+      @Parameters(paramLabel = TABLE) String table,
       @Parameters(paramLabel = MEMBER) String member) {
-    Bytes name = options.bytes(MEMBER, member);
-    CallRequest request = of(CallRequest.read("/zscore2", target(table, name)), table, name);
-    return session(options).compared(request, true, cells(table, name));
+    return request(options, "/zscore2", table, member).printComparison(true);
   }
 
   @Command(
@@ -154,11 +138,9 @@ final class SortedSetCommand extends CommandGroup {
               + " does not.")
   int has(
       @Mixin ReadOptions options,
-      @Parameters(paramLabel = "TABLE") String table,
+      @Parameters(paramLabel = TABLE) String table,
       @Parameters(paramLabel = MEMBER) String member) {
-    Bytes name = options.call().bytes(MEMBER, member);
-    CallRequest request = of(CallRequest.read("/zismember", target(table, name)), table, name);
-    return session(options.call()).existence(options.fresh(request), cells(table, name));
+    return request(options, "/zismember", table, member).printExistence();
   }
 
   @Command(
@@ -177,7 +159,7 @@ final class SortedSetCommand extends CommandGroup {
       })
   int range(
       @Mixin ReadOptions options,
-      @Parameters(paramLabel = "TABLE") String table,
+      @Parameters(paramLabel = TABLE) String table,
       @Option(
               names = "--rank",
               paramLabel = "FROM:COUNT",
@@ -194,14 +176,14 @@ final class SortedSetCommand extends CommandGroup {
     }
     long most = limit.most();
     Target target = KvTarget.table(TableName.checked(table));
-    Listing listing = session(options.call()).listing(SortedSetCommand::row);
+    Listing listing = session(options).listing(SortedSetCommand::row);
     if (rank.isPresent()) {
-      long[] places = WholeNumber.pair("--rank", "FROM:COUNT", rank.get());
-      if (places[0] < 0 || places[1] < 0) {
+      long[] ranks = WholeNumber.pair("--rank", "FROM:COUNT", rank.get());
+      if (ranks[0] < 0 || ranks[1] < 0) {
         throw CommandFailedException.usage("--rank: neither FROM nor COUNT may be negative");
       }
       CallRequest request = CallRequest.read("/zrangebyrank", target);
-      listing.range(page(options, request, table), places[0], Math.min(places[1], most));
+      listing.range(page(options, request, table), ranks[0], Math.min(ranks[1], most));
     } else {
       long[] bounds = WholeNumber.pair("--score", "MIN:MAX", score.get());
       if (bounds[0] > bounds[1]) {
@@ -215,7 +197,7 @@ final class SortedSetCommand extends CommandGroup {
   }
 
   private static CallRequest page(ReadOptions options, CallRequest request, String table) {
-    return options.fresh(request).withPlain("tb", table).with("noval", "false");
+    return options.withConsistency(request).withPlain("tb", table).with("noval", "false");
   }
 
   private static List<Cell> row(Listed record) {
@@ -225,22 +207,8 @@ final class SortedSetCommand extends CommandGroup {
         Cell.of("member", record.name()));
   }
 
-  private static Target target(String table, Bytes member) {
-    return KvTarget.scored(TableName.checked(table), member);
-  }
-
-  private static CallRequest of(CallRequest request, String table, Bytes member) {
-    CallRequest named = request.withPlain("tb", table);
-    return CallRequest.encoded(member).length() > MEMBER_IN_QUERY_MAX
-        ? named.withBody(member)
-        : named.with("key", member);
-  }
-
-  private static Cell[] cells(String table, Bytes member) {
-    return new Cell[] {Cell.of("table", Bytes.utf8(table)), Cell.of("member", member)};
-  }
-
-  private KvSession session(CallOptions options) {
-    return new KvSession(options, streams, spec.commandLine().getErr());
+  private RecordRequest request(CallOptions options, String path, String table, String member) {
+    return session(options)
+        .request(path, RecordRef.scoredMember(table, options.bytes(MEMBER, member)));
   }
 }

@@ -1,23 +1,19 @@
 package io.raftwood.cli.kv;
 
-import io.raftwood.cli.call.CallOptions;
 import io.raftwood.cli.call.CallRequest;
 import io.raftwood.cli.call.Target;
 import io.raftwood.cli.command.CommandFailedException;
 import java.time.Duration;
 import java.util.Optional;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Options of every command that stores a record. */
-final class StoreOptions {
+final class StoreOptions extends ChangeOptions {
   /** Stands in {@code ttl} when another parameter takes its place. */
   static final String UNREAD_TTL = "unread";
 
   /** Above this {@code ttl} means never. */
   private static final long TTL_SECONDS_MAX = Duration.ofDays(30).toSeconds();
-
-  @Mixin private ChangeOptions change;
 
   @Option(names = "--ttl", paramLabel = "TIME", description = TimeToLive.DESCRIPTION)
   private Optional<String> ttl = Optional.empty();
@@ -25,14 +21,9 @@ final class StoreOptions {
   @Option(names = "--keep-ttl", description = "Keep the record's current expiry time.")
   private boolean keepTtl;
 
-  /** Those of every command. */
-  CallOptions call() {
-    return change.call();
-  }
-
-  /** A write to {@code path} with the wishes. */
-  CallRequest request(String path, Target target) {
-    CallRequest request = change.request(path, target);
+  @Override
+  public CallRequest request(String path, Target target) {
+    CallRequest request = super.request(path, target);
     if (keepTtl && ttl.isPresent()) {
       throw CommandFailedException.usage("give either --ttl or --keep-ttl, not both");
     }

@@ -1,6 +1,8 @@
 package io.raftwood.cli.text;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.json.JsonWriter;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -12,17 +14,14 @@ import java.util.Optional;
  * @param text what it is, if it is no bytes: a JSON literal
  */
 public record Cell(String name, Bytes bytes, Optional<String> text) {
-  /** Bytes. */
   public static Cell of(String name, Bytes bytes) {
     return new Cell(name, bytes, Optional.empty());
   }
 
-  /** A whole number. */
   public static Cell of(String name, long number) {
     return literal(name, Long.toString(number));
   }
 
-  /** Yes or no. */
   public static Cell of(String name, boolean value) {
     return literal(name, Boolean.toString(value));
   }
@@ -51,9 +50,16 @@ public record Cell(String name, Bytes bytes, Optional<String> text) {
     return text.isPresent() ? bytes.toUtf8() : ShownBytes.escaped(bytes);
   }
 
-  /** As a member of an object. */
-  public String json() {
-    return text.map(literal -> '"' + name + "\":" + literal)
-        .orElseGet(() -> ShownBytes.jsonMember(name, bytes));
+  /** The row as a JSON object and a newline. */
+  public static String jsonLine(List<Cell> row) {
+    JsonWriter json = new JsonWriter();
+    for (Cell cell : row) {
+      if (cell.text.isPresent()) {
+        json.literal(cell.name, cell.text.get());
+      } else {
+        json.put(cell.name, cell.bytes);
+      }
+    }
+    return json + "\n";
   }
 }

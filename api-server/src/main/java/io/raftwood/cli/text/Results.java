@@ -7,7 +7,6 @@ import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /**
  * Prints results. Rows come one after another and may be without number, so a column of a table is
@@ -70,10 +69,7 @@ public final class Results {
         }
         write(Bytes.utf8(line(row, row.stream().map(Cell::shown).toList())));
       }
-      case json ->
-          write(
-              Bytes.utf8(
-                  row.stream().map(Cell::json).collect(Collectors.joining(",", "{", "}\n"))));
+      case json -> write(Bytes.utf8(Cell.jsonLine(row)));
       case raw -> {
         for (int at = 0; at < row.size(); at++) {
           write(row.get(at).bytes());

@@ -1,13 +1,11 @@
 package io.raftwood.cli.text;
 
-import com.alibaba.fastjson2.JSON;
 import io.raftwood.bytes.Bytes;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.CharsetDecoder;
 import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 import java.util.Optional;
 
 /**
@@ -96,19 +94,6 @@ public final class ShownBytes {
 
   private static void hex(StringBuilder text, byte unit) {
     text.append(String.format("\\x%02x", unit & 0xff));
-  }
-
-  /** A member of a JSON object: {@code "name":"text"}, or {@code "nameBase64":"..."}. */
-  public static String jsonMember(String name, Bytes bytes) {
-    return utf8(bytes)
-        .map(text -> '"' + name + "\":" + JSON.toJSONString(text))
-        .orElseGet(
-            () ->
-                '"'
-                    + name
-                    + "Base64\":\""
-                    + Base64.getEncoder().encodeToString(bytes.unsafeArray())
-                    + '"');
   }
 
   /** As an argument of a shell, which {@code --encoding hex} may have to precede. */

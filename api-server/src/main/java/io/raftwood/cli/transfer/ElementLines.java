@@ -2,6 +2,7 @@ package io.raftwood.cli.transfer;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.text.ShownBytes;
+import io.raftwood.json.JsonWriter;
 import io.raftwood.json.MalformedJsonException;
 import io.raftwood.kv.ElementItem;
 import io.raftwood.kv.ObjectType;
@@ -19,20 +20,18 @@ final class ElementLines {
   private ElementLines() {}
 
   static String of(ElementItem item) {
-    StringBuilder line = new StringBuilder(128).append("{\"kind\":\"").append(ELEMENT);
-    line.append("\",\"type\":\"").append(item.type().word()).append("\",");
-    line.append(ShownBytes.jsonMember("key", item.object())).append(',');
-    line.append(ShownBytes.jsonMember("element", item.element()));
-    line.append(",\"revision\":").append(item.modRevision());
+    JsonWriter line = new JsonWriter().put("kind", ELEMENT).put("type", item.type().word());
+    line.put("key", item.object()).put("element", item.element());
+    line.put("revision", item.modRevision());
     if (item.expiryMillis() != 0) {
-      line.append(",\"expires\":").append(item.expiryMillis());
+      line.put("expires", item.expiryMillis());
     }
     if (item.type() == ObjectType.HASH) {
-      line.append(',').append(ShownBytes.jsonMember("value", item.value()));
+      line.put("value", item.value());
     } else if (item.type() == ObjectType.SORTED_SET) {
-      line.append(",\"score\":").append(text(ScoreValue.score(item.value())));
+      line.literal("score", text(ScoreValue.score(item.value())));
     }
-    return line.append('}').toString();
+    return line.toString();
   }
 
   /** JSON has no numbers for what is infinite. */

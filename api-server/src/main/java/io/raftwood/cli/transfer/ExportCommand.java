@@ -12,6 +12,7 @@ import io.raftwood.cli.call.CallSession;
 import io.raftwood.cli.command.CallStreams;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
+import io.raftwood.cli.command.RateOption;
 import io.raftwood.kv.ElementItem;
 import io.raftwood.kv.RecordItem;
 import io.raftwood.tree.structure.TreeItem;
@@ -59,12 +60,7 @@ public final class ExportCommand implements Callable<Integer> {
   @Option(names = "--structure", description = "Include tree nodes and their properties.")
   private boolean structure;
 
-  @Option(
-      names = "--rate",
-      paramLabel = "MIB",
-      defaultValue = "0",
-      description = "Rate limit in MiB per second (default: unlimited).")
-  private double rate;
+  @Mixin private RateOption rate;
 
   @Parameters(paramLabel = "FILE")
   private String file;
@@ -83,7 +79,8 @@ public final class ExportCommand implements Callable<Integer> {
     CallSession session =
         new CallSession(options, streams, spec.commandLine().getErr(), new BackupRefusals());
     boolean terminal = streams.errTerminal().getAsBoolean();
-    TransferProgress pace = new TransferProgress(spec.commandLine().getErr(), terminal, rate);
+    TransferProgress pace =
+        new TransferProgress(spec.commandLine().getErr(), terminal, rate.mibPerSecond());
     ClusterFacts cluster = ClusterFacts.ask(session);
     try (ExportFile out =
         file.equals("-") ? ExportFile.to(streams.out()) : ExportFile.to(Path.of(file), cluster)) {

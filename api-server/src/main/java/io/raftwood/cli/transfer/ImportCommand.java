@@ -11,6 +11,7 @@ import io.raftwood.cli.command.CallStreams;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.command.Plural;
+import io.raftwood.cli.command.RateOption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -76,12 +77,7 @@ public final class ImportCommand implements Callable<Integer> {
               + " hustdb-import.state, redis-import.state).")
   private Optional<Path> state = Optional.empty();
 
-  @Option(
-      names = "--rate",
-      paramLabel = "MIB",
-      defaultValue = "0",
-      description = "Rate limit in MiB per second (default: unlimited).")
-  private double rate;
+  @Mixin private RateOption rate;
 
   @Parameters(
       arity = "0..1",
@@ -109,7 +105,8 @@ public final class ImportCommand implements Callable<Integer> {
     CallSession session =
         new CallSession(options, streams, spec.commandLine().getErr(), new BackupRefusals());
     boolean terminal = streams.errTerminal().getAsBoolean();
-    TransferProgress pace = new TransferProgress(spec.commandLine().getErr(), terminal, rate);
+    TransferProgress pace =
+        new TransferProgress(spec.commandLine().getErr(), terminal, rate.mibPerSecond());
     ImportSink sink = new ImportSink(session, overwrite);
     try {
       if (redis.isPresent()) {

@@ -1,18 +1,17 @@
 package io.raftwood.cli.transfer;
 
-import com.alibaba.fastjson2.JSON;
 import io.raftwood.bytes.ByteReader;
 import io.raftwood.bytes.Bytes;
-import io.raftwood.cli.text.ShownBytes;
+import io.raftwood.json.JsonWriter;
 import io.raftwood.kv.RecordId;
 import io.raftwood.kv.RecordItem;
 import io.raftwood.kv.RecordKind;
 import io.raftwood.tree.model.NodeId;
 import io.raftwood.tree.structure.TreeItem;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /**
  * Items as JSON objects, one on a line. Bytes that are not UTF-8 are base64, and their name says
@@ -59,23 +58,21 @@ final class ItemLines {
   /** A record. */
   static String of(RecordItem item) {
     RecordId id = item.id();
-    StringBuilder line = new StringBuilder(128).append("{\"kind\":\"").append(kind(id.kind()));
-    line.append('"');
+    JsonWriter line = new JsonWriter().put("kind", kind(id.kind()));
     if (id.kind().inTable()) {
-      line.append(',').append(ShownBytes.jsonMember("table", id.table()));
+      line.put("table", id.table());
     }
-    line.append(',').append(ShownBytes.jsonMember(name(id.kind()), id.name()));
-    line.append(",\"version\":").append(item.version());
-    line.append(",\"revision\":").append(item.modRevision());
+    line.put(name(id.kind()), id.name());
+    line.put("version", item.version()).put("revision", item.modRevision());
     if (item.expiryMillis() != 0) {
-      line.append(",\"expires\":").append(item.expiryMillis());
+      line.put("expires", item.expiryMillis());
     }
     if (id.kind() == RecordKind.SORTED_SET_MEMBER) {
-      line.append(",\"score\":").append(new ByteReader(item.value()).u64());
+      line.put("score", new ByteReader(item.value()).u64());
     } else if (id.kind() != RecordKind.SET_MEMBER) {
-      line.append(',').append(ShownBytes.jsonMember("value", item.value()));
+      line.put("value", item.value());
     }
-    return line.append('}').toString();
+    return line.toString();
   }
 
   private static String kind(RecordKind kind) {
@@ -103,91 +100,53 @@ final class ItemLines {
       return tree.whole() ? Optional.empty() : Optional.of(line(tree));
     }
     if (item instanceof TreeItem.Entry entry) {
+      JsonWriter line = start(ENTRY, entry.tree()).put("key", entry.key());
       return Optional.of(
-          start(ENTRY, entry.tree())
-              + ','
-              + ShownBytes.jsonMember("key", entry.key())
-              + ",\"version\":"
-              + entry.version()
-              + ','
-              + ShownBytes.jsonMember("value", entry.value())
-              + '}');
+          line.put("version", entry.version()).put("value", entry.value()).toString());
     }
-    return structure ? ofStructure(item) : Optional.empty();
+    return structure ? ofStructure(item).map(JsonWriter::toString) : Optional.empty();
   }
 
-  private Optional<String> ofStructure(TreeItem item) {
+  private Optional<JsonWriter> ofStructure(TreeItem item) {
     if (item instanceof TreeItem.Leaf leaf) {
       return Optional.of(
-          start("leaf", leaf.node())
-              + ','
-              + ShownBytes.jsonMember("low", leaf.low())
-              + ",\"count\":"
-              + leaf.count()
-              + '}');
+          start("leaf", leaf.node()).put("low", leaf.low()).put("count", leaf.count()));
     }
     if (item instanceof TreeItem.Inner inner) {
-      String children =
-          inner.children().stream()
-              .map(child -> child(inner.node(), child))
-              .collect(Collectors.joining(","));
+      List<JsonWriter> children =
+          inner.children().stream().map(child -> child(inner.node(), child)).toList();
       return Optional.of(
-          start("inner", inner.node())
-              + ",\"level\":"
-              + inner.level()
-              + ",\"children\":["
-              + children
-              + "]}");
+          start("inner", inner.node()).put("level", inner.level()).put("children", children));
     }
     if (item instanceof TreeItem.Property property) {
-      return Optional.of(
-          start("property", property.node())
-              + ','
-              + ShownBytes.jsonMember("name", property.name())
-              + ','
-              + ShownBytes.jsonMember("value", property.value())
-              + '}');
+      JsonWriter line = start("property", property.node());
+      return Optional.of(line.put("name", property.name()).put("value", property.value()));
     }
     return Optional.empty();
   }
 
-  private static String child(NodeId parent, TreeItem.Child child) {
-    return "{\"node\":\""
-        + new NodeId(parent.tree(), child.node())
-        + "\","
-        + ShownBytes.jsonMember("separator", child.separator())
-        + '}';
+  private static JsonWriter child(NodeId parent, TreeItem.Child child) {
+    return new JsonWriter()
+        .put("node", new NodeId(parent.tree(), child.node()).toString())
+        .put("separator", child.separator());
   }
 
   private String line(TreeItem.Tree tree) {
-    String line =
-        start(TREE, tree.root().tree())
-            + ",\"root\":\""
-            + tree.root()
-            + "\",\"leafMax\":"
-            + tree.fanout().leafMax()
-            + ",\"innerMax\":"
-            + tree.fanout().innerMax()
-            + ",\"revision\":"
-            + tree.created()
-            + ",\"entries\":"
-            + tree.counters().entries();
-    String nodes =
-        ",\"height\":"
-            + (tree.counters().rootLevel() + 1)
-            + ",\"nodes\":"
-            + tree.counters().nodes()
-            + ",\"nextNode\":"
-            + tree.counters().nextNode();
-    return line + (structure ? nodes : "") + '}';
+    JsonWriter line = start(TREE, tree.root().tree()).put("root", tree.root().toString());
+    line.put("leafMax", tree.fanout().leafMax()).put("innerMax", tree.fanout().innerMax());
+    line.put("revision", tree.created()).put("entries", tree.counters().entries());
+    if (structure) {
+      line.put("height", tree.counters().rootLevel() + 1);
+      line.put("nodes", tree.counters().nodes()).put("nextNode", tree.counters().nextNode());
+    }
+    return line.toString();
   }
 
-  private String start(String kind, NodeId node) {
-    return start(kind, node.tree()) + ",\"node\":\"" + node + '"';
+  private JsonWriter start(String kind, NodeId node) {
+    return start(kind, node.tree()).put("node", node.toString());
   }
 
-  private String start(String kind, long tree) {
-    Bytes name = names.getOrDefault(tree, Bytes.EMPTY);
-    return "{\"kind\":" + JSON.toJSONString(kind) + ',' + ShownBytes.jsonMember("tree", name);
+  private JsonWriter start(String kind, long tree) {
+    return new JsonWriter().put("kind", kind).put("tree", names.getOrDefault(tree, Bytes.EMPTY));
   }
 }

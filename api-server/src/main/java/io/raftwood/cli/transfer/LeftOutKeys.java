@@ -1,12 +1,12 @@
 package io.raftwood.cli.transfer;
 
-import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.command.Plural;
 import io.raftwood.cli.text.ShownBytes;
+import io.raftwood.json.JsonWriter;
 import java.io.IOException;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
@@ -60,8 +60,7 @@ final class LeftOutKeys implements AutoCloseable {
   }
 
   void add(Bytes name, String why) {
-    unwritten.append('{').append(ShownBytes.jsonMember("key", name));
-    unwritten.append(",\"why\":").append(JSON.toJSONString(why)).append("}\n");
+    unwritten.append(new JsonWriter().put("key", name).put("why", why)).append('\n');
     if (!reasons.containsKey(why)) {
       String first = ShownBytes.escaped(name.slice(0, Math.min(name.length(), SHOWN_BYTES)));
       reasons.put(why, JSONObject.of("first", name.length() > SHOWN_BYTES ? first + "..." : first));

@@ -4,8 +4,8 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.backup.ClusterFacts;
 import io.raftwood.cli.call.CallRequest;
 import io.raftwood.cli.call.CallSession;
+import io.raftwood.json.JsonWriter;
 import io.raftwood.kv.RecordId;
-import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -29,31 +29,25 @@ final class Witness {
       return Optional.empty();
     }
     String table = id.table().toUtf8();
-    switch (id.kind()) {
-      case KEY:
-        return Optional.of(call("exist", "key", id.name()));
-      case HASH_FIELD:
-        return Optional.of(call("hexist\",\"tb\":\"" + table, "key", id.name()));
-      case SET_MEMBER:
-        return Optional.of(call("sismember\",\"tb\":\"" + table, "body", id.name()));
-      default:
-        return Optional.of(call("zismember\",\"tb\":\"" + table, "key", id.name()));
-    }
+    JsonWriter line =
+        switch (id.kind()) {
+          case KEY -> call("exist").base64("key64", id.name());
+          case HASH_FIELD -> call("hexist").put("tb", table).base64("key64", id.name());
+          case SET_MEMBER -> call("sismember").put("tb", table).base64("body64", id.name());
+          default -> call("zismember").put("tb", table).base64("key64", id.name());
+        };
+    return Optional.of(line.toString());
   }
 
   /** For an entry of a tree; none if its names are too long to be kept. */
   static Optional<String> of(Bytes tree, Bytes key) {
     return key.length() > NAME_BYTES_MAX
         ? Optional.empty()
-        : Optional.of(call("dt/get\",\"tree_id64\":\"" + base64(tree), "key", key));
+        : Optional.of(call("dt/get").base64("tree_id64", tree).base64("key64", key).toString());
   }
 
-  private static String call(String start, String name, Bytes value) {
-    return "{\"call\":\"%s\",\"%s64\":\"%s\"}".formatted(start, name, base64(value));
-  }
-
-  private static String base64(Bytes bytes) {
-    return Base64.getEncoder().encodeToString(bytes.unsafeArray());
+  private static JsonWriter call(String name) {
+    return new JsonWriter().put("call", name);
   }
 
   /** The first answer that does not confirm one of {@code witnesses}; none if all are there. */

@@ -6,44 +6,36 @@ import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.call.CallOptions;
 import io.raftwood.cli.call.CallRequest;
+import io.raftwood.cli.call.ReadOptions;
 import io.raftwood.cli.call.Target;
 import io.raftwood.cli.call.ValueOptions;
 import io.raftwood.cli.call.WriteOptions;
 import io.raftwood.cli.command.CallStreams;
 import io.raftwood.cli.command.CommandFailedException;
+import io.raftwood.cli.command.CommandGroup;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.text.Cell;
 import java.util.List;
 import java.util.Optional;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** The commands of {@code raftwood tree} on one entry. */
 @Command
-abstract class EntryCommands {
-  /** How commands name the tree. */
+abstract class EntryCommands extends CommandGroup {
+
   static final String TREE = "TREE";
 
   private static final int VALUE_MAX = 1_048_576;
-  private static final String KEY = "KEY";
+  static final String KEY = "KEY";
   private static final String VALUE = "VALUE";
 
   private final CallStreams streams;
-  @Spec private CommandSpec spec;
 
-  /** With {@code streams}. */
   EntryCommands(CallStreams streams) {
     this.streams = streams;
-  }
-
-  /** This command, for its subcommands. */
-  final CommandLine line() {
-    return spec.commandLine();
   }
 
   @Command(
@@ -57,12 +49,12 @@ abstract class EntryCommands {
         "Exit code 7 if there is no such tree or key."
       })
   int get(
-      @Mixin TreeReadOptions options,
+      @Mixin ReadOptions options,
       @Parameters(paramLabel = TREE) String tree,
       @Parameters(paramLabel = KEY) String key) {
-    Entry entry = Entry.of(options.call(), tree, key);
-    TreeSession session = session(options.call());
-    JSONObject found = session.send(entry.in(options.request("get", entry.target())));
+    Entry entry = Entry.of(options, tree, key);
+    TreeSession session = session(options);
+    JSONObject found = session.send(entry.in(options.formRequest("/dt/get", entry.target())));
     if (found.get("data") == null) {
       throw entry.absent();
     }
@@ -88,18 +80,16 @@ abstract class EntryCommands {
       })
   int insert(
       @Mixin WriteOptions options,
-      @Mixin ValueOptions source,
       @Parameters(paramLabel = TREE) String tree,
       @Parameters(paramLabel = KEY) String key,
-      @Parameters(
-              paramLabel = VALUE,
-              arity = "0..1",
-              description = "The value; - reads it from standard input.")
-          Optional<String> value) {
-    Entry entry = Entry.of(options.call(), tree, key);
+      @Parameters(paramLabel = VALUE, arity = "0..1", description = ValueOptions.HELP)
+          Optional<String> value,
+      @Mixin ValueOptions source) {
+    Entry entry = Entry.of(options, tree, key);
     CallRequest request =
-        write("insert", entry, options).withField("value", value(source, value, options.call()));
-    TreeSession session = session(options.call());
+        write("insert", entry, options)
+            .withField("value", source.value(value, options, streams.in(), VALUE_MAX));
+    TreeSession session = session(options);
     String leaf = session.send(request).getString("data");
     if (leaf == null) {
       throw new CommandFailedException(
@@ -128,9 +118,9 @@ abstract class EntryCommands {
           Optional<String> old,
       @Parameters(paramLabel = TREE) String tree,
       @Parameters(paramLabel = KEY) String key) {
-    Entry entry = Entry.of(options.call(), tree, key);
-    CallRequest request = withOld(write("delete", entry, options), old, options.call());
-    TreeSession session = session(options.call());
+    Entry entry = Entry.of(options, tree, key);
+    CallRequest request = withOld(write("delete", entry, options), old, options);
+    TreeSession session = session(options);
     if (!session.send(request).getBooleanValue("existed")) {
       throw entry.absent();
     }
@@ -151,25 +141,22 @@ abstract class EntryCommands {
       })
   int cas(
       @Mixin WriteOptions options,
-      @Mixin ValueOptions source,
       @Option(names = "--old", paramLabel = VALUE, description = "The expected value.")
           Optional<String> old,
       @Option(names = "--absent", description = "Expect that KEY does not exist, and add it.")
           boolean absent,
       @Parameters(paramLabel = TREE) String tree,
       @Parameters(paramLabel = KEY) String key,
-      @Parameters(
-              paramLabel = VALUE,
-              arity = "0..1",
-              description = "The new value; - reads it from standard input.")
-          Optional<String> value) {
+      @Parameters(paramLabel = VALUE, arity = "0..1", description = ValueOptions.HELP)
+          Optional<String> value,
+      @Mixin ValueOptions source) {
     if (old.isPresent() == absent) {
       throw CommandFailedException.usage("give one of --old VALUE and --absent");
     }
-    Entry entry = Entry.of(options.call(), tree, key);
-    CallRequest request = withOld(write("setcas", entry, options), old, options.call());
-    TreeSession session = session(options.call());
-    session.send(request.withField("value", value(source, value, options.call())));
+    Entry entry = Entry.of(options, tree, key);
+    CallRequest request = withOld(write("setcas", entry, options), old, options);
+    TreeSession session = session(options);
+    session.send(request.withField("value", source.value(value, options, streams.in(), VALUE_MAX)));
     return session.one(Cell.of("changed", true), entry.cell());
   }
 
@@ -182,13 +169,13 @@ abstract class EntryCommands {
       },
       footer = {"", "Raw output: previous key, next key, and true or false, separated by tabs."})
   int seek(
-      @Mixin TreeReadOptions options,
+      @Mixin ReadOptions options,
       @Parameters(paramLabel = TREE) String tree,
       @Parameters(paramLabel = KEY, arity = "0..1", defaultValue = "") String key) {
-    Bytes name = options.call().text(TREE, tree);
-    Entry entry = new Entry(name, options.call().anyBytes(key));
-    TreeSession session = session(options.call());
-    JSONObject found = session.send(entry.in(options.request("seek", entry.target())));
+    Bytes name = options.text(TREE, tree);
+    Entry entry = new Entry(name, options.anyBytes(key));
+    TreeSession session = session(options);
+    JSONObject found = session.send(entry.in(options.formRequest("/dt/seek", entry.target())));
     JSONArray keys = found.getJSONArray("data");
     if (keys == null || keys.size() != 2) {
       throw new JSONException("expected two neighbours");
@@ -203,7 +190,7 @@ abstract class EntryCommands {
   }
 
   private static CallRequest write(String name, Entry entry, WriteOptions options) {
-    return entry.in(CallRequest.write("/dt/" + name, entry.target(), options.idempotencyKey()));
+    return entry.in(options.request("/dt/" + name, entry.target()));
   }
 
   private static CallRequest withOld(
@@ -211,11 +198,6 @@ abstract class EntryCommands {
     return old.map(text -> request.withField("old_value", options.anyBytes(text))).orElse(request);
   }
 
-  private Bytes value(ValueOptions source, Optional<String> value, CallOptions options) {
-    return source.value(value, options, streams.in(), VALUE_MAX);
-  }
-
-  /** What a command sends and prints by. */
   final TreeSession session(CallOptions options) {
     return new TreeSession(options, streams, spec.commandLine().getErr());
   }

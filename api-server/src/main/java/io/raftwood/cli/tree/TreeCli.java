@@ -4,6 +4,7 @@ import com.alibaba.fastjson2.JSONArray;
 import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.call.CallRequest;
+import io.raftwood.cli.call.ReadOptions;
 import io.raftwood.cli.call.WriteOptions;
 import io.raftwood.cli.command.CallStreams;
 import io.raftwood.cli.command.ExitCode;
@@ -15,7 +16,6 @@ import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
 /** {@code raftwood tree}. */
@@ -52,7 +52,7 @@ import picocli.CommandLine.Parameters;
       "",
       "Variables: RAFTWOOD_ENDPOINTS, RAFTWOOD_TIMEOUT, RAFTWOOD_OUTPUT, RAFTWOOD_CONSISTENCY."
     })
-public final class TreeCli extends EntryCommands implements Runnable {
+public final class TreeCli extends EntryCommands {
   private static final String TREE_ID = "tree_id";
   private static final int PAGE_MAX = 1000;
 
@@ -67,12 +67,6 @@ public final class TreeCli extends EntryCommands implements Runnable {
         .with("load", words -> new TreeLoad(streams));
   }
 
-  @Override
-  public void run() {
-    throw new ParameterException(
-        line(), "a command is missing: " + String.join(", ", line().getSubcommands().keySet()));
-  }
-
   @Command(
       name = "create",
       mixinStandardHelpOptions = true,
@@ -82,8 +76,8 @@ public final class TreeCli extends EntryCommands implements Runnable {
             + " request."
       })
   int create(@Mixin WriteOptions options, @Parameters(paramLabel = TREE) String tree) {
-    Bytes name = options.call().text(TREE, tree);
-    TreeSession session = session(options.call());
+    Bytes name = options.text(TREE, tree);
+    TreeSession session = session(options);
     JSONObject created = session.send(write("create", name, options));
     return session.one(
         Cell.word("root", created.getString("data")),
@@ -98,8 +92,8 @@ public final class TreeCli extends EntryCommands implements Runnable {
           "Permanently deletes a tree with all its entries, and prints true. Exit code 7 if it"
               + " does not exist.")
   int drop(@Mixin WriteOptions options, @Parameters(paramLabel = TREE) String tree) {
-    Bytes name = options.call().text(TREE, tree);
-    TreeSession session = session(options.call());
+    Bytes name = options.text(TREE, tree);
+    TreeSession session = session(options);
     session.send(write("drop", name, options));
     return session.one(Cell.of("dropped", true), Cell.of("tree", name));
   }
@@ -109,10 +103,11 @@ public final class TreeCli extends EntryCommands implements Runnable {
       mixinStandardHelpOptions = true,
       description = "Prints a tree's root, height, and numbers of entries and tree nodes.",
       footer = {"", "Raw output: these four values, separated by tabs."})
-  int info(@Mixin TreeReadOptions options, @Parameters(paramLabel = TREE) String tree) {
-    Bytes name = options.call().text(TREE, tree);
-    TreeSession session = session(options.call());
-    CallRequest request = options.request("info", TreeTarget.tree(name)).withField(TREE_ID, name);
+  int info(@Mixin ReadOptions options, @Parameters(paramLabel = TREE) String tree) {
+    Bytes name = options.text(TREE, tree);
+    TreeSession session = session(options);
+    CallRequest request =
+        options.formRequest("/dt/info", TreeTarget.tree(name)).withField(TREE_ID, name);
     JSONObject figures = session.send(request).getJSONObject("data");
     session.row(
         List.of(
@@ -128,9 +123,9 @@ public final class TreeCli extends EntryCommands implements Runnable {
       name = "list",
       mixinStandardHelpOptions = true,
       description = "Lists the trees of the whole cluster in byte order of their names.")
-  int list(@Mixin TreeReadOptions options, @Mixin LimitOption limit) {
-    TreeSession session = session(options.call());
-    CallRequest request = options.request("list", TreeTarget.all());
+  int list(@Mixin ReadOptions options, @Mixin LimitOption limit) {
+    TreeSession session = session(options);
+    CallRequest request = options.formRequest("/dt/list", TreeTarget.all());
     String last = "";
     boolean more = true;
     for (long left = limit.most(); more && left > 0; ) {
@@ -164,16 +159,16 @@ public final class TreeCli extends EntryCommands implements Runnable {
             + " contain tabs or newlines."
       })
   int range(
-      @Mixin TreeReadOptions options,
+      @Mixin ReadOptions options,
       @Mixin LimitOption limit,
       @Option(
               names = "--from",
-              paramLabel = "KEY",
+              paramLabel = KEY,
               description = "Start after this key, exclusive (default: at the first key).")
           Optional<String> from,
       @Option(
               names = "--to",
-              paramLabel = "KEY",
+              paramLabel = KEY,
               description = "Stop at this key, inclusive (default: the last key).")
           Optional<String> to,
       @Option(
@@ -185,22 +180,21 @@ public final class TreeCli extends EntryCommands implements Runnable {
               description = "Print percent-encoded lines, whatever --output is.")
           boolean encoded,
       @Parameters(paramLabel = TREE) String tree) {
-    Bytes name = options.call().text(TREE, tree);
+    Bytes name = options.text(TREE, tree);
     CallRequest request =
         options
-            .request("range", TreeTarget.tree(name))
+            .formRequest("/dt/range", TreeTarget.tree(name))
             .withField(TREE_ID, name)
             .withField("reverse", Boolean.toString(reverse));
     if (to.isPresent()) {
-      request = request.withField("to", options.call().bytes("--to", to.get()));
+      request = request.withField("to", options.bytes("--to", to.get()));
     }
-    Bytes start = from.isPresent() ? options.call().bytes("--from", from.get()) : Bytes.EMPTY;
-    new TreeRangeWalk(session(options.call()), request, encoded).run(start, limit.most());
+    Bytes start = from.isPresent() ? options.bytes("--from", from.get()) : Bytes.EMPTY;
+    new TreeRangeWalk(session(options), request, encoded).run(start, limit.most());
     return ExitCode.OK;
   }
 
   private static CallRequest write(String call, Bytes tree, WriteOptions options) {
-    return CallRequest.write("/dt/" + call, TreeTarget.tree(tree), options.idempotencyKey())
-        .withField(TREE_ID, tree);
+    return options.request("/dt/" + call, TreeTarget.tree(tree)).withField(TREE_ID, tree);
   }
 }

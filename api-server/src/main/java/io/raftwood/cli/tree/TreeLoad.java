@@ -86,7 +86,6 @@ final class TreeLoad implements Callable<Integer> {
   @Parameters(index = "1", paramLabel = "FILE")
   private String file;
 
-  /** With {@code streams}. */
   TreeLoad(CallStreams streams) {
     this.streams = streams;
   }

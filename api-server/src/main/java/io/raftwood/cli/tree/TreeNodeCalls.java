@@ -5,6 +5,7 @@ import com.alibaba.fastjson2.JSONException;
 import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.call.CallRequest;
+import io.raftwood.cli.call.ReadOptions;
 import io.raftwood.cli.call.Target;
 import java.util.List;
 import java.util.Optional;
@@ -16,7 +17,7 @@ import java.util.Optional;
  * @param options how fresh
  * @param tree the tree's name
  */
-record TreeNodeCalls(TreeSession session, TreeReadOptions options, Bytes tree) {
+record TreeNodeCalls(TreeSession session, ReadOptions options, Bytes tree) {
   /** What everything here is about. */
   Target target() {
     return TreeTarget.tree(tree);
@@ -54,7 +55,7 @@ record TreeNodeCalls(TreeSession session, TreeReadOptions options, Bytes tree) {
   }
 
   private CallRequest ofTree(String call) {
-    return options.request(call, target()).withField("tree_id", tree);
+    return options.formRequest("/dt/" + call, target()).withField("tree_id", tree);
   }
 
   private CallRequest ofNode(String call, String node) {
@@ -62,6 +63,6 @@ record TreeNodeCalls(TreeSession session, TreeReadOptions options, Bytes tree) {
     Target of =
         new Target(
             "node '" + node + "'", "raftwood tree show " + name, "raftwood tree show " + name);
-    return options.request(call, of).withField("node_id", node);
+    return options.formRequest("/dt/" + call, of).withField("node_id", node);
   }
 }

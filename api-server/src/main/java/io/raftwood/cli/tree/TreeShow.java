@@ -2,6 +2,7 @@ package io.raftwood.cli.tree;
 
 import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.bytes.Bytes;
+import io.raftwood.cli.call.ReadOptions;
 import io.raftwood.cli.command.CallStreams;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
@@ -38,7 +39,7 @@ import picocli.CommandLine.Spec;
 final class TreeShow implements Callable<Integer> {
   private final CallStreams streams;
   @Spec private CommandSpec spec;
-  @Mixin private TreeReadOptions options;
+  @Mixin private ReadOptions options;
 
   @Option(
       names = "--depth",
@@ -57,7 +58,6 @@ final class TreeShow implements Callable<Integer> {
   @Parameters(paramLabel = "TREE")
   private String tree;
 
-  /** With {@code streams}. */
   TreeShow(CallStreams streams) {
     this.streams = streams;
   }
@@ -67,11 +67,11 @@ final class TreeShow implements Callable<Integer> {
     if (depth < 0 || depth > 99) {
       throw CommandFailedException.usage("--depth: " + depth + " is not within 0..99");
     }
-    Bytes name = options.call().text("TREE", tree);
-    TreeSession session = new TreeSession(options.call(), streams, spec.commandLine().getErr());
+    Bytes name = options.text("TREE", tree);
+    TreeSession session = new TreeSession(options, streams, spec.commandLine().getErr());
     TreeNodeCalls calls = new TreeNodeCalls(session, options, name);
     // A drawing is for people wherever it goes, so a pipe alone does not change the form.
-    boolean drawn = options.call().output(true) == Output.table;
+    boolean drawn = options.output(true) == Output.table;
     String first = node.isPresent() ? node.get() : calls.root();
     if (drawn) {
       JSONObject figures = calls.info();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.alibaba.fastjson2.JSON;
 import io.raftwood.bytes.Bytes;
 import java.util.Base64;
+import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
@@ -61,9 +62,9 @@ class ShownBytesTest {
 
   @Test
   void jsonSaysByTheNameWhetherItIsBase64() {
-    String text = "{" + ShownBytes.jsonMember("value", Bytes.utf8("\"\u0000\u2028")) + "}";
+    String text = Cell.jsonLine(List.of(Cell.of("value", Bytes.utf8("\"\u0000\u2028"))));
     assertThat(JSON.parseObject(text).getString("value")).isEqualTo("\"\u0000\u2028");
-    String binary = "{" + ShownBytes.jsonMember("value", Bytes.of(0xff, 0)) + "}";
+    String binary = Cell.jsonLine(List.of(Cell.of("value", Bytes.of(0xff, 0))));
     assertThat(Base64.getDecoder().decode(JSON.parseObject(binary).getString("valueBase64")))
         .containsExactly(0xff, 0);
   }

@@ -1,61 +1,52 @@
 package io.raftwood.server.http.hustdb;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.json.JsonWriter;
 import io.raftwood.kv.Figures;
 import io.raftwood.kv.KvResult.TableFigures;
 import io.raftwood.kv.KvResult.Totals;
 import io.raftwood.kv.RecordKind;
 import java.util.List;
 
-/**
- * Figures as the original writes them: without blanks, members in this order, sizes of hashes only.
- * Table names need no escaping: the endpoints allow letters, digits and {@code _:.} only.
- */
+/** Statistics as the original writes them: members in this order, and sizes of hashes only. */
 final class FiguresJson {
   private FiguresJson() {}
 
-  /** What {@code stat} answers without {@code tb}. */
+  /** The response of {@code stat} without {@code tb}. */
   static Bytes of(Totals totals) {
-    return Bytes.utf8(text(totals));
+    return Bytes.utf8(json(totals).toString());
   }
 
-  /** What {@code stat} answers with {@code tb}. */
+  /** The response of {@code stat} with {@code tb}. */
   static Bytes of(TableFigures table) {
-    return Bytes.utf8(text(table));
+    return Bytes.utf8(json(table).toString());
   }
 
-  /** What {@code stat_all} answers. */
+  /** The response of {@code stat_all}. */
   static Bytes of(Totals totals, List<TableFigures> tables) {
-    StringBuilder json = new StringBuilder("[").append(text(totals));
-    tables.forEach(table -> json.append(',').append(text(table)));
+    StringBuilder json = new StringBuilder("[").append(json(totals));
+    tables.forEach(table -> json.append(',').append(json(table)));
     return Bytes.utf8(json.append(']').toString());
   }
 
-  private static String text(Totals totals) {
-    return "{\"TOTALIZE\":{\"KVPAIR\":{"
-        + text(totals.keys())
-        + "},\"HASHTABLE\":{"
-        + text(totals.hashes())
-        + "}}}";
+  private static JsonWriter json(Totals totals) {
+    JsonWriter kinds =
+        new JsonWriter()
+            .put("KVPAIR", sized(new JsonWriter(), totals.keys()))
+            .put("HASHTABLE", sized(new JsonWriter(), totals.hashes()));
+    return new JsonWriter().put("TOTALIZE", kinds);
   }
 
-  private static String text(TableFigures table) {
-    boolean sized = table.kind() == RecordKind.HASH_FIELD;
-    return "{\"table\":\""
-        + table.table().toUtf8()
-        + "\",\"type\":\""
-        + table.kind().letter()
-        + "\","
-        + (sized ? text(table.figures()) : "\"count\":" + table.figures().count())
-        + "}";
+  private static JsonWriter json(TableFigures table) {
+    JsonWriter json = new JsonWriter().put("table", table.table().toUtf8());
+    json.put("type", String.valueOf(table.kind().letter()));
+    return table.kind() == RecordKind.HASH_FIELD
+        ? sized(json, table.figures())
+        : json.put("count", table.figures().count());
   }
 
-  private static String text(Figures figures) {
-    return "\"count\":"
-        + figures.count()
-        + ",\"size\":"
-        + figures.size()
-        + ",\"capacity\":"
-        + figures.capacity();
+  private static JsonWriter sized(JsonWriter json, Figures figures) {
+    json.put("count", figures.count()).put("size", figures.size());
+    return json.put("capacity", figures.capacity());
   }
 }

@@ -1,0 +1,46 @@
+package io.raftwood.cli.kv;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.cli.call.ApiRefusals;
+import io.raftwood.cli.call.CallOptions;
+import io.raftwood.cli.call.ValueOptions;
+import io.raftwood.cli.command.CallStreams;
+import io.raftwood.cli.command.CommandFailedException;
+import io.raftwood.cli.command.CommandGroup;
+import java.util.Optional;
+
+/** What the groups of commands below {@code raftwood kv} share. */
+abstract class RecordCommands extends CommandGroup {
+  static final String KEY = "KEY";
+  static final String TABLE = "TABLE";
+  static final String FIELD = "FIELD";
+  static final String MEMBER = "MEMBER";
+  static final String VALUE = "VALUE";
+
+  private static final int VALUE_BYTES_MAX = 32 << 20;
+
+  final CallStreams streams;
+  private final ApiRefusals refusals;
+
+  RecordCommands(CallStreams streams, ApiRefusals refusals) {
+    this.streams = streams;
+    this.refusals = refusals;
+  }
+
+  final KvSession session(CallOptions options) {
+    return new KvSession(options, streams, spec.commandLine().getErr(), refusals);
+  }
+
+  final Bytes read(CallOptions options, ValueOptions source, Optional<String> argument) {
+    return source.value(argument, options, streams.in(), VALUE_BYTES_MAX);
+  }
+
+  final Bytes readNonEmpty(CallOptions options, ValueOptions source, Optional<String> argument) {
+    Bytes bytes = read(options, source, argument);
+    if (bytes.isEmpty()) {
+      throw CommandFailedException.usage(
+          "give at least one byte: only 'kv put' takes an empty value");
+    }
+    return bytes;
+  }
+}
