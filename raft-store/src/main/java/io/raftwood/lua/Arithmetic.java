@@ -30,6 +30,11 @@ public enum Arithmetic {
 
   private static double power(double base, double exponent, Budget budget) {
     budget.step(POWER_STEPS);
+    if (base == 10 && exponent == (short) exponent) {
+      // StrictMath is one bit off for some of these, and scripts compare them with numerals.
+      budget.step(Math.min(Math.abs((int) exponent), Double.MAX_EXPONENT) / 4);
+      return Double.parseDouble("1e" + (int) exponent);
+    }
     // Java makes NaN of these, C makes 1.
     boolean one = base == 1 || (base == -1 && Double.isInfinite(exponent));
     return one ? 1 : StrictMath.pow(base, exponent);

@@ -23,7 +23,7 @@ public final class Chunk {
     return compile(source, name, 0);
   }
 
-  /** Calls from Java and levels of syntax share one limit, since they share Java's stack. */
+  /** Compiles when the callers have used as much of Java's stack as so many levels of syntax. */
   static Chunk compile(String source, String name, int nesting) {
     ChunkName chunkName = new ChunkName(Values.beforeNul(name));
     if (source.length() > MAX_SOURCE_BYTES) {

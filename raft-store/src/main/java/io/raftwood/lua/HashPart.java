@@ -33,6 +33,14 @@ final class HashPart {
     return keys.length;
   }
 
+  /** A lookup in a large part misses the processor's caches, so it has a price of its own. */
+  int lookupSteps() {
+    if (capacity() <= 64) {
+      return 0;
+    }
+    return capacity() <= 4096 ? 1 : 4;
+  }
+
   /** The positions in use, removed entries included. */
   int size() {
     return size;
@@ -61,7 +69,7 @@ final class HashPart {
   /** The position of a key, or -1. */
   int find(Object key) {
     if (stringPositions != null) {
-      return positions(key).getOrDefault(key, -1);
+      return positions(key).getOrDefault(indexKey(key), -1);
     }
     for (int i = 0; i < size; i++) {
       if (keys[i].equals(key)) {
@@ -73,10 +81,21 @@ final class HashPart {
 
   void add(Object key, Object value) {
     if (stringPositions != null) {
-      positions(key).put(key, size);
+      positions(key).put(indexKey(key), size);
     }
     keys[size] = key;
     values[size++] = value;
+  }
+
+  /**
+   * The hash codes of whole numbers hardly differ in their low bits, so these are mixed, 1 to 1.
+   */
+  private static Object indexKey(Object key) {
+    if (key instanceof Double number) {
+      long bits = Double.doubleToLongBits(number);
+      return (bits ^ bits >>> 32) * 0x9E3779B97F4A7C15L;
+    }
+    return key;
   }
 
   private Map<Object, Integer> positions(Object key) {

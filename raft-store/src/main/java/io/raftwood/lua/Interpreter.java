@@ -7,15 +7,17 @@ import java.util.function.Supplier;
 /** The state of one run, and what host functions can ask of it. For one thread. */
 public final class Interpreter {
   /**
-   * How deep calls from Java into Lua (pcall, metamethods, callbacks, resumes) and levels of syntax
-   * may nest together. Nothing else uses Java's stack without a small limit of its own.
+   * How deep calls from Java into Lua may nest: pcall, metamethods, callbacks and resumes. Each
+   * takes up to 2 KiB of Java's stack. With the deepest pattern or source on top, a run takes about
+   * 200 KiB.
    */
-  public static final int MAX_NESTING = 200;
+  public static final int MAX_NESTING = 64;
 
+  private static final int SYNTAX_LEVELS_PER_NESTING = 2;
   private static final int ERROR_STEPS = 64;
   private static final int COMPILE_STEPS = 64;
   private static final int COMPILED_BYTES = 512;
-  private static final int COMPILED_BYTES_PER_SOURCE_BYTE = 48;
+  private static final int COMPILED_BYTES_PER_SOURCE_BYTE = 64;
   private static final int ADDRESS_BYTES = 48;
 
   private final Globals globals;
@@ -111,7 +113,8 @@ public final class Interpreter {
     budget.allocate(
         COMPILED_BYTES + name.length() + (long) COMPILED_BYTES_PER_SOURCE_BYTE * source.length());
     try {
-      return new Outcome(true, new Object[] {Chunk.compile(source, name, nesting).instantiate()});
+      Chunk chunk = Chunk.compile(source, name, nesting * SYNTAX_LEVELS_PER_NESTING);
+      return new Outcome(true, new Object[] {chunk.instantiate()});
     } catch (LuaError error) {
       return caught(error);
     }
@@ -124,7 +127,7 @@ public final class Interpreter {
 
   /** Continues a suspended coroutine. */
   public Outcome resume(Coroutine coroutine, Object[] arguments) {
-    if (nesting + 1 >= MAX_NESTING) {
+    if (nesting == MAX_NESTING) {
       return Outcome.failure("C stack overflow");
     }
     Coroutine resumer = running;
@@ -178,7 +181,7 @@ public final class Interpreter {
   }
 
   private void call(Object function, Object[] arguments, int wanted) {
-    if (nesting + 1 >= MAX_NESTING) {
+    if (nesting == MAX_NESTING) {
       throw LuaError.here("C stack overflow");
     }
     Frame caller = stack.frame;

@@ -194,8 +194,9 @@ public final class LuaTable {
   }
 
   private int find(Object key) {
-    if (key instanceof String text && budget != null) {
-      budget.scan(text.length());
+    if (budget != null) {
+      budget.step(hash.lookupSteps());
+      budget.scan(key instanceof String text ? text.length() : 0);
     }
     return hash.find(normalized(key));
   }

@@ -5,6 +5,8 @@ import java.util.Map;
 
 /** What the parsers of statements and of expressions share: the tokens and the open function. */
 final class Parser {
+  private static final int MAX_LEVELS = 200;
+
   private final Lexer lexer;
 
   /** How many locals of each name are in scope, so that a global is known without a search. */
@@ -103,7 +105,7 @@ final class Parser {
 
   /** Begins a nested block or expression, whose depth is limited to protect Java's stack. */
   void descend() {
-    if (++nesting > Interpreter.MAX_NESTING) {
+    if (++nesting > MAX_LEVELS) {
       throw limitError("chunk has too many syntax levels");
     }
   }

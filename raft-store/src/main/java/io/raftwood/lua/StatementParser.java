@@ -6,6 +6,7 @@ import java.util.Set;
 
 /** Compiles statements and function bodies in one pass. */
 final class StatementParser {
+  private static final int MAX_TARGETS = 200;
   private static final Set<String> BLOCK_ENDS = Set.of("else", "elseif", "end", "until", Token.END);
 
   /** The hidden locals of a {@code for} loop, under a name that no script can write. */
@@ -291,7 +292,7 @@ final class StatementParser {
     List<Expression.Assignable> targets = new ArrayList<>(List.of(assignable(first)));
     while (parser.accept(",")) {
       targets.add(assignable(expressions.suffixed()));
-      function.checkLimit(targets.size(), Interpreter.MAX_NESTING, "variables in assignment");
+      function.checkLimit(targets.size(), MAX_TARGETS, "variables in assignment");
     }
     parser.expect("=");
     expressions.adjustedList(targets.size());

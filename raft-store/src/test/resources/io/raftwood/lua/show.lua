@@ -34,4 +34,4 @@ local program, problem = loadstring(ARGV[1], '@p')
 if not program then
   return outcome(false, problem)
 end
-return ARGV[2] == 'compile' and 'compiled' or outcome(pcall(program))
+return ARGV[2] == 'compile' and 'compiled' or outcome(xpcall(program, function(e) return e end))
