@@ -117,7 +117,7 @@ public record HttpConfig(SettingValues values) {
           "http.stale-fallback-after",
           SettingTypes.duration(Duration.ofMillis(10), Duration.ofMinutes(10)),
           "1s",
-          "A plain read waits this long for a leader. Then the node serves a stale read from its"
+          "A default read waits this long for a leader. Then the node serves a stale read from its"
               + " own replica, with the header Stale: true. At most http.request-timeout.");
 
   public Duration staleFallbackAfter() {
