@@ -205,7 +205,8 @@ final class NodeCalls {
       }
       responded = true;
       String first = answer.body().lines().findFirst().map(line -> " " + line).orElse("");
-      refusals.put(endpoint, "HTTP " + answer.status() + first);
+      String error = answer.error().isEmpty() ? "" : " " + answer.error();
+      refusals.put(endpoint, "HTTP " + answer.status() + error + first);
       return Optional.empty();
     }
 
