@@ -252,6 +252,20 @@ tests:
               summary: Too few nodes have memory for the cache
               runbook: docs/runbook.md#raftwoodcachemissing
 
+  - name: a leader gave up retaining its log
+    interval: 1m
+    input_series:
+      - {series: 'raftwood_alarms{instance="a", kind="copy"}', values: "1x10"}
+    alert_rule_test:
+      - {alertname: RaftwoodCopyAtRisk, eval_time: 2m, exp_alerts: []}
+      - alertname: RaftwoodCopyAtRisk
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations:
+              summary: A leader gave up retaining its log for a replica that is being copied
+              runbook: docs/runbook.md#raftwoodcopyatrisk
+
   - name: one node was not upgraded
     interval: 4m
     input_series:

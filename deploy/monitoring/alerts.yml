@@ -173,6 +173,14 @@ groups:
           summary: "Too few nodes have memory for the cache"
           runbook: docs/runbook.md#raftwoodcachemissing
 
+      - alert: RaftwoodCopyAtRisk
+        expr: max(raftwood_alarms{kind="copy"}) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "A leader gave up retaining its log for a replica that is being copied"
+          runbook: docs/runbook.md#raftwoodcopyatrisk
+
       - alert: RaftwoodWatcherFallsBehind
         expr: raftwood_changes_reach_used_ratio > 0.7
         for: 30s

@@ -115,6 +115,7 @@ final class NodeAdmin implements ClusterAdmin {
     List<Alarm> all = new ArrayList<>(alarms.alarms());
     all.addAll(disks.alarms(vitals()));
     all.addAll(time().alarms());
+    all.addAll(board.copies().alarms());
     if (!TestFault.activeNames().isEmpty()) {
       all.add(new Alarm("test-faults", "defective on purpose: " + TestFault.activeNames()));
     }
@@ -149,7 +150,9 @@ final class NodeAdmin implements ClusterAdmin {
   @Override
   public List<ReplicaReport> replicas() {
     List<ReplicaReport> reports = new ArrayList<>();
-    replicas.statuses().forEach(status -> reports.add(new ReplicaReport(self, 0, status)));
+    for (var replica : replicas.replicas()) {
+      reports.add(new ReplicaReport(self, 0, replica.status(), replica.snapshots().progress()));
+    }
     board.replicas().stream()
         .filter(report -> !report.node().equals(self) && listed(report.node()))
         .forEach(reports::add);

@@ -169,6 +169,7 @@ final class NodeMembership implements AutoCloseable {
             newcomers::tooOld));
     runtime.serve(PeerMessageKind.REPORT, new ReportService(this::clusterId, board));
     runtime.serve(PeerMessageKind.WARMING, board.warming());
+    runtime.serve(PeerMessageKind.COPY_REPORT, board.copies());
     runtime.serve(
         PeerMessageKind.CLUSTER_COMMAND,
         new ClusterCommandService(
@@ -251,6 +252,9 @@ final class NodeMembership implements AutoCloseable {
     reports = Optional.of(new ReportSender(this::report, board, this::others, runtime.transport()));
     tasks.every(TICK_MILLIS, look);
     tasks.every(TICK_MILLIS, this::sendReport);
+    CopyReportSender copies =
+        new CopyReportSender(self.name(), replicas, board.copies(), runtime.transport());
+    tasks.every(TICK_MILLIS, () -> copies.send(others().values()));
     GroupObserver groups = observer();
     tasks.every(TICK_MILLIS, placement(groups)::tick);
     tasks.every(

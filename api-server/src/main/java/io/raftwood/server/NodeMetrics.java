@@ -17,7 +17,16 @@ import java.util.function.Supplier;
 final class NodeMetrics {
   /** Shown as 0 when there is none, so that an alert can tell "none" from "not known". */
   private static final List<String> KINDS =
-      List.of("cache", "disk", "divergence", "down", "exception", "test-faults", "time", "writes");
+      List.of(
+          "cache",
+          "copy",
+          "disk",
+          "divergence",
+          "down",
+          "exception",
+          "test-faults",
+          "time",
+          "writes");
 
   private NodeMetrics() {}
 

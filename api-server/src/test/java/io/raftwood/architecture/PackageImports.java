@@ -83,6 +83,7 @@ final class PackageImports extends ArchCondition<JavaClass> {
               "com.google.protobuf."),
           row(
               "raft.jraft.snapshot",
+              "bytes",
               "raft",
               "raft.apply",
               "raft.entry",

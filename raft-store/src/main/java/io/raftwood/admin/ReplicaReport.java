@@ -1,6 +1,8 @@
 package io.raftwood.admin;
 
+import io.raftwood.raft.CopyProgress;
 import io.raftwood.raft.ReplicaStatus;
+import java.util.Optional;
 
 /**
  * What is known of one replica.
@@ -8,8 +10,15 @@ import io.raftwood.raft.ReplicaStatus;
  * @param node the name of the node that hosts it
  * @param ageMillis how old the knowledge is; 0 for this node's own replicas
  * @param status what the replica last said
+ * @param copy of the snapshot that it is copying from its leader
  */
-public record ReplicaReport(String node, long ageMillis, ReplicaStatus status) {
+public record ReplicaReport(
+    String node, long ageMillis, ReplicaStatus status, Optional<CopyProgress> copy) {
+  /** Of a replica that copies no snapshot. */
+  public ReplicaReport(String node, long ageMillis, ReplicaStatus status) {
+    this(node, ageMillis, status, Optional.empty());
+  }
+
   /** Whether it tells how things are; else its node is down, and this is how it was. */
   public boolean current() {
     return ageMillis <= NodeVitals.CURRENT.toMillis();

@@ -28,6 +28,8 @@ public enum PeerMessageKind {
   CHANGES(16),
   /** The sender is still warming up. */
   WARMING(17),
+  /** How far the sender's copies of snapshots are, and for which it has given up its log. */
+  COPY_REPORT(24),
   /** What the receiver's wall clock says. */
   WALL_CLOCK(18),
   /** How far the time of a group that the receiver leads lags, or a step over that lag. */

@@ -66,10 +66,17 @@ public final class SnapshotManifest {
    *     control characters
    */
   public static SnapshotManifest write(Path directory, Map<String, String> attributes) {
+    return write(directory, attributes, Map.of());
+  }
+
+  /** The same, but does not read the files whose digests are {@code known}, by their names. */
+  public static SnapshotManifest write(
+      Path directory, Map<String, String> attributes, Map<String, FileDigest> known) {
     ManifestText.checkAttributes(attributes);
     Map<String, FileDigest> digests = new TreeMap<>();
     for (String name : namesBelow(directory)) {
-      digests.put(name, digest(directory, ManifestText.checkedName(name)));
+      FileDigest digest = known.get(ManifestText.checkedName(name));
+      digests.put(name, digest == null ? digest(directory, name) : digest);
     }
     SnapshotManifest manifest = new SnapshotManifest(attributes, digests);
     try {
@@ -113,9 +120,65 @@ public final class SnapshotManifest {
       }
     }
     // Lengths first: they cost nothing, hashing may take long.
-    manifest.files.forEach((name, wanted) -> checkLength(directory, name, wanted, present));
+    manifest.files.forEach((name, wanted) -> checkLength(directory, name, wanted));
     manifest.files.forEach((name, wanted) -> checkContent(directory, name, wanted));
     return manifest;
+  }
+
+  /**
+   * Compares one file with the manifest of {@code directory}, if that lists it.
+   *
+   * @return how many bytes of it were read
+   * @throws DamagedSnapshotException when it is missing or altered, or the manifest is
+   */
+  public static long verify(Path directory, String name) {
+    FileDigest wanted = read(directory).files.get(name);
+    if (wanted == null) {
+      return 0;
+    }
+    checkLength(directory, name, wanted);
+    checkContent(directory, name, wanted);
+    return wanted.length;
+  }
+
+  /** What the manifest of {@code directory} lists; nothing if it is missing or unreadable. */
+  public static Map<String, FileDigest> filesOf(Path directory) {
+    try {
+      return read(directory).files;
+    } catch (StorageException e) {
+      return Map.of();
+    }
+  }
+
+  /**
+   * The digests of the immutable files that {@code directory} shares with the snapshot in {@code
+   * earlier}, as hard links. An equal name proves nothing: RocksDB gives it to another file after a
+   * crash, and on another replica.
+   */
+  public static Map<String, FileDigest> shared(Path directory, Path earlier) {
+    Map<String, FileDigest> shared = new TreeMap<>(filesOf(earlier));
+    shared
+        .entrySet()
+        .removeIf(
+            file -> {
+              Path path = directory.resolve(file.getKey());
+              return !isShared(path, earlier) || path.toFile().length() != file.getValue().length;
+            });
+    return shared;
+  }
+
+  /** Whether {@code file} is immutable, and {@code directory} has a hard link to it by its name. */
+  public static boolean isShared(Path file, Path directory) {
+    try {
+      return isImmutable(file) && Files.isSameFile(file, directory.resolve(file.getFileName()));
+    } catch (IOException e) {
+      return false; // one of the two is missing
+    }
+  }
+
+  /** Whether {@code file} is a table or blob file: RocksDB never changes those. */
+  public static boolean isImmutable(Path file) {
+    return file.toString().endsWith(".sst") || file.toString().endsWith(".blob");
   }
 
   /** The attributes, ascending by key. */
@@ -133,9 +196,8 @@ public final class SnapshotManifest {
     return files;
   }
 
-  private static void checkLength(
-      Path directory, String name, FileDigest wanted, TreeSet<String> present) {
-    if (!present.contains(name)) {
+  private static void checkLength(Path directory, String name, FileDigest wanted) {
+    if (Files.notExists(directory.resolve(name))) {
       throw new DamagedSnapshotException(name, "is missing");
     }
     long length = directory.resolve(name).toFile().length();
@@ -185,7 +247,8 @@ public final class SnapshotManifest {
     return new FileDigest(length, Bytes.wrap(sha256.digest()));
   }
 
-  static MessageDigest sha256() {
+  /** A new digest of the kind that manifests use. */
+  public static MessageDigest sha256() {
     try {
       return MessageDigest.getInstance("SHA-256");
     } catch (NoSuchAlgorithmException e) {

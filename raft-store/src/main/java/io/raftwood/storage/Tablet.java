@@ -64,12 +64,17 @@ public interface Tablet extends StorageView, AutoCloseable {
   default void freeUseless() {}
 
   /**
-   * Reads everything that is on disk and compares checksums. Takes as long as that takes: meant for
-   * a background thread. A tablet without files has nothing to compare.
+   * Reads {@code file}, a table or blob file of a checkpoint, and compares the checksums in it.
+   * Takes as long as that takes: meant for a background thread.
    *
-   * @throws StorageException when something is damaged; a fault
+   * @throws StorageException when it is damaged; a fault
    */
-  default void verify() {}
+  default void verify(Path file) {}
+
+  /** Whether {@code file} of a checkpoint is still one of this tablet's own, by a hard link. */
+  default boolean shares(Path file) {
+    return false;
+  }
 
   /** Bytes on disk and counters of the store, for metrics. */
   TabletFigures figures();

@@ -69,6 +69,7 @@ public final class AdminCommand extends CommandGroup {
     out.print(report.nodeTable(CertificateEnds.of(body, options)));
     out.println();
     out.print(report.replicaTable());
+    report.copies().forEach(out::println);
     LevelCommand.remarks(body, calls).forEach(out::println);
     report.alarms().forEach(alarm -> out.println("ALARM " + alarm));
     out.flush();

@@ -15,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Supplier;
 import picocli.CommandLine.Model.CommandSpec;
 
@@ -28,6 +29,9 @@ final class PlacementCalls {
   private final CommandSpec spec;
   private final AskOptions options;
   private final NodeCalls calls;
+
+  /** Of all snapshots that were being copied at the last poll. */
+  private long copiedBytes;
 
   /** Asks whom {@code options} name, for the command of {@code spec}. */
   PlacementCalls(CallStreams streams, CommandSpec spec, AskOptions options) {
@@ -57,7 +61,7 @@ final class PlacementCalls {
     }
     out().flush();
     if (wait.wanted()) {
-      follow(wait.limit(), open);
+      follow(wait, open);
     }
     return ExitCode.OK;
   }
@@ -71,12 +75,17 @@ final class PlacementCalls {
   }
 
   /** Polls until nothing is open, twice in a row: reports are up to half a second old. */
-  private void follow(Duration limit, Supplier<List<String>> open) {
+  private void follow(WaitOptions wait, Supplier<List<String>> open) {
+    Duration limit = wait.limit();
     long deadline = System.nanoTime() + limit.toNanos();
     boolean terminal = streams.errTerminal().getAsBoolean();
     int calm = 0;
     while (calm < CALM_POLLS) {
+      long copiedBefore = copiedBytes;
       List<String> left = openNow(open);
+      if (copiedBytes > copiedBefore && wait.extendsWithProgress()) {
+        deadline = System.nanoTime() + limit.toNanos();
+      }
       calm = left.isEmpty() ? calm + 1 : 0;
       if (System.nanoTime() - deadline > 0) {
         throw new CommandFailedException(
@@ -120,11 +129,24 @@ final class PlacementCalls {
   /** The groups that are not as wanted. */
   List<String> unsettled() {
     List<String> open = new ArrayList<>();
+    long copied = 0;
     for (JSONObject group : list("/admin/groups")) {
       if (!group.getBooleanValue("settled")) {
-        open.add(group.getString("name"));
+        StringBuilder text = new StringBuilder(group.getString("name"));
+        JSONObject copies = group.getJSONObject("copies");
+        for (String node : copies == null ? Set.<String>of() : copies.keySet()) {
+          JSONObject copy = copies.getJSONObject(node);
+          copied += copy.getLongValue("doneBytes");
+          text.append(" (")
+              .append(node)
+              .append(' ')
+              .append(StatusReport.progress(copy))
+              .append(')');
+        }
+        open.add(text.toString());
       }
     }
+    copiedBytes = copied;
     return open;
   }
 

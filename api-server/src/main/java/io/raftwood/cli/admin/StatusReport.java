@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -29,6 +30,8 @@ import java.util.stream.Collectors;
 public record StatusReport(
     String clusterId, long epoch, List<Node> nodes, List<Replica> replicas, List<String> alarms) {
   private static final String DOWN = "down";
+  private static final List<String> UNITS = List.of("B", "KiB", "MiB", "GiB", "TiB", "PiB");
+  private static final int STEP = 1024;
 
   /**
    * A node of the map.
@@ -60,24 +63,15 @@ public record StatusReport(
    * @param room what the node makes of it: ample, short, full, exhausted; a hyphen if unknown
    */
   record Disk(long freeBytes, long totalBytes, String room) {
-    private static final String[] UNITS = {"B", "KiB", "MiB", "GiB", "TiB", "PiB"};
-    private static final int STEP = 1024;
-
     /** {@code 12.5 GiB (31%)}, and that there is little room; a hyphen if unknown. */
     @Override
     public String toString() {
       if (totalBytes <= 0) {
         return "-";
       }
-      double size = freeBytes;
-      int unit = 0;
-      while (size >= STEP && unit < UNITS.length - 1) {
-        size /= STEP;
-        unit++;
-      }
       double percent = 100.0 * freeBytes / totalBytes;
       String remark = Set.of("-", "ample").contains(room) ? "" : ", " + room;
-      return String.format(Locale.ROOT, "%.1f %s (%.0f%%)%s", size, UNITS[unit], percent, remark);
+      return String.format(Locale.ROOT, "%s (%.0f%%)%s", size(freeBytes), percent, remark);
     }
   }
 
@@ -94,6 +88,7 @@ public record StatusReport(
    * @param revision its group's revision there
    * @param snapshotIndex the log index of its newest snapshot, 0 if none
    * @param age how long ago all this was so
+   * @param copy how far it has copied its leader's snapshot
    */
   record Replica(
       String node,
@@ -105,7 +100,8 @@ public record StatusReport(
       long appliedIndex,
       long revision,
       long snapshotIndex,
-      String age) {}
+      String age,
+      Optional<String> copy) {}
 
   /**
    * Reads a body.
@@ -197,6 +193,37 @@ public record StatusReport(
     return table;
   }
 
+  /** A line for each replica that is copying a snapshot. */
+  List<String> copies() {
+    List<String> lines = new ArrayList<>();
+    for (Replica replica : replicas) {
+      replica
+          .copy()
+          .ifPresent(copy -> lines.add(replica.group() + ": " + replica.node() + " " + copy));
+    }
+    return lines;
+  }
+
+  /** {@code copies a snapshot, 1.5 GiB done, 6.5 GiB left}. */
+  static String progress(JSONObject copy) {
+    String done = size(copy.getLongValue("doneBytes"));
+    return "copies a snapshot, "
+        + done
+        + " done, "
+        + size(copy.getLongValue("leftBytes"))
+        + " left";
+  }
+
+  private static String size(long bytes) {
+    double size = bytes;
+    int unit = 0;
+    while (size >= STEP && unit < UNITS.size() - 1) {
+      size /= STEP;
+      unit++;
+    }
+    return String.format(Locale.ROOT, "%.1f %s", size, UNITS.get(unit));
+  }
+
   /** What the node called {@code name} does: {@code leader of data-0, meta}, or its other roles. */
   public String roleOf(String name) {
     List<Replica> own = replicas.stream().filter(replica -> replica.node().equals(name)).toList();
@@ -268,7 +295,8 @@ public record StatusReport(
         replica.getLongValue("appliedIndex"),
         replica.getLongValue("revision"),
         replica.getLongValue("snapshotIndex"),
-        age(replica));
+        age(replica),
+        Optional.ofNullable(replica.getJSONObject("copy")).map(StatusReport::progress));
   }
 
   private static JSONObject orEmpty(JSONObject object) {

@@ -5,6 +5,8 @@ import picocli.CommandLine.Option;
 
 /** Whether a change is followed to its end. */
 final class WaitOptions {
+  private static final int DEFAULT_SECONDS = 600;
+
   @Option(
       names = "--wait",
       description = "Wait until the change is complete; a terminal shows the progress.")
@@ -12,10 +14,9 @@ final class WaitOptions {
 
   @Option(
       names = "--wait-timeout",
-      defaultValue = "600",
       paramLabel = "SECONDS",
-      description = "How long to wait (default: ${DEFAULT-VALUE}).")
-  private int seconds;
+      description = "How long to wait (default: 600, counted anew while a snapshot copy advances).")
+  private Integer seconds;
 
   /** Whether to wait at all. */
   boolean wanted() {
@@ -24,6 +25,11 @@ final class WaitOptions {
 
   /** How long to wait. */
   Duration limit() {
-    return Duration.ofSeconds(seconds);
+    return Duration.ofSeconds(seconds == null ? DEFAULT_SECONDS : seconds);
+  }
+
+  /** Whether the limit is counted anew after progress: no default fits a group of any size. */
+  boolean extendsWithProgress() {
+    return seconds == null;
   }
 }

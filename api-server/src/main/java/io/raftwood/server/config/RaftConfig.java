@@ -1,6 +1,7 @@
 package io.raftwood.server.config;
 
 import static io.raftwood.server.config.Units.GIB;
+import static io.raftwood.server.config.Units.KIB;
 import static io.raftwood.server.config.Units.MIB;
 
 import java.time.Duration;
@@ -63,6 +64,18 @@ public record RaftConfig(SettingValues values) {
 
   public int snapshotLogMargin() {
     return values.get(SNAPSHOT_LOG_MARGIN);
+  }
+
+  public static final Setting<Long> SNAPSHOT_RATE =
+      SECTION.add(
+          "raft.snapshot-rate",
+          SettingTypes.bytes(64 * KIB, 64 * GIB),
+          "128MiB",
+          "Bytes per second at which this node copies snapshots from leaders, for all groups"
+              + " together.");
+
+  public long snapshotRate() {
+    return values.get(SNAPSHOT_RATE);
   }
 
   public static final Setting<Integer> IN_FLIGHT_ENTRIES =

@@ -68,6 +68,18 @@ public record StorageConfig(SettingValues values) {
     return values.get(FLUSH_INTERVAL);
   }
 
+  public static final Setting<Duration> SCRUB_INTERVAL =
+      SECTION.add(
+          "storage.scrub-interval",
+          SettingTypes.duration(Duration.ofSeconds(1), Duration.ofDays(365)),
+          "1d",
+          "Every file of a group's snapshot is read again and verified within this time. The node"
+              + " reads its data about twice for that.");
+
+  public Duration scrubInterval() {
+    return values.get(SCRUB_INTERVAL);
+  }
+
   /** Checks that a memtable fits into the write buffer. */
   public StorageConfig {
     long memtable = values.get(MEMTABLE);

@@ -114,7 +114,8 @@ final class RecoveryNode implements Survivor, AutoCloseable {
         configured.flushInterval(),
         configured.proposals(),
         // One survivor's clock is not to decide: the voters step when the group serves again.
-        Optional.empty());
+        Optional.empty(),
+        configured.snapshots());
   }
 
   private RecoveryFacts look() {

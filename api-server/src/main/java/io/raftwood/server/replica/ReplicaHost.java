@@ -116,6 +116,10 @@ public final class ReplicaHost implements LocalReplicas, LogPositions, AutoClose
     return Collections.unmodifiableCollection(running.values());
   }
 
+  long snapshotBytesSent() {
+    return runtime.snapshotBytesSent();
+  }
+
   /** What every replica says of itself. */
   public List<ReplicaStatus> statuses() {
     return running.values().stream().map(JRaftGroup::status).toList();

@@ -3,6 +3,7 @@ package io.raftwood.server.replica;
 import io.prometheus.metrics.core.metrics.CounterWithCallback;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import io.raftwood.raft.CopyProgress;
 import io.raftwood.raft.ReplicaStatus;
 import io.raftwood.raft.ReplicaStatus.Role;
 import io.raftwood.raft.jraft.JRaftGroup;
@@ -38,13 +39,60 @@ public final class ReplicaMetrics {
         "Bytes not yet flushed.",
         g -> g.figures().memtableBytes());
     gauge(registry, "store_rows", "Rows, estimated.", g -> g.figures().estimatedKeys());
+    counter(
+        registry,
+        "contained_exceptions_total",
+        "Exceptions of state machines that were contained; each is a bug.",
+        g -> g.contained().count());
+    registerSnapshots(registry);
+  }
+
+  private void registerSnapshots(PrometheusRegistry registry) {
+    gauge(
+        registry,
+        "snapshot_copy_done_bytes",
+        "Of the snapshot being copied; 0 if none.",
+        g -> copy(g).doneBytes());
+    gauge(
+        registry,
+        "snapshot_copy_left_bytes",
+        "Of the snapshot being copied; 0 if none.",
+        g -> copy(g).leftBytes());
+    gauge(
+        registry,
+        "raft_log_retained_followers",
+        "Followers for which this leader retains its log.",
+        g -> g.snapshots().retainedFollowers());
+    counter(
+        registry,
+        "snapshot_received_bytes_total",
+        "Snapshot files received from leaders.",
+        g -> g.snapshots().receivedBytes());
+    counter(
+        registry,
+        "snapshot_scrubbed_bytes_total",
+        "Snapshot files read again and verified.",
+        g -> g.snapshots().scrubbedBytes());
     CounterWithCallback.builder()
-        .name("raftwood_contained_exceptions_total")
-        .help("Exceptions of state machines that were contained; each is a bug.")
+        .name("raftwood_snapshot_sent_bytes_total")
+        .help("Snapshot files sent to followers, of all groups.")
+        .callback(callback -> callback.call(replicas.snapshotBytesSent()))
+        .register(registry);
+  }
+
+  private static CopyProgress copy(JRaftGroup group) {
+    return group.snapshots().progress().orElse(new CopyProgress(0, 0));
+  }
+
+  private void counter(
+      PrometheusRegistry registry, String name, String help, ToDoubleFunction<JRaftGroup> value) {
+    CounterWithCallback.builder()
+        .name("raftwood_" + name)
+        .help(help)
         .labelNames("group")
         .callback(
             callback ->
-                replicas.replicas().forEach(g -> callback.call(g.contained().count(), g.group())))
+                replicas.replicas().forEach(g -> callback.call(value.applyAsDouble(g), g.group())))
         .register(registry);
   }
 

@@ -5,6 +5,7 @@ import io.raftwood.membership.report.VoterLag;
 import io.raftwood.peer.NodeAddress;
 import io.raftwood.raft.ProposalSettings;
 import io.raftwood.raft.RoomThresholds;
+import io.raftwood.raft.SnapshotSettings;
 import io.raftwood.raft.jraft.JRaftGroupSettings;
 import io.raftwood.server.config.BetweenNodes;
 import io.raftwood.server.config.ClientPortsConfig;
@@ -176,7 +177,9 @@ public final class ConfigTranslation {
         CATCH_UP_MARGIN,
         storage.flushInterval(),
         new ProposalSettings(raft.inFlightEntries(), FULL_ENTRY_COMMANDS, raft.queueCommandsMax()),
-        Optional.of(raft.timeStepMax()));
+        Optional.of(raft.timeStepMax()),
+        new SnapshotSettings(
+            raft.snapshotRate(), storage.scrubInterval(), SnapshotSettings.DEFAULT.stallTimeout()));
   }
 
   /** The log of a cache group takes memory: a snapshot cuts it sooner. */
@@ -189,7 +192,8 @@ public final class ConfigTranslation {
         data.catchUpMargin(),
         data.flushInterval(),
         data.proposals(),
-        data.timeStepMax());
+        data.timeStepMax(),
+        data.snapshots().withoutLogRetention());
   }
 
   public static RocksDbSettings storage(StorageConfig storage) {

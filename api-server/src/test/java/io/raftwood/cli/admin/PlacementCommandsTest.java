@@ -38,7 +38,8 @@ class PlacementCommandsTest {
       """
       [{"name":"data-0","firstSlot":0,"endSlot":1024,"settled":%s,"leader":"%s",
         "wanted":{"voters":["n2","n1"],"learners":[]},
-        "actual":{"voters":["n1"],"learners":["n2"]},"down":["n3"]}]
+        "actual":{"voters":["n1"],"learners":["n2"]},"down":["n3"],
+        "copies":{"n2":{"doneBytes":1610612736,"leftBytes":524288}}}]
       """;
 
   @TempDir Path directory;
@@ -131,6 +132,13 @@ class PlacementCommandsTest {
     assertThat(run("nodes", "revoke-certificates", "n1", "--older-than", "no-such-file").exitCode())
         .isEqualTo(1);
     assertThat(asked).hasSize(1);
+  }
+
+  @Test
+  void aWaitThatEndsEarlySaysHowFarTheCopyIs() {
+    unsettled.set(100);
+    assertThat(run("nodes", "drain", "n1", "--wait", "--wait-timeout", "0").err())
+        .contains("data-0 (n2 copies a snapshot, 1.5 GiB done, 512.0 KiB left)");
   }
 
   @Test

@@ -29,17 +29,24 @@ public final class StatusBoard {
   private final long begunNanos;
   private final Map<String, Entry> entries = new ConcurrentHashMap<>();
   private final WarmingNodes warming;
+  private final CopyReports copies;
 
   /** An empty board that measures age with {@code nanoClock}, monotonic nanoseconds. */
   public StatusBoard(LongSupplier nanoClock) {
     this.nanoClock = nanoClock;
     this.begunNanos = nanoClock.getAsLong();
     this.warming = new WarmingNodes(nanoClock);
+    this.copies = new CopyReports(nanoClock);
   }
 
   /** The nodes that say, beside their reports, that they are still slow. */
   public WarmingNodes warming() {
     return warming;
+  }
+
+  /** What nodes say, beside their reports, of copies of snapshots. */
+  public CopyReports copies() {
+    return copies;
   }
 
   /** How long {@code node} has said nothing; if it never did, how long this board has waited. */
@@ -85,7 +92,10 @@ public final class StatusBoard {
             entry -> {
               long ageMillis = Duration.ofNanos(age(entry)).toMillis();
               for (ReplicaStatus status : entry.report().replicas()) {
-                replicas.add(new ReplicaReport(entry.report().node(), ageMillis, status));
+                String node = entry.report().node();
+                replicas.add(
+                    new ReplicaReport(
+                        node, ageMillis, status, copies.progress(node, status.group())));
               }
             });
     return List.copyOf(replicas);

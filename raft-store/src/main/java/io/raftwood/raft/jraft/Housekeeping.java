@@ -7,6 +7,7 @@ import io.raftwood.raft.PeerId;
 import io.raftwood.raft.ReplicaStatus;
 import io.raftwood.raft.Room;
 import io.raftwood.raft.apply.ReplicaState;
+import io.raftwood.raft.jraft.snapshot.LogRetention;
 import io.raftwood.raft.jraft.snapshot.SnapshotTaker;
 import io.raftwood.raft.jraft.snapshot.SnapshotTaker.Effort;
 import io.raftwood.raft.queue.ClusterClock;
@@ -41,6 +42,7 @@ final class Housekeeping {
   private final ReplicaRole role;
   private final ClusterClock clock;
   private final SnapshotTaker snapshots;
+  private final LogRetention retention;
   private final ContainedExceptions contained;
   private final Housekeepers keepers;
   private boolean begun;
@@ -48,13 +50,16 @@ final class Housekeeping {
   private long flushNanos;
   private Room roomSeen = Room.AMPLE;
 
+  /** The log up to this index has piled up while snapshots were postponed. */
+  private long backlogIndex = -1;
+
   Housekeeping(
       ReplicaSpec spec,
       JRaftGroupSettings settings,
       ReplicaState state,
       ReplicaRole role,
       ClusterClock clock,
-      SnapshotTaker snapshots,
+      ReplicaSnapshots snapshots,
       ContainedExceptions contained) {
     this.contained = contained;
     this.spec = spec;
@@ -62,7 +67,8 @@ final class Housekeeping {
     this.state = state;
     this.role = role;
     this.clock = clock;
-    this.snapshots = snapshots;
+    this.snapshots = snapshots.taker();
+    retention = snapshots.retention();
     keepers = new Housekeepers(spec.housekeepers(), contained, System::nanoTime);
     long now = System.nanoTime();
     flushNanos = now;
@@ -94,24 +100,38 @@ final class Housekeeping {
       snapshotNanos -= (long) (turn * settings.snapshotInterval().toNanos() / 2);
       role.bytesSinceSnapshot().addAndGet((long) (turn * settings.snapshotLogBytes()));
     }
+    boolean flushDue = now - flushNanos >= flushInterval().toNanos();
+    if (retention.isIdle() || !retention.postponesSnapshots()) {
+      if (tookSnapshot(group, now, flushDue)) {
+        return;
+      }
+    } else if (role.bytesSinceSnapshot().get() >= settings.snapshotLogBytes()) {
+      backlogIndex = state.applied().index();
+    }
+    if (flushDue) {
+      flushNanos = now;
+      snapshots.flush(effort());
+    }
+  }
+
+  /** Begins a snapshot if one is due. */
+  private boolean tookSnapshot(JRaftGroup group, long now, boolean flushDue) {
     boolean roomToFree = spec.room().here().get() != Room.EXHAUSTED;
     boolean paused = now - snapshotNanos < FREEING_PAUSE.toNanos();
     if (snapshots.isWasteful() && roomToFree && !paused) {
       snapshotNanos = now;
       group.freeSpace(); // whether it came to anything shows at the next look
-      return;
+      return true;
     }
-    boolean flushDue = now - flushNanos >= flushInterval().toNanos();
     if (snapshotDue(group, now) || flushDue && spec.room().here().get() == Room.FULL) {
       // One at the same index as the last takes nothing, but lets go of the log before it.
       snapshotNanos = now;
       flushNanos = now;
       role.bytesSinceSnapshot().set(0);
       snapshots.take(effort(), this::logFailure);
-    } else if (flushDue) {
-      flushNanos = now;
-      snapshots.flush(effort());
+      return true;
     }
+    return false;
   }
 
   private boolean scarce() {
@@ -153,7 +173,7 @@ final class Housekeeping {
     if (role.bytesSinceSnapshot().get() >= bytesMax) {
       return true;
     }
-    if (contained.wantsCompaction(group.firstLogIndex())) {
+    if (wantsCompaction(group.firstLogIndex())) {
       return now - snapshotNanos >= FREEING_PAUSE.toNanos();
     }
     if (!less && now - snapshotNanos < settings.snapshotInterval().toNanos()) {
@@ -162,6 +182,12 @@ final class Housekeeping {
     ReplicaStatus status = group.status();
     int margin = scarce ? 1 : settings.snapshotLogMargin();
     return status.appliedIndex() - status.snapshotIndex() >= margin;
+  }
+
+  /** JRaft lets go of the log only at the second snapshot, which an idle group would not take. */
+  private boolean wantsCompaction(long firstIndex) {
+    return contained.wantsCompaction(firstIndex)
+        || (firstIndex <= backlogIndex && retention.followers() == 0);
   }
 
   private void logFailure(Status status) {

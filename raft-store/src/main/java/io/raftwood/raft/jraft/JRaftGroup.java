@@ -64,6 +64,7 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
   private final BarrierHashes hashes;
   private final JRaftGroupControl control;
   private final Housekeeping housekeeping;
+  private final ReplicaSnapshots snapshots;
   private final StalledReplicators stalled;
   private final JRaftNodeHandle handle;
   private final ScheduledFuture<?> ticking;
@@ -119,17 +120,26 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
     control =
         new JRaftGroupControl(
             runtime, spec, handle, role, lease, proposals, settings.electionTimeout());
-    node()
-        .addReplicatorStateListener(
-            new SnapshotRepair(
-                spec.group(), handle.snapshots(), proposals, control, runtime.background()));
-    housekeeping =
-        new Housekeeping(spec, settings, state, role, clock, handle.snapshotTaker(), contained);
+    snapshots = startSnapshots(runtime, settings);
+    housekeeping = new Housekeeping(spec, settings, state, role, clock, snapshots, contained);
     stalled = new StalledReplicators(spec.group(), handle.node(), runtime.background());
     ticking =
         runtime
             .ticker()
             .scheduleWithFixedDelay(this::tick, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
+  }
+
+  private ReplicaSnapshots startSnapshots(JRaftRuntime runtime, JRaftGroupSettings settings) {
+    SnapshotRepair repair =
+        new SnapshotRepair(
+            spec.group(),
+            handle.snapshots(),
+            state::tablet,
+            spec.faults(),
+            proposals,
+            control,
+            runtime.background());
+    return new ReplicaSnapshots(spec, settings.snapshots(), handle, repair, runtime.background());
   }
 
   @Override
@@ -216,6 +226,7 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
       proposals.tick();
       reads.tick();
       role.time().tick();
+      snapshots.tick();
       housekeeping.run(this);
       node().watchElections();
       stalled.look(handle.durableIndex());
@@ -279,6 +290,11 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
   /** The exceptions that were contained here. */
   public ContainedExceptions contained() {
     return housekeeping.contained();
+  }
+
+  /** Copies of snapshots to and from this replica, and its scrub. */
+  public ReplicaSnapshots snapshots() {
+    return snapshots;
   }
 
   long firstLogIndex() {
@@ -385,6 +401,7 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
   public void close() {
     ticking.cancel(false);
     proposals.failWaiting(notLeader());
+    snapshots.close();
     handle.stop();
     reads.close();
     state.close();

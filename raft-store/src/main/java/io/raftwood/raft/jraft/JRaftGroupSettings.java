@@ -1,6 +1,7 @@
 package io.raftwood.raft.jraft;
 
 import io.raftwood.raft.ProposalSettings;
+import io.raftwood.raft.SnapshotSettings;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -19,6 +20,7 @@ import java.util.Optional;
  * @param proposals bounds of the proposal queue
  * @param timeStepMax the longest outage that replicated time steps over; empty if a leader is
  *     neither to step nor to store the lag
+ * @param snapshots how they are copied and verified
  */
 public record JRaftGroupSettings(
     Duration electionTimeout,
@@ -28,7 +30,8 @@ public record JRaftGroupSettings(
     int catchUpMargin,
     Duration flushInterval,
     ProposalSettings proposals,
-    Optional<Duration> timeStepMax) {
+    Optional<Duration> timeStepMax,
+    SnapshotSettings snapshots) {
   /** What the configuration has by default, but for {@link ProposalSettings#DEFAULT}. */
   public static final JRaftGroupSettings DEFAULT =
       new JRaftGroupSettings(
@@ -39,7 +42,8 @@ public record JRaftGroupSettings(
           1_000,
           Duration.ofSeconds(30),
           ProposalSettings.DEFAULT,
-          Optional.of(Duration.ofDays(30)));
+          Optional.of(Duration.ofDays(30)),
+          SnapshotSettings.DEFAULT);
 
   /** Checks the ranges. */
   public JRaftGroupSettings {

@@ -7,6 +7,7 @@ import io.raftwood.raft.jraft.log.DurableLogStorage;
 import io.raftwood.raft.jraft.request.AppendThreads;
 import io.raftwood.raft.jraft.request.ElectionGuard;
 import io.raftwood.raft.jraft.snapshot.ChecksummedSnapshots;
+import io.raftwood.raft.jraft.snapshot.IncomingSnapshot;
 import io.raftwood.raft.jraft.snapshot.SnapshotFiles;
 import io.raftwood.raft.jraft.snapshot.SnapshotTaker;
 import io.raftwood.raft.queue.LeaderLease;
@@ -28,6 +29,7 @@ final class JRaftNodeHandle {
   private final DurableLogStorage log;
   private final ChecksummedSnapshots snapshots;
   private final SnapshotTaker snapshotTaker;
+  private final IncomingSnapshot incoming;
   private volatile long snapshotIndex;
 
   private JRaftNodeHandle(
@@ -47,14 +49,18 @@ final class JRaftNodeHandle {
     guard.register(key, lease, settings.electionTimeout().toNanos(), hasPast);
     appendThreads = runtime.appendThreads();
     appendThreads.start(key);
+    incoming =
+        new IncomingSnapshot(runtime.snapshots().limiter(), settings.snapshots().bytesPerSecond());
     SnapshotFiles files =
         new SnapshotFiles(
             spec.group(),
+            spec.directory()::lastSnapshot,
+            incoming,
             runtime.background(),
             index -> snapshotIndex = index,
             damage -> spec.faults().fault(spec.group() + ": its tablet is damaged", damage));
     node = new ReplicaNode(groupId, self, role.time()::settled);
-    NodeOptionsFactory factory = new NodeOptionsFactory(node, runtime.tls());
+    NodeOptionsFactory factory = new NodeOptionsFactory(node, runtime.tls(), incoming);
     node.start(
         factory.options(
             spec, settings, new GroupStateMachine(state, files, role), runtime.servesCli()),
@@ -111,6 +117,10 @@ final class JRaftNodeHandle {
 
   SnapshotTaker snapshotTaker() {
     return snapshotTaker;
+  }
+
+  IncomingSnapshot incoming() {
+    return incoming;
   }
 
   long snapshotIndex() {

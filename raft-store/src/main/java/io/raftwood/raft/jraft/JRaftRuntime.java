@@ -9,8 +9,6 @@ import com.alipay.sofa.jraft.NodeManager;
 import com.alipay.sofa.jraft.rpc.ProtobufMsgFactory;
 import com.alipay.sofa.jraft.rpc.impl.BoltRpcServer;
 import com.alipay.sofa.jraft.rpc.impl.PingRequestProcessor;
-import com.alipay.sofa.jraft.rpc.impl.core.GetFileRequestProcessor;
-import com.alipay.sofa.jraft.rpc.impl.core.InstallSnapshotRequestProcessor;
 import com.alipay.sofa.jraft.rpc.impl.core.TimeoutNowRequestProcessor;
 import com.alipay.sofa.jraft.util.Endpoint;
 import io.raftwood.peer.NodeAddress;
@@ -74,9 +72,7 @@ public final class JRaftRuntime implements AutoCloseable {
       Executors.newSingleThreadScheduledExecutor(named("raft-ticker"));
   private final Executor raftExecutor;
 
-  /** JRaft keeps a thread for as long as a snapshot is copied; votes must not wait for it. */
-  private final ExecutorService installs = Executors.newCachedThreadPool(named("raft-install"));
-
+  private final SnapshotTraffic snapshots = new SnapshotTraffic();
   private final AtomicBoolean started = new AtomicBoolean();
   private volatile boolean cli;
   private volatile boolean closing;
@@ -115,8 +111,7 @@ public final class JRaftRuntime implements AutoCloseable {
     BoltRpcServer raft = new BoltRpcServer(bolt);
     raft.registerProcessor(new AppendProcessor(raftExecutor, guard, appendThreads));
     raft.registerProcessor(new GuardedVoteProcessor(raftExecutor, guard));
-    raft.registerProcessor(new GetFileRequestProcessor(raftExecutor));
-    raft.registerProcessor(new InstallSnapshotRequestProcessor(installs));
+    snapshots.register(raft);
     raft.registerProcessor(new PingRequestProcessor(raftExecutor));
     raft.registerProcessor(new TimeoutNowRequestProcessor(raftExecutor));
     raft.registerProcessor(new ReadIndexProcessor(raftExecutor));
@@ -204,6 +199,15 @@ public final class JRaftRuntime implements AutoCloseable {
     return tls;
   }
 
+  /** Bytes of snapshots that this node has sent since it started. */
+  public long snapshotBytesSent() {
+    return snapshots.sentBytes();
+  }
+
+  SnapshotTraffic snapshots() {
+    return snapshots;
+  }
+
   ElectionGuard guard() {
     return guard;
   }
@@ -228,7 +232,7 @@ public final class JRaftRuntime implements AutoCloseable {
     }
     dialer.shutdownNow();
     background.shutdown();
-    installs.shutdown();
+    snapshots.close();
     if (raftExecutor instanceof ExecutorService) {
       ((ExecutorService) raftExecutor).shutdown();
     }
@@ -244,7 +248,7 @@ public final class JRaftRuntime implements AutoCloseable {
         named("peer-dial"));
   }
 
-  private static java.util.concurrent.ThreadFactory named(String name) {
+  static java.util.concurrent.ThreadFactory named(String name) {
     return task -> {
       Thread thread = new Thread(task, name);
       thread.setDaemon(true);

@@ -16,6 +16,7 @@ import io.raftwood.raft.jraft.log.DurableLogStorage;
 import io.raftwood.raft.jraft.patch.AppendLimits;
 import io.raftwood.raft.jraft.patch.PatchedLog;
 import io.raftwood.raft.jraft.snapshot.ChecksummedSnapshots;
+import io.raftwood.raft.jraft.snapshot.IncomingSnapshot;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
@@ -30,21 +31,22 @@ final class NodeOptionsFactory {
   private static final int INFLIGHT_APPENDS = 8;
 
   /**
-   * How long a follower may take to copy a snapshot and load it: an hour. JRaft's five minutes end
-   * every copy of a larger tablet, which then begins anew, for ever. A follower that is gone is
-   * noticed by its connection.
+   * A copy takes as long as the group's size and the rate make it, so it has no time limit. Each
+   * piece has one, and a follower that is gone is noticed by its connection.
    */
-  private static final int INSTALL_MILLIS = 3_600_000;
+  private static final int INSTALL_MILLIS = Integer.MAX_VALUE;
 
   private final NodeImpl node;
   private final Optional<PeerTls> tls;
+  private final IncomingSnapshot incoming;
   private final AtomicReference<DurableLogStorage> log = new AtomicReference<>();
   private final AtomicReference<ChecksummedSnapshots> snapshots = new AtomicReference<>();
 
   /** For {@code node}, which has not been started and will talk to others as {@code tls} says. */
-  NodeOptionsFactory(NodeImpl node, Optional<PeerTls> tls) {
+  NodeOptionsFactory(NodeImpl node, Optional<PeerTls> tls, IncomingSnapshot incoming) {
     this.node = node;
     this.tls = tls;
+    this.incoming = incoming;
   }
 
   /** The log storage that JRaft opened with these options; after the node was started. */
@@ -120,6 +122,7 @@ final class NodeOptionsFactory {
           new ChecksummedSnapshots(
               nodeOptions.getSnapshotUri(),
               nodeOptions.getRaftOptions(),
+              incoming,
               damage ->
                   spec.faults().fault(spec.group() + ": its stored snapshot is damaged", damage));
       snapshots.set(storage);

@@ -288,9 +288,14 @@ public record ReplicaDirectory(Path path) {
     return Optional.of(table.getMeta());
   }
 
+  /** The directory of the newest snapshot; it does not exist if there is none. */
+  Path lastSnapshot() {
+    return snapshot().resolve(SNAPSHOT_PREFIX + lastSnapshotIndex());
+  }
+
   /** The size of the newest snapshot's files; 0 if there is none, or it is just being replaced. */
   long lastSnapshotBytes() {
-    Path newest = snapshot().resolve(SNAPSHOT_PREFIX + lastSnapshotIndex());
+    Path newest = lastSnapshot();
     if (!Files.isDirectory(newest)) {
       return 0;
     }

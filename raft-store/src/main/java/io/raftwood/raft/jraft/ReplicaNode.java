@@ -11,6 +11,7 @@ import com.alipay.sofa.jraft.util.ThreadId;
 import io.raftwood.raft.jraft.patch.PatchedNode;
 import io.raftwood.raft.jraft.request.ElectionGuard;
 import io.raftwood.raft.jraft.request.ReadIndexClock;
+import io.raftwood.raft.jraft.snapshot.LogRetention;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -43,6 +44,11 @@ final class ReplicaNode extends PatchedNode implements ReadIndexClock.Source {
     }
     client = (ReplicationClient) ((AbstractClientService) getRpcService()).getRpcClient();
     client.stands(guard::mayStand);
+  }
+
+  /** Tells {@code retention} of the snapshots that this node offers, and of what follows them. */
+  void reportTo(LogRetention retention) {
+    client.reportTo(retention);
   }
 
   /** Who leads, as far as this node knows or knew a moment ago. Never waits. */

@@ -8,6 +8,7 @@ import com.alipay.sofa.jraft.option.RpcOptions;
 import com.alipay.sofa.jraft.rpc.InvokeCallback;
 import com.alipay.sofa.jraft.rpc.InvokeContext;
 import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
+import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesResponse;
 import com.alipay.sofa.jraft.rpc.RpcRequests.GetFileRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.InstallSnapshotRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.PingRequest;
@@ -20,8 +21,11 @@ import com.alipay.sofa.jraft.util.Endpoint;
 import io.raftwood.raft.TestFault;
 import io.raftwood.raft.jraft.patch.AppendLimits;
 import io.raftwood.raft.jraft.patch.PeerClient;
+import io.raftwood.raft.jraft.patch.SnapshotPieces;
 import io.raftwood.raft.jraft.request.ElectionGuard;
 import io.raftwood.raft.jraft.request.ReadIndexClock;
+import io.raftwood.raft.jraft.snapshot.LogRetention;
+import io.raftwood.raft.jraft.snapshot.SnapshotSource;
 import io.raftwood.raft.machine.QueryClock;
 import java.util.Map;
 import java.util.Set;
@@ -48,6 +52,7 @@ final class ReplicationClient extends BoltRpcClient {
   private volatile AtomicLong toldClock = new AtomicLong(QueryClock.UNKNOWN);
   private volatile ReplicatorGroup replicators;
   private volatile Predicate<RequestVoteRequest> mayStand = request -> false;
+  private volatile LogRetention retention;
   private volatile AppendLimits limits = new AppendLimits();
 
   ReplicationClient() {
@@ -68,6 +73,10 @@ final class ReplicationClient extends BoltRpcClient {
   /** Who says whether the replica may stand for election; until then it may not. */
   void stands(Predicate<RequestVoteRequest> allowed) {
     mayStand = allowed;
+  }
+
+  void reportTo(LogRetention told) {
+    retention = told;
   }
 
   /** JRaft registers them before it sends anything. */
@@ -143,18 +152,20 @@ final class ReplicationClient extends BoltRpcClient {
       throws InterruptedException, RemotingException {
     if (request instanceof AppendEntriesRequest append) {
       toldCommitted.accumulateAndGet(append.getCommittedIndex(), Math::max);
+      InvokeCallback answered = observed(append, callback);
       if (append.hasData()) {
-        append(endpoint, append, context, callback, timeoutMillis);
-        return;
+        append(endpoint, append, context, answered, timeoutMillis);
+      } else {
+        super.invokeAsync(endpoint, request, context, answered, timeoutMillis);
       }
-    }
-    if (request instanceof RequestVoteRequest vote) {
+    } else if (request instanceof RequestVoteRequest vote) {
       if (!mayStand.test(vote)) {
         throw hearsLeader();
       }
       InvokeCallback answered = vote.getPreVote() ? new PreVote(vote, callback) : callback;
       super.invokeAsync(endpoint, request, context, answered, timeoutMillis);
-    } else if (request instanceof InstallSnapshotRequest) {
+    } else if (request instanceof InstallSnapshotRequest offer) {
+      report(offer);
       install(endpoint, request, context, callback, timeoutMillis);
     } else if (request instanceof GetFileRequest) {
       super.invokeAsync(bulk(endpoint), request, context, callback, timeoutMillis);
@@ -162,6 +173,21 @@ final class ReplicationClient extends BoltRpcClient {
       ask(endpoint, request, context, new ReadIndex(toldClock, callback), timeoutMillis);
     } else {
       super.invokeAsync(endpoint, request, context, callback, timeoutMillis);
+    }
+  }
+
+  private InvokeCallback observed(AppendEntriesRequest request, InvokeCallback callback) {
+    LogRetention told = retention;
+    return told == null || told.isIdle() ? callback : new Acknowledgement(request, callback);
+  }
+
+  private void report(InstallSnapshotRequest offer) {
+    if (retention != null) {
+      long id = SnapshotSource.Address.parse(offer.getUri()).orElseThrow().readerId();
+      retention.offered(
+          offer.getPeerId(),
+          offer.getMeta().getLastIncludedIndex(),
+          () -> SnapshotPieces.requests(id));
     }
   }
 
@@ -301,6 +327,26 @@ final class ReplicationClient extends BoltRpcClient {
       } else {
         callback.complete(result, failure);
       }
+    }
+  }
+
+  /** One that tells how far a follower's log goes. */
+  private final class Acknowledgement extends Answer {
+    private final String follower;
+    private final long index;
+
+    Acknowledgement(AppendEntriesRequest request, InvokeCallback callback) {
+      super(callback);
+      follower = request.getPeerId();
+      index = request.getPrevLogIndex() + request.getEntriesCount();
+    }
+
+    @Override
+    public void complete(Object result, Throwable failure) {
+      if (result instanceof AppendEntriesResponse response && response.getSuccess()) {
+        retention.acknowledged(follower, index);
+      }
+      callback.complete(result, failure);
     }
   }
 

@@ -24,7 +24,6 @@ import java.util.stream.Stream;
 final class GenerationDirectories {
   private static final String INSTALLING = ".installing-";
   private static final String DELETING = ".deleting-";
-  private static final String TABLE_SUFFIX = ".sst";
 
   private final Path root;
   private final Consumer<InstallStep> steps;
@@ -94,9 +93,9 @@ final class GenerationDirectories {
   }
 
   /**
-   * Makes a generation from the files of {@code checkpoint}, which stays as it is. Tables are never
-   * changed by RocksDB, so they are linked; all else is copied, since the open database goes on
-   * writing some of it.
+   * Makes a generation from the files of {@code checkpoint}, which stays as it is. Tables and blob
+   * files are never changed by RocksDB, so they are linked; all else is copied, since the open
+   * database goes on writing some of it.
    *
    * @param trial opens and closes the directory before it counts, so that a checkpoint that RocksDB
    *     refuses does not replace a generation that works
@@ -127,7 +126,7 @@ final class GenerationDirectories {
   }
 
   private static void place(Path source, Path target) throws IOException {
-    if (source.getFileName().toString().endsWith(TABLE_SUFFIX)) {
+    if (SnapshotManifest.isImmutable(source)) {
       DurableFiles.linkOrCopy(source, target);
     } else {
       DurableFiles.copy(source, target);

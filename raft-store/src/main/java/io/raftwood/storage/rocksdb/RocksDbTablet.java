@@ -3,6 +3,7 @@ package io.raftwood.storage.rocksdb;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.OverlayBatch;
+import io.raftwood.storage.SnapshotManifest;
 import io.raftwood.storage.StorageBatch;
 import io.raftwood.storage.StorageCursor;
 import io.raftwood.storage.StorageException;
@@ -11,6 +12,7 @@ import io.raftwood.storage.Tablet;
 import io.raftwood.storage.TabletClosedException;
 import io.raftwood.storage.TabletFigures;
 import io.raftwood.storage.UseGate;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -20,6 +22,7 @@ import org.rocksdb.Checkpoint;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.Snapshot;
+import org.rocksdb.SstFileReader;
 
 /**
  * A tablet in a RocksDB of its own: one column family, no write-ahead log, so that what a flush
@@ -197,13 +200,30 @@ final class RocksDbTablet implements Tablet {
   }
 
   @Override
-  public void verify() {
+  public void verify(Path file) {
+    String what = "verify " + file.getFileName() + " of";
     using(
-        "verify",
+        what,
         () -> {
-          db.verifyChecksum();
+          if (file.toString().endsWith(".blob")) {
+            try {
+              BlobFile.verify(file);
+            } catch (IOException e) {
+              throw failure(what, e);
+            }
+          } else {
+            try (SstFileReader table = new SstFileReader(shared.opening())) {
+              table.open(file.toString());
+              table.verifyChecksum();
+            }
+          }
           return true;
         });
+  }
+
+  @Override
+  public boolean shares(Path file) {
+    return using("inspect", () -> SnapshotManifest.isShared(file, Path.of(db.getName())));
   }
 
   @Override
@@ -259,7 +279,7 @@ final class RocksDbTablet implements Tablet {
     }
   }
 
-  private StorageException failure(String what, RocksDBException cause) {
+  private StorageException failure(String what, Exception cause) {
     return new StorageException(
         "cannot " + what + " tablet " + group + "@" + generation + ": " + cause.getMessage(),
         cause);

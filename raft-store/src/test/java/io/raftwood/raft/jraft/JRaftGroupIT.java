@@ -53,7 +53,8 @@ class JRaftGroupIT {
         1000,
         Duration.ofSeconds(30),
         ProposalSettings.DEFAULT,
-        timeStepMax);
+        timeStepMax,
+        JRaftGroupSettings.DEFAULT.snapshots());
   }
 
   @Test

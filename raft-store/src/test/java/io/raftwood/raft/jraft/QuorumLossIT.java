@@ -171,7 +171,8 @@ class QuorumLossIT {
             1_000,
             Duration.ofSeconds(30),
             proposals,
-            JRaftGroupSettings.DEFAULT.timeStepMax());
+            JRaftGroupSettings.DEFAULT.timeStepMax(),
+            JRaftGroupSettings.DEFAULT.snapshots());
     return new InProcessCluster(directory, 3, settings);
   }
 

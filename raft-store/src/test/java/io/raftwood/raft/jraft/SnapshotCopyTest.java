@@ -21,6 +21,8 @@ import com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotMetaTable;
 import com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotStorage;
 import com.google.protobuf.ByteString;
 import io.raftwood.raft.jraft.snapshot.ChecksummedSnapshots;
+import io.raftwood.raft.jraft.snapshot.IncomingSnapshot;
+import io.raftwood.raft.jraft.snapshot.RateLimiter;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.Set;
@@ -52,7 +54,12 @@ class SnapshotCopyTest {
 
   @Test
   void afterOneFailureNothingMoreIsAskedFor() throws Exception {
-    ChecksummedSnapshots storage = new ChecksummedSnapshots(root.toString(), raft, damage -> {});
+    ChecksummedSnapshots storage =
+        new ChecksummedSnapshots(
+            root.toString(),
+            raft,
+            new IncomingSnapshot(new RateLimiter(System::nanoTime), 1L << 30),
+            damage -> {});
     storage.init(null);
     SnapshotCopier copier = storage.startToCopyFrom(URI, options());
     copier.join();

@@ -6,15 +6,20 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.DamagedFiles;
 import io.raftwood.storage.KeyRange;
+import io.raftwood.storage.SnapshotManifest;
 import io.raftwood.storage.StorageBatch;
 import io.raftwood.storage.StorageCursor;
 import io.raftwood.storage.StorageException;
 import io.raftwood.storage.Tablet;
 import io.raftwood.storage.TabletStore;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -75,7 +80,9 @@ class DamagedTabletTest {
           try (TabletStore store = new RocksDbTabletStore(copy, SMALL)) {
             Tablet tablet = store.open("g");
             try (tablet) {
-              assertThatThrownBy(tablet::verify).as(what).isInstanceOf(StorageException.class);
+              assertThatThrownBy(() -> verifyTables(tablet, copy))
+                  .as(what)
+                  .isInstanceOf(StorageException.class);
               unnoticed.remove(what);
             }
           } catch (StorageException e) {
@@ -87,10 +94,21 @@ class DamagedTabletTest {
   }
 
   @Test
-  void verifyIsContentWithAWholeTablet() {
+  void verifyIsContentWithAWholeTablet() throws IOException {
     try (TabletStore store = new RocksDbTabletStore(root, SMALL);
         Tablet tablet = store.open("g")) {
-      tablet.verify();
+      assertThat(verifyTables(tablet, root)).isNotEmpty();
+    }
+  }
+
+  /** In a checkpoint, which no compaction changes meanwhile. */
+  private static List<Path> verifyTables(Tablet tablet, Path below) throws IOException {
+    Path checkpoint = below.resolve("checkpoint");
+    tablet.checkpoint(checkpoint);
+    try (Stream<Path> files = Files.list(checkpoint)) {
+      List<Path> tables = files.filter(SnapshotManifest::isImmutable).toList();
+      tables.forEach(tablet::verify);
+      return tables;
     }
   }
 

@@ -11,6 +11,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.GroupRecord;
 import io.raftwood.cluster.NodeRecord;
+import io.raftwood.raft.CopyProgress;
 import io.raftwood.raft.PeerId;
 import io.raftwood.raft.ReplicaStatus;
 import io.raftwood.server.http.call.Call;
@@ -161,8 +162,16 @@ public final class AdminHandler {
     fields.put("appliedIndex", status.appliedIndex());
     fields.put("revision", status.revision());
     fields.put("snapshotIndex", status.snapshotIndex());
+    report.copy().ifPresent(copy -> fields.put("copy", fields(copy)));
     fields.put("voters", status.voters().stream().map(PeerId::toString).toList());
     fields.put("learners", status.learners().stream().map(PeerId::toString).toList());
+    return fields;
+  }
+
+  static Map<String, Object> fields(CopyProgress copy) {
+    Map<String, Object> fields = new LinkedHashMap<>();
+    fields.put("doneBytes", copy.doneBytes());
+    fields.put("leftBytes", copy.leftBytes());
     return fields;
   }
 

@@ -145,6 +145,15 @@ public final class PlacementHandler {
                 "actual",
                 hosts(
                     names(map, report.status().voters()), names(map, report.status().learners()))));
+    Map<String, Object> copies = new LinkedHashMap<>();
+    for (ReplicaReport report : replicas) {
+      if (report.status().group().equals(group.name())) {
+        report.copy().ifPresent(copy -> copies.put(report.node(), AdminHandler.fields(copy)));
+      }
+    }
+    if (!copies.isEmpty()) {
+      fields.put("copies", copies);
+    }
     return fields;
   }
 

@@ -15,7 +15,7 @@ import java.util.List;
 /**
  * JRaft 1.4.1 has no way to give a node another log manager: this one takes the place of its own,
  * does all by it, and covers defects by {@link LogCuts}, {@link UnappliedEntries}, {@link
- * AppliedTerms} and {@link EntriesInSnapshot}.
+ * AppliedTerms}, {@link RetainedLog} and {@link EntriesInSnapshot}.
  */
 public final class PatchedLog implements LogManager {
   private static final PrivateField<LogManager> LOG =
@@ -25,7 +25,7 @@ public final class PatchedLog implements LogManager {
   private final LogCuts cuts;
   private final UnappliedEntries unapplied;
   private final AppliedTerms terms;
-  private volatile LogId snapshot = new LogId(0, 0);
+  private final RetainedLog retained;
 
   /** {@code cuts} is what the log's storage cuts by. */
   PatchedLog(LogManagerImpl log, LogCuts cuts) {
@@ -33,6 +33,7 @@ public final class PatchedLog implements LogManager {
     this.cuts = cuts;
     unapplied = new UnappliedEntries(log);
     terms = new AppliedTerms(log);
+    retained = new RetainedLog(log);
   }
 
   /**
@@ -43,13 +44,18 @@ public final class PatchedLog implements LogManager {
     LOG.set(node, new PatchedLog((LogManagerImpl) LOG.of(node), cuts));
   }
 
+  /** What defers the compaction of the log of {@code node}, which has been mended. */
+  public static RetainedLog retained(NodeImpl node) {
+    return ((PatchedLog) LOG.of(node)).retained;
+  }
+
   /** What a leader sends to {@code node}, without what its snapshot holds. */
   static AppendEntriesRequest unknown(NodeImpl node, AppendEntriesRequest request) {
     return LOG.of(node) instanceof PatchedLog log ? log.unknown(request) : request;
   }
 
   AppendEntriesRequest unknown(AppendEntriesRequest request) {
-    LogId newest = snapshot;
+    LogId newest = retained.known();
     return request.getPrevLogIndex() < newest.getIndex() && getTerm(request.getPrevLogIndex()) == 0
         ? EntriesInSnapshot.skipped(request, newest)
         : request;
@@ -101,16 +107,12 @@ public final class PatchedLog implements LogManager {
 
   @Override
   public void setSnapshot(SnapshotMeta meta) {
-    log.setSnapshot(meta);
-    // JRaft changes its own in place. Only now does it know the term of this one.
-    if (meta.getLastIncludedIndex() > snapshot.getIndex()) {
-      snapshot = new LogId(meta.getLastIncludedIndex(), meta.getLastIncludedTerm());
-    }
+    retained.setSnapshot(meta);
   }
 
   @Override
   public void clearBufferedLogs() {
-    log.clearBufferedLogs();
+    retained.clearBufferedLogs();
   }
 
   @Override

@@ -1,18 +1,13 @@
 package io.raftwood.raft.jraft.snapshot;
 
-import com.alipay.sofa.jraft.Status;
-import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.option.RaftOptions;
 import com.alipay.sofa.jraft.option.SnapshotCopierOptions;
 import com.alipay.sofa.jraft.storage.snapshot.Snapshot;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotCopier;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
-import com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotCopier;
 import com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotStorage;
 import com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotWriter;
-import com.google.protobuf.Message;
-import io.raftwood.raft.jraft.patch.RemainingFiles;
 import io.raftwood.storage.DamagedSnapshotException;
 import io.raftwood.storage.DurableFiles;
 import io.raftwood.storage.StorageException;
@@ -23,6 +18,7 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,8 +43,7 @@ public final class ChecksummedSnapshots extends LocalSnapshotStorage {
   private final Path root;
   private final RaftOptions options;
   private final Consumer<StorageException> damaged;
-  private volatile ReceivingWriter received;
-  private volatile Status copying = Status.OK();
+  private final IncomingSnapshot incoming;
 
   /**
    * Snapshots below {@code root}.
@@ -56,10 +51,14 @@ public final class ChecksummedSnapshots extends LocalSnapshotStorage {
    * @param damaged is told of damage before it is thrown: not all of JRaft's threads pass it on
    */
   public ChecksummedSnapshots(
-      String root, RaftOptions options, Consumer<StorageException> damaged) {
+      String root,
+      RaftOptions options,
+      IncomingSnapshot incoming,
+      Consumer<StorageException> damaged) {
     super(root, null, options);
     this.root = Path.of(root);
     this.options = options;
+    this.incoming = incoming;
     this.damaged = damaged;
   }
 
@@ -98,39 +97,46 @@ public final class ChecksummedSnapshots extends LocalSnapshotStorage {
     }
   }
 
-  /** For a snapshot of this replica's own state. */
+  /** For a snapshot of this replica's own state, after which it needs no partial copy. */
   @Override
   public SnapshotWriter create() {
-    SnapshotWriter made = super.create(true);
-    return made == null ? null : opened(new SealingWriter(made.getPath(), this, options));
+    deletePartialCopy();
+    return create(true);
   }
 
-  /** For a snapshot that is copied from the leader: JRaft calls this one only then. */
   @Override
   public SnapshotWriter create(boolean fromEmpty) {
     SnapshotWriter made = super.create(fromEmpty);
     if (made == null) {
       return null;
     }
-    received = new ReceivingWriter(made.getPath(), this, options, copying);
-    return opened(received);
-  }
-
-  private static SnapshotWriter opened(LocalSnapshotWriter writer) {
+    SealingWriter writer = new SealingWriter(made.getPath(), this, options);
     return writer.init(null) ? writer : null;
   }
 
   @Override
   public SnapshotCopier startToCopyFrom(String uri, SnapshotCopierOptions copierOptions) {
-    received = null;
-    LocalSnapshotCopier copier = new Copier();
-    copying = copier;
-    copier.setStorage(this);
-    if (!copier.init(uri, copierOptions)) {
-      return null;
+    Optional<SnapshotCopier> download =
+        SnapshotSource.Address.parse(uri)
+            .map(address -> new SnapshotDownload(this, address, incoming, copierOptions));
+    download.ifPresent(SnapshotCopier::start);
+    return download.orElse(null);
+  }
+
+  Path path(long index) {
+    return root.resolve(Snapshot.JRAFT_SNAPSHOT_PREFIX + index);
+  }
+
+  Path partialCopy() {
+    return root.resolve(PartialCopy.DIRECTORY);
+  }
+
+  void deletePartialCopy() {
+    try {
+      DurableFiles.deleteTree(partialCopy());
+    } catch (IOException e) {
+      LOG.warn("cannot delete {}", partialCopy(), e);
     }
-    copier.start();
-    return copier;
   }
 
   /** Opens the newest snapshot, as JRaft wants it: null if there is none. */
@@ -139,7 +145,7 @@ public final class ChecksummedSnapshots extends LocalSnapshotStorage {
     long index = getLastSnapshotIndex();
     if (index > 0) {
       try {
-        verify(root.resolve(Snapshot.JRAFT_SNAPSHOT_PREFIX + index));
+        verify(path(index));
       } catch (StorageException e) {
         if (index != getLastSnapshotIndex()) {
           // It was deleted meanwhile, as there is a newer one.
@@ -153,7 +159,7 @@ public final class ChecksummedSnapshots extends LocalSnapshotStorage {
   }
 
   /** Writes the checksum with the file, before the snapshot gets its name. */
-  private static class SealingWriter extends LocalSnapshotWriter {
+  private static final class SealingWriter extends LocalSnapshotWriter {
     SealingWriter(String path, LocalSnapshotStorage storage, RaftOptions options) {
       super(path, storage, options);
     }
@@ -166,55 +172,6 @@ public final class ChecksummedSnapshots extends LocalSnapshotStorage {
       Path snapshot = Path.of(getPath());
       DurableFiles.write(snapshot.resolve(SEAL), seal(snapshot));
       return true;
-    }
-  }
-
-  /** Lets a copy have its name only if it is whole: whoever has it loads it, now or at a start. */
-  private static final class ReceivingWriter extends SealingWriter {
-    private final Status copier;
-
-    ReceivingWriter(String path, LocalSnapshotStorage storage, RaftOptions options, Status copier) {
-      super(path, storage, options);
-      this.copier = copier;
-    }
-
-    @Override
-    public Message getFileMeta(String file) {
-      return RemainingFiles.of(copier, super.getFileMeta(file));
-    }
-
-    @Override
-    public void close(boolean keepDataOnError) throws IOException {
-      if (isOk()) {
-        try {
-          SnapshotFiles.verify(Path.of(getPath()));
-        } catch (DamagedSnapshotException e) {
-          LOG.warn("the snapshot that came to {} is not kept", getPath(), e);
-          setError(REFUSED, "%s", e.getMessage());
-        } catch (StorageException e) {
-          setError(RaftError.EINTERNAL, "%s", e.getMessage());
-        }
-      }
-      super.close(keepDataOnError);
-    }
-  }
-
-  /**
-   * JRaft's copier does not notice when the copy was not kept, and hands over the snapshot that was
-   * there before, which would be taken for the new one.
-   */
-  private final class Copier extends LocalSnapshotCopier {
-    @Override
-    public SnapshotReader getReader() {
-      ReceivingWriter copy = received;
-      if (isOk() && (copy == null || copy.getSnapshotIndex() != getLastSnapshotIndex())) {
-        boolean said = copy != null && !copy.isOk();
-        setError(
-            said ? copy.getCode() : RaftError.EINTERNAL.getNumber(),
-            "%s",
-            said ? copy.getErrorMsg() : "the copy could not be stored");
-      }
-      return super.getReader();
     }
   }
 }

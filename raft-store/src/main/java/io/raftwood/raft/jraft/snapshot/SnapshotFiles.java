@@ -9,27 +9,32 @@ import io.raftwood.raft.apply.Position;
 import io.raftwood.raft.apply.ReplicaState;
 import io.raftwood.storage.DamagedSnapshotException;
 import io.raftwood.storage.SnapshotManifest;
+import io.raftwood.storage.SnapshotManifest.FileDigest;
 import io.raftwood.storage.StorageException;
 import io.raftwood.storage.Tablet;
 import io.raftwood.storage.TabletClosedException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Snapshots: a checkpoint of the tablet in the sub-directory {@code tablet}, with a manifest that
  * carries a SHA-256 of every file. The checkpoint is taken on the apply thread (hard links), the
- * manifest written in the background.
+ * manifest written in the background. Only files that the last snapshot lacks are read for it.
  */
 public final class SnapshotFiles {
   private static final Logger LOG = LoggerFactory.getLogger(SnapshotFiles.class);
-  private static final String TABLET = "tablet";
+  static final String TABLET = "tablet";
   private static final String INDEX = "index";
 
   private final String group;
+  private final Supplier<Path> newest;
+  private final IncomingSnapshot incoming;
   private final Executor background;
   private final Consumer<Long> saved;
   private final Consumer<StorageException> damaged;
@@ -37,12 +42,20 @@ public final class SnapshotFiles {
   /**
    * Of {@code group}.
    *
+   * @param newest the directory of the newest stored snapshot; it need not exist
    * @param saved is told the applied index of each completed snapshot
    * @param damaged is told when a snapshot was to be taken of a damaged tablet; a fault
    */
   public SnapshotFiles(
-      String group, Executor background, Consumer<Long> saved, Consumer<StorageException> damaged) {
+      String group,
+      Supplier<Path> newest,
+      IncomingSnapshot incoming,
+      Executor background,
+      Consumer<Long> saved,
+      Consumer<StorageException> damaged) {
     this.group = group;
+    this.newest = newest;
+    this.incoming = incoming;
     this.background = background;
     this.saved = saved;
     this.damaged = damaged;
@@ -60,20 +73,16 @@ public final class SnapshotFiles {
     }
     RuntimeException failed = failure;
     Tablet tablet = state.tablet();
-    background.execute(
-        () -> {
-          if (failed == null && !whole(tablet)) {
-            done.run(new Status(RaftError.EIO, "the tablet is damaged"));
-          } else {
-            done.run(finish(directory, position, writer, failed));
-          }
-        });
+    background.execute(() -> done.run(finish(tablet, position, writer, failed)));
   }
 
-  /** Damage must not spread: the manifest would vouch for whatever the tablet's files hold. */
-  private boolean whole(Tablet tablet) {
+  /**
+   * Damage must not spread: the manifest would vouch for whatever a new file holds. After hashing,
+   * so that a file that is sound now was sound then.
+   */
+  private boolean sound(Tablet tablet, List<Path> files) {
     try {
-      tablet.verify();
+      files.forEach(tablet::verify);
       return true;
     } catch (TabletClosedException e) {
       LOG.debug("{}: no snapshot, the tablet was closed or replaced", group);
@@ -84,12 +93,15 @@ public final class SnapshotFiles {
     }
   }
 
-  private Status finish(
-      Path directory, Position position, SnapshotWriter writer, RuntimeException failed) {
+  /** Writes the manifest of a checkpoint, unless taking that has {@code failed}. */
+  Status finish(Tablet tablet, Position position, SnapshotWriter writer, RuntimeException failed) {
     try {
       if (failed != null) {
         throw failed;
       }
+      Path directory = Path.of(writer.getPath(), TABLET);
+      Map<String, FileDigest> known =
+          SnapshotManifest.shared(directory, newest.get().resolve(TABLET));
       SnapshotManifest manifest =
           SnapshotManifest.write(
               directory,
@@ -99,9 +111,18 @@ public final class SnapshotFiles {
                   INDEX,
                   Long.toString(position.index()),
                   "revision",
-                  Long.toString(position.revision())));
-      manifest.files().keySet().forEach(name -> writer.addFile(TABLET + "/" + name));
-      writer.addFile(TABLET + "/" + SnapshotManifest.FILE_NAME);
+                  Long.toString(position.revision())),
+              known);
+      List<Path> fresh =
+          manifest.files().keySet().stream()
+              .filter(name -> !known.containsKey(name))
+              .map(directory::resolve)
+              .filter(SnapshotManifest::isImmutable)
+              .toList();
+      if (!sound(tablet, fresh)) {
+        return new Status(RaftError.EIO, "the tablet is damaged");
+      }
+      addFiles(writer, manifest);
       saved.accept(position.index());
       return Status.OK();
     } catch (RuntimeException e) {
@@ -110,14 +131,21 @@ public final class SnapshotFiles {
     }
   }
 
+  /** Lists the files for JRaft, which lets followers read no others. */
+  static void addFiles(SnapshotWriter writer, SnapshotManifest manifest) {
+    manifest.files().keySet().forEach(name -> writer.addFile(TABLET + "/" + name));
+    writer.addFile(TABLET + "/" + SnapshotManifest.FILE_NAME);
+  }
+
   /**
    * Apply thread. At a start the tablet is normally ahead of the newest snapshot and nothing is
-   * done; a snapshot that came from the leader is verified, perhaps long after it came, and
-   * installed.
+   * done; a snapshot that came from the leader is installed, and verified first unless it came just
+   * now.
    *
    * @throws DamagedSnapshotException when the files do not match the manifest
    */
   public void load(ReplicaState state, SnapshotReader reader) {
+    boolean verified = incoming.takeVerified(reader.load().getLastIncludedIndex());
     if (state.applied().index() >= reader.load().getLastIncludedIndex()) {
       return; // whatever has become of its files
     }
@@ -127,19 +155,13 @@ public final class SnapshotFiles {
     if (state.applied().index() >= index) {
       return;
     }
-    SnapshotManifest.verify(directory);
+    if (!verified) {
+      SnapshotManifest.verify(directory);
+    }
     long before = state.applied().index();
     state.install(directory);
+    saved.accept(index);
     LOG.info("{}: installed the snapshot at index {} (was at {})", group, index, before);
-  }
-
-  /**
-   * Compares all files of a stored snapshot, but JRaft's own, with the manifest. Reads them all.
-   *
-   * @throws DamagedSnapshotException naming the first file that is not as it was
-   */
-  static void verify(Path snapshot) {
-    SnapshotManifest.verify(snapshot.resolve(TABLET));
   }
 
   private static long index(SnapshotManifest manifest) {

@@ -120,7 +120,11 @@ class ChecksummedSnapshotsTest {
 
   private ChecksummedSnapshots storageBelow(Path path) {
     ChecksummedSnapshots opened =
-        new ChecksummedSnapshots(path.toString(), new RaftOptions(), damage::add);
+        new ChecksummedSnapshots(
+            path.toString(),
+            new RaftOptions(),
+            new IncomingSnapshot(new RateLimiter(System::nanoTime), 1),
+            damage::add);
     assertThat(opened.init(null)).isTrue();
     return opened;
   }

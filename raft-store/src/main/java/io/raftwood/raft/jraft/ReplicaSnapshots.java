@@ -1,0 +1,120 @@
+package io.raftwood.raft.jraft;
+
+import com.alipay.sofa.jraft.JRaftUtils;
+import com.alipay.sofa.jraft.conf.Configuration;
+import io.raftwood.raft.CopyProgress;
+import io.raftwood.raft.Room;
+import io.raftwood.raft.SnapshotSettings;
+import io.raftwood.raft.jraft.patch.PatchedLog;
+import io.raftwood.raft.jraft.patch.RetainedLog;
+import io.raftwood.raft.jraft.snapshot.LogRetention;
+import io.raftwood.raft.jraft.snapshot.SnapshotRepair;
+import io.raftwood.raft.jraft.snapshot.SnapshotScrub;
+import io.raftwood.raft.jraft.snapshot.SnapshotTaker;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
+
+/** A replica's work between snapshots: log retention, scrub and repair. No method blocks. */
+public final class ReplicaSnapshots {
+  private final ReplicaSpec spec;
+  private final JRaftNodeHandle handle;
+  private final Executor background;
+  private final RetainedLog log;
+  private final LogRetention retention;
+  private final SnapshotScrub scrub;
+  private final AtomicBoolean compacting = new AtomicBoolean();
+
+  ReplicaSnapshots(
+      ReplicaSpec spec,
+      SnapshotSettings settings,
+      JRaftNodeHandle handle,
+      SnapshotRepair repair,
+      Executor background) {
+    this.spec = spec;
+    this.handle = handle;
+    this.background = background;
+    log = PatchedLog.retained(handle.node());
+    retention =
+        new LogRetention(
+            spec.group(),
+            settings.stallTimeout(),
+            peer -> spec.nodeName().apply(Peers.fromJRaft(JRaftUtils.getPeerId(peer))).orElse(peer),
+            log::retainFrom,
+            System::nanoTime);
+    scrub =
+        new SnapshotScrub(
+            handle.snapshots(),
+            settings.scrubInterval(),
+            repair::scrubFound,
+            background,
+            System::nanoTime);
+    handle.node().reportTo(retention);
+    handle.node().addReplicatorStateListener(repair);
+  }
+
+  /** One round, on the ticker. */
+  void tick() {
+    if (!retention.isIdle()) {
+      boolean diskShort = spec.room().here().get().atMost(Room.SHORT);
+      retention.update(followers(), handle.durableIndex(), diskShort);
+    }
+    if (log.isCompactionDue() && compacting.compareAndSet(false, true)) {
+      background.execute(
+          () -> {
+            compacting.set(false);
+            log.compact();
+          });
+    }
+    scrub.tick();
+  }
+
+  private List<String> followers() {
+    if (!handle.node().isLeader(false)) {
+      return List.of();
+    }
+    Configuration configuration = handle.node().knownConfiguration();
+    return Stream.concat(configuration.getPeers().stream(), configuration.getLearners().stream())
+        .map(String::valueOf)
+        .toList();
+  }
+
+  SnapshotTaker taker() {
+    return handle.snapshotTaker();
+  }
+
+  LogRetention retention() {
+    return retention;
+  }
+
+  /** For how many followers this leader retains its log. */
+  public long retainedFollowers() {
+    return retention.followers();
+  }
+
+  /** For which followers this leader has given that up, and why. */
+  public Optional<String> alarm() {
+    return retention.alarm();
+  }
+
+  /** Of the snapshot that this replica is copying. */
+  public Optional<CopyProgress> progress() {
+    return handle.incoming().progress();
+  }
+
+  /** Bytes of snapshots that this replica has received since it started. */
+  public long receivedBytes() {
+    return handle.incoming().receivedBytes();
+  }
+
+  /** Bytes that the scrub has read since the replica started. */
+  public long scrubbedBytes() {
+    return scrub.readBytes();
+  }
+
+  void close() {
+    scrub.close();
+  }
+}

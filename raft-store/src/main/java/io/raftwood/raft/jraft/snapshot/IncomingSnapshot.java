@@ -1,0 +1,61 @@
+package io.raftwood.raft.jraft.snapshot;
+
+import io.raftwood.raft.CopyProgress;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** What a replica's successive downloads share: their rate and their progress. Thread-safe. */
+public final class IncomingSnapshot {
+  private final RateLimiter limiter;
+  private final long bytesPerSecond;
+  private final AtomicLong receivedBytes = new AtomicLong();
+  private final AtomicLong verifiedIndex = new AtomicLong();
+  private volatile Optional<CopyProgress> progress = Optional.empty();
+
+  /** The node's replicas share {@code limiter}. */
+  public IncomingSnapshot(RateLimiter limiter, long bytesPerSecond) {
+    this.limiter = limiter;
+    this.bytesPerSecond = bytesPerSecond;
+  }
+
+  /** Of the download that is under way. */
+  public Optional<CopyProgress> progress() {
+    return progress;
+  }
+
+  /** Bytes of files that have come over the network since the replica started. */
+  public long receivedBytes() {
+    return receivedBytes.get();
+  }
+
+  long bytesPerSecond() {
+    return bytesPerSecond;
+  }
+
+  /** Nanoseconds to wait before {@code bytes} are requested. */
+  long reserve(int bytes) {
+    return limiter.reserve(bytes, bytesPerSecond);
+  }
+
+  void received(int bytes) {
+    receivedBytes.addAndGet(bytes);
+  }
+
+  void advanced(long doneBytes, long totalBytes) {
+    progress = Optional.of(new CopyProgress(doneBytes, totalBytes - doneBytes));
+  }
+
+  void ended() {
+    progress = Optional.empty();
+  }
+
+  /** All files of the stored snapshot at {@code index} were verified just now. */
+  void verified(long index) {
+    verifiedIndex.set(index);
+  }
+
+  /** Whether that was said of {@code index}; true only once. */
+  boolean takeVerified(long index) {
+    return verifiedIndex.getAndSet(0) == index;
+  }
+}

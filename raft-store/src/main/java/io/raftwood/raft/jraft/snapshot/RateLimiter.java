@@ -1,0 +1,23 @@
+package io.raftwood.raft.jraft.snapshot;
+
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+
+/** Spaces the transfers of all who share it. Idle time earns no credit. Thread-safe. */
+public final class RateLimiter {
+  private final LongSupplier nanoClock;
+  private long freeNanos;
+
+  public RateLimiter(LongSupplier nanoClock) {
+    this.nanoClock = nanoClock;
+    freeNanos = nanoClock.getAsLong();
+  }
+
+  /** Reserves the time that {@code bytes} take; returns the nanoseconds until it begins. */
+  synchronized long reserve(int bytes, long bytesPerSecond) {
+    long now = nanoClock.getAsLong();
+    long wait = Math.max(0, freeNanos - now);
+    freeNanos = now + wait + TimeUnit.SECONDS.toNanos(bytes) / bytesPerSecond;
+    return wait;
+  }
+}

@@ -1,0 +1,68 @@
+package io.raftwood.storage.rocksdb;
+
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.rocksdb.FlushOptions;
+import org.rocksdb.Options;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+
+class BlobFileTest {
+  /** Column family, flags, compression and expiries have no checksum. */
+  private static final int UNCHECKED_FROM = 8;
+
+  private static final int HEADER_BYTES = 30;
+
+  @TempDir Path directory;
+
+  @Test
+  void aFileOfRocksDbIsSoundUntilAnyByteOfItsRecordsChangesOrItIsCut() throws Exception {
+    Path file = write(40);
+    BlobFile.verify(file);
+    byte[] whole = Files.readAllBytes(file);
+    for (int at = 0; at < whole.length; at++) {
+      if (at < UNCHECKED_FROM || at >= HEADER_BYTES) {
+        byte[] flipped = whole.clone();
+        flipped[at] ^= (byte) (1 << at % Byte.SIZE);
+        Files.write(file, flipped);
+        assertThatThrownBy(() -> BlobFile.verify(file))
+            .as("%d", at)
+            .isInstanceOf(IOException.class);
+      }
+      Files.write(file, Arrays.copyOf(whole, at));
+      assertThatThrownBy(() -> BlobFile.verify(file)).as("%d", at).isInstanceOf(IOException.class);
+    }
+  }
+
+  @Test
+  void aValueLongerThanTheBufferIsVerifiedToItsEnd() throws Exception {
+    Path file = write(200_000);
+    BlobFile.verify(file);
+    byte[] content = Files.readAllBytes(file);
+    content[content.length - 40] ^= 1;
+    Files.write(file, content);
+    assertThatThrownBy(() -> BlobFile.verify(file)).hasMessageContaining("damaged record");
+  }
+
+  private Path write(int valueBytes) throws RocksDBException, IOException {
+    RocksDbLibrary.load(directory.resolve("library"));
+    Path database = directory.resolve("db");
+    try (Options options = new Options().setCreateIfMissing(true).setEnableBlobFiles(true);
+        RocksDB db = RocksDB.open(options, database.toString());
+        FlushOptions flush = new FlushOptions().setWaitForFlush(true)) {
+      db.put(new byte[] {1}, new byte[valueBytes]);
+      db.put(new byte[] {2}, new byte[valueBytes]);
+      db.flush(flush);
+    }
+    try (Stream<Path> files = Files.list(database)) {
+      return files.filter(file -> file.toString().endsWith(".blob")).findAny().orElseThrow();
+    }
+  }
+}
