@@ -4,6 +4,7 @@ import io.raftwood.membership.join.BuildTooOldException;
 import io.raftwood.membership.join.DataDirectoryException;
 import io.raftwood.membership.join.JoinOutcome;
 import io.raftwood.raft.TestFault;
+import io.raftwood.raft.jraft.patch.PatchedLibraries;
 import io.raftwood.server.config.ConfigException;
 import io.raftwood.server.config.LoadedConfig;
 import io.raftwood.server.replica.NodeEndings;
@@ -12,6 +13,7 @@ import io.raftwood.server.settings.HeapSize;
 import io.raftwood.server.settings.StartFailedException;
 import io.raftwood.server.warmup.CompilerPriority;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -103,6 +105,11 @@ public final class ServerMain {
   }
 
   private static ServerNode compose(LoadedConfig config, NodeEndings endings) {
+    List<String> problems = PatchedLibraries.problems();
+    if (!problems.isEmpty()) {
+      throw new StartFailedException(
+          String.join("; ", problems) + "; install the release again, without other jars", null);
+    }
     HeapSize.warning(Runtime.getRuntime().maxMemory(), config.config().watch().memory())
         .ifPresent(LOG::warn);
     return new ServerNode(config, endings);

@@ -306,6 +306,7 @@ final class ServerImports {
               "raft.entry",
               "raft.failure",
               "raft.jraft",
+              "raft.jraft.patch",
               "raft.machine",
               "raft.transaction",
               "redis",

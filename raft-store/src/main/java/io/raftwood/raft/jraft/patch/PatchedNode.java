@@ -26,8 +26,8 @@ import java.util.function.Supplier;
  * SplitVotes}.
  *
  * <p>It overrides public methods, and what it must know besides it reads by {@link PrivateField}: a
- * version that has renamed a field is noticed when the first replica starts. A copy of JRaft's
- * class, or one in its package, would have to follow each version.
+ * version that has renamed a field is noticed by {@link PatchedLibraries}. A copy of JRaft's class,
+ * or one in its package, would have to follow each version.
  */
 public class PatchedNode extends NodeImpl {
   private final LeaderConnection connection = new LeaderConnection(this);

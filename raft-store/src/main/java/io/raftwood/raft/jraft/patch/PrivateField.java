@@ -16,7 +16,7 @@ final class PrivateField<T> {
       field = owner.getDeclaredField(name);
       field.setAccessible(true);
     } catch (NoSuchFieldException e) {
-      throw new IllegalStateException("another version than the one that is mended here", e);
+      throw new IllegalStateException(owner.getSimpleName() + " has no field " + name, e);
     }
   }
 

@@ -42,7 +42,7 @@ final class PromptReads {
       constructor.setAccessible(true);
       return constructor;
     } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException("another version than the one that is mended here", e);
+      throw new IllegalStateException("ReadIndexResponseClosure has no such constructor", e);
     }
   }
 
