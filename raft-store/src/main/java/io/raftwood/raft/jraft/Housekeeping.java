@@ -46,6 +46,7 @@ final class Housekeeping {
   private final ContainedExceptions contained;
   private final Housekeepers keepers;
   private boolean begun;
+  private boolean postponed;
   private long snapshotNanos;
   private long flushNanos;
   private Room roomSeen = Room.AMPLE;
@@ -101,12 +102,12 @@ final class Housekeeping {
       role.bytesSinceSnapshot().addAndGet((long) (turn * settings.snapshotLogBytes()));
     }
     boolean flushDue = now - flushNanos >= flushInterval().toNanos();
-    if (retention.isIdle() || !retention.postponesSnapshots()) {
-      if (tookSnapshot(group, now, flushDue)) {
-        return;
-      }
-    } else if (role.bytesSinceSnapshot().get() >= settings.snapshotLogBytes()) {
+    if (postponed && role.bytesSinceSnapshot().get() >= settings.snapshotLogBytes()) {
       backlogIndex = state.applied().index();
+    }
+    postponed = !retention.isIdle() && retention.postponesSnapshots();
+    if (!postponed && tookSnapshot(group, now, flushDue)) {
+      return;
     }
     if (flushDue) {
       flushNanos = now;

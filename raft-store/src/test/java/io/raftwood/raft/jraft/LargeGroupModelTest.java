@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.fixtures.Await;
 import io.raftwood.fixtures.InProcessCluster;
+import io.raftwood.raft.PeerId;
 import io.raftwood.raft.ProposalSettings;
 import io.raftwood.raft.SnapshotSettings;
 import io.raftwood.storage.SnapshotManifest;
@@ -18,6 +19,7 @@ import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
@@ -54,7 +56,7 @@ class LargeGroupModelTest {
   }
 
   @Test
-  void aLeaderGivesUpForAReplicaThatIsGoneAndFreesItsLog() {
+  void aLeaderGivesUpForAReplicaThatIsGoneAndTakesSnapshotsAgain() {
     try (InProcessCluster cluster = cluster(3, NEVER, Duration.ofSeconds(2))) {
       int leader = cluster.awaitLeader();
       int follower = beginCopy(cluster, leader);
@@ -67,6 +69,23 @@ class LargeGroupModelTest {
       put(cluster, leader, "small", "v");
       await(cluster, () -> leading.status().snapshotIndex() >= backlog);
       assertThat(leading.snapshots().retainedFollowers()).isZero();
+      assertThat(cluster.faults).isEmpty();
+    }
+  }
+
+  @Test
+  void theLogThatPiledUpForAReplicaIsFreedWhenThatIsRemoved() {
+    try (InProcessCluster cluster = cluster(3, NEVER, NEVER)) {
+      int leader = cluster.awaitLeader();
+      int follower = beginCopy(cluster, leader);
+      cluster.stop(follower);
+      JRaftGroup leading = cluster.replica(leader);
+      put(cluster, leader, "backlog", "x".repeat(5 << 20));
+      long backlog = applied(cluster, leader);
+      assertThat(leading.snapshots().retainedFollowers()).isOne();
+      List<PeerId> others = List.of(cluster.peer(leader), cluster.peer((follower + 1) % 3));
+      leading.control().changeVoters(others).join();
+      await(cluster, () -> leading.firstLogIndex() > backlog);
       assertThat(cluster.faults).isEmpty();
     }
   }

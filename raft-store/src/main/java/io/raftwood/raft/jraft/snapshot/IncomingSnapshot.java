@@ -2,6 +2,7 @@ package io.raftwood.raft.jraft.snapshot;
 
 import io.raftwood.raft.CopyProgress;
 import java.util.Optional;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** What a replica's successive downloads share: their rate and their progress. Thread-safe. */
@@ -35,6 +36,10 @@ public final class IncomingSnapshot {
   /** Nanoseconds to wait before {@code bytes} are requested. */
   long reserve(int bytes) {
     return limiter.reserve(bytes, bytesPerSecond);
+  }
+
+  Semaphore windows() {
+    return limiter.windows;
   }
 
   void received(int bytes) {

@@ -1,6 +1,5 @@
 package io.raftwood.raft.jraft.snapshot;
 
-import io.raftwood.raft.jraft.patch.SnapshotPieces;
 import io.raftwood.raft.jraft.snapshot.SnapshotSource.BrokenException;
 import io.raftwood.storage.DamagedSnapshotException;
 import io.raftwood.storage.DurableFiles;
@@ -24,12 +23,14 @@ import java.util.stream.Stream;
 final class PartialCopy {
   static final String DIRECTORY = "incoming";
 
+  private static final int BUFFER_BYTES = 64 << 10;
+
   private final Path directory;
   private final SnapshotManifest manifest;
   private final SnapshotSource source;
   private final IncomingSnapshot incoming;
   private final long totalBytes;
-  private final byte[] buffer = new byte[SnapshotPieces.BYTES_MAX];
+  private final byte[] buffer = new byte[BUFFER_BYTES];
   private long doneBytes;
 
   PartialCopy(
@@ -119,9 +120,12 @@ final class PartialCopy {
             kept,
             wanted.length(),
             piece -> {
-              piece.copyTo(buffer, 0);
-              sha256.update(buffer, 0, piece.size());
-              file.write(buffer, 0, piece.size());
+              for (int at = 0; at < piece.size(); at += BUFFER_BYTES) {
+                int count = Math.min(BUFFER_BYTES, piece.size() - at);
+                piece.substring(at, at + count).copyTo(buffer, 0);
+                sha256.update(buffer, 0, count);
+                file.write(buffer, 0, count);
+              }
               advance(piece.size());
             });
         if (MessageDigest.isEqual(sha256.digest(), wanted.sha256().unsafeArray())) {

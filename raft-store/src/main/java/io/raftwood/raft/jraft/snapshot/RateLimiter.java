@@ -1,10 +1,17 @@
 package io.raftwood.raft.jraft.snapshot;
 
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
-/** Spaces the transfers of all who share it. Idle time earns no credit. Thread-safe. */
+/**
+ * Spaces the transfers of all who share it; idle time earns no credit. It also bounds their memory.
+ * Thread-safe.
+ */
 public final class RateLimiter {
+  /** One for each transfer that has several large pieces in flight; others have one small one. */
+  final Semaphore windows = new Semaphore(2);
+
   private final LongSupplier nanoClock;
   private long freeNanos;
 

@@ -122,11 +122,23 @@ public final class SnapshotSource {
 
   /** Reads a file of {@code length} bytes from the offset {@code from} on. */
   void read(String name, long from, long length, Sink sink) throws BrokenException, IOException {
+    boolean large = largePieces && incoming.windows().tryAcquire();
+    try {
+      read(name, from, length, sink, large);
+    } finally {
+      if (large) {
+        incoming.windows().release();
+      }
+    }
+  }
+
+  private void read(String name, long from, long length, Sink sink, boolean large)
+      throws BrokenException, IOException {
     // At a low rate in smaller pieces, of whole KiB: JRaft sends no less.
     long kibibytes = Math.max(1, incoming.bytesPerSecond() / PIECES_IN_FLIGHT >> 10);
     int size =
-        (int) Math.min(kibibytes << 10, largePieces ? SnapshotPieces.BYTES_MAX : SMALL_PIECE_BYTES);
-    int window = largePieces ? PIECES_IN_FLIGHT : 1;
+        (int) Math.min(kibibytes << 10, large ? SnapshotPieces.BYTES_MAX : SMALL_PIECE_BYTES);
+    int window = large ? PIECES_IN_FLIGHT : 1;
     Queue<Piece> inFlight = new ArrayDeque<>();
     long next = from;
     while (next < length || !inFlight.isEmpty()) {

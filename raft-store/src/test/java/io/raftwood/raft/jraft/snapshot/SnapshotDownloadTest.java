@@ -18,6 +18,7 @@ import com.alipay.sofa.jraft.rpc.RpcResponseClosure;
 import com.alipay.sofa.jraft.rpc.impl.core.GetFileRequestProcessor;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotCopier;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
+import com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotStorage;
 import com.google.protobuf.Message;
 import com.sun.management.ThreadMXBean;
 import io.raftwood.raft.CopyProgress;
@@ -59,6 +60,7 @@ class SnapshotDownloadTest {
   private Function<GetFileRequest, Status> network = request -> Status.OK();
   private StoredSnapshots leader;
   private StoredSnapshots follower;
+  private LocalSnapshotStorage receiver;
 
   @BeforeEach
   void store() throws IOException {
@@ -89,6 +91,21 @@ class SnapshotDownloadTest {
     server = new GetFileRequestProcessor(Runnable::run);
     assertCopied(3 * TABLE_BYTES);
     assertThat(requests).allMatch(request -> request.getCount() == 128 << 10);
+  }
+
+  @Test
+  void onlyTwoCopiesOfANodeHaveLargePiecesInFlight() throws Exception {
+    assertThat(follower.incoming.windows().tryAcquire(2)).isTrue();
+    assertCopied(3 * TABLE_BYTES);
+    assertThat(requests).allMatch(request -> request.getCount() == 128 << 10);
+  }
+
+  @Test
+  void aFollowerWithPlainJraftCopiesFromThePatch() throws Exception {
+    receiver = new LocalSnapshotStorage(root.resolve("plain").toString(), null, new RaftOptions());
+    receiver.init(null);
+    assertThat(copy().isOk()).isTrue();
+    assertThat(SnapshotManifest.verify(root.resolve("plain/snapshot_9/tablet")).files()).hasSize(3);
   }
 
   @Test
@@ -215,6 +232,7 @@ class SnapshotDownloadTest {
 
   private void restartFollower() {
     follower = new StoredSnapshots(root.resolve("follower"));
+    receiver = follower.storage;
   }
 
   private void assertCopied(long receivedBytes) throws Exception {
@@ -267,7 +285,7 @@ class SnapshotDownloadTest {
                       (RpcResponseClosure<GetFileResponse>) arguments[3]);
                   return null;
                 });
-    return follower.storage.startToCopyFrom(
+    return receiver.startToCopyFrom(
         uri, new SnapshotCopierOptions("g", client, null, new RaftOptions(), new NodeOptions()));
   }
 }
