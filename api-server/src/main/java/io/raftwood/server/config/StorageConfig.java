@@ -56,6 +56,18 @@ public record StorageConfig(SettingValues values) {
     return values.get(BACKGROUND_THREADS);
   }
 
+  public static final Setting<Boolean> BLOB_FILES =
+      SECTION.add(
+          "storage.blob-files",
+          SettingTypes.flag(),
+          "true",
+          "From feature level 6 on, a group larger than storage.block-cache keeps values of 4 KiB"
+              + " and more in blob files: far fewer writes to disk, but no block cache for them.");
+
+  public boolean blobFiles() {
+    return values.get(BLOB_FILES);
+  }
+
   public static final Setting<Duration> FLUSH_INTERVAL =
       SECTION.add(
           "storage.flush-interval",

@@ -201,7 +201,8 @@ public final class ConfigTranslation {
         storage.blockCache(),
         storage.writeBuffer(),
         storage.memtable(),
-        storage.backgroundThreads());
+        storage.backgroundThreads(),
+        storage.blobFiles());
   }
 
   public static RoomThresholds room(DiskConfig disk) {

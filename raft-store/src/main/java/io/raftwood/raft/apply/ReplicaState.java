@@ -37,6 +37,9 @@ public final class ReplicaState implements AutoCloseable {
   /** And of so many bytes: after a restart one round may have all that is in the log. */
   private static final long BYTES_PER_COMMIT = 16 << 20;
 
+  /** The feature level from which tablets, and so snapshots, may have blob files. */
+  private static final int BLOB_LEVEL = 6;
+
   private final String group;
   private final TabletStore store;
   private final EntryApplier applier;
@@ -90,8 +93,15 @@ public final class ReplicaState implements AutoCloseable {
     this.hashes = hashes;
     Tablet tablet = store.open(group);
     applier.load(tablet);
-    this.view = new View(tablet, applier.position(), applier.level());
+    publish(tablet);
     ring.restart(Place.behind(applier.position().revision()));
+  }
+
+  private void publish(Tablet tablet) {
+    view = new View(tablet, applier.position(), applier.level());
+    if (applier.level() >= BLOB_LEVEL) {
+      tablet.allowBlobFiles();
+    }
   }
 
   /** The position of the committed state, as queries see it. */
@@ -249,7 +259,7 @@ public final class ReplicaState implements AutoCloseable {
     Tablet old = view.tablet;
     Tablet installed = store.install(group, checkpoint);
     applier.load(installed);
-    view = new View(installed, applier.position(), applier.level());
+    publish(installed);
     ring.restart(Place.behind(applier.position().revision()));
     held.releaseAll();
     hashes.cancelAll();
@@ -295,7 +305,7 @@ public final class ReplicaState implements AutoCloseable {
         tablet.commit(batch);
         batch = tablet.newBatch();
       }
-      view = new View(tablet, applier.position(), applier.level());
+      publish(tablet);
       show(changes);
     }
   }

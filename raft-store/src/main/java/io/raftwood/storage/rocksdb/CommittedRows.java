@@ -30,6 +30,7 @@ final class CommittedRows {
   private final RocksDB db;
   private final SharedResources shared;
   private final DeletedSpace garbage;
+  private final BlobPolicy blobs;
   private final RowCache cache;
   private final long owner;
 
@@ -58,11 +59,15 @@ final class CommittedRows {
    */
   private long storedState;
 
-  /** Those of {@code db}, which was just opened; {@code garbage} is told of deletes. */
-  CommittedRows(RocksDB db, SharedResources shared, DeletedSpace garbage) {
+  /**
+   * Those of {@code db}, which was just opened; {@code garbage} is told of deletes, {@code blobs}
+   * of puts.
+   */
+  CommittedRows(RocksDB db, SharedResources shared, DeletedSpace garbage, BlobPolicy blobs) {
     this.db = db;
     this.shared = shared;
     this.garbage = garbage;
+    this.blobs = blobs;
     cache = shared.rows();
     owner = cache.owner();
     unwritten = new UnwrittenRows(shared.unwritten());
@@ -271,13 +276,7 @@ final class CommittedRows {
     try (WriteBatch batch = new WriteBatch(encode(changes, bytes).unsafeArray())) {
       db.write(shared.writing(), batch);
     }
-    changes.forEach(
-        (key, value) -> {
-          cache.changed(owner, key, value);
-          if (value.isEmpty()) {
-            garbage.deleted(key);
-          }
-        });
+    changes.forEach((key, value) -> cache.changed(owner, key, value));
     if (shared.memtablesOverspent()) {
       relieve();
     }
@@ -286,11 +285,11 @@ final class CommittedRows {
   /**
    * The changes as they stand in RocksDB's own log ({@code db/write_batch.cc} there): a sequence
    * number, which it sets itself, how many there are, and each with its type. So one native call
-   * takes them all.
+   * takes them all. This pass also reports them to those who count.
    *
    * @param bytes what they take here, at most
    */
-  private static Bytes encode(ChangedRows changes, long bytes) {
+  private Bytes encode(ChangedRows changes, long bytes) {
     ByteWriter batch =
         new ByteWriter(BATCH_HEADER_BYTES + Math.toIntExact(bytes))
             .u64(0)
@@ -298,7 +297,12 @@ final class CommittedRows {
     changes.forEach(
         (key, value) -> {
           batch.u8(value.isPresent() ? PUT : DELETION).sized(key);
-          value.ifPresent(batch::sized);
+          if (value.isPresent()) {
+            batch.sized(value.get());
+            blobs.count(value.get());
+          } else {
+            garbage.deleting(key);
+          }
         });
     return batch.toBytes();
   }

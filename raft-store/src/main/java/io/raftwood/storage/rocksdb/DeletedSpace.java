@@ -4,8 +4,8 @@ import io.raftwood.bytes.Bytes;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.concurrent.ThreadLocalRandom;
 import org.rocksdb.CompactRangeOptions;
+import org.rocksdb.CompactRangeOptions.BottommostLevelCompaction;
 import org.rocksdb.Range;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
@@ -21,30 +21,26 @@ import org.rocksdb.TableProperties;
  * RocksDB has rewritten meanwhile does not count. Thread-safe.
  */
 final class DeletedSpace {
-  private static final int SAMPLE = 1024;
-
   private final RocksDB db;
-  private final List<Bytes> sample = new ArrayList<>();
-  private long deletions;
+  private final BlobPolicy blobs;
+  private final DeletedBlobs deletedBlobs;
+  private KeySample sample = new KeySample();
   private long found = -1;
   private CompactRangeOptions freeing;
   private boolean closing;
 
   /** In {@code db}, which was just opened. */
-  DeletedSpace(RocksDB db) {
+  DeletedSpace(RocksDB db, BlobPolicy blobs) {
     this.db = db;
+    this.blobs = blobs;
+    deletedBlobs = new DeletedBlobs(db);
   }
 
-  /** The row under {@code key}, if there was one, is deleted. */
-  synchronized void deleted(Bytes key) {
-    deletions++;
-    if (sample.size() < SAMPLE) {
-      sample.add(key);
-    } else {
-      long place = ThreadLocalRandom.current().nextLong(deletions);
-      if (place < SAMPLE) {
-        sample.set((int) place, key);
-      }
+  /** The row under {@code key}, if there is one, is about to be deleted. */
+  synchronized void deleting(Bytes key) {
+    sample.add(key);
+    if (blobs.mayExist()) {
+      deletedBlobs.deleting(key);
     }
   }
 
@@ -58,18 +54,20 @@ final class DeletedSpace {
         found = foundAtStart();
       }
       before = found;
-      rows = List.copyOf(sample);
-      each = rows.isEmpty() ? 0 : (double) deletions / rows.size();
+      rows = sample.keys();
+      each = rows.isEmpty() ? 0 : (double) sample.count() / rows.size();
     }
-    long estimate = before + (long) (each * sizes(rows));
-    return Math.min(estimate, db.getLongProperty("rocksdb.live-sst-files-size"));
+    // Deleted blobs become garbage that RocksDB counts: their sum would count them twice.
+    long inBlobs =
+        Math.max(blobs.garbageBytes(), Math.min(deletedBlobs.bytes(), blobs.blobBytes()));
+    return Math.min(before + (long) (each * sizes(rows)) + inBlobs, blobs.diskBytes());
   }
 
   /** Nobody knows which rows were deleted before: as if they had been like the others. */
   private long foundAtStart() throws RocksDBException {
     long rows = 0;
     long deleted = 0;
-    long bytes = 0;
+    long bytes = blobs.blobBytes() - blobs.garbageBytes();
     for (TableProperties file : db.getPropertiesOfAllTables().values()) {
       rows += file.getNumEntries() - file.getNumDeletions();
       deleted += file.getNumDeletions();
@@ -106,13 +104,19 @@ final class DeletedSpace {
         if (closing || freeing != null) {
           return;
         }
+        if (blobs.mayExist()) {
+          // The last level has rows that the snapshot of DeletedBlobs has kept, and refers to
+          // blobs.
+          options.setBottommostLevelCompaction(BottommostLevelCompaction.kForceOptimized);
+        }
         freeing = options.setExclusiveManualCompaction(false);
-        sample.clear();
-        deletions = 0;
+        sample = new KeySample();
+        deletedBlobs.reset();
         found = 0;
       }
       try {
         db.compactRange(db.getDefaultColumnFamily(), null, null, options);
+        blobs.collect(() -> db.compactRange(db.getDefaultColumnFamily(), null, null, options));
       } catch (RocksDBException e) {
         if (!options.canceled()) {
           throw e;
@@ -123,6 +127,11 @@ final class DeletedSpace {
         }
       }
     }
+  }
+
+  /** Before the database is closed, when nothing else uses it. */
+  void release() {
+    deletedBlobs.reset();
   }
 
   /** Nobody should wait for what can be done at any time. */

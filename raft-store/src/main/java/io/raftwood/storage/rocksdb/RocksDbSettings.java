@@ -10,9 +10,14 @@ package io.raftwood.storage.rocksdb;
  * @param memtableBytes one memtable, 64 KiB..1 GiB; a full one is flushed
  * @param backgroundThreads flushes and compactions that run at once, 1..64. RocksDB's thread pool
  *     belongs to the process, so the largest wish in the process counts
+ * @param blobFiles whether tablets that are allowed to may write blob files
  */
 public record RocksDbSettings(
-    long blockCacheBytes, long writeBufferBytes, long memtableBytes, int backgroundThreads) {
+    long blockCacheBytes,
+    long writeBufferBytes,
+    long memtableBytes,
+    int backgroundThreads,
+    boolean blobFiles) {
   private static final long KIB = 1024;
   private static final long MIB = 1024 * KIB;
   private static final int MEMTABLES_MIN = 4;
@@ -27,6 +32,12 @@ public record RocksDbSettings(
     check("memtableBytes", memtableBytes, 64 * KIB, KIB * MIB);
     check("writeBufferBytes", writeBufferBytes, MEMTABLES_MIN * memtableBytes, Long.MAX_VALUE);
     check("backgroundThreads", backgroundThreads, 1, 64);
+  }
+
+  /** Without blob files. */
+  public RocksDbSettings(
+      long blockCacheBytes, long writeBufferBytes, long memtableBytes, int backgroundThreads) {
+    this(blockCacheBytes, writeBufferBytes, memtableBytes, backgroundThreads, false);
   }
 
   private static void check(String name, long value, long min, long max) {

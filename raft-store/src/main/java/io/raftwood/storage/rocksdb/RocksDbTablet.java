@@ -39,6 +39,7 @@ final class RocksDbTablet implements Tablet {
   private final Consumer<RocksDbTablet> onClosed;
   private final UseGate gate;
   private final CommittedRows rows;
+  private final BlobPolicy blobs;
   private final DeletedSpace garbage;
 
   /** Takes over {@code db}; hands itself to {@code onClosed} once that is closed. */
@@ -50,8 +51,9 @@ final class RocksDbTablet implements Tablet {
     this.shared = shared;
     this.onClosed = onClosed;
     gate = new UseGate(() -> new TabletClosedException(group, generation));
-    garbage = new DeletedSpace(db);
-    rows = new CommittedRows(db, shared, garbage);
+    blobs = new BlobPolicy(db, shared.blobTabletBytesMin());
+    garbage = new DeletedSpace(db, blobs);
+    rows = new CommittedRows(db, shared, garbage, blobs);
   }
 
   @Override
@@ -177,10 +179,20 @@ final class RocksDbTablet implements Tablet {
     using(
         "flush",
         () -> {
+          // Read first: the commit that allows blob files is on disk before there is one.
+          boolean allowed = blobs.isAllowed();
           rows.write();
           db.flush(shared.flushing());
+          if (allowed) {
+            blobs.adjust();
+          }
           return true;
         });
+  }
+
+  @Override
+  public void allowBlobFiles() {
+    blobs.allow();
   }
 
   @Override
@@ -232,7 +244,7 @@ final class RocksDbTablet implements Tablet {
         "measure",
         () ->
             new TabletFigures(
-                db.getLongProperty("rocksdb.live-sst-files-size"),
+                blobs.diskBytes(),
                 db.getLongProperty("rocksdb.cur-size-all-mem-tables") + rows.unwrittenBytes(),
                 db.getLongProperty("rocksdb.estimate-num-keys") + rows.unwrittenRows()));
   }
@@ -255,6 +267,7 @@ final class RocksDbTablet implements Tablet {
 
   private void closeDatabase() {
     try {
+      garbage.release();
       db.closeE();
     } catch (RocksDBException e) {
       throw failure("close", e);

@@ -67,6 +67,7 @@ final class SharedResources implements AutoCloseable {
   private static final long LIST_BYTES_MIN = 64 << 10;
 
   private static final int MEMTABLES_PER_TABLET = 4;
+  private static final long BLOB_FILE_BYTES = 32 << 20;
   private static final long LOG_FILE_BYTES = 1 << 20;
   private static final long LOG_FILES = 3;
   private static final long MANIFEST_BYTES = 4 << 20;
@@ -81,7 +82,7 @@ final class SharedResources implements AutoCloseable {
   private final WriteOptions writing;
   private final FlushOptions flushing;
   private final FlushOptions relieving;
-  private final long writeBufferBytes;
+  private final RocksDbSettings settings;
   private final RowCache rows = new RowCache();
   private final RangeCache ranges = new RangeCache();
   private final RowMemory unwritten = new RowMemory();
@@ -111,7 +112,7 @@ final class SharedResources implements AutoCloseable {
     // Waiting is right even when it stalls writes: the callers want the data on disk.
     flushing = own(new FlushOptions()).setWaitForFlush(true).setAllowWriteStall(true);
     relieving = own(new FlushOptions()).setWaitForFlush(false).setAllowWriteStall(true);
-    writeBufferBytes = settings.writeBufferBytes();
+    this.settings = settings;
   }
 
   private static int shardBits(long cacheBytes) {
@@ -172,7 +173,11 @@ final class SharedResources implements AutoCloseable {
         .setLevel0FileNumCompactionTrigger(LEVEL_0_FILES)
         // As large as what level 0 holds when it is compacted, twice over.
         .setMaxBytesForLevelBase(2 * LEVEL_0_FILES * settings.memtableBytes())
-        .setTargetFileSizeBase(LEVEL_0_FILES * settings.memtableBytes());
+        .setTargetFileSizeBase(LEVEL_0_FILES * settings.memtableBytes())
+        // BlobPolicy turns blob files on.
+        .setMinBlobSize(BlobPolicy.VALUE_BYTES_MIN)
+        .setBlobFileSize(BLOB_FILE_BYTES)
+        .setBlobCompressionType(CompressionType.LZ4_COMPRESSION);
   }
 
   private static void setSafety(Options options) {
@@ -224,6 +229,11 @@ final class SharedResources implements AutoCloseable {
     return relieving;
   }
 
+  /** From this size on a tablet may write blob files. */
+  long blobTabletBytesMin() {
+    return settings.blobFiles() ? settings.blockCacheBytes() : Long.MAX_VALUE;
+  }
+
   /** Rows on the heap. */
   RowCache rows() {
     return rows;
@@ -251,7 +261,7 @@ final class SharedResources implements AutoCloseable {
 
   /** Whether the memtables of all tablets take more than they may. */
   boolean memtablesOverspent() {
-    return memtableUsage() > writeBufferBytes;
+    return memtableUsage() > settings.writeBufferBytes();
   }
 
   @Override

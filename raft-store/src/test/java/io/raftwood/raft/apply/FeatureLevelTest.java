@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.fixtures.InMemoryTablet;
 import io.raftwood.fixtures.InMemoryTablets;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.CorruptEntryException;
@@ -58,6 +59,15 @@ class FeatureLevelTest {
     apply(new KernelCommand.RaiseLevel(1).toCommand());
     assertThat(apply(OLD)).isEqualTo(Bytes.of(2));
     assertThat(state.applied().revision()).as("a raise is no change of a record").isEqualTo(3);
+  }
+
+  @Test
+  void blobFilesWaitForLevelSix() {
+    InMemoryTablet tablet = (InMemoryTablet) state.tablet();
+    apply(new KernelCommand.RaiseLevel(5).toCommand());
+    assertThat(tablet.blobFilesAllowed()).isFalse();
+    apply(new KernelCommand.RaiseLevel(6).toCommand());
+    assertThat(tablet.blobFilesAllowed()).isTrue();
   }
 
   @Test

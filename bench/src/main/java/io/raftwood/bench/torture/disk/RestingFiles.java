@@ -17,7 +17,7 @@ public enum RestingFiles {
   /** Of the replicas' terms and votes. */
   VOTE("raft/[^/]+/meta/raft_meta"),
   /** Of the replicas' state. */
-  TABLET("tablets/[^/]+@[0-9]+/([0-9]+\\.sst|MANIFEST-[0-9]+|CURRENT)"),
+  TABLET("tablets/[^/]+@[0-9]+/([0-9]+\\.(sst|blob)|MANIFEST-[0-9]+|CURRENT)"),
   /** All that a stored snapshot consists of. */
   SNAPSHOT("raft/[^/]+/snapshot/snapshot_[0-9]+/.+");
 

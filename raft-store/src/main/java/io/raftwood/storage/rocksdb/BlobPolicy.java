@@ -1,0 +1,144 @@
+package io.raftwood.storage.rocksdb;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.storage.StorageException;
+import java.util.concurrent.atomic.AtomicLong;
+import org.rocksdb.MutableColumnFamilyOptions;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+
+/**
+ * Decides when one database writes large values to blob files, and collects their garbage.
+ *
+ * <p>Compactions rewrite a value in a table five to ten times, and one in a blob file never. But
+ * RocksDB's Java API has no cache for blobs, and every flush makes another file, however small. So
+ * they are written only while a database that has outgrown the block cache gets many large values.
+ *
+ * <p>RocksDB's own garbage collection copies the oldest blob files in every compaction, whether
+ * they hold garbage or not. It is on only during {@link #collect}. Thread-safe.
+ */
+final class BlobPolicy {
+  /** A quarter of a block. */
+  static final int VALUE_BYTES_MIN = 4096;
+
+  /** Of large values that were written lately; see {@link #adjust}. */
+  private static final long WRITTEN_BYTES_MIN = 8 << 20;
+
+  /** A collection runs if at least one part in so many of the blob files is garbage. */
+  private static final int GARBAGE_PART = 20;
+
+  /** A collection needs free disk space for what it copies: this, or one part in so many. */
+  private static final long COPY_BYTES_MIN = 512 << 20;
+
+  private static final int COPY_PART = 16;
+
+  private final RocksDB db;
+  private final long diskBytesMin;
+  private final AtomicLong written = new AtomicLong();
+  private volatile boolean allowed;
+  private volatile boolean mayExist;
+  private boolean enabled;
+  private boolean collecting;
+
+  /** Compacts all tables. */
+  interface Compaction {
+    void run() throws RocksDBException;
+  }
+
+  /** A database of less than {@code diskBytesMin} writes no blob files. */
+  BlobPolicy(RocksDB db, long diskBytesMin) {
+    this.db = db;
+    this.diskBytesMin = diskBytesMin;
+    try {
+      mayExist = blobBytes() > 0;
+    } catch (RocksDBException e) {
+      throw new StorageException("cannot measure the blob files", e);
+    }
+  }
+
+  void allow() {
+    allowed = true;
+  }
+
+  boolean isAllowed() {
+    return allowed;
+  }
+
+  /** Whether there may be blob files; costs no native call. */
+  boolean mayExist() {
+    return mayExist;
+  }
+
+  /** Counts a value that is given to the database. */
+  void count(Bytes value) {
+    if (value.length() >= VALUE_BYTES_MIN) {
+      written.addAndGet(value.length());
+    }
+  }
+
+  /** Turns blob files on or off, by what was written lately. Writes a file. */
+  synchronized void adjust() throws RocksDBException {
+    // Half is carried over: two flushes can follow each other at once.
+    boolean wanted =
+        written.getAndUpdate(bytes -> bytes / 2) >= WRITTEN_BYTES_MIN
+            && diskBytes() >= diskBytesMin;
+    if (wanted != enabled && !collecting) {
+      configure(wanted, 0);
+    }
+  }
+
+  /** Bytes of all tables and blob files. */
+  long diskBytes() throws RocksDBException {
+    return tableBytes() + blobBytes();
+  }
+
+  private long tableBytes() throws RocksDBException {
+    return db.getLongProperty("rocksdb.live-sst-files-size");
+  }
+
+  long blobBytes() throws RocksDBException {
+    return db.getLongProperty("rocksdb.live-blob-file-size");
+  }
+
+  /** Bytes of the blobs whose rows compactions have dropped. */
+  long garbageBytes() throws RocksDBException {
+    return db.getLongProperty("rocksdb.live-blob-file-garbage-size");
+  }
+
+  /**
+   * Has {@code compaction} copy what lives in the oldest blob files, if there is garbage. One
+   * thread at a time. A large database takes several calls, so that it never needs twice its size.
+   */
+  void collect(Compaction compaction) throws RocksDBException {
+    long all = blobBytes();
+    long garbage = garbageBytes();
+    if (garbage == 0 || garbage * GARBAGE_PART < all) {
+      return;
+    }
+    // No less than the tables, which are rewritten each time.
+    long copied = Math.max(Math.max(COPY_BYTES_MIN, all / COPY_PART), tableBytes());
+    // Without blob files, the copies go into the tables.
+    boolean enable = allowed && diskBytes() - garbage >= diskBytesMin;
+    configure(enable, Math.min(1, copied / Math.max(1.0, all - garbage)));
+    try {
+      compaction.run();
+    } finally {
+      configure(enable, 0);
+    }
+  }
+
+  /** Compactions collect the {@code oldest} share of the blob files. */
+  private synchronized void configure(boolean enable, double oldest) throws RocksDBException {
+    if (enable) {
+      mayExist = true;
+    }
+    db.setOptions(
+        MutableColumnFamilyOptions.builder()
+            .setEnableBlobFiles(enable)
+            .setEnableBlobGarbageCollection(oldest > 0)
+            .setBlobGarbageCollectionAgeCutoff(oldest)
+            .build());
+    enabled = enable;
+    collecting = oldest > 0;
+  }
+}
