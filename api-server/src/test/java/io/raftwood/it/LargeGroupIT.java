@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.bench.client.HustdbClient;
+import io.raftwood.storage.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -161,6 +162,9 @@ class LargeGroupIT {
     CommandsHere.Ending check = new CommandsHere(cluster).run("admin check");
     say("admin check: exit code %d after %.1f s", check.exitCode(), secondsSince(began));
     assertThat(check.exitCode()).as("%s", check).isZero();
+    if (!MODEL) {
+      measureBackupAndRestore();
+    }
   }
 
   private void measureIdleCopyAndRestart() throws Exception {
@@ -183,6 +187,21 @@ class LargeGroupIT {
     cluster.stop(follower);
     cluster.start(follower);
     say("restart of a follower until it is ready: %.1f s", secondsSince(began));
+  }
+
+  /** Ends the cluster, and leaves a new one with the restored data in its place. */
+  private static void measureBackupAndRestore() throws IOException {
+    Path file = directory.resolve("large.backup");
+    say("%s", new CommandsHere(cluster).run("backup save " + file).ok().strip());
+    cluster.close();
+    for (int node = 0; node < cluster.size(); node++) {
+      DurableFiles.deleteTree(cluster.node(node).data());
+    }
+    Path fresh = Files.createDirectory(directory.resolve("restored"));
+    cluster = ProcessCluster.start(ClusterSpec.calm().fullyOptimized(), fresh);
+    String restored = new CommandsHere(cluster).run("backup restore " + file).ok().strip();
+    say("%s", restored);
+    assertThat(restored).contains((KEYS + 1) + " written");
   }
 
   /** What was so when a copy began. */

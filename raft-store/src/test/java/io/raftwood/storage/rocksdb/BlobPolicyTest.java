@@ -131,7 +131,8 @@ class BlobPolicyTest {
     openWithBlobs();
     Path checkpoint = directory.resolve("checkpoint");
     tablet.checkpoint(checkpoint);
-    assertThat(blobFiles(checkpoint)).isNotEmpty();
+    assertThat(blobFiles(checkpoint)).isNotEmpty().allMatch(tablet::shares);
+    blobFiles(checkpoint).forEach(tablet::verify);
     SnapshotManifest.write(checkpoint, Map.of());
     try (Tablet copy = store.install("copy", checkpoint)) {
       assertThat(copy.get(key(8))).contains(value(8, MIB));
