@@ -19,7 +19,8 @@ import org.junit.jupiter.api.extension.ParameterResolver;
  */
 final class SharedCluster implements ParameterResolver {
   /** With several groups, whoever counts on there being one is noticed. */
-  private static final ClusterSpec SPEC = ClusterSpec.calm().withDataGroups(3);
+  private static final ClusterSpec SPEC =
+      ClusterSpec.calm().with("auth.iterations", "1000").withDataGroups(3);
 
   private static Optional<SharedCluster.Running> running = Optional.empty();
 
