@@ -25,6 +25,9 @@ class ExamplesIT {
   private static final Path EXAMPLES = Path.of("..", "docs", "examples").toAbsolutePath();
   private static final Duration LIMIT = Duration.ofMinutes(2);
 
+  /** Debian's, which sees Debian's packages whatever else is on the path. */
+  private static final String PYTHON = "/usr/bin/python3";
+
   @TempDir static Path directory;
 
   private static ProcessCluster cluster;
@@ -47,8 +50,8 @@ class ExamplesIT {
   @ParameterizedTest
   @MethodSource("names")
   void pythonPrintsWhatIsSaid(String name) throws Exception {
-    assumeTrue(available("python3", "-c", "import requests"), "no Python with requests");
-    assertThat(output("python3", name + ".py")).isEqualTo(expected(name));
+    assumeTrue(available(PYTHON, "-c", "import requests"), "no Python with requests");
+    assertThat(output(PYTHON, name + ".py")).isEqualTo(expected(name));
   }
 
   @Test

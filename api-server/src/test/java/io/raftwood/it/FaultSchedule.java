@@ -4,45 +4,70 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
-import java.util.function.BooleanSupplier;
 
-/**
- * One fault after another, at most one node at a time, chosen by a seed: leader or any node,
- * killed, stopped or paused for longer than an election takes, then brought back.
- */
+/** One fault after another, of one node at a time. A seed chooses nodes and durations. */
 final class FaultSchedule {
   private static final long MILLI = 1_000_000;
 
-  private final ProcessCluster cluster;
-  private final String group;
+  private final Cluster cluster;
+  private final int dataGroups;
   private final Random random;
   private final List<String> done = new ArrayList<>();
 
-  /** Kinds of faults, in the order in which they first happen. */
-  private enum Kind {
+  /** Kills and pauses need a {@link ProcessCluster}. A pause may outlast an election. */
+  enum Fault {
     KILL_LEADER,
     PAUSE_LEADER,
-    STOP_ANY,
+    STOP_LEADER,
+    KILL_ANY,
     PAUSE_ANY,
-    KILL_ANY
+    STOP_ANY
   }
 
-  FaultSchedule(ProcessCluster cluster, String group, long seed) {
+  FaultSchedule(Cluster cluster, int dataGroups, long seed) {
     this.cluster = cluster;
-    this.group = group;
+    this.dataGroups = dataGroups;
     this.random = new Random(seed);
   }
 
-  /** Makes faults until {@code enough}; all nodes are ready again afterwards. */
-  void run(BooleanSupplier enough) throws IOException, InterruptedException {
-    Kind[] kinds = Kind.values();
-    while (!enough.getAsBoolean()) {
+  /** Injects and heals each of {@code faults}, after a moment without any. */
+  void injectEach(Fault... faults) throws IOException, InterruptedException {
+    for (Fault fault : faults) {
       Await.pause((500 + random.nextInt(2500)) * MILLI);
-      // Each kind once, then as the seed wants.
-      Kind kind = done.size() < kinds.length ? kinds[done.size()] : kinds[random.nextInt(5)];
-      int node = victim(kind);
-      done.add(kind + " " + cluster.node(node).name());
-      strike(kind, node);
+      inject(fault);
+    }
+  }
+
+  /** The same with a fault that the seed chooses. */
+  void injectAny() throws IOException, InterruptedException {
+    injectEach(Fault.values()[random.nextInt(Fault.values().length)]);
+  }
+
+  /** Injects {@code fault} and heals it. The leaders of the data groups take turns. */
+  void inject(Fault fault) throws IOException, InterruptedException {
+    // The cache is lost if a second node fails before the first has its copy again.
+    new CacheWrites(cluster).awaitWhole();
+    int node =
+        switch (fault) {
+          case KILL_LEADER, PAUSE_LEADER, STOP_LEADER ->
+              cluster.awaitLeader("data-" + done.size() % dataGroups);
+          default -> random.nextInt(cluster.size());
+        };
+    done.add(fault + " " + cluster.node(node).name());
+    switch (fault) {
+      case PAUSE_LEADER, PAUSE_ANY -> {
+        processes().pause(node);
+        Await.pause((500 + random.nextInt(4000)) * MILLI);
+        processes().resume(node);
+      }
+      case KILL_LEADER, KILL_ANY -> {
+        processes().kill(node);
+        restart(node);
+      }
+      default -> {
+        cluster.stop(node);
+        restart(node);
+      }
     }
   }
 
@@ -51,23 +76,11 @@ final class FaultSchedule {
     return done;
   }
 
-  private int victim(Kind kind) {
-    boolean leader = kind == Kind.KILL_LEADER || kind == Kind.PAUSE_LEADER;
-    return leader ? cluster.awaitLeader(group) : random.nextInt(cluster.size());
+  private ProcessCluster processes() {
+    return (ProcessCluster) cluster;
   }
 
-  private void strike(Kind kind, int node) throws IOException, InterruptedException {
-    if (kind == Kind.PAUSE_LEADER || kind == Kind.PAUSE_ANY) {
-      cluster.pause(node);
-      Await.pause((500 + random.nextInt(4000)) * MILLI);
-      cluster.resume(node);
-      return;
-    }
-    if (kind == Kind.STOP_ANY) {
-      cluster.stop(node);
-    } else {
-      cluster.kill(node);
-    }
+  private void restart(int node) throws IOException {
     Await.pause(random.nextInt(2000) * MILLI);
     cluster.start(node);
   }

@@ -1,6 +1,7 @@
 package io.raftwood.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.raftwood.bench.client.HttpReply;
 import io.raftwood.bench.client.HustdbClient;
@@ -42,6 +43,19 @@ class MonitoringIT {
     assertThat(scraped).containsAll(found(METRIC, 0, read("dashboard.json")));
     // What the staged faults are made of is also what a node would show.
     assertThat(labels(scrape)).containsAll(labels(read("alerts-test.yml")));
+    assertPromtoolAccepts(scrape);
+  }
+
+  /** The rules, their staged faults, and the names and types of the metrics. */
+  private void assertPromtoolAccepts(String scrape) throws Exception {
+    Path file = Files.writeString(directory.resolve("scrape"), scrape);
+    Process check =
+        new ProcessBuilder(MONITORING.resolve("check").toString(), file.toString())
+            .redirectErrorStream(true)
+            .start();
+    String output = new String(check.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertThat(check.waitFor()).as(output).isZero();
+    assumeFalse(output.contains("no promtool"), "needs promtool");
   }
 
   @Test

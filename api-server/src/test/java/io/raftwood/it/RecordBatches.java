@@ -6,6 +6,7 @@ import io.raftwood.bench.client.HttpReply;
 import io.raftwood.bench.client.HustdbClient;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
@@ -14,6 +15,8 @@ import java.util.List;
 /** Records written and read many at a time, by {@code POST /batch}. */
 final class RecordBatches {
   private static final int STATUS_OK = 200;
+  private static final int DELETES_PER_BATCH = 500;
+  private static final Duration DELETE_LIMIT = Duration.ofMinutes(2);
 
   private RecordBatches() {}
 
@@ -62,6 +65,27 @@ final class RecordBatches {
       }
     }
     return left;
+  }
+
+  /** Deletes those of {@code keys} that exist. */
+  static void delete(Cluster cluster, List<byte[]> keys) {
+    try (HustdbClient client = cluster.client(0, DELETE_LIMIT)) {
+      for (int i = 0; i < keys.size(); i += DELETES_PER_BATCH) {
+        List<JSONObject> lines =
+            keys.subList(i, Math.min(i + DELETES_PER_BATCH, keys.size())).stream()
+                .map(key -> JSONObject.of("call", "del", "key64", base64(key)))
+                .toList();
+        Await.until(
+            "a batch of deletes",
+            DELETE_LIMIT,
+            () -> answers(client, lines).stream().allMatch(RecordBatches::isDeleted),
+            cluster::logs);
+      }
+    }
+  }
+
+  private static boolean isDeleted(JSONObject answer) {
+    return status(answer) == STATUS_OK || "not-found".equals(answer.getString("error"));
   }
 
   private static List<JSONObject> answers(HustdbClient client, List<JSONObject> lines)

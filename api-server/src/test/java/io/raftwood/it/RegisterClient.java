@@ -41,7 +41,7 @@ final class RegisterClient implements AutoCloseable {
       this(name, reads, new HistoryRecorder());
     }
 
-    private String key(int i) {
+    String key(int i) {
       return "register-" + name + "-" + i;
     }
   }

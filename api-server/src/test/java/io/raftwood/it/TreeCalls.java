@@ -22,7 +22,6 @@ final class TreeCalls implements AutoCloseable {
 
   private final List<HustdbClient> nodes = new ArrayList<>();
   private int next;
-  private int unknown;
 
   /** A client that begins with node {@code first}. */
   TreeCalls(Cluster cluster, int first) {
@@ -59,7 +58,6 @@ final class TreeCalls implements AutoCloseable {
         () -> {
           Answer answer = once(call, form, idempotencyKey);
           if (answer.code() == 802) {
-            unknown++;
             Await.pause(PACE_NANOS);
             return false;
           }
@@ -104,11 +102,6 @@ final class TreeCalls implements AutoCloseable {
       more = page.envelope().getBooleanValue("more");
     }
     return keys;
-  }
-
-  /** How often the answer was 802. */
-  int unknown() {
-    return unknown;
   }
 
   @Override

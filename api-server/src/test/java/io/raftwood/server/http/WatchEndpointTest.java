@@ -311,7 +311,7 @@ class WatchEndpointTest {
     refused("/watch", 503, "no-quorum");
     changes.cluster = "";
     refused("/watch", 503, "no-quorum");
-    assertThat(changes.watchers()).isZero();
+    TestServer.await("nobody watches", () -> changes.watchers() == 0);
   }
 
   @Test

@@ -7,20 +7,16 @@ import io.raftwood.bench.client.HustdbClient;
 import io.raftwood.bench.client.KvAnswer;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
-/** Every package record of Debian goes in while leaders die, and comes out of every node. */
-@Timeout(value = 30, unit = TimeUnit.MINUTES)
-class PackageRecordsIT {
+/**
+ * Every package record of Debian goes in, and comes out of every node byte for byte. Leaves no
+ * records behind.
+ */
+final class PackageWorkload implements Workload {
   private static final String NAME = "packages";
   private static final int CONNECTIONS = 32;
   private static final int BATCH = 50;
@@ -29,40 +25,23 @@ class PackageRecordsIT {
   private static final Duration RECORD_LIMIT = Duration.ofMinutes(2);
   private static final long RETRY_NANOS = 20_000_000;
 
-  @TempDir Path directory;
+  private final Cluster cluster;
+  private final List<PackageRecords.Entry> records;
+  private final AtomicInteger acknowledged = new AtomicInteger();
 
-  @ParameterizedTest
-  @ValueSource(ints = {1, 3})
-  void acknowledgedRecordsSurviveLeaderKillsByteForByte(int dataGroups) throws Exception {
-    long seed = TestSettings.seed(NAME);
-    PackageRecords records =
+  PackageWorkload(Cluster cluster, long seed) {
+    PackageRecords loaded =
         PackageRecords.load(TestSettings.number("records", Integer.MAX_VALUE), seed);
-    TestSettings.say(NAME, records.records().size() + " records, " + records.origin());
-    ClusterSpec spec = ClusterSpec.threeNodes().withDataGroups(dataGroups);
-    try (ProcessCluster cluster = ProcessCluster.start(spec, directory)) {
-      putAll(cluster, records.records(), dataGroups);
-      readAll(cluster, 0, records.records(), 1);
-      for (int node = 1; node < cluster.size(); node++) {
-        readAll(cluster, node, records.records(), BATCH);
-      }
-      List<ReplicaCheck> checks = cluster.awaitEqualReplicas();
-      long rows =
-          checks.stream()
-              .filter(check -> check.group().startsWith("data-"))
-              .mapToLong(check -> check.hashes().get(0).rows())
-              .sum();
-      assertThat(rows)
-          .as("rows of all data groups")
-          .isGreaterThanOrEqualTo(records.records().size());
-      TestSettings.say(NAME, dataGroups + " data groups: " + checks);
-    }
+    this.cluster = cluster;
+    this.records = loaded.records();
+    TestSettings.say(NAME, records.size() + " records, " + loaded.origin());
   }
 
-  private static void putAll(
-      ProcessCluster cluster, List<PackageRecords.Entry> records, int dataGroups) throws Exception {
+  @Override
+  public RunningClients start() {
     AtomicInteger next = new AtomicInteger();
-    AtomicInteger acknowledged = new AtomicInteger();
-    RunningClients.Client writer =
+    return RunningClients.start(
+        CONNECTIONS,
         number -> {
           try (Route route = new Route(cluster, number)) {
             for (int i = next.getAndIncrement(); i < records.size(); i = next.getAndIncrement()) {
@@ -70,32 +49,37 @@ class PackageRecordsIT {
               acknowledged.incrementAndGet();
             }
           }
-        };
-    try (RunningClients clients = RunningClients.start(CONNECTIONS, writer)) {
-      for (int kill = 0; kill < 2; kill++) {
-        int due = records.size() * (2 * kill + 1) / 5;
-        Await.until(
-            due + " records acknowledged",
-            PHASE_LIMIT,
-            () -> {
-              clients.rethrowFailure();
-              return acknowledged.get() >= due;
-            },
-            cluster::logs);
-        int leader = cluster.awaitLeader("data-" + kill % dataGroups);
-        cluster.kill(leader);
-        TestSettings.say(
-            NAME, "killed " + cluster.node(leader).name() + " after " + acknowledged.get());
-        cluster.start(leader);
-      }
-      clients.finish(PHASE_LIMIT);
-    }
+        });
+  }
+
+  @Override
+  public Duration limit() {
+    return PHASE_LIMIT;
+  }
+
+  @Override
+  public double progress() {
+    return (double) acknowledged.get() / records.size();
+  }
+
+  @Override
+  public void verify() throws Exception {
     assertThat(acknowledged).hasValue(records.size());
+    readAll(cluster, 0, records, 1);
+    for (int node = 1; node < cluster.size(); node++) {
+      readAll(cluster, node, records, BATCH);
+    }
+    long rows =
+        cluster.awaitEqualReplicas().stream()
+            .filter(check -> check.group().startsWith("data-"))
+            .mapToLong(check -> check.hashes().get(0).rows())
+            .sum();
+    assertThat(rows).as("rows of all data groups").isGreaterThanOrEqualTo(records.size());
+    RecordBatches.delete(cluster, records.stream().map(PackageRecords.Entry::key).toList());
   }
 
   private static void readAll(
-      ProcessCluster cluster, int node, List<PackageRecords.Entry> records, int atOnce)
-      throws Exception {
+      Cluster cluster, int node, List<PackageRecords.Entry> records, int atOnce) throws Exception {
     AtomicInteger next = new AtomicInteger();
     RunningClients.Client reader =
         number -> {
@@ -146,7 +130,7 @@ class PackageRecordsIT {
     private final List<HustdbClient> nodes;
     private int current;
 
-    Route(ProcessCluster cluster, int start) {
+    Route(Cluster cluster, int start) {
       nodes =
           IntStream.range(0, cluster.size())
               .mapToObj(node -> cluster.client(node, TIMEOUT))

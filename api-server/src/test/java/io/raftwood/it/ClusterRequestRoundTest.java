@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Timeout;
 @OnSharedCluster
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 @Tag("cluster")
-class RequestRoundTest {
+class ClusterRequestRoundTest {
   private static final String NAME = "request-round";
   private static final int ROUNDS = 20;
   private static final int KEYS = 30;

@@ -1,0 +1,73 @@
+package io.raftwood.it;
+
+import static io.raftwood.it.FaultSchedule.Fault.KILL_ANY;
+import static io.raftwood.it.FaultSchedule.Fault.KILL_LEADER;
+import static io.raftwood.it.FaultSchedule.Fault.PAUSE_ANY;
+import static io.raftwood.it.FaultSchedule.Fault.PAUSE_LEADER;
+import static io.raftwood.it.FaultSchedule.Fault.STOP_ANY;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Several workloads, each with its own checks, go through the same faults of three processes. */
+@Timeout(value = 20, unit = TimeUnit.MINUTES)
+class WorkloadsUnderFaultsIT {
+  private static final String NAME = "workloads";
+  private static final int OPERATIONS = TestSettings.number("operations", 50_000);
+
+  private final long seed = TestSettings.seed(NAME);
+
+  @TempDir Path directory;
+
+  @Test
+  void oneGroupSurvivesKillsPausesAndRestarts() throws Exception {
+    try (Cluster cluster =
+            ProcessCluster.start(ClusterSpec.threeNodes().fullyOptimized(), directory);
+        Workloads workloads =
+            new Workloads(
+                cluster,
+                new TreeWorkload(cluster),
+                new RegisterWorkload(cluster, seed),
+                new PackageWorkload(cluster, seed),
+                new ModelWorkload(cluster, 1, OPERATIONS, seed))) {
+      FaultSchedule faults = new FaultSchedule(cluster, 1, seed);
+      workloads.start();
+      Duration least = Duration.ofSeconds(TestSettings.number("seconds", 40));
+      long end = System.nanoTime() + least.toNanos();
+      killLeadersMidway(workloads, faults);
+      faults.injectEach(PAUSE_LEADER, STOP_ANY, PAUSE_ANY, KILL_LEADER, KILL_ANY);
+      while (System.nanoTime() - end < 0) {
+        faults.injectAny();
+      }
+      TestSettings.say(NAME, "faults " + faults.done());
+      workloads.stopAndVerify();
+    }
+  }
+
+  @Test
+  void threeGroupsSurviveKillsOfTheirLeaders() throws Exception {
+    try (Cluster cluster =
+            ProcessCluster.start(ClusterSpec.threeNodes().withDataGroups(3), directory);
+        Workloads workloads =
+            new Workloads(
+                cluster,
+                new PackageWorkload(cluster, seed),
+                new ModelWorkload(cluster, 3, OPERATIONS, seed))) {
+      workloads.start();
+      killLeadersMidway(workloads, new FaultSchedule(cluster, 3, seed));
+      workloads.stopAndVerify();
+    }
+  }
+
+  private static void killLeadersMidway(Workloads workloads, FaultSchedule faults)
+      throws Exception {
+    for (double part : new double[] {0.2, 0.6}) {
+      workloads.awaitProgress(part);
+      faults.inject(KILL_LEADER);
+    }
+  }
+}
