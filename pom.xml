@@ -100,8 +100,13 @@
       junit.jupiter.execution.timeout.threaddump.enabled=true
       junit.jupiter.testclass.order.default=org.junit.jupiter.api.ClassOrderer$OrderAnnotation
     </junit.parameters>
-    <!-- The tag of tests that "test" leaves out and "verify" runs: models, replays, architecture, whatever takes long. -->
+    <!-- Tags that "test" leaves out and "verify" runs: models, replays and the architecture; embedded clusters. -->
     <raftwood.long-tests>long</raftwood.long-tests>
+    <raftwood.cluster-tests>cluster</raftwood.cluster-tests>
+    <!-- JVMs that run unit tests side by side. -->
+    <raftwood.forks>2</raftwood.forks>
+    <!-- A short test ends before the optimizing compiler has paid for the CPU that it takes from the other fork. -->
+    <raftwood.quick.jvm.args>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</raftwood.quick.jvm.args>
     <raftwood.it.jvm.args></raftwood.it.jvm.args>
     <raftwood.jvm.args>-Xmx1g -Dcom.google.protobuf.use_unsafe_pre22_gencode=true</raftwood.jvm.args>
   </properties>
@@ -401,7 +406,7 @@
           </configuration>
         </plugin>
         <plugin>
-          <!-- *Test: in one process, no cluster. -->
+          <!-- *Test, the first tier: needs only a JDK. -->
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
           <version>${maven-surefire-plugin.version}</version>
@@ -410,6 +415,11 @@
               <include>**/*Test.java</include>
             </includes>
             <argLine>${raftwood.jvm.args}</argLine>
+            <forkCount>${raftwood.forks}</forkCount>
+            <systemPropertyVariables>
+              <!-- Gives each fork its own range of ports. -->
+              <raftwood.it.fork>${surefire.forkNumber}</raftwood.it.fork>
+            </systemPropertyVariables>
             <trimStackTrace>false</trimStackTrace>
             <!-- So that "-am test -Dtest=X" works: X is in one of the modules only. -->
             <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
@@ -421,7 +431,7 @@
           </configuration>
         </plugin>
         <plugin>
-          <!-- *IT: real servers, run by "verify". -->
+          <!-- *IT, the second tier: see the profile "integration". -->
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>${maven-surefire-plugin.version}</version>
@@ -494,7 +504,8 @@
           <execution>
             <id>default-test</id>
             <configuration>
-              <excludedGroups>${raftwood.long-tests}</excludedGroups>
+              <excludedGroups>${raftwood.long-tests},${raftwood.cluster-tests}</excludedGroups>
+              <argLine>${raftwood.jvm.args} ${raftwood.quick.jvm.args}</argLine>
             </configuration>
           </execution>
           <execution>
@@ -509,24 +520,12 @@
           </execution>
         </executions>
       </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-failsafe-plugin</artifactId>
-        <executions>
-          <execution>
-            <goals>
-              <goal>integration-test</goal>
-              <goal>verify</goal>
-            </goals>
-          </execution>
-        </executions>
-      </plugin>
     </plugins>
   </build>
 
   <profiles>
     <profile>
-      <!-- "-Dtest=SomeTest" runs it, long or not. -->
+      <!-- "-Dtest=SomeTest" runs it whatever its tag, and with both compilers: it may be a benchmark. -->
       <id>tests-by-name</id>
       <activation>
         <property>
@@ -535,7 +534,50 @@
       </activation>
       <properties>
         <raftwood.long-tests>none</raftwood.long-tests>
+        <raftwood.cluster-tests>none</raftwood.cluster-tests>
+        <raftwood.forks>1</raftwood.forks>
+        <raftwood.quick.jvm.args></raftwood.quick.jvm.args>
       </properties>
+    </profile>
+    <profile>
+      <!--
+        "./mvnw verify -Pintegration": the second tier, without the tests and style checks of the first. "-Dit.test=SomeIT"
+        implies it. The compiler's checks stay on, or else the first tier would take unchecked classes for checked ones.
+      -->
+      <id>integration</id>
+      <activation>
+        <property>
+          <name>it.test</name>
+        </property>
+      </activation>
+      <properties>
+        <checkstyle.skip>true</checkstyle.skip>
+        <enforcer.skip>true</enforcer.skip>
+        <spotless.check.skip>true</spotless.check.skip>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <skipTests>true</skipTests>
+            </configuration>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>integration-test</goal>
+                  <goal>verify</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <profile>
       <!-- Always on, but for the launcher's build. -->

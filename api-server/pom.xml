@@ -137,6 +137,25 @@
         </configuration>
       </plugin>
       <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- In one JVM, so that they can share a cluster and no other test competes with it for the CPU. -->
+            <id>cluster-tests</id>
+            <phase>integration-test</phase>
+            <goals>
+              <goal>test</goal>
+            </goals>
+            <configuration>
+              <groups>${raftwood.cluster-tests}</groups>
+              <forkCount>1</forkCount>
+              <argLine>${raftwood.jvm.args} ${raftwood.it.jvm.args}</argLine>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <!-- One at a time: two clusters on two cores change leaders where a test counts on none doing so. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>

@@ -13,6 +13,12 @@
   <artifactId>dt-raft</artifactId>
   <name>Raftwood dt-raft</name>
 
+  <properties>
+    <!-- These tests run in parallel within one JVM (junit-platform.properties), and only compute. -->
+    <raftwood.forks>1</raftwood.forks>
+    <raftwood.quick.jvm.args></raftwood.quick.jvm.args>
+  </properties>
+
   <dependencies>
     <!-- The raft and storage ports the tree is built on. -->
     <dependency>
