@@ -52,7 +52,11 @@ class DataCommandsTest {
     for (String line : lines) {
       String[] both = line.split("=>", 2);
       String command = both[0].strip().replace("$DIR", directory.toString());
-      String printed = commands.run(command).ok().replaceAll("\\s+", " ").strip();
+      CommandsHere.Ending ending = commands.run(command);
+      assertThat(ending.exitCode())
+          .as(() -> command + ": " + ending + "\n" + cluster.logs())
+          .isZero();
+      String printed = ending.out().replaceAll("\\s+", " ").strip();
       assertThat(printed).as(command).matches(both[1].strip());
     }
     Set<String> known = known(commands);

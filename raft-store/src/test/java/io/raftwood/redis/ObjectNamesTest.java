@@ -10,9 +10,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Objects beside strings, for whoever looks at all names. */
+@Tag("long")
 class ObjectNamesTest {
   private static final int NAMES = 3000;
 

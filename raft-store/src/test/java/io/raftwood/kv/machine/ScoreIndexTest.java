@@ -18,9 +18,11 @@ import java.util.List;
 import java.util.NavigableSet;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The counted order against a sorted set of the JDK, and its levels against a recount. */
+@Tag("long")
 class ScoreIndexTest {
   private static final long SEED = 20261122;
   private static final Bytes TABLE = Bytes.utf8("zt");

@@ -24,11 +24,13 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.IntConsumer;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Scans of the whole cluster against brute force, over groups that run the real machine. */
+@Tag("long")
 class ScanWalkTest {
   private static final long SEED = 20_240_902;
   private static final List<String> NODES = List.of("n1");

@@ -21,12 +21,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * The machine against a plain map, while time passes and keys are written, deleted and purged as by
  * HTTP, too.
  */
+@Tag("long")
 class RedisModelTest {
   private static final long SEED = 35;
   private static final int STEPS = 60_000;

@@ -13,12 +13,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Sorted sets of some thousand members against a sorted list. Small ones, and what is wrong, are
  * compared with Redis itself.
  */
+@Tag("long")
 class SortedSetModelTest {
   private static final long SEED = 35;
   private static final int STEPS = 1_500;

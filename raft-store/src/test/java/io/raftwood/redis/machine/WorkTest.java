@@ -29,11 +29,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a call costs, and what becomes of one that costs too much. */
+@Tag("long")
 class WorkTest {
   private static final String LONG = "a".repeat(2 << 20);
 

@@ -29,9 +29,11 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Calls that are carried out as one. */
+@Tag("long")
 class RedisTransactionTest {
   private static final Bytes K = Bytes.utf8("k");
   private static final int LONG = 10 << 20;
