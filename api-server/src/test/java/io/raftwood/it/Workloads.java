@@ -3,6 +3,8 @@ package io.raftwood.it;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.stream.DoubleStream;
 
 /**
  * Workloads that run together, so that one cluster and one schedule of faults serve them all. They
@@ -26,16 +28,29 @@ final class Workloads implements AutoCloseable {
     }
   }
 
-  /** Waits until one of them has done this part of its work; fails at once if a client has. */
+  /** Waits until one of them has done this part of its work. */
   void awaitProgress(double part) {
+    await(part + " of the work", () -> progress().anyMatch(done -> done >= part));
+  }
+
+  /** Waits until only those are left that run until they are stopped. */
+  void awaitFixedWork() {
+    await("all fixed work", () -> progress().allMatch(done -> done == 0 || done >= 1));
+  }
+
+  private DoubleStream progress() {
+    return workloads.stream().mapToDouble(Workload::progress);
+  }
+
+  private void await(String what, BooleanSupplier done) {
     Await.until(
-        part + " of the work is done",
+        what + " is done",
         PROGRESS_LIMIT,
         () -> {
           for (RunningClients some : clients) {
             some.rethrowFailure();
           }
-          return workloads.stream().anyMatch(workload -> workload.progress() >= part);
+          return done.getAsBoolean();
         },
         cluster::logs);
   }

@@ -39,6 +39,8 @@ class WorkloadsUnderFaultsIT {
       Duration least = Duration.ofSeconds(TestSettings.number("seconds", 40));
       long end = System.nanoTime() + least.toNanos();
       killLeadersMidway(workloads, faults);
+      // The registers need the CPU for themselves to meet rare races.
+      workloads.awaitFixedWork();
       faults.injectEach(PAUSE_LEADER, STOP_ANY, PAUSE_ANY, KILL_LEADER, KILL_ANY);
       while (System.nanoTime() - end < 0) {
         faults.injectAny();
