@@ -42,6 +42,7 @@ public final class LogRetention {
     LongSupplier requests;
     long requestsSeen;
     long advancedNanos;
+    boolean begun;
     boolean retained = true;
     String alarm;
   }
@@ -130,11 +131,13 @@ public final class LogRetention {
     long requests = copy.requests.getAsLong();
     if (requests > copy.requestsSeen) {
       copy.requestsSeen = requests;
+      copy.begun = true;
       copy.advancedNanos = now;
     }
     Duration timeout = stallTimeout.orElseThrow();
     boolean retained = !diskShort && now - copy.advancedNanos < timeout.toNanos();
-    if (copy.retained && !retained) {
+    // A snapshot is also offered to the former peer id of an emptied node, where nobody takes it.
+    if (!retained && copy.begun && (copy.retained || copy.alarm == null)) {
       String node = nodeName.apply(follower);
       copy.alarm =
           "the leader gave up retaining its log for "

@@ -52,6 +52,8 @@ class LogRetentionTest {
 
   @Test
   void aStalledCopyIsGivenUpHoweverOftenItIsOfferedAndTheAlarmLastsUntilItHasCaughtUp() {
+    retention.offered("a", 100, () -> 1);
+    after(0, 500);
     for (int i = 0; i < 3; i++) {
       assertThat(retention.alarm()).isEmpty();
       retention.offered("a", 100, () -> requests);
@@ -66,6 +68,14 @@ class LogRetentionTest {
     assertThat(retention.alarm()).isPresent();
     retention.acknowledged("a", 500);
     after(1, 500);
+    assertThat(retention.alarm()).isEmpty();
+  }
+
+  @Test
+  void anOfferThatNobodyTakesEndsWithoutAnAlarm() {
+    retention.offered("a", 100, () -> 0);
+    after(300, 500);
+    assertThat(retained).isEqualTo(NOTHING);
     assertThat(retention.alarm()).isEmpty();
   }
 
