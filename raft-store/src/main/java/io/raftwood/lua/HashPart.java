@@ -16,8 +16,10 @@ final class HashPart {
   private final Object[] values;
 
   // A HashMap stays logarithmic under colliding keys only if they are comparable with each other,
-  // so strings and numbers must not share one. Neither is ever iterated.
+  // so strings and numbers, whose hash codes a script can choose, each have their own. None is ever
+  // iterated.
   private final Map<Object, Integer> stringPositions;
+  private final Map<Object, Integer> numberPositions;
   private final Map<Object, Integer> otherPositions;
 
   private int size;
@@ -26,6 +28,7 @@ final class HashPart {
     keys = new Object[capacity];
     values = new Object[capacity];
     stringPositions = capacity > LARGEST_WITHOUT_INDEX ? new HashMap<>() : null;
+    numberPositions = capacity > LARGEST_WITHOUT_INDEX ? new HashMap<>() : null;
     otherPositions = capacity > LARGEST_WITHOUT_INDEX ? new HashMap<>() : null;
   }
 
@@ -99,6 +102,9 @@ final class HashPart {
   }
 
   private Map<Object, Integer> positions(Object key) {
-    return key instanceof String ? stringPositions : otherPositions;
+    if (key instanceof String) {
+      return stringPositions;
+    }
+    return key instanceof Double ? numberPositions : otherPositions;
   }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.raftwood.lua.LimitExceededException.Limit;
+import java.math.BigInteger;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -106,6 +107,22 @@ class ScriptLimitsTest {
         return queue.k21024""";
 
     assertThat(Programs.run(source, Budget.standard())).isEqualTo(20000.0);
+  }
+
+  /** If each lookup compared the boolean with all these keys, the run would take many minutes. */
+  @Test
+  void aBooleanKeyIsNotSearchedAmongNumbersWithItsHashCode() {
+    long inverseOfMixer =
+        BigInteger.valueOf(0x9E3779B97F4A7C15L).modInverse(BigInteger.TWO.pow(64)).longValue();
+    StringBuilder source = new StringBuilder("local t = {} for _, key in ipairs{");
+    for (long high = 1; high <= 20_000; high++) {
+      long bits = (high << 32 | high ^ Boolean.hashCode(true)) * inverseOfMixer;
+      double key = Double.longBitsToDouble(bits ^ bits >>> 32);
+      source.append(Double.isFinite(key) ? key : 0).append(',');
+    }
+    source.append("} do t[key] = 1 end for i = 1, 1e6 do local x = t[true] end return t[true]");
+
+    assertThat(Programs.run(source.toString(), Budget.standard())).isNull();
   }
 
   @Test
