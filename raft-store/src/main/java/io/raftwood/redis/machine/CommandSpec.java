@@ -108,10 +108,12 @@ record CommandSpec(
 
   /** Whether this write, with {@code arguments}, is accepted while disks are full. */
   boolean isAllowedWhenFull(List<Bytes> arguments) {
-    return parser.isPresent()
-        ? RedisWriteCodec.removes(
-            RedisWriteCodec.encode((RedisWrite) parser.get().parse(arguments)))
-        : flags.contains(CommandFlag.ALLOWED_WHEN_FULL);
+    if (parser.isEmpty()) {
+      return flags.contains(CommandFlag.ALLOWED_WHEN_FULL);
+    }
+    // GETEX without options is parsed to a read.
+    return !(parser.get().parse(arguments) instanceof RedisWrite write)
+        || RedisWriteCodec.removes(RedisWriteCodec.encode(write));
   }
 
   private static List<Bytes> positionalKeys(CommandForm form, List<Bytes> arguments) {

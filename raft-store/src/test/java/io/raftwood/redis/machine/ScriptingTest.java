@@ -153,6 +153,14 @@ class ScriptingTest {
   }
 
   @Test
+  void aWriteCommandThatOnlyReadsRunsWhileDisksAreFull() {
+    redis.call("set", "a", "old");
+    GenericCommand script = (GenericCommand) parse("eval", "return redis.call('getex','a')", "0");
+
+    assertThat(execute(script.inMode(Invocation.Mode.REMOVE_ONLY))).isEqualTo(bulk("old"));
+  }
+
+  @Test
   void theOldestTextsMakeRoomAndAFlushLeavesNoRows() {
     long rows = StateHash.of(redis.tablet().newBatch()).rows();
     String comment = "--" + "x".repeat((1 << 20) - 100) + "\n";
