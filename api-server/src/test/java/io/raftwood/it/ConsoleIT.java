@@ -66,7 +66,7 @@ class ConsoleIT {
   void theFirstPageIsSmallAndSaysThatOneNodeMayFail() {
     browser.open(address() + "/console");
     browser.awaitText("One node may fail.");
-    browser.awaitText("leads");
+    browser.awaitText("\tleader");
     String loaded = "performance.getEntries().filter(e => 'transferSize' in e)";
     assertThat(browser.await(loaded + ".map(e => e.name).join(' ')").split(" "))
         .allMatch(name -> name.startsWith(address() + "/"));
@@ -98,10 +98,10 @@ class ConsoleIT {
   @Test
   @Order(3)
   void aPrefixIsFollowedWhileTheLeaderDies() throws Exception {
-    open("Live");
+    open("Watch");
     browser.type("[name=prefix]", "odd:");
-    browser.press("Follow");
-    browser.awaitText("Following.");
+    browser.press("Start");
+    browser.awaitText("Watching.");
     post("/put?key=odd:large", LARGE);
     post("/put?key=elsewhere", "v");
     browser.awaitText("odd:large");
@@ -143,7 +143,7 @@ class ConsoleIT {
     open("Keys");
     browser.press("New key");
     browser.type("[name=key]", "fresh:one");
-    browser.press("Go on");
+    browser.press("Continue");
     browser.type("textarea", "new");
     save();
     browser.await("document.querySelector('.tree [aria-current]').textContent === 'one'");
@@ -192,7 +192,7 @@ class ConsoleIT {
   @Order(8)
   void aUserIsAddedAndRemoved() {
     open("Users");
-    browser.awaitText("It has none");
+    browser.awaitText("No certificate");
     browser.type("[name=name]", "root");
     browser.type("[type=password]", "first-secret");
     browser.press("admin");
@@ -214,10 +214,10 @@ class ConsoleIT {
     browser.press("Plan with fewer voters");
     browser.awaitText("data-0 would lose its quorum");
     cluster.start(0);
-    browser.awaitText("data-0\tn1\tn1, n2, n3\t1\tas wanted");
+    browser.awaitText("data-0\tn1\tn1, n2, n3\t1\tsettled");
     // Any group may still be settling; a refusal has changed nothing.
     Await.until("n3 is drained", ProcessCluster.READY_LIMIT, () -> drain().contains("accepted"));
-    browser.awaitText("data-0\tn1\tn1, n2\t0\tas wanted");
+    browser.awaitText("data-0\tn1\tn1, n2\t0\tsettled");
     browser.awaitText("Undrain n3");
   }
 
@@ -226,7 +226,7 @@ class ConsoleIT {
     browser.press("Drain n3");
     browser.press("Plan with fewer voters");
     browser.awaitText("data-0\tn1, n2, n3\tn1, n2\n");
-    browser.press("Carry out");
+    browser.press("Apply");
     return browser.await("document.querySelector('.plan .good, .plan .bad').textContent");
   }
 

@@ -85,7 +85,7 @@ class ConsoleInBrowserIT {
     browser.type("textarea", "mine");
     browser.press("Save");
     assertThat(browser.await("document.querySelector('[role=alert]')?.textContent"))
-        .contains("Somebody has changed it meanwhile");
+        .contains("changed by someone else");
     assertThat(server.store.value(KEY)).contains(Bytes.utf8("theirs"));
   }
 
@@ -122,7 +122,7 @@ class ConsoleInBrowserIT {
       browser.run("document.querySelector('#session input').click()");
       saveNewKey("taken");
       assertThat(browser.await("document.querySelector('.detail [role=alert]')?.textContent"))
-          .contains("of Redis has this name");
+          .contains("Redis hash, set or sorted set has this name");
       saveNewKey("free");
       browser.awaitText("Saved");
       assertThat(own.ask("GET", "/exist?key=taken").status()).isEqualTo(404);
@@ -133,7 +133,7 @@ class ConsoleInBrowserIT {
   private void saveNewKey(String name) {
     browser.press("New key");
     browser.type("[name=key]", name);
-    browser.press("Go on");
+    browser.press("Continue");
     browser.press("Save");
   }
 
@@ -213,8 +213,8 @@ class ConsoleInBrowserIT {
   @Test
   void changesOfEveryKindAppear() throws IOException {
     open("changes");
-    browser.press("Follow");
-    browser.await("document.querySelector('main').textContent.includes('Following.')");
+    browser.press("Start");
+    browser.await("document.querySelector('main').textContent.includes('Watching.')");
     server.ask("POST", "/hset?tb=cart&key=pear&val=3");
     server.ask("POST", "/zadd?tb=board&key=ann&score=-12");
     browser.await("document.querySelectorAll('tbody tr').length === 2");

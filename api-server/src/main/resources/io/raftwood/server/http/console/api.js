@@ -52,16 +52,16 @@ export class Refusal extends Error {
 /** @type {Record<string, string>} */
 const REASONS = {
   'not-found': 'There is no such record.',
-  'version-conflict': 'Somebody has changed it meanwhile. Load it again.',
-  gone: 'Some changes were missed. Follow again from now on.',
-  'outcome-unknown': 'Nobody knows yet whether this took effect. Look before you repeat it.',
-  'no-quorum': 'No leader answers now.',
-  overloaded: 'The node has too much to do.',
+  'version-conflict': 'The record was changed by someone else. Reload it.',
+  gone: 'Some changes were missed. Start the watch again.',
+  'outcome-unknown': 'The outcome is unknown. Check whether the change took effect before you retry.',
+  'no-quorum': 'No leader is available.',
+  overloaded: 'The node is overloaded.',
   'disk-full': 'The disks are full.',
-  'too-many-watchers': 'Too many clients follow changes at this node. Another node may have room.',
+  'too-many-watchers': 'This node has too many watchers. Try another node.',
   'not-ready': 'The node is not ready yet.',
-  unauthorized: 'This name and password are not right.',
-  'unknown-path': 'This node does not know the call. Its build may be older.',
+  unauthorized: 'Wrong user name or password.',
+  'unknown-path': 'This node does not support the request. It may run an older build.',
 };
 
 /** Refusals after which a change is known not to take effect. */
@@ -75,18 +75,18 @@ function explained(status, error) {
   const [word = '', ...rest] = error.split(':');
   const detail = rest.join(':');
   if (word === 'unknown-host') {
-    return `The node does not know its name ${detail}. Add it to http.names in its configuration.`;
+    return `The host name ${detail} is not allowed. Add it to http.names in the node's configuration.`;
   }
   if (word === 'change-refused' || word === 'change-under-way') {
     return `Not possible now: ${detail}.`;
   }
   if (word === 'forbidden') {
-    return `You lack the role ${detail}.`;
+    return `You need the role ${detail}.`;
   }
   if (word === 'password-delayed') {
     return `Too many wrong passwords. Wait ${detail}.`;
   }
-  return REASONS[word] ?? (error ? `The node refuses: ${error}` : `The node answers ${status}.`);
+  return REASONS[word] ?? (error ? `Request rejected: ${error}` : `The node responded with status ${status}.`);
 }
 
 /**
@@ -124,7 +124,7 @@ export async function ask(request) {
     answer = await fetch(target(request), { method, headers, body, signal, credentials: 'omit' });
   } catch (error) {
     const unknown = changes ? ' ' + REASONS['outcome-unknown'] : '';
-    throw signal?.aborted ? error : new Error('The node does not answer.' + unknown);
+    throw signal?.aborted ? error : new Error('The node is not responding.' + unknown);
   }
   if (!answer.ok) {
     throw new Refusal(answer.status, answer.headers.get('Error') ?? '', changes);
@@ -151,7 +151,7 @@ export async function tree(call, fields) {
   const type = 'application/x-www-form-urlencoded';
   const answer = await json({ method: 'POST', path: '/dt/' + call, body: form(fields), type, reads: true });
   if (answer.status !== 'success') {
-    throw new Error(`The node refuses: ${answer.data}`);
+    throw new Error(`Request rejected: ${answer.data}`);
   }
   return answer;
 }

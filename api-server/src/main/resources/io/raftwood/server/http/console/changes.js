@@ -32,7 +32,7 @@ const PREVIEW_BYTES = 200;
 export function changes(screen) {
   const prefix = el('input', { name: 'prefix', value: toText(screen.params.prefix ?? ''), autocomplete: 'off' });
   const rows = el('tbody');
-  const state = el('p', { class: 'quiet', 'aria-live': 'polite' }, 'Not following.');
+  const state = el('p', { class: 'quiet', 'aria-live': 'polite' }, 'Not watching.');
   let following = new AbortController();
   screen.signal.addEventListener('abort', () => following.abort());
   const shell = el('div', {}, fromShell(''));
@@ -56,12 +56,12 @@ export function changes(screen) {
   };
   fill(
     screen.root,
-    el('h1', {}, 'Live changes'),
+    el('h1', {}, 'Watch'),
     el(
       'form',
       { class: 'bar', submit: start },
-      el('label', {}, 'Names that begin with ', prefix),
-      el('button', { class: 'main' }, 'Follow'),
+      el('label', {}, 'Prefix ', prefix),
+      el('button', { class: 'main' }, 'Start'),
       button('Stop', stop),
     ),
     state,
@@ -71,7 +71,7 @@ export function changes(screen) {
       el(
         'table',
         {},
-        el('thead', {}, el('tr', {}, ['Time', 'Change', 'Kind', 'Name', 'Version', 'Value'].map((head) => el('th', { scope: 'col' }, head)))),
+        el('thead', {}, el('tr', {}, ['Time', 'Event', 'Type', 'Key', 'Version', 'Value'].map((head) => el('th', { scope: 'col' }, head)))),
         rows,
       ),
     ),
@@ -99,10 +99,10 @@ async function follow(prefix, rows, state, signal) {
   let from = 'now';
   while (!signal.aborted) {
     const query = { prefix, from, values: session.hidden ? false : undefined };
-    let why = 'The connection ended.';
+    let why = 'The connection was closed.';
     try {
       const answer = await ask({ path: '/watch', query, signal });
-      fill(state, 'Following. Changes appear here, the newest first.');
+      fill(state, 'Watching. Changes appear here, newest first.');
       for await (const change of lines(answer)) {
         if (change.op === 'gone') {
           throw new Gone(change.reason ?? '');
@@ -119,7 +119,7 @@ async function follow(prefix, rows, state, signal) {
       }
       why = error instanceof Refusal ? error.message : why;
     }
-    fill(state, `${why} Trying again ...`);
+    fill(state, `${why} Reconnecting ...`);
     await new Promise((resolve) => setTimeout(resolve, 1000));
   }
 }
@@ -128,7 +128,7 @@ async function follow(prefix, rows, state, signal) {
 class Gone extends Error {
   /** @param {string} reason */
   constructor(reason) {
-    super(`Some changes were missed (${reason}). Follow again from now on.`);
+    super(`Some changes were missed (${reason}). Start the watch again.`);
   }
 }
 

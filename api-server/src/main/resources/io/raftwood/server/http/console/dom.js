@@ -99,7 +99,7 @@ export function commands(...lines) {
   return el(
     'details',
     { class: 'commands' },
-    el('summary', {}, 'The same from a shell'),
+    el('summary', {}, 'Equivalent commands'),
     lines.map((line) => el('pre', {}, el('code', {}, line))),
   );
 }

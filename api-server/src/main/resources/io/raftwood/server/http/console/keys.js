@@ -35,7 +35,7 @@ export function keys(screen) {
     'select',
     { name: 'by' },
     [':', '/', '.', '-'].map((sign) => el('option', { selected: sign === by }, sign)),
-    el('option', { value: '', selected: by === '' }, 'not at all'),
+    el('option', { value: '', selected: by === '' }, 'none'),
   );
   const total = el('output');
   const form = el(
@@ -48,12 +48,12 @@ export function keys(screen) {
         location.hash = address('keys', { prefix: ofText(search.value), by: cut.value });
       },
     },
-    el('label', {}, 'Keys that begin with ', search),
-    el('label', {}, 'cut at ', cut),
+    el('label', {}, 'Prefix ', search),
+    el('label', {}, 'Separator ', cut),
     el('button', {}, 'Show'),
     button('Count', () => count(ofText(search.value), total, screen.signal)),
     total,
-    button('Follow changes', () => (location.hash = address('changes', { prefix: ofText(search.value) }))),
+    button('Watch changes', () => (location.hash = address('changes', { prefix: ofText(search.value) }))),
     mayChange('write') && button('New key', () => create(detail, prefix, open)),
   );
   fill(screen.root, el('h1', {}, 'Keys'), form, el('div', { class: 'split' }, tree, detail));
@@ -88,7 +88,7 @@ function create(detail, prefix, open) {
         },
       },
       el('label', {}, 'Name of the new key ', name),
-      el('button', {}, 'Go on'),
+      el('button', {}, 'Continue'),
     ),
   );
   name.focus();
@@ -133,7 +133,7 @@ async function level(at, cursor = '') {
     more(at.parent, page.cursor, () => level(at, page.cursor ?? ''));
   } catch (error) {
     const early = at.by && error instanceof Refusal && error.error.startsWith('level-too-low');
-    at.parent.append(early ? el('p', { class: 'quiet' }, 'Names are not cut until the feature level is raised.') : failure(error));
+    at.parent.append(early ? el('p', { class: 'quiet' }, 'Keys are not grouped until the feature level is raised.') : failure(error));
     if (early) {
       await level({ ...at, by: '' });
     }
@@ -146,7 +146,7 @@ async function level(at, cursor = '') {
  * @param {boolean} inner whether names go on behind it
  */
 function entry(at, name, inner) {
-  const label = shown(name.slice(at.cut)) || '(the name ends here)';
+  const label = shown(name.slice(at.cut)) || '(the prefix itself)';
   if (!inner) {
     const choose = () => {
       leaf.closest('.tree')?.querySelector('[aria-current]')?.removeAttribute('aria-current');

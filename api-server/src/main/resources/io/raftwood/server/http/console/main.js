@@ -20,7 +20,7 @@ const SCREENS = [
   { name: 'keys', title: 'Keys', role: 'read', show: keys },
   { name: 'tables', title: 'Tables', role: 'read', show: tables },
   { name: 'trees', title: 'Trees', role: 'read', show: trees },
-  { name: 'changes', title: 'Live', role: 'read', show: changes },
+  { name: 'changes', title: 'Watch', role: 'read', show: changes },
   { name: 'requests', title: 'Requests', role: '', show: slow },
   { name: 'users', title: 'Users', role: 'admin', show: people },
 ];

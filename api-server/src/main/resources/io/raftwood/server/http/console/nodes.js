@@ -64,7 +64,7 @@ function tables(health, placed, choose) {
   return [
     el('h2', {}, 'Nodes'),
     table(
-      ['Node', 'State', 'Address', 'Leads', ...(changes ? ['Change'] : [])],
+      ['Node', 'State', 'Address', 'Leads', ...(changes ? ['Actions'] : [])],
       health.nodes.map((node) => [
         nodeLink(node, health),
         state(node),
@@ -75,7 +75,7 @@ function tables(health, placed, choose) {
     ),
     el('h2', {}, 'Groups'),
     table(
-      ['Group', 'Leader', 'Voters', 'May fail', ...(placed.length ? ['Placement'] : []), ...(changes ? ['Change'] : [])],
+      ['Group', 'Leader', 'Voters', 'May fail', ...(placed.length ? ['Placement'] : []), ...(changes ? ['Actions'] : [])],
       health.groups.map((group) => {
         const found = placed.find(({ name }) => name === group.name);
         const others = group.voters.filter((name) => name !== group.leader && !group.lacking[name]);
@@ -84,7 +84,7 @@ function tables(health, placed, choose) {
           group.leader ?? mark('bad', 'none'),
           group.voters.join(', '),
           group.mayFail,
-          ...(placed.length ? [found?.settled === false ? `moving to ${found.wanted.voters.join(', ')}` : 'as wanted'] : []),
+          ...(placed.length ? [found?.settled === false ? `moving to ${found.wanted.voters.join(', ')}` : 'settled'] : []),
           ...(changes ? [el('span', {}, others.map((name) => offered(lead(group.name, name))))] : []),
         ];
       }),
@@ -116,7 +116,7 @@ function undrain(node) {
  * @returns {Change}
  */
 function replace(node, by) {
-  return { title: `Replace ${node} by ${by}`, call: 'nodes/replace', query: { node, by }, words: `admin nodes replace ${node} ${by}` };
+  return { title: `Replace ${node} with ${by}`, call: 'nodes/replace', query: { node, by }, words: `admin nodes replace ${node} ${by}` };
 }
 
 /**
@@ -126,7 +126,7 @@ function replace(node, by) {
  */
 function lead(group, node) {
   return {
-    title: `Let ${node} lead`,
+    title: `Make ${node} leader`,
     call: 'leader/transfer',
     query: { group, node },
     words: `admin leader transfer ${group} ${node}`,
@@ -134,10 +134,10 @@ function lead(group, node) {
 }
 
 /** @type {Change} */
-const SPREAD = { title: 'Spread replicas evenly', call: 'groups/spread', query: {}, words: 'admin nodes spread' };
+const SPREAD = { title: 'Rebalance replicas', call: 'groups/spread', query: {}, words: 'admin nodes spread' };
 
 /** @type {Change} */
-const BALANCE = { title: 'Spread leaders evenly', call: 'leader/balance', query: {}, words: 'admin leader balance' };
+const BALANCE = { title: 'Rebalance leaders', call: 'leader/balance', query: {}, words: 'admin leader balance' };
 
 /**
  * Shows what a change would do, and carries it out on request.
@@ -154,7 +154,7 @@ async function plan(panel, change) {
         await demandSettled();
       }
       await ask(post);
-      fill(panel, el('p', { class: 'good' }, `✓ ${change.title}: accepted. The tables below show how far it is.`));
+      fill(panel, el('p', { class: 'good' }, `✓ ${change.title}: accepted. The tables below show the progress.`));
     } catch (error) {
       fill(panel, failure(error), close);
     }
@@ -172,18 +172,18 @@ async function plan(panel, change) {
       return [name, before?.wanted.voters.join(', ') ?? '', voters.join(', ')];
     });
     if (change.query.force) {
-      show(el('p', { class: 'warn' }, '! With fewer voters, fewer nodes may fail. Two voters need each other.'));
+      show(el('p', { class: 'warn' }, '! Fewer voters tolerate fewer failures. Two voters tolerate none.'));
     }
     show(
-      table(['Group', 'Voters now', 'Voters then, the first one leads'], rows, 'No replica moves.'),
-      el('p', { class: 'bar' }, button('Carry out', carryOut, 'main'), close),
+      table(['Group', 'Current voters', 'New voters (preferred leader first)'], rows, 'No replica moves.'),
+      el('p', { class: 'bar' }, button('Apply', carryOut, 'main'), close),
       commands(command(change.words), curl(post)),
     );
   } catch (error) {
     const noHeir = error instanceof Refusal && /no other node can take.*--force/.test(error.error);
     const forced = { ...change, query: { ...change.query, force: 'true' }, words: change.words + ' --force' };
     show(
-      noHeir ? el('p', {}, 'No other node can take its replicas. Add a node first, or go on with fewer voters.') : failure(error),
+      noHeir ? el('p', {}, 'No other node can take its replicas. Add a node first, or continue with fewer voters.') : failure(error),
       el('p', { class: 'bar' }, noHeir && button('Plan with fewer voters', () => plan(panel, forced)), close),
     );
   }

@@ -63,7 +63,7 @@ export function overview(screen) {
       renew(live, ...summary(now));
     } catch (error) {
       const links = others.map((link) => link.cloneNode(true));
-      renew(live, failure(error), links.length > 0 && el('p', { class: 'bar' }, 'See the cluster from another node:', links));
+      renew(live, failure(error), links.length > 0 && el('p', { class: 'bar' }, 'Open the console of another node:', links));
     }
   });
 }
@@ -90,8 +90,8 @@ function summary(health) {
         node.version ?? '',
       ]),
     ),
-    el('p', { class: 'quiet' }, `Cluster ${health.cluster}, as ${health.node} sees it.`),
-    el('p', { class: 'quiet' }, 'Each group has a leader of its own. Your records are in “data”; “meta” has nodes and users.'),
+    el('p', { class: 'quiet' }, `Cluster ${health.cluster}, as seen by ${health.node}.`),
+    el('p', { class: 'quiet' }, 'Each Raft group has its own leader. “data” stores your records, and “meta” the nodes and users.'),
   ];
 }
 
@@ -129,9 +129,9 @@ function part(node, group) {
     return mark('bad', lack.replace(/^(is|has) /, ''));
   }
   return group.leader === node.name
-    ? el('b', {}, 'leads')
+    ? el('b', {}, 'leader')
     : group.voters.includes(node.name)
-      ? 'follows'
+      ? 'follower'
       : mark('quiet', '–');
 }
 

@@ -27,7 +27,7 @@ export function people(screen) {
     certificate,
     commands('raftwood cluster show DIRECTORY', 'raftwood cluster renew DIRECTORY'),
     el('h2', {}, 'Backups'),
-    el('p', {}, 'A backup is made and restored from a shell. It can run at any time.'),
+    el('p', {}, 'Use the command line to take and restore backups. A backup can run at any time.'),
     el('pre', {}, command('backup save today.backup')),
     el('pre', {}, 'raftwood backup inspect today.backup'),
   );
@@ -41,10 +41,10 @@ export function people(screen) {
 function ends({ cluster }) {
   const end = cluster?.nodes.find((node) => node.certificateEnds)?.certificateEnds;
   if (!end) {
-    return 'It has none: nodes and clients speak in the clear.';
+    return 'No certificate: traffic is not encrypted.';
   }
   const days = Math.floor((Date.parse(end) - Date.now()) / DAY_MILLIS);
-  return mark(days > 30 ? 'good' : 'bad', `ends on ${new Date(end).toLocaleDateString()}, in ${days} days`);
+  return mark(days > 30 ? 'good' : 'bad', `expires on ${new Date(end).toLocaleDateString()}, in ${days} days`);
 }
 
 /**
@@ -73,8 +73,8 @@ async function list(root, refusal) {
     fill(
       root,
       refusal !== undefined && failure(refusal),
-      table(['Name', 'Roles', ...(changes ? ['Change'] : [])], rows, 'There are no users.'),
-      !session.user && el('p', { class: 'quiet' }, 'Nobody is asked for a password until the nodes have the setting auth.enabled.'),
+      table(['Name', 'Roles', ...(changes ? ['Actions'] : [])], rows, 'There are no users.'),
+      !session.user && el('p', { class: 'quiet' }, 'Authentication is off until auth.enabled is set on the nodes.'),
       changes && addition(make),
       howToChange('admin', 'add or remove users'),
     );

@@ -107,7 +107,7 @@ function view(root, name, found, signal, news) {
     version === '0' ? 'new' : `version ${version}`,
     value !== undefined && size(value.length),
     ttl ? `expires in ${ttl} s` : 'never expires',
-    found.stale && 'perhaps outdated: no leader answers now',
+    found.stale && 'possibly stale: no leader is available',
   ];
   const parts = [heading(name), el('p', { class: 'quiet' }, facts.filter(Boolean).join(', '))];
   if (value === undefined) {
@@ -154,7 +154,7 @@ function view(root, name, found, signal, news) {
   const write = async () => {
     const body = await editor.value();
     if (body === '' && name.tb !== undefined) {
-      throw new Error('A field of a hash needs a value.');
+      throw new Error('A hash field cannot be empty.');
     }
     const empty = { 'allow-empty': body === '' || undefined };
     if (version === '0') {
@@ -187,7 +187,7 @@ function view(root, name, found, signal, news) {
     el(
       'div',
       { class: 'bar' },
-      el('label', {}, 'Expires in seconds ', expiry),
+      el('label', {}, 'TTL in seconds ', expiry),
       el('label', {}, 'Value from a file ', editor.file),
     ),
     el(
@@ -223,8 +223,8 @@ async function create({ key, tb }, value, options) {
   if (branch !== 'then') {
     throw new Error(
       error === 'wrong-kind'
-        ? 'A hash, set or sorted set of Redis has this name.'
-        : 'It exists already. Open it to change it.',
+        ? 'A Redis hash, set or sorted set has this name.'
+        : 'It already exists. Open it to change it.',
     );
   }
 }
@@ -268,13 +268,13 @@ class Editor {
     this.form = possible[0] ?? 'hex';
     this.choice = el(
       'select',
-      { 'aria-label': 'Shown as', change: () => this.turn() },
+      { 'aria-label': 'Format', change: () => this.turn() },
       possible.map((form) => el('option', { selected: form === this.form }, form)),
     );
     this.root = el(
       'div',
       { class: 'value' },
-      el('div', { class: 'bar' }, el('label', {}, 'Shown as ', this.choice)),
+      el('div', { class: 'bar' }, el('label', {}, 'Format ', this.choice)),
       this.area,
       !whole && el('p', { class: 'quiet' }, `The first ${size(EDITED_BYTES)} of ${size(value.length)}.`),
     );
@@ -321,7 +321,7 @@ class Editor {
     }
     const bytes = FORMS[this.form].read(this.area.value);
     if (bytes === undefined) {
-      throw new Error(`This is not ${this.form}.`);
+      throw new Error(`This is not valid ${this.form}.`);
     }
     return bytes;
   }

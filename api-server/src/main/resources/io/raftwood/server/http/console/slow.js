@@ -21,7 +21,7 @@ export function slow(screen) {
   const admin = session.roles.includes('admin');
   fill(
     screen.root,
-    el('h1', {}, 'Requests of this node'),
+    el('h1', {}, 'Requests on this node'),
     rates,
     admin && el('h2', {}, 'Slow requests'),
     requests,
@@ -91,7 +91,7 @@ function latencies(now, before, seconds) {
       const rate = before.size ? (of.count - (before.get(op)?.count ?? 0)) / seconds : 0;
       return [op, of.count.toLocaleString('en'), rate.toFixed(rate < 10 ? 1 : 0), within(of, 0.5), within(of, 0.99)];
     });
-  return table(['Call', 'Requests', 'A second', 'Half within', '99 % within'], rows, 'No requests yet.');
+  return table(['Operation', 'Requests', 'Per second', 'p50', 'p99'], rows, 'No requests yet.');
 }
 
 /**
@@ -106,5 +106,5 @@ function slowlog({ thresholdMillis, requests }) {
     outcome,
     client,
   ]);
-  return table(['Began', 'Took', 'Call', 'Target', 'Outcome', 'Client'], rows, `None took ${thresholdMillis} ms or longer.`);
+  return table(['Started', 'Duration', 'Operation', 'URL', 'Outcome', 'Client'], rows, `None took ${thresholdMillis} ms or longer.`);
 }

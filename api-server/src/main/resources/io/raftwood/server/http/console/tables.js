@@ -44,8 +44,8 @@ async function list(root, signal) {
     .map(([tb, type]) => [el('a', { href: address('tables', { tb, type }) }, tb), KINDS[type] ?? type]);
   fill(
     root,
-    table(['Table', 'Kind'], rows, 'There are no hashes, sets or sorted sets.'),
-    el('p', { class: 'quiet' }, 'Hashes, sets and sorted sets that clients of Redis have made are not shown.'),
+    table(['Table', 'Type'], rows, 'There are no hashes, sets or sorted sets.'),
+    el('p', { class: 'quiet' }, 'Redis hashes, sets and sorted sets are not shown.'),
     commands(curl({ path: '/stat_all', query: { peer: peers[0] ?? 0 } })),
   );
 }
@@ -97,7 +97,7 @@ async function one(root, of, signal, key) {
         void again();
       },
     },
-    el('label', {}, 'Names that begin with ', prefix),
+    el('label', {}, 'Prefix ', prefix),
     el('button', {}, 'Show'),
     of.type === 'H' && mayChange('write') && button('New field', () => create(detail, of.tb, signal)),
   );
@@ -127,7 +127,7 @@ function create(detail, tb, signal) {
   };
   fill(
     detail,
-    el('form', { class: 'bar', submit: go }, el('label', {}, 'Name of the new field ', name), el('button', {}, 'Go on')),
+    el('form', { class: 'bar', submit: go }, el('label', {}, 'Name of the new field ', name), el('button', {}, 'Continue')),
   );
   name.focus();
 }
