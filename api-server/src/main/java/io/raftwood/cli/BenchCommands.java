@@ -7,7 +7,7 @@ import io.raftwood.bench.scale.ScaleCommand;
 import io.raftwood.bench.servers.TlsServers;
 import io.raftwood.bench.torture.TortureCommand;
 import io.raftwood.bench.watch.WatchCommand;
-import io.raftwood.cli.call.Encryption;
+import io.raftwood.cli.client.Encryption;
 import io.raftwood.cli.node.CliContext;
 import java.util.List;
 import picocli.CommandLine;

@@ -1,8 +1,8 @@
 package io.raftwood.cli;
 
 import io.raftwood.cli.admin.StatusReport;
-import io.raftwood.cli.call.ClusterView;
-import io.raftwood.cli.call.Questions;
+import io.raftwood.cli.client.ClusterView;
+import io.raftwood.cli.client.ParallelRequests;
 import io.raftwood.cli.node.NodeClient;
 import java.time.Duration;
 import java.util.Collection;
@@ -32,24 +32,24 @@ final class ClusterNodes {
    */
   static Optional<Map<String, String>> of(
       NodeClient client, Collection<String> endpoints, Supplier<Optional<String>> authorization) {
-    List<NodeClient.Answer> answers = ask(client, endpoints, Optional.empty());
+    List<NodeClient.Response> answers = ask(client, endpoints, Optional.empty());
     if (answers.stream().anyMatch(answer -> answer.status() == UNAUTHORIZED)) {
       answers = ask(client, endpoints, authorization.get());
     }
     return answers.stream()
         .filter(answer -> answer.status() == OK)
-        .map(NodeClient.Answer::body)
+        .map(NodeClient.Response::body)
         .filter(body -> ClusterView.of(body) != ClusterView.NONE)
         .map(StatusReport::parse)
         .max(Comparator.comparingLong(StatusReport::epoch))
         .map(ClusterNodes::addresses);
   }
 
-  private static List<NodeClient.Answer> ask(
+  private static List<NodeClient.Response> ask(
       NodeClient client, Collection<String> endpoints, Optional<String> authorization) {
     NodeClient.Request request =
         new NodeClient.Request("GET", "/admin/status", authorization, new byte[0]);
-    return Questions.ofAll(endpoints, LIMIT, one -> () -> client.ask(request, one, LIMIT))
+    return ParallelRequests.ofAll(endpoints, LIMIT, one -> () -> client.ask(request, one, LIMIT))
         .values()
         .stream()
         .flatMap(said -> said.answer().stream())

@@ -1,9 +1,9 @@
 package io.raftwood.cli;
 
 import io.raftwood.bytes.TextLines;
-import io.raftwood.cli.call.ConnectionOptions;
-import io.raftwood.cli.command.CallStreams;
+import io.raftwood.cli.client.ConnectionOptions;
 import io.raftwood.cli.command.ExitCode;
+import io.raftwood.cli.command.StandardStreams;
 import io.raftwood.cli.node.CliContext;
 import java.io.IOException;
 import java.io.InputStream;
@@ -135,7 +135,7 @@ final class KvShellCommand implements Callable<Integer> {
       number++;
       int code = ExitCode.OK;
       try {
-        List<String> words = ShellWords.of(line.get());
+        List<String> words = ShellArguments.of(line.get());
         if (words.size() == 1 && ENDINGS.contains(words.get(0))) {
           break;
         }
@@ -173,7 +173,7 @@ final class KvShellCommand implements Callable<Integer> {
             context.runner(),
             context.launch(),
             environment(),
-            new CallStreams(
+            new StandardStreams(
                 new TakenInput(),
                 context.streams().out(),
                 context.streams().terminal(),

@@ -6,10 +6,10 @@ import io.raftwood.cli.admin.AdminCommand;
 import io.raftwood.cli.admin.UserCommand;
 import io.raftwood.cli.backup.BackupCommand;
 import io.raftwood.cli.cluster.ClusterCli;
-import io.raftwood.cli.command.CallStreams;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.command.LazySubcommands;
+import io.raftwood.cli.command.StandardStreams;
 import io.raftwood.cli.dev.ClassDataCommand;
 import io.raftwood.cli.dev.DevCommand;
 import io.raftwood.cli.kv.KvCli;
@@ -118,7 +118,7 @@ public final class RaftwoodMain implements Runnable {
             config -> ServerMain.run(config),
             () -> NodeLaunch.ofThisProgram(environment, RaftwoodMain.class),
             environment,
-            CallStreams.ofProcess());
+            StandardStreams.ofProcess());
     PrintWriter out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
     PrintWriter err = new PrintWriter(System.err, true, StandardCharsets.UTF_8);
     System.exit(new RaftwoodMain(context).execute(out, err, args));
@@ -147,7 +147,7 @@ public final class RaftwoodMain implements Runnable {
 
   /** One that asks a cluster. */
   private Object clientCommand(String name, List<String> words) {
-    CallStreams streams = context.streams();
+    StandardStreams streams = context.streams();
     return switch (name) {
       case "admin" -> AdminCommand.line(context);
       case "user" -> new UserCommand(streams);

@@ -1,7 +1,7 @@
 package io.raftwood.cli;
 
-import io.raftwood.cli.call.CredentialOptions;
-import io.raftwood.cli.call.Encryption;
+import io.raftwood.cli.client.CredentialOptions;
+import io.raftwood.cli.client.Encryption;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.node.CliContext;
@@ -148,7 +148,7 @@ final class WipeCommand implements Callable<Integer> {
   /** Why {@code node} cannot be relied on; empty if it can. */
   private static String state(NodeClient client, String http) {
     try {
-      NodeClient.Answer answer = client.ask("GET", http, "/readyz", ASK_TIMEOUT);
+      NodeClient.Response answer = client.ask("GET", http, "/readyz", ASK_TIMEOUT);
       return answer.status() == 200 ? "" : "is not ready";
     } catch (IOException e) {
       return "does not respond";

@@ -1,16 +1,16 @@
 package io.raftwood.server;
 
 import io.raftwood.admin.Alarm;
-import io.raftwood.admin.ChangeAnswer;
 import io.raftwood.admin.ClusterAdmin;
 import io.raftwood.admin.GroupCheck;
 import io.raftwood.admin.HealthCheck;
 import io.raftwood.admin.JobProgress;
 import io.raftwood.admin.LevelAdmin;
 import io.raftwood.admin.NodeChange;
+import io.raftwood.admin.NodeChangeResult;
 import io.raftwood.admin.NodeControls;
-import io.raftwood.admin.NodeFigures;
-import io.raftwood.admin.NodeVitals;
+import io.raftwood.admin.NodeHealth;
+import io.raftwood.admin.NodeStats;
 import io.raftwood.admin.ReplicaReport;
 import io.raftwood.admin.SnapshotReport;
 import io.raftwood.admin.SyncStatus;
@@ -160,14 +160,14 @@ final class NodeAdmin implements ClusterAdmin {
   }
 
   @Override
-  public List<NodeVitals> vitals() {
-    List<NodeVitals> all = new ArrayList<>(board.vitals());
+  public List<NodeHealth> vitals() {
+    List<NodeHealth> all = new ArrayList<>(board.vitals());
     all.removeIf(vitals -> !listed(vitals.node()));
-    Set<String> heard = all.stream().map(NodeVitals::node).collect(Collectors.toSet());
+    Set<String> heard = all.stream().map(NodeHealth::node).collect(Collectors.toSet());
     cluster.nodes().stream()
         .filter(node -> node.registered() && !heard.contains(node.name()))
         .map(NodeRecord::name)
-        .map(name -> new NodeVitals(name, board.silence(name).toMillis(), NodeFigures.UNKNOWN))
+        .map(name -> new NodeHealth(name, board.silence(name).toMillis(), NodeStats.UNKNOWN))
         .forEach(all::add);
     return all;
   }
@@ -215,13 +215,13 @@ final class NodeAdmin implements ClusterAdmin {
   }
 
   @Override
-  public CompletableFuture<ChangeAnswer> change(
+  public CompletableFuture<NodeChangeResult> change(
       NodeChange change, boolean force, Deadline deadline) {
     return operations.changes().make(change, force, deadline);
   }
 
   @Override
-  public ChangeAnswer plan(NodeChange change, boolean force) {
+  public NodeChangeResult plan(NodeChange change, boolean force) {
     return operations.changes().plan(change, force);
   }
 

@@ -1,14 +1,14 @@
 package io.raftwood.server;
 
 import io.raftwood.admin.Alarm;
-import io.raftwood.admin.NodeVitals;
+import io.raftwood.admin.NodeHealth;
 import io.raftwood.cluster.CacheGroup;
 import io.raftwood.cluster.CacheRoster;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.GroupRecord;
 import io.raftwood.membership.meta.ClusterDirectory;
+import io.raftwood.raft.DiskSpace;
 import io.raftwood.raft.ReplicaStatus.Role;
-import io.raftwood.raft.Room;
 import io.raftwood.raft.jraft.ContainedExceptions.Step;
 import io.raftwood.raft.jraft.JRaftGroup;
 import io.raftwood.server.disk.DiskGuard;
@@ -38,20 +38,20 @@ record NodeAlarms(
     DiskGuard disk,
     BooleanSupplier cacheExpected) {
   /** Those of this moment; {@code nodes} is all that is known of each. */
-  List<Alarm> alarms(List<NodeVitals> nodes) {
+  List<Alarm> alarms(List<NodeHealth> nodes) {
     List<Alarm> alarms = new ArrayList<>();
-    for (NodeVitals node : nodes) {
+    for (NodeHealth node : nodes) {
       boolean here = node.node().equals(self);
       String room = here ? disk.reason() : disk.reasons().of(node.figures());
       if (!node.up() && !here) {
         alarms.add(down(node, room));
-      } else if (node.figures().room() != Room.AMPLE) {
+      } else if (node.figures().room() != DiskSpace.AMPLE) {
         alarms.add(new Alarm("disk:" + node.node(), room));
       }
     }
     for (JRaftGroup group : replicas.replicas()) {
-      Room room = group.gate().room();
-      if (room.atMost(Room.FULL) && group.status().role() == Role.LEADER) {
+      DiskSpace room = group.gate().room();
+      if (room.atMost(DiskSpace.FULL) && group.status().role() == Role.LEADER) {
         alarms.add(new Alarm("writes:" + group.group(), refused(room, full(group.group(), nodes))));
       }
       exception(group).ifPresent(alarms::add);
@@ -102,29 +102,29 @@ record NodeAlarms(
   }
 
   /** The room is told, too, if there was little: it may be why the node ended. */
-  static Alarm down(NodeVitals node, String room) {
+  static Alarm down(NodeHealth node, String room) {
     long seconds = Duration.ofMillis(node.ageMillis()).toSeconds();
     return new Alarm(
         "down:" + node.node(),
         "no report for "
             + seconds
             + " s"
-            + (node.figures().room() == Room.AMPLE ? "" : "; its disk was " + room));
+            + (node.figures().room() == DiskSpace.AMPLE ? "" : "; its disk was " + room));
   }
 
-  private List<String> full(String group, List<NodeVitals> nodes) {
+  private List<String> full(String group, List<NodeHealth> nodes) {
     List<String> voters =
         cluster.map().flatMap(map -> map.group(group)).map(GroupRecord::voters).orElse(List.of());
     return nodes.stream()
-        .filter(node -> node.up() && node.figures().room().atMost(Room.FULL))
-        .map(NodeVitals::node)
+        .filter(node -> node.up() && node.figures().room().atMost(DiskSpace.FULL))
+        .map(NodeHealth::node)
         .filter(voters::contains)
         .toList();
   }
 
-  static String refused(Room room, List<String> full) {
+  static String refused(DiskSpace room, List<String> full) {
     String disks = full.stream().collect(Collectors.joining(", ", "the disks of ", ""));
-    return (room == Room.EXHAUSTED
+    return (room == DiskSpace.EXHAUSTED
             ? "all writes are rejected, including deletes"
             : "writes that add data are rejected, deletes still work")
         + ", because disk space is low"

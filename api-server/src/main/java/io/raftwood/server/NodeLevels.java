@@ -7,12 +7,12 @@ import io.raftwood.membership.join.BuildTooOldException;
 import io.raftwood.membership.join.DataDirectory;
 import io.raftwood.membership.join.JoinOutcome;
 import io.raftwood.membership.join.NodeIdentity;
+import io.raftwood.membership.level.JoinLevelGuard;
 import io.raftwood.membership.level.KnownSince;
 import io.raftwood.membership.level.LevelControl;
 import io.raftwood.membership.level.LevelRaiser;
 import io.raftwood.membership.level.LevelService;
 import io.raftwood.membership.level.MemberLevels;
-import io.raftwood.membership.level.Newcomers;
 import io.raftwood.membership.meta.ClusterDirectory;
 import io.raftwood.peer.PeerMessageKind;
 import io.raftwood.raft.Deadline;
@@ -24,7 +24,7 @@ import io.raftwood.raft.jraft.JRaftRuntime;
 import io.raftwood.raft.machine.Machine;
 import io.raftwood.routing.RequestRules;
 import io.raftwood.server.replica.GroupMachines;
-import io.raftwood.server.replica.NodeEndings;
+import io.raftwood.server.replica.NodeExits;
 import io.raftwood.server.replica.ReplicaHost;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -39,7 +39,7 @@ final class NodeLevels {
 
   private final DataDirectory data;
   private final ReplicaHost replicas;
-  private final Newcomers newcomers;
+  private final JoinLevelGuard newcomers;
   private final LevelRaiser raiser;
   private final LevelControl control;
   private final int notedAtStart;
@@ -51,12 +51,12 @@ final class NodeLevels {
       DataDirectory data,
       ClusterDirectory cluster,
       ReplicaHost replicas,
-      NodeEndings endings) {
+      NodeExits endings) {
     this.data = data;
     this.replicas = replicas;
     this.notedAtStart = data.level();
     MemberLevels members = new MemberLevels(runtime.transport());
-    newcomers = new Newcomers(cluster::map, members, this::highest);
+    newcomers = new JoinLevelGuard(cluster::map, members, this::highest);
     raiser = new LevelRaiser(cluster::map, replicas::replicas, members, newcomers);
     control = new LevelControl(cluster::map, members, this::level, this::beginning);
     KnownSince since =
@@ -106,7 +106,7 @@ final class NodeLevels {
   }
 
   /** Decides who may become a member. */
-  Newcomers newcomers() {
+  JoinLevelGuard newcomers() {
     return newcomers;
   }
 

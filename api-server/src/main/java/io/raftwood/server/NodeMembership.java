@@ -1,6 +1,6 @@
 package io.raftwood.server;
 
-import io.raftwood.admin.NodeFigures;
+import io.raftwood.admin.NodeStats;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.NodeRecord;
@@ -15,13 +15,13 @@ import io.raftwood.membership.join.NodeIdentity;
 import io.raftwood.membership.join.OldBuildAdvice;
 import io.raftwood.membership.join.RemovalWatch;
 import io.raftwood.membership.join.StartRecorder;
-import io.raftwood.membership.level.Newcomers;
+import io.raftwood.membership.level.JoinLevelGuard;
 import io.raftwood.membership.meta.ClusterCommandService;
 import io.raftwood.membership.meta.ClusterCommands;
 import io.raftwood.membership.meta.ClusterDirectory;
 import io.raftwood.membership.meta.ClusterMapFollower;
 import io.raftwood.membership.meta.MetaGroupAccess;
-import io.raftwood.membership.placement.CacheSeats;
+import io.raftwood.membership.placement.CacheVoters;
 import io.raftwood.membership.placement.GroupObserver;
 import io.raftwood.membership.placement.HostedReplica;
 import io.raftwood.membership.placement.LeaderPreference;
@@ -45,7 +45,7 @@ import io.raftwood.raft.apply.StateHash;
 import io.raftwood.raft.jraft.JRaftGroup;
 import io.raftwood.raft.jraft.JRaftRuntime;
 import io.raftwood.server.replica.LifecycleThread;
-import io.raftwood.server.replica.NodeEndings;
+import io.raftwood.server.replica.NodeExits;
 import io.raftwood.server.replica.NodeTasks;
 import io.raftwood.server.replica.ReplicaHost;
 import java.security.SecureRandom;
@@ -78,12 +78,12 @@ final class NodeMembership implements AutoCloseable {
   private final ClusterDirectory cluster;
   private final StatusBoard board;
   private final ReplicaHost replicas;
-  private final NodeEndings endings;
+  private final NodeExits endings;
   private final MetaGroupAccess meta;
   private final LifecycleThread lifecycle = new LifecycleThread("replica-lifecycle");
   private final List<Runnable> watches = new CopyOnWriteArrayList<>();
   private final NodeTasks tasks;
-  private volatile Supplier<NodeFigures> figures = () -> NodeFigures.UNKNOWN;
+  private volatile Supplier<NodeStats> figures = () -> NodeStats.UNKNOWN;
   private volatile boolean startRecorded;
   private volatile Optional<ReportSender> reports = Optional.empty();
   private volatile Optional<JoinOutcome.Joined> joined = Optional.empty();
@@ -95,7 +95,7 @@ final class NodeMembership implements AutoCloseable {
       ClusterDirectory cluster,
       StatusBoard board,
       ReplicaHost replicas,
-      NodeEndings endings) {
+      NodeExits endings) {
     this.runtime = runtime;
     this.data = data;
     this.wishes = wishes;
@@ -122,7 +122,7 @@ final class NodeMembership implements AutoCloseable {
   record Wishes(FormationPlan plan, boolean preferLeader) {}
 
   /** Has reports tell {@code told} of process and disk; to be called before {@link #entered}. */
-  void figures(Supplier<NodeFigures> told) {
+  void figures(Supplier<NodeStats> told) {
     figures = told;
   }
 
@@ -161,7 +161,7 @@ final class NodeMembership implements AutoCloseable {
    *
    * @param newcomers decides who may become a member
    */
-  void serve(Newcomers newcomers) {
+  void serve(JoinLevelGuard newcomers) {
     runtime.serve(
         PeerMessageKind.HELLO,
         new OldBuildAdvice(
@@ -299,7 +299,7 @@ final class NodeMembership implements AutoCloseable {
         wishes.preferLeader()
             ? Optional.of(new LeaderPreference(System::nanoTime))
             : Optional.empty(),
-        new CacheSeats(replicas::tellMeta));
+        new CacheVoters(replicas::tellMeta));
   }
 
   /** The process ends if the cluster has seen a later start of this incarnation. */

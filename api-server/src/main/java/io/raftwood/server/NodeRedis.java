@@ -2,7 +2,7 @@ package io.raftwood.server;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.raftwood.admin.HealthCheck;
-import io.raftwood.admin.NodeVitals;
+import io.raftwood.admin.NodeHealth;
 import io.raftwood.membership.report.StatusBoard;
 import io.raftwood.raft.Bundle;
 import io.raftwood.redis.store.RedisStore;
@@ -51,8 +51,8 @@ final class NodeRedis {
         () -> admin.readiness().stream().allMatch(HealthCheck::passed),
         () ->
             board.vitals().stream()
-                .filter(NodeVitals::up)
-                .map(NodeVitals::node)
+                .filter(NodeHealth::up)
+                .map(NodeHealth::node)
                 .collect(Collectors.toSet()));
   }
 

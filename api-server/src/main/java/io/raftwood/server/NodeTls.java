@@ -8,7 +8,7 @@ import io.raftwood.membership.meta.ClusterDirectory;
 import io.raftwood.peer.NodeAddress;
 import io.raftwood.peer.tls.PeerNames;
 import io.raftwood.peer.tls.PeerTls;
-import io.raftwood.peer.tls.TlsPass;
+import io.raftwood.peer.tls.TlsMigrationStage;
 import io.raftwood.server.config.ServerConfig;
 import io.raftwood.server.settings.ConfigTranslation;
 import io.raftwood.tls.TlsIdentity;
@@ -37,8 +37,8 @@ public final class NodeTls implements PeerNames {
   /** As {@code config} wants it; empty if this node speaks plain only. */
   public static Optional<PeerTls> of(
       ServerConfig config, Optional<TlsIdentity> identity, ClusterDirectory cluster) {
-    TlsPass pass = TlsPass.valueOf(config.tls().betweenNodes().name());
-    if (pass == TlsPass.OFF) {
+    TlsMigrationStage pass = TlsMigrationStage.valueOf(config.tls().betweenNodes().name());
+    if (pass == TlsMigrationStage.OFF) {
       return Optional.empty();
     }
     return identity.map(

@@ -18,7 +18,7 @@ record RestoreGroupClient(RequestRouter router, ClusterDirectory cluster)
     implements ReplicatedRestoreStore.Client {
   @Override
   public List<String> groups() {
-    return new WholeGroupClient(router, cluster)
+    return new DataGroupClient(router, cluster)
         .groups().stream().map(KvGroups.Group::name).toList();
   }
 

@@ -7,7 +7,7 @@ import io.raftwood.raft.TestFault;
 import io.raftwood.raft.jraft.patch.PatchedLibraries;
 import io.raftwood.server.config.ConfigException;
 import io.raftwood.server.config.LoadedConfig;
-import io.raftwood.server.replica.NodeEndings;
+import io.raftwood.server.replica.NodeExits;
 import io.raftwood.server.settings.ConfigTranslation;
 import io.raftwood.server.settings.HeapSize;
 import io.raftwood.server.settings.StartFailedException;
@@ -104,7 +104,7 @@ public final class ServerMain {
     return EXIT_OK;
   }
 
-  private static ServerNode compose(LoadedConfig config, NodeEndings endings) {
+  private static ServerNode compose(LoadedConfig config, NodeExits endings) {
     List<String> problems = PatchedLibraries.problems();
     if (!problems.isEmpty()) {
       throw new StartFailedException(
@@ -161,7 +161,7 @@ public final class ServerMain {
   }
 
   /** Ends the process without clean-up. */
-  private static final class ProcessEndings implements NodeEndings {
+  private static final class ProcessEndings implements NodeExits {
     private final CompletableFuture<JoinOutcome.Refused> removal;
 
     ProcessEndings(CompletableFuture<JoinOutcome.Refused> removal) {

@@ -18,7 +18,7 @@ import io.raftwood.membership.join.ClusterHandshake;
 import io.raftwood.membership.join.DataDirectory;
 import io.raftwood.membership.join.JoinOutcome;
 import io.raftwood.membership.meta.ClusterDirectory;
-import io.raftwood.membership.report.GroupRooms;
+import io.raftwood.membership.report.GroupDiskSpace;
 import io.raftwood.membership.report.StatusBoard;
 import io.raftwood.membership.report.VoterLag;
 import io.raftwood.peer.PeerMessageKind;
@@ -26,7 +26,7 @@ import io.raftwood.raft.AdmissionBudget;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.ReadConsistency;
-import io.raftwood.raft.ReplicaRoom;
+import io.raftwood.raft.ReplicaDiskSpace;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.apply.ChangeSource;
@@ -60,7 +60,7 @@ import io.raftwood.server.replica.DurationMetrics;
 import io.raftwood.server.replica.GroupMachines;
 import io.raftwood.server.replica.LeaderRedisStore;
 import io.raftwood.server.replica.LeadershipHandover;
-import io.raftwood.server.replica.NodeEndings;
+import io.raftwood.server.replica.NodeExits;
 import io.raftwood.server.replica.ReplicaHost;
 import io.raftwood.server.replica.ReplicaMetrics;
 import io.raftwood.server.replica.TreeMetrics;
@@ -68,7 +68,7 @@ import io.raftwood.server.settings.ConfigTranslation;
 import io.raftwood.server.settings.StartFailedException;
 import io.raftwood.server.time.NodeTime;
 import io.raftwood.server.warmup.WarmUp;
-import io.raftwood.server.warmup.Warmth;
+import io.raftwood.server.warmup.WarmUpStatus;
 import io.raftwood.storage.rocksdb.RocksDbTabletStore;
 import io.raftwood.tls.TlsIdentity;
 import io.raftwood.tree.ReplicatedTreeStore;
@@ -137,7 +137,7 @@ public final class ServerNode implements AutoCloseable {
    * @throws io.raftwood.membership.join.DataDirectoryException when the data directory cannot be
    *     used
    */
-  ServerNode(LoadedConfig loaded, NodeEndings endings) {
+  ServerNode(LoadedConfig loaded, NodeExits endings) {
     ServerConfig config = loaded.config();
     Optional<TlsIdentity> identity = ConfigTranslation.identity(config.tls());
     Path directory = config.node().dataDir();
@@ -153,7 +153,7 @@ public final class ServerNode implements AutoCloseable {
     PrometheusRegistry registry = new PrometheusRegistry();
     TreeMetrics trees = new TreeMetrics(registry);
     StatusBoard board = new StatusBoard(System::nanoTime);
-    GroupRooms rooms = new GroupRooms(config.node().name(), cluster, board);
+    GroupDiskSpace rooms = new GroupDiskSpace(config.node().name(), cluster, board);
     disk = guard(config, rooms);
     replicas =
         new ReplicaHost(
@@ -162,7 +162,7 @@ public final class ServerNode implements AutoCloseable {
             new ReplicaHost.Disk(
                 directory.resolve(RAFT),
                 tablets,
-                group -> new ReplicaRoom(disk::room, () -> rooms.of(group)),
+                group -> new ReplicaDiskSpace(disk::room, () -> rooms.of(group)),
                 config.watch().memory()),
             new GroupMachines(trees),
             cluster,
@@ -215,7 +215,7 @@ public final class ServerNode implements AutoCloseable {
       ClusterDirectory cluster,
       NodeView view,
       PrometheusRegistry registry) {
-    KvGroups groups = new ReplicatedKvGroups(new WholeGroupClient(router, cluster));
+    KvGroups groups = new ReplicatedKvGroups(new DataGroupClient(router, cluster));
     RedisStore routed = new ReplicatedRedisStore(router, groups, config.redis().allowFlush());
     RedisStore store = new LeaderRedisStore(routed, cluster, replicas);
     return new NodeRedis(config, identity, http, store, router::bundle, view, registry);
@@ -236,14 +236,14 @@ public final class ServerNode implements AutoCloseable {
     }
   }
 
-  private NodeLevels levels(ClusterDirectory cluster, NodeEndings endings) {
+  private NodeLevels levels(ClusterDirectory cluster, NodeExits endings) {
     NodeLevels made = new NodeLevels(runtime, data, cluster, replicas, endings);
     membership.serve(made.newcomers());
     membership.alsoTick(made::tick);
     return made;
   }
 
-  private static DiskGuard guard(ServerConfig config, GroupRooms rooms) {
+  private static DiskGuard guard(ServerConfig config, GroupDiskSpace rooms) {
     DiskMeter meter =
         new DiskMeter(config.node().dataDir(), config.disk().quota() > 0, System::nanoTime);
     return new DiskGuard(ConfigTranslation.room(config.disk()), meter, rooms::look);
@@ -316,7 +316,7 @@ public final class ServerNode implements AutoCloseable {
       ClusterDirectory cluster,
       StatusBoard board,
       PrometheusRegistry registry) {
-    Warmth warmth = warmth(config.node().name(), cluster, board);
+    WarmUpStatus warmth = warmth(config.node().name(), cluster, board);
     warmth.register(registry);
     Readiness readiness =
         new Readiness(
@@ -332,8 +332,8 @@ public final class ServerNode implements AutoCloseable {
     return () -> warmth.addTo(readiness.checks());
   }
 
-  private Warmth warmth(String self, ClusterDirectory cluster, StatusBoard board) {
-    Warmth warmth = new Warmth(self, warmUp::isUnderWay, cluster::nodes, board);
+  private WarmUpStatus warmth(String self, ClusterDirectory cluster, StatusBoard board) {
+    WarmUpStatus warmth = new WarmUpStatus(self, warmUp::isUnderWay, cluster::nodes, board);
     // The first map comes before the replicas start: no leader takes them for warm successors.
     cluster.onChange(map -> warmth.tell(runtime.transport()));
     membership.alsoTick(() -> warmth.tell(runtime.transport()));
@@ -345,7 +345,7 @@ public final class ServerNode implements AutoCloseable {
       ClusterDirectory cluster,
       DivergenceAlarms alarms,
       CacheService cached) {
-    KvGroups groups = new ReplicatedKvGroups(new WholeGroupClient(router, cluster));
+    KvGroups groups = new ReplicatedKvGroups(new DataGroupClient(router, cluster));
     RestoreGroupClient restored = new RestoreGroupClient(router, cluster);
     return new Stores(
         new ReplicatedKvStore(router),

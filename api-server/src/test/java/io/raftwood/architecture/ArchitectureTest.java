@@ -92,7 +92,7 @@ class ArchitectureTest {
           "io.raftwood.json",
           "io.raftwood.cli",
           "io.raftwood.cli.admin",
-          "io.raftwood.cli.call",
+          "io.raftwood.cli.client",
           "io.raftwood.cli.kv",
           "io.raftwood.cli.tree",
           "io.raftwood.cli.backup",

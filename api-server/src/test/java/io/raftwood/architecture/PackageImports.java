@@ -129,7 +129,7 @@ final class PackageImports extends ArchCondition<JavaClass> {
               "storage"),
           row("kv", "bytes", "raft", "raft.failure"),
           row("kv.compare", "bytes", "kv", "raft", "raft.failure"),
-          row("kv.walk", "bytes", "kv", "raft", "raft.failure"),
+          row("kv.scan", "bytes", "kv", "raft", "raft.failure"),
           row(
               "kv.machine",
               "backup",
@@ -150,7 +150,7 @@ final class PackageImports extends ArchCondition<JavaClass> {
               "redis.store",
               "bytes",
               "kv",
-              "kv.walk",
+              "kv.scan",
               "raft",
               "raft.failure",
               "raft.transaction",

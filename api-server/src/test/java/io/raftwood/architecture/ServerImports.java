@@ -57,7 +57,7 @@ final class ServerImports {
               "cluster",
               "kv",
               "kv.compare",
-              "kv.walk",
+              "kv.scan",
               "raft",
               "server.http.call",
               "server.http.settings"),

@@ -1,6 +1,6 @@
 package io.raftwood.cli;
 
-import io.raftwood.cli.command.CallStreams;
+import io.raftwood.cli.command.StandardStreams;
 import io.raftwood.cli.node.CliContext;
 import io.raftwood.cli.node.NodeLaunch;
 import io.raftwood.cli.node.NodeRunner;
@@ -57,8 +57,8 @@ public record CliRun(int exitCode, String out, String err, String outLatin) {
       String... args) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     StringWriter err = new StringWriter();
-    CallStreams streams =
-        new CallStreams(new ByteArrayInputStream(input), out, () -> terminal, () -> terminal);
+    StandardStreams streams =
+        new StandardStreams(new ByteArrayInputStream(input), out, () -> terminal, () -> terminal);
     CliContext context = new CliContext(runner, CliRun::fakeNodes, environment, streams);
     int exitCode =
         new RaftwoodMain(context)

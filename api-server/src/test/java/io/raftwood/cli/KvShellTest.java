@@ -3,7 +3,7 @@ package io.raftwood.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.raftwood.cli.command.CallStreams;
+import io.raftwood.cli.command.StandardStreams;
 import io.raftwood.cli.node.CliContext;
 import io.raftwood.server.http.RunningEndpoint;
 import java.io.ByteArrayInputStream;
@@ -139,9 +139,9 @@ class KvShellTest {
 
   @Test
   void wordsThatEndInTheMiddleAreRefused() {
-    assertThat(ShellWords.of("a  'b c'd \"\" \\' e\\ f"))
+    assertThat(ShellArguments.of("a  'b c'd \"\" \\' e\\ f"))
         .containsExactly("a", "b cd", "", "\\'", "e\\ f");
-    assertThatThrownBy(() -> ShellWords.of("a 'b")).hasMessageContaining("not closed");
+    assertThatThrownBy(() -> ShellArguments.of("a 'b")).hasMessageContaining("not closed");
     assertThat(shell("put k \\x0\n").exitCode()).isEqualTo(2);
     assertThat(shell("put k end\\\\\\\n").exitCode()).isEqualTo(2);
   }
@@ -182,7 +182,7 @@ class KvShellTest {
 
   private static CommandSpec spec() {
     CliContext context =
-        new CliContext(config -> 0, CliRun::fakeNodes, Map.of(), CallStreams.ofProcess());
+        new CliContext(config -> 0, CliRun::fakeNodes, Map.of(), StandardStreams.ofProcess());
     return RaftwoodMain.kv(context).line(List.of()).getCommandSpec();
   }
 

@@ -2,9 +2,9 @@ package io.raftwood.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.raftwood.bench.client.CallDetails;
 import io.raftwood.bench.client.HustdbClient;
-import io.raftwood.bench.client.KvAnswer;
+import io.raftwood.bench.client.KvResponse;
+import io.raftwood.bench.client.RequestDetails;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Queue;
@@ -44,8 +44,8 @@ final class AcknowledgedWrites {
     try {
       for (int i = 0; !stopped.getAsBoolean(); i++) {
         String key = prefix + client + "-" + i;
-        KvAnswer answer = connection.put(ascii(key), value(key), CallDetails.NONE);
-        if (answer.meaning() == KvAnswer.Meaning.OK) {
+        KvResponse answer = connection.put(ascii(key), value(key), RequestDetails.NONE);
+        if (answer.meaning() == KvResponse.Meaning.OK) {
           acknowledged.add(key);
           count.incrementAndGet();
         } else {
@@ -78,10 +78,10 @@ final class AcknowledgedWrites {
   }
 
   private static boolean present(HustdbClient client, String key) {
-    KvAnswer answer = client.get(ascii(key), CallDetails.NONE);
-    boolean settled = answer.meaning() != KvAnswer.Meaning.FAILED && !answer.stale();
+    KvResponse answer = client.get(ascii(key), RequestDetails.NONE);
+    boolean settled = answer.meaning() != KvResponse.Meaning.FAILED && !answer.stale();
     if (settled) {
-      assertThat(answer.meaning()).as("acknowledged %s", key).isEqualTo(KvAnswer.Meaning.OK);
+      assertThat(answer.meaning()).as("acknowledged %s", key).isEqualTo(KvResponse.Meaning.OK);
       assertThat(answer.value()).as(key).isEqualTo(value(key));
     }
     return settled;

@@ -87,7 +87,7 @@ final class CacheAnswer implements CacheResult.Handler<HustdbAnswer> {
   }
 
   @Override
-  public HustdbAnswer figures(CacheResult.Figures result) {
+  public HustdbAnswer figures(CacheResult.Stats result) {
     throw new IllegalArgumentException("no client asks for it: " + result);
   }
 }

@@ -116,7 +116,7 @@ final class CacheCall {
     }
 
     @Override
-    public HustdbCall figures(CacheQuery.Figures query) {
+    public HustdbCall figures(CacheQuery.Stats query) {
       throw new IllegalArgumentException("no client asks for it: " + query);
     }
   }

@@ -1,7 +1,7 @@
 package io.raftwood.it;
 
 import io.raftwood.cli.RaftwoodMain;
-import io.raftwood.cli.command.CallStreams;
+import io.raftwood.cli.command.StandardStreams;
 import io.raftwood.cli.node.CliContext;
 import io.raftwood.cli.node.NodeLaunch;
 import java.io.ByteArrayInputStream;
@@ -53,7 +53,7 @@ final class CommandsHere {
             config -> 1,
             () -> new NodeLaunch(List.of(), "", ""),
             environment,
-            new CallStreams(
+            new StandardStreams(
                 new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)),
                 out,
                 () -> false,

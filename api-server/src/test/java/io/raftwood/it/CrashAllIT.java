@@ -2,9 +2,9 @@ package io.raftwood.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.raftwood.bench.client.CallDetails;
 import io.raftwood.bench.client.HustdbClient;
-import io.raftwood.bench.client.KvAnswer;
+import io.raftwood.bench.client.KvResponse;
+import io.raftwood.bench.client.RequestDetails;
 import io.raftwood.bench.process.ProcessUsage;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -184,7 +184,7 @@ class CrashAllIT {
         Await.until(
             key + " is there",
             LIMIT,
-            () -> client.get(raw, CallDetails.NONE).meaning() == KvAnswer.Meaning.OK);
+            () -> client.get(raw, RequestDetails.NONE).meaning() == KvResponse.Meaning.OK);
       }
     }
   }

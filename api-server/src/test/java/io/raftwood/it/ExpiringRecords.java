@@ -2,9 +2,9 @@ package io.raftwood.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.raftwood.bench.client.CallDetails;
 import io.raftwood.bench.client.HustdbClient;
-import io.raftwood.bench.client.KvAnswer;
+import io.raftwood.bench.client.KvResponse;
+import io.raftwood.bench.client.RequestDetails;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -75,12 +75,12 @@ final class ExpiringRecords {
 
   private void write(List<HustdbClient> nodes, SplittableRandom random, int i) {
     ttlSeconds[i] = random.nextInt(ttlSecondsMin, ttlSecondsMax + 1);
-    CallDetails options =
-        CallDetails.NONE.withTtlSeconds(ttlSeconds[i]).withIdempotencyKey("expiring-" + i);
+    RequestDetails options =
+        RequestDetails.NONE.withTtlSeconds(ttlSeconds[i]).withIdempotencyKey("expiring-" + i);
     begun[i] = System.nanoTime();
     long end = begun[i] + PATIENCE.toNanos();
-    KvAnswer answer = any(nodes, random).put(key(i), VALUE, options);
-    while (answer.meaning() != KvAnswer.Meaning.OK) {
+    KvResponse answer = any(nodes, random).put(key(i), VALUE, options);
+    while (answer.meaning() != KvResponse.Meaning.OK) {
       assertThat(System.nanoTime() - end).as("record %d: %s", i, answer).isNegative();
       Await.pause(PAUSE_NANOS);
       answer = any(nodes, random).put(key(i), VALUE, options);
@@ -92,12 +92,12 @@ final class ExpiringRecords {
     int left = 0;
     for (int i = first; i < count; i += step) {
       long known = lastWrite.get();
-      KvAnswer answer = any(nodes, random).get(key(i), CallDetails.NONE);
+      KvResponse answer = any(nodes, random).get(key(i), RequestDetails.NONE);
       long now = System.nanoTime();
-      if (!answer.stale() && answer.meaning() == KvAnswer.Meaning.OK) {
+      if (!answer.stale() && answer.meaning() == KvResponse.Meaning.OK) {
         checkNotLate(i, known);
         left++;
-      } else if (!answer.stale() && answer.meaning() == KvAnswer.Meaning.ABSENT) {
+      } else if (!answer.stale() && answer.meaning() == KvResponse.Meaning.ABSENT) {
         checkNotEarly(i, now);
         gone[i] = true;
       } else {
@@ -127,7 +127,8 @@ final class ExpiringRecords {
   private void beat(List<HustdbClient> nodes, SplittableRandom random) {
     long start = System.nanoTime();
     byte[] key = "beat".getBytes(StandardCharsets.US_ASCII);
-    if (any(nodes, random).put(key, VALUE, CallDetails.NONE).meaning() == KvAnswer.Meaning.OK) {
+    if (any(nodes, random).put(key, VALUE, RequestDetails.NONE).meaning()
+        == KvResponse.Meaning.OK) {
       lastWrite.accumulateAndGet(start, Math::max);
     }
   }

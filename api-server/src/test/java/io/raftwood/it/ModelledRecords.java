@@ -9,10 +9,10 @@ import io.raftwood.bench.client.HttpReply;
 import io.raftwood.bench.client.HustdbClient;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.KvModel;
-import io.raftwood.kv.Figures;
 import io.raftwood.kv.KvQuery;
 import io.raftwood.kv.KvResult;
-import io.raftwood.kv.KvResult.TableFigures;
+import io.raftwood.kv.KvResult.TableStats;
+import io.raftwood.kv.KvStats;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
@@ -117,8 +117,8 @@ final class ModelledRecords {
 
   private TreeMap<String, String> modelledFigures() {
     TreeMap<String, String> figures = new TreeMap<>();
-    Figures keys = Figures.ZERO;
-    Figures hashes = Figures.ZERO;
+    KvStats keys = KvStats.ZERO;
+    KvStats hashes = KvStats.ZERO;
     for (KvModel model : clients.stream().flatMap(client -> client.models().stream()).toList()) {
       KvResult.Totals totals = (KvResult.Totals) model.countAll(new KvQuery.CountAll());
       keys = keys.plus(totals.keys());
@@ -131,8 +131,8 @@ final class ModelledRecords {
     return figures;
   }
 
-  private static void addTables(TreeMap<String, String> figures, List<TableFigures> tables) {
-    for (TableFigures table : tables) {
+  private static void addTables(TreeMap<String, String> figures, List<TableStats> tables) {
+    for (TableStats table : tables) {
       figures.merge(
           table.kind().letter() + " " + table.table().toUtf8(),
           Long.toString(table.figures().count()),
@@ -140,7 +140,7 @@ final class ModelledRecords {
     }
   }
 
-  private static String json(Figures figures) {
+  private static String json(KvStats figures) {
     return String.format(
         "{\"count\":%d,\"size\":%d,\"capacity\":%d}",
         figures.count(), figures.size(), figures.capacity());

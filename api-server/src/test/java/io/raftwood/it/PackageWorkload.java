@@ -2,9 +2,9 @@ package io.raftwood.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.raftwood.bench.client.CallDetails;
 import io.raftwood.bench.client.HustdbClient;
-import io.raftwood.bench.client.KvAnswer;
+import io.raftwood.bench.client.KvResponse;
+import io.raftwood.bench.client.RequestDetails;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -115,10 +115,10 @@ final class PackageWorkload implements Workload {
         "an answer for " + name,
         RECORD_LIMIT,
         () -> {
-          KvAnswer answer = client.get(record.key(), CallDetails.NONE);
-          boolean settled = answer.meaning() != KvAnswer.Meaning.FAILED && !answer.stale();
+          KvResponse answer = client.get(record.key(), RequestDetails.NONE);
+          boolean settled = answer.meaning() != KvResponse.Meaning.FAILED && !answer.stale();
           if (settled) {
-            assertThat(answer.meaning()).as(name).isEqualTo(KvAnswer.Meaning.OK);
+            assertThat(answer.meaning()).as(name).isEqualTo(KvResponse.Meaning.OK);
             assertThat(answer.value()).as(name).isEqualTo(record.value());
           }
           return settled;
@@ -140,8 +140,8 @@ final class PackageWorkload implements Workload {
 
     void putUntilAcknowledged(PackageRecords.Entry record) {
       long deadline = System.nanoTime() + RECORD_LIMIT.toNanos();
-      KvAnswer answer = put(record);
-      while (answer.meaning() != KvAnswer.Meaning.OK) {
+      KvResponse answer = put(record);
+      while (answer.meaning() != KvResponse.Meaning.OK) {
         if (System.nanoTime() - deadline > 0) {
           throw new AssertionError("never acknowledged, last answer: " + answer.detail());
         }
@@ -156,8 +156,8 @@ final class PackageWorkload implements Workload {
       nodes.forEach(HustdbClient::close);
     }
 
-    private KvAnswer put(PackageRecords.Entry record) {
-      return nodes.get(current).put(record.key(), record.value(), CallDetails.NONE);
+    private KvResponse put(PackageRecords.Entry record) {
+      return nodes.get(current).put(record.key(), record.value(), RequestDetails.NONE);
     }
   }
 }

@@ -2,7 +2,7 @@ package io.raftwood.it;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.redis.RedisReply;
-import io.raftwood.redis.syntax.RespCalls;
+import io.raftwood.redis.syntax.RespCodec;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -21,7 +21,7 @@ final class RedisContent {
   /** By name: type, expiry, and the value or the elements. */
   static Map<RedisReply, List<Object>> of(int port) throws IOException {
     try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
-      RespCalls server = new RespCalls(socket.getInputStream(), socket.getOutputStream());
+      RespCodec server = new RespCodec(socket.getInputStream(), socket.getOutputStream());
       List<RedisReply> names =
           parts(server.call(List.of(List.of(Bytes.utf8("KEYS"), Bytes.utf8("*")))).get(0));
       List<RedisReply> types =

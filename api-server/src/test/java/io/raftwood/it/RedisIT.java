@@ -100,7 +100,7 @@ class RedisIT {
       String count = RespClient.request("EVAL", COUNT, "1", "runs");
       long before = Long.parseLong(client.send(count).reply().substring(1).strip());
       client.send(count + "INCR runs\r\n");
-      client.send(RespClient.request("EVAL", "redis.call('del','runs') while true do end", "0"));
+      client.send(RespClient.request("EVAL", "redis.call('del','runs') string.rep('x',1e9)", "0"));
       client.send(
           RespClient.request("EVAL_RO", "return redis.call('get','runs') + 0", "1", "runs"));
       assertThat(client.reply()).isEqualTo(":" + (before + 1) + "\r\n");

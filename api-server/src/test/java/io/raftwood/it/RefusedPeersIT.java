@@ -15,7 +15,7 @@ import io.raftwood.peer.PeerException;
 import io.raftwood.peer.PeerMessageKind;
 import io.raftwood.peer.tls.PeerNames;
 import io.raftwood.peer.tls.PeerTls;
-import io.raftwood.peer.tls.TlsPass;
+import io.raftwood.peer.tls.TlsMigrationStage;
 import io.raftwood.raft.jraft.JRaftRuntime;
 import io.raftwood.tls.CertificateAuthority;
 import io.raftwood.tls.ClientContext;
@@ -145,7 +145,7 @@ class RefusedPeersIT {
       }
     }
     assertSaidOnce(from, "it does not use TLS");
-    try (Peer peer = new Peer(anonymous(), TlsPass.ACCEPT)) {
+    try (Peer peer = new Peer(anonymous(), TlsMigrationStage.ACCEPT)) {
       peer.failure();
       assertThat(peer.log()).singleElement().asString().contains("it requires TLS");
     }
@@ -166,7 +166,7 @@ class RefusedPeersIT {
       }
     }
     assertSaidOnce(there.contains("'n1'") ? "node 'n1' at " + from : from, there);
-    try (Peer peer = new Peer(context, TlsPass.REQUIRE)) {
+    try (Peer peer = new Peer(context, TlsMigrationStage.REQUIRE)) {
       assertThat(peer.failure().maybeDelivered()).isFalse();
       assertThat(peer.failure().maybeDelivered()).isFalse();
       assertThat(peer.log()).singleElement().asString().contains(here);
@@ -174,7 +174,7 @@ class RefusedPeersIT {
   }
 
   private void aRemovedNodeIsRefused(SSLContext context) {
-    try (Peer peer = new Peer(context, TlsPass.REQUIRE)) {
+    try (Peer peer = new Peer(context, TlsMigrationStage.REQUIRE)) {
       PlacementAdmin admin = new PlacementAdmin(cluster);
       admin.change(
           "nodes/add?node=n2&http=127.0.0.1:%d&raft=%s"
@@ -217,7 +217,7 @@ class RefusedPeersIT {
     private final int before = lines.list.size();
     private final JRaftRuntime runtime;
 
-    Peer(SSLContext context, TlsPass pass) {
+    Peer(SSLContext context, TlsMigrationStage pass) {
       Path own = directory.resolve("prod/nodes/n2");
       TlsFiles files =
           new TlsFiles(own.resolve("ca.crt"), own.resolve("node.crt"), own.resolve("node.key"));

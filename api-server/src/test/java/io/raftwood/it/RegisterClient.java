@@ -1,11 +1,11 @@
 package io.raftwood.it;
 
-import io.raftwood.bench.client.CallDetails;
 import io.raftwood.bench.client.HustdbClient;
-import io.raftwood.bench.client.KvAnswer;
+import io.raftwood.bench.client.KvResponse;
+import io.raftwood.bench.client.RequestDetails;
 import io.raftwood.bench.history.Action;
-import io.raftwood.bench.history.CallOutcome;
 import io.raftwood.bench.history.HistoryRecorder;
+import io.raftwood.bench.history.OperationOutcome;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -35,9 +35,9 @@ final class RegisterClient implements AutoCloseable {
    * @param reads options of each read
    * @param history of all calls
    */
-  record Registers(String name, CallDetails reads, HistoryRecorder history) {
+  record Registers(String name, RequestDetails reads, HistoryRecorder history) {
     /** Nothing has been done to them yet. */
-    Registers(String name, CallDetails reads) {
+    Registers(String name, RequestDetails reads) {
       this(name, reads, new HistoryRecorder());
     }
 
@@ -100,45 +100,46 @@ final class RegisterClient implements AutoCloseable {
   }
 
   private boolean call(HustdbClient node, String key, Action action) {
-    HistoryRecorder.Call call = registers.history().invoke(number, key, action);
-    KvAnswer answer = send(node, key.getBytes(StandardCharsets.US_ASCII), action);
-    CallOutcome outcome = outcome(action, answer);
+    HistoryRecorder.Invocation call = registers.history().invoke(number, key, action);
+    KvResponse answer = send(node, key.getBytes(StandardCharsets.US_ASCII), action);
+    OperationOutcome outcome = outcome(action, answer);
     call.complete(outcome);
-    if (answer.meaning() == KvAnswer.Meaning.OK || answer.meaning() == KvAnswer.Meaning.CONFLICT) {
+    if (answer.meaning() == KvResponse.Meaning.OK
+        || answer.meaning() == KvResponse.Meaning.CONFLICT) {
       seen.put(key, Math.max(1, answer.version()));
     }
     return outcome.definite();
   }
 
-  private KvAnswer send(HustdbClient node, byte[] key, Action action) {
+  private KvResponse send(HustdbClient node, byte[] key, Action action) {
     if (action instanceof Action.Put put) {
       byte[] value = put.value().getBytes(StandardCharsets.US_ASCII);
-      return node.put(key, value, CallDetails.NONE.withExpectedVersion(put.expectedVersion()));
+      return node.put(key, value, RequestDetails.NONE.withExpectedVersion(put.expectedVersion()));
     }
     if (action instanceof Action.Delete delete) {
-      return node.del(key, CallDetails.NONE.withExpectedVersion(delete.expectedVersion()));
+      return node.del(key, RequestDetails.NONE.withExpectedVersion(delete.expectedVersion()));
     }
     return node.get(key, registers.reads());
   }
 
-  private static CallOutcome outcome(Action action, KvAnswer answer) {
+  private static OperationOutcome outcome(Action action, KvResponse answer) {
     // A stale answer promises nothing, so it is no evidence either.
     if (answer.stale()) {
-      return new CallOutcome.Failed();
+      return new OperationOutcome.Failed();
     }
     return switch (answer.meaning()) {
       case OK -> done(action, answer);
-      case ABSENT -> new CallOutcome.Absent();
-      case CONFLICT -> new CallOutcome.VersionMismatch(answer.version());
-      case UNKNOWN -> new CallOutcome.Unknown();
-      case FAILED -> new CallOutcome.Failed();
+      case ABSENT -> new OperationOutcome.Absent();
+      case CONFLICT -> new OperationOutcome.VersionMismatch(answer.version());
+      case UNKNOWN -> new OperationOutcome.Unknown();
+      case FAILED -> new OperationOutcome.Failed();
     };
   }
 
-  private static CallOutcome done(Action action, KvAnswer answer) {
+  private static OperationOutcome done(Action action, KvResponse answer) {
     return action.readOnly()
-        ? CallOutcome.read(
+        ? OperationOutcome.read(
             answer.version(), new String(answer.value(), StandardCharsets.ISO_8859_1))
-        : CallOutcome.written(answer.version());
+        : OperationOutcome.written(answer.version());
   }
 }

@@ -2,7 +2,7 @@ package io.raftwood.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.raftwood.bench.client.CallDetails;
+import io.raftwood.bench.client.RequestDetails;
 import io.raftwood.bench.history.HistoryRecorder;
 import io.raftwood.bench.history.LinearizabilityChecker;
 import io.raftwood.bench.history.Verdict;
@@ -28,9 +28,9 @@ final class RegisterWorkload implements Workload {
   private final long seed;
   private final List<Registers> all =
       List.of(
-          new Registers("linearizable", CallDetails.NONE.withConsistency("linearizable")),
+          new Registers("linearizable", RequestDetails.NONE.withConsistency("linearizable")),
           // Unless marked as stale: such a response is no evidence.
-          new Registers("plain", CallDetails.NONE));
+          new Registers("plain", RequestDetails.NONE));
 
   RegisterWorkload(Cluster cluster, long seed) {
     this.cluster = cluster;

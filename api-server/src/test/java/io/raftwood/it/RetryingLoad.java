@@ -1,8 +1,8 @@
 package io.raftwood.it;
 
-import io.raftwood.bench.client.CallDetails;
 import io.raftwood.bench.client.HustdbClient;
-import io.raftwood.bench.client.KvAnswer;
+import io.raftwood.bench.client.KvResponse;
+import io.raftwood.bench.client.RequestDetails;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -71,8 +71,8 @@ final class RetryingLoad {
   private boolean attempt(int node, String key, boolean write, BooleanSupplier stopped) {
     try (HustdbClient client = cluster.client(node, TIMEOUT)) {
       if (write) {
-        KvAnswer answer = client.put(bytes(key), bytes(key), CallDetails.NONE);
-        return answer.meaning() == KvAnswer.Meaning.OK;
+        KvResponse answer = client.put(bytes(key), bytes(key), RequestDetails.NONE);
+        return answer.meaning() == KvResponse.Meaning.OK;
       }
       return stopped.getAsBoolean() || read(client, key);
     }
@@ -80,11 +80,11 @@ final class RetryingLoad {
 
   /** A read that is stale by its own word is no failure, and proves nothing. */
   private static boolean read(HustdbClient client, String key) {
-    KvAnswer answer = client.get(bytes(key), CallDetails.NONE);
-    if (answer.meaning() == KvAnswer.Meaning.FAILED) {
+    KvResponse answer = client.get(bytes(key), RequestDetails.NONE);
+    if (answer.meaning() == KvResponse.Meaning.FAILED) {
       return false;
     }
-    if (answer.meaning() != KvAnswer.Meaning.OK && !answer.stale()) {
+    if (answer.meaning() != KvResponse.Meaning.OK && !answer.stale()) {
       throw new AssertionError("acknowledged " + key + " is " + answer.meaning());
     }
     return true;

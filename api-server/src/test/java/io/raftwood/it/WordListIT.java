@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.alibaba.fastjson2.JSONArray;
 import io.raftwood.cli.RaftwoodMain;
-import io.raftwood.cli.command.CallStreams;
+import io.raftwood.cli.command.StandardStreams;
 import io.raftwood.cli.node.CliContext;
 import io.raftwood.cli.node.NodeLaunch;
 import io.raftwood.it.TreeCalls.Answer;
@@ -71,7 +71,7 @@ class WordListIT {
             config -> 1,
             () -> new NodeLaunch(List.of(), "", ""),
             Map.of(),
-            new CallStreams(InputStream.nullInputStream(), out, () -> false, () -> false));
+            new StandardStreams(InputStream.nullInputStream(), out, () -> false, () -> false));
     List<String> endpoints = new ArrayList<>();
     for (int i = 0; i < cluster.size(); i++) {
       var address = cluster.node(i).http();

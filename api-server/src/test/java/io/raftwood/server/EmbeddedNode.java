@@ -2,13 +2,13 @@ package io.raftwood.server;
 
 import io.raftwood.membership.join.JoinOutcome;
 import io.raftwood.server.config.LoadedConfig;
-import io.raftwood.server.replica.NodeEndings;
+import io.raftwood.server.replica.NodeExits;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** A whole node in this JVM. What would end a process is logged and kept as its exit code. */
-public final class EmbeddedNode implements NodeEndings {
+public final class EmbeddedNode implements NodeExits {
   private static final Logger LOG = LoggerFactory.getLogger(EmbeddedNode.class);
 
   private final CompletableFuture<Integer> exitCode = new CompletableFuture<>();

@@ -3,32 +3,32 @@ package io.raftwood.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.admin.Alarm;
-import io.raftwood.admin.NodeFigures;
-import io.raftwood.admin.NodeVitals;
+import io.raftwood.admin.NodeHealth;
+import io.raftwood.admin.NodeStats;
 import io.raftwood.cluster.CacheMember;
 import io.raftwood.cluster.CacheRoster;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.formation.InitialPlacement;
 import io.raftwood.fixtures.Formations;
-import io.raftwood.raft.Room;
-import io.raftwood.raft.RoomThresholds;
-import io.raftwood.raft.RoomThresholds.Disk;
-import io.raftwood.server.disk.RoomReason;
+import io.raftwood.raft.DiskSpace;
+import io.raftwood.raft.DiskThresholds;
+import io.raftwood.raft.DiskThresholds.Disk;
+import io.raftwood.server.disk.LowDiskMessage;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** An alarm names what it is about, with the figures. */
 class NodeAlarmsTest {
   private static final long MIB = 1 << 20;
-  private static final RoomReason QUOTA =
-      new RoomReason(new RoomThresholds(2_000 * MIB, 500 * MIB, 100 * MIB));
+  private static final LowDiskMessage QUOTA =
+      new LowDiskMessage(new DiskThresholds(2_000 * MIB, 500 * MIB, 100 * MIB));
 
   @Test
   void theQuotaIsNamedWhereItIsTheReason() {
-    assertThat(QUOTA.of(Room.FULL, new Disk(50_000 * MIB, 90_000 * MIB, 101 * MIB)))
+    assertThat(QUOTA.of(DiskSpace.FULL, new Disk(50_000 * MIB, 90_000 * MIB, 101 * MIB)))
         .isEqualTo(
             "full: 101.0 MiB of disk.quota (100.0 MiB) used; the file system has 50000.0 MiB free");
-    assertThat(QUOTA.of(new NodeFigures("1", 50_000 * MIB, 90_000 * MIB, Room.FULL)))
+    assertThat(QUOTA.of(new NodeStats("1", 50_000 * MIB, 90_000 * MIB, DiskSpace.FULL)))
         .isEqualTo(
             "full: it has reached a threshold of its disk.quota (here 100.0 MiB); the file"
                 + " system has 50000.0 MiB free");
@@ -36,10 +36,10 @@ class NodeAlarmsTest {
 
   @Test
   void theFreeSpaceIsNamedWhereItIsTheReason() {
-    assertThat(QUOTA.of(Room.FULL, new Disk(400 * MIB, 90_000 * MIB, 10 * MIB)))
+    assertThat(QUOTA.of(DiskSpace.FULL, new Disk(400 * MIB, 90_000 * MIB, 10 * MIB)))
         .isEqualTo(
             "full: 400.0 MiB of 90000.0 MiB free; the threshold is 500.0 MiB (disk.min-free)");
-    assertThat(QUOTA.of(new NodeFigures("1", 1_500 * MIB, 90_000 * MIB, Room.SHORT)))
+    assertThat(QUOTA.of(new NodeStats("1", 1_500 * MIB, 90_000 * MIB, DiskSpace.SHORT)))
         .isEqualTo(
             "short: 1500.0 MiB of 90000.0 MiB free; the threshold is 2000.0 MiB"
                 + " (disk.alarm-free)");
@@ -47,11 +47,11 @@ class NodeAlarmsTest {
 
   @Test
   void aNodeThatIsDownIsNamedWithItsSilence() {
-    NodeVitals node = new NodeVitals("n2", 25_300, NodeFigures.UNKNOWN);
+    NodeHealth node = new NodeHealth("n2", 25_300, NodeStats.UNKNOWN);
     assertThat(node.up()).isFalse();
     assertThat(NodeAlarms.down(node, "").detail()).isEqualTo("no report for 25 s");
-    NodeFigures full = new NodeFigures("1", 0, 9, Room.FULL);
-    assertThat(NodeAlarms.down(new NodeVitals("n2", 25_300, full), "full: x"))
+    NodeStats full = new NodeStats("1", 0, 9, DiskSpace.FULL);
+    assertThat(NodeAlarms.down(new NodeHealth("n2", 25_300, full), "full: x"))
         .hasToString("Alarm[name=down:n2, detail=no report for 25 s; its disk was full: x]");
   }
 
@@ -79,7 +79,7 @@ class NodeAlarmsTest {
 
   @Test
   void refusedWritesNameTheDisks() {
-    assertThat(NodeAlarms.refused(Room.FULL, List.of("n1", "n3")))
+    assertThat(NodeAlarms.refused(DiskSpace.FULL, List.of("n1", "n3")))
         .isEqualTo(
             "writes that add data are rejected, deletes still work, because disk space is"
                 + " low: see the disks of n1, n3");

@@ -6,7 +6,7 @@ import io.raftwood.backup.PageBuilder;
 import io.raftwood.backup.RestoreRule;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.change.ChangeKind;
-import io.raftwood.change.Subject;
+import io.raftwood.change.ChangeTarget;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.storage.StorageView;
 import io.raftwood.tree.structure.TreeCatalog;
@@ -58,7 +58,7 @@ public final class TreeArchive implements Archive {
     switch (TreeRestore.put(context.batch(), item)) {
       case WRITTEN:
         if (item instanceof TreeItem.Tree tree && tree.whole()) {
-          Subject whole = Subject.whole(ChangeKind.TREE, tree.id().name());
+          ChangeTarget whole = ChangeTarget.whole(ChangeKind.TREE, tree.id().name());
           context.changes().put(whole, 0, 0, Bytes.EMPTY);
         }
         return Landing.WRITTEN;

@@ -2,8 +2,8 @@ package io.raftwood.tree;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.change.ChangeKind;
+import io.raftwood.change.ChangeTarget;
 import io.raftwood.change.ChangeType;
-import io.raftwood.change.Subject;
 import io.raftwood.raft.Slot;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.storage.StorageBatch;
@@ -40,7 +40,7 @@ record TreeChanges(ApplyContext context, StructureObserver observer)
       return new TreeResult.NoSuchTree();
     }
     TreeCatalog.drop(batch(), command.tree(), tree.getAsLong());
-    Subject whole = Subject.whole(ChangeKind.TREE, command.tree().name());
+    ChangeTarget whole = ChangeTarget.whole(ChangeKind.TREE, command.tree().name());
     context.changes().removed(whole, ChangeType.DELETED, 0);
     return new TreeResult.Dropped();
   }
@@ -70,7 +70,7 @@ record TreeChanges(ApplyContext context, StructureObserver observer)
     if (stored.isPresent()) {
       tree.get().delete(command.key());
       tree.get().save();
-      Subject entry = subject(command.tree(), command.key());
+      ChangeTarget entry = subject(command.tree(), command.key());
       context.changes().removed(entry, ChangeType.DELETED, stored.get().version());
     }
     return new TreeResult.Deleted(stored.isPresent());
@@ -153,8 +153,8 @@ record TreeChanges(ApplyContext context, StructureObserver observer)
     context.changes().put(subject(tree, key), context.revision(), 0, value);
   }
 
-  private static Subject subject(TreeId tree, Bytes key) {
-    return new Subject(ChangeKind.TREE, tree.name(), key);
+  private static ChangeTarget subject(TreeId tree, Bytes key) {
+    return new ChangeTarget(ChangeKind.TREE, tree.name(), key);
   }
 
   private EntryRow entry(Bytes value) {

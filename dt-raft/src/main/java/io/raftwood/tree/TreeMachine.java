@@ -5,13 +5,13 @@ import io.raftwood.raft.CorruptEntryException;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.machine.QueryContext;
 import io.raftwood.raft.machine.TransactionalMachine;
-import io.raftwood.raft.transaction.Finding;
+import io.raftwood.raft.transaction.RecordState;
 import io.raftwood.storage.StorageSnapshot;
 import io.raftwood.storage.StorageView;
 import io.raftwood.tree.model.TreeCommand;
 import io.raftwood.tree.model.TreeQuery;
 import io.raftwood.tree.model.TreeResult;
-import io.raftwood.tree.structure.KnownInnerRows;
+import io.raftwood.tree.structure.InnerRowCache;
 import java.util.Optional;
 
 /**
@@ -23,7 +23,7 @@ public final class TreeMachine implements TransactionalMachine {
   public static final int FAMILY = 4;
 
   private final TreeObserver observer;
-  private final KnownInnerRows known = new KnownInnerRows();
+  private final InnerRowCache known = new InnerRowCache();
 
   /** A machine that tells nobody what it does. */
   public TreeMachine() {
@@ -66,21 +66,21 @@ public final class TreeMachine implements TransactionalMachine {
     }
   }
 
-  private static Bytes answer(StorageView view, KnownInnerRows known, TreeQuery query) {
-    return TreeResultCodec.encode(query.dispatch(new TreeAnswers(view, known)));
+  private static Bytes answer(StorageView view, InnerRowCache known, TreeQuery query) {
+    return TreeResultCodec.encode(query.dispatch(new TreeQueries(view, known)));
   }
 
   /** A tree that is undone leaves its number and structure to another one. */
   @Override
   public Bytes queryWithin(QueryContext context, Bytes query) {
-    return answer(context.view(), new KnownInnerRows(), TreeQueryCodec.decode(query));
+    return answer(context.view(), new InnerRowCache(), TreeQueryCodec.decode(query));
   }
 
   @Override
-  public Optional<Finding> finding(Bytes answer) {
+  public Optional<RecordState> finding(Bytes answer) {
     TreeResult result = TreeResultCodec.decode(answer);
     if (result instanceof TreeResult.Found found) {
-      return Optional.of(new Finding(found.version(), found.value()));
+      return Optional.of(new RecordState(found.version(), found.value()));
     }
     if (result instanceof TreeResult.Absent || result instanceof TreeResult.NoSuchTree) {
       return Optional.empty();

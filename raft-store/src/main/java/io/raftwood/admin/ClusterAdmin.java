@@ -20,7 +20,7 @@ public interface ClusterAdmin {
   List<ReplicaReport> replicas();
 
   /** What this node knows of every node's process and disk, itself included. */
-  List<NodeVitals> vitals();
+  List<NodeHealth> vitals();
 
   /** What can be asked of this process alone. */
   NodeControls controls();
@@ -73,7 +73,7 @@ public interface ClusterAdmin {
    * @param force whether to go on though a change of the same groups is under way, or a group
    *     shrinks
    */
-  CompletableFuture<ChangeAnswer> change(NodeChange change, boolean force, Deadline deadline);
+  CompletableFuture<NodeChangeResult> change(NodeChange change, boolean force, Deadline deadline);
 
   /**
    * What {@link #change} would answer now, as far as this node can tell; nothing is changed.
@@ -81,7 +81,7 @@ public interface ClusterAdmin {
    * @throws io.raftwood.raft.failure.GroupUnavailableException when the node is no member of a
    *     cluster yet
    */
-  ChangeAnswer plan(NodeChange change, boolean force);
+  NodeChangeResult plan(NodeChange change, boolean force);
 
   /** Plans changes of the placement on {@code map}, with the nodes that report as the live ones. */
   PlacementPlanner planner(ClusterMap map);

@@ -72,8 +72,8 @@ public sealed interface NodeChange {
    * @param voters nodes; the first one is to lead
    * @param mayShrink whether they may be fewer than now
    */
-  record Place(String group, List<String> voters, boolean mayShrink) implements NodeChange {
-    public Place {
+  record AssignVoters(String group, List<String> voters, boolean mayShrink) implements NodeChange {
+    public AssignVoters {
       voters = List.copyOf(voters);
     }
 
@@ -135,7 +135,7 @@ public sealed interface NodeChange {
 
     R replace(Replace change);
 
-    R place(Place change);
+    R place(AssignVoters change);
 
     R lead(Lead change);
 

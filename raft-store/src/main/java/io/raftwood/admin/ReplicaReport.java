@@ -21,6 +21,6 @@ public record ReplicaReport(
 
   /** Whether it tells how things are; else its node is down, and this is how it was. */
   public boolean current() {
-    return ageMillis <= NodeVitals.CURRENT.toMillis();
+    return ageMillis <= NodeHealth.CURRENT.toMillis();
   }
 }

@@ -169,7 +169,7 @@ public sealed interface CacheCommand {
    * proposed by leaders. A place where nothing stands any more is passed over: {@link
    * CacheResult.Removed}.
    */
-  record Evict(List<CachePlace> removed, List<CachePlace> kept) implements CacheCommand {
+  record Evict(List<WritePosition> removed, List<WritePosition> kept) implements CacheCommand {
     public Evict {
       removed = List.copyOf(removed);
       kept = List.copyOf(kept);

@@ -35,8 +35,8 @@ public final class CacheCommandCodec {
         return id;
       };
 
-  private static final Layout<CachePlace> PLACE =
-      f -> new CachePlace(f.u64(CachePlace::revision), f.u16(CachePlace::part));
+  private static final Layout<WritePosition> PLACE =
+      f -> new WritePosition(f.u64(WritePosition::revision), f.u16(WritePosition::part));
 
   private static final Layout<CacheCommand> LAYOUT =
       Variants.of(CacheCommand.class)

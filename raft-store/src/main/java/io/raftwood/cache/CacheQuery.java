@@ -61,8 +61,8 @@ public sealed interface CacheQuery {
     }
   }
 
-  /** {@link CacheResult.Figures}. Asked of a group. */
-  record Figures() implements CacheQuery {
+  /** {@link CacheResult.Stats}. Asked of a group. */
+  record Stats() implements CacheQuery {
     @Override
     public <R> R dispatch(Handler<R> handler) {
       return handler.figures(this);
@@ -77,6 +77,6 @@ public sealed interface CacheQuery {
 
     R timeLeft(TimeLeft query);
 
-    R figures(Figures query);
+    R figures(Stats query);
   }
 }

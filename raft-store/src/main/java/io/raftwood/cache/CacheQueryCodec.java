@@ -8,8 +8,8 @@ import io.raftwood.bytes.Layout;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.bytes.Variants;
 import io.raftwood.cache.CacheQuery.Exist;
-import io.raftwood.cache.CacheQuery.Figures;
 import io.raftwood.cache.CacheQuery.Get;
+import io.raftwood.cache.CacheQuery.Stats;
 import io.raftwood.cache.CacheQuery.TimeLeft;
 
 /** Queries of family {@link CacheCommand#FAMILY}, byte by byte in {@code docs/formats.md}. */
@@ -19,7 +19,7 @@ public final class CacheQueryCodec {
           .add(1, Get.class, f -> new Get(f.field(Get::id, ID)))
           .add(2, Exist.class, f -> new Exist(f.field(Exist::id, ID)))
           .add(3, TimeLeft.class, f -> new TimeLeft(f.field(TimeLeft::key, NAME)))
-          .add(4, Figures.class, f -> new Figures())
+          .add(4, Stats.class, f -> new Stats())
           .exhaustive()
           .inFormat(1);
 

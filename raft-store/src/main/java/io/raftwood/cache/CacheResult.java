@@ -107,7 +107,7 @@ public sealed interface CacheResult {
    * @param evicted records removed for want of room in the group's life
    * @param expired keys and hashes removed because their time was over
    */
-  record Figures(long budget, long bytes, long records, long evicted, long expired)
+  record Stats(long budget, long bytes, long records, long evicted, long expired)
       implements CacheResult {
     @Override
     public <R> R dispatch(Handler<R> handler) {
@@ -139,6 +139,6 @@ public sealed interface CacheResult {
 
     R removed(Removed result);
 
-    R figures(Figures result);
+    R figures(Stats result);
   }
 }

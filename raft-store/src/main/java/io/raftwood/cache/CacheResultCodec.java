@@ -6,12 +6,12 @@ import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.bytes.Variants;
 import io.raftwood.cache.CacheResult.Absent;
 import io.raftwood.cache.CacheResult.Done;
-import io.raftwood.cache.CacheResult.Figures;
 import io.raftwood.cache.CacheResult.Found;
 import io.raftwood.cache.CacheResult.NoExpiry;
 import io.raftwood.cache.CacheResult.NotANumber;
 import io.raftwood.cache.CacheResult.OutOfRange;
 import io.raftwood.cache.CacheResult.Removed;
+import io.raftwood.cache.CacheResult.Stats;
 import io.raftwood.cache.CacheResult.TimeLeft;
 import io.raftwood.cache.CacheResult.TooLarge;
 import io.raftwood.cache.CacheResult.WrongKind;
@@ -51,14 +51,14 @@ public final class CacheResultCodec {
           .add(11, Removed.class, f -> new Removed(f.count(Removed::records, 0, Integer.MAX_VALUE)))
           .add(
               12,
-              Figures.class,
+              Stats.class,
               f ->
-                  new Figures(
-                      f.counter(Figures::budget),
-                      f.counter(Figures::bytes),
-                      f.counter(Figures::records),
-                      f.counter(Figures::evicted),
-                      f.counter(Figures::expired)))
+                  new Stats(
+                      f.counter(Stats::budget),
+                      f.counter(Stats::bytes),
+                      f.counter(Stats::records),
+                      f.counter(Stats::evicted),
+                      f.counter(Stats::expired)))
           .exhaustive()
           .inFormat(FORMAT);
 

@@ -31,7 +31,7 @@ public record Change(
     int valueBytes,
     long expiryMillis,
     long timeMillis,
-    Place next,
+    ChangePosition next,
     boolean more) {
   /** Longer values are not kept with the change. */
   public static final int VALUE_BYTES_MAX = 64 << 10;

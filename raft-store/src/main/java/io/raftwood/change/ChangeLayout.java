@@ -41,8 +41,13 @@ final class ChangeLayout {
    * @param where the place before it
    */
   static void write(
-      ByteBuffer out, int at, Place where, long timeMillis, ChangeType type, Content content) {
-    Subject what = content.what;
+      ByteBuffer out,
+      int at,
+      ChangePosition where,
+      long timeMillis,
+      ChangeType type,
+      Content content) {
+    ChangeTarget what = content.what;
     int valueBytes = content.valueBytes();
     out.putInt(at, content.length());
     out.putLong(at + REVISION, where.revision());
@@ -60,7 +65,7 @@ final class ChangeLayout {
   }
 
   /** What a machine has reported: see {@link ChangeSink#put}. */
-  record Content(Subject what, long version, long expiryMillis, Bytes row, int valueAt) {
+  record Content(ChangeTarget what, long version, long expiryMillis, Bytes row, int valueAt) {
     int valueBytes() {
       return row.length() - valueAt;
     }
@@ -107,8 +112,8 @@ final class ChangeLayout {
   }
 
   /** The place before the change. */
-  static Place place(ByteBuffer in, int at) {
-    return new Place(in.getLong(at + REVISION), in.getInt(at + NUMBER));
+  static ChangePosition place(ByteBuffer in, int at) {
+    return new ChangePosition(in.getLong(at + REVISION), in.getInt(at + NUMBER));
   }
 
   static long timeMillis(ByteBuffer in, int at) {

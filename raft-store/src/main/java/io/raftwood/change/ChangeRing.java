@@ -17,13 +17,14 @@ public final class ChangeRing {
   private static final int PIECES_LEAST = 8;
 
   private final LongSupplier room;
-  private final ConcurrentNavigableMap<Place, Piece> pieces = new ConcurrentSkipListMap<>();
+  private final ConcurrentNavigableMap<ChangePosition, Piece> pieces =
+      new ConcurrentSkipListMap<>();
   private Optional<Piece> last = Optional.empty();
   private long bytes;
   private volatile int restarts;
 
-  private volatile Place begin = Place.FIRST;
-  private volatile Place end = Place.FIRST;
+  private volatile ChangePosition begin = ChangePosition.FIRST;
+  private volatile ChangePosition end = ChangePosition.FIRST;
   private volatile Runnable listener = () -> {};
 
   /**
@@ -41,7 +42,7 @@ public final class ChangeRing {
     final long firstMillis;
 
     /** Behind its last change; for the thread that adds. */
-    private Place behind = Place.FIRST;
+    private ChangePosition behind = ChangePosition.FIRST;
 
     private int count;
 
@@ -81,12 +82,12 @@ public final class ChangeRing {
   }
 
   /** From here on it has all changes. */
-  public Place begin() {
+  public ChangePosition begin() {
     return begin;
   }
 
   /** Behind all changes that there are. */
-  public Place end() {
+  public ChangePosition end() {
     return end;
   }
 
@@ -96,11 +97,11 @@ public final class ChangeRing {
   }
 
   /** Forgets what it has, and goes on with the changes from {@code place} on. */
-  public synchronized void restart(Place place) {
+  public synchronized void restart(ChangePosition place) {
     restarts = restarts + 1;
     // First of all nobody may be told that older changes are here. Before the first revision there
     // are none.
-    begin = place.equals(Place.behind(0)) ? Place.FIRST : place;
+    begin = place.equals(ChangePosition.behind(0)) ? ChangePosition.FIRST : place;
     pieces.clear();
     last = Optional.empty();
     bytes = 0;
@@ -111,9 +112,9 @@ public final class ChangeRing {
   /** Adds what the commands up to {@code revision} have changed. */
   public void add(PendingChanges changes, long revision) {
     if (changes.tooMany()) {
-      restart(Place.behind(revision));
+      restart(ChangePosition.behind(revision));
     } else {
-      add(changes.buffer(), changes.mark(), Place.behind(revision));
+      add(changes.buffer(), changes.mark(), ChangePosition.behind(revision));
     }
   }
 
@@ -122,11 +123,11 @@ public final class ChangeRing {
    *
    * @param next up to where they are shown; the rest is shown when a later call passes it
    */
-  public void add(EncodedChanges changes, Place next) {
+  public void add(EncodedChanges changes, ChangePosition next) {
     add(changes.buffer(), changes.encoded().length(), next);
   }
 
-  private synchronized void add(ByteBuffer changes, int length, Place next) {
+  private synchronized void add(ByteBuffer changes, int length, ChangePosition next) {
     for (int at = 0; at < length; ) {
       at = pieceFor(changes, at).fill(changes, at, length);
     }
@@ -138,7 +139,7 @@ public final class ChangeRing {
   }
 
   /** A ring for changes from {@code place} on, for {@link #prepend}; it takes no more room. */
-  public ChangeRing older(Place place) {
+  public ChangeRing older(ChangePosition place) {
     ChangeRing older = new ChangeRing(room);
     older.restart(place);
     return older;
@@ -183,7 +184,7 @@ public final class ChangeRing {
 
   private void trim() {
     while (bytes > room.getAsLong()) {
-      Map.Entry<Place, Piece> oldest = pieces.firstEntry();
+      Map.Entry<ChangePosition, Piece> oldest = pieces.firstEntry();
       if (oldest.getValue() == last.orElseThrow()) {
         return;
       }
@@ -194,16 +195,16 @@ public final class ChangeRing {
   }
 
   /** The changes from {@code from} on; empty if the ring does not reach back so far. */
-  public Optional<ChangeWalk> walk(Place from) {
-    Place stop = end;
-    Map.Entry<Place, Piece> floor = pieces.floorEntry(from);
-    Map.Entry<Place, Piece> start = floor == null ? pieces.firstEntry() : floor;
+  public Optional<ChangeScan> walk(ChangePosition from) {
+    ChangePosition stop = end;
+    Map.Entry<ChangePosition, Piece> floor = pieces.floorEntry(from);
+    Map.Entry<ChangePosition, Piece> start = floor == null ? pieces.firstEntry() : floor;
     // Looked at last: what was there when the piece was found has been there all the time.
     if (from.compareTo(begin) < 0) {
       return Optional.empty();
     }
     return Optional.of(
-        new ChangeWalk(Optional.ofNullable(start).map(Map.Entry::getValue), from, stop));
+        new ChangeScan(Optional.ofNullable(start).map(Map.Entry::getValue), from, stop));
   }
 
   /** How many changes it has. */

@@ -11,12 +11,13 @@ public interface ChangeSink {
   ChangeSink NONE =
       new ChangeSink() {
         @Override
-        public void put(Subject what, long version, long expiryMillis, Bytes row, int valueAt) {
+        public void put(
+            ChangeTarget what, long version, long expiryMillis, Bytes row, int valueAt) {
           // nothing to do
         }
 
         @Override
-        public void removed(Subject what, ChangeType how, long version) {
+        public void removed(ChangeTarget what, ChangeType how, long version) {
           // nothing to do
         }
 
@@ -34,10 +35,10 @@ public interface ChangeSink {
    * @param row has the value, as clients read it, at its end
    * @param valueAt where it begins there: a large value is not to be copied for this
    */
-  void put(Subject what, long version, long expiryMillis, Bytes row, int valueAt);
+  void put(ChangeTarget what, long version, long expiryMillis, Bytes row, int valueAt);
 
   /** The same of a value that stands alone. */
-  default void put(Subject what, long version, long expiryMillis, Bytes value) {
+  default void put(ChangeTarget what, long version, long expiryMillis, Bytes value) {
     put(what, version, expiryMillis, value, 0);
   }
 
@@ -47,7 +48,7 @@ public interface ChangeSink {
    * @param how any but {@link ChangeType#PUT}
    * @param version the last one; 0 if there are none
    */
-  void removed(Subject what, ChangeType how, long version);
+  void removed(ChangeTarget what, ChangeType how, long version);
 
   /**
    * Marks what has been reported so far, before a command's first change.

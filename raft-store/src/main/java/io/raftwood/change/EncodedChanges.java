@@ -39,7 +39,7 @@ public record EncodedChanges(Bytes encoded) {
   }
 
   /** Those before {@code place}. */
-  public EncodedChanges before(Place place) {
+  public EncodedChanges before(ChangePosition place) {
     ByteBuffer changes = buffer();
     int at = 0;
     while (at < encoded.length() && ChangeLayout.place(changes, at).compareTo(place) < 0) {
@@ -54,9 +54,9 @@ public record EncodedChanges(Bytes encoded) {
    * @param before the same of the pages before
    * @param next behind this page
    */
-  public Place wholeUpTo(Place before, Place next) {
+  public ChangePosition wholeUpTo(ChangePosition before, ChangePosition next) {
     ByteBuffer changes = buffer();
-    Place whole = before;
+    ChangePosition whole = before;
     boolean more = false;
     for (int at = 0; at < encoded.length(); at += ChangeLayout.length(changes, at)) {
       more = ChangeLayout.more(changes, at);

@@ -54,12 +54,12 @@ public final class PendingChanges implements ChangeSink {
   }
 
   @Override
-  public void put(Subject what, long version, long expiryMillis, Bytes row, int valueAt) {
+  public void put(ChangeTarget what, long version, long expiryMillis, Bytes row, int valueAt) {
     add(ChangeType.PUT, new ChangeLayout.Content(what, version, expiryMillis, row, valueAt));
   }
 
   @Override
-  public void removed(Subject what, ChangeType how, long version) {
+  public void removed(ChangeTarget what, ChangeType how, long version) {
     add(how, new ChangeLayout.Content(what, version, 0, Bytes.EMPTY, 0));
   }
 
@@ -78,7 +78,8 @@ public final class PendingChanges implements ChangeSink {
       larger.put(0, buffer, 0, length);
       buffer = larger;
     }
-    ChangeLayout.write(buffer, length, new Place(revision, number), timeMillis, type, content);
+    ChangeLayout.write(
+        buffer, length, new ChangePosition(revision, number), timeMillis, type, content);
     length += more;
     number++;
   }

@@ -16,9 +16,9 @@ import java.util.List;
 public record CacheGroup(
     String base,
     long epoch,
-    List<CacheSeat> founders,
-    List<CacheSeat> seated,
-    List<CacheSeat> next) {
+    List<CacheVoter> founders,
+    List<CacheVoter> seated,
+    List<CacheVoter> next) {
   private static final String EPOCH = "-e";
 
   public CacheGroup {
@@ -51,17 +51,17 @@ public record CacheGroup(
   }
 
   /** The next epoch, founded by {@code seats}. */
-  public CacheGroup begun(List<CacheSeat> seats) {
+  public CacheGroup begun(List<CacheVoter> seats) {
     return new CacheGroup(base, epoch + 1, seats, seats, List.of());
   }
 
   /** The same while {@code voters} are asked for and not in force yet. */
-  public CacheGroup asked(List<CacheSeat> voters) {
+  public CacheGroup asked(List<CacheVoter> voters) {
     return new CacheGroup(base, epoch, founders, seated, voters);
   }
 
   /** The same once {@code voters} are in force. */
-  public CacheGroup settled(List<CacheSeat> voters) {
+  public CacheGroup settled(List<CacheVoter> voters) {
     return new CacheGroup(base, epoch, founders, voters, List.of());
   }
 }

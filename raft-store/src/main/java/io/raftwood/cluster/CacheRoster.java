@@ -48,13 +48,13 @@ public record CacheRoster(List<CacheMember> members, List<CacheGroup> groups) {
   }
 
   /** Whether those of {@code seats} that have forgotten nothing are enough for a quorum. */
-  public boolean remembers(List<CacheSeat> seats) {
+  public boolean remembers(List<CacheVoter> seats) {
     long kept = seats.stream().filter(this::present).count();
     return 2 * kept > seats.size();
   }
 
   /** Whether the seat's node has registered no later memory. */
-  public boolean present(CacheSeat seat) {
+  public boolean present(CacheVoter seat) {
     return member(seat.node()).map(CacheMember::index).equals(Optional.of(seat.index()));
   }
 
@@ -75,12 +75,12 @@ public record CacheRoster(List<CacheMember> members, List<CacheGroup> groups) {
    * Who would found the next epoch: those of {@code voters} that have a memory. Empty while these
    * are no majority.
    */
-  public List<CacheSeat> founders(List<String> voters) {
-    List<CacheSeat> seats =
+  public List<CacheVoter> founders(List<String> voters) {
+    List<CacheVoter> seats =
         voters.stream()
             .map(this::member)
             .flatMap(Optional::stream)
-            .map(member -> new CacheSeat(member.node(), member.index()))
+            .map(member -> new CacheVoter(member.node(), member.index()))
             .toList();
     return 2 * seats.size() > voters.size() ? seats : List.of();
   }

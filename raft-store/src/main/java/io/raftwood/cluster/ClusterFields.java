@@ -41,10 +41,12 @@ public final class ClusterFields {
               f.u16(PeerId::port),
               f.count(PeerId::index, 0, Integer.MAX_VALUE));
 
-  public static final Layout<NodeStanding> STANDING = f -> NodeStanding.of(f.u8(NodeStanding::tag));
+  public static final Layout<MemberState> STANDING = f -> MemberState.of(f.u8(MemberState::tag));
 
-  public static final Layout<CacheSeat> SEAT =
-      f -> new CacheSeat(f.text(CacheSeat::node), f.count(CacheSeat::index, 0, Integer.MAX_VALUE));
+  public static final Layout<CacheVoter> SEAT =
+      f ->
+          new CacheVoter(
+              f.text(CacheVoter::node), f.count(CacheVoter::index, 0, Integer.MAX_VALUE));
 
   /** A text that is empty when there is none. */
   public static final Layout<Optional<String>> TEXT_OR_NONE =

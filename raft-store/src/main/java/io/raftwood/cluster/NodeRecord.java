@@ -26,7 +26,7 @@ public record NodeRecord(
     String incarnation,
     int index,
     long starts,
-    NodeStanding standing,
+    MemberState standing,
     long certificatesFrom) {
   /** The incarnation of a node that has none yet. */
   public static final String NONE = "0".repeat(32);
@@ -39,14 +39,14 @@ public record NodeRecord(
       String incarnation,
       int index,
       long starts,
-      NodeStanding standing) {
+      MemberState standing) {
     this(name, http, raft, incarnation, index, starts, standing, 0);
   }
 
   /** An active node. */
   public NodeRecord(
       String name, NodeAddress http, NodeAddress raft, String incarnation, int index, long starts) {
-    this(name, http, raft, incarnation, index, starts, NodeStanding.ACTIVE);
+    this(name, http, raft, incarnation, index, starts, MemberState.ACTIVE);
   }
 
   /** The peer id of all replicas of this node's present incarnation. */
@@ -61,10 +61,10 @@ public record NodeRecord(
 
   /** Whether it may be given replicas that it does not have. */
   public boolean takesReplicas() {
-    return registered() && standing == NodeStanding.ACTIVE;
+    return registered() && standing == MemberState.ACTIVE;
   }
 
-  public NodeRecord with(NodeStanding changed) {
+  public NodeRecord with(MemberState changed) {
     return new NodeRecord(name, http, raft, incarnation, index, starts, changed, certificatesFrom);
   }
 

@@ -184,7 +184,7 @@ public sealed interface KvResult {
   }
 
   /** A group's figures. */
-  record Totals(Figures keys, Figures hashes) implements KvResult {
+  record Totals(KvStats keys, KvStats hashes) implements KvResult {
     @Override
     public <R> R dispatch(Handler<R> handler) {
       return handler.totals(this);
@@ -196,7 +196,7 @@ public sealed interface KvResult {
    *
    * @param end whether no table follows
    */
-  record Tables(List<TableFigures> tables, boolean end) implements KvResult {
+  record Tables(List<TableStats> tables, boolean end) implements KvResult {
     @Override
     public <R> R dispatch(Handler<R> handler) {
       return handler.tables(this);
@@ -208,7 +208,7 @@ public sealed interface KvResult {
    *
    * @param figures size and capacity are counted for hashes only
    */
-  record TableFigures(RecordKind kind, Bytes table, Figures figures) {}
+  record TableStats(RecordKind kind, Bytes table, KvStats figures) {}
 
   /**
    * A page of a range.

@@ -31,7 +31,7 @@ import io.raftwood.kv.KvResult.Range;
 import io.raftwood.kv.KvResult.RangeCount;
 import io.raftwood.kv.KvResult.Ranged;
 import io.raftwood.kv.KvResult.Stored;
-import io.raftwood.kv.KvResult.TableFigures;
+import io.raftwood.kv.KvResult.TableStats;
 import io.raftwood.kv.KvResult.Tables;
 import io.raftwood.kv.KvResult.Totals;
 import io.raftwood.kv.KvResult.VersionMismatch;
@@ -51,15 +51,15 @@ public final class KvResultCodec {
   private static final int FOUND = 5;
   private static final int EXPIRING = 19;
 
-  private static final Layout<Figures> FIGURES =
-      f -> new Figures(f.u64(Figures::count), f.u64(Figures::size), f.u64(Figures::capacity));
+  private static final Layout<KvStats> FIGURES =
+      f -> new KvStats(f.u64(KvStats::count), f.u64(KvStats::size), f.u64(KvStats::capacity));
 
-  private static final Layout<TableFigures> TABLE_FIGURES =
+  private static final Layout<TableStats> TABLE_FIGURES =
       f ->
-          new TableFigures(
-              f.field(TableFigures::kind, TABLE_KIND),
-              f.field(TableFigures::table, TABLE),
-              f.field(TableFigures::figures, FIGURES));
+          new TableStats(
+              f.field(TableStats::kind, TABLE_KIND),
+              f.field(TableStats::table, TABLE),
+              f.field(TableStats::figures, FIGURES));
 
   private static final Layout<RecordId> ID =
       f -> {

@@ -32,7 +32,7 @@ public interface PeerService {
    * @param unsent the long answers that the sender has not taken yet
    */
   default CompletableFuture<Bytes> serve(
-      Optional<String> sender, LongAnswers unsent, Bytes request) {
+      Optional<String> sender, LargeResponseBudget unsent, Bytes request) {
     return serve(sender, request).thenApply(unsent::insist);
   }
 

@@ -57,9 +57,9 @@ public interface RaftGroup {
    *
    * <p>A leader that meets a record which has ended by its clock first commits an entry that moves
    * the time, and answers on {@code executor}. A follower cannot; it says so in {@link
-   * Answer#consistency}.
+   * QueryResult#consistency}.
    */
-  CompletableFuture<Answer> query(
+  CompletableFuture<QueryResult> query(
       Query query, ReadConsistency consistency, Deadline deadline, Executor executor);
 
   /** What this replica knows of its group now. */

@@ -9,33 +9,33 @@ import static io.raftwood.cluster.formation.FormationCodec.FORMATION;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.Layout;
-import io.raftwood.raft.ReplicaRemains;
+import io.raftwood.raft.StoredReplicaState;
 import io.raftwood.recovery.RecoveryPlan.Choice;
 
 /** The messages between survivors as bytes ({@code docs/formats.md}). Decoding is total. */
 public final class RecoveryMessages {
   private static final int FORMAT = 1;
 
-  private static final Layout<ReplicaRemains> REMAINS =
+  private static final Layout<StoredReplicaState> REMAINS =
       f ->
-          new ReplicaRemains(
-              f.text(ReplicaRemains::group),
-              f.counter(ReplicaRemains::lastTerm),
-              f.counter(ReplicaRemains::lastIndex),
-              f.list(ReplicaRemains::voters, PEER),
-              f.list(ReplicaRemains::formerVoters, PEER));
+          new StoredReplicaState(
+              f.text(StoredReplicaState::group),
+              f.counter(StoredReplicaState::lastTerm),
+              f.counter(StoredReplicaState::lastIndex),
+              f.list(StoredReplicaState::voters, PEER),
+              f.list(StoredReplicaState::formerVoters, PEER));
 
-  private static final Layout<RecoveryFacts> FACTS =
+  private static final Layout<SurvivorState> FACTS =
       Layout.inFormat(
           FORMAT,
           f ->
-              new RecoveryFacts(
-                  f.field(RecoveryFacts::node, NAME),
-                  f.field(RecoveryFacts::incarnation, ID),
-                  f.field(RecoveryFacts::peer, PEER),
-                  f.field(RecoveryFacts::formation, FORMATION),
-                  f.field(RecoveryFacts::map, MAP_OR_NONE),
-                  f.list(RecoveryFacts::replicas, REMAINS)));
+              new SurvivorState(
+                  f.field(SurvivorState::node, NAME),
+                  f.field(SurvivorState::incarnation, ID),
+                  f.field(SurvivorState::peer, PEER),
+                  f.field(SurvivorState::formation, FORMATION),
+                  f.field(SurvivorState::map, MAP_OR_NONE),
+                  f.list(SurvivorState::replicas, REMAINS)));
 
   private static final Layout<Choice> CHOICE =
       f ->
@@ -74,11 +74,11 @@ public final class RecoveryMessages {
     return Bytes.of(FORMAT);
   }
 
-  public static Bytes encode(RecoveryFacts facts) {
+  public static Bytes encode(SurvivorState facts) {
     return FACTS.encode(facts);
   }
 
-  public static RecoveryFacts decodeFacts(Bytes bytes) {
+  public static SurvivorState decodeFacts(Bytes bytes) {
     return FACTS.decode(bytes);
   }
 

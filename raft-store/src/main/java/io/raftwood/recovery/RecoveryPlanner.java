@@ -6,7 +6,7 @@ import io.raftwood.cluster.GroupRecord;
 import io.raftwood.cluster.NodeRecord;
 import io.raftwood.cluster.formation.Formation;
 import io.raftwood.raft.PeerId;
-import io.raftwood.raft.ReplicaRemains;
+import io.raftwood.raft.StoredReplicaState;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -27,18 +27,18 @@ public final class RecoveryPlanner {
       Comparator.<Candidate>comparingLong(candidate -> candidate.remains().lastTerm())
           .thenComparingLong(candidate -> candidate.remains().lastIndex());
 
-  private final List<RecoveryFacts> survivors;
+  private final List<SurvivorState> survivors;
   private final ClusterMap map;
   private final List<PeerId> peers;
 
-  private RecoveryPlanner(List<RecoveryFacts> survivors, ClusterMap map) {
+  private RecoveryPlanner(List<SurvivorState> survivors, ClusterMap map) {
     this.survivors = survivors;
     this.map = map;
-    this.peers = survivors.stream().map(RecoveryFacts::peer).toList();
+    this.peers = survivors.stream().map(SurvivorState::peer).toList();
   }
 
   /** A survivor and what it has of one group. */
-  private record Candidate(RecoveryFacts survivor, ReplicaRemains remains) {}
+  private record Candidate(SurvivorState survivor, StoredReplicaState remains) {}
 
   /**
    * The plan for {@code survivors}, distinct nodes that do not run.
@@ -46,7 +46,7 @@ public final class RecoveryPlanner {
    * @param randomIds 32 random hexadecimal digits at each call
    * @throws RecoveryRefusedException when it is not needed or cannot be made
    */
-  public static RecoveryPlan plan(List<RecoveryFacts> survivors, Supplier<String> randomIds) {
+  public static RecoveryPlan plan(List<SurvivorState> survivors, Supplier<String> randomIds) {
     ClusterMap map = newestMap(survivors);
     RecoveryPlanner planner = new RecoveryPlanner(survivors, map);
     planner.requireMembers();
@@ -67,7 +67,7 @@ public final class RecoveryPlanner {
         groups.stream().map(planner::choice).toList());
   }
 
-  private static ClusterMap newestMap(List<RecoveryFacts> survivors) {
+  private static ClusterMap newestMap(List<SurvivorState> survivors) {
     return survivors.stream()
         .flatMap(survivor -> survivor.map().stream())
         .max(Comparator.comparingLong(ClusterMap::epoch))
@@ -81,7 +81,7 @@ public final class RecoveryPlanner {
   }
 
   private void requireMembers() {
-    for (RecoveryFacts survivor : survivors) {
+    for (SurvivorState survivor : survivors) {
       Optional<NodeRecord> known = map.node(survivor.node());
       if (known.isEmpty() || !known.get().incarnation().equals(survivor.incarnation())) {
         throw new RecoveryRefusedException(
@@ -118,7 +118,7 @@ public final class RecoveryPlanner {
 
   private List<Candidate> candidates(String group) {
     List<Candidate> candidates = new ArrayList<>();
-    for (RecoveryFacts survivor : survivors) {
+    for (SurvivorState survivor : survivors) {
       survivor
           .replica(group)
           .ifPresent(remains -> candidates.add(new Candidate(survivor, remains)));
@@ -175,12 +175,12 @@ public final class RecoveryPlanner {
   }
 
   private List<String> lost() {
-    Set<String> here = survivors.stream().map(RecoveryFacts::node).collect(Collectors.toSet());
+    Set<String> here = survivors.stream().map(SurvivorState::node).collect(Collectors.toSet());
     return map.nodes().stream().map(NodeRecord::name).filter(node -> !here.contains(node)).toList();
   }
 
   private String names() {
-    return survivors.stream().map(RecoveryFacts::node).collect(Collectors.joining(", "));
+    return survivors.stream().map(SurvivorState::node).collect(Collectors.joining(", "));
   }
 
   /**
@@ -189,7 +189,7 @@ public final class RecoveryPlanner {
    */
   private Formation formation(Supplier<String> randomIds) {
     Formation present = survivors.get(0).formation();
-    Set<String> here = survivors.stream().map(RecoveryFacts::node).collect(Collectors.toSet());
+    Set<String> here = survivors.stream().map(SurvivorState::node).collect(Collectors.toSet());
     boolean agreed =
         survivors.stream().allMatch(survivor -> survivor.formation().equals(present))
             && here.equals(

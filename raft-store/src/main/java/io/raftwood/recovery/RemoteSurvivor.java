@@ -13,19 +13,19 @@ public final class RemoteSurvivor implements Survivor {
   private static final Duration PROBE_TIMEOUT = Duration.ofMinutes(3);
   private static final Duration PROBE_INTERVAL = Duration.ofSeconds(5);
 
-  private final RecoveryFacts facts;
+  private final SurvivorState facts;
   private final NodeAddress address;
   private final PeerTransport transport;
 
   /** The one at {@code address}, which has said {@code facts}. */
-  public RemoteSurvivor(RecoveryFacts facts, NodeAddress address, PeerTransport transport) {
+  public RemoteSurvivor(SurvivorState facts, NodeAddress address, PeerTransport transport) {
     this.facts = facts;
     this.address = address;
     this.transport = transport;
   }
 
   @Override
-  public RecoveryFacts facts() {
+  public SurvivorState facts() {
     return facts;
   }
 

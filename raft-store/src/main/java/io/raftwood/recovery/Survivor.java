@@ -3,7 +3,7 @@ package io.raftwood.recovery;
 /** A node that takes part in a recovery: this one, or one behind the network. Methods block. */
 public interface Survivor {
   /** What its disk holds. */
-  RecoveryFacts facts();
+  SurvivorState facts();
 
   /**
    * Does {@code step}.

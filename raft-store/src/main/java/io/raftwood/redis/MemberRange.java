@@ -11,8 +11,8 @@ public sealed interface MemberRange {
   record ByRank(long first, long last) implements MemberRange {}
 
   /** By their scores. */
-  record ByScore(ScoreCut from, ScoreCut to) implements MemberRange {}
+  record ByScore(ScoreBound from, ScoreBound to) implements MemberRange {}
 
   /** By their bytes. It means something only if all members have the same score. */
-  record ByName(NameCut from, NameCut to) implements MemberRange {}
+  record ByName(LexBound from, LexBound to) implements MemberRange {}
 }

@@ -14,7 +14,7 @@ public sealed interface ObjectWrite extends RedisWrite.OfObjects {
   <R> R dispatch(Handler<R> handler);
 
   /** What {@link SetFields} answers. */
-  enum FieldAnswer {
+  enum FieldReply {
     /** How many fields are new. */
     NEW,
     /** {@code OK}. */
@@ -24,7 +24,7 @@ public sealed interface ObjectWrite extends RedisWrite.OfObjects {
   }
 
   /** Gives fields of a hash their values: {@code HSET HMSET HSETNX}. */
-  record SetFields(Bytes key, List<RedisWrite.Pair> fields, FieldAnswer answer)
+  record SetFields(Bytes key, List<RedisWrite.Pair> fields, FieldReply answer)
       implements ObjectWrite {
     public SetFields {
       fields = List.copyOf(fields);

@@ -29,7 +29,7 @@ public sealed interface RedisWrite extends RedisCommand {
   }
 
   /** What {@link Set} answers. */
-  enum SetAnswer {
+  enum SetReply {
     /** {@code OK}, or nil if the key was not one to write. */
     STATUS,
     /** 1, or 0 if the key was not one to write. */
@@ -39,11 +39,11 @@ public sealed interface RedisWrite extends RedisCommand {
   }
 
   /** Gives a key a value: {@code SET SETNX SETEX PSETEX GETSET}. */
-  record Set(Bytes key, Bytes value, Expiry expiry, When when, SetAnswer answer)
+  record Set(Bytes key, Bytes value, Expiry expiry, When when, SetReply answer)
       implements RedisWrite {
     @Override
     public boolean answersWithValue() {
-      return answer == SetAnswer.OLD_VALUE;
+      return answer == SetReply.OLD_VALUE;
     }
 
     @Override

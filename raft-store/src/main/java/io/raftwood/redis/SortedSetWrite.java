@@ -25,7 +25,7 @@ public sealed interface SortedSetWrite extends RedisWrite.OfObjects {
   }
 
   /** What {@link Add} does with its numbers, and answers. */
-  enum AddAnswer {
+  enum AddReply {
     /** They are scores. It answers with how many members are new. */
     ADDED,
     /** They are scores. It answers with how many members are new or have another score. */
@@ -39,7 +39,7 @@ public sealed interface SortedSetWrite extends RedisWrite.OfObjects {
    *
    * @param when whether it is for new members, for others or for all
    */
-  record Add(Bytes key, RedisWrite.When when, Than than, AddAnswer answer, List<Scored> members)
+  record Add(Bytes key, RedisWrite.When when, Than than, AddReply answer, List<Scored> members)
       implements SortedSetWrite {
     public Add {
       members = List.copyOf(members);
@@ -70,7 +70,7 @@ public sealed interface SortedSetWrite extends RedisWrite.OfObjects {
   }
 
   /** What {@link Pop} answers. */
-  enum PopAnswer {
+  enum PopReply {
     /** A member and its score. */
     ONE,
     /** Members with their scores. */
@@ -86,7 +86,7 @@ public sealed interface SortedSetWrite extends RedisWrite.OfObjects {
    * @param greatest whether those with the greatest scores go
    * @param count how many at most
    */
-  record Pop(List<Bytes> keys, boolean greatest, long count, PopAnswer answer)
+  record Pop(List<Bytes> keys, boolean greatest, long count, PopReply answer)
       implements SortedSetWrite {
     public Pop {
       keys = List.copyOf(keys);

@@ -1,7 +1,7 @@
 package io.raftwood.routing;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.peer.LongAnswers;
+import io.raftwood.peer.LargeResponseBudget;
 import io.raftwood.peer.PeerService;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.Query;
@@ -40,7 +40,7 @@ public final class ForwardService implements PeerService {
   private final Predicate<Query> isLong;
   private final Executor longQueries;
   private final Executor peerThreads;
-  private final Executor shortQueries = new FewAtOnce(READ_AT_ONCE);
+  private final Executor shortQueries = new BoundedDirectExecutor(READ_AT_ONCE);
 
   /**
    * Serves from {@code replicas}.
@@ -65,11 +65,12 @@ public final class ForwardService implements PeerService {
 
   @Override
   public CompletableFuture<Bytes> serve(Bytes bytes) {
-    return serve(Optional.empty(), new LongAnswers(), bytes);
+    return serve(Optional.empty(), new LargeResponseBudget(), bytes);
   }
 
   @Override
-  public CompletableFuture<Bytes> serve(Optional<String> sender, LongAnswers unsent, Bytes bytes) {
+  public CompletableFuture<Bytes> serve(
+      Optional<String> sender, LargeResponseBudget unsent, Bytes bytes) {
     ForwardRequest request = ForwardRequest.decode(bytes);
     Optional<RaftGroup> replica = replicas.find(request.group());
     if (replica.isEmpty()) {
@@ -105,7 +106,7 @@ public final class ForwardService implements PeerService {
     }
 
     /** Only who has read knows how long the answer is: if there is no room, it is read again. */
-    CompletableFuture<Bytes> answer(LongAnswers unsent) {
+    CompletableFuture<Bytes> answer(LargeResponseBudget unsent) {
       boolean takesLong = isLong.test(read.query());
       Executor afterwards = takesLong ? longQueries : peerThreads;
       return on(
@@ -120,7 +121,7 @@ public final class ForwardService implements PeerService {
     }
 
     /** Half of the time is left for the answer, or the refusal, to arrive. */
-    private CompletableFuture<Bytes> answerLater(LongAnswers unsent, int bytes) {
+    private CompletableFuture<Bytes> answerLater(LargeResponseBudget unsent, int bytes) {
       return unsent
           .await(bytes, Duration.ofMillis(deadline.remainingMillis() / 2))
           .thenCompose(

@@ -2,8 +2,8 @@ package io.raftwood.routing;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.peer.NodeAddress;
-import io.raftwood.raft.Answer;
 import io.raftwood.raft.Query;
+import io.raftwood.raft.QueryResult;
 import io.raftwood.raft.RaftGroup;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.Replicated;
@@ -36,7 +36,7 @@ record ReplicaRead(
         .thenApply(answer -> new Replicated<>(answer.result(), answer.appliedIndex(), false));
   }
 
-  private CompletableFuture<Answer> ask() {
+  private CompletableFuture<QueryResult> ask() {
     try {
       return node.equals(router.locator().self()) ? here() : there();
     } catch (RuntimeException e) {
@@ -44,7 +44,7 @@ record ReplicaRead(
     }
   }
 
-  private CompletableFuture<Answer> here() {
+  private CompletableFuture<QueryResult> here() {
     Optional<RaftGroup> replica = router.replicas().find(group);
     if (replica.isEmpty()) {
       return CompletableFuture.failedFuture(unavailable("no replica runs here"));
@@ -59,7 +59,7 @@ record ReplicaRead(
         : ReadConsistency.LOCAL;
   }
 
-  private CompletableFuture<Answer> there() {
+  private CompletableFuture<QueryResult> there() {
     Optional<NodeAddress> address = router.locator().raftAddressOf(node);
     if (address.isEmpty()) {
       return CompletableFuture.failedFuture(unavailable("no such node"));
@@ -78,10 +78,10 @@ record ReplicaRead(
         : sent.handleAsync(this::answer, options.executor());
   }
 
-  private Answer answer(ForwardReply.Result result, Throwable failure) {
+  private QueryResult answer(ForwardReply.Result result, Throwable failure) {
     if (failure == null) {
       router.arrived().taken(result.result().length());
-      return new Answer(result.result(), result.index(), result.consistency());
+      return new QueryResult(result.result(), result.index(), result.consistency());
     }
     Throwable cause = Forwarder.cause(failure);
     // A replica that does not run, a node that stops, a reply that is none: all one to the asker.

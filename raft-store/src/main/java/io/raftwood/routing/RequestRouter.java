@@ -35,7 +35,7 @@ public final class RequestRouter implements GroupClient, Transactions {
   private final RequestRules rules;
   private final Forwarder forwarder;
   private final LargeCommands largeCommands;
-  private final ArrivedAnswers arrived = new ArrivedAnswers();
+  private final ReceivedResponseBudget arrived = new ReceivedResponseBudget();
   private final ScheduledExecutorService timer;
   private final long staleAfterNanos;
   private final Duration leaderSilence;
@@ -169,7 +169,7 @@ public final class RequestRouter implements GroupClient, Transactions {
     return replicas;
   }
 
-  ArrivedAnswers arrived() {
+  ReceivedResponseBudget arrived() {
     return arrived;
   }
 

@@ -48,6 +48,6 @@ public interface StorageView {
    * must be closed before its view.
    */
   default StorageSnapshot moment() {
-    return new StillView(this);
+    return new StableView(this);
   }
 }

@@ -83,7 +83,7 @@ public interface Tablet extends StorageView, AutoCloseable {
   }
 
   /** Bytes on disk and counters of the store, for metrics. */
-  TabletFigures figures();
+  TabletStats figures();
 
   /** Flushes and closes. Idempotent. */
   @Override

@@ -2,7 +2,7 @@ package io.raftwood.watch;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.change.ChangeFilter;
-import io.raftwood.change.Place;
+import io.raftwood.change.ChangePosition;
 import io.raftwood.raft.Query;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -30,7 +30,7 @@ public interface ChangeFeed {
    * <p>Complete on return if this node has a replica. Fails with a {@link
    * io.raftwood.raft.failure.ReplicationException} only, when no node that has one answers.
    */
-  CompletableFuture<Place> end(String group);
+  CompletableFuture<ChangePosition> end(String group);
 
   /**
    * Answers a query from one moment of one replica of {@code group}, and says which moment: so the
@@ -45,7 +45,8 @@ public interface ChangeFeed {
    * Whether {@code filter} takes a change of {@code group} from {@code from} on and before {@code
    * until}. Fails as {@link #end}, also while no replica has come so far.
    */
-  CompletableFuture<Boolean> hasChanged(String group, ChangeFilter filter, Place from, Place until);
+  CompletableFuture<Boolean> hasChanged(
+      String group, ChangeFilter filter, ChangePosition from, ChangePosition until);
 
   /**
    * What a query found.
@@ -53,7 +54,7 @@ public interface ChangeFeed {
    * @param result as the machine encoded it
    * @param place all changes before it are in the result, none behind it
    */
-  record Placed(Bytes result, Place place) {}
+  record Placed(Bytes result, ChangePosition place) {}
 
   /**
    * Begins to watch. {@code wake} runs when there may be something new for {@code filter}, and when

@@ -1,9 +1,9 @@
 package io.raftwood.watch;
 
 import io.raftwood.change.ChangeFilter;
-import io.raftwood.change.ChangeWalk;
-import io.raftwood.change.Place;
-import io.raftwood.change.Subject;
+import io.raftwood.change.ChangePosition;
+import io.raftwood.change.ChangeScan;
+import io.raftwood.change.ChangeTarget;
 import java.util.Optional;
 
 /** Takes pages from a ring. Pure functions. */
@@ -18,13 +18,13 @@ final class ChangePages {
    *
    * @param last whether there is nothing behind it
    */
-  record End(Place next, boolean last) {}
+  record End(ChangePosition next, boolean last) {}
 
   /** Gets the changes of a page. */
   @FunctionalInterface
   interface Found {
     /** Takes the next one; {@code more} is its {@code Change.more} for this filter. */
-    void accept(ChangeWalk.Stored change, boolean more);
+    void accept(ChangeScan.Stored change, boolean more);
   }
 
   /**
@@ -32,10 +32,10 @@ final class ChangePages {
    * of a transaction follows is known only at the next change that is taken, or at the end of the
    * transaction: so far it looks ahead.
    */
-  static End take(ChangeWalk walk, ChangeFilter filter, int bytesMax, Found found) {
+  static End take(ChangeScan walk, ChangeFilter filter, int bytesMax, Found found) {
     long taken = 0;
     long looked = 0;
-    Optional<ChangeWalk.Stored> undecided = Optional.empty();
+    Optional<ChangeScan.Stored> undecided = Optional.empty();
     while (walk.next()) {
       if (takes(filter, walk)) {
         undecided.ifPresent(before -> found.accept(before, true));
@@ -59,7 +59,7 @@ final class ChangePages {
   }
 
   /** Whether {@code filter} takes a change of {@code walk} before {@code until}. */
-  static boolean any(ChangeWalk walk, ChangeFilter filter, Place until) {
+  static boolean any(ChangeScan walk, ChangeFilter filter, ChangePosition until) {
     while (walk.next() && walk.place().compareTo(until) < 0) {
       if (takes(filter, walk)) {
         return true;
@@ -68,8 +68,8 @@ final class ChangePages {
     return false;
   }
 
-  private static boolean takes(ChangeFilter filter, ChangeWalk walk) {
-    Subject subject = walk.subject();
+  private static boolean takes(ChangeFilter filter, ChangeScan walk) {
+    ChangeTarget subject = walk.subject();
     return filter.takes(subject.kind(), subject.table(), subject.name());
   }
 

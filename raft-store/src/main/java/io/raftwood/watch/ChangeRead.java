@@ -1,7 +1,7 @@
 package io.raftwood.watch;
 
 import io.raftwood.change.Change;
-import io.raftwood.change.Place;
+import io.raftwood.change.ChangePosition;
 import java.util.List;
 
 /** What a look for changes has found. */
@@ -14,7 +14,7 @@ public sealed interface ChangeRead {
    *     node has not come so far yet: wait
    * @param end whether there is nothing behind {@code next} yet: wait for the next wake
    */
-  record Page(List<Change> changes, Place next, boolean end) implements ChangeRead {
+  record Page(List<Change> changes, ChangePosition next, boolean end) implements ChangeRead {
     public Page {
       changes = List.copyOf(changes);
     }

@@ -4,11 +4,11 @@ import io.raftwood.bytes.ByteReader;
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
+import io.raftwood.change.ChangePosition;
 import io.raftwood.change.EncodedChanges;
-import io.raftwood.change.Place;
 
 /**
- * The answer to a {@link ChangeQuestion}, byte by byte in {@code docs/formats.md}. Tags are never
+ * The answer to a {@link ChangeRequest}, byte by byte in {@code docs/formats.md}. Tags are never
  * reused: 1 page, 2 too old, 3 not here, 4 answered.
  */
 sealed interface ChangeReply {
@@ -26,22 +26,22 @@ sealed interface ChangeReply {
    * @param next where to go on
    * @param end whether there is nothing behind {@code next}
    */
-  record Page(Place next, boolean end, EncodedChanges changes) implements ChangeReply {
+  record Page(ChangePosition next, boolean end, EncodedChanges changes) implements ChangeReply {
     @Override
     public Bytes encode() {
       Bytes encoded = changes.encoded();
       ByteWriter out = new ByteWriter(15 + encoded.length()).u8(FORMAT).u8(PAGE);
-      ChangeQuestion.writePlace(out, next);
+      ChangeRequest.writePlace(out, next);
       return out.u8(end ? 1 : 0).raw(encoded).toBytes();
     }
   }
 
   /** The replica has changes from {@code begin} on only. */
-  record TooOld(Place begin) implements ChangeReply {
+  record TooOld(ChangePosition begin) implements ChangeReply {
     @Override
     public Bytes encode() {
       ByteWriter out = new ByteWriter(14).u8(FORMAT).u8(TOO_OLD);
-      ChangeQuestion.writePlace(out, begin);
+      ChangeRequest.writePlace(out, begin);
       return out.toBytes();
     }
   }
@@ -55,11 +55,11 @@ sealed interface ChangeReply {
   }
 
   /** What a query found, and behind which changes. */
-  record Answered(Place place, Bytes result) implements ChangeReply {
+  record Answered(ChangePosition place, Bytes result) implements ChangeReply {
     @Override
     public Bytes encode() {
       ByteWriter out = new ByteWriter(14 + result.length()).u8(FORMAT).u8(ANSWERED);
-      ChangeQuestion.writePlace(out, place);
+      ChangeRequest.writePlace(out, place);
       return out.raw(result).toBytes();
     }
   }
@@ -80,18 +80,16 @@ sealed interface ChangeReply {
     switch (tag) {
       case PAGE:
         return new Page(
-            ChangeQuestion.readPlace(in),
-            ChangeQuestion.readFlag(in),
-            new EncodedChanges(in.rest()));
+            ChangeRequest.readPlace(in), ChangeRequest.readFlag(in), new EncodedChanges(in.rest()));
       case TOO_OLD:
-        Place begin = ChangeQuestion.readPlace(in);
+        ChangePosition begin = ChangeRequest.readPlace(in);
         in.expectEnd();
         return new TooOld(begin);
       case NOT_HERE:
         in.expectEnd();
         return new NotHere();
       default:
-        return new Answered(ChangeQuestion.readPlace(in), in.rest());
+        return new Answered(ChangeRequest.readPlace(in), in.rest());
     }
   }
 }

@@ -3,9 +3,9 @@ package io.raftwood.watch;
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
-import io.raftwood.change.ChangeWalk;
+import io.raftwood.change.ChangePosition;
+import io.raftwood.change.ChangeScan;
 import io.raftwood.change.EncodedChanges;
-import io.raftwood.change.Place;
 import io.raftwood.peer.PeerService;
 import io.raftwood.raft.apply.ChangeSource;
 import io.raftwood.raft.failure.OverloadedException;
@@ -32,12 +32,12 @@ public final class ChangeService implements PeerService {
   @Override
   public CompletableFuture<Bytes> serve(Bytes request) {
     try {
-      ChangeQuestion question = ChangeQuestion.decode(request);
+      ChangeRequest question = ChangeRequest.decode(request);
       Optional<ChangeSource> replica = replicas.apply(question.group());
       if (replica.isEmpty()) {
         return CompletableFuture.completedFuture(new ChangeReply.NotHere().encode());
       }
-      if (question instanceof ChangeQuestion.Ask ask) {
+      if (question instanceof ChangeRequest.Ask ask) {
         return CompletableFuture.supplyAsync(() -> answer(replica.get(), ask), queries);
       }
       return CompletableFuture.completedFuture(answer(replica.get(), question).encode());
@@ -46,16 +46,17 @@ public final class ChangeService implements PeerService {
     }
   }
 
-  private static Bytes answer(ChangeSource replica, ChangeQuestion.Ask ask) {
+  private static Bytes answer(ChangeSource replica, ChangeRequest.Ask ask) {
     ChangeSource.Moment found = replica.queryMoment(ask.query());
-    return new ChangeReply.Answered(Place.behind(found.revision()), found.result()).encode();
+    return new ChangeReply.Answered(ChangePosition.behind(found.revision()), found.result())
+        .encode();
   }
 
-  private static ChangeReply answer(ChangeSource replica, ChangeQuestion question) {
-    if (!(question instanceof ChangeQuestion.Read read)) {
+  private static ChangeReply answer(ChangeSource replica, ChangeRequest question) {
+    if (!(question instanceof ChangeRequest.Read read)) {
       return new ChangeReply.Page(replica.changes().end(), true, EncodedChanges.NONE);
     }
-    Optional<ChangeWalk> walk = replica.changes().walk(read.from());
+    Optional<ChangeScan> walk = replica.changes().walk(read.from());
     if (walk.isEmpty()) {
       return new ChangeReply.TooOld(replica.changes().begin());
     }

@@ -1,8 +1,8 @@
 package io.raftwood.watch;
 
 import io.raftwood.change.ChangeFilter;
+import io.raftwood.change.ChangePosition;
 import io.raftwood.change.ChangeRing;
-import io.raftwood.change.Place;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -28,7 +28,7 @@ final class Mirror {
   private volatile int quiet;
 
   /** Behind what was fetched. The ring ends earlier while a transaction is fetched in part. */
-  private volatile Place fetched = Place.FIRST;
+  private volatile ChangePosition fetched = ChangePosition.FIRST;
 
   /**
    * An empty one.
@@ -54,10 +54,10 @@ final class Mirror {
 
   /** Asks for news, then again and again until it is closed. */
   void follow() {
-    ChangeQuestion question =
+    ChangeRequest question =
         begun
-            ? new ChangeQuestion.Read(group, fetched, ChangeFilter.ALL, PAGE_BYTES)
-            : new ChangeQuestion.End(group);
+            ? new ChangeRequest.Read(group, fetched, ChangeFilter.ALL, PAGE_BYTES)
+            : new ChangeRequest.End(group);
     boolean anyWillDo = quiet < QUIET_ANSWERS;
     others
         .ask(question, reply -> isNew(reply) || anyWillDo && reply instanceof ChangeReply.Page)

@@ -2,9 +2,9 @@ package io.raftwood.watch;
 
 import io.raftwood.change.Change;
 import io.raftwood.change.ChangeFilter;
+import io.raftwood.change.ChangePosition;
 import io.raftwood.change.ChangeRing;
-import io.raftwood.change.ChangeWalk;
-import io.raftwood.change.Place;
+import io.raftwood.change.ChangeScan;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.peer.PeerTransport;
 import io.raftwood.raft.Query;
@@ -45,7 +45,7 @@ public final class NodeChanges implements ChangeFeed, AutoCloseable {
   private final Function<String, Optional<ChangeSource>> replicas;
   private final RemoteChanges others;
   private final ScheduledThreadPoolExecutor thread;
-  private final Waker waker;
+  private final WatchNotifier waker;
   private final Mirrors mirrors;
   private final Refill refill;
   private final Semaphore fetches = new Semaphore(FETCHES_MAX);
@@ -79,7 +79,7 @@ public final class NodeChanges implements ChangeFeed, AutoCloseable {
             group -> map().map(groups -> groups.othersWith(group, self)).orElse(List.of()));
     this.mirrors = new Mirrors(others, bytes, thread);
     this.refill = new Refill(others);
-    this.waker = new Waker(() -> rings(this::ring), thread);
+    this.waker = new WatchNotifier(() -> rings(this::ring), thread);
     thread.scheduleWithFixedDelay(this::look, LOOK_MILLIS, LOOK_MILLIS, TimeUnit.MILLISECONDS);
   }
 
@@ -140,12 +140,12 @@ public final class NodeChanges implements ChangeFeed, AutoCloseable {
   }
 
   @Override
-  public CompletableFuture<Place> end(String group) {
+  public CompletableFuture<ChangePosition> end(String group) {
     Optional<ChangeRing> ring = ring(group);
     return ring.isPresent()
         ? CompletableFuture.completedFuture(ring.get().end())
         : others
-            .ask(new ChangeQuestion.End(group), reply -> reply instanceof ChangeReply.Page)
+            .ask(new ChangeRequest.End(group), reply -> reply instanceof ChangeReply.Page)
             .thenApply(reply -> page(group, reply).next());
   }
 
@@ -161,14 +161,14 @@ public final class NodeChanges implements ChangeFeed, AutoCloseable {
     Optional<ChangeSource> replica = replicas.apply(group);
     if (replica.isEmpty()) {
       return others
-          .ask(new ChangeQuestion.Ask(group, query), reply -> reply instanceof ChangeReply.Answered)
+          .ask(new ChangeRequest.Ask(group, query), reply -> reply instanceof ChangeReply.Answered)
           .thenApply(reply -> (ChangeReply.Answered) reply)
           .thenApply(answered -> new Placed(answered.result(), answered.place()));
     }
     try {
       ChangeSource.Moment found = replica.get().queryMoment(query);
       return CompletableFuture.completedFuture(
-          new Placed(found.result(), Place.behind(found.revision())));
+          new Placed(found.result(), ChangePosition.behind(found.revision())));
     } catch (GroupUnavailableException e) {
       return CompletableFuture.failedFuture(e);
     }
@@ -176,11 +176,11 @@ public final class NodeChanges implements ChangeFeed, AutoCloseable {
 
   @Override
   public CompletableFuture<Boolean> hasChanged(
-      String group, ChangeFilter filter, Place from, Place until) {
+      String group, ChangeFilter filter, ChangePosition from, ChangePosition until) {
     if (from.compareTo(until) >= 0) {
       return CompletableFuture.completedFuture(false);
     }
-    Optional<ChangeWalk> walk =
+    Optional<ChangeScan> walk =
         ring(group)
             .filter(here -> here.end().compareTo(until) >= 0)
             .flatMap(here -> here.walk(from));
@@ -188,7 +188,7 @@ public final class NodeChanges implements ChangeFeed, AutoCloseable {
       return CompletableFuture.completedFuture(ChangePages.any(walk.get(), filter, until));
     }
     return others
-        .ask(new ChangeQuestion.Read(group, from, filter, 0), reply -> passes(reply, from))
+        .ask(new ChangeRequest.Read(group, from, filter, 0), reply -> passes(reply, from))
         .thenCompose(
             reply -> {
               if (!passes(reply, from)) {
@@ -201,11 +201,11 @@ public final class NodeChanges implements ChangeFeed, AutoCloseable {
             });
   }
 
-  private static boolean passes(ChangeReply reply, Place place) {
+  private static boolean passes(ChangeReply reply, ChangePosition place) {
     return reply instanceof ChangeReply.Page page && page.next().compareTo(place) > 0;
   }
 
-  private static GroupUnavailableException unavailable(String group, Place from) {
+  private static GroupUnavailableException unavailable(String group, ChangePosition from) {
     return new GroupUnavailableException(
         group + ": no reachable node has the changes from " + from);
   }
@@ -223,7 +223,7 @@ public final class NodeChanges implements ChangeFeed, AutoCloseable {
     }
     return new Watcher() {
       @Override
-      public CompletableFuture<ChangeRead> read(String group, Place from, int bytesMax) {
+      public CompletableFuture<ChangeRead> read(String group, ChangePosition from, int bytesMax) {
         return NodeChanges.this.read(subscription, group, from, bytesMax);
       }
 
@@ -235,12 +235,12 @@ public final class NodeChanges implements ChangeFeed, AutoCloseable {
   }
 
   private CompletableFuture<ChangeRead> read(
-      Subscription subscription, String group, Place from, int bytesMax) {
+      Subscription subscription, String group, ChangePosition from, int bytesMax) {
     if (map().filter(groups -> groups.isOver(group)).isPresent()) {
       return gone(ChangeRead.Reason.OTHER_EPOCH);
     }
     Optional<ChangeRing> ring = ring(group).filter(here -> !isFarBehind(here, from));
-    Optional<ChangeWalk> walk =
+    Optional<ChangeScan> walk =
         ring.flatMap(here -> here.walk(subscription.skip(group, from, waker.noted(group, here))));
     if (walk.isPresent()) {
       return CompletableFuture.completedFuture(take(subscription, group, walk.get(), bytesMax));
@@ -250,12 +250,12 @@ public final class NodeChanges implements ChangeFeed, AutoCloseable {
     }
     return fetch(
         subscription,
-        new ChangeQuestion.Read(group, from, subscription.filter(), bytesMax),
+        new ChangeRequest.Read(group, from, subscription.filter(), bytesMax),
         ring.isPresent());
   }
 
   /** A replica that has just come here may take long to catch up: others have what is new. */
-  private static boolean isFarBehind(ChangeRing ring, Place place) {
+  private static boolean isFarBehind(ChangeRing ring, ChangePosition place) {
     return place.revision() - ring.end().revision() > FAR_REVISIONS;
   }
 
@@ -263,7 +263,7 @@ public final class NodeChanges implements ChangeFeed, AutoCloseable {
     return CompletableFuture.completedFuture(new ChangeRead.Gone(reason));
   }
 
-  private ChangeRead take(Subscription subscription, String group, ChangeWalk walk, int bytesMax) {
+  private ChangeRead take(Subscription subscription, String group, ChangeScan walk, int bytesMax) {
     List<Change> changes = new ArrayList<>();
     ChangePages.End end =
         ChangePages.take(
@@ -282,7 +282,7 @@ public final class NodeChanges implements ChangeFeed, AutoCloseable {
    * @param hasRing whether this node has newer ones: then others must have these, or nobody has
    */
   private CompletableFuture<ChangeRead> fetch(
-      Subscription subscription, ChangeQuestion.Read question, boolean hasRing) {
+      Subscription subscription, ChangeRequest.Read question, boolean hasRing) {
     if (!fetches.tryAcquire()) {
       return CompletableFuture.failedFuture(
           new OverloadedException("too many watchers wait for changes from other nodes"));
@@ -294,7 +294,7 @@ public final class NodeChanges implements ChangeFeed, AutoCloseable {
   }
 
   private ChangeRead fetched(
-      Subscription subscription, ChangeQuestion.Read question, boolean hasRing, ChangeReply reply) {
+      Subscription subscription, ChangeRequest.Read question, boolean hasRing, ChangeReply reply) {
     if (reply instanceof ChangeReply.TooOld) {
       return new ChangeRead.Gone(ChangeRead.Reason.TOO_OLD);
     }

@@ -1,8 +1,8 @@
 package io.raftwood.watch;
 
 import io.raftwood.change.ChangeFilter;
+import io.raftwood.change.ChangePosition;
 import io.raftwood.change.ChangeRing;
-import io.raftwood.change.Place;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -67,12 +67,13 @@ final class Refill {
     if (!others.any(group) || !attempt.begins()) {
       return;
     }
-    Place end = ring.begin();
+    ChangePosition end = ring.begin();
     others
         .ask(
-            new ChangeQuestion.Read(group, Place.FIRST, ChangeFilter.ALL, 0),
+            new ChangeRequest.Read(group, ChangePosition.FIRST, ChangeFilter.ALL, 0),
             reply -> reply instanceof ChangeReply.Page)
-        .thenApply(reply -> reply instanceof ChangeReply.TooOld old ? old.begin() : Place.FIRST)
+        .thenApply(
+            reply -> reply instanceof ChangeReply.TooOld old ? old.begin() : ChangePosition.FIRST)
         .thenCompose(
             oldest ->
                 oldest.compareTo(end) < 0
@@ -81,21 +82,21 @@ final class Refill {
         .whenComplete((done, failure) -> attempt.ended(failure == null));
   }
 
-  private CompletableFuture<ChangeRing> fetch(String group, ChangeRing older, Place end) {
-    Place from = older.end();
+  private CompletableFuture<ChangeRing> fetch(String group, ChangeRing older, ChangePosition end) {
+    ChangePosition from = older.end();
     if (from.compareTo(end) >= 0) {
       return CompletableFuture.completedFuture(older);
     }
     return others
         .ask(
-            new ChangeQuestion.Read(group, from, ChangeFilter.ALL, PAGE_BYTES),
+            new ChangeRequest.Read(group, from, ChangeFilter.ALL, PAGE_BYTES),
             reply -> reply instanceof ChangeReply.Page page && page.next().compareTo(from) > 0)
         .thenCompose(
             reply -> {
               if (!(reply instanceof ChangeReply.Page page) || page.next().compareTo(from) <= 0) {
                 return CompletableFuture.failedFuture(new IllegalStateException("not there yet"));
               }
-              Place next = page.next().compareTo(end) < 0 ? page.next() : end;
+              ChangePosition next = page.next().compareTo(end) < 0 ? page.next() : end;
               older.add(page.changes().before(end), next);
               return fetch(group, older, end);
             });

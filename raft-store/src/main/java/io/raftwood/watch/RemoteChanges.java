@@ -37,17 +37,17 @@ final class RemoteChanges {
    * too old, who reaches back furthest; else any answer. Fails with {@link
    * GroupUnavailableException} if no replica answers.
    */
-  CompletableFuture<ChangeReply> ask(ChangeQuestion question, Predicate<ChangeReply> isEnough) {
+  CompletableFuture<ChangeReply> ask(ChangeRequest question, Predicate<ChangeReply> isEnough) {
     return new Round(question, isEnough).next(hosts.apply(question.group()));
   }
 
   /** One question on its way. */
   private final class Round {
-    private final ChangeQuestion question;
+    private final ChangeRequest question;
     private final Predicate<ChangeReply> isEnough;
     private Optional<ChangeReply> best = Optional.empty();
 
-    Round(ChangeQuestion question, Predicate<ChangeReply> isEnough) {
+    Round(ChangeRequest question, Predicate<ChangeReply> isEnough) {
       this.question = question;
       this.isEnough = isEnough;
     }

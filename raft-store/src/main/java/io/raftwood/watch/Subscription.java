@@ -1,7 +1,7 @@
 package io.raftwood.watch;
 
 import io.raftwood.change.ChangeFilter;
-import io.raftwood.change.Place;
+import io.raftwood.change.ChangePosition;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -28,15 +28,15 @@ final class Subscription {
   /** A group's changes behind the place where he last came to the end. */
   private static final class Quiet {
     /** That place; all that came behind it and is for him is noted. */
-    private Optional<Place> from = Optional.empty();
+    private Optional<ChangePosition> from = Optional.empty();
 
-    private Optional<Place> first = Optional.empty();
+    private Optional<ChangePosition> first = Optional.empty();
 
     /** Behind the last change for him that was noted. */
-    private Place behindLast = Place.FIRST;
+    private ChangePosition behindLast = ChangePosition.FIRST;
 
     /** How far he has read, for figures. */
-    private Optional<Place> read = Optional.empty();
+    private Optional<ChangePosition> read = Optional.empty();
   }
 
   ChangeFilter filter() {
@@ -44,7 +44,7 @@ final class Subscription {
   }
 
   /** There is a change for him at {@code place}; whether to wake him. */
-  synchronized boolean found(String group, Place place) {
+  synchronized boolean found(String group, ChangePosition place) {
     Quiet quiet = quiet(group);
     if (quiet.from.filter(from -> place.compareTo(from) < 0).isPresent()) {
       return false; // He was faster and has it.
@@ -58,9 +58,9 @@ final class Subscription {
    * There may be changes for him from {@code from} on, before {@code to}, that nobody has looked
    * at; whether to wake him.
    */
-  synchronized boolean missed(String group, Place from, Place to) {
+  synchronized boolean missed(String group, ChangePosition from, ChangePosition to) {
     Quiet quiet = quiet(group);
-    Place first = quiet.from.filter(read -> read.compareTo(from) > 0).orElse(from);
+    ChangePosition first = quiet.from.filter(read -> read.compareTo(from) > 0).orElse(from);
     quiet.first = quiet.first.or(() -> Optional.of(first));
     quiet.behindLast = to;
     return wakes();
@@ -87,18 +87,19 @@ final class Subscription {
    *
    * @param noted up to here everything for him is noted
    */
-  synchronized Place skip(String group, Place from, Optional<Place> noted) {
+  synchronized ChangePosition skip(
+      String group, ChangePosition from, Optional<ChangePosition> noted) {
     Quiet quiet = quiet(group);
     quiet.read = Optional.of(from);
     if (quiet.from.isEmpty() || from.compareTo(quiet.from.get()) < 0) {
       return from;
     }
-    Optional<Place> next = quiet.first.isPresent() ? quiet.first : noted;
+    Optional<ChangePosition> next = quiet.first.isPresent() ? quiet.first : noted;
     return next.filter(place -> place.compareTo(from) > 0).orElse(from);
   }
 
   /** He has read up to {@code end}, where the group ended; whether that is still so. */
-  synchronized boolean sleeps(String group, Place end) {
+  synchronized boolean sleeps(String group, ChangePosition end) {
     Quiet quiet = quiet(group);
     quiet.read = Optional.of(end);
     if (quiet.behindLast.compareTo(end) > 0) {
@@ -116,7 +117,7 @@ final class Subscription {
   }
 
   /** How far he has read. */
-  synchronized Optional<Place> read(String group) {
+  synchronized Optional<ChangePosition> read(String group) {
     return Optional.ofNullable(groups.get(group)).flatMap(quiet -> quiet.read);
   }
 

@@ -1,6 +1,6 @@
 package io.raftwood.watch;
 
-import io.raftwood.change.Place;
+import io.raftwood.change.ChangePosition;
 import java.util.concurrent.CompletableFuture;
 
 /** Somebody who watches. He keeps his places himself; here is only what lets him be woken. */
@@ -16,7 +16,7 @@ public interface Watcher extends AutoCloseable {
    *
    * @param bytesMax the page ends behind the change that reaches this; one is always there
    */
-  CompletableFuture<ChangeRead> read(String group, Place from, int bytesMax);
+  CompletableFuture<ChangeRead> read(String group, ChangePosition from, int bytesMax);
 
   /** Ends it: no wake begins after this. */
   @Override

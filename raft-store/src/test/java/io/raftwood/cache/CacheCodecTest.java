@@ -25,7 +25,7 @@ class CacheCodecTest {
           "get", new CacheQuery.Get(CacheId.key(KEY)),
           "exist", new CacheQuery.Exist(FIELD),
           "time-left", new CacheQuery.TimeLeft(KEY),
-          "figures", new CacheQuery.Figures());
+          "figures", new CacheQuery.Stats());
   private static final Map<String, CacheResult> RESULTS = results();
 
   private final SplittableRandom random = new SplittableRandom(5);
@@ -46,8 +46,8 @@ class CacheCodecTest {
     all.put(
         "evict",
         new CacheCommand.Evict(
-            List.of(new CachePlace(258, 0), new CachePlace(259, 3)),
-            List.of(new CachePlace(7, 1))));
+            List.of(new WritePosition(258, 0), new WritePosition(259, 3)),
+            List.of(new WritePosition(7, 1))));
     return all;
   }
 
@@ -65,7 +65,7 @@ class CacheCodecTest {
     all.put("seconds", new CacheResult.TimeLeft(300));
     all.put("number", new CacheResult.Number(Bytes.utf8("1.5")));
     all.put("removed", new CacheResult.Removed(300));
-    all.put("totals", new CacheResult.Figures(300, 2, 1, 4, 5));
+    all.put("totals", new CacheResult.Stats(300, 2, 1, 4, 5));
     return all;
   }
 

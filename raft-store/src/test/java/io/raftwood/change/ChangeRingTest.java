@@ -24,19 +24,21 @@ class ChangeRingTest {
 
   @BeforeEach
   void begin() {
-    ring.restart(Place.behind(0));
+    ring.restart(ChangePosition.behind(0));
   }
 
   @Test
   void keepsTheNewestAndSaysWhatIsGone() {
     put(5000, 100);
-    assertThat(ring.begin()).isGreaterThan(Place.behind(4000)).isLessThan(Place.behind(4800));
-    assertThat(ring.walk(Place.behind(0))).isEmpty();
+    assertThat(ring.begin())
+        .isGreaterThan(ChangePosition.behind(4000))
+        .isLessThan(ChangePosition.behind(4800));
+    assertThat(ring.walk(ChangePosition.behind(0))).isEmpty();
     List<Change> kept = read(ring.begin());
     assertThat(kept).hasSize((int) (5000 - ring.begin().revision())).hasSize((int) ring.changes());
     assertThat(kept.get(kept.size() - 1).name()).isEqualTo(name(5000));
     assertThat(read(ring.end())).isEmpty();
-    assertThat(read(Place.behind(9000))).as("the replica is not there yet").isEmpty();
+    assertThat(read(ChangePosition.behind(9000))).as("the replica is not there yet").isEmpty();
   }
 
   @Test
@@ -48,23 +50,23 @@ class ChangeRingTest {
       pending.removed(subject(i), ChangeType.EXPIRED, i);
     }
     show();
-    List<Change> all = read(Place.behind(1));
+    List<Change> all = read(ChangePosition.behind(1));
     assertThat(all).extracting(Change::version).containsExactly(0L, 1L, 2L);
     assertThat(read(all.get(0).next())).isEqualTo(all.subList(1, 3));
     assertThat(read(all.get(2).next())).isEmpty();
-    assertThat(ring.end()).isEqualTo(Place.behind(2));
+    assertThat(ring.end()).isEqualTo(ChangePosition.behind(2));
   }
 
   @Test
   void aValueThatIsTooLongIsNotKept() {
     ChangeRing large = new ChangeRing(() -> 4 * ROOM);
-    large.restart(Place.behind(0));
+    large.restart(ChangePosition.behind(0));
     pending.begin(1, 0);
     for (int bytes : new int[] {Change.VALUE_BYTES_MAX, Change.VALUE_BYTES_MAX + 1, 0}) {
       pending.put(subject(bytes), 1, 0, Bytes.wrap(new byte[bytes]));
     }
     large.add(pending, 1);
-    List<Change> changes = read(large, Place.behind(0));
+    List<Change> changes = read(large, ChangePosition.behind(0));
     assertThat(changes).extracting(Change::valueApart).containsExactly(false, true, false);
     assertThat(changes.get(0).value()).hasValueSatisfying(value -> hasLength(value, 65_536));
     assertThat(changes.get(1).value()).isEmpty();
@@ -84,7 +86,7 @@ class ChangeRingTest {
     pending.put(subject(2), 1, 0, Bytes.EMPTY);
     pending.dropBehind(mark);
     show();
-    assertThat(read(Place.behind(0))).extracting(Change::name).containsExactly(name(1));
+    assertThat(read(ChangePosition.behind(0))).extracting(Change::name).containsExactly(name(1));
   }
 
   @Test
@@ -96,19 +98,19 @@ class ChangeRingTest {
     removeMoreThanIsKept();
     pending.dropBehind(before);
     ring.add(pending, 3);
-    assertThat(read(Place.behind(0))).as("what was refused leaves no gap").hasSize(3);
+    assertThat(read(ChangePosition.behind(0))).as("what was refused leaves no gap").hasSize(3);
     removeMoreThanIsKept();
     pending.dropBehind(pending.mark());
     show();
-    assertThat(ring.walk(Place.behind(3))).isEmpty();
+    assertThat(ring.walk(ChangePosition.behind(3))).isEmpty();
     put(1, 10);
-    assertThat(read(Place.behind(4))).extracting(Change::name).containsExactly(name(5));
+    assertThat(read(ChangePosition.behind(4))).extracting(Change::name).containsExactly(name(5));
   }
 
   private void removeMoreThanIsKept() {
     Bytes name = Bytes.wrap(new byte[1 << 20]);
     for (int i = 0; i < 33; i++) {
-      Subject member = new Subject(ChangeKind.SET_MEMBER, Bytes.utf8("set"), name);
+      ChangeTarget member = new ChangeTarget(ChangeKind.SET_MEMBER, Bytes.utf8("set"), name);
       pending.removed(member, ChangeType.EXPIRED, 1);
     }
   }
@@ -116,39 +118,41 @@ class ChangeRingTest {
   @Test
   void aNewGroupHasAllChangesFromTheFirstOn() {
     put(2, 10);
-    assertThat(read(Place.FIRST)).hasSize(2);
+    assertThat(read(ChangePosition.FIRST)).hasSize(2);
   }
 
   @Test
   void beginsAnewAtAPlace() {
     put(10, 10);
-    ring.restart(Place.behind(50));
-    assertThat(ring.walk(Place.behind(10))).isEmpty();
-    assertThat(read(Place.behind(50))).isEmpty();
+    ring.restart(ChangePosition.behind(50));
+    assertThat(ring.walk(ChangePosition.behind(10))).isEmpty();
+    assertThat(read(ChangePosition.behind(50))).isEmpty();
     revision = 50;
     put(1, 10);
-    assertThat(read(Place.behind(50))).extracting(Change::name).containsExactly(name(51));
+    assertThat(read(ChangePosition.behind(50))).extracting(Change::name).containsExactly(name(51));
   }
 
   @Test
   void takesOlderChangesOnlyWithoutAGap() {
     put(50, 100);
-    List<Change> all = read(Place.behind(0));
-    ChangeRing older = ring.older(Place.behind(0));
-    older.add(encoded(Place.behind(0)).before(Place.behind(30)), Place.behind(30));
+    List<Change> all = read(ChangePosition.behind(0));
+    ChangeRing older = ring.older(ChangePosition.behind(0));
+    older.add(
+        encoded(ChangePosition.behind(0)).before(ChangePosition.behind(30)),
+        ChangePosition.behind(30));
     ChangeRing late = new ChangeRing(() -> ROOM);
-    late.restart(Place.behind(31));
+    late.restart(ChangePosition.behind(31));
     assertThat(late.prepend(older)).isFalse();
-    late.restart(Place.behind(30));
-    late.add(encoded(Place.behind(30)), ring.end());
+    late.restart(ChangePosition.behind(30));
+    late.add(encoded(ChangePosition.behind(30)), ring.end());
     assertThat(late.prepend(older)).isTrue();
-    assertThat(read(late, Place.behind(0))).isEqualTo(all);
+    assertThat(read(late, ChangePosition.behind(0))).isEqualTo(all);
     assertThat(late.changes()).isEqualTo(50);
   }
 
-  private EncodedChanges encoded(Place from) {
+  private EncodedChanges encoded(ChangePosition from) {
     ByteWriter out = new ByteWriter();
-    ChangeWalk walk = ring.walk(from).orElseThrow();
+    ChangeScan walk = ring.walk(from).orElseThrow();
     while (walk.next()) {
       walk.current().copyTo(out, walk.more());
     }
@@ -171,12 +175,12 @@ class ChangeRingTest {
   }
 
   private long followUntil(AtomicBoolean done) {
-    Place next = ring.begin();
+    ChangePosition next = ring.begin();
     long seen = 0;
     boolean last;
     do {
       last = done.get();
-      Optional<ChangeWalk> walk = ring.walk(next);
+      Optional<ChangeScan> walk = ring.walk(next);
       if (walk.isEmpty()) {
         next = ring.begin();
         last = false;
@@ -199,15 +203,15 @@ class ChangeRingTest {
     put(3, 20);
     revision++;
     pending.begin(revision, 5);
-    pending.removed(Subject.whole(ChangeKind.TREE, Bytes.utf8("tree")), ChangeType.DELETED, 0);
+    pending.removed(ChangeTarget.whole(ChangeKind.TREE, Bytes.utf8("tree")), ChangeType.DELETED, 0);
     show();
-    EncodedChanges encoded = encoded(Place.behind(0));
-    assertThat(encoded.decode()).isEqualTo(read(Place.behind(0)));
+    EncodedChanges encoded = encoded(ChangePosition.behind(0));
+    assertThat(encoded.decode()).isEqualTo(read(ChangePosition.behind(0)));
     ChangeRing mirror = new ChangeRing(() -> ROOM);
-    mirror.restart(Place.behind(0));
+    mirror.restart(ChangePosition.behind(0));
     mirror.add(encoded, ring.end());
     assertThat(mirror.end()).isEqualTo(ring.end());
-    assertThat(read(mirror, Place.behind(0))).isEqualTo(read(Place.behind(0)));
+    assertThat(read(mirror, ChangePosition.behind(0))).isEqualTo(read(ChangePosition.behind(0)));
     TotalDecoder decoder =
         new TotalDecoder(
             bytes -> new EncodedChanges(bytes).decode(), MalformedBytesException.class);
@@ -232,21 +236,21 @@ class ChangeRingTest {
     pending.clear();
   }
 
-  private static Subject subject(long number) {
-    return new Subject(ChangeKind.KEY, Bytes.EMPTY, name(number));
+  private static ChangeTarget subject(long number) {
+    return new ChangeTarget(ChangeKind.KEY, Bytes.EMPTY, name(number));
   }
 
   private static Bytes name(long number) {
     return Bytes.utf8("name" + number);
   }
 
-  private List<Change> read(Place from) {
+  private List<Change> read(ChangePosition from) {
     return read(ring, from);
   }
 
-  private static List<Change> read(ChangeRing ring, Place from) {
+  private static List<Change> read(ChangeRing ring, ChangePosition from) {
     List<Change> changes = new ArrayList<>();
-    ChangeWalk walk = ring.walk(from).orElseThrow();
+    ChangeScan walk = ring.walk(from).orElseThrow();
     while (walk.next()) {
       changes.add(walk.change());
     }

@@ -13,7 +13,7 @@ import io.raftwood.cluster.command.ClusterCommand.RemoveNode;
 import io.raftwood.cluster.command.ClusterCommand.RevokeCertificates;
 import io.raftwood.cluster.command.ClusterResult;
 import io.raftwood.cluster.command.ClusterResultCodec;
-import io.raftwood.cluster.command.NodeMark;
+import io.raftwood.cluster.command.MemberStateChange;
 import io.raftwood.cluster.machine.ClusterMachine;
 import io.raftwood.fixtures.Formations;
 import io.raftwood.fixtures.SortedMapView;
@@ -70,7 +70,7 @@ class NodesTest {
     IntStream.rangeClosed(4, 7).forEach(this::join);
     assertThat(meta().voters()).containsExactly("n1", "n2", "n3", "n4", "n5");
     assertThat(meta().learners()).containsExactly("n6", "n7");
-    place(List.of(new NodeMark("n6", NodeStanding.DRAINING)), "data-0", "n4", "n5", "n7");
+    place(List.of(new MemberStateChange("n6", MemberState.DRAINING)), "data-0", "n4", "n5", "n7");
     place(List.of(), "data-1", "n4", "n5", "n7");
     move("cache-0", "n4", "n5", "n7");
     assertThat(apply(new RemoveNode("n2"))).isEqualTo(accepted(true));
@@ -99,7 +99,7 @@ class NodesTest {
     assertThat(apply(new ForgetNode("n4"))).isInstanceOf(ClusterResult.InvalidPlacement.class);
     assertThat(apply(new RemoveNode("n4"))).isEqualTo(accepted(true));
     assertThat(apply(new RemoveNode("n4"))).isEqualTo(accepted(false));
-    assertThat(node("n4").standing()).isEqualTo(NodeStanding.LEAVING);
+    assertThat(node("n4").standing()).isEqualTo(MemberState.LEAVING);
     assertThat(meta().hostedBy("n4")).isFalse();
     assertThat(add(4)).isInstanceOf(ClusterResult.InvalidPlacement.class);
     assertThat(place(List.of(), "data-0", "n1", "n2", "n4"))
@@ -138,11 +138,13 @@ class NodesTest {
         .isEqualTo(
             new ClusterResult.InvalidPlacement("node n4 was added but has never been started"));
     register(4);
-    assertThat(place(List.of(new NodeMark("n4", NodeStanding.DRAINING)), "data-0", "n1", "n4"))
+    assertThat(
+            place(List.of(new MemberStateChange("n4", MemberState.DRAINING)), "data-0", "n1", "n4"))
         .isEqualTo(new ClusterResult.InvalidPlacement("node n4 is draining"));
-    assertThat(place(List.of(new NodeMark("n3", NodeStanding.DRAINING)), "data-0", "n4", "n1"))
+    assertThat(
+            place(List.of(new MemberStateChange("n3", MemberState.DRAINING)), "data-0", "n4", "n1"))
         .isEqualTo(accepted(true));
-    assertThat(node("n3").standing()).isEqualTo(NodeStanding.DRAINING);
+    assertThat(node("n3").standing()).isEqualTo(MemberState.DRAINING);
     assertThat(map().group("data-0").orElseThrow().voters()).containsExactly("n4", "n1");
     assertThat(place(List.of(), "data-1", "n3", "n2", "n1")).isEqualTo(accepted(true));
   }
@@ -169,7 +171,7 @@ class NodesTest {
         case 3 -> apply(new ForgetNode(name));
         default ->
             place(
-                List.of(new NodeMark(name, NodeStanding.values()[random.nextInt(2)])),
+                List.of(new MemberStateChange(name, MemberState.values()[random.nextInt(2)])),
                 "data-" + random.nextInt(2),
                 name);
       }
@@ -180,7 +182,7 @@ class NodesTest {
   private void checkMeta(int step) {
     List<String> staying =
         map().nodes().stream()
-            .filter(node -> node.standing() != NodeStanding.LEAVING)
+            .filter(node -> node.standing() != MemberState.LEAVING)
             .map(NodeRecord::name)
             .toList();
     List<String> registered = staying.stream().filter(name -> node(name).registered()).toList();
@@ -220,7 +222,7 @@ class NodesTest {
     return place(List.of(), group, voters);
   }
 
-  private ClusterResult place(List<NodeMark> marks, String group, String... voters) {
+  private ClusterResult place(List<MemberStateChange> marks, String group, String... voters) {
     return apply(
         new ChangePlacement(marks, List.of(new GroupPreference(group, List.of(voters))), 0));
   }

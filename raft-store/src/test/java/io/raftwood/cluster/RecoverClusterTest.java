@@ -6,7 +6,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.command.ClusterCommand;
 import io.raftwood.cluster.command.ClusterResult;
 import io.raftwood.cluster.command.ClusterResultCodec;
-import io.raftwood.cluster.command.NodeMark;
+import io.raftwood.cluster.command.MemberStateChange;
 import io.raftwood.cluster.formation.Formation;
 import io.raftwood.cluster.machine.ClusterMachine;
 import io.raftwood.fixtures.Formations;
@@ -91,12 +91,12 @@ class RecoverClusterTest {
     for (String name : List.of("n4", "n5")) {
       apply(
           new ClusterCommand.ChangePlacement(
-              List.of(new NodeMark(name, NodeStanding.DRAINING)), List.of(), 0));
+              List.of(new MemberStateChange(name, MemberState.DRAINING)), List.of(), 0));
     }
 
     recover();
 
-    assertThat(map().nodes()).allMatch(node -> node.standing() == NodeStanding.ACTIVE);
+    assertThat(map().nodes()).allMatch(node -> node.standing() == MemberState.ACTIVE);
   }
 
   @Test

@@ -20,7 +20,7 @@ import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.fixtures.TotalDecoder;
 import io.raftwood.kv.KvResult.Listed;
 import io.raftwood.kv.KvResult.Ranged;
-import io.raftwood.kv.KvResult.TableFigures;
+import io.raftwood.kv.KvResult.TableStats;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -61,7 +61,7 @@ class KvResultCodecTest {
 
   @Test
   void resultsOfManyKeepFormatOneByteForByte() {
-    Figures hash = new Figures(2, 20, 2048);
+    KvStats hash = new KvStats(2, 20, 2048);
     keeps(
         "page",
         new KvResult.Page(
@@ -81,10 +81,10 @@ class KvResultCodecTest {
             0,
             Optional.of(PLACE)));
     keeps("page-too-large", new KvResult.PageTooLarge());
-    keeps("totals", new KvResult.Totals(new Figures(1, 10, 1024), hash));
-    TableFigures first = new TableFigures(RecordKind.HASH_FIELD, HASH, hash);
-    TableFigures second =
-        new TableFigures(RecordKind.SORTED_SET_MEMBER, SORTED_SET, new Figures(7, 0, 0));
+    keeps("totals", new KvResult.Totals(new KvStats(1, 10, 1024), hash));
+    TableStats first = new TableStats(RecordKind.HASH_FIELD, HASH, hash);
+    TableStats second =
+        new TableStats(RecordKind.SORTED_SET_MEMBER, SORTED_SET, new KvStats(7, 0, 0));
     Ranged expiring = new Ranged(KEY, 1, 258, 300, Optional.of(VALUE));
     Ranged plain = new Ranged(PREFIX, 2, 259, 0, Optional.empty());
     keeps("ranged", new KvResult.Range(List.of(expiring, plain), Optional.of(PREFIX)));
@@ -113,7 +113,7 @@ class KvResultCodecTest {
   @Test
   void resultsBeyondTheLimitsAreNeitherWrittenNorRead() {
     Listed listed = new Listed(RecordId.key(KEY), 1, Optional.empty());
-    TableFigures table = new TableFigures(RecordKind.SET_MEMBER, SET, Figures.ZERO);
+    TableStats table = new TableStats(RecordKind.SET_MEMBER, SET, KvStats.ZERO);
     int tooMany = KvLimits.PAGE_RECORDS_MAX + 1;
     notWritten(new KvResult.Page(Collections.nCopies(tooMany, listed), true, 0, Optional.empty()));
     Ranged ranged = new Ranged(KEY, 1, 1, 0, Optional.empty());
@@ -124,7 +124,7 @@ class KvResultCodecTest {
     notWritten(new KvResult.Purged(-1, false));
     notWritten(new KvResult.Stored(KvLimits.VERSION_MAX + 1));
     notWritten(
-        new KvResult.Tables(List.of(new TableFigures(RecordKind.KEY, SET, Figures.ZERO)), true));
+        new KvResult.Tables(List.of(new TableStats(RecordKind.KEY, SET, KvStats.ZERO)), true));
     DECODER.refuses(new ByteWriter().u8(1).u8(7).varint(10_001).u8(0).toBytes());
     DECODER.refuses(new ByteWriter().u8(1).u8(12).u8(1).u64(0).u8(0).varint(1001).toBytes());
     DECODER.refuses(

@@ -4,7 +4,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.KvCommand.ScoreChange;
 import io.raftwood.kv.KvResult.Listed;
 import io.raftwood.kv.KvResult.Ranged;
-import io.raftwood.kv.KvResult.TableFigures;
+import io.raftwood.kv.KvResult.TableStats;
 import io.raftwood.raft.Slot;
 import java.util.List;
 import java.util.Optional;
@@ -161,7 +161,7 @@ final class KvValues {
         return new KvResult.RangeCount(random.nextLong(), optional(() -> bytes(0, 60)));
       default:
         return new KvResult.Tables(
-            listOf(() -> new TableFigures(anyTablesKind(), table(), figures())), end);
+            listOf(() -> new TableStats(anyTablesKind(), table(), figures())), end);
     }
   }
 
@@ -208,8 +208,8 @@ final class KvValues {
     return Bytes.wrap(table);
   }
 
-  private Figures figures() {
-    return new Figures(random.nextLong(), random.nextLong(), random.nextLong());
+  private KvStats figures() {
+    return new KvStats(random.nextLong(), random.nextLong(), random.nextLong());
   }
 
   private SlotRange slots() {

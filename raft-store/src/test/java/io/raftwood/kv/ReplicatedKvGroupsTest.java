@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class ReplicatedKvGroupsTest {
   private static final KvQuery QUERY = new KvQuery.CountTable(Bytes.utf8("t"));
   private static final KvResult.Totals RESULT =
-      new KvResult.Totals(new Figures(1, 2, 1024), Figures.ZERO);
+      new KvResult.Totals(new KvStats(1, 2, 1024), KvStats.ZERO);
 
   private final List<String> asked = new ArrayList<>();
   private CompletableFuture<Replicated<Bytes>> answer =

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.GroupRecord;
+import io.raftwood.cluster.MemberState;
 import io.raftwood.cluster.NodeRecord;
-import io.raftwood.cluster.NodeStanding;
 import io.raftwood.cluster.command.ClusterCommand;
 import io.raftwood.cluster.formation.InitialPlacement;
 import io.raftwood.fixtures.Formations;
@@ -127,7 +127,7 @@ class DepartureTest {
                             node.incarnation(),
                             0,
                             0,
-                            NodeStanding.LEAVING)
+                            MemberState.LEAVING)
                         : node)
             .toList();
     List<GroupRecord> groups = BEFORE.groups();

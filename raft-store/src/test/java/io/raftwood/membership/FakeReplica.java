@@ -5,13 +5,13 @@ import io.raftwood.cluster.machine.ClusterMachine;
 import io.raftwood.fixtures.SortedMapView;
 import io.raftwood.membership.placement.GroupPlacement;
 import io.raftwood.membership.placement.HostedReplica;
-import io.raftwood.raft.Answer;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Committed;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.GroupControl;
 import io.raftwood.raft.PeerId;
 import io.raftwood.raft.Query;
+import io.raftwood.raft.QueryResult;
 import io.raftwood.raft.RaftGroup;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.ReplicaStatus;
@@ -116,10 +116,10 @@ public final class FakeReplica implements RaftGroup, GroupControl {
   }
 
   @Override
-  public CompletableFuture<Answer> query(
+  public CompletableFuture<QueryResult> query(
       Query query, ReadConsistency consistency, Deadline deadline, Executor executor) {
     Bytes result = machine.query(new QueryContext(rows, 0), query.payload());
-    return CompletableFuture.completedFuture(new Answer(result, applied, consistency));
+    return CompletableFuture.completedFuture(new QueryResult(result, applied, consistency));
   }
 
   @Override

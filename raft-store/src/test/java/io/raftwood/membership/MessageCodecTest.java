@@ -3,7 +3,7 @@ package io.raftwood.membership;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.raftwood.admin.NodeFigures;
+import io.raftwood.admin.NodeStats;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.cluster.command.ClusterCommand;
@@ -13,9 +13,9 @@ import io.raftwood.cluster.formation.InitialPlacement;
 import io.raftwood.fixtures.Formations;
 import io.raftwood.membership.check.StateHashReply;
 import io.raftwood.membership.check.StateHashRequest;
-import io.raftwood.membership.join.HelloAnswer;
 import io.raftwood.membership.join.HelloCodec;
 import io.raftwood.membership.join.HelloRequest;
+import io.raftwood.membership.join.HelloResponse;
 import io.raftwood.membership.join.NodeIdentity;
 import io.raftwood.membership.meta.ClusterCommandReply;
 import io.raftwood.membership.meta.ClusterCommandRequest;
@@ -25,9 +25,9 @@ import io.raftwood.membership.placement.MembershipStepReply;
 import io.raftwood.membership.placement.MembershipStepRequest;
 import io.raftwood.membership.report.NodeReport;
 import io.raftwood.membership.report.NodeReportCodec;
+import io.raftwood.raft.DiskSpace;
 import io.raftwood.raft.PeerId;
 import io.raftwood.raft.ReplicaStatus;
-import io.raftwood.raft.Room;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,8 +46,8 @@ class MessageCodecTest {
         List.of(FRESH, FRESH.prepared(FORMATION), FRESH.formed(FORMATION, 3))) {
       HelloRequest request = new HelloRequest(identity, FORMATION.plan());
       check(HelloCodec.encode(request), request, HelloCodec::decodeRequest, HelloCodec::encode);
-      HelloAnswer answer =
-          new HelloAnswer(
+      HelloResponse answer =
+          new HelloResponse(
               identity,
               true,
               FORMATION.plan(),
@@ -79,7 +79,7 @@ class MessageCodecTest {
             FRESH.incarnation(),
             9,
             List.of(replica),
-            new NodeFigures("1.2.3", 1L << 40, 1L << 41, Room.FULL));
+            new NodeStats("1.2.3", 1L << 40, 1L << 41, DiskSpace.FULL));
     check(NodeReportCodec.encode(report), report, NodeReportCodec::decode, NodeReportCodec::encode);
   }
 

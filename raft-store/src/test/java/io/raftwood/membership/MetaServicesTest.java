@@ -14,8 +14,8 @@ import io.raftwood.membership.join.JoinOutcome;
 import io.raftwood.membership.join.NodeIdentity;
 import io.raftwood.membership.join.RemovalWatch;
 import io.raftwood.membership.join.StartRecorder;
+import io.raftwood.membership.level.JoinLevelGuard;
 import io.raftwood.membership.level.MemberLevels;
-import io.raftwood.membership.level.Newcomers;
 import io.raftwood.membership.meta.ClusterCommandReply;
 import io.raftwood.membership.meta.ClusterCommandService;
 import io.raftwood.membership.meta.ClusterCommands;
@@ -213,7 +213,7 @@ class MetaServicesTest {
             new ClusterCommandService(
                     () -> Optional.of(CLUSTER),
                     () -> Optional.of(address.equals(ONE) ? atOne : atTwo),
-                    new Newcomers(Optional::empty, new MemberLevels(null), () -> 1))
+                    new JoinLevelGuard(Optional::empty, new MemberLevels(null), () -> 1))
                 .serve(request);
     return new ClusterCommands(transport, () -> Map.of("n1", ONE, "n2", TWO));
   }

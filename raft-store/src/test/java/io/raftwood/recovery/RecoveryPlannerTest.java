@@ -10,7 +10,7 @@ import io.raftwood.cluster.formation.Formation;
 import io.raftwood.cluster.formation.InitialPlacement;
 import io.raftwood.fixtures.Formations;
 import io.raftwood.raft.PeerId;
-import io.raftwood.raft.ReplicaRemains;
+import io.raftwood.raft.StoredReplicaState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -67,7 +67,7 @@ class RecoveryPlannerTest {
 
   @Test
   void aMajorityOfEveryGroupNeedsNoRecovery() {
-    List<ReplicaRemains> all =
+    List<StoredReplicaState> all =
         List.of(
             log("meta", 1, 1, 1, 2, 3, 4, 5),
             log("data-0", 1, 1, 1, 2, 3),
@@ -81,8 +81,9 @@ class RecoveryPlannerTest {
 
   @Test
   void whileAConfigurationIsJointBothMajoritiesCount() {
-    ReplicaRemains joint =
-        new ReplicaRemains("data-0", 1, 1, List.of(peer(3)), List.of(peer(1), peer(2), peer(3)));
+    StoredReplicaState joint =
+        new StoredReplicaState(
+            "data-0", 1, 1, List.of(peer(3)), List.of(peer(1), peer(2), peer(3)));
 
     assertThat(joint.electable(List.of(peer(3)))).isFalse();
     assertThat(joint.electable(List.of(peer(2), peer(3)))).isTrue();
@@ -98,9 +99,9 @@ class RecoveryPlannerTest {
 
   @Test
   void aDiskThatTheMapDoesNotListEndsIt() {
-    RecoveryFacts facts = facts(3, log("meta", 1, 1, 1, 2, 3, 4, 5));
-    RecoveryFacts replaced =
-        new RecoveryFacts(
+    SurvivorState facts = facts(3, log("meta", 1, 1, 1, 2, 3, 4, 5));
+    SurvivorState replaced =
+        new SurvivorState(
             "n3", Formations.incarnation(55), facts.peer(), FORMATION, facts.map(), List.of());
 
     assertThatThrownBy(() -> plan(replaced))
@@ -110,20 +111,20 @@ class RecoveryPlannerTest {
 
   @Test
   void anInterruptedRecoveryIsTakenUpUnderTheSameClusterId() {
-    List<ReplicaRemains> logs =
+    List<StoredReplicaState> logs =
         List.of(
             log("meta", 1, 1, 1, 2, 3, 4, 5),
             log("data-0", 1, 1, 1, 2, 3),
             log("data-1", 1, 1, 2, 3, 4));
     Formation first = plan(facts(3, logs)).formation();
-    RecoveryFacts adopted =
-        new RecoveryFacts("n3", Formations.incarnation(3), peer(3), first, Optional.of(MAP), logs);
+    SurvivorState adopted =
+        new SurvivorState("n3", Formations.incarnation(3), peer(3), first, Optional.of(MAP), logs);
 
     assertThat(plan(adopted).formation()).isEqualTo(first);
 
     ClusterMap grown = new ClusterMap(first.clusterId(), 9, MAP.nodes(), MAP.groups(), MAP.cache());
-    RecoveryFacts later =
-        new RecoveryFacts(
+    SurvivorState later =
+        new SurvivorState(
             "n3", Formations.incarnation(3), peer(3), first, Optional.of(grown), logs);
     assertThat(plan(later).formation()).as("another loss").isNotEqualTo(first);
   }
@@ -151,7 +152,7 @@ class RecoveryPlannerTest {
 
   @Test
   void messagesComeBackAsTheyWere() {
-    RecoveryFacts facts =
+    SurvivorState facts =
         facts(3, log("meta", 4, 20, 1, 2, 3, 4, 5), log("data-0", 1, 2, 3), log("data-1", 1, 2, 3));
     assertThat(RecoveryMessages.decodeFacts(RecoveryMessages.encode(facts))).isEqualTo(facts);
     RecoveryPlan plan = plan(facts);
@@ -166,7 +167,7 @@ class RecoveryPlannerTest {
     }
   }
 
-  private RecoveryPlan plan(RecoveryFacts... survivors) {
+  private RecoveryPlan plan(SurvivorState... survivors) {
     return RecoveryPlanner.plan(
         List.of(survivors), () -> Formations.incarnation(ids.incrementAndGet()));
   }
@@ -174,7 +175,7 @@ class RecoveryPlannerTest {
   private static Survivor survivor(int number) {
     return new Survivor() {
       @Override
-      public RecoveryFacts facts() {
+      public SurvivorState facts() {
         return RecoveryPlannerTest.facts(number);
       }
 
@@ -185,12 +186,12 @@ class RecoveryPlannerTest {
     };
   }
 
-  private static RecoveryFacts facts(int number, ReplicaRemains... logs) {
+  private static SurvivorState facts(int number, StoredReplicaState... logs) {
     return facts(number, List.of(logs));
   }
 
-  private static RecoveryFacts facts(int number, List<ReplicaRemains> logs) {
-    return new RecoveryFacts(
+  private static SurvivorState facts(int number, List<StoredReplicaState> logs) {
+    return new SurvivorState(
         "n" + number,
         Formations.incarnation(number),
         peer(number),
@@ -199,12 +200,12 @@ class RecoveryPlannerTest {
         logs);
   }
 
-  private static ReplicaRemains log(String group, long term, long index, int... voters) {
+  private static StoredReplicaState log(String group, long term, long index, int... voters) {
     List<PeerId> peers = new ArrayList<>();
     for (int voter : voters) {
       peers.add(peer(voter));
     }
-    return new ReplicaRemains(group, term, index, peers, List.of());
+    return new StoredReplicaState(group, term, index, peers, List.of());
   }
 
   private static PeerId peer(int number) {

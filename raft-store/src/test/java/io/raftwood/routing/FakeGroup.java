@@ -1,11 +1,11 @@
 package io.raftwood.routing;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.raft.Answer;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Committed;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.Query;
+import io.raftwood.raft.QueryResult;
 import io.raftwood.raft.RaftGroup;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.ReplicaStatus;
@@ -37,8 +37,8 @@ final class FakeGroup implements RaftGroup {
   volatile boolean leads = true;
   volatile Function<Integer, CompletableFuture<Committed>> onPropose =
       attempt -> CompletableFuture.completedFuture(new Committed(RESULT, 7));
-  volatile Function<ReadConsistency, CompletableFuture<Answer>> onQuery =
-      consistency -> CompletableFuture.completedFuture(new Answer(RESULT, 7, consistency));
+  volatile Function<ReadConsistency, CompletableFuture<QueryResult>> onQuery =
+      consistency -> CompletableFuture.completedFuture(new QueryResult(RESULT, 7, consistency));
 
   /** Proposals fail so for the first {@code times}, then succeed. */
   void failsToPropose(int times, ReplicationException failure) {
@@ -72,7 +72,7 @@ final class FakeGroup implements RaftGroup {
   }
 
   @Override
-  public CompletableFuture<Answer> query(
+  public CompletableFuture<QueryResult> query(
       Query query, ReadConsistency consistency, Deadline deadline, Executor executor) {
     queries.add(consistency);
     executors.add(executor);

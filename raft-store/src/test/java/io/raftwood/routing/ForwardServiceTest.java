@@ -6,12 +6,12 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
-import io.raftwood.peer.LongAnswers;
+import io.raftwood.peer.LargeResponseBudget;
 import io.raftwood.peer.PeerService;
-import io.raftwood.raft.Answer;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Committed;
 import io.raftwood.raft.Query;
+import io.raftwood.raft.QueryResult;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.failure.GroupUnavailableException;
 import io.raftwood.raft.failure.NotLeaderException;
@@ -34,7 +34,7 @@ class ForwardServiceTest {
   /** Who has so much is alone. */
   private static final int ALL_ROOM = Integer.MAX_VALUE;
 
-  private final LongAnswers unsent = new LongAnswers();
+  private final LargeResponseBudget unsent = new LargeResponseBudget();
   private final FakeGroup replica = new FakeGroup();
   private Executor apart = Runnable::run;
   private final ForwardService service =
@@ -202,7 +202,7 @@ class ForwardServiceTest {
             replies.add(serveUnsent(read(level))); // as if it came meanwhile
           }
           reading.decrementAndGet();
-          return CompletableFuture.completedFuture(new Answer(FakeGroup.RESULT, 7, level));
+          return CompletableFuture.completedFuture(new QueryResult(FakeGroup.RESULT, 7, level));
         };
     replies.add(serveUnsent(read(ReadConsistency.LEASE)));
     assertThat(replies).hasSize(20).allMatch(CompletableFuture::isDone);
@@ -211,7 +211,7 @@ class ForwardServiceTest {
 
   private Bytes answersLong() {
     Bytes found = Bytes.wrap(new byte[100_000]);
-    replica.onQuery = level -> CompletableFuture.completedFuture(new Answer(found, 7, level));
+    replica.onQuery = level -> CompletableFuture.completedFuture(new QueryResult(found, 7, level));
     return found;
   }
 

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.peer.PeerException;
-import io.raftwood.raft.Answer;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.Query;
+import io.raftwood.raft.QueryResult;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
@@ -101,7 +101,7 @@ class ReplicaReadTest {
     replica.onQuery =
         asked ->
             CompletableFuture.completedFuture(
-                new Answer(Bytes.utf8("ended"), 7, ReadConsistency.LOCAL));
+                new QueryResult(Bytes.utf8("ended"), 7, ReadConsistency.LOCAL));
     network.leader = Optional.of("node2");
     network.answers("node2", REPLY);
     assertThat(router.read(FakeGroup.NAME, QUERY, options(ReadConsistency.LINEARIZABLE)).join())

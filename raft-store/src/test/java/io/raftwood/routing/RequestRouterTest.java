@@ -7,11 +7,11 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.Await;
 import io.raftwood.peer.PeerException;
-import io.raftwood.raft.Answer;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Committed;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.Query;
+import io.raftwood.raft.QueryResult;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
@@ -94,7 +94,7 @@ class RequestRouterTest {
             readIndex.thenApplyAsync(
                 confirmed -> {
                   events.add("read");
-                  return new Answer(FakeGroup.RESULT, 7, consistency);
+                  return new QueryResult(FakeGroup.RESULT, 7, consistency);
                 },
                 replica.executors.get(replica.executors.size() - 1));
     RequestOptions options =

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
-import io.raftwood.raft.Answer;
 import io.raftwood.raft.Bundle;
 import io.raftwood.raft.Committed;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.Query;
+import io.raftwood.raft.QueryResult;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
@@ -111,7 +111,8 @@ class RoutedBundleTest {
   void queriesWhoseAnswersAreTooLongForOneMessageAreRefused() {
     replica.onQuery =
         consistency ->
-            CompletableFuture.completedFuture(new Answer(results(Bytes.of(1)), 7, consistency));
+            CompletableFuture.completedFuture(
+                new QueryResult(results(Bytes.of(1)), 7, consistency));
     Query query = new Query(FAMILY, Bytes.utf8("query"));
     CompletableFuture<Replicated<Bytes>> first = router.read(0, query, options());
     CompletableFuture<Replicated<Bytes>> second = router.read(0, query, options());

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.Await;
 import io.raftwood.peer.PeerException;
-import io.raftwood.raft.Answer;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.Query;
+import io.raftwood.raft.QueryResult;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
@@ -76,7 +76,7 @@ class StaleReadTest {
         level ->
             replica.queries.size() < 2
                 ? CompletableFuture.failedFuture(new GroupUnavailableException("election"))
-                : CompletableFuture.completedFuture(new Answer(FakeGroup.RESULT, 8, level));
+                : CompletableFuture.completedFuture(new QueryResult(FakeGroup.RESULT, 8, level));
     RequestRouter patient =
         new RequestRouter(
             network,
@@ -132,8 +132,8 @@ class StaleReadTest {
     replica.onQuery =
         level ->
             level == ReadConsistency.LOCAL
-                ? CompletableFuture.completedFuture(new Answer(FakeGroup.RESULT, 7, level))
-                : new CompletableFuture<Answer>()
+                ? CompletableFuture.completedFuture(new QueryResult(FakeGroup.RESULT, 7, level))
+                : new CompletableFuture<QueryResult>()
                     .orTimeout(
                         Math.max(1, replica.deadlines.get(0).remainingMillis()),
                         TimeUnit.MILLISECONDS)
@@ -149,7 +149,7 @@ class StaleReadTest {
     replica.onQuery =
         level ->
             level == ReadConsistency.LOCAL
-                ? CompletableFuture.completedFuture(new Answer(FakeGroup.RESULT, 7, level))
+                ? CompletableFuture.completedFuture(new QueryResult(FakeGroup.RESULT, 7, level))
                 : CompletableFuture.failedFuture(NOT_LEADER);
   }
 

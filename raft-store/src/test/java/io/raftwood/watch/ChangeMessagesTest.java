@@ -6,8 +6,8 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.change.ChangeFilter;
 import io.raftwood.change.ChangeKind;
+import io.raftwood.change.ChangePosition;
 import io.raftwood.change.EncodedChanges;
-import io.raftwood.change.Place;
 import io.raftwood.fixtures.TotalDecoder;
 import io.raftwood.raft.Query;
 import java.util.EnumSet;
@@ -17,7 +17,7 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 class ChangeMessagesTest {
-  private static final Place PLACE = new Place(1L << 40, 7);
+  private static final ChangePosition PLACE = new ChangePosition(1L << 40, 7);
 
   private final SplittableRandom random = new SplittableRandom(1);
 
@@ -28,18 +28,18 @@ class ChangeMessagesTest {
             EnumSet.of(ChangeKind.KEY, ChangeKind.CACHE),
             Optional.of(Bytes.utf8("t")),
             Bytes.utf8("name"));
-    List<ChangeQuestion> questions =
+    List<ChangeRequest> questions =
         List.of(
-            new ChangeQuestion.Read("data-0", PLACE, ChangeFilter.ALL, 1000),
-            new ChangeQuestion.Read("data-0", Place.FIRST, wanted, 0),
-            new ChangeQuestion.End("cache-0-e12"),
-            new ChangeQuestion.Ask("data-0", new Query(4, Bytes.utf8("query"))));
-    TotalDecoder decoder = new TotalDecoder(ChangeQuestion::decode, MalformedBytesException.class);
-    for (ChangeQuestion question : questions) {
-      assertThat(ChangeQuestion.decode(question.encode())).isEqualTo(question);
+            new ChangeRequest.Read("data-0", PLACE, ChangeFilter.ALL, 1000),
+            new ChangeRequest.Read("data-0", ChangePosition.FIRST, wanted, 0),
+            new ChangeRequest.End("cache-0-e12"),
+            new ChangeRequest.Ask("data-0", new Query(4, Bytes.utf8("query"))));
+    TotalDecoder decoder = new TotalDecoder(ChangeRequest::decode, MalformedBytesException.class);
+    for (ChangeRequest question : questions) {
+      assertThat(ChangeRequest.decode(question.encode())).isEqualTo(question);
       decoder.survivesDamage(question.encode(), random, 1000);
     }
-    decoder.refusesOtherLengths(new ChangeQuestion.End("data-0").encode());
+    decoder.refusesOtherLengths(new ChangeRequest.End("data-0").encode());
     decoder.refuses(Bytes.of(2, 2, 1, 'g'));
   }
 

@@ -2,10 +2,10 @@ package io.raftwood.watch;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.change.ChangeKind;
+import io.raftwood.change.ChangePosition;
 import io.raftwood.change.ChangeRing;
+import io.raftwood.change.ChangeTarget;
 import io.raftwood.change.PendingChanges;
-import io.raftwood.change.Place;
-import io.raftwood.change.Subject;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.GroupRecord;
 import io.raftwood.cluster.NodeRecord;
@@ -50,7 +50,7 @@ final class FakeNodes implements PeerTransport, AutoCloseable {
     private long revision;
 
     FakeReplica() {
-      ring.restart(Place.behind(0));
+      ring.restart(ChangePosition.behind(0));
     }
 
     void put(String... keys) {
@@ -62,7 +62,7 @@ final class FakeNodes implements PeerTransport, AutoCloseable {
       for (String key : keys) {
         revision++;
         pending.begin(revision, revision);
-        Subject subject = new Subject(ChangeKind.KEY, Bytes.EMPTY, Bytes.utf8(key));
+        ChangeTarget subject = new ChangeTarget(ChangeKind.KEY, Bytes.EMPTY, Bytes.utf8(key));
         pending.put(subject, revision, 0, Bytes.utf8("value"));
       }
     }
@@ -82,7 +82,7 @@ final class FakeNodes implements PeerTransport, AutoCloseable {
     /** A snapshot of that revision has come. */
     void install(long installed) {
       revision = installed;
-      ring.restart(Place.behind(installed));
+      ring.restart(ChangePosition.behind(installed));
     }
 
     @Override

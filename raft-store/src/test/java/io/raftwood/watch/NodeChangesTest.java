@@ -7,7 +7,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.change.Change;
 import io.raftwood.change.ChangeFilter;
 import io.raftwood.change.ChangeKind;
-import io.raftwood.change.Place;
+import io.raftwood.change.ChangePosition;
 import io.raftwood.fixtures.Await;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.failure.GroupUnavailableException;
@@ -38,9 +38,10 @@ class NodeChangesTest {
   @Test
   void isWokenByWhatItWantsAndByNothingElse() {
     NodeChanges feed = nodes.feed(1);
-    Reader reader = new Reader(feed, prefix("user:"), Place.behind(0));
+    Reader reader = new Reader(feed, prefix("user:"), ChangePosition.behind(0));
     AtomicInteger others = new AtomicInteger();
-    Reader other = new Reader(feed, exact("zone"), Place.behind(0), others::incrementAndGet);
+    Reader other =
+        new Reader(feed, exact("zone"), ChangePosition.behind(0), others::incrementAndGet);
     assertThat(reader.names()).isEmpty();
     assertThat(other.names()).isEmpty();
     int before = wakes.get();
@@ -61,8 +62,8 @@ class NodeChangesTest {
         () -> {
           throw new IllegalStateException("its thread has ended");
         };
-    Reader reader = new Reader(feed, ChangeFilter.ALL, Place.behind(0), broken);
-    Reader other = new Reader(feed, ChangeFilter.ALL, Place.behind(0));
+    Reader reader = new Reader(feed, ChangeFilter.ALL, ChangePosition.behind(0), broken);
+    Reader other = new Reader(feed, ChangeFilter.ALL, ChangePosition.behind(0));
     assertThat(reader.names()).isEmpty();
     assertThat(other.names()).isEmpty();
     int before = wakes.get();
@@ -76,11 +77,11 @@ class NodeChangesTest {
 
   @Test
   void passesOverWhatOthersChange() {
-    Reader reader = new Reader(nodes.feed(1), exact("mine"), Place.behind(0));
+    Reader reader = new Reader(nodes.feed(1), exact("mine"), ChangePosition.behind(0));
     // Far more than the ring keeps.
     for (int round = 0; round < 20; round++) {
       nodes.put(names(300));
-      Place end = nodes.replicas.get(1).changes().end();
+      ChangePosition end = nodes.replicas.get(1).changes().end();
       Await.until(LIMIT, () -> "stuck at " + reader.place, () -> reader.reaches(end));
     }
     nodes.put("mine");
@@ -91,7 +92,7 @@ class NodeChangesTest {
   void goesOnAtAnotherNodeAndWaitsWhereThatIsBehind() {
     nodes.put("a", "b");
     nodes.replicas.get(1).put("c", "d");
-    Reader reader = new Reader(nodes.feed(1), ChangeFilter.ALL, Place.behind(0));
+    Reader reader = new Reader(nodes.feed(1), ChangeFilter.ALL, ChangePosition.behind(0));
     assertThat(reader.names()).containsExactly("a", "b", "c", "d");
     Reader moved = new Reader(nodes.feed(2), ChangeFilter.ALL, reader.place);
     assertThat(moved.names()).isEmpty();
@@ -106,7 +107,7 @@ class NodeChangesTest {
     String[] many = names(10_001);
     nodes.replicas.get(2).put(many);
     nodes.replicas.get(3).put(many);
-    Reader reader = new Reader(nodes.feed(1), ChangeFilter.ALL, Place.behind(many.length));
+    Reader reader = new Reader(nodes.feed(1), ChangeFilter.ALL, ChangePosition.behind(many.length));
     assertThat(reader.names()).isEmpty();
     nodes.replicas.get(2).put("new");
     assertThat(reader.names()).containsExactly("new");
@@ -115,7 +116,7 @@ class NodeChangesTest {
   @Test
   void whatAReplicaHasMissedComesFromAnother() {
     NodeChanges feed = nodes.feed(1);
-    Reader reader = new Reader(feed, prefix("k"), Place.behind(0));
+    Reader reader = new Reader(feed, prefix("k"), ChangePosition.behind(0));
     assertThat(reader.names()).isEmpty();
     int before = wakes.get();
     nodes.replicas.get(2).put("k1", "other", "k2");
@@ -137,9 +138,9 @@ class NodeChangesTest {
     Await.until(
         LIMIT,
         () -> "from " + replica.changes().begin(),
-        () -> replica.changes().walk(Place.behind(0)).isPresent());
+        () -> replica.changes().walk(ChangePosition.behind(0)).isPresent());
     nodes.down.addAll(List.of(2, 3));
-    Reader reader = new Reader(feed, ChangeFilter.ALL, Place.behind(0));
+    Reader reader = new Reader(feed, ChangeFilter.ALL, ChangePosition.behind(0));
     assertThat(reader.names()).hasSize(101).startsWith("name0").endsWith("name99", "new");
     assertThat(feed.fetched()).isZero();
   }
@@ -147,7 +148,7 @@ class NodeChangesTest {
   @Test
   void saysThatChangesAreGoneOnlyIfNobodyHasThem() {
     nodes.put(names(2000));
-    Reader reader = new Reader(nodes.feed(1), ChangeFilter.ALL, Place.behind(5));
+    Reader reader = new Reader(nodes.feed(1), ChangeFilter.ALL, ChangePosition.behind(5));
     assertThat(reader.read()).isEqualTo(new ChangeRead.Gone(ChangeRead.Reason.TOO_OLD));
     nodes.down.addAll(List.of(2, 3));
     assertThatThrownBy(reader::read)
@@ -163,8 +164,8 @@ class NodeChangesTest {
   void aNodeWithoutAReplicaShowsThemToo() {
     nodes.put("a", "b");
     NodeChanges feed = nodes.feed(4);
-    assertThat(feed.end(GROUP).join()).isEqualTo(Place.behind(2));
-    Reader reader = new Reader(feed, prefix("k"), Place.behind(0));
+    assertThat(feed.end(GROUP).join()).isEqualTo(ChangePosition.behind(2));
+    Reader reader = new Reader(feed, prefix("k"), ChangePosition.behind(0));
     assertThat(reader.names()).isEmpty();
     nodes.down.add(1);
     List<String> seen = new ArrayList<>();
@@ -182,7 +183,7 @@ class NodeChangesTest {
   void aQuerySaysBehindWhichChangesItWasAnswered() {
     nodes.put("a", "b");
     Query query = new Query(1, Bytes.utf8("what"));
-    ChangeFeed.Placed placed = new ChangeFeed.Placed(query.payload(), Place.behind(2));
+    ChangeFeed.Placed placed = new ChangeFeed.Placed(query.payload(), ChangePosition.behind(2));
     assertThat(nodes.feed(1).query(GROUP, query).join()).isEqualTo(placed);
     assertThat(nodes.feed(4).query(GROUP, query).join()).isEqualTo(placed);
   }
@@ -218,13 +219,13 @@ class NodeChangesTest {
   private final class Reader {
     private final Watcher watcher;
     private String group = GROUP;
-    private Place place;
+    private ChangePosition place;
 
-    Reader(ChangeFeed feed, ChangeFilter filter, Place from) {
+    Reader(ChangeFeed feed, ChangeFilter filter, ChangePosition from) {
       this(feed, filter, from, wakes::incrementAndGet);
     }
 
-    Reader(ChangeFeed feed, ChangeFilter filter, Place from, Runnable wake) {
+    Reader(ChangeFeed feed, ChangeFilter filter, ChangePosition from, Runnable wake) {
       place = from;
       watcher = feed.watch(filter, wake);
     }
@@ -245,7 +246,7 @@ class NodeChangesTest {
       return names;
     }
 
-    boolean reaches(Place end) {
+    boolean reaches(ChangePosition end) {
       names();
       return place.equals(end);
     }

@@ -6,8 +6,8 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.change.Change;
 import io.raftwood.change.ChangeFilter;
 import io.raftwood.change.ChangeKind;
+import io.raftwood.change.ChangePosition;
 import io.raftwood.change.ChangeRing;
-import io.raftwood.change.Place;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -56,17 +56,17 @@ class TransactionEndsTest {
         new RemoteChanges(
             nodes, group -> new WatchedGroups(FakeNodes.map()).othersWith(group, "n4"));
     ChangeRing copy = new ChangeRing(() -> 1 << 20);
-    List<Place> ends = new ArrayList<>();
-    Place from = Place.FIRST;
+    List<ChangePosition> ends = new ArrayList<>();
+    ChangePosition from = ChangePosition.FIRST;
     for (int pageBytes : new int[] {100, 1}) {
-      ChangeQuestion question = new ChangeQuestion.Read(GROUP, from, ChangeFilter.ALL, pageBytes);
+      ChangeRequest question = new ChangeRequest.Read(GROUP, from, ChangeFilter.ALL, pageBytes);
       ChangeReply.Page page = (ChangeReply.Page) others.ask(question, any -> true).join();
       copy.add(page.changes(), page.changes().wholeUpTo(copy.end(), page.next()));
       from = page.next();
       ends.add(copy.end());
     }
 
-    assertThat(ends).containsExactly(new Place(1, 1), new Place(3, 1));
+    assertThat(ends).containsExactly(new ChangePosition(1, 1), new ChangePosition(3, 1));
   }
 
   @ParameterizedTest
@@ -75,9 +75,11 @@ class TransactionEndsTest {
     nodes.put("a", "b", "b", "a");
     NodeChanges feed = nodes.feed(node);
 
-    assertThat(feed.hasChanged(GROUP, A, Place.behind(1), Place.behind(3)).join()).isFalse();
-    assertThat(feed.hasChanged(GROUP, A, Place.behind(1), Place.behind(4)).join()).isTrue();
-    assertThat(feed.hasChanged(GROUP, A, Place.behind(4), Place.behind(5)))
+    assertThat(feed.hasChanged(GROUP, A, ChangePosition.behind(1), ChangePosition.behind(3)).join())
+        .isFalse();
+    assertThat(feed.hasChanged(GROUP, A, ChangePosition.behind(1), ChangePosition.behind(4)).join())
+        .isTrue();
+    assertThat(feed.hasChanged(GROUP, A, ChangePosition.behind(4), ChangePosition.behind(5)))
         .isCompletedExceptionally();
   }
 
@@ -89,7 +91,7 @@ class TransactionEndsTest {
   private List<String> read(int node, int pageBytes) {
     List<String> names = new ArrayList<>();
     try (Watcher watcher = nodes.feed(node).watch(A, () -> {})) {
-      ChangeRead.Page page = new ChangeRead.Page(List.of(), Place.FIRST, false);
+      ChangeRead.Page page = new ChangeRead.Page(List.of(), ChangePosition.FIRST, false);
       while (!page.end()) {
         page = (ChangeRead.Page) watcher.read(GROUP, page.next(), pageBytes).join();
         page.changes().forEach(one -> names.add(one.name().toUtf8() + (one.more() ? "+" : "")));

@@ -1,8 +1,8 @@
 package io.raftwood.cli.admin;
 
-import io.raftwood.cli.command.CallStreams;
 import io.raftwood.cli.command.CommandGroup;
 import io.raftwood.cli.command.ExitCode;
+import io.raftwood.cli.command.StandardStreams;
 import io.raftwood.cli.node.CliContext;
 import io.raftwood.cli.node.TextTable;
 import java.io.PrintWriter;
@@ -24,15 +24,15 @@ import picocli.CommandLine.Mixin;
       "  raftwood admin status -o json | jq '.replicas[].role'",
     })
 public final class AdminCommand extends CommandGroup {
-  private final CallStreams streams;
+  private final StandardStreams streams;
 
-  private AdminCommand(CallStreams streams) {
+  private AdminCommand(StandardStreams streams) {
     this.streams = streams;
   }
 
   /** The command with all that belong to it. */
   public static CommandLine line(CliContext context) {
-    CallStreams streams = context.streams();
+    StandardStreams streams = context.streams();
     return new CommandLine(new AdminCommand(streams))
         .addSubcommand(new NodesCommand(streams))
         .addSubcommand(new GroupsCommand(streams))
@@ -55,9 +55,9 @@ public final class AdminCommand extends CommandGroup {
           "Prints a line for each node and replica, and the active alarms. DISK FREE is for the"
               + " file system of the data directory; CERTIFICATE is the day on which the node's"
               + " certificate expires.")
-  int status(@Mixin AskOptions options) {
+  int status(@Mixin AdminOptions options) {
     PrintWriter out = spec.commandLine().getOut();
-    NodeCalls calls = new NodeCalls(options);
+    AdminClient calls = new AdminClient(options);
     String body = calls.status(this::warnOfStrangers);
     if (options.json()) {
       out.println(body.strip());
@@ -66,7 +66,7 @@ public final class AdminCommand extends CommandGroup {
     StatusReport report = StatusReport.parse(body);
     String id = report.clusterId().isEmpty() ? "not joined yet" : report.clusterId();
     out.println("cluster " + id + ", epoch " + report.epoch());
-    out.print(report.nodeTable(CertificateEnds.of(body, options)));
+    out.print(report.nodeTable(CertificateExpiries.of(body, options)));
     out.println();
     out.print(report.replicaTable());
     report.copies().forEach(out::println);
@@ -89,7 +89,7 @@ public final class AdminCommand extends CommandGroup {
         "Exit codes: 0 all equal, 1 two replicas differ, 3 a replica or the cluster did not"
             + " respond."
       })
-  int check(@Mixin AskOptions options, @Mixin JobOptions job) {
+  int check(@Mixin AdminOptions options, @Mixin JobOptions job) {
     String body = job.follow("/admin/check", options, streams, spec.commandLine().getErr());
     CheckReport report = CheckReport.parse(body);
     PrintWriter out = spec.commandLine().getOut();

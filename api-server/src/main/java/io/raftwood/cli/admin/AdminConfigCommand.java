@@ -38,9 +38,9 @@ final class AdminConfigCommand extends CommandGroup {
   int show(
       @Parameters(arity = "0..1", paramLabel = "NODE", description = "Only this node.")
           Optional<String> node,
-      @Mixin AskOptions options) {
+      @Mixin AdminOptions options) {
     PrintWriter out = spec.commandLine().getOut();
-    EachNode nodes = new EachNode(options);
+    NodeFanOut nodes = new NodeFanOut(options);
     Map<String, JSONObject> answers =
         nodes.ask("GET", "/admin/config", node, spec.commandLine().getErr());
     if (options.json()) {
@@ -48,7 +48,7 @@ final class AdminConfigCommand extends CommandGroup {
     } else if (node.isPresent()) {
       out.print(withOrigins(answers.values().iterator().next()));
     } else {
-      SameOnNodes same = new SameOnNodes(nodes.areAll());
+      GroupedNodeValues same = new GroupedNodeValues(nodes.areAll());
       answers.forEach((name, answer) -> same.add(name, values(answer)));
       out.print(same.table("SETTING", "VALUE"));
     }

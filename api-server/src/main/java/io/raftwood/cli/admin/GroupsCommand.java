@@ -1,9 +1,9 @@
 package io.raftwood.cli.admin;
 
 import com.alibaba.fastjson2.JSONObject;
-import io.raftwood.cli.command.CallStreams;
 import io.raftwood.cli.command.CommandGroup;
 import io.raftwood.cli.command.ExitCode;
+import io.raftwood.cli.command.StandardStreams;
 import io.raftwood.cli.node.TextTable;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -25,10 +25,10 @@ import picocli.CommandLine.Parameters;
       "  raftwood admin groups place data-0 n2 n3 n4 --wait"
     })
 final class GroupsCommand extends CommandGroup {
-  private final CallStreams streams;
+  private final StandardStreams streams;
 
   /** Asks as {@code streams} allow. */
-  GroupsCommand(CallStreams streams) {
+  GroupsCommand(StandardStreams streams) {
     this.streams = streams;
   }
 
@@ -36,13 +36,13 @@ final class GroupsCommand extends CommandGroup {
       name = "list",
       mixinStandardHelpOptions = true,
       description = "Lists the groups. SETTLED is no while a change is in progress.")
-  int list(@Mixin AskOptions options) {
+  int list(@Mixin AdminOptions options) {
     return print("/admin/groups", options);
   }
 
   @Command(name = "show", mixinStandardHelpOptions = true, description = "Shows one group.")
-  int show(@Parameters(paramLabel = "GROUP") String group, @Mixin AskOptions options) {
-    return print("/admin/groups?" + PlacementCalls.parameter("group", group), options);
+  int show(@Parameters(paramLabel = "GROUP") String group, @Mixin AdminOptions options) {
+    return print("/admin/groups?" + PlacementClient.parameter("group", group), options);
   }
 
   @Command(
@@ -57,18 +57,18 @@ final class GroupsCommand extends CommandGroup {
       @Parameters(index = "1..*", arity = "1..*", paramLabel = "NODE") List<String> voters,
       @Mixin ForceOption force,
       @Mixin WaitOptions wait,
-      @Mixin AskOptions options) {
+      @Mixin AdminOptions options) {
     String query =
-        PlacementCalls.parameter("group", group)
+        PlacementClient.parameter("group", group)
             + "&"
-            + PlacementCalls.parameter("voters", String.join(",", voters))
+            + PlacementClient.parameter("voters", String.join(",", voters))
             + force.parameter();
-    return new PlacementCalls(streams, spec, options)
+    return new PlacementClient(streams, spec, options)
         .change("/admin/groups/place?" + query, new byte[0], wait);
   }
 
-  private int print(String path, AskOptions options) {
-    PlacementCalls calls = new PlacementCalls(streams, spec, options);
+  private int print(String path, AdminOptions options) {
+    PlacementClient calls = new PlacementClient(streams, spec, options);
     if (calls.printedAsIs("GET", path)) {
       return ExitCode.OK;
     }
@@ -83,10 +83,10 @@ final class GroupsCommand extends CommandGroup {
           end == 0 ? "-" : group.getIntValue("firstSlot") + ".." + end,
           leader == null ? "-" : leader,
           group.getBooleanValue("settled") ? "yes" : "no",
-          PlacementCalls.names(group.getJSONObject("wanted"), "voters"),
-          PlacementCalls.names(group.getJSONObject("actual"), "voters"),
-          PlacementCalls.names(group.getJSONObject("actual"), "learners"),
-          PlacementCalls.names(group, "down"));
+          PlacementClient.names(group.getJSONObject("wanted"), "voters"),
+          PlacementClient.names(group.getJSONObject("actual"), "voters"),
+          PlacementClient.names(group.getJSONObject("actual"), "learners"),
+          PlacementClient.names(group, "down"));
     }
     calls.print(table);
     return ExitCode.OK;

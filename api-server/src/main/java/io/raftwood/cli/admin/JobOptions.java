@@ -2,7 +2,7 @@ package io.raftwood.cli.admin;
 
 import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONObject;
-import io.raftwood.cli.command.CallStreams;
+import io.raftwood.cli.command.StandardStreams;
 import io.raftwood.cli.text.ProgressLine;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -26,7 +26,7 @@ final class JobOptions {
    * @param path with or without a query
    * @return the body of the last response
    */
-  String follow(String path, AskOptions options, CallStreams streams, PrintWriter err) {
+  String follow(String path, AdminOptions options, StandardStreams streams, PrintWriter err) {
     long timeout = Math.min(TIMEOUT_SECONDS_MAX, options.timeout().toSeconds());
     String job =
         path
@@ -35,7 +35,7 @@ final class JobOptions {
             + UUID.randomUUID()
             + "&timeout="
             + timeout;
-    NodeCalls calls = new NodeCalls(options);
+    AdminClient calls = new AdminClient(options);
     ProgressLine line = new ProgressLine(err, streams.errTerminal().getAsBoolean(), logged);
     long begin = System.nanoTime();
     try {

@@ -1,9 +1,9 @@
 package io.raftwood.cli.admin;
 
-import static io.raftwood.cli.admin.PlacementCalls.parameter;
+import static io.raftwood.cli.admin.PlacementClient.parameter;
 
-import io.raftwood.cli.command.CallStreams;
 import io.raftwood.cli.command.CommandGroup;
+import io.raftwood.cli.command.StandardStreams;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -22,10 +22,10 @@ import picocli.CommandLine.Parameters;
 final class LeaderCommand extends CommandGroup {
   private static final byte[] NO_BODY = new byte[0];
 
-  private final CallStreams streams;
+  private final StandardStreams streams;
 
   /** Shows progress if {@code streams} end at a terminal. */
-  LeaderCommand(CallStreams streams) {
+  LeaderCommand(StandardStreams streams) {
     this.streams = streams;
   }
 
@@ -38,8 +38,8 @@ final class LeaderCommand extends CommandGroup {
       @Parameters(index = "0", paramLabel = "GROUP") String group,
       @Parameters(index = "1", paramLabel = "NODE") String node,
       @Mixin WaitOptions wait,
-      @Mixin AskOptions options) {
-    PlacementCalls calls = new PlacementCalls(streams, spec, options);
+      @Mixin AdminOptions options) {
+    PlacementClient calls = new PlacementClient(streams, spec, options);
     String query = parameter("group", group) + "&" + parameter("node", node);
     return calls.change(
         "/admin/leader/transfer?" + query, NO_BODY, wait, () -> calls.notLedBy(group, node));
@@ -49,8 +49,8 @@ final class LeaderCommand extends CommandGroup {
       name = "balance",
       mixinStandardHelpOptions = true,
       description = "Spreads the leadership of data and cache groups evenly over their voters.")
-  int balance(@Mixin WaitOptions wait, @Mixin AskOptions options) {
-    PlacementCalls calls = new PlacementCalls(streams, spec, options);
+  int balance(@Mixin WaitOptions wait, @Mixin AdminOptions options) {
+    PlacementClient calls = new PlacementClient(streams, spec, options);
     return calls.change("/admin/leader/balance", NO_BODY, wait, calls::notLedByTheirFirst);
   }
 }

@@ -38,11 +38,11 @@ final class LevelCommand implements Callable<Integer> {
 
   @Spec private CommandSpec spec;
 
-  @Mixin private AskOptions options = new AskOptions();
+  @Mixin private AdminOptions options = new AdminOptions();
 
   @Override
   public Integer call() {
-    show(new NodeCalls(options).ask("GET", "/admin/level", NO_BODY), options);
+    show(new AdminClient(options).ask("GET", "/admin/level", NO_BODY), options);
     return ExitCode.OK;
   }
 
@@ -59,8 +59,8 @@ final class LevelCommand implements Callable<Integer> {
         "Exit codes: 0 raised, 3 unavailable or not raised in time, 5 a node holds the level"
             + " back."
       })
-  int raise(@Mixin AskOptions asked) {
-    NodeCalls calls = new NodeCalls(asked);
+  int raise(@Mixin AdminOptions asked) {
+    AdminClient calls = new AdminClient(asked);
     String answer = calls.ask("POST", "/admin/level/raise", NO_BODY);
     long deadline = System.nanoTime() + PATIENCE.toNanos();
     while (!raised(answer)) {
@@ -80,7 +80,7 @@ final class LevelCommand implements Callable<Integer> {
     return report.getIntValue("level") >= report.getIntValue("newest");
   }
 
-  private void show(String answer, AskOptions asked) {
+  private void show(String answer, AdminOptions asked) {
     PrintWriter out = spec.commandLine().getOut();
     if (asked.json()) {
       out.println(answer.strip());
@@ -110,7 +110,7 @@ final class LevelCommand implements Callable<Integer> {
   }
 
   /** What {@code admin status} adds while the level could be higher: who holds it back, or how. */
-  static List<String> remarks(String status, NodeCalls calls) {
+  static List<String> remarks(String status, AdminClient calls) {
     JSONObject known = JSON.parseObject(status);
     int level = known.getIntValue("featureLevel");
     int newest = known.getIntValue("newestFeatureLevel");

@@ -55,11 +55,11 @@ final class LogLevelCommand implements Callable<Integer> {
   @Option(names = "--node", paramLabel = "NODE", description = "Only this node.")
   private Optional<String> node = Optional.empty();
 
-  @Mixin private AskOptions options = new AskOptions();
+  @Mixin private AdminOptions options = new AdminOptions();
 
   @Override
   public Integer call() {
-    EachNode nodes = new EachNode(options);
+    NodeFanOut nodes = new NodeFanOut(options);
     PrintWriter err = spec.commandLine().getErr();
     Map<String, JSONObject> answers =
         words.isEmpty()
@@ -69,7 +69,7 @@ final class LogLevelCommand implements Callable<Integer> {
     if (options.json()) {
       out.println(JSON.toJSONString(answers.values(), JSONWriter.Feature.PrettyFormat));
     } else {
-      SameOnNodes same = new SameOnNodes(nodes.areAll());
+      GroupedNodeValues same = new GroupedNodeValues(nodes.areAll());
       answers.forEach((name, answer) -> same.add(name, levels(answer)));
       out.print(same.table("LOGGER", "LEVEL"));
     }
@@ -83,10 +83,10 @@ final class LogLevelCommand implements Callable<Integer> {
       throw new ParameterException(
           spec.commandLine(), "'" + level + "' is not a log level: " + String.join(", ", LEVELS));
     }
-    String query = PlacementCalls.parameter("level", level);
+    String query = PlacementClient.parameter("level", level);
     return words.size() == 1
         ? query
-        : query + "&" + PlacementCalls.parameter("logger", words.get(0));
+        : query + "&" + PlacementClient.parameter("logger", words.get(0));
   }
 
   private static Map<String, String> levels(JSONObject answer) {

@@ -1,12 +1,12 @@
 package io.raftwood.cli.admin;
 
-import static io.raftwood.cli.admin.PlacementCalls.parameter;
+import static io.raftwood.cli.admin.PlacementClient.parameter;
 
 import com.alibaba.fastjson2.JSONObject;
-import io.raftwood.cli.command.CallStreams;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.CommandGroup;
 import io.raftwood.cli.command.ExitCode;
+import io.raftwood.cli.command.StandardStreams;
 import io.raftwood.cli.node.TextTable;
 import io.raftwood.tls.BadCertificateException;
 import io.raftwood.tls.CertificateNames;
@@ -37,10 +37,10 @@ import picocli.CommandLine.Parameters;
 final class NodesCommand extends CommandGroup {
   private static final byte[] NO_BODY = new byte[0];
 
-  private final CallStreams streams;
+  private final StandardStreams streams;
 
   /** Shows progress if {@code streams} end at a terminal. */
-  NodesCommand(CallStreams streams) {
+  NodesCommand(StandardStreams streams) {
     this.streams = streams;
   }
 
@@ -48,8 +48,8 @@ final class NodesCommand extends CommandGroup {
       name = "list",
       mixinStandardHelpOptions = true,
       description = "Lists the nodes with their addresses, state and replicas.")
-  int list(@Mixin AskOptions options) {
-    PlacementCalls calls = calls(options);
+  int list(@Mixin AdminOptions options) {
+    PlacementClient calls = calls(options);
     if (calls.printedAsIs("GET", "/admin/nodes")) {
       return ExitCode.OK;
     }
@@ -61,8 +61,8 @@ final class NodesCommand extends CommandGroup {
           node.getString("raft"),
           node.getString("standing"),
           node.getString("state"),
-          PlacementCalls.names(node, "votes"),
-          PlacementCalls.names(node, "leads"));
+          PlacementClient.names(node, "votes"),
+          PlacementClient.names(node, "leads"));
     }
     calls.print(table);
     return ExitCode.OK;
@@ -81,7 +81,7 @@ final class NodesCommand extends CommandGroup {
       @Option(names = "--http", required = true, paramLabel = "HOST:PORT") String http,
       @Option(names = "--raft", required = true, paramLabel = "HOST:PORT") String raft,
       @Mixin WaitOptions wait,
-      @Mixin AskOptions options) {
+      @Mixin AdminOptions options) {
     String query =
         parameter("node", node) + "&" + parameter("http", http) + "&" + parameter("raft", raft);
     return calls(options).change("/admin/nodes/add?" + query, NO_BODY, wait);
@@ -95,7 +95,7 @@ final class NodesCommand extends CommandGroup {
       @Parameters(paramLabel = "NODE") String node,
       @Mixin ForceOption force,
       @Mixin WaitOptions wait,
-      @Mixin AskOptions options) {
+      @Mixin AdminOptions options) {
     String query = parameter("node", node) + force.parameter();
     return calls(options).change("/admin/nodes/drain?" + query, NO_BODY, wait);
   }
@@ -107,7 +107,7 @@ final class NodesCommand extends CommandGroup {
   int undrain(
       @Parameters(paramLabel = "NODE") String node,
       @Mixin WaitOptions wait,
-      @Mixin AskOptions options) {
+      @Mixin AdminOptions options) {
     return calls(options).change("/admin/nodes/undrain?" + parameter("node", node), NO_BODY, wait);
   }
 
@@ -120,7 +120,7 @@ final class NodesCommand extends CommandGroup {
       @Parameters(index = "1", paramLabel = "NEW") String next,
       @Mixin ForceOption force,
       @Mixin WaitOptions wait,
-      @Mixin AskOptions options) {
+      @Mixin AdminOptions options) {
     String query = parameter("node", old) + "&" + parameter("by", next) + force.parameter();
     return calls(options).change("/admin/nodes/replace?" + query, NO_BODY, wait);
   }
@@ -136,8 +136,8 @@ final class NodesCommand extends CommandGroup {
   int remove(
       @Parameters(paramLabel = "NODE") String node,
       @Mixin WaitOptions wait,
-      @Mixin AskOptions options) {
-    PlacementCalls calls = calls(options);
+      @Mixin AdminOptions options) {
+    PlacementClient calls = calls(options);
     String path = "/admin/nodes/remove?" + parameter("node", node);
     return calls.change(path, NO_BODY, wait, () -> calls.listed(node));
   }
@@ -146,7 +146,7 @@ final class NodesCommand extends CommandGroup {
       name = "spread",
       mixinStandardHelpOptions = true,
       description = "Spreads replicas and leadership evenly over all active nodes.")
-  int spread(@Mixin ForceOption force, @Mixin WaitOptions wait, @Mixin AskOptions options) {
+  int spread(@Mixin ForceOption force, @Mixin WaitOptions wait, @Mixin AdminOptions options) {
     String query = force.parameter().replace('&', '?');
     return calls(options).change("/admin/groups/spread" + query, NO_BODY, wait);
   }
@@ -171,7 +171,7 @@ final class NodesCommand extends CommandGroup {
               paramLabel = "FILE",
               description = "the node's new certificate, which stays valid")
           Path file,
-      @Mixin AskOptions options) {
+      @Mixin AdminOptions options) {
     X509Certificate newest = certificate(file);
     String owner = CertificateNames.node(newest).orElse("no node");
     if (!owner.equals(node)) {
@@ -180,7 +180,7 @@ final class NodesCommand extends CommandGroup {
     }
     String before = newest.getNotBefore().toInstant().toString();
     String query = parameter("node", node) + "&" + parameter("before", before);
-    new NodeCalls(options).ask("POST", "/admin/nodes/revoke-certificates?" + query, NO_BODY);
+    new AdminClient(options).ask("POST", "/admin/nodes/revoke-certificates?" + query, NO_BODY);
     spec.commandLine()
         .getOut()
         .println("certificates of " + node + " issued before " + before + " are revoked");
@@ -195,7 +195,7 @@ final class NodesCommand extends CommandGroup {
     }
   }
 
-  private PlacementCalls calls(AskOptions options) {
-    return new PlacementCalls(streams, spec, options);
+  private PlacementClient calls(AdminOptions options) {
+    return new PlacementClient(streams, spec, options);
   }
 }

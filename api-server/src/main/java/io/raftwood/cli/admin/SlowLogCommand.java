@@ -4,7 +4,7 @@ import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONObject;
 import com.alibaba.fastjson2.JSONWriter;
 import io.raftwood.cli.node.TextTable;
-import io.raftwood.cli.text.ShownBytes;
+import io.raftwood.cli.text.PrintableBytes;
 import java.io.PrintWriter;
 import java.util.Comparator;
 import java.util.List;
@@ -49,11 +49,11 @@ final class SlowLogCommand implements Callable<Integer> {
           "Maximum number of lines (default: ${DEFAULT-VALUE}). JSON output has all entries.")
   private int limit;
 
-  @Mixin private AskOptions options = new AskOptions();
+  @Mixin private AdminOptions options = new AdminOptions();
 
   @Override
   public Integer call() {
-    EachNode nodes = new EachNode(options);
+    NodeFanOut nodes = new NodeFanOut(options);
     Map<String, JSONObject> answers =
         nodes.ask("GET", "/admin/slowlog", node, spec.commandLine().getErr());
     PrintWriter out = spec.commandLine().getOut();
@@ -95,7 +95,7 @@ final class SlowLogCommand implements Callable<Integer> {
         request.getLongValue("totalMillis") + " ms",
         request.getString("client"),
         request.getString("id"),
-        ShownBytes.escaped(request.getString("target")));
+        PrintableBytes.escaped(request.getString("target")));
   }
 
   private record Line(String node, JSONObject request) {}

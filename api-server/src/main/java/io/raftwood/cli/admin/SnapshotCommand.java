@@ -2,8 +2,8 @@ package io.raftwood.cli.admin;
 
 import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONObject;
-import io.raftwood.cli.command.CallStreams;
 import io.raftwood.cli.command.ExitCode;
+import io.raftwood.cli.command.StandardStreams;
 import io.raftwood.cli.node.TextTable;
 import java.io.PrintWriter;
 import java.util.List;
@@ -22,7 +22,7 @@ import picocli.CommandLine.Spec;
     footerHeading = "%nExamples:%n",
     footer = {"  raftwood admin snapshot", "  raftwood admin snapshot --group data-0"})
 final class SnapshotCommand implements Callable<Integer> {
-  private final CallStreams streams;
+  private final StandardStreams streams;
 
   @Spec private CommandSpec spec;
 
@@ -33,17 +33,17 @@ final class SnapshotCommand implements Callable<Integer> {
       description = "Only this group.")
   private String group;
 
-  @Mixin private AskOptions options = new AskOptions();
+  @Mixin private AdminOptions options = new AdminOptions();
   @Mixin private JobOptions job = new JobOptions();
 
   /** Asks as {@code streams} allow. */
-  SnapshotCommand(CallStreams streams) {
+  SnapshotCommand(StandardStreams streams) {
     this.streams = streams;
   }
 
   @Override
   public Integer call() {
-    String query = group.isEmpty() ? "" : "?" + PlacementCalls.parameter("group", group);
+    String query = group.isEmpty() ? "" : "?" + PlacementClient.parameter("group", group);
     String body =
         job.follow("/admin/snapshot" + query, options, streams, spec.commandLine().getErr());
     PrintWriter out = spec.commandLine().getOut();

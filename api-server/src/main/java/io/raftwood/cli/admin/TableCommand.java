@@ -1,9 +1,9 @@
 package io.raftwood.cli.admin;
 
 import io.raftwood.bytes.TextLines;
-import io.raftwood.cli.command.CallStreams;
 import io.raftwood.cli.command.CommandGroup;
 import io.raftwood.cli.command.ExitCode;
+import io.raftwood.cli.command.StandardStreams;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
@@ -24,10 +24,10 @@ import picocli.CommandLine.Parameters;
 final class TableCommand extends CommandGroup {
   private static final int FILE_BYTES_MAX = 16 << 20;
 
-  private final CallStreams streams;
+  private final StandardStreams streams;
 
   /** Reads a table from {@code streams} when the file is {@code -}. */
-  TableCommand(CallStreams streams) {
+  TableCommand(StandardStreams streams) {
     this.streams = streams;
   }
 
@@ -35,8 +35,8 @@ final class TableCommand extends CommandGroup {
       name = "show",
       mixinStandardHelpOptions = true,
       description = "Prints the table as get_table does.")
-  int show(@Mixin AskOptions options) {
-    String table = new PlacementCalls(streams, spec, options).text("/admin/table");
+  int show(@Mixin AdminOptions options) {
+    String table = new PlacementClient(streams, spec, options).text("/admin/table");
     spec.commandLine().getOut().println(table.strip());
     return ExitCode.OK;
   }
@@ -52,8 +52,8 @@ final class TableCommand extends CommandGroup {
   int apply(
       @Parameters(paramLabel = "FILE", description = "- = standard input") Path file,
       @Mixin WaitOptions wait,
-      @Mixin AskOptions options) {
-    return new PlacementCalls(streams, spec, options)
+      @Mixin AdminOptions options) {
+    return new PlacementClient(streams, spec, options)
         .change("/admin/table/apply", content(file), wait);
   }
 

@@ -2,9 +2,9 @@ package io.raftwood.cli.admin;
 
 import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONObject;
-import io.raftwood.cli.command.CallStreams;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
+import io.raftwood.cli.command.StandardStreams;
 import io.raftwood.cli.node.TextTable;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -36,20 +36,20 @@ final class TimeCommand implements Callable<Integer> {
   private static final byte[] NO_BODY = new byte[0];
   private static final String FAILURE = "failure";
 
-  private final CallStreams streams;
+  private final StandardStreams streams;
 
   @Spec private CommandSpec spec;
 
-  @Mixin private AskOptions options = new AskOptions();
+  @Mixin private AdminOptions options = new AdminOptions();
 
   /** Reads the confirmation from {@code streams}. */
-  TimeCommand(CallStreams streams) {
+  TimeCommand(StandardStreams streams) {
     this.streams = streams;
   }
 
   @Override
   public Integer call() {
-    String answer = new NodeCalls(options).ask("GET", "/admin/time", NO_BODY);
+    String answer = new AdminClient(options).ask("GET", "/admin/time", NO_BODY);
     print(spec.commandLine().getOut(), options.json() ? answer : lags(groups(answer)));
     return complete(groups(answer)) ? ExitCode.OK : ExitCode.UNAVAILABLE;
   }
@@ -68,9 +68,9 @@ final class TimeCommand implements Callable<Integer> {
             + " some groups may not have stepped: run it again."
       })
   int step(
-      @Mixin AskOptions asked,
+      @Mixin AdminOptions asked,
       @Option(names = "--yes", description = "Do not ask for confirmation.") boolean yes) {
-    NodeCalls calls = new NodeCalls(asked);
+    AdminClient calls = new AdminClient(asked);
     PrintWriter err = spec.commandLine().getErr();
     List<JSONObject> before = groups(calls.ask("GET", "/admin/time", NO_BODY));
     print(err, lags(before));

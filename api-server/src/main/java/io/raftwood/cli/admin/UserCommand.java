@@ -4,11 +4,11 @@ import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONArray;
 import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.bytes.TextLines;
-import io.raftwood.cli.call.CredentialOptions;
-import io.raftwood.cli.command.CallStreams;
+import io.raftwood.cli.client.CredentialOptions;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.CommandGroup;
 import io.raftwood.cli.command.ExitCode;
+import io.raftwood.cli.command.StandardStreams;
 import io.raftwood.cli.node.TextTable;
 import java.io.Console;
 import java.io.PrintWriter;
@@ -46,10 +46,10 @@ public final class UserCommand extends CommandGroup {
   private static final int LINE_BYTES_MAX = 1 << 16;
   private static final byte[] NO_BODY = new byte[0];
 
-  private final CallStreams streams;
+  private final StandardStreams streams;
 
   /** Reads passwords from {@code streams} when there is no terminal. */
-  public UserCommand(CallStreams streams) {
+  public UserCommand(StandardStreams streams) {
     this.streams = streams;
   }
 
@@ -77,8 +77,8 @@ public final class UserCommand extends CommandGroup {
       @Parameters(paramLabel = "NAME", description = "1..64 characters A-Za-z0-9_.@-") String name,
       @Mixin RoleOptions wanted,
       @Mixin NewPasswordOptions password,
-      @Mixin AskOptions options) {
-    NodeCalls calls = new NodeCalls(options);
+      @Mixin AdminOptions options) {
+    AdminClient calls = new AdminClient(options);
     String roles = wanted.roles.orElseGet(() -> usualRoles(calls));
     put(calls, name, "new&roles=" + roles, newPassword(password));
     out().println("added " + name + ": " + roles);
@@ -92,8 +92,8 @@ public final class UserCommand extends CommandGroup {
   int passwd(
       @Parameters(paramLabel = "NAME") String name,
       @Mixin NewPasswordOptions password,
-      @Mixin AskOptions options) {
-    put(new NodeCalls(options), name, "password", newPassword(password));
+      @Mixin AdminOptions options) {
+    put(new AdminClient(options), name, "password", newPassword(password));
     out().println("changed " + name);
     return ExitCode.OK;
   }
@@ -102,15 +102,15 @@ public final class UserCommand extends CommandGroup {
       name = "rm",
       mixinStandardHelpOptions = true,
       description = "Removes a user. The last admin cannot be removed.")
-  int rm(@Parameters(paramLabel = "NAME") String name, @Mixin AskOptions options) {
-    new NodeCalls(options).ask("POST", "/admin/users/remove?name=" + checked(name), NO_BODY);
+  int rm(@Parameters(paramLabel = "NAME") String name, @Mixin AdminOptions options) {
+    new AdminClient(options).ask("POST", "/admin/users/remove?name=" + checked(name), NO_BODY);
     out().println("removed " + name);
     return ExitCode.OK;
   }
 
   @Command(name = "list", mixinStandardHelpOptions = true, description = "Lists users and roles.")
-  int list(@Mixin AskOptions options) {
-    String body = new NodeCalls(options).ask("GET", "/admin/users", NO_BODY);
+  int list(@Mixin AdminOptions options) {
+    String body = new AdminClient(options).ask("GET", "/admin/users", NO_BODY);
     if (options.json()) {
       out().println(body.strip());
       return ExitCode.OK;
@@ -138,8 +138,8 @@ public final class UserCommand extends CommandGroup {
       @Parameters(paramLabel = "FILE") Path file,
       @Mixin RoleOptions wanted,
       @Option(names = "--replace", description = "Overwrite existing users.") boolean replace,
-      @Mixin AskOptions options) {
-    NodeCalls calls = new NodeCalls(options);
+      @Mixin AdminOptions options) {
+    AdminClient calls = new AdminClient(options);
     try (HtpasswdFile users = HtpasswdFile.open(file)) {
       for (var next = users.next(); next.isPresent(); next = users.next()) {
         String name = next.get().name();
@@ -164,12 +164,12 @@ public final class UserCommand extends CommandGroup {
     return ExitCode.OK;
   }
 
-  private static String usualRoles(NodeCalls calls) {
+  private static String usualRoles(AdminClient calls) {
     boolean first = JSON.parseArray(calls.ask("GET", "/admin/users", NO_BODY)).isEmpty();
     return first ? ALL_ROLES : USUAL_ROLES;
   }
 
-  private void put(NodeCalls calls, String name, String rule, String password) {
+  private void put(AdminClient calls, String name, String rule, String password) {
     calls.ask(
         "POST",
         "/admin/users/put?name=" + checked(name) + "&rule=" + rule,

@@ -85,7 +85,7 @@ final class WaitReadyCommand implements Callable<Integer> {
   /** Why the node is not ready; empty when it is. */
   private String answer(String endpoint) {
     try {
-      NodeClient.Answer answer = client.ask("GET", endpoint, "/readyz", ASK_TIMEOUT);
+      NodeClient.Response answer = client.ask("GET", endpoint, "/readyz", ASK_TIMEOUT);
       String body = answer.body().strip().replace("\n", "; ");
       return answer.status() == 200 ? "" : "HTTP " + answer.status() + " " + body;
     } catch (IOException e) {

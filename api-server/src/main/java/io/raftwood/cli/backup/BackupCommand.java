@@ -1,12 +1,12 @@
 package io.raftwood.cli.backup;
 
-import io.raftwood.cli.call.CallOptions;
-import io.raftwood.cli.call.CallSession;
-import io.raftwood.cli.command.CallStreams;
+import io.raftwood.cli.client.CommandSession;
+import io.raftwood.cli.client.RequestFlags;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.CommandGroup;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.command.RateOption;
+import io.raftwood.cli.command.StandardStreams;
 import io.raftwood.cli.text.ProgressLine;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -39,14 +39,14 @@ import picocli.CommandLine.Parameters;
       "6 outcome unknown: run the restore again."
     })
 public final class BackupCommand extends CommandGroup {
-  private final CallStreams streams;
+  private final StandardStreams streams;
 
-  private BackupCommand(CallStreams streams) {
+  private BackupCommand(StandardStreams streams) {
     this.streams = streams;
   }
 
   /** The command with all below it, to be added to a program. */
-  public static CommandLine line(CallStreams streams) {
+  public static CommandLine line(StandardStreams streams) {
     return new CommandLine(new BackupCommand(streams));
   }
 
@@ -59,7 +59,7 @@ public final class BackupCommand extends CommandGroup {
             + " at its address in the cluster map."
       })
   int save(
-      @Mixin CallOptions options,
+      @Mixin RequestFlags options,
       @Mixin RateOption rate,
       @Option(names = "--progress", description = ProgressLine.OPTION_HELP) boolean logged,
       @Parameters(paramLabel = "FILE") Path file) {
@@ -106,7 +106,7 @@ public final class BackupCommand extends CommandGroup {
         "If it is interrupted, run it again. Keep clients away until it has finished."
       })
   int restore(
-      @Mixin CallOptions options,
+      @Mixin RequestFlags options,
       @Mixin RateOption rate,
       @Option(names = "--progress", description = ProgressLine.OPTION_HELP) boolean logged,
       @Parameters(paramLabel = "FILE") Path file) {
@@ -123,8 +123,8 @@ public final class BackupCommand extends CommandGroup {
     }
   }
 
-  private CallSession session(CallOptions options) {
-    return new CallSession(options, streams, spec.commandLine().getErr(), new BackupRefusals());
+  private CommandSession session(RequestFlags options) {
+    return new CommandSession(options, streams, spec.commandLine().getErr(), new BackupRefusals());
   }
 
   private TransferProgress pace(double rate, boolean logged) {

@@ -1,8 +1,8 @@
 package io.raftwood.cli.backup;
 
-import io.raftwood.cli.call.ApiRefusals;
-import io.raftwood.cli.call.CallReply;
-import io.raftwood.cli.call.CallRequest;
+import io.raftwood.cli.client.ApiRefusals;
+import io.raftwood.cli.client.ApiRequest;
+import io.raftwood.cli.client.ApiResponse;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 
@@ -12,13 +12,13 @@ public final class BackupRefusals implements ApiRefusals {
   static final String NO_SUCH_VIEW = "no-such-view";
 
   @Override
-  public CommandFailedException of(CallRequest request, CallReply reply) {
+  public CommandFailedException of(ApiRequest request, ApiResponse reply) {
     String token = reply.errorToken();
     return new CommandFailedException(
         ExitCode.FAILED, token, request.target().text() + ": " + text(request, reply, token));
   }
 
-  private static String text(CallRequest request, CallReply reply, String token) {
+  private static String text(ApiRequest request, ApiResponse reply, String token) {
     switch (token) {
       case "not-empty":
         return "it is not empty, or another restore is in progress: a backup can only be"

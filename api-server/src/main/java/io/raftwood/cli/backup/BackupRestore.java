@@ -3,8 +3,8 @@ package io.raftwood.cli.backup;
 import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.bytes.Bytes;
-import io.raftwood.cli.call.CallRequest;
-import io.raftwood.cli.call.CallSession;
+import io.raftwood.cli.client.ApiRequest;
+import io.raftwood.cli.client.CommandSession;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import java.io.IOException;
@@ -17,7 +17,7 @@ final class BackupRestore {
   private static final int ID_BYTES = 16;
   private static final Bytes NOTHING = Bytes.of('\n');
 
-  private final CallSession session;
+  private final CommandSession session;
   private final TransferProgress pace;
   private final PrintWriter out;
   private long written;
@@ -25,7 +25,7 @@ final class BackupRestore {
   private long expired;
   private long refused;
 
-  BackupRestore(CallSession session, TransferProgress pace, PrintWriter out) {
+  BackupRestore(CommandSession session, TransferProgress pace, PrintWriter out) {
     this.session = session;
     this.pace = pace;
     this.out = out;
@@ -43,7 +43,7 @@ final class BackupRestore {
 
   /** Puts a backup that is verified into the cluster; the exit code. */
   int run(BackupReader reader, Manifest manifest) throws IOException {
-    ClusterFacts cluster = ClusterFacts.ask(session);
+    ClusterSummary cluster = ClusterSummary.ask(session);
     String id = id(manifest, cluster);
     session.send(
         request("begin", id)
@@ -59,19 +59,19 @@ final class BackupRestore {
   }
 
   /** The same for the same backup and cluster, so that a restore that was cut off can go on. */
-  private static String id(Manifest manifest, ClusterFacts cluster) {
+  private static String id(Manifest manifest, ClusterSummary cluster) {
     MessageDigest digest = BackupFile.sha256();
     digest.update(manifest.encode().unsafeArray());
     digest.update(Bytes.utf8(cluster.id()).unsafeArray());
     return Bytes.wrap(digest.digest()).slice(0, ID_BYTES).toHex();
   }
 
-  private static CallRequest request(String call, String id) {
-    return CallRequest.read("/admin/restore/" + call, ClusterFacts.CLUSTER).with("id", id);
+  private static ApiRequest request(String call, String id) {
+    return ApiRequest.read("/admin/restore/" + call, ClusterSummary.CLUSTER).with("id", id);
   }
 
   private void put(String id, Manifest.Part part, Bytes payload, int items) {
-    CallRequest request = request("put", id).with("family", part.family()).withBody(payload);
+    ApiRequest request = request("put", id).with("family", part.family()).withBody(payload);
     JSONObject counts = JSON.parseObject(session.send(request).body().toUtf8());
     written += counts.getLongValue("written");
     kept += counts.getLongValue("kept");
@@ -80,7 +80,7 @@ final class BackupRestore {
     pace.passed(part.content() + " of " + part.group(), payload.length() + 4L, items);
   }
 
-  private int report(ClusterFacts cluster) {
+  private int report(ClusterSummary cluster) {
     pace.end();
     out.printf(
         Locale.ROOT,

@@ -5,8 +5,8 @@ import com.alibaba.fastjson2.JSONArray;
 import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.backup.ArchivePage;
 import io.raftwood.bytes.Bytes;
-import io.raftwood.cli.call.CallRequest;
-import io.raftwood.cli.call.CallSession;
+import io.raftwood.cli.client.ApiRequest;
+import io.raftwood.cli.client.CommandSession;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.command.Plural;
@@ -22,11 +22,11 @@ import java.util.Locale;
 final class BackupSave {
   private static final double MIB = 1 << 20;
 
-  private final CallSession session;
+  private final CommandSession session;
   private final TransferProgress pace;
   private final PrintWriter out;
 
-  BackupSave(CallSession session, TransferProgress pace, PrintWriter out) {
+  BackupSave(CommandSession session, TransferProgress pace, PrintWriter out) {
     this.session = session;
     this.pace = pace;
     this.out = out;
@@ -38,14 +38,14 @@ final class BackupSave {
       throw new CommandFailedException(
           ExitCode.FAILED, file + " already exists: choose another name");
     }
-    ClusterFacts cluster = ClusterFacts.ask(session);
+    ClusterSummary cluster = ClusterSummary.ask(session);
     JSONObject facts = facts(cluster);
     JSONArray views = new JSONArray();
     if (pace.isShown()) {
       pace.expectItems(items(cluster));
     }
     try (BackupWriter writer = new BackupWriter(file)) {
-      for (ClusterFacts.Group group : cluster.groups()) {
+      for (ClusterSummary.Group group : cluster.groups()) {
         views.add(group(cluster, group, writer));
       }
       facts.put("groups", views);
@@ -54,19 +54,19 @@ final class BackupSave {
     return ExitCode.OK;
   }
 
-  private JSONObject facts(ClusterFacts cluster) {
+  private JSONObject facts(ClusterSummary cluster) {
     JSONObject facts = new JSONObject();
     facts.put("created", Instant.now().toString());
     facts.put("cluster", cluster.map());
-    CallRequest users = CallRequest.read("/admin/users", ClusterFacts.CLUSTER);
+    ApiRequest users = ApiRequest.read("/admin/users", ClusterSummary.CLUSTER);
     facts.put("users", JSON.parseArray(session.send(users).body().toUtf8()));
     return facts;
   }
 
   /** About how many items there will be; a group that cannot be asked now counts as empty. */
-  private long items(ClusterFacts cluster) {
+  private long items(ClusterSummary cluster) {
     long items = 0;
-    for (ClusterFacts.Group group : cluster.groups()) {
+    for (ClusterSummary.Group group : cluster.groups()) {
       if (group.hosts().isEmpty()) {
         continue;
       }
@@ -81,7 +81,7 @@ final class BackupSave {
   }
 
   /** Reads a group from the first node that can be read to the end; what was read. */
-  private JSONObject group(ClusterFacts cluster, ClusterFacts.Group group, BackupWriter writer)
+  private JSONObject group(ClusterSummary cluster, ClusterSummary.Group group, BackupWriter writer)
       throws IOException {
     int before = writer.parts();
     CommandFailedException last =

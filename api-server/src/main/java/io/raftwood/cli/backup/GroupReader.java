@@ -5,9 +5,9 @@ import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.backup.ArchivePage;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
-import io.raftwood.cli.call.CallRequest;
-import io.raftwood.cli.call.CallSession;
-import io.raftwood.cli.call.Target;
+import io.raftwood.cli.client.ApiRequest;
+import io.raftwood.cli.client.CommandSession;
+import io.raftwood.cli.client.Target;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import java.util.Optional;
@@ -24,12 +24,12 @@ public final class GroupReader implements AutoCloseable {
   /** A request that is a POST must have a body, and these need none. */
   private static final Bytes NOTHING = Bytes.of('\n');
 
-  private final CallSession session;
+  private final CommandSession session;
   private final String endpoint;
   private final Target target;
   private final JSONObject view;
 
-  private GroupReader(CallSession session, String endpoint, Target target, JSONObject view) {
+  private GroupReader(CommandSession session, String endpoint, Target target, JSONObject view) {
     this.session = session;
     this.endpoint = endpoint;
     this.target = target;
@@ -37,10 +37,10 @@ public final class GroupReader implements AutoCloseable {
   }
 
   /** Opens a view of {@code group} on the node at {@code endpoint}, if that answers at all. */
-  public static GroupReader open(CallSession session, String endpoint, String group) {
+  public static GroupReader open(CommandSession session, String endpoint, String group) {
     Target target = new Target("group " + group, "raftwood admin status", "raftwood admin status");
     session.requireAlive(endpoint);
-    CallRequest begin = CallRequest.read("/admin/backup/begin", target).with("group", group);
+    ApiRequest begin = ApiRequest.read("/admin/backup/begin", target).with("group", group);
     Bytes body = session.sendTo(endpoint, begin.withBody(NOTHING)).body();
     return new GroupReader(session, endpoint, target, JSON.parseObject(body.toUtf8()));
   }
@@ -52,19 +52,19 @@ public final class GroupReader implements AutoCloseable {
 
   /** Hands all items of {@code family} behind {@code after} to {@code sink}, page by page. */
   public void read(int family, Bytes after, Consumer<ArchivePage> sink) {
-    read(CallRequest.read("/admin/backup/page", target), family, after, sink);
+    read(ApiRequest.read("/admin/backup/page", target), family, after, sink);
   }
 
   /** The same from the beginning, in the cheapest order; an older node takes that of slots. */
   void readAsStored(int family, Consumer<ArchivePage> sink) {
-    CallRequest page = CallRequest.read("/admin/backup/page", target).with("order", "stored");
+    ApiRequest page = ApiRequest.read("/admin/backup/page", target).with("order", "stored");
     read(page, family, Bytes.EMPTY, sink);
   }
 
-  private void read(CallRequest base, int family, Bytes after, Consumer<ArchivePage> sink) {
+  private void read(ApiRequest base, int family, Bytes after, Consumer<ArchivePage> sink) {
     Optional<Bytes> place = Optional.of(after);
     while (place.isPresent()) {
-      CallRequest request =
+      ApiRequest request =
           base.with("view", view.getString("view"))
               .with("family", family)
               .with("bytes", PAGE_BYTES)
@@ -87,7 +87,7 @@ public final class GroupReader implements AutoCloseable {
   /** Gives the view back, if the node answers: it closes what nobody reads by itself. */
   @Override
   public void close() {
-    CallRequest end = CallRequest.read("/admin/backup/end", target);
+    ApiRequest end = ApiRequest.read("/admin/backup/end", target);
     try {
       session.sendTo(endpoint, end.with("view", view.getString("view")).withBody(NOTHING));
     } catch (CommandFailedException e) {

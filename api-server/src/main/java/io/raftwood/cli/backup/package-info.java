@@ -4,6 +4,6 @@
  *
  * <p>Belongs here: the file's format, the walk over groups and nodes, progress. Does not belong
  * here: what an item means ({@code backup} and its families), how a request finds its node ({@code
- * cli.call}).
+ * cli.client}).
  */
 package io.raftwood.cli.backup;

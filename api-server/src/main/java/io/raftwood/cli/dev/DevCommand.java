@@ -382,7 +382,7 @@ public final class DevCommand implements Runnable {
   private String role(DevNode node) {
     try {
       String endpoint = node.node().http().toString();
-      NodeClient.Answer answer = client.ask("GET", endpoint, "/admin/status", STATUS_TIMEOUT);
+      NodeClient.Response answer = client.ask("GET", endpoint, "/admin/status", STATUS_TIMEOUT);
       return answer.status() == 200 ? StatusReport.parse(answer.body()).roleOf(node.name()) : "-";
     } catch (IOException | CommandFailedException e) {
       return "-";

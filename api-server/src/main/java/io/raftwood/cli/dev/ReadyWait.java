@@ -103,7 +103,7 @@ final class ReadyWait {
   private Optional<String> reasonsOf(DevNode node) {
     try {
       String endpoint = node.node().http().toString();
-      NodeClient.Answer answer = client.ask("GET", endpoint, "/readyz", ASK_TIMEOUT);
+      NodeClient.Response answer = client.ask("GET", endpoint, "/readyz", ASK_TIMEOUT);
       if (answer.status() != 200) {
         return Optional.of(answer.body().strip().replace("\n", "; "));
       }

@@ -1,11 +1,11 @@
 package io.raftwood.cli.kv;
 
-import io.raftwood.cli.call.CallOptions;
-import io.raftwood.cli.call.ReadOptions;
-import io.raftwood.cli.call.ValueOptions;
-import io.raftwood.cli.call.WriteOptions;
-import io.raftwood.cli.command.CallStreams;
+import io.raftwood.cli.client.ReadOptions;
+import io.raftwood.cli.client.RequestFlags;
+import io.raftwood.cli.client.ValueOptions;
+import io.raftwood.cli.client.WriteOptions;
 import io.raftwood.cli.command.LazySubcommands;
+import io.raftwood.cli.command.StandardStreams;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine;
@@ -31,13 +31,13 @@ import picocli.CommandLine.Parameters;
     })
 final class CacheHashCommand extends RecordCommands {
 
-  CacheHashCommand(CallStreams streams) {
+  CacheHashCommand(StandardStreams streams) {
     super(streams, new CacheRefusals());
   }
 
   /** The command with what {@code words} name below it. */
   CommandLine line(List<String> words) {
-    return WholeNumber.mayBeNegativeIn(new LazySubcommands(this).line(words), "incr");
+    return IntegerArgument.mayBeNegativeIn(new LazySubcommands(this).line(words), "incr");
   }
 
   @Command(
@@ -109,12 +109,12 @@ final class CacheHashCommand extends RecordCommands {
           String delta) {
     boolean decimal = delta.indexOf('.') >= 0;
     String path = decimal ? "/cache/hincrbyfloat" : "/cache/hincrby";
-    return request(options, path, table, WholeNumber.noOption(field))
-        .with("val", decimal ? delta : Long.toString(WholeNumber.of("DELTA", delta)))
+    return request(options, path, table, IntegerArgument.noOption(field))
+        .with("val", decimal ? delta : Long.toString(IntegerArgument.of("DELTA", delta)))
         .printValue();
   }
 
-  private RecordRequest request(CallOptions options, String path, String table, String field) {
+  private RecordRequest request(RequestFlags options, String path, String table, String field) {
     return session(options)
         .request(path, RecordRef.cachedField(table, options.bytes(FIELD, field)));
   }

@@ -1,9 +1,9 @@
 package io.raftwood.cli.kv;
 
-import io.raftwood.cli.call.ApiRefusals;
-import io.raftwood.cli.call.CallReply;
-import io.raftwood.cli.call.CallRequest;
-import io.raftwood.cli.call.Target;
+import io.raftwood.cli.client.ApiRefusals;
+import io.raftwood.cli.client.ApiRequest;
+import io.raftwood.cli.client.ApiResponse;
+import io.raftwood.cli.client.Target;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 
@@ -12,7 +12,7 @@ final class CacheRefusals implements ApiRefusals {
   private final ApiRefusals others = new KvRefusals();
 
   @Override
-  public CommandFailedException of(CallRequest request, CallReply reply) {
+  public CommandFailedException of(ApiRequest request, ApiResponse reply) {
     Target target = request.target();
     switch (reply.errorToken()) {
       case "not-found":

@@ -1,8 +1,8 @@
 package io.raftwood.cli.kv;
 
-import io.raftwood.cli.call.CallRequest;
-import io.raftwood.cli.call.Target;
-import io.raftwood.cli.call.WriteOptions;
+import io.raftwood.cli.client.ApiRequest;
+import io.raftwood.cli.client.Target;
+import io.raftwood.cli.client.WriteOptions;
 import io.raftwood.cli.command.CommandFailedException;
 import java.util.Optional;
 import picocli.CommandLine.Option;
@@ -29,8 +29,8 @@ class ChangeOptions extends WriteOptions {
   }
 
   @Override
-  public CallRequest request(String path, Target target) {
-    CallRequest request = super.request(path, target);
+  public ApiRequest request(String path, Target target) {
+    ApiRequest request = super.request(path, target);
     if (version.isEmpty()) {
       return request;
     }

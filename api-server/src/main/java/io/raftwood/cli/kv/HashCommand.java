@@ -1,10 +1,10 @@
 package io.raftwood.cli.kv;
 
-import io.raftwood.cli.call.CallOptions;
-import io.raftwood.cli.call.ReadOptions;
-import io.raftwood.cli.call.ValueOptions;
-import io.raftwood.cli.command.CallStreams;
+import io.raftwood.cli.client.ReadOptions;
+import io.raftwood.cli.client.RequestFlags;
+import io.raftwood.cli.client.ValueOptions;
 import io.raftwood.cli.command.LazySubcommands;
+import io.raftwood.cli.command.StandardStreams;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine;
@@ -31,13 +31,13 @@ import picocli.CommandLine.Parameters;
     })
 final class HashCommand extends RecordCommands {
 
-  HashCommand(CallStreams streams) {
+  HashCommand(StandardStreams streams) {
     super(streams, new KvRefusals());
   }
 
   /** The command with what {@code words} name below it. */
   CommandLine line(List<String> words) {
-    return WholeNumber.mayBeNegativeIn(new LazySubcommands(this).line(words), "incr");
+    return IntegerArgument.mayBeNegativeIn(new LazySubcommands(this).line(words), "incr");
   }
 
   @Command(
@@ -58,7 +58,7 @@ final class HashCommand extends RecordCommands {
           "Compares FIELD on two replicas and prints its value. Exit code 8, and both copies, if"
               + " they differ.")
   int get2(
-      @Mixin CallOptions options,
+      @Mixin RequestFlags options,
       @Parameters(paramLabel = TABLE) String table,
       @Parameters(paramLabel = FIELD) String field) {
     return request(options, "/hget2", table, field).printComparison(true);
@@ -128,8 +128,8 @@ final class HashCommand extends RecordCommands {
               defaultValue = "1",
               description = "May be negative (default: ${DEFAULT-VALUE}).")
           String delta) {
-    return request(options, "/hincrby", table, WholeNumber.noOption(field))
-        .with("val", WholeNumber.of("DELTA", delta))
+    return request(options, "/hincrby", table, IntegerArgument.noOption(field))
+        .with("val", IntegerArgument.of("DELTA", delta))
         .printNumber("value");
   }
 
@@ -150,7 +150,7 @@ final class HashCommand extends RecordCommands {
         record -> KvCli.keyed(record, "field", values));
   }
 
-  private RecordRequest request(CallOptions options, String path, String table, String field) {
+  private RecordRequest request(RequestFlags options, String path, String table, String field) {
     return session(options).request(path, RecordRef.field(table, options.bytes(FIELD, field)));
   }
 }

@@ -3,14 +3,14 @@ package io.raftwood.cli.kv;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.TextLines;
 import io.raftwood.bytes.UnreadableTextException;
-import io.raftwood.cli.call.CallOptions;
-import io.raftwood.cli.call.CallReply;
-import io.raftwood.cli.call.CallRequest;
-import io.raftwood.cli.call.CallSession;
-import io.raftwood.cli.call.WriteOptions;
-import io.raftwood.cli.command.CallStreams;
+import io.raftwood.cli.client.ApiRequest;
+import io.raftwood.cli.client.ApiResponse;
+import io.raftwood.cli.client.CommandSession;
+import io.raftwood.cli.client.RequestFlags;
+import io.raftwood.cli.client.WriteOptions;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
+import io.raftwood.cli.command.StandardStreams;
 import io.raftwood.json.JsonMember;
 import io.raftwood.json.JsonObjectText;
 import io.raftwood.json.MalformedJsonException;
@@ -58,9 +58,9 @@ final class KvBatch implements Callable<Integer> {
   private static final Pattern LINE = Pattern.compile("malformed-line:line ([0-9]{1,4}): (.*)");
   private static final Pattern DONE = Pattern.compile("\\{\"status\":200(?!,\"error\").*");
 
-  private final CallStreams streams;
+  private final StandardStreams streams;
   @Spec private CommandSpec spec;
-  @Mixin private CallOptions options;
+  @Mixin private RequestFlags options;
 
   @Option(
       names = "--atomic",
@@ -80,14 +80,14 @@ final class KvBatch implements Callable<Integer> {
   private long sent;
   private long failed;
 
-  KvBatch(CallStreams streams) {
+  KvBatch(StandardStreams streams) {
     this.streams = streams;
   }
 
   @Override
   public Integer call() {
-    CallSession session =
-        new CallSession(options, streams, spec.commandLine().getErr(), this::refusal);
+    CommandSession session =
+        new CommandSession(options, streams, spec.commandLine().getErr(), this::refusal);
     try {
       if (file.equals("-")) {
         run(session, new TextLines(streams.in(), "standard input", LINE_BYTES_MAX));
@@ -110,7 +110,7 @@ final class KvBatch implements Callable<Integer> {
     return ExitCode.OK;
   }
 
-  private void run(CallSession session, TextLines lines) {
+  private void run(CommandSession session, TextLines lines) {
     for (Optional<String> line = lines.next(); line.isPresent(); line = lines.next()) {
       if (line.get().isBlank()) {
         continue;
@@ -145,10 +145,10 @@ final class KvBatch implements Callable<Integer> {
     return Guard.IDEMPOTENCY_KEY.isMeantBy(field.replaceFirst("64$", ""));
   }
 
-  private void send(CallSession session) {
-    CallRequest request = CallRequest.read("/batch", KvTarget.CLUSTER);
-    CallRequest whole = atomic ? request.with("atomic", "true") : request;
-    CallReply reply = session.send(whole.withBody(Bytes.utf8(part.toString())));
+  private void send(CommandSession session) {
+    ApiRequest request = ApiRequest.read("/batch", KvTarget.CLUSTER);
+    ApiRequest whole = atomic ? request.with("atomic", "true") : request;
+    ApiResponse reply = session.send(whole.withBody(Bytes.utf8(part.toString())));
     reply
         .body()
         .toUtf8()
@@ -165,7 +165,7 @@ final class KvBatch implements Callable<Integer> {
     part.setLength(0);
   }
 
-  private CommandFailedException refusal(CallRequest request, CallReply reply) {
+  private CommandFailedException refusal(ApiRequest request, ApiResponse reply) {
     Matcher line = LINE.matcher(reply.error());
     if (!line.matches()) {
       return new KvRefusals().of(request, reply);

@@ -1,11 +1,11 @@
 package io.raftwood.cli.kv;
 
-import io.raftwood.cli.call.CallOptions;
-import io.raftwood.cli.call.ReadOptions;
-import io.raftwood.cli.call.ValueOptions;
-import io.raftwood.cli.call.WriteOptions;
-import io.raftwood.cli.command.CallStreams;
+import io.raftwood.cli.client.ReadOptions;
+import io.raftwood.cli.client.RequestFlags;
+import io.raftwood.cli.client.ValueOptions;
+import io.raftwood.cli.client.WriteOptions;
 import io.raftwood.cli.command.LazySubcommands;
+import io.raftwood.cli.command.StandardStreams;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine;
@@ -36,7 +36,7 @@ import picocli.CommandLine.Parameters;
     })
 final class KvCacheCommand extends RecordCommands {
 
-  KvCacheCommand(CallStreams streams) {
+  KvCacheCommand(StandardStreams streams) {
     super(streams, new CacheRefusals());
   }
 
@@ -135,7 +135,7 @@ final class KvCacheCommand extends RecordCommands {
     return request(options, "/cache/persist", key).printOk();
   }
 
-  private RecordRequest request(CallOptions options, String path, String key) {
+  private RecordRequest request(RequestFlags options, String path, String key) {
     return session(options).request(path, RecordRef.cachedKey(options.bytes(KEY, key)));
   }
 }

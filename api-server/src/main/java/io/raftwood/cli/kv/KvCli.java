@@ -1,12 +1,12 @@
 package io.raftwood.cli.kv;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.cli.call.CallOptions;
-import io.raftwood.cli.call.ReadOptions;
-import io.raftwood.cli.call.ValueOptions;
-import io.raftwood.cli.command.CallStreams;
+import io.raftwood.cli.client.ReadOptions;
+import io.raftwood.cli.client.RequestFlags;
+import io.raftwood.cli.client.ValueOptions;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.LazySubcommands;
+import io.raftwood.cli.command.StandardStreams;
 import io.raftwood.cli.text.Cell;
 import java.util.List;
 import java.util.Optional;
@@ -53,12 +53,12 @@ import picocli.CommandLine.Parameters;
     })
 public final class KvCli extends RecordCommands {
 
-  private KvCli(CallStreams streams) {
+  private KvCli(StandardStreams streams) {
     super(streams, new KvRefusals());
   }
 
   /** The command with those below it, to be added to a program. */
-  public static LazySubcommands with(CallStreams streams) {
+  public static LazySubcommands with(StandardStreams streams) {
     return new LazySubcommands(new KvCli(streams))
         .with("hash", words -> new HashCommand(streams).line(words))
         .with("set", words -> new LazySubcommands(new SetCommand(streams)).line(words))
@@ -93,7 +93,7 @@ public final class KvCli extends RecordCommands {
         "Replication lag does not count as a difference."
       },
       footer = {"", "Exit codes: 7 if there is no such key, 8 if the copies differ."})
-  int get2(@Mixin CallOptions options, @Parameters(paramLabel = KEY) String key) {
+  int get2(@Mixin RequestFlags options, @Parameters(paramLabel = KEY) String key) {
     return request(options, "/get2", key).printComparison(true);
   }
 
@@ -212,7 +212,7 @@ public final class KvCli extends RecordCommands {
   }
 
   /** A record as the lists of keys and fields show it. */
-  static List<Cell> keyed(Listed record, String name, boolean values) {
+  static List<Cell> keyed(ListedRecord record, String name, boolean values) {
     Cell version = Cell.of("version", record.version());
     Cell key = Cell.of(name, record.name());
     return values ? List.of(key, version, Cell.of("value", record.bytes())) : List.of(key, version);
@@ -234,13 +234,13 @@ public final class KvCli extends RecordCommands {
         "Exit codes: 3 if a node did not respond, 7 if no node has TABLE."
       })
   int stat(
-      @Mixin CallOptions options,
+      @Mixin RequestFlags options,
       @Option(names = "--tables", description = "Include every table.") boolean tables,
       @Parameters(paramLabel = TABLE, arity = "0..1") Optional<String> table) {
     return new Statistics(session(options)).print(table.map(TableName::checked), tables);
   }
 
-  private RecordRequest request(CallOptions options, String path, String key) {
+  private RecordRequest request(RequestFlags options, String path, String key) {
     return session(options).request(path, RecordRef.key(options.bytes(KEY, key)));
   }
 }

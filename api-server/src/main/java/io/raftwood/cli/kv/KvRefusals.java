@@ -1,9 +1,9 @@
 package io.raftwood.cli.kv;
 
-import io.raftwood.cli.call.ApiRefusals;
-import io.raftwood.cli.call.CallReply;
-import io.raftwood.cli.call.CallRequest;
-import io.raftwood.cli.call.Target;
+import io.raftwood.cli.client.ApiRefusals;
+import io.raftwood.cli.client.ApiRequest;
+import io.raftwood.cli.client.ApiResponse;
+import io.raftwood.cli.client.Target;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import java.util.OptionalLong;
@@ -11,7 +11,7 @@ import java.util.OptionalLong;
 /** What is said, and done by a reader, when a request on records was refused. */
 final class KvRefusals implements ApiRefusals {
   @Override
-  public CommandFailedException of(CallRequest request, CallReply reply) {
+  public CommandFailedException of(ApiRequest request, ApiResponse reply) {
     Target target = request.target();
     String error = reply.error();
     int colon = error.indexOf(':');
@@ -50,7 +50,7 @@ final class KvRefusals implements ApiRefusals {
             + "; '--from start' starts with the current state");
   }
 
-  private static String conflict(Target target, CallReply reply) {
+  private static String conflict(Target target, ApiResponse reply) {
     OptionalLong version = reply.version();
     boolean told = version.isPresent() && version.getAsLong() != 0;
     return told
@@ -67,7 +67,7 @@ final class KvRefusals implements ApiRefusals {
             + " -o table' shows its version";
   }
 
-  private static String text(CallRequest request, CallReply reply, String token, String detail) {
+  private static String text(ApiRequest request, ApiResponse reply, String token, String detail) {
     if (isUnknownToNode(request, reply)) {
       return "not available until the whole cluster is upgraded: "
           + reply.endpoint()
@@ -103,7 +103,7 @@ final class KvRefusals implements ApiRefusals {
   /**
    * How a node that does not know the parameter refuses a long or kept expiry, or an empty value.
    */
-  private static boolean isUnknownToNode(CallRequest request, CallReply reply) {
+  private static boolean isUnknownToNode(ApiRequest request, ApiResponse reply) {
     return switch (reply.error()) {
       case "malformed-parameter:ttl" -> request.query().contains("ttl=" + StoreOptions.UNREAD_TTL);
       case "missing-parameter:val" -> request.query().contains("&allow-empty=");

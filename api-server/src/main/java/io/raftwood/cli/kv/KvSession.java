@@ -1,14 +1,14 @@
 package io.raftwood.cli.kv;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.cli.call.ApiRefusals;
-import io.raftwood.cli.call.CallOptions;
-import io.raftwood.cli.call.CallReply;
-import io.raftwood.cli.call.CallRequest;
-import io.raftwood.cli.call.CallSession;
-import io.raftwood.cli.command.CallStreams;
+import io.raftwood.cli.client.ApiRefusals;
+import io.raftwood.cli.client.ApiRequest;
+import io.raftwood.cli.client.ApiResponse;
+import io.raftwood.cli.client.CommandSession;
+import io.raftwood.cli.client.RequestFlags;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
+import io.raftwood.cli.command.StandardStreams;
 import io.raftwood.cli.text.Cell;
 import java.io.PrintWriter;
 import java.util.List;
@@ -19,21 +19,21 @@ import java.util.function.Function;
  * and throw {@link CommandFailedException}. For one thread.
  */
 final class KvSession {
-  private final CallOptions options;
-  private final CallSession call;
+  private final RequestFlags options;
+  private final CommandSession call;
 
-  KvSession(CallOptions options, CallStreams streams, PrintWriter err, ApiRefusals refusals) {
+  KvSession(RequestFlags options, StandardStreams streams, PrintWriter err, ApiRefusals refusals) {
     this.options = options;
-    this.call = new CallSession(options, streams, err, refusals);
+    this.call = new CommandSession(options, streams, err, refusals);
   }
 
   RecordRequest request(String path, RecordRef record) {
-    CallRequest request = options.request(path, record.target());
+    ApiRequest request = options.request(path, record.target());
     return new RecordRequest(call, record.parameters().apply(request), record.cells());
   }
 
   /** The answer that is a success; says so if it is stale. */
-  CallReply send(CallRequest request) {
+  ApiResponse send(ApiRequest request) {
     return call.send(request);
   }
 
@@ -49,7 +49,7 @@ final class KvSession {
   }
 
   /** A walk that prints what {@code toRow} makes of each record, page by page. */
-  Listing listing(Function<Listed, List<Cell>> toRow) {
+  Listing listing(Function<ListedRecord, List<Cell>> toRow) {
     return new Listing(this::send, record -> call.row(toRow.apply(record)), call::end);
   }
 
@@ -63,7 +63,7 @@ final class KvSession {
   }
 
   /** The whole number that {@code reply} consists of. */
-  static long whole(CallReply reply) {
+  static long whole(ApiResponse reply) {
     Bytes body = reply.body();
     try {
       return Long.parseLong(body.toUtf8().strip());

@@ -3,13 +3,13 @@ package io.raftwood.cli.kv;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.TextLines;
 import io.raftwood.bytes.UnreadableTextException;
-import io.raftwood.cli.call.CallReply;
-import io.raftwood.cli.call.CallRequest;
-import io.raftwood.cli.call.CallSession;
-import io.raftwood.cli.call.WriteOptions;
-import io.raftwood.cli.command.CallStreams;
+import io.raftwood.cli.client.ApiRequest;
+import io.raftwood.cli.client.ApiResponse;
+import io.raftwood.cli.client.CommandSession;
+import io.raftwood.cli.client.WriteOptions;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
+import io.raftwood.cli.command.StandardStreams;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -46,22 +46,22 @@ final class KvTransaction implements Callable<Integer> {
   private static final String HELD = "{\"status\":200,\"branch\":\"then\"";
   private static final Pattern LINE = Pattern.compile("[a-z-]+:(line [0-9]+): (.*)");
 
-  private final CallStreams streams;
+  private final StandardStreams streams;
   @Spec private CommandSpec spec;
   @Mixin private WriteOptions options;
 
   @Parameters(paramLabel = "FILE")
   private String file;
 
-  KvTransaction(CallStreams streams) {
+  KvTransaction(StandardStreams streams) {
     this.streams = streams;
   }
 
   @Override
   public Integer call() {
-    CallRequest request = options.request("/txn", KvTarget.CLUSTER).withBody(Bytes.utf8(text()));
-    CallSession session =
-        new CallSession(options, streams, spec.commandLine().getErr(), this::refusal);
+    ApiRequest request = options.request("/txn", KvTarget.CLUSTER).withBody(Bytes.utf8(text()));
+    CommandSession session =
+        new CommandSession(options, streams, spec.commandLine().getErr(), this::refusal);
     String answer = session.send(request).body().toUtf8();
     answer.lines().forEach(session::line);
     session.end();
@@ -96,7 +96,7 @@ final class KvTransaction implements Callable<Integer> {
     return text.toString();
   }
 
-  private CommandFailedException refusal(CallRequest request, CallReply reply) {
+  private CommandFailedException refusal(ApiRequest request, ApiResponse reply) {
     Matcher line = LINE.matcher(reply.error());
     if (!line.matches()) {
       return new KvRefusals().of(request, reply);

@@ -1,14 +1,14 @@
 package io.raftwood.cli.kv;
 
 import com.alibaba.fastjson2.JSONException;
-import io.raftwood.cli.call.CallOptions;
-import io.raftwood.cli.call.CallRequest;
-import io.raftwood.cli.call.CallSession;
-import io.raftwood.cli.call.LineFeed;
-import io.raftwood.cli.command.CallStreams;
+import io.raftwood.cli.client.ApiRequest;
+import io.raftwood.cli.client.CommandSession;
+import io.raftwood.cli.client.RequestFlags;
+import io.raftwood.cli.client.ResponseStream;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.command.LimitOption;
+import io.raftwood.cli.command.StandardStreams;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -41,9 +41,9 @@ import picocli.CommandLine.Spec;
           + " no node with a quorum is reachable for --timeout."
     })
 final class KvWatch implements Callable<Integer> {
-  private final CallStreams streams;
+  private final StandardStreams streams;
   @Spec private CommandSpec spec;
-  @Mixin private CallOptions options;
+  @Mixin private RequestFlags options;
 
   @Parameters(paramLabel = "KEY", arity = "0..1", description = "Watch only this key.")
   private Optional<String> key = Optional.empty();
@@ -88,19 +88,20 @@ final class KvWatch implements Callable<Integer> {
 
   private long left;
 
-  KvWatch(CallStreams streams) {
+  KvWatch(StandardStreams streams) {
     this.streams = streams;
   }
 
   @Override
   public Integer call() {
-    CallRequest request = request();
+    ApiRequest request = request();
     left = limit.most();
     Optional<ChangeProgram> program = command.map(ChangeProgram::new);
     KvRefusals refusals = new KvRefusals();
-    CallSession session = new CallSession(options, streams, spec.commandLine().getErr(), refusals);
+    CommandSession session =
+        new CommandSession(options, streams, spec.commandLine().getErr(), refusals);
     try {
-      new LineFeed(options, refusals, spec.commandLine().getErr())
+      new ResponseStream(options, refusals, spec.commandLine().getErr())
           .follow(
               () -> request.withField("from", from), line -> take(parsed(line), session, program));
       return ExitCode.OK;
@@ -113,12 +114,12 @@ final class KvWatch implements Callable<Integer> {
     }
   }
 
-  private CallRequest request() {
+  private ApiRequest request() {
     if (key.isPresent() && prefix.isPresent()) {
       throw CommandFailedException.usage("give KEY or --prefix, not both");
     }
-    CallRequest request =
-        CallRequest.read("/watch", KvTarget.CLUSTER).withField("values", "" + !withoutValues);
+    ApiRequest request =
+        ApiRequest.read("/watch", KvTarget.CLUSTER).withField("values", "" + !withoutValues);
     if (key.isPresent()) {
       request = request.withField("key", options.bytes("KEY", key.get()));
     }
@@ -141,7 +142,7 @@ final class KvWatch implements Callable<Integer> {
   }
 
   /** Takes one line; false = enough. */
-  private boolean take(WatchedLine line, CallSession session, Optional<ChangeProgram> program) {
+  private boolean take(WatchedLine line, CommandSession session, Optional<ChangeProgram> program) {
     if (line.operation().equals("gone")) {
       throw KvRefusals.gone(line.why().orElse(""));
     }

@@ -1,8 +1,8 @@
 package io.raftwood.cli.kv;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.cli.call.ReadOptions;
-import io.raftwood.cli.call.Target;
+import io.raftwood.cli.client.ReadOptions;
+import io.raftwood.cli.client.Target;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.command.LimitOption;
 import io.raftwood.cli.text.Cell;
@@ -53,7 +53,7 @@ final class ListOptions extends ReadOptions {
       Target target,
       Optional<String> table,
       boolean values,
-      Function<Listed, List<Cell>> toRow) {
+      Function<ListedRecord, List<Cell>> toRow) {
     Selection selection = new Selection(target, table, bounds(), reverse, this::withConsistency);
     SelectedPages pages = new SelectedPages(session::send, selection);
     if (count) {
@@ -62,7 +62,7 @@ final class ListOptions extends ReadOptions {
     int pageMax = values ? Listing.VALUE_PAGE_MAX : Listing.PAGE_MAX;
     long left = limit.most();
     while (left > 0 && pages.hasNext()) {
-      List<Listed> page = pages.next((int) Math.min(left, pageMax), values);
+      List<ListedRecord> page = pages.next((int) Math.min(left, pageMax), values);
       page.forEach(record -> session.row(toRow.apply(record)));
       session.end();
       left -= page.size();

@@ -3,8 +3,8 @@ package io.raftwood.cli.kv;
 import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONArray;
 import com.alibaba.fastjson2.JSONException;
-import io.raftwood.cli.call.CallReply;
-import io.raftwood.cli.call.CallRequest;
+import io.raftwood.cli.client.ApiRequest;
+import io.raftwood.cli.client.ApiResponse;
 import io.raftwood.cli.command.CommandFailedException;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -17,7 +17,8 @@ import java.util.function.Function;
  * @param sink takes the records
  * @param pageEnd runs after each page
  */
-record Listing(Function<CallRequest, CallReply> sender, Consumer<Listed> sink, Runnable pageEnd) {
+record Listing(
+    Function<ApiRequest, ApiResponse> sender, Consumer<ListedRecord> sink, Runnable pageEnd) {
   /** Records in a page, at most. */
   static final int PAGE_MAX = 1000;
 
@@ -25,14 +26,14 @@ record Listing(Function<CallRequest, CallReply> sender, Consumer<Listed> sink, R
   static final int VALUE_PAGE_MAX = 100;
 
   /** At most {@code limit} records of a sorted set's range from its place {@code first}. */
-  void range(CallRequest request, long first, long limit) {
+  void range(ApiRequest request, long first, long limit) {
     long offset = first;
     long left = limit;
     int pageMax = PAGE_MAX;
     boolean more = left > 0;
     while (more) {
       int size = (int) Math.min(left, pageMax);
-      CallRequest page = request.with("offset", offset).with("size", size);
+      ApiRequest page = request.with("offset", offset).with("size", size);
       try {
         int taken = take(parsed(sender.apply(page), text -> JSON.parseArray(text)));
         offset += taken;
@@ -50,13 +51,13 @@ record Listing(Function<CallRequest, CallReply> sender, Consumer<Listed> sink, R
   private int take(JSONArray records) {
     int count = records == null ? 0 : records.size();
     for (int at = 0; at < count; at++) {
-      sink.accept(Listed.of(records.getJSONObject(at)));
+      sink.accept(ListedRecord.of(records.getJSONObject(at)));
     }
     pageEnd.run();
     return count;
   }
 
-  private static <T> T parsed(CallReply reply, Function<String, T> parser) {
+  private static <T> T parsed(ApiResponse reply, Function<String, T> parser) {
     T value = parser.apply(reply.body().toUtf8());
     if (value == null) {
       throw new JSONException("the response is empty");

@@ -3,9 +3,9 @@ package io.raftwood.cli.kv;
 import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.bytes.Bytes;
-import io.raftwood.cli.call.CallReply;
-import io.raftwood.cli.call.CallRequest;
-import io.raftwood.cli.call.WriteOptions;
+import io.raftwood.cli.client.ApiRequest;
+import io.raftwood.cli.client.ApiResponse;
+import io.raftwood.cli.client.WriteOptions;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.json.JsonWriter;
@@ -76,20 +76,20 @@ final class PrefixDeletion {
     }
   }
 
-  private void delete(List<Listed> records) {
+  private void delete(List<ListedRecord> records) {
     if (records.isEmpty()) {
       return;
     }
     StringBuilder calls = new StringBuilder();
-    for (Listed record : records) {
+    for (ListedRecord record : records) {
       sent++;
       JsonWriter line = new JsonWriter().put("call", call);
       selection.table().ifPresent(table -> line.put("tb", table));
       line.base64(field, record.name()).put("idempotency-key", run + "-" + sent);
       calls.append(line).append('\n');
     }
-    CallRequest batch = CallRequest.read("/batch", selection.target());
-    CallReply reply = session.send(batch.withBody(Bytes.utf8(calls.toString())));
+    ApiRequest batch = ApiRequest.read("/batch", selection.target());
+    ApiResponse reply = session.send(batch.withBody(Bytes.utf8(calls.toString())));
     reply.body().toUtf8().lines().map(JSON::parseObject).forEach(this::count);
   }
 

@@ -1,12 +1,12 @@
 package io.raftwood.cli.kv;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.cli.call.ApiRefusals;
-import io.raftwood.cli.call.CallOptions;
-import io.raftwood.cli.call.ValueOptions;
-import io.raftwood.cli.command.CallStreams;
+import io.raftwood.cli.client.ApiRefusals;
+import io.raftwood.cli.client.RequestFlags;
+import io.raftwood.cli.client.ValueOptions;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.CommandGroup;
+import io.raftwood.cli.command.StandardStreams;
 import java.util.Optional;
 
 /** What the groups of commands below {@code raftwood kv} share. */
@@ -19,23 +19,23 @@ abstract class RecordCommands extends CommandGroup {
 
   private static final int VALUE_BYTES_MAX = 32 << 20;
 
-  final CallStreams streams;
+  final StandardStreams streams;
   private final ApiRefusals refusals;
 
-  RecordCommands(CallStreams streams, ApiRefusals refusals) {
+  RecordCommands(StandardStreams streams, ApiRefusals refusals) {
     this.streams = streams;
     this.refusals = refusals;
   }
 
-  final KvSession session(CallOptions options) {
+  final KvSession session(RequestFlags options) {
     return new KvSession(options, streams, spec.commandLine().getErr(), refusals);
   }
 
-  final Bytes read(CallOptions options, ValueOptions source, Optional<String> argument) {
+  final Bytes read(RequestFlags options, ValueOptions source, Optional<String> argument) {
     return source.value(argument, options, streams.in(), VALUE_BYTES_MAX);
   }
 
-  final Bytes readNonEmpty(CallOptions options, ValueOptions source, Optional<String> argument) {
+  final Bytes readNonEmpty(RequestFlags options, ValueOptions source, Optional<String> argument) {
     Bytes bytes = read(options, source, argument);
     if (bytes.isEmpty()) {
       throw CommandFailedException.usage(

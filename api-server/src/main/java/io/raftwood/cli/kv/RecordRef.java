@@ -1,8 +1,8 @@
 package io.raftwood.cli.kv;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.cli.call.CallRequest;
-import io.raftwood.cli.call.Target;
+import io.raftwood.cli.client.ApiRequest;
+import io.raftwood.cli.client.Target;
 import io.raftwood.cli.text.Cell;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -14,7 +14,7 @@ import java.util.function.UnaryOperator;
  * @param parameters adds what identifies it to a request
  * @param cells what a row of output about it begins with
  */
-record RecordRef(Target target, UnaryOperator<CallRequest> parameters, List<Cell> cells) {
+record RecordRef(Target target, UnaryOperator<ApiRequest> parameters, List<Cell> cells) {
   /** Longer members go in the body, which a node in strict mode percent-decodes. */
   private static final int MEMBER_IN_QUERY_MAX = 8000;
 
@@ -39,7 +39,7 @@ record RecordRef(Target target, UnaryOperator<CallRequest> parameters, List<Cell
   }
 
   static RecordRef scoredMember(String table, Bytes member) {
-    boolean inBody = CallRequest.encoded(member).length() > MEMBER_IN_QUERY_MAX;
+    boolean inBody = ApiRequest.encoded(member).length() > MEMBER_IN_QUERY_MAX;
     return inTable(KvTarget.scored(table, member), table, Cell.of("member", member), inBody);
   }
 

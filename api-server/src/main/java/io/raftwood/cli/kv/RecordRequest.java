@@ -1,9 +1,9 @@
 package io.raftwood.cli.kv;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.cli.call.CallReply;
-import io.raftwood.cli.call.CallRequest;
-import io.raftwood.cli.call.CallSession;
+import io.raftwood.cli.client.ApiRequest;
+import io.raftwood.cli.client.ApiResponse;
+import io.raftwood.cli.client.CommandSession;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.text.Cell;
@@ -17,7 +17,7 @@ import java.util.OptionalLong;
  *
  * @param names what a row of output begins with
  */
-record RecordRequest(CallSession session, CallRequest request, List<Cell> names) {
+record RecordRequest(CommandSession session, ApiRequest request, List<Cell> names) {
   private static final String DIVERGED =
       "raftwood: two replicas hold different copies of %s: see docs/operations.md, Divergence";
 
@@ -30,18 +30,18 @@ record RecordRequest(CallSession session, CallRequest request, List<Cell> names)
   }
 
   int printValue() {
-    CallReply reply = session.send(request);
+    ApiResponse reply = session.send(request);
     return print(reply, Cell.of("value", reply.body()), reply.version());
   }
 
   /** Prints a response that is an integer, in the column {@code name}. */
   int printNumber(String name) {
-    CallReply reply = session.send(request);
+    ApiResponse reply = session.send(request);
     return print(reply, Cell.of(name, KvSession.whole(reply)), reply.version());
   }
 
   int printVersion() {
-    CallReply reply = session.send(request);
+    ApiResponse reply = session.send(request);
     return print(reply, version(reply), OptionalLong.empty());
   }
 
@@ -54,7 +54,7 @@ record RecordRequest(CallSession session, CallRequest request, List<Cell> names)
   /** Raw output is the version, or empty if the record does not exist. */
   int printExistence() {
     try {
-      CallReply reply = session.send(request);
+      ApiResponse reply = session.send(request);
       List<Cell> row = row(reply, Cell.of("exists", true));
       row.add(version(reply));
       session.one(row, version(reply));
@@ -70,7 +70,7 @@ record RecordRequest(CallSession session, CallRequest request, List<Cell> names)
 
   /** Prints the record if two replicas agree about it, and otherwise both copies. */
   int printComparison(boolean hasValue) {
-    CallReply reply = session.send(request);
+    ApiResponse reply = session.send(request);
     Bytes body = reply.body();
     if (!reply.diverged()) {
       return hasValue
@@ -78,7 +78,7 @@ record RecordRequest(CallSession session, CallRequest request, List<Cell> names)
           : print(reply, version(reply), OptionalLong.empty());
     }
     // Equal values come once, without an offset.
-    CallReply.Copies copies = reply.copies();
+    ApiResponse.Copies copies = reply.copies();
     int offset = (int) Math.min(body.length(), copies.offset().orElse(0));
     Bytes first = copies.offset().isPresent() ? body.slice(0, offset) : body;
     long version = reply.version().orElse(0);
@@ -97,18 +97,18 @@ record RecordRequest(CallSession session, CallRequest request, List<Cell> names)
     session.row(row);
   }
 
-  private int print(CallReply reply, Cell main, OptionalLong version) {
+  private int print(ApiResponse reply, Cell main, OptionalLong version) {
     List<Cell> row = version.isPresent() ? row(reply, version(reply)) : row(reply);
     row.add(main);
     session.one(row, main);
     return ExitCode.OK;
   }
 
-  private static Cell version(CallReply reply) {
+  private static Cell version(ApiResponse reply) {
     return Cell.of("version", reply.version().orElse(0));
   }
 
-  private List<Cell> row(CallReply reply, Cell... cells) {
+  private List<Cell> row(ApiResponse reply, Cell... cells) {
     List<Cell> row = row(cells);
     reply.ttl().ifPresent(seconds -> row.add(Cell.of("ttl", seconds)));
     if (reply.stale()) {

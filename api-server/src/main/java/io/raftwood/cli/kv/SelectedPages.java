@@ -5,8 +5,8 @@ import com.alibaba.fastjson2.JSONArray;
 import com.alibaba.fastjson2.JSONException;
 import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.bytes.Bytes;
-import io.raftwood.cli.call.CallReply;
-import io.raftwood.cli.call.CallRequest;
+import io.raftwood.cli.client.ApiRequest;
+import io.raftwood.cli.client.ApiResponse;
 import io.raftwood.cli.command.CommandFailedException;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +23,7 @@ final class SelectedPages {
   /** What is said by nodes that do not know the order, or may not use it yet. */
   private static final Set<String> NO_ORDER = Set.of("unknown-path", "level-too-low");
 
-  private final Function<CallRequest, CallReply> sender;
+  private final Function<ApiRequest, ApiResponse> sender;
   private final Selection selection;
   private boolean ordered = true;
 
@@ -31,7 +31,7 @@ final class SelectedPages {
   private String cursor = "";
 
   /** Asks by {@code sender}, which returns the answer with status 200. */
-  SelectedPages(Function<CallRequest, CallReply> sender, Selection selection) {
+  SelectedPages(Function<ApiRequest, ApiResponse> sender, Selection selection) {
     this.sender = sender;
     this.selection = selection;
   }
@@ -42,22 +42,22 @@ final class SelectedPages {
   }
 
   /** The next page: at most {@code size} records, perhaps none. */
-  List<Listed> next(int size, boolean values) {
-    CallRequest request =
+  List<ListedRecord> next(int size, boolean values) {
+    ApiRequest request =
         selection.inOrder().withField("values", "" + values).withField("limit", "" + size);
     JSONObject page = inOrder(request).orElseGet(() -> bySlot(size, values));
     cursor = page.getString("cursor");
     JSONArray records = page.getJSONArray("records");
-    List<Listed> listed = new ArrayList<>();
+    List<ListedRecord> listed = new ArrayList<>();
     for (int at = 0; at < records.size(); at++) {
-      listed.add(Listed.of(records.getJSONObject(at)));
+      listed.add(ListedRecord.of(records.getJSONObject(at)));
     }
     return listed;
   }
 
   /** How many records there are, if no page was asked for. */
   long count() {
-    CallRequest request = selection.inOrder().withField("count", "true");
+    ApiRequest request = selection.inOrder().withField("count", "true");
     long count = 0;
     while (hasNext()) {
       Optional<JSONObject> part = inOrder(request);
@@ -71,7 +71,7 @@ final class SelectedPages {
   }
 
   /** The answer to {@code request} for what follows; empty if the cluster knows no order. */
-  private Optional<JSONObject> inOrder(CallRequest request) {
+  private Optional<JSONObject> inOrder(ApiRequest request) {
     if (!ordered) {
       return Optional.empty();
     }
@@ -88,11 +88,11 @@ final class SelectedPages {
   }
 
   private JSONObject bySlot(int size, boolean values) {
-    CallRequest request = selection.bySlot().with("noval", "" + !values).with("limit", size);
+    ApiRequest request = selection.bySlot().with("noval", "" + !values).with("limit", size);
     return parsed(sender.apply(request.withBody(Bytes.utf8(cursor))));
   }
 
-  private static JSONObject parsed(CallReply reply) {
+  private static JSONObject parsed(ApiResponse reply) {
     JSONObject answer = JSON.parseObject(reply.body().toUtf8());
     if (answer == null) {
       throw new JSONException("the response is empty");

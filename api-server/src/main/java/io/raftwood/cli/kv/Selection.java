@@ -1,8 +1,8 @@
 package io.raftwood.cli.kv;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.cli.call.CallRequest;
-import io.raftwood.cli.call.Target;
+import io.raftwood.cli.client.ApiRequest;
+import io.raftwood.cli.client.Target;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -21,15 +21,15 @@ record Selection(
     Optional<String> table,
     Map<String, Bytes> bounds,
     boolean reverse,
-    UnaryOperator<CallRequest> fresh) {
+    UnaryOperator<ApiRequest> fresh) {
   /** All records whose names begin with {@code prefix}. */
   static Selection prefix(Target target, Optional<String> table, Bytes prefix) {
     return new Selection(target, table, Map.of("prefix", prefix), false, request -> request);
   }
 
   /** Asks for them in order. Their names stand in a form: a request line is too short for some. */
-  CallRequest inOrder() {
-    CallRequest request = fresh.apply(CallRequest.read("/range", target));
+  ApiRequest inOrder() {
+    ApiRequest request = fresh.apply(ApiRequest.read("/range", target));
     for (Map.Entry<String, Bytes> bound : bounds.entrySet()) {
       request = request.withField(bound.getKey(), bound.getValue());
     }
@@ -45,8 +45,8 @@ record Selection(
   }
 
   /** Asks for them in no order of use. */
-  CallRequest bySlot() {
-    CallRequest request = fresh.apply(CallRequest.read("/scan", target));
+  ApiRequest bySlot() {
+    ApiRequest request = fresh.apply(ApiRequest.read("/scan", target));
     if (bounds.containsKey("prefix")) {
       request = request.with("prefix", bounds.get("prefix"));
     }

@@ -1,9 +1,9 @@
 package io.raftwood.cli.kv;
 
-import io.raftwood.cli.call.CallOptions;
-import io.raftwood.cli.call.ReadOptions;
-import io.raftwood.cli.call.ValueOptions;
-import io.raftwood.cli.command.CallStreams;
+import io.raftwood.cli.client.ReadOptions;
+import io.raftwood.cli.client.RequestFlags;
+import io.raftwood.cli.client.ValueOptions;
+import io.raftwood.cli.command.StandardStreams;
 import io.raftwood.cli.text.Cell;
 import java.util.List;
 import java.util.Optional;
@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
     })
 final class SetCommand extends RecordCommands {
 
-  SetCommand(CallStreams streams) {
+  SetCommand(StandardStreams streams) {
     super(streams, new KvRefusals());
   }
 
@@ -89,7 +89,7 @@ final class SetCommand extends RecordCommands {
           "Compares MEMBER on two replicas and prints its version. Exit code 8, and both versions,"
               + " if they differ.")
   int has2(
-      @Mixin CallOptions options,
+      @Mixin RequestFlags options,
       @Parameters(paramLabel = TABLE) String table,
       @Parameters(paramLabel = MEMBER, arity = "0..1", description = ValueOptions.HELP)
           Optional<String> member,
@@ -112,7 +112,7 @@ final class SetCommand extends RecordCommands {
   }
 
   private RecordRequest request(
-      CallOptions options,
+      RequestFlags options,
       String path,
       String table,
       Optional<String> member,

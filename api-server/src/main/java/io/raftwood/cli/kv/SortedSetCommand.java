@@ -1,14 +1,14 @@
 package io.raftwood.cli.kv;
 
-import io.raftwood.cli.call.CallOptions;
-import io.raftwood.cli.call.CallRequest;
-import io.raftwood.cli.call.ReadOptions;
-import io.raftwood.cli.call.Target;
-import io.raftwood.cli.command.CallStreams;
+import io.raftwood.cli.client.ApiRequest;
+import io.raftwood.cli.client.ReadOptions;
+import io.raftwood.cli.client.RequestFlags;
+import io.raftwood.cli.client.Target;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.command.LazySubcommands;
 import io.raftwood.cli.command.LimitOption;
+import io.raftwood.cli.command.StandardStreams;
 import io.raftwood.cli.text.Cell;
 import java.util.List;
 import java.util.Optional;
@@ -40,13 +40,13 @@ import picocli.CommandLine.Parameters;
     })
 final class SortedSetCommand extends RecordCommands {
 
-  SortedSetCommand(CallStreams streams) {
+  SortedSetCommand(StandardStreams streams) {
     super(streams, new KvRefusals());
   }
 
   /** The command with what {@code words} name below it. */
   CommandLine line(List<String> words) {
-    return WholeNumber.mayBeNegativeIn(new LazySubcommands(this).line(words), "add", "incr");
+    return IntegerArgument.mayBeNegativeIn(new LazySubcommands(this).line(words), "add", "incr");
   }
 
   @Command(
@@ -62,7 +62,7 @@ final class SortedSetCommand extends RecordCommands {
       @Parameters(paramLabel = TABLE) String table,
       @Parameters(paramLabel = MEMBER) String member,
       @Parameters(paramLabel = "SCORE", description = "May be negative.") String score) {
-    return change(options, table, member, WholeNumber.of("SCORE", score), 0);
+    return change(options, table, member, IntegerArgument.of("SCORE", score), 0);
   }
 
   @Command(
@@ -78,11 +78,11 @@ final class SortedSetCommand extends RecordCommands {
       @Parameters(paramLabel = TABLE) String table,
       @Parameters(paramLabel = MEMBER) String member,
       @Parameters(paramLabel = "DELTA", description = "May be negative.") String delta) {
-    return change(options, table, member, WholeNumber.of("DELTA", delta), 1);
+    return change(options, table, member, IntegerArgument.of("DELTA", delta), 1);
   }
 
   private int change(StoreOptions options, String table, String member, long score, int opt) {
-    return request(options, "/zadd", table, WholeNumber.noOption(member))
+    return request(options, "/zadd", table, IntegerArgument.noOption(member))
         .with("score", score)
         .with("opt", opt)
         .printVersion();
@@ -124,7 +124,7 @@ final class SortedSetCommand extends RecordCommands {
           "Compares the score of MEMBER on two replicas and prints it. Exit code 8, and both"
               + " copies, if they differ.")
   int score2(
-      @Mixin CallOptions options,
+      @Mixin RequestFlags options,
       @Parameters(paramLabel = TABLE) String table,
       @Parameters(paramLabel = MEMBER) String member) {
     return request(options, "/zscore2", table, member).printComparison(true);
@@ -178,36 +178,36 @@ final class SortedSetCommand extends RecordCommands {
     Target target = KvTarget.table(TableName.checked(table));
     Listing listing = session(options).listing(SortedSetCommand::row);
     if (rank.isPresent()) {
-      long[] ranks = WholeNumber.pair("--rank", "FROM:COUNT", rank.get());
+      long[] ranks = IntegerArgument.pair("--rank", "FROM:COUNT", rank.get());
       if (ranks[0] < 0 || ranks[1] < 0) {
         throw CommandFailedException.usage("--rank: neither FROM nor COUNT may be negative");
       }
-      CallRequest request = CallRequest.read("/zrangebyrank", target);
+      ApiRequest request = ApiRequest.read("/zrangebyrank", target);
       listing.range(page(options, request, table), ranks[0], Math.min(ranks[1], most));
     } else {
-      long[] bounds = WholeNumber.pair("--score", "MIN:MAX", score.get());
+      long[] bounds = IntegerArgument.pair("--score", "MIN:MAX", score.get());
       if (bounds[0] > bounds[1]) {
         throw CommandFailedException.usage("--score: MIN is above MAX");
       }
-      CallRequest request =
-          CallRequest.read("/zrangebyscore", target).with("min", bounds[0]).with("max", bounds[1]);
+      ApiRequest request =
+          ApiRequest.read("/zrangebyscore", target).with("min", bounds[0]).with("max", bounds[1]);
       listing.range(page(options, request, table), 0, most);
     }
     return ExitCode.OK;
   }
 
-  private static CallRequest page(ReadOptions options, CallRequest request, String table) {
+  private static ApiRequest page(ReadOptions options, ApiRequest request, String table) {
     return options.withConsistency(request).withPlain("tb", table).with("noval", "false");
   }
 
-  private static List<Cell> row(Listed record) {
+  private static List<Cell> row(ListedRecord record) {
     return List.of(
         Cell.of("score", record.score()),
         Cell.of("version", record.version()),
         Cell.of("member", record.name()));
   }
 
-  private RecordRequest request(CallOptions options, String path, String table, String member) {
+  private RecordRequest request(RequestFlags options, String path, String table, String member) {
     return session(options)
         .request(path, RecordRef.scoredMember(table, options.bytes(MEMBER, member)));
   }

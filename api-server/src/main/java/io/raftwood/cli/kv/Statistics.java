@@ -5,9 +5,9 @@ import com.alibaba.fastjson2.JSONArray;
 import com.alibaba.fastjson2.JSONException;
 import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.bytes.Bytes;
-import io.raftwood.cli.call.CallReply;
-import io.raftwood.cli.call.CallRequest;
-import io.raftwood.cli.call.Target;
+import io.raftwood.cli.client.ApiRequest;
+import io.raftwood.cli.client.ApiResponse;
+import io.raftwood.cli.client.Target;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.text.Cell;
@@ -31,14 +31,14 @@ final class Statistics {
       throw CommandFailedException.usage("give either TABLE or --tables, not both");
     }
     Target target = table.map(KvTarget::table).orElse(KvTarget.CLUSTER);
-    long nodes = KvSession.whole(session.send(CallRequest.read("/peer_count", target)));
+    long nodes = KvSession.whole(session.send(ApiRequest.read("/peer_count", target)));
     Optional<CommandFailedException> absent = Optional.empty();
     boolean found = false;
     for (long peer = 0; peer < nodes; peer++) {
-      CallRequest request =
-          CallRequest.read(tables ? "/stat_all" : "/stat", target).with("peer", peer);
+      ApiRequest request =
+          ApiRequest.read(tables ? "/stat_all" : "/stat", target).with("peer", peer);
       try {
-        CallReply reply =
+        ApiResponse reply =
             session.send(table.map(name -> request.withPlain("tb", name)).orElse(request));
         print(peer, JSON.parse(reply.body().toUtf8()));
         found = true;

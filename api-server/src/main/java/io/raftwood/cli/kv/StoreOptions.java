@@ -1,7 +1,7 @@
 package io.raftwood.cli.kv;
 
-import io.raftwood.cli.call.CallRequest;
-import io.raftwood.cli.call.Target;
+import io.raftwood.cli.client.ApiRequest;
+import io.raftwood.cli.client.Target;
 import io.raftwood.cli.command.CommandFailedException;
 import java.time.Duration;
 import java.util.Optional;
@@ -22,8 +22,8 @@ final class StoreOptions extends ChangeOptions {
   private boolean keepTtl;
 
   @Override
-  public CallRequest request(String path, Target target) {
-    CallRequest request = super.request(path, target);
+  public ApiRequest request(String path, Target target) {
+    ApiRequest request = super.request(path, target);
     if (keepTtl && ttl.isPresent()) {
       throw CommandFailedException.usage("give either --ttl or --keep-ttl, not both");
     }
@@ -37,7 +37,7 @@ final class StoreOptions extends ChangeOptions {
   }
 
   /** An older node would store the record for ever: it is given a {@code ttl} that it refuses. */
-  private static CallRequest inPlaceOfTtl(CallRequest request) {
+  private static ApiRequest inPlaceOfTtl(ApiRequest request) {
     return request.with("ttl", UNREAD_TTL);
   }
 }

@@ -1,6 +1,6 @@
 package io.raftwood.cli.node;
 
-import io.raftwood.cli.command.CallStreams;
+import io.raftwood.cli.command.StandardStreams;
 import java.util.Map;
 import java.util.function.Supplier;
 
@@ -16,7 +16,7 @@ public record CliContext(
     NodeRunner runner,
     Supplier<NodeLaunch> launch,
     Map<String, String> environment,
-    CallStreams streams) {
+    StandardStreams streams) {
   public CliContext {
     environment = Map.copyOf(environment);
   }

@@ -1,9 +1,9 @@
 package io.raftwood.cli.node;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.cli.call.Encryption;
-import io.raftwood.cli.call.HttpExchange;
-import io.raftwood.cli.call.NodeUrl;
+import io.raftwood.cli.client.Encryption;
+import io.raftwood.cli.client.HttpExchange;
+import io.raftwood.cli.client.NodeUrl;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
@@ -27,7 +27,7 @@ public record NodeClient(Encryption encryption) {
    * @param body as UTF-8
    * @param error the {@code Error} header; empty = none
    */
-  public record Answer(int status, String body, String error) {}
+  public record Response(int status, String body, String error) {}
 
   /**
    * What to ask.
@@ -49,20 +49,20 @@ public record NodeClient(Encryption encryption) {
    * @param endpoint as {@link NodeUrl} says
    * @throws IOException when there is no answer within {@code timeout}
    */
-  public Answer ask(String method, String endpoint, String path, Duration timeout)
+  public Response ask(String method, String endpoint, String path, Duration timeout)
       throws IOException {
     return ask(Request.of(method, path), endpoint, timeout);
   }
 
   /** Sends {@code request} as {@link HttpExchange#send} does. */
-  public Answer ask(Request request, String endpoint, Duration timeout) throws IOException {
+  public Response ask(Request request, String endpoint, Duration timeout) throws IOException {
     Map<String, String> headers =
         request.authorization().map(header -> Map.of("Authorization", header)).orElse(Map.of());
     Optional<Bytes> body =
         request.method().equals("GET") ? Optional.empty() : Optional.of(Bytes.wrap(request.body()));
-    HttpExchange.Answer answer =
+    HttpExchange.Response answer =
         new HttpExchange(request.method(), request.path(), headers, body)
             .send(endpoint, encryption, timeout);
-    return new Answer(answer.status(), answer.body().toUtf8(), answer.header("Error"));
+    return new Response(answer.status(), answer.body().toUtf8(), answer.header("Error"));
   }
 }

@@ -47,7 +47,7 @@ public record Cell(String name, Bytes bytes, Optional<String> text) {
 
   /** For people. */
   public String shown() {
-    return text.isPresent() ? bytes.toUtf8() : ShownBytes.escaped(bytes);
+    return text.isPresent() ? bytes.toUtf8() : PrintableBytes.escaped(bytes);
   }
 
   /** The row as a JSON object and a newline. */

@@ -1,7 +1,7 @@
 package io.raftwood.cli.transfer;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.cli.text.ShownBytes;
+import io.raftwood.cli.text.PrintableBytes;
 import io.raftwood.json.JsonWriter;
 import io.raftwood.json.MalformedJsonException;
 import io.raftwood.kv.ElementItem;
@@ -52,7 +52,7 @@ final class ElementLines {
       default:
         if (!NUMBER.matcher(text).matches() || Double.isInfinite(Double.parseDouble(text))) {
           throw new MalformedJsonException(
-              "score " + ShownBytes.escaped(text) + " is not a number");
+              "score " + PrintableBytes.escaped(text) + " is not a number");
         }
         return ScoreValue.of(Double.parseDouble(text));
     }

@@ -4,15 +4,15 @@ import io.raftwood.backup.ArchivePage;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.TextLines;
 import io.raftwood.cli.backup.BackupRefusals;
-import io.raftwood.cli.backup.ClusterFacts;
+import io.raftwood.cli.backup.ClusterSummary;
 import io.raftwood.cli.backup.GroupReader;
 import io.raftwood.cli.backup.TransferProgress;
-import io.raftwood.cli.call.CallOptions;
-import io.raftwood.cli.call.CallSession;
-import io.raftwood.cli.command.CallStreams;
+import io.raftwood.cli.client.CommandSession;
+import io.raftwood.cli.client.RequestFlags;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.command.RateOption;
+import io.raftwood.cli.command.StandardStreams;
 import io.raftwood.kv.ElementItem;
 import io.raftwood.kv.RecordItem;
 import io.raftwood.tree.structure.TreeItem;
@@ -53,9 +53,9 @@ public final class ExportCommand implements Callable<Integer> {
   private static final int RECORDS = 1;
   private static final int TREES = 4;
 
-  private final CallStreams streams;
+  private final StandardStreams streams;
   @Spec private CommandSpec spec;
-  @Mixin private CallOptions options;
+  @Mixin private RequestFlags options;
 
   @Option(names = "--structure", description = "Include tree nodes and their properties.")
   private boolean structure;
@@ -65,23 +65,23 @@ public final class ExportCommand implements Callable<Integer> {
   @Parameters(paramLabel = "FILE")
   private String file;
 
-  private ExportCommand(CallStreams streams) {
+  private ExportCommand(StandardStreams streams) {
     this.streams = streams;
   }
 
   /** The command, to be added to a program. */
-  public static CommandLine line(CallStreams streams) {
+  public static CommandLine line(StandardStreams streams) {
     return new CommandLine(new ExportCommand(streams));
   }
 
   @Override
   public Integer call() {
-    CallSession session =
-        new CallSession(options, streams, spec.commandLine().getErr(), new BackupRefusals());
+    CommandSession session =
+        new CommandSession(options, streams, spec.commandLine().getErr(), new BackupRefusals());
     boolean terminal = streams.errTerminal().getAsBoolean();
     TransferProgress pace =
         new TransferProgress(spec.commandLine().getErr(), terminal, rate.mibPerSecond());
-    ClusterFacts cluster = ClusterFacts.ask(session);
+    ClusterSummary cluster = ClusterSummary.ask(session);
     try (ExportFile out =
         file.equals("-") ? ExportFile.to(streams.out()) : ExportFile.to(Path.of(file), cluster)) {
       new Run(session, cluster, pace, out).all();
@@ -106,13 +106,13 @@ public final class ExportCommand implements Callable<Integer> {
 
   /** One export. */
   private final class Run {
-    private final CallSession session;
-    private final ClusterFacts cluster;
+    private final CommandSession session;
+    private final ClusterSummary cluster;
     private final TransferProgress pace;
     private final ExportFile out;
     private final ItemLines lines = new ItemLines(structure);
 
-    Run(CallSession session, ClusterFacts cluster, TransferProgress pace, ExportFile out) {
+    Run(CommandSession session, ClusterSummary cluster, TransferProgress pace, ExportFile out) {
       this.session = session;
       this.cluster = cluster;
       this.pace = pace;
@@ -120,21 +120,23 @@ public final class ExportCommand implements Callable<Integer> {
     }
 
     void all() throws IOException {
-      Optional<ExportFile.Place> begun = out.begun();
-      begun.flatMap(ExportFile.Place::tree).ifPresent(t -> lines.named(t.getKey(), t.getValue()));
+      Optional<ExportFile.ResumePoint> begun = out.begun();
+      begun
+          .flatMap(ExportFile.ResumePoint::tree)
+          .ifPresent(t -> lines.named(t.getKey(), t.getValue()));
       boolean skips = begun.isPresent();
-      for (ClusterFacts.Group group : cluster.groups()) {
+      for (ClusterSummary.Group group : cluster.groups()) {
         boolean here = skips && begun.get().group().equals(group.name());
         if (!skips || here) {
-          group(group, here ? begun.get() : ExportFile.Place.beginning(group.name()));
+          group(group, here ? begun.get() : ExportFile.ResumePoint.beginning(group.name()));
         }
         skips &= !here;
       }
     }
 
     /** From the first node that can be read to the end; another one goes on where one stopped. */
-    private void group(ClusterFacts.Group group, ExportFile.Place from) throws IOException {
-      ExportFile.Place place = from;
+    private void group(ClusterSummary.Group group, ExportFile.ResumePoint from) throws IOException {
+      ExportFile.ResumePoint place = from;
       CommandFailedException last =
           new CommandFailedException(ExitCode.UNAVAILABLE, group.name() + " has no voters");
       for (String node : group.hosts()) {
@@ -142,7 +144,7 @@ public final class ExportCommand implements Callable<Integer> {
             GroupReader.open(session, cluster.addresses().get(node), group.name())) {
           if (place.family() == RECORDS) {
             reader.read(RECORDS, place.after(), page -> write(group.name(), RECORDS, page));
-            place = new ExportFile.Place(group.name(), TREES, Bytes.EMPTY, Optional.empty());
+            place = new ExportFile.ResumePoint(group.name(), TREES, Bytes.EMPTY, Optional.empty());
             out.reached(cluster.id(), place);
           }
           reader.read(TREES, place.after(), page -> write(group.name(), TREES, page));
@@ -173,7 +175,8 @@ public final class ExportCommand implements Callable<Integer> {
           .ifPresent(
               after ->
                   out.reached(
-                      cluster.id(), new ExportFile.Place(group, family, after, lines.tree())));
+                      cluster.id(),
+                      new ExportFile.ResumePoint(group, family, after, lines.tree())));
     }
   }
 }

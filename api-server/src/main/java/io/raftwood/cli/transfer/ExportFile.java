@@ -2,7 +2,7 @@ package io.raftwood.cli.transfer;
 
 import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.bytes.Bytes;
-import io.raftwood.cli.backup.ClusterFacts;
+import io.raftwood.cli.backup.ClusterSummary;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import java.io.BufferedOutputStream;
@@ -34,7 +34,7 @@ final class ExportFile implements AutoCloseable {
   private final JSONObject begun;
   private long bytes;
   private long lines;
-  private Optional<Place> last = Optional.empty();
+  private Optional<ResumePoint> last = Optional.empty();
 
   /** A file, and what it is called before it is whole. */
   private record Target(Path file, Path partial, TransferState state, FileChannel channel) {}
@@ -47,10 +47,10 @@ final class ExportFile implements AutoCloseable {
    * @param after the place in them; empty = the beginning
    * @param tree number and name of the tree that the place is in
    */
-  record Place(String group, int family, Bytes after, Optional<Map.Entry<Long, Bytes>> tree) {
+  record ResumePoint(String group, int family, Bytes after, Optional<Map.Entry<Long, Bytes>> tree) {
     /** Of a whole group. */
-    static Place beginning(String group) {
-      return new Place(group, 1, Bytes.EMPTY, Optional.empty());
+    static ResumePoint beginning(String group) {
+      return new ResumePoint(group, 1, Bytes.EMPTY, Optional.empty());
     }
   }
 
@@ -71,7 +71,7 @@ final class ExportFile implements AutoCloseable {
    * To {@code file}, which must not exist; behind what an earlier run has written of {@code
    * cluster}.
    */
-  static ExportFile to(Path file, ClusterFacts cluster) throws IOException {
+  static ExportFile to(Path file, ClusterSummary cluster) throws IOException {
     Path partial = file.resolveSibling(file.getFileName() + ".partial");
     TransferState state = new TransferState(file.resolveSibling(file.getFileName() + ".progress"));
     JSONObject begun = state.load();
@@ -96,14 +96,14 @@ final class ExportFile implements AutoCloseable {
     return new ExportFile(Channels.newOutputStream(channel), Optional.of(target), begun);
   }
 
-  private static boolean isOf(JSONObject begun, ClusterFacts cluster) {
+  private static boolean isOf(JSONObject begun, ClusterSummary cluster) {
     return cluster.id().equals(begun.getString("cluster"))
         && cluster.groups().stream()
             .anyMatch(group -> group.name().equals(begun.getString("group")));
   }
 
   /** Where the last run of this export stopped. */
-  Optional<Place> begun() {
+  Optional<ResumePoint> begun() {
     if (begun.isEmpty()) {
       return Optional.empty();
     }
@@ -113,7 +113,7 @@ final class ExportFile implements AutoCloseable {
                 Map.entry(begun.getLongValue("tree"), Bytes.fromHex(begun.getString("treeName"))))
             : Optional.empty();
     return Optional.of(
-        new Place(
+        new ResumePoint(
             begun.getString("group"),
             begun.getIntValue("family"),
             Bytes.fromHex(begun.getString("after")),
@@ -121,7 +121,7 @@ final class ExportFile implements AutoCloseable {
   }
 
   /** The last place reached in {@code group} by this run. */
-  Optional<Place> last(String group) {
+  Optional<ResumePoint> last(String group) {
     return last.filter(place -> place.group().equals(group));
   }
 
@@ -138,7 +138,7 @@ final class ExportFile implements AutoCloseable {
   }
 
   /** All lines up to {@code place} are written. */
-  void reached(String cluster, Place place) {
+  void reached(String cluster, ResumePoint place) {
     last = Optional.of(place);
     if (target.isEmpty()) {
       return;

@@ -2,7 +2,7 @@ package io.raftwood.cli.transfer;
 
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
-import io.raftwood.cli.text.ShownBytes;
+import io.raftwood.cli.text.PrintableBytes;
 import io.raftwood.json.JsonMember;
 import io.raftwood.json.JsonObjectText;
 import io.raftwood.json.MalformedJsonException;
@@ -106,7 +106,7 @@ final class ExportedLine {
   private void requireKnown() {
     Set<String> known = MEMBERS.get(kind);
     if (known == null) {
-      throw new MalformedJsonException("kind '" + ShownBytes.escaped(kind) + "' is unknown");
+      throw new MalformedJsonException("kind '" + PrintableBytes.escaped(kind) + "' is unknown");
     }
     for (String name : members.keySet()) {
       String plain =
@@ -115,7 +115,7 @@ final class ExportedLine {
               : name;
       if (!known.contains(plain)) {
         throw new MalformedJsonException(
-            "a line of kind " + kind + " has no member '" + ShownBytes.escaped(name) + "'");
+            "a line of kind " + kind + " has no member '" + PrintableBytes.escaped(name) + "'");
       }
     }
   }
@@ -139,7 +139,8 @@ final class ExportedLine {
         ObjectType.of(word)
             .orElseThrow(
                 () ->
-                    new MalformedJsonException("type " + ShownBytes.escaped(word) + " is unknown"));
+                    new MalformedJsonException(
+                        "type " + PrintableBytes.escaped(word) + " is unknown"));
     Bytes key = bytes("key", 1, KvLimits.KEY_BYTES_MAX);
     Bytes element = bytes("element", 0, KvLimits.ELEMENT_BYTES_MAX);
     long expires = whole("expires", 0, Long.MAX_VALUE).orElse(0L);
@@ -174,7 +175,7 @@ final class ExportedLine {
     if (!KvLimits.isTable(table.toUtf8())) {
       throw new MalformedJsonException(
           "invalid table name '"
-              + ShownBytes.escaped(table)
+              + PrintableBytes.escaped(table)
               + "': a table's name has letters, digits, '_', ':' and '.'");
     }
     return table;
@@ -256,7 +257,7 @@ final class ExportedLine {
                         () ->
                             new MalformedJsonException(
                                 "%s %s is not an integer within %d..%d"
-                                    .formatted(name, ShownBytes.escaped(text), least, most))));
+                                    .formatted(name, PrintableBytes.escaped(text), least, most))));
   }
 
   private static Optional<Long> exactly(String number) {

@@ -58,7 +58,7 @@ final class HustdbImport {
   void run() {
     JSONObject begun = position.begun();
     long keysSeen = begun.getLongValue(KEYS_SEEN);
-    List<HustdbSource.Figures> figures = new ArrayList<>();
+    List<HustdbSource.SourceStats> figures = new ArrayList<>();
     for (int peer = 0; peer < source.peers(); peer++) {
       figures.add(source.figures(peer));
     }
@@ -80,7 +80,7 @@ final class HustdbImport {
   }
 
   /** In the order of their names. */
-  private List<Listing> listings(List<HustdbSource.Figures> figures) {
+  private List<Listing> listings(List<HustdbSource.SourceStats> figures) {
     Map<String, Listing> all = new TreeMap<>();
     for (int peer = 0; peer < figures.size(); peer++) {
       for (int file = 0; file < source.files(peer); file++) {
@@ -169,8 +169,8 @@ final class HustdbImport {
   }
 
   /** A listing of the original may have holes; its figures tell. */
-  private static void check(List<HustdbSource.Figures> figures, long keysSeen) {
-    long counted = figures.stream().mapToLong(HustdbSource.Figures::keys).sum();
+  private static void check(List<HustdbSource.SourceStats> figures, long keysSeen) {
+    long counted = figures.stream().mapToLong(HustdbSource.SourceStats::keys).sum();
     if (keysSeen < counted) {
       throw new CommandFailedException(
           ExitCode.FAILED,

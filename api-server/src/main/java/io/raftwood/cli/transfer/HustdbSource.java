@@ -6,11 +6,11 @@ import com.alibaba.fastjson2.JSONException;
 import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
-import io.raftwood.cli.call.ApiRefusals;
-import io.raftwood.cli.call.CallReply;
-import io.raftwood.cli.call.CallRequest;
-import io.raftwood.cli.call.CallSession;
-import io.raftwood.cli.call.Target;
+import io.raftwood.cli.client.ApiRefusals;
+import io.raftwood.cli.client.ApiRequest;
+import io.raftwood.cli.client.ApiResponse;
+import io.raftwood.cli.client.CommandSession;
+import io.raftwood.cli.client.Target;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.kv.KvLimits;
@@ -34,17 +34,17 @@ final class HustdbSource {
   private static final Target SOURCE =
       new Target("the source", "raftwood kv stat", "raftwood kv stat --tables");
 
-  private final CallSession session;
+  private final CommandSession session;
 
   /** Asks whom {@code session} asks. */
-  HustdbSource(CallSession session) {
+  HustdbSource(CommandSession session) {
     this.session = session;
   }
 
   /** A node of hustdb says 404 and no more, whatever is wrong. */
   static final class SourceRefusals implements ApiRefusals {
     @Override
-    public CommandFailedException of(CallRequest request, CallReply reply) {
+    public CommandFailedException of(ApiRequest request, ApiResponse reply) {
       String why = reply.error().isEmpty() ? "" : " " + reply.error();
       return new CommandFailedException(
           ExitCode.FAILED,
@@ -59,7 +59,7 @@ final class HustdbSource {
    * @param keys number of its keys
    * @param tables letters of kinds ({@code H S Z}) by names, in byte order
    */
-  record Figures(long keys, Map<String, String> tables) {}
+  record SourceStats(long keys, Map<String, String> tables) {}
 
   /** Number of nodes. */
   int peers() {
@@ -80,7 +80,7 @@ final class HustdbSource {
   }
 
   /** What a node counts. */
-  Figures figures(int peer) {
+  SourceStats figures(int peer) {
     JSONArray all = JSON.parseArray(text("/stat_all?peer=" + peer));
     long keys = 0;
     Map<String, String> tables = new TreeMap<>();
@@ -92,7 +92,7 @@ final class HustdbSource {
         tables.put(one.getString("table"), one.getString("type"));
       }
     }
-    return new Figures(keys, tables);
+    return new SourceStats(keys, tables);
   }
 
   /** The elements of a page; {@code uri}: the listing without its window. */
@@ -103,8 +103,8 @@ final class HustdbSource {
 
   private String text(String uri) {
     int question = uri.indexOf('?');
-    CallRequest request =
-        new CallRequest(
+    ApiRequest request =
+        new ApiRequest(
             SOURCE,
             question < 0 ? uri : uri.substring(0, question),
             question < 0 ? "" : uri.substring(question + 1),

@@ -3,15 +3,15 @@ package io.raftwood.cli.transfer;
 import io.raftwood.bytes.TextLines;
 import io.raftwood.bytes.UnreadableTextException;
 import io.raftwood.cli.backup.BackupRefusals;
-import io.raftwood.cli.backup.ClusterFacts;
+import io.raftwood.cli.backup.ClusterSummary;
 import io.raftwood.cli.backup.TransferProgress;
-import io.raftwood.cli.call.CallOptions;
-import io.raftwood.cli.call.CallSession;
-import io.raftwood.cli.command.CallStreams;
+import io.raftwood.cli.client.CommandSession;
+import io.raftwood.cli.client.RequestFlags;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.command.Plural;
 import io.raftwood.cli.command.RateOption;
+import io.raftwood.cli.command.StandardStreams;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -53,9 +53,9 @@ public final class ImportCommand implements Callable<Integer> {
   /** The largest value, each byte of it written as six. */
   private static final int LINE_BYTES_MAX = 7 * (32 << 20);
 
-  private final CallStreams streams;
+  private final StandardStreams streams;
   @Spec private CommandSpec spec;
-  @Mixin private CallOptions options;
+  @Mixin private RequestFlags options;
 
   @Option(names = "--overwrite", description = "Replace existing records, whatever their version.")
   private boolean overwrite;
@@ -85,13 +85,13 @@ public final class ImportCommand implements Callable<Integer> {
       description = "Or redis://[USER@]HOST[:PORT][/DATABASE]; rediss:// for TLS.")
   private Optional<String> file = Optional.empty();
 
-  private ImportCommand(CallStreams streams, Map<String, String> environment) {
+  private ImportCommand(StandardStreams streams, Map<String, String> environment) {
     this.from = new SourceOptions(environment);
     this.streams = streams;
   }
 
   /** The command, to be added to a program. */
-  public static CommandLine line(CallStreams streams, Map<String, String> environment) {
+  public static CommandLine line(StandardStreams streams, Map<String, String> environment) {
     return new CommandLine(new ImportCommand(streams, environment));
   }
 
@@ -102,8 +102,8 @@ public final class ImportCommand implements Callable<Integer> {
     }
     Optional<RedisAddress> redis = file.filter(RedisAddress::isMeant).map(RedisAddress::of);
     from.requireFit(redis);
-    CallSession session =
-        new CallSession(options, streams, spec.commandLine().getErr(), new BackupRefusals());
+    CommandSession session =
+        new CommandSession(options, streams, spec.commandLine().getErr(), new BackupRefusals());
     boolean terminal = streams.errTerminal().getAsBoolean();
     TransferProgress pace =
         new TransferProgress(spec.commandLine().getErr(), terminal, rate.mibPerSecond());
@@ -133,17 +133,17 @@ public final class ImportCommand implements Callable<Integer> {
     return report(sink, pace);
   }
 
-  private ImportPosition position(CallSession session, ImportSink sink, Optional<Path> kept) {
+  private ImportPosition position(CommandSession session, ImportSink sink, Optional<Path> kept) {
     Map<String, String> ofImport = new TreeMap<>();
     if (kept.isPresent()) {
-      ofImport.put("into", ClusterFacts.ask(session).id());
+      ofImport.put("into", ClusterSummary.ask(session).id());
       ofImport.put("overwrite", String.valueOf(overwrite));
       ofImport.put("from", String.join(",", source));
     }
     return new ImportPosition(session, sink, kept.map(TransferState::new), ofImport);
   }
 
-  private void fromRedis(RedisAddress address, CallSession session, TransferProgress pace) {
+  private void fromRedis(RedisAddress address, CommandSession session, TransferProgress pace) {
     Path kept = state.orElse(Path.of("redis-import.state"));
     try (RedisSource redis = new RedisSource(address);
         LeftOutKeys leftOut = new LeftOutKeys(kept)) {
@@ -159,7 +159,7 @@ public final class ImportCommand implements Callable<Integer> {
     }
   }
 
-  private void fromFile(CallSession session, ImportSink sink, TransferProgress pace) {
+  private void fromFile(CommandSession session, ImportSink sink, TransferProgress pace) {
     if (file.get().equals("-")) {
       FileImport lines = new FileImport(sink, pace, position(session, sink, state));
       TextLines in = new TextLines(streams.in(), "standard input", LINE_BYTES_MAX);

@@ -1,7 +1,7 @@
 package io.raftwood.cli.transfer;
 
 import com.alibaba.fastjson2.JSONObject;
-import io.raftwood.cli.call.CallSession;
+import io.raftwood.cli.client.CommandSession;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import java.util.ArrayList;
@@ -20,7 +20,7 @@ final class ImportPosition {
   private static final String REFUSED = "refused";
   private static final int WITNESSES_MAX = 64;
 
-  private final CallSession session;
+  private final CommandSession session;
   private final ImportSink sink;
   private final Optional<TransferState> state;
   private final Map<String, String> ofImport;
@@ -34,7 +34,7 @@ final class ImportPosition {
    * @param ofImport what is the same each time that this import is run
    */
   ImportPosition(
-      CallSession session,
+      CommandSession session,
       ImportSink sink,
       Optional<TransferState> state,
       Map<String, String> ofImport) {
@@ -77,7 +77,7 @@ final class ImportPosition {
    */
   void goOn(JSONObject begun, String done) {
     witnesses.addAll(witnesses(begun));
-    Optional<String> denied = Witness.denied(session, witnesses);
+    Optional<String> denied = ImportProbe.denied(session, witnesses);
     if (denied.isPresent()) {
       throw new CommandFailedException(
           ExitCode.FAILED,

@@ -4,10 +4,10 @@ import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.backup.ArchivePage;
 import io.raftwood.bytes.Bytes;
-import io.raftwood.cli.backup.ClusterFacts;
-import io.raftwood.cli.call.CallRequest;
-import io.raftwood.cli.call.CallSession;
-import io.raftwood.cli.call.WriteOptions;
+import io.raftwood.cli.backup.ClusterSummary;
+import io.raftwood.cli.client.ApiRequest;
+import io.raftwood.cli.client.CommandSession;
+import io.raftwood.cli.client.WriteOptions;
 import io.raftwood.kv.ElementItem;
 import io.raftwood.kv.RecordItem;
 import java.io.ByteArrayOutputStream;
@@ -24,7 +24,7 @@ final class ImportSink {
   private static final int CALL_BYTES = 256 * 1024;
   private static final int CALL_ITEMS = 2000;
 
-  private final CallSession session;
+  private final CommandSession session;
   private final String rule;
   private final List<Bytes> items = new ArrayList<>();
   private final ByteArrayOutputStream entries = new ByteArrayOutputStream();
@@ -42,7 +42,7 @@ final class ImportSink {
    *
    * @param overwrite whatever version is there
    */
-  ImportSink(CallSession session, boolean overwrite) {
+  ImportSink(CommandSession session, boolean overwrite) {
     this.session = session;
     this.rule = overwrite ? "overwrite" : "newer";
   }
@@ -50,7 +50,7 @@ final class ImportSink {
   /** Takes a record. */
   void record(RecordItem item) {
     if (item.expiryMillis() == 0) {
-      witness = Witness.of(item.id()).or(() -> witness);
+      witness = ImportProbe.of(item.id()).or(() -> witness);
     }
     add(item.encode());
   }
@@ -72,7 +72,7 @@ final class ImportSink {
   void tree(Bytes name) {
     flush();
     session.send(
-        CallRequest.write("/dt/create", ClusterFacts.CLUSTER, WriteOptions.randomKey())
+        ApiRequest.write("/dt/create", ClusterSummary.CLUSTER, WriteOptions.randomKey())
             .withField("tree_id", name));
   }
 
@@ -82,10 +82,10 @@ final class ImportSink {
       sendEntries();
       tree = ofTree;
     }
-    String line = CallRequest.encoded(key) + "\t" + CallRequest.encoded(value) + "\n";
+    String line = ApiRequest.encoded(key) + "\t" + ApiRequest.encoded(value) + "\n";
     entries.writeBytes(Bytes.utf8(line).unsafeArray());
     entryLines++;
-    witness = Witness.of(ofTree, key).or(() -> witness);
+    witness = ImportProbe.of(ofTree, key).or(() -> witness);
     if (entries.size() >= CALL_BYTES || entryLines == CALL_ITEMS) {
       sendEntries();
     }
@@ -101,8 +101,8 @@ final class ImportSink {
     if (items.isEmpty()) {
       return;
     }
-    CallRequest request =
-        CallRequest.read("/admin/import", ClusterFacts.CLUSTER)
+    ApiRequest request =
+        ApiRequest.read("/admin/import", ClusterSummary.CLUSTER)
             .with("family", 1)
             .with("rule", rule)
             .withBody(ArchivePage.encodeItems(items));
@@ -119,8 +119,8 @@ final class ImportSink {
     if (entryLines == 0) {
       return;
     }
-    CallRequest request =
-        CallRequest.write("/dt/load", ClusterFacts.CLUSTER, WriteOptions.randomKey())
+    ApiRequest request =
+        ApiRequest.write("/dt/load", ClusterSummary.CLUSTER, WriteOptions.randomKey())
             .with("tree_id", tree)
             .withBody(Bytes.wrap(entries.toByteArray()));
     JSONObject counts =
@@ -131,7 +131,7 @@ final class ImportSink {
     entryLines = 0;
   }
 
-  /** Tells whether one of the last records or entries is there; see {@link Witness}. */
+  /** Tells whether one of the last records or entries is there; see {@link ImportProbe}. */
   Optional<String> witness() {
     return witness;
   }

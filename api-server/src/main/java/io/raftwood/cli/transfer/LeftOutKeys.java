@@ -5,7 +5,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.command.Plural;
-import io.raftwood.cli.text.ShownBytes;
+import io.raftwood.cli.text.PrintableBytes;
 import io.raftwood.json.JsonWriter;
 import java.io.IOException;
 import java.nio.channels.Channels;
@@ -62,7 +62,7 @@ final class LeftOutKeys implements AutoCloseable {
   void add(Bytes name, String why) {
     unwritten.append(new JsonWriter().put("key", name).put("why", why)).append('\n');
     if (!reasons.containsKey(why)) {
-      String first = ShownBytes.escaped(name.slice(0, Math.min(name.length(), SHOWN_BYTES)));
+      String first = PrintableBytes.escaped(name.slice(0, Math.min(name.length(), SHOWN_BYTES)));
       reasons.put(why, JSONObject.of("first", name.length() > SHOWN_BYTES ? first + "..." : first));
     }
     reasons.getJSONObject(why).put("keys", count(why) + 1);

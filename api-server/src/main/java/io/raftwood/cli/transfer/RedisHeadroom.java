@@ -40,12 +40,12 @@ final class RedisHeadroom {
 
   private final RedisSource source;
   private final boolean evictionAllowed;
-  private final RedisFacts start;
+  private final RedisInfo start;
   private final Set<Bytes> commandsRun = new HashSet<>();
-  private RedisFacts facts;
+  private RedisInfo facts;
 
   /** For a source that has said {@code start}. */
-  RedisHeadroom(RedisSource source, RedisFacts start, boolean evictionAllowed) {
+  RedisHeadroom(RedisSource source, RedisInfo start, boolean evictionAllowed) {
     this.source = source;
     this.evictionAllowed = evictionAllowed;
     this.start = start;
@@ -55,7 +55,7 @@ final class RedisHeadroom {
 
   /** Asks the source again, and fails if it has evicted keys or is about to. */
   void measure() {
-    facts = new RedisFacts(source);
+    facts = new RedisInfo(source);
     require(0);
   }
 
@@ -101,7 +101,7 @@ final class RedisHeadroom {
     int known = commandsRun.size();
     calls.forEach(call -> commandsRun.add(call.get(0)));
     if (commandsRun.size() > known && facts.evicts()) {
-      facts = new RedisFacts(source);
+      facts = new RedisInfo(source);
       require(commandsRun.size() - known);
     }
     List<RedisReply> replies = new ArrayList<>();

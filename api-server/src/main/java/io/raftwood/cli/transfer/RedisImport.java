@@ -2,13 +2,13 @@ package io.raftwood.cli.transfer;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.backup.TransferProgress;
-import io.raftwood.cli.call.CallSession;
+import io.raftwood.cli.client.CommandSession;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.transfer.RedisKey.Piece;
 import io.raftwood.kv.KvLimits;
 import io.raftwood.redis.RedisReply;
-import io.raftwood.redis.syntax.RespCalls;
+import io.raftwood.redis.syntax.RespCodec;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -32,13 +32,13 @@ final class RedisImport {
   private static final int ELEMENT_OVERHEAD = 100;
 
   private final RedisSource source;
-  private final CallSession session;
+  private final CommandSession session;
   private final RedisPosition position;
   private final TransferProgress pace;
   private final boolean overwrite;
   private final String pattern;
   private final boolean evictionAllowed;
-  private final RedisFacts before;
+  private final RedisInfo before;
   private final RedisHeadroom headroom;
   private final RedisReads reads;
   private final TargetKeys target;
@@ -52,7 +52,7 @@ final class RedisImport {
 
   RedisImport(
       RedisSource source,
-      CallSession session,
+      CommandSession session,
       RedisPosition position,
       TransferProgress pace,
       boolean overwrite,
@@ -64,7 +64,7 @@ final class RedisImport {
     this.overwrite = overwrite;
     this.pattern = from.pattern();
     this.evictionAllowed = from.allowsEviction();
-    this.before = new RedisFacts(source);
+    this.before = new RedisInfo(source);
     this.headroom = new RedisHeadroom(source, before, evictionAllowed);
     this.reads = new RedisReads(source, headroom, position);
     this.target = new TargetKeys(session);
@@ -87,7 +87,7 @@ final class RedisImport {
     if (pattern.equals("*")) {
       pace.expectItems(before.keys() - position.done());
     }
-    RedisFacts after = copyAll();
+    RedisInfo after = copyAll();
     position.end();
     if (position.sawWrites(after)) {
       pace.end();
@@ -110,14 +110,14 @@ final class RedisImport {
     return gaps;
   }
 
-  private RedisFacts copyAll() {
+  private RedisInfo copyAll() {
     try {
       copyWaiting();
       while (position.cursor().isPresent()) {
         scan(position.cursor().get());
         copyWaiting();
       }
-      return new RedisFacts(source);
+      return new RedisInfo(source);
     } catch (CommandFailedException e) {
       // The advice for an unknown outcome is about an option that an import does not have.
       String why = e.exitCode() == ExitCode.UNKNOWN ? e.reason() : e.getMessage();
@@ -134,7 +134,7 @@ final class RedisImport {
     Set<RedisReply> shown = new LinkedHashSet<>(source.parts(step.get(1)));
     List<Bytes> names = new ArrayList<>();
     for (RedisReply reply : shown) {
-      if (reply.equals(RespCalls.TOO_LONG)) {
+      if (reply.equals(RespCodec.TOO_LONG)) {
         position.leftOut(Bytes.EMPTY, "the name is too long even to be shown");
       } else if (!lastStep.contains(reply)) {
         names.add(source.bytes(reply));

@@ -3,8 +3,8 @@ package io.raftwood.cli.transfer;
 import com.alibaba.fastjson2.JSONArray;
 import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.bytes.Bytes;
-import io.raftwood.cli.backup.ClusterFacts;
-import io.raftwood.cli.call.CallSession;
+import io.raftwood.cli.backup.ClusterSummary;
+import io.raftwood.cli.client.CommandSession;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.transfer.RedisKey.Piece;
@@ -43,13 +43,13 @@ final class RedisPosition {
   /** A witness that expires sooner proves nothing by its absence: clocks differ. */
   private static final long WITNESS_MILLIS = 60_000;
 
-  private final CallSession session;
+  private final CommandSession session;
   private final TransferState state;
   private final LeftOutKeys leftOut;
   private final Set<Bytes> waiting = new LinkedHashSet<>();
   private JSONObject kept = new JSONObject();
 
-  RedisPosition(CallSession session, TransferState state, LeftOutKeys leftOut) {
+  RedisPosition(CommandSession session, TransferState state, LeftOutKeys leftOut) {
     this.session = session;
     this.state = state;
     this.leftOut = leftOut;
@@ -60,8 +60,8 @@ final class RedisPosition {
    *
    * @param what source and options: the same each time that this import is run
    */
-  void begin(String what, RedisFacts source, TargetKeys target) {
-    String cluster = ClusterFacts.ask(session).id();
+  void begin(String what, RedisInfo source, TargetKeys target) {
+    String cluster = ClusterSummary.ask(session).id();
     kept = state.load();
     if (!kept.isEmpty()) {
       if (!cluster.equals(kept.getString(INTO)) || !kept.containsKey(RUN)) {
@@ -94,7 +94,7 @@ final class RedisPosition {
     save();
   }
 
-  private Optional<String> obstacle(String what, RedisFacts source, TargetKeys target) {
+  private Optional<String> obstacle(String what, RedisInfo source, TargetKeys target) {
     if (!what.equals(kept.getString(WHAT))) {
       return Optional.of(state.file() + " belongs to another source, pattern or import mode");
     }
@@ -209,12 +209,12 @@ final class RedisPosition {
   }
 
   /** Whether the source was certainly written to since the first run began. */
-  boolean sawWrites(RedisFacts now) {
+  boolean sawWrites(RedisInfo now) {
     return !now.writes().equals("0") && !now.writes().equals(kept.getString(WRITES));
   }
 
   /** How many keys the source has evicted since the first run began. */
-  long evicted(RedisFacts now) {
+  long evicted(RedisInfo now) {
     return Math.max(0, now.evictedKeys() - kept.getLongValue(EVICTED));
   }
 

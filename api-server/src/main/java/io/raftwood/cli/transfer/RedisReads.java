@@ -4,14 +4,14 @@ import static io.raftwood.cli.transfer.RedisSource.call;
 
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
-import io.raftwood.cli.text.ShownBytes;
+import io.raftwood.cli.text.PrintableBytes;
 import io.raftwood.cli.transfer.RedisKey.Piece;
 import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.ObjectType;
 import io.raftwood.kv.ScoreValue;
 import io.raftwood.redis.RedisDoubles;
 import io.raftwood.redis.RedisReply;
-import io.raftwood.redis.syntax.RespCalls;
+import io.raftwood.redis.syntax.RespCodec;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -103,7 +103,7 @@ final class RedisReads {
       } else if (word.equals("none")) {
         position.gone(name);
       } else {
-        position.leftOut(name, "Raftwood has no type " + ShownBytes.escaped(word));
+        position.leftOut(name, "Raftwood has no type " + PrintableBytes.escaped(word));
       }
     }
     return types;
@@ -285,7 +285,7 @@ final class RedisReads {
             .orElseThrow(
                 () ->
                     source.failure(
-                        "has a score that is not a number: " + ShownBytes.escaped(text))));
+                        "has a score that is not a number: " + PrintableBytes.escaped(text))));
   }
 
   /** Without hashes of which a field expires by itself: here it would stay for ever. */
@@ -331,7 +331,7 @@ final class RedisReads {
     if (!(reply instanceof RedisReply.Error error)) {
       return false;
     }
-    if (error.equals(RespCalls.TOO_LONG)) {
+    if (error.equals(RespCodec.TOO_LONG)) {
       position.leftOut(name, LONG_VALUE);
     } else if (error.code().equals("MOVED") || error.code().equals("ASK")) {
       position.leftOut(name, "another node of the Redis Cluster has the key now");

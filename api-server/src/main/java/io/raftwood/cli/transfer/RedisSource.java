@@ -3,9 +3,9 @@ package io.raftwood.cli.transfer;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
-import io.raftwood.cli.text.ShownBytes;
+import io.raftwood.cli.text.PrintableBytes;
 import io.raftwood.redis.RedisReply;
-import io.raftwood.redis.syntax.RespCalls;
+import io.raftwood.redis.syntax.RespCodec;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -26,7 +26,7 @@ import javax.net.ssl.SSLSocket;
 final class RedisSource implements AutoCloseable {
   private final RedisAddress address;
   private final Socket socket = new Socket();
-  private RespCalls connection;
+  private RespCodec connection;
 
   /** Not connected yet. */
   RedisSource(RedisAddress address) {
@@ -43,7 +43,7 @@ final class RedisSource implements AutoCloseable {
       socket.setSoTimeout(timeoutSeconds * 1000);
       socket.connect(new InetSocketAddress(address.host(), address.port()), timeoutSeconds * 1000);
       Socket outer = tls.isPresent() ? encrypted(tls.get()) : socket;
-      connection = new RespCalls(outer.getInputStream(), outer.getOutputStream());
+      connection = new RespCodec(outer.getInputStream(), outer.getOutputStream());
       // Any reply will do: the password goes only to what speaks the protocol.
       RedisReply first = connection.call(List.of(call("PING"))).get(0);
       if (first instanceof RedisReply.Error error && error.code().equals("DENIED")) {
@@ -143,7 +143,7 @@ final class RedisSource implements AutoCloseable {
     }
     return error.code().equals("NOAUTH")
         ? failure("requires a password: " + SourceOptions.PASSWORD_ADVICE)
-        : failure("answers: " + ShownBytes.escaped(error.code() + " " + error.message()));
+        : failure("answers: " + PrintableBytes.escaped(error.code() + " " + error.message()));
   }
 
   /** Says that this Redis does, or is, {@code what}. */

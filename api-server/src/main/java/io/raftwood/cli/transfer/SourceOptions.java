@@ -1,8 +1,8 @@
 package io.raftwood.cli.transfer;
 
-import io.raftwood.cli.call.CredentialOptions;
-import io.raftwood.cli.call.Encryption;
-import io.raftwood.cli.call.Identity;
+import io.raftwood.cli.client.CredentialOptions;
+import io.raftwood.cli.client.Encryption;
+import io.raftwood.cli.client.Identity;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.tls.BadCertificateException;
 import io.raftwood.tls.ClientContext;

@@ -2,10 +2,10 @@ package io.raftwood.cli.transfer;
 
 import io.raftwood.backup.ArchivePage;
 import io.raftwood.bytes.Bytes;
-import io.raftwood.cli.backup.ClusterFacts;
-import io.raftwood.cli.call.CallRequest;
-import io.raftwood.cli.call.CallSession;
-import io.raftwood.cli.call.WriteOptions;
+import io.raftwood.cli.backup.ClusterSummary;
+import io.raftwood.cli.client.ApiRequest;
+import io.raftwood.cli.client.CommandSession;
+import io.raftwood.cli.client.WriteOptions;
 import io.raftwood.cli.command.CommandFailedException;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,16 +19,16 @@ final class TargetKeys {
   private static final int CALL_BYTES = 256 * 1024;
   private static final int CALL_NAMES = 2000;
 
-  private final CallSession session;
+  private final CommandSession session;
 
-  TargetKeys(CallSession session) {
+  TargetKeys(CommandSession session) {
     this.session = session;
   }
 
   /** Those of {@code names} that exist. */
   List<Bytes> present(List<Bytes> names) {
     List<Bytes> found = new ArrayList<>();
-    CallRequest request = CallRequest.read("/admin/import/present", ClusterFacts.CLUSTER);
+    ApiRequest request = ApiRequest.read("/admin/import/present", ClusterSummary.CLUSTER);
     inParts(
         names,
         body -> found.addAll(ArchivePage.decodeItems(session.send(request.withBody(body)).body())));
@@ -41,8 +41,8 @@ final class TargetKeys {
         names,
         body ->
             session.send(
-                CallRequest.write(
-                        "/admin/import/remove", ClusterFacts.CLUSTER, WriteOptions.randomKey())
+                ApiRequest.write(
+                        "/admin/import/remove", ClusterSummary.CLUSTER, WriteOptions.randomKey())
                     .withBody(body)));
   }
 

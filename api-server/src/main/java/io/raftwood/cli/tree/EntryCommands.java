@@ -4,16 +4,16 @@ import com.alibaba.fastjson2.JSONArray;
 import com.alibaba.fastjson2.JSONException;
 import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.bytes.Bytes;
-import io.raftwood.cli.call.CallOptions;
-import io.raftwood.cli.call.CallRequest;
-import io.raftwood.cli.call.ReadOptions;
-import io.raftwood.cli.call.Target;
-import io.raftwood.cli.call.ValueOptions;
-import io.raftwood.cli.call.WriteOptions;
-import io.raftwood.cli.command.CallStreams;
+import io.raftwood.cli.client.ApiRequest;
+import io.raftwood.cli.client.ReadOptions;
+import io.raftwood.cli.client.RequestFlags;
+import io.raftwood.cli.client.Target;
+import io.raftwood.cli.client.ValueOptions;
+import io.raftwood.cli.client.WriteOptions;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.CommandGroup;
 import io.raftwood.cli.command.ExitCode;
+import io.raftwood.cli.command.StandardStreams;
 import io.raftwood.cli.text.Cell;
 import java.util.List;
 import java.util.Optional;
@@ -32,9 +32,9 @@ abstract class EntryCommands extends CommandGroup {
   static final String KEY = "KEY";
   private static final String VALUE = "VALUE";
 
-  private final CallStreams streams;
+  private final StandardStreams streams;
 
-  EntryCommands(CallStreams streams) {
+  EntryCommands(StandardStreams streams) {
     this.streams = streams;
   }
 
@@ -86,7 +86,7 @@ abstract class EntryCommands extends CommandGroup {
           Optional<String> value,
       @Mixin ValueOptions source) {
     Entry entry = Entry.of(options, tree, key);
-    CallRequest request =
+    ApiRequest request =
         write("insert", entry, options)
             .withField("value", source.value(value, options, streams.in(), VALUE_MAX));
     TreeSession session = session(options);
@@ -119,7 +119,7 @@ abstract class EntryCommands extends CommandGroup {
       @Parameters(paramLabel = TREE) String tree,
       @Parameters(paramLabel = KEY) String key) {
     Entry entry = Entry.of(options, tree, key);
-    CallRequest request = withOld(write("delete", entry, options), old, options);
+    ApiRequest request = withOld(write("delete", entry, options), old, options);
     TreeSession session = session(options);
     if (!session.send(request).getBooleanValue("existed")) {
       throw entry.absent();
@@ -154,7 +154,7 @@ abstract class EntryCommands extends CommandGroup {
       throw CommandFailedException.usage("give one of --old VALUE and --absent");
     }
     Entry entry = Entry.of(options, tree, key);
-    CallRequest request = withOld(write("setcas", entry, options), old, options);
+    ApiRequest request = withOld(write("setcas", entry, options), old, options);
     TreeSession session = session(options);
     session.send(request.withField("value", source.value(value, options, streams.in(), VALUE_MAX)));
     return session.one(Cell.of("changed", true), entry.cell());
@@ -189,22 +189,22 @@ abstract class EntryCommands extends CommandGroup {
     return ExitCode.OK;
   }
 
-  private static CallRequest write(String name, Entry entry, WriteOptions options) {
+  private static ApiRequest write(String name, Entry entry, WriteOptions options) {
     return entry.in(options.request("/dt/" + name, entry.target()));
   }
 
-  private static CallRequest withOld(
-      CallRequest request, Optional<String> old, CallOptions options) {
+  private static ApiRequest withOld(
+      ApiRequest request, Optional<String> old, RequestFlags options) {
     return old.map(text -> request.withField("old_value", options.anyBytes(text))).orElse(request);
   }
 
-  final TreeSession session(CallOptions options) {
+  final TreeSession session(RequestFlags options) {
     return new TreeSession(options, streams, spec.commandLine().getErr());
   }
 
   /** A key in a tree. */
   private record Entry(Bytes tree, Bytes key) {
-    static Entry of(CallOptions options, String tree, String key) {
+    static Entry of(RequestFlags options, String tree, String key) {
       return new Entry(options.text(TREE, tree), options.bytes(KEY, key));
     }
 
@@ -212,7 +212,7 @@ abstract class EntryCommands extends CommandGroup {
       return TreeTarget.key(tree, key);
     }
 
-    CallRequest in(CallRequest request) {
+    ApiRequest in(ApiRequest request) {
       return request.withField("tree_id", tree).withField("key", key);
     }
 

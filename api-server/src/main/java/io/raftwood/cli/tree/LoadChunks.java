@@ -2,7 +2,7 @@ package io.raftwood.cli.tree;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.TextLines;
-import io.raftwood.cli.call.CallRequest;
+import io.raftwood.cli.client.ApiRequest;
 import java.io.ByteArrayOutputStream;
 import java.util.Optional;
 
@@ -15,7 +15,7 @@ final class LoadChunks {
   static final int LINE_MAX = 3 * (4096 + 1_048_576) + 1;
 
   private final TextLines lines;
-  private final Form form;
+  private final LineSyntax form;
   private final int linesMax;
 
   /**
@@ -24,7 +24,7 @@ final class LoadChunks {
    * @param plain as they are; else they are percent-encoded already
    * @param value of plain lines without a tab
    */
-  record Form(boolean plain, Bytes value) {}
+  record LineSyntax(boolean plain, Bytes value) {}
 
   /**
    * A body.
@@ -40,7 +40,7 @@ final class LoadChunks {
   }
 
   /** Of {@code lines}, at most {@code linesMax} in a body. */
-  LoadChunks(TextLines lines, Form form, int linesMax) {
+  LoadChunks(TextLines lines, LineSyntax form, int linesMax) {
     this.lines = lines;
     this.form = form;
     this.linesMax = linesMax;
@@ -77,6 +77,6 @@ final class LoadChunks {
     int tab = line.indexOf('\t');
     Bytes key = Bytes.utf8(tab < 0 ? line : line.substring(0, tab));
     Bytes value = tab < 0 ? form.value : Bytes.utf8(line.substring(tab + 1));
-    return Bytes.utf8(CallRequest.encoded(key) + "\t" + CallRequest.encoded(value));
+    return Bytes.utf8(ApiRequest.encoded(key) + "\t" + ApiRequest.encoded(value));
   }
 }

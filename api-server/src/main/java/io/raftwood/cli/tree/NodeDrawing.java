@@ -1,7 +1,7 @@
 package io.raftwood.cli.tree;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.cli.call.Target;
+import io.raftwood.cli.client.Target;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.text.Cell;
 import java.util.List;
@@ -12,7 +12,7 @@ final class NodeDrawing {
   /** Where keys end in a drawing. */
   private static final int KEY_MAX = 40;
 
-  private final TreeNodeCalls calls;
+  private final TreeNodeRequests calls;
   private final TreeSession session;
   private final boolean drawn;
   private int unopened;
@@ -22,7 +22,7 @@ final class NodeDrawing {
    *
    * @param drawn whether it is for people
    */
-  NodeDrawing(TreeNodeCalls calls, TreeSession session, boolean drawn) {
+  NodeDrawing(TreeNodeRequests calls, TreeSession session, boolean drawn) {
     this.calls = calls;
     this.session = session;
     this.drawn = drawn;

@@ -3,13 +3,13 @@ package io.raftwood.cli.tree;
 import com.alibaba.fastjson2.JSONArray;
 import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.bytes.Bytes;
-import io.raftwood.cli.call.CallRequest;
-import io.raftwood.cli.call.ReadOptions;
-import io.raftwood.cli.call.WriteOptions;
-import io.raftwood.cli.command.CallStreams;
+import io.raftwood.cli.client.ApiRequest;
+import io.raftwood.cli.client.ReadOptions;
+import io.raftwood.cli.client.WriteOptions;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.command.LazySubcommands;
 import io.raftwood.cli.command.LimitOption;
+import io.raftwood.cli.command.StandardStreams;
 import io.raftwood.cli.text.Cell;
 import java.util.List;
 import java.util.Optional;
@@ -56,12 +56,12 @@ public final class TreeCli extends EntryCommands {
   private static final String TREE_ID = "tree_id";
   private static final int PAGE_MAX = 1000;
 
-  private TreeCli(CallStreams streams) {
+  private TreeCli(StandardStreams streams) {
     super(streams);
   }
 
   /** The command with those below it, to be added to a program. */
-  public static LazySubcommands with(CallStreams streams) {
+  public static LazySubcommands with(StandardStreams streams) {
     return new LazySubcommands(new TreeCli(streams))
         .with("show", words -> new TreeShow(streams))
         .with("load", words -> new TreeLoad(streams));
@@ -106,7 +106,7 @@ public final class TreeCli extends EntryCommands {
   int info(@Mixin ReadOptions options, @Parameters(paramLabel = TREE) String tree) {
     Bytes name = options.text(TREE, tree);
     TreeSession session = session(options);
-    CallRequest request =
+    ApiRequest request =
         options.formRequest("/dt/info", TreeTarget.tree(name)).withField(TREE_ID, name);
     JSONObject figures = session.send(request).getJSONObject("data");
     session.row(
@@ -125,11 +125,11 @@ public final class TreeCli extends EntryCommands {
       description = "Lists the trees of the whole cluster in byte order of their names.")
   int list(@Mixin ReadOptions options, @Mixin LimitOption limit) {
     TreeSession session = session(options);
-    CallRequest request = options.formRequest("/dt/list", TreeTarget.all());
+    ApiRequest request = options.formRequest("/dt/list", TreeTarget.all());
     String last = "";
     boolean more = true;
     for (long left = limit.most(); more && left > 0; ) {
-      CallRequest page = request.withField("limit", Long.toString(Math.min(left, PAGE_MAX)));
+      ApiRequest page = request.withField("limit", Long.toString(Math.min(left, PAGE_MAX)));
       JSONObject answer = session.send(last.isEmpty() ? page : page.withField("from", last));
       JSONArray names = answer.getJSONArray("data");
       for (int at = 0; at < names.size(); at++) {
@@ -181,7 +181,7 @@ public final class TreeCli extends EntryCommands {
           boolean encoded,
       @Parameters(paramLabel = TREE) String tree) {
     Bytes name = options.text(TREE, tree);
-    CallRequest request =
+    ApiRequest request =
         options
             .formRequest("/dt/range", TreeTarget.tree(name))
             .withField(TREE_ID, name)
@@ -190,11 +190,11 @@ public final class TreeCli extends EntryCommands {
       request = request.withField("to", options.bytes("--to", to.get()));
     }
     Bytes start = from.isPresent() ? options.bytes("--from", from.get()) : Bytes.EMPTY;
-    new TreeRangeWalk(session(options), request, encoded).run(start, limit.most());
+    new TreeRangeScan(session(options), request, encoded).run(start, limit.most());
     return ExitCode.OK;
   }
 
-  private static CallRequest write(String call, Bytes tree, WriteOptions options) {
+  private static ApiRequest write(String call, Bytes tree, WriteOptions options) {
     return options.request("/dt/" + call, TreeTarget.tree(tree)).withField(TREE_ID, tree);
   }
 }

@@ -4,12 +4,12 @@ import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.TextLines;
 import io.raftwood.bytes.UnreadableTextException;
-import io.raftwood.cli.call.CallOptions;
-import io.raftwood.cli.call.CallRequest;
-import io.raftwood.cli.call.WriteOptions;
-import io.raftwood.cli.command.CallStreams;
+import io.raftwood.cli.client.ApiRequest;
+import io.raftwood.cli.client.RequestFlags;
+import io.raftwood.cli.client.WriteOptions;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
+import io.raftwood.cli.command.StandardStreams;
 import io.raftwood.cli.text.Cell;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,9 +52,9 @@ final class TreeLoad implements Callable<Integer> {
   private static final int LINES_MAX = 100_000;
   private static final Pattern LINE = Pattern.compile("line ([0-9]{1,9}): (.*)");
 
-  private final CallStreams streams;
+  private final StandardStreams streams;
   @Spec private CommandSpec spec;
-  @Mixin private CallOptions options;
+  @Mixin private RequestFlags options;
 
   @Option(
       names = "--plain",
@@ -86,7 +86,7 @@ final class TreeLoad implements Callable<Integer> {
   @Parameters(index = "1", paramLabel = "FILE")
   private String file;
 
-  TreeLoad(CallStreams streams) {
+  TreeLoad(StandardStreams streams) {
     this.streams = streams;
   }
 
@@ -99,7 +99,7 @@ final class TreeLoad implements Callable<Integer> {
       throw CommandFailedException.usage("--value is for lines without a tab: give --plain too");
     }
     Bytes name = options.text("TREE", tree);
-    LoadChunks.Form form = new LoadChunks.Form(plain, options.anyBytes(value));
+    LoadChunks.LineSyntax form = new LoadChunks.LineSyntax(plain, options.anyBytes(value));
     TreeSession session = new TreeSession(options, streams, spec.commandLine().getErr());
     if (file.equals("-")) {
       TextLines lines = new TextLines(streams.in(), "standard input", LoadChunks.LINE_MAX);
@@ -147,13 +147,13 @@ final class TreeLoad implements Callable<Integer> {
     return ExitCode.OK;
   }
 
-  private static CallRequest write(String call, Bytes name, String key) {
-    return CallRequest.write("/dt/" + call, TreeTarget.tree(name), key);
+  private static ApiRequest write(String call, Bytes name, String key) {
+    return ApiRequest.write("/dt/" + call, TreeTarget.tree(name), key);
   }
 
   /** Sends a part until it is known that it is loaded; the same key makes that safe. */
   private JSONObject send(TreeSession session, Bytes name, LoadChunks.Chunk chunk, String key) {
-    CallRequest request =
+    ApiRequest request =
         write("load", name, key + "-" + chunk.firstLine())
             .with("tree_id", name)
             .withBody(chunk.body());

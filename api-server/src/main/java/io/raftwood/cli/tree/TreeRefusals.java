@@ -3,10 +3,10 @@ package io.raftwood.cli.tree;
 import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONException;
 import com.alibaba.fastjson2.JSONObject;
-import io.raftwood.cli.call.ApiRefusals;
-import io.raftwood.cli.call.CallReply;
-import io.raftwood.cli.call.CallRequest;
-import io.raftwood.cli.call.Target;
+import io.raftwood.cli.client.ApiRefusals;
+import io.raftwood.cli.client.ApiRequest;
+import io.raftwood.cli.client.ApiResponse;
+import io.raftwood.cli.client.Target;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 
@@ -21,7 +21,7 @@ final class TreeRefusals implements ApiRefusals {
   private static final String PREFIX = "bad request: ";
 
   @Override
-  public CommandFailedException of(CallRequest request, CallReply reply) {
+  public CommandFailedException of(ApiRequest request, ApiResponse reply) {
     Target target = request.target();
     String token = reply.errorToken();
     switch (token) {
@@ -53,7 +53,7 @@ final class TreeRefusals implements ApiRefusals {
     return new CommandFailedException(exitCode, token, message);
   }
 
-  private static String text(CallRequest request, CallReply reply, String token) {
+  private static String text(ApiRequest request, ApiResponse reply, String token) {
     switch (token) {
       case "missing-parameter", "malformed-parameter", "duplicate-parameter", "too-long":
         return said(reply) + "; docs/api/dt.md has the limits";
@@ -69,7 +69,7 @@ final class TreeRefusals implements ApiRefusals {
   }
 
   /** What the node's envelope says to people. */
-  private static String said(CallReply reply) {
+  private static String said(ApiResponse reply) {
     try {
       JSONObject envelope = JSON.parseObject(reply.body().toUtf8());
       String text = envelope == null ? "" : String.valueOf(envelope.get("data"));

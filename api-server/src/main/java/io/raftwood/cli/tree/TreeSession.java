@@ -4,12 +4,12 @@ import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONException;
 import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.bytes.Bytes;
-import io.raftwood.cli.call.CallOptions;
-import io.raftwood.cli.call.CallReply;
-import io.raftwood.cli.call.CallRequest;
-import io.raftwood.cli.call.CallSession;
-import io.raftwood.cli.command.CallStreams;
+import io.raftwood.cli.client.ApiRequest;
+import io.raftwood.cli.client.ApiResponse;
+import io.raftwood.cli.client.CommandSession;
+import io.raftwood.cli.client.RequestFlags;
 import io.raftwood.cli.command.ExitCode;
+import io.raftwood.cli.command.StandardStreams;
 import io.raftwood.cli.text.Cell;
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -20,16 +20,16 @@ import java.util.List;
  * io.raftwood.cli.command.CommandFailedException}. For one thread.
  */
 final class TreeSession {
-  private final CallSession call;
+  private final CommandSession call;
 
   /** With what {@code options} ask for; warnings go to {@code err}. */
-  TreeSession(CallOptions options, CallStreams streams, PrintWriter err) {
-    this.call = new CallSession(options, streams, err, new TreeRefusals());
+  TreeSession(RequestFlags options, StandardStreams streams, PrintWriter err) {
+    this.call = new CommandSession(options, streams, err, new TreeRefusals());
   }
 
   /** The envelope of a success. */
-  JSONObject send(CallRequest request) {
-    CallReply reply = call.send(request);
+  JSONObject send(ApiRequest request) {
+    ApiResponse reply = call.send(request);
     JSONObject envelope = JSON.parseObject(reply.body().toUtf8());
     if (envelope == null || !envelope.containsKey("data")) {
       throw new JSONException(reply.endpoint() + " returned a response that is not a DT envelope");

@@ -2,10 +2,10 @@ package io.raftwood.cli.tree;
 
 import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.bytes.Bytes;
-import io.raftwood.cli.call.ReadOptions;
-import io.raftwood.cli.command.CallStreams;
+import io.raftwood.cli.client.ReadOptions;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
+import io.raftwood.cli.command.StandardStreams;
 import io.raftwood.cli.text.Output;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -37,7 +37,7 @@ import picocli.CommandLine.Spec;
           + " the range has no end."
     })
 final class TreeShow implements Callable<Integer> {
-  private final CallStreams streams;
+  private final StandardStreams streams;
   @Spec private CommandSpec spec;
   @Mixin private ReadOptions options;
 
@@ -58,7 +58,7 @@ final class TreeShow implements Callable<Integer> {
   @Parameters(paramLabel = "TREE")
   private String tree;
 
-  TreeShow(CallStreams streams) {
+  TreeShow(StandardStreams streams) {
     this.streams = streams;
   }
 
@@ -69,7 +69,7 @@ final class TreeShow implements Callable<Integer> {
     }
     Bytes name = options.text("TREE", tree);
     TreeSession session = new TreeSession(options, streams, spec.commandLine().getErr());
-    TreeNodeCalls calls = new TreeNodeCalls(session, options, name);
+    TreeNodeRequests calls = new TreeNodeRequests(session, options, name);
     // A drawing is for people wherever it goes, so a pipe alone does not change the form.
     boolean drawn = options.output(true) == Output.table;
     String first = node.isPresent() ? node.get() : calls.root();

@@ -1,7 +1,7 @@
 package io.raftwood.cli.tree;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.cli.call.Target;
+import io.raftwood.cli.client.Target;
 
 /** What requests on trees are about. */
 final class TreeTarget {

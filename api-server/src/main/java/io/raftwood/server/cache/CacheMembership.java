@@ -15,7 +15,7 @@ import io.raftwood.raft.Deadline;
 import io.raftwood.raft.jraft.JRaftRuntime;
 import io.raftwood.server.config.ServerConfig;
 import io.raftwood.server.replica.LifecycleThread;
-import io.raftwood.server.replica.NodeEndings;
+import io.raftwood.server.replica.NodeExits;
 import io.raftwood.server.replica.NodeTasks;
 import io.raftwood.server.replica.ReplicaHost;
 import io.raftwood.server.settings.StartFailedException;
@@ -60,7 +60,7 @@ public final class CacheMembership implements AutoCloseable {
       ClusterDirectory cluster,
       StatusBoard board,
       ReplicaHost replicas,
-      NodeEndings endings) {
+      NodeExits endings) {
     this.root = CacheMemory.locate(config.cache());
     this.config = config;
     this.runtime = runtime;

@@ -13,9 +13,9 @@ import io.raftwood.cache.machine.CacheActivity;
 import io.raftwood.cluster.CacheGroup;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.membership.meta.ClusterDirectory;
-import io.raftwood.raft.Answer;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.Query;
+import io.raftwood.raft.QueryResult;
 import io.raftwood.raft.RaftGroup;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.server.replica.ReplicaHost;
@@ -28,7 +28,7 @@ import java.util.function.ToLongFunction;
 /** What {@code /metrics} tells of the cache's replicas on this node, sampled at the scrape. */
 public final class CacheMetrics {
   private static final Query FIGURES =
-      new Query(CacheCommand.FAMILY, CacheQueryCodec.encode(new CacheQuery.Figures()));
+      new Query(CacheCommand.FAMILY, CacheQueryCodec.encode(new CacheQuery.Stats()));
   private static final Duration PATIENCE = Duration.ofSeconds(1);
 
   private final ReplicaHost replicas;
@@ -42,15 +42,15 @@ public final class CacheMetrics {
   }
 
   public void register(PrometheusRegistry registry) {
-    figure(registry, "bytes", "Bytes counted against the budget.", CacheResult.Figures::bytes);
-    figure(registry, "budget_bytes", "The byte budget.", CacheResult.Figures::budget);
-    figure(registry, "records", "Keys and fields of hashes.", CacheResult.Figures::records);
-    figure(registry, "evicted", "Records evicted in this epoch.", CacheResult.Figures::evicted);
+    figure(registry, "bytes", "Bytes counted against the budget.", CacheResult.Stats::bytes);
+    figure(registry, "budget_bytes", "The byte budget.", CacheResult.Stats::budget);
+    figure(registry, "records", "Keys and fields of hashes.", CacheResult.Stats::records);
+    figure(registry, "evicted", "Records evicted in this epoch.", CacheResult.Stats::evicted);
     figure(
         registry,
         "expired",
         "Keys and hashes that expired in this epoch.",
-        CacheResult.Figures::expired);
+        CacheResult.Stats::expired);
     GaugeWithCallback.builder()
         .name("raftwood_cache_epoch")
         .help("How often the cache has started empty; above 1 its content was lost.")
@@ -70,7 +70,7 @@ public final class CacheMetrics {
       PrometheusRegistry registry,
       String name,
       String help,
-      ToLongFunction<CacheResult.Figures> value) {
+      ToLongFunction<CacheResult.Stats> value) {
     GaugeWithCallback.builder()
         .name("raftwood_cache_" + name)
         .help(help)
@@ -98,7 +98,7 @@ public final class CacheMetrics {
   }
 
   /** A local read is answered at once, or not at all. */
-  private Optional<CacheResult.Figures> figures(CacheGroup group) {
+  private Optional<CacheResult.Stats> figures(CacheGroup group) {
     Optional<RaftGroup> here = replicas.find(group.name());
     return here.flatMap(
             replica ->
@@ -106,10 +106,10 @@ public final class CacheMetrics {
                     replica.query(
                         FIGURES, ReadConsistency.LOCAL, Deadline.after(PATIENCE), Runnable::run)))
         .map(CacheResultCodec::decode)
-        .map(CacheResult.Figures.class::cast);
+        .map(CacheResult.Stats.class::cast);
   }
 
-  private static Optional<Bytes> now(CompletableFuture<Answer> asked) {
+  private static Optional<Bytes> now(CompletableFuture<QueryResult> asked) {
     boolean answered = asked.isDone() && !asked.isCompletedExceptionally();
     return answered ? Optional.of(asked.join().result()) : Optional.empty();
   }

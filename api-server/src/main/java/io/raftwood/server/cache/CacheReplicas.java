@@ -5,12 +5,12 @@ import io.raftwood.cache.machine.CacheKeeper;
 import io.raftwood.cache.machine.CacheMachine;
 import io.raftwood.cluster.CacheGroup;
 import io.raftwood.cluster.CacheMember;
-import io.raftwood.cluster.CacheSeat;
+import io.raftwood.cluster.CacheVoter;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.GroupRecord;
 import io.raftwood.cluster.NodeRecord;
 import io.raftwood.raft.PeerId;
-import io.raftwood.raft.ReplicaRoom;
+import io.raftwood.raft.ReplicaDiskSpace;
 import io.raftwood.raft.jraft.ReplicaSpec;
 import io.raftwood.server.replica.ReplicaHost;
 import io.raftwood.server.settings.ConfigTranslation;
@@ -99,7 +99,7 @@ final class CacheReplicas {
     }
     PeerId self = map.peerOf(group.name(), own.node()).orElseThrow();
     boolean founder =
-        group.founders().contains(new CacheSeat(own.node(), own.index()))
+        group.founders().contains(new CacheVoter(own.node(), own.index()))
             && !memory.raft(group.name()).wasRetired()
             && group.founders().stream().allMatch(seat -> map.node(seat.node()).isPresent());
     host.run(
@@ -115,7 +115,7 @@ final class CacheReplicas {
             List.of(new CacheMachine(activity)),
             List.of(new CacheKeeper(activity, budget)),
             host.budget(),
-            ReplicaRoom.AMPLE,
+            ReplicaDiskSpace.AMPLE,
             host.newRing(),
             host::nodeName,
             host.faults()),
@@ -124,11 +124,11 @@ final class CacheReplicas {
     LOG.info("{} runs on this node as {}", group.name(), self);
   }
 
-  private static List<PeerId> peers(ClusterMap map, List<CacheSeat> seats) {
+  private static List<PeerId> peers(ClusterMap map, List<CacheVoter> seats) {
     return seats.stream().map(seat -> peer(map.node(seat.node()).orElseThrow(), seat)).toList();
   }
 
-  private static PeerId peer(NodeRecord node, CacheSeat seat) {
+  private static PeerId peer(NodeRecord node, CacheVoter seat) {
     return new PeerId(node.raft().host(), node.raft().port(), seat.index());
   }
 

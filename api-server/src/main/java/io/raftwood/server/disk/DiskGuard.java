@@ -1,9 +1,9 @@
 package io.raftwood.server.disk;
 
-import io.raftwood.admin.NodeFigures;
-import io.raftwood.raft.Room;
-import io.raftwood.raft.RoomThresholds;
-import io.raftwood.raft.RoomThresholds.Disk;
+import io.raftwood.admin.NodeStats;
+import io.raftwood.raft.DiskSpace;
+import io.raftwood.raft.DiskThresholds;
+import io.raftwood.raft.DiskThresholds.Disk;
 import io.raftwood.server.settings.BuildVersion;
 import java.util.Locale;
 import java.util.Optional;
@@ -29,9 +29,9 @@ public final class DiskGuard implements AutoCloseable {
   private static final long REMARK_MILLIS = 500;
   private static final double MIB = 1 << 20;
 
-  private final RoomThresholds thresholds;
+  private final DiskThresholds thresholds;
   private final Supplier<Optional<Disk>> meter;
-  private final Consumer<Room> onLook;
+  private final Consumer<DiskSpace> onLook;
   private final String version = BuildVersion.text();
   private final ScheduledExecutorService thread =
       Executors.newSingleThreadScheduledExecutor(
@@ -41,10 +41,10 @@ public final class DiskGuard implements AutoCloseable {
             return made;
           });
 
-  private volatile State state = new State(new Disk(0, 0, 0), Room.AMPLE);
+  private volatile State state = new State(new Disk(0, 0, 0), DiskSpace.AMPLE);
 
   /** What was measured last, and what it means. */
-  private record State(Disk disk, Room room) {}
+  private record State(Disk disk, DiskSpace room) {}
 
   /**
    * Watches what {@code meter} measures.
@@ -52,7 +52,7 @@ public final class DiskGuard implements AutoCloseable {
    * @param onLook is told the room after each measurement, on the guard's thread
    */
   public DiskGuard(
-      RoomThresholds thresholds, Supplier<Optional<Disk>> meter, Consumer<Room> onLook) {
+      DiskThresholds thresholds, Supplier<Optional<Disk>> meter, Consumer<DiskSpace> onLook) {
     this.thresholds = thresholds;
     this.meter = meter;
     this.onLook = onLook;
@@ -86,13 +86,13 @@ public final class DiskGuard implements AutoCloseable {
     onLook.accept(state.room());
   }
 
-  private void say(Room before, State now) {
+  private void say(DiskSpace before, State now) {
     switch (now.room()) {
       case AMPLE:
         LOG.info("disk: there is enough free space again ({})", figures(now));
         break;
       case SHORT:
-        if (before == Room.AMPLE) {
+        if (before == DiskSpace.AMPLE) {
           LOG.warn("DISK SHORT: {}; see docs/runbook.md, Disk full", figures(now));
         } else {
           LOG.info("disk: writes that add data are accepted again ({})", figures(now));
@@ -130,9 +130,9 @@ public final class DiskGuard implements AutoCloseable {
   }
 
   /** Version and disk. */
-  public NodeFigures figures() {
+  public NodeStats figures() {
     State now = state;
-    return new NodeFigures(version, now.disk().freeBytes(), now.disk().totalBytes(), now.room());
+    return new NodeStats(version, now.disk().freeBytes(), now.disk().totalBytes(), now.room());
   }
 
   /** Why there is as much room as there is, with the figures. */
@@ -142,8 +142,8 @@ public final class DiskGuard implements AutoCloseable {
   }
 
   /** Says such things of other nodes' disks. */
-  public RoomReason reasons() {
-    return new RoomReason(thresholds);
+  public LowDiskMessage reasons() {
+    return new LowDiskMessage(thresholds);
   }
 
   /**
@@ -159,11 +159,11 @@ public final class DiskGuard implements AutoCloseable {
       LOG.warn("the disk did not respond: these values are from the last measurement");
     }
     State now = state;
-    return now.room().atMost(Room.FULL) ? "; the disk is full (" + figures(now) + ")" : "";
+    return now.room().atMost(DiskSpace.FULL) ? "; the disk is full (" + figures(now) + ")" : "";
   }
 
   /** The room of this node's disk. */
-  public Room room() {
+  public DiskSpace room() {
     return state.room();
   }
 

@@ -1,6 +1,6 @@
 package io.raftwood.server.disk;
 
-import io.raftwood.raft.RoomThresholds.Disk;
+import io.raftwood.raft.DiskThresholds.Disk;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;

@@ -6,7 +6,7 @@ import io.raftwood.admin.SyncStatus;
 import io.raftwood.kv.KvStore;
 import io.raftwood.server.http.access.AccessControl;
 import io.raftwood.server.http.access.CredentialCheck;
-import io.raftwood.server.http.access.ForeignPages;
+import io.raftwood.server.http.access.CrossSiteGuard;
 import io.raftwood.server.http.access.PasswordWork;
 import io.raftwood.server.http.admin.AdminHandler;
 import io.raftwood.server.http.admin.BackupHandler;
@@ -108,7 +108,7 @@ public final class HttpEndpoint {
   private static final long SWEEP_MILLIS_MAX = 250;
   private static final long DRAIN_POLL_MILLIS = 10;
 
-  private final HttpEdge edge;
+  private final HttpContext edge;
   private final SyncStatus sync;
   private final ByteBufferPool buffers = new DefaultByteBufferPool(true, BUFFER_BYTES);
   private final HttpOpenListener opener;
@@ -167,7 +167,7 @@ public final class HttpEndpoint {
     routes.addAll(ofChanges(settings, stores, account, registry));
     CredentialCheck credentials = new CredentialCheck(admin::users, passwords, access.iterations());
     this.edge =
-        new HttpEdge(
+        new HttpContext(
             settings,
             new Routes(routes),
             table,
@@ -176,7 +176,7 @@ public final class HttpEndpoint {
             answers,
             metrics,
             new AccessControl(access.authentication(), admin::users, credentials),
-            new ForeignPages(access.names()),
+            new CrossSiteGuard(access.names()),
             slow,
             draining);
     this.opener = opener(edge);
@@ -190,13 +190,14 @@ public final class HttpEndpoint {
             .https()
             .map(
                 https ->
-                    new TlsLayer(https, settings.timeouts().head(), GreetingConduit.USE_HTTPS));
+                    new TlsLayer(
+                        https, settings.timeouts().head(), PlaintextRejectionConduit.USE_HTTPS));
     showGauges();
-    JvmFigures.register(registry);
+    JvmStats.register(registry);
   }
 
   /** What serves the routes of {@code served} on connections that are given to {@link #open}. */
-  HttpOpenListener opener(HttpEdge served) {
+  HttpOpenListener opener(HttpContext served) {
     HttpOpenListener made = new HttpOpenListener(buffers, options(served.settings()));
     made.setRootHandler(new RootHandler(served));
     return made;
@@ -312,8 +313,8 @@ public final class HttpEndpoint {
   }
 
   /** What the port of another protocol shares with HTTP. */
-  public SharedEdge shared() {
-    return new SharedEdge(this, edge, longReads);
+  public SharedServerContext shared() {
+    return new SharedServerContext(this, edge, longReads);
   }
 
   /** A way in for this process alone, to other records than the node's; after {@link #start}. */
@@ -436,9 +437,9 @@ public final class HttpEndpoint {
   }
 
   private final class RootHandler implements HttpHandler {
-    private final HttpEdge served;
+    private final HttpContext served;
 
-    RootHandler(HttpEdge served) {
+    RootHandler(HttpContext served) {
       this.served = served;
     }
 

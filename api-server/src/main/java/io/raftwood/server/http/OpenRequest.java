@@ -4,12 +4,11 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.raft.Bundle;
 import io.raftwood.raft.Deadline;
 import io.raftwood.server.http.call.Access;
-import io.raftwood.server.http.call.AnswerStream;
+import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.ByteBudget;
-import io.raftwood.server.http.call.Call;
 import io.raftwood.server.http.call.ErrorMapper;
-import io.raftwood.server.http.call.Holder;
 import io.raftwood.server.http.call.IdempotencyKey;
+import io.raftwood.server.http.call.LongRequestListener;
 import io.raftwood.server.http.call.Outcome;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.OutcomeRow;
@@ -19,6 +18,7 @@ import io.raftwood.server.http.call.RequestHead;
 import io.raftwood.server.http.call.RequestId;
 import io.raftwood.server.http.call.Reservation;
 import io.raftwood.server.http.call.Route;
+import io.raftwood.server.http.call.StreamedResponse;
 import io.raftwood.server.http.settings.HttpTimeouts;
 import io.raftwood.server.http.slow.SlowRequest;
 import io.undertow.server.ExchangeCompletionListener;
@@ -41,7 +41,8 @@ import org.xnio.IoUtils;
  * One request from the end of its headers until its answer is taken. Confined to the I/O thread of
  * its connection.
  */
-final class OpenRequest implements Runnable, Call, BodyReader.Sink, ExchangeCompletionListener {
+final class OpenRequest
+    implements Runnable, ApiExchange, BodyReader.Sink, ExchangeCompletionListener {
   /** The store answers by the deadline; this much later we answer without it. */
   private static final long STORE_GRACE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -73,7 +74,7 @@ final class OpenRequest implements Runnable, Call, BodyReader.Sink, ExchangeComp
   OpenRequest next;
 
   private final HttpServerExchange exchange;
-  private final HttpEdge edge;
+  private final HttpContext edge;
   private final IoContext thread;
   private final RequestId id;
   private final long startNanos = System.nanoTime();
@@ -81,18 +82,18 @@ final class OpenRequest implements Runnable, Call, BodyReader.Sink, ExchangeComp
   private Route route = NOT_KNOWN;
   private RawQuery query;
   private BodyReader reader;
-  private final AnswerRoom room;
+  private final ResponseMemory room;
   private Outcome outcome = Outcome.INTERNAL_FAULT;
   private long writeStartNanos;
-  private HeldExchange held;
+  private StreamingExchange held;
 
   /** Takes over {@code exchange}. */
-  OpenRequest(HttpServerExchange exchange, HttpEdge edge, IoContext thread) {
+  OpenRequest(HttpServerExchange exchange, HttpContext edge, IoContext thread) {
     this.exchange = exchange;
     this.edge = edge;
     this.thread = thread;
     this.id = RequestId.of(exchange.getRequestHeaders());
-    this.room = new AnswerRoom(edge.answers());
+    this.room = new ResponseMemory(edge.answers());
     thread.open().add(this);
     exchange.addExchangeCompleteListener(this);
   }
@@ -258,7 +259,7 @@ final class OpenRequest implements Runnable, Call, BodyReader.Sink, ExchangeComp
   }
 
   @Override
-  public void hold(Holder holder) {
+  public void hold(LongRequestListener holder) {
     if (edge.draining().get()) {
       answer(Reply.of(Outcome.NOT_READY));
     }
@@ -274,11 +275,11 @@ final class OpenRequest implements Runnable, Call, BodyReader.Sink, ExchangeComp
     }
     phase = Phase.HELD;
     outcome = Outcome.OK;
-    held = new HeldExchange(exchange, holder, this::abort);
+    held = new StreamingExchange(exchange, holder, this::abort);
   }
 
   @Override
-  public AnswerStream stream(String contentType) {
+  public StreamedResponse stream(String contentType) {
     if (phase != Phase.HELD) {
       throw new IllegalStateException("the request is " + phase);
     }
@@ -286,7 +287,7 @@ final class OpenRequest implements Runnable, Call, BodyReader.Sink, ExchangeComp
     writeStartNanos = System.nanoTime();
     outcome = Outcome.OK;
     OutcomeRow row = edge.table().row(route.family(), outcome);
-    AnswerStream stream = held.begin(edge.responder().begin(exchange, row, contentType));
+    StreamedResponse stream = held.begin(edge.responder().begin(exchange, row, contentType));
     if (exchange.getRequestMethod().equals(Methods.HEAD)) {
       stream.end();
     }

@@ -40,13 +40,13 @@ public final class PrivatePort {
   private final Set<SocketAddress> expected = ConcurrentHashMap.newKeySet();
   private final Semaphore accepted = new Semaphore(0);
 
-  PrivatePort(HttpEndpoint endpoint, HttpEdge clients, KvStore records, SyncStatus sync) {
+  PrivatePort(HttpEndpoint endpoint, HttpContext clients, KvStore records, SyncStatus sync) {
     this.endpoint = endpoint;
     HttpSettings settings = clients.settings();
     long bytesMax = settings.limits().bytesInFlightMax();
     opener =
         endpoint.opener(
-            new HttpEdge(
+            new HttpContext(
                 settings,
                 new Routes(new KvHandler(new RecordRequests(records, sync, settings)).routes()),
                 clients.table(),
@@ -63,7 +63,7 @@ public final class PrivatePort {
   /** Connects {@code sockets}, which are new. Blocks; their owner closes them. */
   public void connect(List<Socket> sockets) throws IOException, InterruptedException {
     InetAddress loopback = InetAddress.getLoopbackAddress();
-    try (SharedEdge.Port port =
+    try (SharedServerContext.Port port =
         endpoint.shared().open(loopback.getHostAddress(), 0, this::admit, reason -> {})) {
       for (Socket socket : sockets) {
         socket.bind(new InetSocketAddress(loopback, 0));

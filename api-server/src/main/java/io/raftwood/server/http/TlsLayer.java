@@ -68,7 +68,8 @@ final class TlsLayer {
   /** What a client says through {@code socket}; the client has yet to greet. */
   StreamConnection over(StreamConnection socket) {
     ConduitStreamSourceChannel raw = socket.getSourceChannel();
-    raw.setConduit(new GreetingConduit(raw.getConduit(), socket.getSinkChannel(), plainAnswer));
+    raw.setConduit(
+        new PlaintextRejectionConduit(raw.getConduit(), socket.getSinkChannel(), plainAnswer));
     tls.updateSSLContext(settings.identity().context());
     SslConnection connection = tls.wrapExistingConnection(socket, options, false);
     XnioExecutor.Key late =

@@ -14,17 +14,17 @@ import io.raftwood.raft.AdmissionBudget;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.FaultHandler;
 import io.raftwood.raft.PeerId;
-import io.raftwood.raft.ReplicaRoom;
+import io.raftwood.raft.ReplicaDiskSpace;
 import io.raftwood.raft.ReplicaStatus;
 import io.raftwood.raft.jraft.JRaftGroup;
 import io.raftwood.raft.jraft.JRaftGroupSettings;
 import io.raftwood.raft.jraft.JRaftRuntime;
 import io.raftwood.recovery.LostEntries;
-import io.raftwood.recovery.RecoveryFacts;
 import io.raftwood.recovery.RecoveryPlan;
 import io.raftwood.recovery.RecoveryRefusedException;
 import io.raftwood.recovery.RecoveryStep;
 import io.raftwood.recovery.Survivor;
+import io.raftwood.recovery.SurvivorState;
 import io.raftwood.server.NodeTls;
 import io.raftwood.server.ServerNode;
 import io.raftwood.server.config.ServerConfig;
@@ -55,7 +55,7 @@ final class RecoveryNode implements Survivor, AutoCloseable {
   private final RocksDbTabletStore tablets;
   private final JRaftRuntime runtime;
   private final ReplicaHost replicas;
-  private final RecoveryFacts facts;
+  private final SurvivorState facts;
 
   /**
    * Takes the disk of a stopped member.
@@ -82,7 +82,7 @@ final class RecoveryNode implements Survivor, AutoCloseable {
             runtime,
             quick(ConfigTranslation.groups(config.raft(), config.storage())),
             new ReplicaHost.Disk(
-                data.path().resolve(ServerNode.RAFT), tablets, group -> ReplicaRoom.AMPLE, 0),
+                data.path().resolve(ServerNode.RAFT), tablets, group -> ReplicaDiskSpace.AMPLE, 0),
             new GroupMachines(new TreeMetrics(new PrometheusRegistry())),
             new ClusterDirectory(),
             new AdmissionBudget(config.raft().queueBytesMax()),
@@ -118,10 +118,10 @@ final class RecoveryNode implements Survivor, AutoCloseable {
         configured.snapshots());
   }
 
-  private RecoveryFacts look() {
+  private SurvivorState look() {
     NodeIdentity self = data.current();
     var address = runtime.address();
-    return new RecoveryFacts(
+    return new SurvivorState(
         self.name(),
         self.incarnation(),
         new PeerId(address.host(), address.port(), self.index()),
@@ -136,7 +136,7 @@ final class RecoveryNode implements Survivor, AutoCloseable {
   }
 
   @Override
-  public RecoveryFacts facts() {
+  public SurvivorState facts() {
     return facts;
   }
 

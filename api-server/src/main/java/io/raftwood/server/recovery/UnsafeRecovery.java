@@ -10,7 +10,6 @@ import io.raftwood.membership.join.HelloCodec;
 import io.raftwood.membership.join.HelloRequest;
 import io.raftwood.peer.PeerMessageKind;
 import io.raftwood.recovery.Recovery;
-import io.raftwood.recovery.RecoveryFacts;
 import io.raftwood.recovery.RecoveryMessages;
 import io.raftwood.recovery.RecoveryPlan;
 import io.raftwood.recovery.RecoveryPlanner;
@@ -18,6 +17,7 @@ import io.raftwood.recovery.RecoveryRefusedException;
 import io.raftwood.recovery.RecoveryStep;
 import io.raftwood.recovery.RemoteSurvivor;
 import io.raftwood.recovery.Survivor;
+import io.raftwood.recovery.SurvivorState;
 import io.raftwood.server.ServerNode;
 import io.raftwood.server.config.ServerConfig;
 import io.raftwood.server.settings.ConfigTranslation;
@@ -115,7 +115,7 @@ public final class UnsafeRecovery implements AutoCloseable {
       }
       silent.values().removeIf(this::assists);
     }
-    List<RecoveryFacts> facts = new ArrayList<>(List.of(node.facts()));
+    List<SurvivorState> facts = new ArrayList<>(List.of(node.facts()));
     others.forEach(survivor -> facts.add(survivor.facts()));
     return RecoveryPlanner.plan(facts, this::randomId);
   }
@@ -125,7 +125,7 @@ public final class UnsafeRecovery implements AutoCloseable {
     Optional<Bytes> answer =
         ask(other, PeerMessageKind.RECOVERY_FACTS, RecoveryMessages.question());
     if (answer.isPresent()) {
-      RecoveryFacts facts = facts(other, answer.get());
+      SurvivorState facts = facts(other, answer.get());
       others.add(new RemoteSurvivor(facts, other.raft(), node.runtime().transport()));
       return true;
     }
@@ -142,7 +142,7 @@ public final class UnsafeRecovery implements AutoCloseable {
     return false;
   }
 
-  private static RecoveryFacts facts(NodeRecord other, Bytes answer) {
+  private static SurvivorState facts(NodeRecord other, Bytes answer) {
     try {
       return RecoveryMessages.decodeFacts(answer);
     } catch (MalformedBytesException e) {

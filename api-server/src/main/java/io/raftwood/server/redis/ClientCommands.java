@@ -23,22 +23,22 @@ final class ClientCommands {
   }
 
   /** The command; {@code sessions} are all connections of this node. */
-  static OwnCommand command(Supplier<Collection<Session>> sessions) {
+  static LocalCommand command(Supplier<Collection<Session>> sessions) {
     ClientCommands commands = new ClientCommands(sessions);
     return Subcommands.of(
         "client",
         false,
-        OwnCommand.of("client|id", 2, (session, words) -> out -> out.number(session.id())),
-        OwnCommand.of("client|getname", 2, ClientCommands::name),
-        OwnCommand.of("client|setname", 3, ClientCommands::setName),
-        OwnCommand.of("client|setinfo", 4, ClientCommands::setInfo),
-        OwnCommand.of("client|info", 2, ClientCommands::info),
-        OwnCommand.of("client|list", -2, commands::list),
-        OwnCommand.of("client|getredir", 2, (session, words) -> out -> out.number(-1)),
+        LocalCommand.of("client|id", 2, (session, words) -> out -> out.number(session.id())),
+        LocalCommand.of("client|getname", 2, ClientCommands::name),
+        LocalCommand.of("client|setname", 3, ClientCommands::setName),
+        LocalCommand.of("client|setinfo", 4, ClientCommands::setInfo),
+        LocalCommand.of("client|info", 2, ClientCommands::info),
+        LocalCommand.of("client|list", -2, commands::list),
+        LocalCommand.of("client|getredir", 2, (session, words) -> out -> out.number(-1)),
         // There is nothing that would be thrown out, and no order of use.
-        OwnCommand.of("client|no-evict", 3, (session, words) -> OK),
-        OwnCommand.of("client|no-touch", 3, (session, words) -> OK),
-        OwnCommand.of("client|tracking", -3, ClientCommands::tracking));
+        LocalCommand.of("client|no-evict", 3, (session, words) -> OK),
+        LocalCommand.of("client|no-touch", 3, (session, words) -> OK),
+        LocalCommand.of("client|tracking", -3, ClientCommands::tracking));
   }
 
   private static Reply name(Session session, List<Bytes> words) {
@@ -51,13 +51,13 @@ final class ClientCommands {
   }
 
   private static Reply setInfo(Session session, List<Bytes> words) {
-    String attribute = OwnCommand.lower(words.get(2));
+    String attribute = LocalCommand.lower(words.get(2));
     String value = checked(words.get(3), attribute);
     switch (attribute) {
       case "lib-name" -> session.library(value, session.libraryVersion());
       case "lib-ver" -> session.library(session.library(), value);
       default ->
-          throw OwnCommand.refused(
+          throw LocalCommand.refused(
               "Unrecognized option '" + UnknownCommand.shown(words.get(2)) + "'");
     }
     return OK;
@@ -70,11 +70,12 @@ final class ClientCommands {
 
   private static String checked(Bytes text, String what) {
     if (text.length() > NAME_BYTES_MAX) {
-      throw OwnCommand.refused(what + " cannot be longer than " + NAME_BYTES_MAX + " bytes.");
+      throw LocalCommand.refused(what + " cannot be longer than " + NAME_BYTES_MAX + " bytes.");
     }
     for (int i = 0; i < text.length(); i++) {
       if (text.at(i) <= ' ' || text.at(i) > '~') {
-        throw OwnCommand.refused(what + " cannot contain spaces, newlines or special characters.");
+        throw LocalCommand.refused(
+            what + " cannot contain spaces, newlines or special characters.");
       }
     }
     return text.toUtf8();
@@ -89,7 +90,7 @@ final class ClientCommands {
       throw Refusals.forbidden(session.user(), "client|list");
     }
     if (words.size() > 2) {
-      throw OwnCommand.refused("CLIENT LIST takes no options here");
+      throw LocalCommand.refused("CLIENT LIST takes no options here");
     }
     String lines =
         sessions.get().stream().map(each -> each.line() + "\n").collect(Collectors.joining());
@@ -97,9 +98,9 @@ final class ClientCommands {
   }
 
   private static Reply tracking(Session session, List<Bytes> words) {
-    if (OwnCommand.lower(words.get(2)).equals("off")) {
+    if (LocalCommand.lower(words.get(2)).equals("off")) {
       return OK;
     }
-    throw OwnCommand.refused("CLIENT TRACKING is not supported: nobody would be told of changes");
+    throw LocalCommand.refused("CLIENT TRACKING is not supported: nobody would be told of changes");
   }
 }

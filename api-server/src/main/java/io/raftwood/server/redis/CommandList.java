@@ -4,7 +4,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.redis.GlobPattern;
 import io.raftwood.redis.RedisNumbers;
 import io.raftwood.redis.machine.CommandTable;
-import io.raftwood.redis.syntax.CommandForm;
+import io.raftwood.redis.syntax.CommandSignature;
 import io.raftwood.server.redis.resp.Reply;
 import io.raftwood.server.redis.resp.ReplyWriter;
 import java.util.ArrayList;
@@ -20,12 +20,12 @@ import java.util.function.Predicate;
  * DOCS}: where it is refused, {@code redis-cli} shows the help that it brings along.
  */
 final class CommandList {
-  private final Map<String, CommandForm> forms = new TreeMap<>();
+  private final Map<String, CommandSignature> forms = new TreeMap<>();
 
   /** A transaction may ask for it thousands of times. */
   private final Reply everything;
 
-  private CommandList(Collection<CommandForm> forms) {
+  private CommandList(Collection<CommandSignature> forms) {
     forms.stream()
         .filter(form -> !form.name().contains("|"))
         .forEach(form -> this.forms.put(form.name(), form));
@@ -33,20 +33,20 @@ final class CommandList {
   }
 
   /** The command, which tells {@code forms} and itself. */
-  static OwnCommand command(List<CommandForm> forms) {
-    List<CommandForm> all = new ArrayList<>(forms);
-    all.add(OwnCommand.form("command", -1));
+  static LocalCommand command(List<CommandSignature> forms) {
+    List<CommandSignature> all = new ArrayList<>(forms);
+    all.add(LocalCommand.form("command", -1));
     CommandList list = new CommandList(all);
-    OwnCommand some =
+    LocalCommand some =
         Subcommands.of(
             "command",
             false,
-            OwnCommand.of("command|count", 2, list::count),
-            OwnCommand.of("command|info", -2, list::info),
-            OwnCommand.of("command|list", -2, list::names),
-            OwnCommand.of("command|getkeys", -3, list::keys));
-    return new OwnCommand(
-        OwnCommand.form("command", -1),
+            LocalCommand.of("command|count", 2, list::count),
+            LocalCommand.of("command|info", -2, list::info),
+            LocalCommand.of("command|list", -2, list::names),
+            LocalCommand.of("command|getkeys", -3, list::keys));
+    return new LocalCommand(
+        LocalCommand.form("command", -1),
         false,
         (session, words) ->
             words.size() == 1
@@ -71,7 +71,7 @@ final class CommandList {
     return out -> {
       out.array(names.size());
       for (Bytes name : names) {
-        CommandForm form = forms.get(OwnCommand.lower(name));
+        CommandSignature form = forms.get(LocalCommand.lower(name));
         if (form == null) {
           out.noArray();
         } else {
@@ -83,7 +83,7 @@ final class CommandList {
 
   private Reply names(Session session, List<Bytes> words) {
     List<String> names =
-        forms.values().stream().filter(filter(words)).map(CommandForm::name).toList();
+        forms.values().stream().filter(filter(words)).map(CommandSignature::name).toList();
     return out -> {
       out.array(names.size());
       names.forEach(out::bulk);
@@ -91,45 +91,45 @@ final class CommandList {
   }
 
   /** {@code [FILTERBY MODULE name | ACLCAT category | PATTERN pattern]}. */
-  private static Predicate<CommandForm> filter(List<Bytes> words) {
+  private static Predicate<CommandSignature> filter(List<Bytes> words) {
     if (words.size() == 2) {
       return form -> true;
     }
-    if (words.size() != 5 || !OwnCommand.lower(words.get(2)).equals("filterby")) {
-      throw OwnCommand.refused("syntax error");
+    if (words.size() != 5 || !LocalCommand.lower(words.get(2)).equals("filterby")) {
+      throw LocalCommand.refused("syntax error");
     }
-    return switch (OwnCommand.lower(words.get(3))) {
+    return switch (LocalCommand.lower(words.get(3))) {
       case "module" -> form -> false;
-      case "aclcat" -> category(OwnCommand.lower(words.get(4)));
+      case "aclcat" -> category(LocalCommand.lower(words.get(4)));
       case "pattern" -> {
         GlobPattern pattern = GlobPattern.ignoringCase(words.get(4));
         yield form -> pattern.matches(Bytes.utf8(form.name()));
       }
-      default -> throw OwnCommand.refused("syntax error");
+      default -> throw LocalCommand.refused("syntax error");
     };
   }
 
   /** Roles know two categories of commands; the others have no members here. */
-  private static Predicate<CommandForm> category(String name) {
+  private static Predicate<CommandSignature> category(String name) {
     return form ->
         CommandTable.forms().contains(form) && name.equals(form.writes() ? "write" : "read");
   }
 
   private Reply keys(Session session, List<Bytes> words) {
     List<Bytes> call = words.subList(2, words.size());
-    CommandForm form = forms.get(OwnCommand.lower(call.get(0)));
+    CommandSignature form = forms.get(LocalCommand.lower(call.get(0)));
     if (form == null) {
-      throw OwnCommand.refused("Invalid command specified");
+      throw LocalCommand.refused("Invalid command specified");
     }
     if (!form.takes(call.size())) {
-      throw OwnCommand.refused("Invalid number of arguments specified for command");
+      throw LocalCommand.refused("Invalid number of arguments specified for command");
     }
     if (!form.hasKeys()) {
-      throw OwnCommand.refused("The command has no key arguments");
+      throw LocalCommand.refused("The command has no key arguments");
     }
     int last = form.lastKey() < 0 ? call.size() + form.lastKey() : form.lastKey();
     if (last >= call.size()) {
-      throw OwnCommand.refused("Invalid number of arguments specified for command");
+      throw LocalCommand.refused("Invalid number of arguments specified for command");
     }
     List<Bytes> keys = new ArrayList<>();
     for (int at = form.firstKey(); at > 0 && at <= last; at += form.keyStep()) {
@@ -148,13 +148,13 @@ final class CommandList {
   private static List<Bytes> counted(List<Bytes> words) {
     long count = RedisNumbers.whole(words.get(0)).orElse(-1);
     if (count < 0 || count >= words.size()) {
-      throw OwnCommand.refused("Invalid arguments specified for command");
+      throw LocalCommand.refused("Invalid arguments specified for command");
     }
     return words.subList(1, 1 + (int) count);
   }
 
   /** The fields of Redis 7; what nobody has asked for is empty. */
-  private static void write(CommandForm form, ReplyWriter out) {
+  private static void write(CommandSignature form, ReplyWriter out) {
     out.array(10);
     out.bulk(form.name());
     out.number(form.arity());

@@ -1,7 +1,7 @@
 package io.raftwood.server.redis;
 
 import io.raftwood.redis.RedisReply;
-import io.raftwood.server.http.SharedEdge;
+import io.raftwood.server.http.SharedServerContext;
 import io.raftwood.server.http.access.ConnectionUser;
 import io.raftwood.server.http.call.ByteBudget;
 import io.raftwood.server.http.call.Reservation;
@@ -21,7 +21,7 @@ final class ConnectionMemory implements RequestMemory {
   private boolean closed;
 
   /** What the limits of {@code shared} leave to {@code user}'s connection. */
-  ConnectionMemory(SharedEdge shared, ConnectionUser user) {
+  ConnectionMemory(SharedServerContext shared, ConnectionUser user) {
     this(shared.budget(), 2L * shared.settings().limits().bodyBytesMax(), user);
   }
 

@@ -29,13 +29,14 @@ final class InfoCommand {
   }
 
   /** The command of a build of {@code version}; {@code sessions} are all connections. */
-  static OwnCommand command(String version, Supplier<Collection<Session>> sessions) {
+  static LocalCommand command(String version, Supplier<Collection<Session>> sessions) {
     InfoCommand command = new InfoCommand(version, sessions);
-    return OwnCommand.of("info", -1, command::run);
+    return LocalCommand.of("info", -1, command::run);
   }
 
   private Reply run(Session session, List<Bytes> words) {
-    Set<String> wanted = words.stream().skip(1).map(OwnCommand::lower).collect(Collectors.toSet());
+    Set<String> wanted =
+        words.stream().skip(1).map(LocalCommand::lower).collect(Collectors.toSet());
     boolean all = wanted.isEmpty() || wanted.stream().anyMatch(ALL::contains);
     String text =
         sections(session).entrySet().stream()

@@ -10,8 +10,8 @@ import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisSyntaxException;
 import io.raftwood.redis.RedisTransaction;
 import io.raftwood.redis.store.RedisStore;
+import io.raftwood.redis.syntax.Arguments;
 import io.raftwood.redis.syntax.LockScript;
-import io.raftwood.redis.syntax.Words;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,10 +45,10 @@ final class LockScriptFallback {
    * The reply to a command that has passed the command table; empty if it needs the higher level.
    */
   Optional<CompletableFuture<RedisReply>> execute(List<Bytes> arguments, RequestOptions options) {
-    return switch (Words.lower(arguments.get(0))) {
+    return switch (Arguments.lower(arguments.get(0))) {
       case "eval" -> load(arguments.get(1)).map(script -> run(script, arguments, options));
       case "evalsha" -> {
-        LockScript script = loaded.get(Words.lower(arguments.get(1)));
+        LockScript script = loaded.get(Arguments.lower(arguments.get(1)));
         yield Optional.of(
             script == null ? done(RedisErrors.NO_SCRIPT) : run(script, arguments, options));
       }
@@ -59,7 +59,7 @@ final class LockScriptFallback {
 
   private Optional<RedisReply> script(List<Bytes> arguments) {
     List<Bytes> rest = arguments.subList(2, arguments.size());
-    return switch (Words.lower(arguments.get(1))) {
+    return switch (Arguments.lower(arguments.get(1))) {
       case "load" ->
           load(rest.get(0))
               .map(script -> new RedisReply.Bulk(Bytes.utf8(LockScript.digest(rest.get(0)))));
@@ -69,7 +69,7 @@ final class LockScriptFallback {
   }
 
   private RedisReply exists(Bytes sha) {
-    return new RedisReply.Number(loaded.containsKey(Words.lower(sha)) ? 1 : 0);
+    return new RedisReply.Number(loaded.containsKey(Arguments.lower(sha)) ? 1 : 0);
   }
 
   private Optional<LockScript> load(Bytes text) {
@@ -91,7 +91,7 @@ final class LockScriptFallback {
           RedisReply.Error.of("a lock's script has one key, and the owner's value behind it"));
     }
     try {
-      Bytes key = Words.key(arguments.get(3));
+      Bytes key = Arguments.key(arguments.get(3));
       return attempt(
           new Run(script, key, arguments.subList(4, arguments.size()), options), ATTEMPTS);
     } catch (RedisSyntaxException e) {

@@ -7,7 +7,7 @@ import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisSyntaxException;
 import io.raftwood.server.http.access.ConnectionUser;
 import io.raftwood.server.http.call.ErrorMapper;
-import io.raftwood.server.redis.OwnCommand.Within;
+import io.raftwood.server.redis.LocalCommand.Within;
 import io.raftwood.server.redis.resp.Reply;
 import io.raftwood.server.redis.resp.ReplyWriter;
 import java.util.List;
@@ -46,21 +46,21 @@ final class LoginCommands {
    *
    * @param login name and password
    */
-  private record Greeting(int version, Optional<Login> login, Optional<String> name) {}
+  private record HelloArguments(int version, Optional<Login> login, Optional<String> name) {}
 
   private record Login(String user, Bytes password) {}
 
-  static List<OwnCommand> all() {
+  static List<LocalCommand> all() {
     return List.of(
-        new OwnCommand(OwnCommand.form("hello", -1), true, LoginCommands::hello)
+        new LocalCommand(LocalCommand.form("hello", -1), true, LoginCommands::hello)
             .within(Within.REFUSED),
-        new OwnCommand(OwnCommand.form("auth", -2), true, LoginCommands::auth)
+        new LocalCommand(LocalCommand.form("auth", -2), true, LoginCommands::auth)
             .within(Within.REFUSED));
   }
 
   private static CompletableFuture<Reply> auth(Session session, List<Bytes> words) {
     if (words.size() > 3) {
-      throw OwnCommand.refused("syntax error");
+      throw LocalCommand.refused("syntax error");
     }
     boolean named = words.size() == 3;
     if (!named && !session.user().isAsked()) {
@@ -72,19 +72,19 @@ final class LoginCommands {
   }
 
   private static CompletableFuture<Reply> hello(Session session, List<Bytes> words) {
-    Greeting greeting = greeting(session, words);
+    HelloArguments greeting = greeting(session, words);
     return greeting.login().isPresent()
         ? logIn(session, greeting.login().get(), done -> greet(session, greeting))
         : CompletableFuture.completedFuture(greet(session, greeting));
   }
 
-  private static Greeting greeting(Session session, List<Bytes> words) {
+  private static HelloArguments greeting(Session session, List<Bytes> words) {
     int version = words.size() > 1 ? version(words.get(1)) : session.protocol();
     Optional<Login> login = Optional.empty();
     Optional<String> name = Optional.empty();
     int next = 2;
     while (next < words.size()) {
-      String option = OwnCommand.lower(words.get(next));
+      String option = LocalCommand.lower(words.get(next));
       int left = words.size() - next - 1;
       if (option.equals("auth") && left >= 2) {
         login = Optional.of(new Login(words.get(next + 1).toUtf8(), words.get(next + 2)));
@@ -93,26 +93,26 @@ final class LoginCommands {
         name = Optional.of(ClientCommands.checkedName(words.get(next + 1)));
         next += 2;
       } else {
-        throw OwnCommand.refused(
+        throw LocalCommand.refused(
             "Syntax error in HELLO option '" + UnknownCommand.shown(words.get(next)) + "'");
       }
     }
-    return new Greeting(version, login, name);
+    return new HelloArguments(version, login, name);
   }
 
   private static int version(Bytes word) {
     OptionalLong number = RedisNumbers.whole(word);
     if (number.isEmpty()) {
-      throw OwnCommand.refused("Protocol version is not an integer or out of range");
+      throw LocalCommand.refused("Protocol version is not an integer or out of range");
     }
     long version = number.getAsLong();
     if (version < ReplyWriter.FIRST_VERSION || version > ReplyWriter.NEWEST_VERSION) {
-      throw OwnCommand.refused("NOPROTO", "unsupported protocol version");
+      throw LocalCommand.refused("NOPROTO", "unsupported protocol version");
     }
     return (int) version;
   }
 
-  private static Reply greet(Session session, Greeting greeting) {
+  private static Reply greet(Session session, HelloArguments greeting) {
     if (!session.user().isAdmitted()) {
       RedisReply.Error refusal = session.user().isUndecided() ? Refusals.NOT_READY : HELLO_FIRST;
       return out -> out.reply(refusal);

@@ -7,7 +7,7 @@ import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisTransaction;
 import io.raftwood.redis.machine.CommandTable;
 import io.raftwood.server.http.access.ConnectionUser;
-import io.raftwood.server.redis.OwnCommand.Within;
+import io.raftwood.server.redis.LocalCommand.Within;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -28,7 +28,7 @@ final class OpenTransaction {
 
   private final ConnectionMemory memory;
   private final Map<Bytes, Long> watched = new HashMap<>();
-  private List<Call> calls = new ArrayList<>();
+  private List<ParsedRequest> calls = new ArrayList<>();
   private boolean open;
   private boolean refused;
   private boolean changed;
@@ -52,7 +52,8 @@ final class OpenTransaction {
    * @param refused whether one of the calls was refused, so that none is carried out
    * @param changed whether a watched key is known to have changed
    */
-  record Ended(List<Call> calls, Map<Bytes, Long> watched, boolean refused, boolean changed) {}
+  record Ended(
+      List<ParsedRequest> calls, Map<Bytes, Long> watched, boolean refused, boolean changed) {}
 
   /** Whether {@code MULTI} was called, and nothing yet that ends it. */
   boolean isOpen() {
@@ -75,7 +76,7 @@ final class OpenTransaction {
   }
 
   /** Puts {@code call} off. The error says why it cannot be; then {@link #refuse} holds. */
-  Optional<RedisReply.Error> add(Call call, ConnectionUser user) {
+  Optional<RedisReply.Error> add(ParsedRequest call, ConnectionUser user) {
     Optional<RedisReply.Error> error = refusal(call, user);
     if (error.isEmpty() && refused) {
       memory.release(call.request().granted());
@@ -92,14 +93,14 @@ final class OpenTransaction {
     return error;
   }
 
-  private static Optional<RedisReply.Error> refusal(Call call, ConnectionUser user) {
+  private static Optional<RedisReply.Error> refusal(ParsedRequest call, ConnectionUser user) {
     List<Bytes> words = call.request().words();
     if (call.refusal().isPresent()) {
       // As in Redis: what a known command's words mean is looked at when it is carried out.
       return words.isEmpty() || !CommandTable.accepts(words) ? call.refusal() : Optional.empty();
     }
     if (call.own().isPresent()) {
-      OwnCommand own = call.own().get();
+      LocalCommand own = call.own().get();
       return own.takes(words)
           ? notWithin(call, own.within() == Within.REFUSED)
           : Optional.of(own.wrongNumber());
@@ -110,7 +111,7 @@ final class OpenTransaction {
   }
 
   /** What asks all groups has no place in the log of one, nor has what must be waited for. */
-  private static Optional<RedisReply.Error> notWithin(Call call, boolean refused) {
+  private static Optional<RedisReply.Error> notWithin(ParsedRequest call, boolean refused) {
     return refused
         ? Optional.of(
             RedisReply.Error.of(

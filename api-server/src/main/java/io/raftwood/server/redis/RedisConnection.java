@@ -30,12 +30,12 @@ final class RedisConnection {
       ThreadLocal.withInitial(() -> ByteBuffer.allocateDirect(INPUT_BYTES));
 
   private final StreamConnection connection;
-  private final RedisEdge edge;
+  private final RedisContext edge;
   private final NodeView view;
   private final Session session;
   private final RequestReader requests;
   private final ReplyWriter replies = new ReplyWriter();
-  private final CallQueue calls;
+  private final RequestQueue calls;
   private long lastMoveNanos = System.nanoTime();
 
   /** What was read when enough calls were waiting: as calls it would take a hundred times more. */
@@ -60,13 +60,13 @@ final class RedisConnection {
   private volatile boolean leaving;
 
   /** Serves {@code connection}, which is {@code session} to its client. */
-  RedisConnection(StreamConnection connection, RedisEdge edge, NodeView view, Session session) {
+  RedisConnection(StreamConnection connection, RedisContext edge, NodeView view, Session session) {
     this.connection = connection;
     this.edge = edge;
     this.view = view;
     this.session = session;
     this.requests = new RequestReader(session.memory());
-    this.calls = new CallQueue(edge, session, replies, this::proceed);
+    this.calls = new RequestQueue(edge, session, replies, this::proceed);
   }
 
   Session session() {

@@ -5,8 +5,8 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.raft.Bundle;
 import io.raftwood.redis.machine.CommandTable;
 import io.raftwood.redis.store.RedisStore;
-import io.raftwood.redis.syntax.CommandForm;
-import io.raftwood.server.http.SharedEdge;
+import io.raftwood.redis.syntax.CommandSignature;
+import io.raftwood.server.http.SharedServerContext;
 import io.raftwood.server.http.access.ConnectionUser;
 import io.raftwood.server.http.settings.HttpsSettings;
 import io.raftwood.server.redis.resp.Reply;
@@ -38,12 +38,12 @@ public final class RedisEndpoint {
   private static final Bytes USE_TLS = Bytes.utf8("-ERR this port speaks TLS\r\n");
 
   private final RedisSettings settings;
-  private final RedisEdge edge;
+  private final RedisContext edge;
   private final NodeView view;
   private final Map<Long, RedisConnection> connections = new ConcurrentHashMap<>();
   private final AtomicLong lastId = new AtomicLong();
-  private Optional<SharedEdge.Port> plain = Optional.empty();
-  private Optional<SharedEdge.Port> encrypted = Optional.empty();
+  private Optional<SharedServerContext.Port> plain = Optional.empty();
+  private Optional<SharedServerContext.Port> encrypted = Optional.empty();
 
   /**
    * Composes the endpoint; binds nothing yet.
@@ -54,7 +54,7 @@ public final class RedisEndpoint {
    */
   public RedisEndpoint(
       RedisSettings settings,
-      SharedEdge shared,
+      SharedServerContext shared,
       RedisStore store,
       Supplier<Bundle> bundles,
       NodeView node,
@@ -64,38 +64,38 @@ public final class RedisEndpoint {
         new NodeView(() -> node.ready().getAsBoolean() && !shared.isDraining(), node.heard());
     RedisMetrics metrics = new RedisMetrics(registry, connections::size);
     RedisStore patient =
-        new PatientStore(new ScriptGuard(store, System::nanoTime, registry), shared.longReads());
-    this.edge = new RedisEdge(shared, patient, bundles, commands(patient, shared), metrics);
+        new OffloadingStore(new ScriptGuard(store, System::nanoTime, registry), shared.longReads());
+    this.edge = new RedisContext(shared, patient, bundles, commands(patient, shared), metrics);
   }
 
-  private Map<String, OwnCommand> commands(RedisStore store, SharedEdge shared) {
-    List<OwnCommand> own = new ArrayList<>(ServerCommands.all(view));
+  private Map<String, LocalCommand> commands(RedisStore store, SharedServerContext shared) {
+    List<LocalCommand> own = new ArrayList<>(ServerCommands.all(view));
     own.addAll(LoginCommands.all());
     own.add(ClientCommands.command(this::sessions));
     own.add(InfoCommand.command(settings.version(), this::sessions));
     own.add(SentinelCommands.command(view.ready()));
     own.addAll(SubscribeCommands.all(view));
-    TransactionCaller caller = new TransactionCaller(store, shared);
+    TransactionRunner caller = new TransactionRunner(store, shared);
     own.addAll(TransactionCommands.all(caller));
     own.add(
         Subcommands.of(
-            "script", false, OwnCommand.of("script|kill", 2, RedisEndpoint::killScript)));
-    Stream<CommandForm> forms =
-        Stream.concat(CommandTable.forms().stream(), own.stream().map(OwnCommand::form));
+            "script", false, LocalCommand.of("script|kill", 2, RedisEndpoint::killScript)));
+    Stream<CommandSignature> forms =
+        Stream.concat(CommandTable.forms().stream(), own.stream().map(LocalCommand::form));
     own.add(CommandList.command(forms.toList()));
     own.addAll(ServerCommands.ofWebPages());
-    Map<String, OwnCommand> byName = new HashMap<>();
+    Map<String, LocalCommand> byName = new HashMap<>();
     own.forEach(command -> byName.put(command.form().name(), command));
     return Map.copyOf(byName);
   }
 
   /** A script ends at its limits, at the same step on every replica, and in no other way. */
   private static Reply killScript(Session session, List<Bytes> arguments) {
-    throw OwnCommand.refused("NOTBUSY", "No scripts in execution right now.");
+    throw LocalCommand.refused("NOTBUSY", "No scripts in execution right now.");
   }
 
   /** What its connections share. */
-  RedisEdge edge() {
+  RedisContext edge() {
     return edge;
   }
 
@@ -109,7 +109,7 @@ public final class RedisEndpoint {
    * @throws IOException when an address cannot be bound
    */
   public void start() throws IOException {
-    SharedEdge shared = edge.shared();
+    SharedServerContext shared = edge.shared();
     if (settings.port().isPresent()) {
       int port = settings.port().getAsInt();
       plain =
@@ -138,7 +138,7 @@ public final class RedisEndpoint {
         new Session(
             lastId.incrementAndGet(),
             client,
-            new NodeSide(node, bound, () -> handshake(connection)),
+            new LocalEndpoint(node, bound, () -> handshake(connection)),
             user,
             new ConnectionMemory(edge.shared(), user),
             edge.shared().executor(connection.getIoThread()));
@@ -160,12 +160,12 @@ public final class RedisEndpoint {
 
   /** The port that {@link #start} bound, if there is one. */
   public OptionalInt port() {
-    return plain.stream().mapToInt(SharedEdge.Port::number).findFirst();
+    return plain.stream().mapToInt(SharedServerContext.Port::number).findFirst();
   }
 
   /** The port for TLS that {@link #start} bound, if there is one. */
   public OptionalInt encryptedPort() {
-    return encrypted.stream().mapToInt(SharedEdge.Port::number).findFirst();
+    return encrypted.stream().mapToInt(SharedServerContext.Port::number).findFirst();
   }
 
   /**
@@ -173,8 +173,8 @@ public final class RedisEndpoint {
    * everything closes. Blocks.
    */
   public void stop(Duration grace) throws InterruptedException {
-    plain.ifPresent(SharedEdge.Port::close);
-    encrypted.ifPresent(SharedEdge.Port::close);
+    plain.ifPresent(SharedServerContext.Port::close);
+    encrypted.ifPresent(SharedServerContext.Port::close);
     connections.values().forEach(RedisConnection::leave);
     long end = System.nanoTime() + grace.toNanos();
     while (!connections.isEmpty() && System.nanoTime() < end) {

@@ -31,7 +31,7 @@ final class Refusals {
   }
 
   /** Throws unless {@code user} may have {@code call} carried out, which is about data. */
-  static void requireData(ConnectionUser user, Call call) {
+  static void requireData(ConnectionUser user, ParsedRequest call) {
     requireKnown(user);
     if (!isAllowed(user, call)) {
       throw forbidden(user, call.name());
@@ -39,7 +39,7 @@ final class Refusals {
   }
 
   /** Whether {@code user} has the roles for {@code call}, which is about data. */
-  static boolean isAllowed(ConnectionUser user, Call call) {
+  static boolean isAllowed(ConnectionUser user, ParsedRequest call) {
     if (call.has(CommandFlag.ADMIN)) {
       return user.may(Role.ADMIN);
     }
@@ -51,7 +51,7 @@ final class Refusals {
     if (user.isUndecided()) {
       return new RedisSyntaxException(NOT_READY);
     }
-    return OwnCommand.refused(
+    return LocalCommand.refused(
         "NOPERM", "this user has no permissions to run the '" + name + "' command");
   }
 }

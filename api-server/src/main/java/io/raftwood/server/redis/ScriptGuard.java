@@ -106,8 +106,8 @@ final class ScriptGuard implements RedisStore {
 
   private static String sha(GenericCommand script) {
     List<Bytes> arguments = script.invocation().arguments();
-    return OwnCommand.lower(arguments.get(0)).startsWith("evalsha")
-        ? OwnCommand.lower(arguments.get(1))
+    return LocalCommand.lower(arguments.get(0)).startsWith("evalsha")
+        ? LocalCommand.lower(arguments.get(1))
         : LockScript.digest(arguments.get(1));
   }
 

@@ -32,23 +32,23 @@ final class SentinelCommands {
   /**
    * The command; a list of masters calls ours {@code master}, questions may name it as they like.
    */
-  static OwnCommand command(BooleanSupplier ready) {
+  static LocalCommand command(BooleanSupplier ready) {
     SentinelCommands commands = new SentinelCommands(ready);
     return Subcommands.of(
         "sentinel",
         // Clients have a password for the master, seldom one for its Sentinels.
         true,
-        OwnCommand.open("sentinel|get-master-addr-by-name", 3, commands::address),
-        OwnCommand.open("sentinel|masters", 2, commands::masters),
-        OwnCommand.open("sentinel|master", 3, commands::master),
-        OwnCommand.open("sentinel|sentinels", 3, (session, words) -> NONE),
-        OwnCommand.open("sentinel|replicas", 3, (session, words) -> NONE),
-        OwnCommand.open("sentinel|slaves", 3, (session, words) -> NONE));
+        LocalCommand.open("sentinel|get-master-addr-by-name", 3, commands::address),
+        LocalCommand.open("sentinel|masters", 2, commands::masters),
+        LocalCommand.open("sentinel|master", 3, commands::master),
+        LocalCommand.open("sentinel|sentinels", 3, (session, words) -> NONE),
+        LocalCommand.open("sentinel|replicas", 3, (session, words) -> NONE),
+        LocalCommand.open("sentinel|slaves", 3, (session, words) -> NONE));
   }
 
   private Reply address(Session session, List<Bytes> words) {
     if (words.get(2).length() > NAME_BYTES_MAX) {
-      throw OwnCommand.refused("a master's name has " + NAME_BYTES_MAX + " bytes at most");
+      throw LocalCommand.refused("a master's name has " + NAME_BYTES_MAX + " bytes at most");
     }
     boolean inVain = !ready.getAsBoolean();
     session.subscriptions().asked(words.get(2).toUtf8(), inVain);

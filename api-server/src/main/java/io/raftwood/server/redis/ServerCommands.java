@@ -38,34 +38,34 @@ final class ServerCommands {
 
   private ServerCommands() {}
 
-  static List<OwnCommand> all(NodeView node) {
+  static List<LocalCommand> all(NodeView node) {
     return List.of(
-        OwnCommand.of("wait", 3, (session, words) -> replicas(node, words)),
-        OwnCommand.of("ping", -1, ServerCommands::ping),
-        OwnCommand.of("echo", 2, (session, words) -> out -> out.bulk(words.get(1))),
-        OwnCommand.open("quit", -1, ServerCommands::quit),
-        OwnCommand.open("reset", 1, ServerCommands::reset),
-        OwnCommand.of("select", 2, ServerCommands::select),
-        OwnCommand.of("time", 1, ServerCommands::time),
-        OwnCommand.of("role", 1, ServerCommands::role),
+        LocalCommand.of("wait", 3, (session, words) -> replicas(node, words)),
+        LocalCommand.of("ping", -1, ServerCommands::ping),
+        LocalCommand.of("echo", 2, (session, words) -> out -> out.bulk(words.get(1))),
+        LocalCommand.open("quit", -1, ServerCommands::quit),
+        LocalCommand.open("reset", 1, ServerCommands::reset),
+        LocalCommand.of("select", 2, ServerCommands::select),
+        LocalCommand.of("time", 1, ServerCommands::time),
+        LocalCommand.of("role", 1, ServerCommands::role),
         // Any node answers everything, so there is nothing to change.
-        OwnCommand.of("readonly", 1, (session, words) -> OK),
-        OwnCommand.of("readwrite", 1, (session, words) -> OK),
+        LocalCommand.of("readonly", 1, (session, words) -> OK),
+        LocalCommand.of("readwrite", 1, (session, words) -> OK),
         Subcommands.of(
             "config",
             false,
-            OwnCommand.of("config|get", -3, ServerCommands::setting),
-            OwnCommand.of("config|set", -4, ServerCommands::refuseSetting)));
+            LocalCommand.of("config|get", -3, ServerCommands::setting),
+            LocalCommand.of("config|set", -4, ServerCommands::refuseSetting)));
   }
 
   /**
    * How a web page's request looks here: its browser was talked into sending it to this port. Its
    * body could hold commands.
    */
-  static List<OwnCommand> ofWebPages() {
+  static List<LocalCommand> ofWebPages() {
     return List.of(
-        OwnCommand.open("post", -1, ServerCommands::end),
-        OwnCommand.open("host:", -1, ServerCommands::end));
+        LocalCommand.open("post", -1, ServerCommands::end),
+        LocalCommand.open("host:", -1, ServerCommands::end));
   }
 
   private static Reply end(Session session, List<Bytes> words) {
@@ -75,7 +75,7 @@ final class ServerCommands {
 
   private static Reply ping(Session session, List<Bytes> words) {
     if (words.size() > 2) {
-      throw OwnCommand.refused("wrong number of arguments for 'ping' command");
+      throw LocalCommand.refused("wrong number of arguments for 'ping' command");
     }
     if (session.onlyListens()) {
       return out -> {
@@ -103,10 +103,10 @@ final class ServerCommands {
   private static Reply select(Session session, List<Bytes> words) {
     OptionalLong database = RedisNumbers.whole(words.get(1));
     if (database.isEmpty()) {
-      throw OwnCommand.refused("value is not an integer or out of range");
+      throw LocalCommand.refused("value is not an integer or out of range");
     }
     if (database.getAsLong() != 0) {
-      throw OwnCommand.refused("DB index is out of range");
+      throw LocalCommand.refused("DB index is out of range");
     }
     return OK;
   }
@@ -117,14 +117,14 @@ final class ServerCommands {
    */
   private static Reply replicas(NodeView node, List<Bytes> words) {
     if (RedisNumbers.whole(words.get(1)).isEmpty()) {
-      throw OwnCommand.refused("value is not an integer or out of range");
+      throw LocalCommand.refused("value is not an integer or out of range");
     }
     OptionalLong timeout = RedisNumbers.whole(words.get(2));
     if (timeout.isEmpty()) {
-      throw OwnCommand.refused("timeout is not an integer or out of range");
+      throw LocalCommand.refused("timeout is not an integer or out of range");
     }
     if (timeout.getAsLong() < 0) {
-      throw OwnCommand.refused("timeout is negative");
+      throw LocalCommand.refused("timeout is negative");
     }
     int replicas = node.heard().get().size() > 1 ? 1 : 0;
     return out -> out.number(replicas);
@@ -151,7 +151,7 @@ final class ServerCommands {
 
   private static Reply setting(Session session, List<Bytes> words) {
     if (words.stream().mapToLong(word -> Math.max(1, word.length())).sum() > PATTERNS_BYTES_MAX) {
-      throw OwnCommand.refused("CONFIG GET takes patterns of " + PATTERNS_BYTES_MAX + " bytes");
+      throw LocalCommand.refused("CONFIG GET takes patterns of " + PATTERNS_BYTES_MAX + " bytes");
     }
     List<GlobPattern> patterns = words.stream().skip(2).map(GlobPattern::ignoringCase).toList();
     List<Map.Entry<String, String>> found =
@@ -171,7 +171,7 @@ final class ServerCommands {
   }
 
   private static Reply refuseSetting(Session session, List<Bytes> words) {
-    throw OwnCommand.refused(
+    throw LocalCommand.refused(
         "CONFIG SET is not supported: settings stand in the node's configuration");
   }
 }

@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 final class Session {
   private final long id;
   private final InetSocketAddress client;
-  private final NodeSide node;
+  private final LocalEndpoint node;
   private final ConnectionUser user;
   private final ConnectionMemory memory;
   private final OpenTransaction transaction;
@@ -38,7 +38,7 @@ final class Session {
   Session(
       long id,
       InetSocketAddress client,
-      NodeSide node,
+      LocalEndpoint node,
       ConnectionUser user,
       ConnectionMemory memory,
       Executor executor) {
@@ -66,7 +66,7 @@ final class Session {
   }
 
   /** Where the client has reached this node. */
-  NodeSide node() {
+  LocalEndpoint node() {
     return node;
   }
 

@@ -2,7 +2,7 @@ package io.raftwood.server.redis;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.redis.machine.CommandTable;
-import io.raftwood.redis.syntax.CommandForm;
+import io.raftwood.redis.syntax.CommandSignature;
 import io.raftwood.server.redis.resp.Reply;
 import io.raftwood.server.redis.resp.ReplyWriter;
 import java.util.List;
@@ -14,30 +14,30 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 
 /** A command whose second word says what it does. Immutable. */
-final class Subcommands implements OwnCommand.Body {
+final class Subcommands implements LocalCommand.Body {
   private final String name;
-  private final Map<String, OwnCommand> all = new TreeMap<>();
+  private final Map<String, LocalCommand> all = new TreeMap<>();
 
-  private Subcommands(String name, List<OwnCommand> subcommands) {
+  private Subcommands(String name, List<LocalCommand> subcommands) {
     this.name = name;
-    for (OwnCommand subcommand : subcommands) {
+    for (LocalCommand subcommand : subcommands) {
       all.put(subcommand.form().name(), subcommand);
     }
-    OwnCommand help = OwnCommand.of(name + "|help", 2, (session, words) -> this::help);
+    LocalCommand help = LocalCommand.of(name + "|help", 2, (session, words) -> this::help);
     all.put(help.form().name(), help);
   }
 
   /** The command {@code name}; its subcommands are called {@code name|subcommand}. */
-  static OwnCommand of(String name, boolean open, OwnCommand... subcommands) {
-    return new OwnCommand(
-        OwnCommand.form(name, -2), open, new Subcommands(name, List.of(subcommands)));
+  static LocalCommand of(String name, boolean open, LocalCommand... subcommands) {
+    return new LocalCommand(
+        LocalCommand.form(name, -2), open, new Subcommands(name, List.of(subcommands)));
   }
 
   @Override
   public CompletableFuture<Reply> run(Session session, List<Bytes> words) {
-    OwnCommand found = all.get(name + "|" + OwnCommand.lower(words.get(1)));
+    LocalCommand found = all.get(name + "|" + LocalCommand.lower(words.get(1)));
     if (found == null) {
-      throw OwnCommand.refused(
+      throw LocalCommand.refused(
           "unknown subcommand '%s'. Try %s HELP."
               .formatted(UnknownCommand.shown(words.get(1)), name.toUpperCase(Locale.ROOT)));
     }
@@ -47,7 +47,7 @@ final class Subcommands implements OwnCommand.Body {
   private void help(ReplyWriter out) {
     Set<String> names = new TreeSet<>(all.keySet());
     CommandTable.forms().stream()
-        .map(CommandForm::name)
+        .map(CommandSignature::name)
         .filter(each -> each.startsWith(name + "|"))
         .forEach(names::add);
     out.array(names.size() + 1);

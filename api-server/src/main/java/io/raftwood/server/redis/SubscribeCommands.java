@@ -1,7 +1,7 @@
 package io.raftwood.server.redis;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.server.redis.OwnCommand.Within;
+import io.raftwood.server.redis.LocalCommand.Within;
 import io.raftwood.server.redis.resp.Reply;
 import io.raftwood.server.redis.resp.ReplyWriter;
 import java.util.List;
@@ -42,27 +42,27 @@ final class SubscribeCommands {
   }
 
   /** The commands; for everybody, as {@code SENTINEL} is. */
-  static List<OwnCommand> all(NodeView view) {
+  static List<LocalCommand> all(NodeView view) {
     return Stream.of(
             new SubscribeCommands(view, "", Subscriptions::channels),
             new SubscribeCommands(view, "p", Subscriptions::patterns))
         .flatMap(
             pair ->
                 Stream.of(
-                    OwnCommand.open(pair.subscribe, -2, pair::add),
-                    OwnCommand.open(pair.unsubscribe, -1, pair::remove)))
+                    LocalCommand.open(pair.subscribe, -2, pair::add),
+                    LocalCommand.open(pair.unsubscribe, -1, pair::remove)))
         .map(command -> command.within(Within.REFUSED))
         .toList();
   }
 
   /** Throws if the client could not tell the reply to {@code call} from a message. */
-  static void requireAllowed(Session session, Call call) {
+  static void requireAllowed(Session session, ParsedRequest call) {
     if (!session.onlyListens() || call.refusal().isPresent()) {
       return;
     }
     boolean ends = call.isAtOnce() && call.own().orElseThrow().open();
     if (!ends && !FOR_LISTENERS.contains(call.name())) {
-      throw OwnCommand.refused(
+      throw LocalCommand.refused(
           "Can't execute '"
               + call.name()
               + "': only (P|S)SUBSCRIBE / (P|S)UNSUBSCRIBE / PING / QUIT / RESET are allowed in"
@@ -98,7 +98,7 @@ final class SubscribeCommands {
 
   private static List<Bytes> names(List<Bytes> words) {
     if (words.size() - 1 > NAMES_MAX) {
-      throw OwnCommand.refused("a call takes " + NAMES_MAX + " channels at most");
+      throw LocalCommand.refused("a call takes " + NAMES_MAX + " channels at most");
     }
     return words.subList(1, words.size());
   }
@@ -106,7 +106,7 @@ final class SubscribeCommands {
   private static String ofSentinel(Bytes word) {
     String name = UnknownCommand.shown(word);
     if (!OF_SENTINEL.matcher(name).matches()) {
-      throw OwnCommand.refused(
+      throw LocalCommand.refused(
           "nothing is published on '" + name + "': there are only the channels of Sentinel");
     }
     return name;

@@ -7,10 +7,10 @@ import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisSyntaxException;
 import io.raftwood.redis.RedisTransaction;
-import io.raftwood.redis.syntax.CommandForm;
+import io.raftwood.redis.syntax.CommandSignature;
 import io.raftwood.redis.syntax.RedisSyntax;
 import io.raftwood.server.http.call.ByteBudget;
-import io.raftwood.server.redis.OwnCommand.Within;
+import io.raftwood.server.redis.LocalCommand.Within;
 import io.raftwood.server.redis.resp.Reply;
 import io.raftwood.server.redis.resp.ReplyWriter;
 import java.util.Iterator;
@@ -25,28 +25,28 @@ final class TransactionCommands {
   /** Most bytes of the replies to commands about the connection or the node. */
   private static final int OWN_REPLIES_BYTES_MAX = 33 << 20;
 
-  private final TransactionCaller caller;
+  private final TransactionRunner caller;
 
-  private TransactionCommands(TransactionCaller caller) {
+  private TransactionCommands(TransactionRunner caller) {
     this.caller = caller;
   }
 
   /** The commands; {@code caller} has carried out what they put off. */
-  static List<OwnCommand> all(TransactionCaller caller) {
+  static List<LocalCommand> all(TransactionRunner caller) {
     TransactionCommands commands = new TransactionCommands(caller);
     return List.of(
-        OwnCommand.of("multi", 1, TransactionCommands::begin).within(Within.AT_ONCE),
-        new OwnCommand(OwnCommand.form("exec", 1), false, commands::carryOut)
+        LocalCommand.of("multi", 1, TransactionCommands::begin).within(Within.AT_ONCE),
+        new LocalCommand(LocalCommand.form("exec", 1), false, commands::carryOut)
             .within(Within.AT_ONCE),
-        OwnCommand.of("discard", 1, TransactionCommands::discard).within(Within.AT_ONCE),
-        new OwnCommand(new CommandForm("watch", -2, false, 1, -1, 1), false, commands::watch)
+        LocalCommand.of("discard", 1, TransactionCommands::discard).within(Within.AT_ONCE),
+        new LocalCommand(new CommandSignature("watch", -2, false, 1, -1, 1), false, commands::watch)
             .within(Within.AT_ONCE),
-        OwnCommand.of("unwatch", 1, TransactionCommands::unwatch));
+        LocalCommand.of("unwatch", 1, TransactionCommands::unwatch));
   }
 
   private static Reply begin(Session session, List<Bytes> words) {
     if (session.transaction().isOpen()) {
-      throw OwnCommand.refused("MULTI calls can not be nested");
+      throw LocalCommand.refused("MULTI calls can not be nested");
     }
     session.transaction().open();
     return OK;
@@ -59,7 +59,7 @@ final class TransactionCommands {
 
   private static OpenTransaction.Ended end(Session session, String command) {
     if (!session.transaction().isOpen()) {
-      throw OwnCommand.refused(command + " without MULTI");
+      throw LocalCommand.refused(command + " without MULTI");
     }
     return session.transaction().end();
   }
@@ -73,7 +73,7 @@ final class TransactionCommands {
   private CompletableFuture<Reply> watch(Session session, List<Bytes> words) {
     OpenTransaction transaction = session.transaction();
     if (transaction.isOpen()) {
-      throw OwnCommand.refused("WATCH inside MULTI is not allowed");
+      throw LocalCommand.refused("WATCH inside MULTI is not allowed");
     }
     if (!session.user().may(Role.READ)) {
       throw Refusals.forbidden(session.user(), "watch");
@@ -102,13 +102,14 @@ final class TransactionCommands {
   private CompletableFuture<Reply> carryOut(Session session, List<Bytes> words) {
     OpenTransaction.Ended ended = end(session, "EXEC");
     if (ended.refused()) {
-      throw OwnCommand.refused("EXECABORT", "Transaction discarded because of previous errors.");
+      throw LocalCommand.refused("EXECABORT", "Transaction discarded because of previous errors.");
     }
     if (ended.changed()) {
       return CompletableFuture.completedFuture(ReplyWriter::noArray);
     }
     reserve(session, ended.calls());
-    List<Call> ofData = ended.calls().stream().filter(call -> call.data().isPresent()).toList();
+    List<ParsedRequest> ofData =
+        ended.calls().stream().filter(call -> call.data().isPresent()).toList();
     // The user may have lost a role since.
     ofData.forEach(call -> Refusals.requireData(session.user(), call));
     if (ofData.isEmpty() && ended.watched().isEmpty()) {
@@ -125,13 +126,13 @@ final class TransactionCommands {
   }
 
   /** Finds the memory for a transaction and its replies, or refuses it before anything is done. */
-  private void reserve(Session session, List<Call> calls) {
+  private void reserve(Session session, List<ParsedRequest> calls) {
     long own = ownReplyBytes(session.scratch(), calls);
     boolean mixed =
-        calls.stream().anyMatch(Call::writes)
+        calls.stream().anyMatch(ParsedRequest::writes)
             && calls.stream().anyMatch(call -> call.data().isPresent() && call.reads());
     long unrefusable = own + (mixed ? Transaction.LARGE_RESULTS_BYTES_MAX : 0);
-    UntakenReplies.requireRoom(unrefusable, caller.shared().answers());
+    OutputBufferAccount.requireRoom(unrefusable, caller.shared().answers());
     long bytes = calls.stream().mapToLong(call -> call.request().bytes()).sum();
     // As for /txn: its steps and the transaction are encoded, and at apply both are decoded again.
     session.memory().reserveCopy(bytes > ByteBudget.SHORT_BYTES ? 3 * bytes : bytes);
@@ -139,9 +140,9 @@ final class TransactionCommands {
   }
 
   /** A few bytes can ask for long replies, and only trying them tells how long. */
-  private static long ownReplyBytes(Session scratch, List<Call> calls) {
+  private static long ownReplyBytes(Session scratch, List<ParsedRequest> calls) {
     long bytes = 0;
-    for (Call call : calls) {
+    for (ParsedRequest call : calls) {
       if (call.own().isPresent()) {
         ReplyWriter out = new ReplyWriter();
         out.use(scratch.protocol());
@@ -149,7 +150,7 @@ final class TransactionCommands {
         bytes += out.length();
       }
       if (bytes > OWN_REPLIES_BYTES_MAX) {
-        throw OwnCommand.refused(
+        throw LocalCommand.refused(
             "nothing was done: the replies are too long together; make several transactions of it");
       }
     }
@@ -165,7 +166,7 @@ final class TransactionCommands {
     return out -> {
       Iterator<RedisReply> next = ofData.iterator();
       out.array(ended.calls().size());
-      for (Call call : ended.calls()) {
+      for (ParsedRequest call : ended.calls()) {
         if (call.own().isPresent()) {
           answerOwn(session, call, out);
         } else {
@@ -176,7 +177,7 @@ final class TransactionCommands {
   }
 
   /** Only commands that are not put off have to be waited for. */
-  private static void answerOwn(Session session, Call call, ReplyWriter out) {
+  private static void answerOwn(Session session, ParsedRequest call, ReplyWriter out) {
     try {
       call.own().orElseThrow().run(session, call.request().words()).join().writeTo(out);
     } catch (RedisSyntaxException e) {

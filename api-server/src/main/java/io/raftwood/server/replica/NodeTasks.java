@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 public final class NodeTasks implements AutoCloseable {
   private final String part;
   private final JRaftRuntime runtime;
-  private final NodeEndings endings;
+  private final NodeExits endings;
   private final List<ScheduledFuture<?>> periodic = new CopyOnWriteArrayList<>();
   private volatile boolean closed;
 
@@ -21,7 +21,7 @@ public final class NodeTasks implements AutoCloseable {
    *
    * @param runtime whose ticker runs what is periodic
    */
-  public NodeTasks(String part, JRaftRuntime runtime, NodeEndings endings) {
+  public NodeTasks(String part, JRaftRuntime runtime, NodeExits endings) {
     this.part = part;
     this.runtime = runtime;
     this.endings = endings;

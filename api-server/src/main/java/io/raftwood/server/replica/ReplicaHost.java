@@ -18,9 +18,9 @@ import io.raftwood.raft.Deadline;
 import io.raftwood.raft.FaultHandler;
 import io.raftwood.raft.PeerId;
 import io.raftwood.raft.RaftGroup;
-import io.raftwood.raft.ReplicaRemains;
-import io.raftwood.raft.ReplicaRoom;
+import io.raftwood.raft.ReplicaDiskSpace;
 import io.raftwood.raft.ReplicaStatus;
+import io.raftwood.raft.StoredReplicaState;
 import io.raftwood.raft.apply.EntryApplier;
 import io.raftwood.raft.apply.Position;
 import io.raftwood.raft.jraft.JRaftGroup;
@@ -81,7 +81,7 @@ public final class ReplicaHost implements LocalReplicas, LogPositions, AutoClose
    * @param changeBytes memory for the newest changes of all replicas
    */
   public record Disk(
-      Path raft, TabletStore tablets, Function<String, ReplicaRoom> room, long changeBytes) {}
+      Path raft, TabletStore tablets, Function<String, ReplicaDiskSpace> room, long changeBytes) {}
 
   /** Replicas of the groups that {@code cluster} names. */
   public ReplicaHost(
@@ -170,7 +170,7 @@ public final class ReplicaHost implements LocalReplicas, LogPositions, AutoClose
             machines.machines(group),
             machines.housekeepers(group),
             budget,
-            group.equals(ClusterMap.META_GROUP) ? ReplicaRoom.AMPLE : disk.room().apply(group),
+            group.equals(ClusterMap.META_GROUP) ? ReplicaDiskSpace.AMPLE : disk.room().apply(group),
             newRing(),
             this::nodeName,
             faults);
@@ -321,7 +321,7 @@ public final class ReplicaHost implements LocalReplicas, LogPositions, AutoClose
   }
 
   /** How far the data and meta groups here have come; only while no replica runs. */
-  public List<ReplicaRemains> remains() {
+  public List<StoredReplicaState> remains() {
     return groupsOnDisk().stream()
         .filter(group -> !CacheRoster.names(group))
         .flatMap(group -> directoryOf(group).remains(group).stream())
@@ -330,7 +330,7 @@ public final class ReplicaHost implements LocalReplicas, LogPositions, AutoClose
   }
 
   /** A power cut may have left more in the state than in the log. */
-  private ReplicaRemains withState(ReplicaRemains log) {
+  private StoredReplicaState withState(StoredReplicaState log) {
     try (Tablet tablet = disk.tablets().open(log.group())) {
       Position state = Position.read(tablet);
       return log.reaching(state.term(), state.index());

@@ -3,8 +3,8 @@ package io.raftwood.server.settings;
 import io.raftwood.cluster.formation.FormationPlan;
 import io.raftwood.membership.report.VoterLag;
 import io.raftwood.peer.NodeAddress;
+import io.raftwood.raft.DiskThresholds;
 import io.raftwood.raft.ProposalSettings;
-import io.raftwood.raft.RoomThresholds;
 import io.raftwood.raft.SnapshotSettings;
 import io.raftwood.raft.jraft.JRaftGroupSettings;
 import io.raftwood.server.config.BetweenNodes;
@@ -205,8 +205,8 @@ public final class ConfigTranslation {
         storage.blobFiles());
   }
 
-  public static RoomThresholds room(DiskConfig disk) {
-    return new RoomThresholds(disk.alarmFree(), disk.minFree(), disk.quota());
+  public static DiskThresholds room(DiskConfig disk) {
+    return new DiskThresholds(disk.alarmFree(), disk.minFree(), disk.quota());
   }
 
   public static FormationPlan plan(ServerConfig config) {

@@ -11,7 +11,7 @@ import io.raftwood.raft.FeatureLevel;
 import io.raftwood.raft.PeerId;
 import io.raftwood.raft.RaftGroup;
 import io.raftwood.raft.ReadConsistency;
-import io.raftwood.raft.ReplicaRoom;
+import io.raftwood.raft.ReplicaDiskSpace;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.entry.KernelCommand;
 import io.raftwood.raft.jraft.JRaftGroup;
@@ -103,7 +103,7 @@ final class ScratchGroup implements AutoCloseable {
             GroupMachines.ofAllFamilies(),
             List.of(),
             new AdmissionBudget(MIB),
-            ReplicaRoom.AMPLE,
+            ReplicaDiskSpace.AMPLE,
             new ChangeRing(() -> MIB),
             peer -> Optional.of(peer.equals(peer(LEADER)) ? LEADER : LEARNER),
             faults);

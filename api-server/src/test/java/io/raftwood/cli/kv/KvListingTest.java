@@ -6,7 +6,7 @@ import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.cli.CliRun;
 import io.raftwood.cli.RaftwoodMain;
-import io.raftwood.cli.command.CallStreams;
+import io.raftwood.cli.command.StandardStreams;
 import io.raftwood.cli.node.CliContext;
 import io.raftwood.server.http.RunningEndpoint;
 import java.io.IOException;
@@ -224,7 +224,7 @@ class KvListingTest {
             config -> 0,
             CliRun::fakeNodes,
             Map.of(),
-            new CallStreams(InputStream.nullInputStream(), closed, () -> false, () -> false));
+            new StandardStreams(InputStream.nullInputStream(), closed, () -> false, () -> false));
     int exitCode =
         new RaftwoodMain(context)
             .execute(

@@ -14,9 +14,11 @@ import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
 class LoadChunksTest {
-  private static final LoadChunks.Form ENCODED = new LoadChunks.Form(false, Bytes.EMPTY);
+  private static final LoadChunks.LineSyntax ENCODED =
+      new LoadChunks.LineSyntax(false, Bytes.EMPTY);
 
-  private static List<LoadChunks.Chunk> chunks(String text, LoadChunks.Form form, int linesMax) {
+  private static List<LoadChunks.Chunk> chunks(
+      String text, LoadChunks.LineSyntax form, int linesMax) {
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
     TextLines lines = new TextLines(new ByteArrayInputStream(bytes), "words", LoadChunks.LINE_MAX);
     LoadChunks chunks = new LoadChunks(lines, form, linesMax);
@@ -53,7 +55,7 @@ class LoadChunksTest {
 
   @Test
   void plainLinesAreEncoded() {
-    LoadChunks.Form form = new LoadChunks.Form(true, Bytes.utf8("50%"));
+    LoadChunks.LineSyntax form = new LoadChunks.LineSyntax(true, Bytes.utf8("50%"));
     assertThat(chunks("a b\nc\td\te\n", form, 9))
         .containsExactly(new LoadChunks.Chunk(Bytes.utf8("a%20b\t50%25\nc\td%09e\n"), 1, 2));
   }

@@ -2,9 +2,9 @@ package io.raftwood.server.disk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.raftwood.raft.Room;
-import io.raftwood.raft.RoomThresholds;
-import io.raftwood.raft.RoomThresholds.Disk;
+import io.raftwood.raft.DiskSpace;
+import io.raftwood.raft.DiskThresholds;
+import io.raftwood.raft.DiskThresholds.Disk;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,11 +18,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 class DiskGuardTest {
   private static final long SIZE = 1_000_000;
-  private static final RoomThresholds THRESHOLDS = new RoomThresholds(1_000, 400, 0);
+  private static final DiskThresholds THRESHOLDS = new DiskThresholds(1_000, 400, 0);
 
   @TempDir Path directory;
 
-  private final List<Room> told = new ArrayList<>();
+  private final List<DiskSpace> told = new ArrayList<>();
   private Optional<Disk> measured = Optional.empty();
 
   @Test
@@ -38,19 +38,25 @@ class DiskGuardTest {
     }
     assertThat(told)
         .containsExactly(
-            Room.AMPLE, Room.SHORT, Room.FULL, Room.EXHAUSTED, Room.FULL, Room.SHORT, Room.AMPLE);
+            DiskSpace.AMPLE,
+            DiskSpace.SHORT,
+            DiskSpace.FULL,
+            DiskSpace.EXHAUSTED,
+            DiskSpace.FULL,
+            DiskSpace.SHORT,
+            DiskSpace.AMPLE);
   }
 
   @Test
   void aDiskThatTellsNothingIsTakenToBeAsItWas() {
     try (DiskGuard guard = new DiskGuard(THRESHOLDS, () -> measured, told::add)) {
       guard.look();
-      assertThat(guard.room()).isEqualTo(Room.AMPLE);
+      assertThat(guard.room()).isEqualTo(DiskSpace.AMPLE);
       measured = Optional.of(new Disk(300, SIZE, 0));
       guard.look();
       measured = Optional.empty();
       guard.look();
-      assertThat(guard.room()).isEqualTo(Room.FULL);
+      assertThat(guard.room()).isEqualTo(DiskSpace.FULL);
       assertThat(guard.disk().freeBytes()).isEqualTo(300);
     }
   }

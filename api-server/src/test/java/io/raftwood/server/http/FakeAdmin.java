@@ -1,7 +1,6 @@
 package io.raftwood.server.http;
 
 import io.raftwood.admin.Alarm;
-import io.raftwood.admin.ChangeAnswer;
 import io.raftwood.admin.ClusterAdmin;
 import io.raftwood.admin.GroupCheck;
 import io.raftwood.admin.HealthCheck;
@@ -9,9 +8,10 @@ import io.raftwood.admin.JobProgress;
 import io.raftwood.admin.LevelAdmin;
 import io.raftwood.admin.LevelReport;
 import io.raftwood.admin.NodeChange;
+import io.raftwood.admin.NodeChangeResult;
 import io.raftwood.admin.NodeControls;
-import io.raftwood.admin.NodeFigures;
-import io.raftwood.admin.NodeVitals;
+import io.raftwood.admin.NodeHealth;
+import io.raftwood.admin.NodeStats;
 import io.raftwood.admin.ReplicaReport;
 import io.raftwood.admin.SnapshotReport;
 import io.raftwood.admin.SyncStatus;
@@ -23,9 +23,9 @@ import io.raftwood.cluster.command.ClusterResult;
 import io.raftwood.cluster.placement.PlacementPlanner;
 import io.raftwood.cluster.user.Users;
 import io.raftwood.raft.Deadline;
+import io.raftwood.raft.DiskSpace;
 import io.raftwood.raft.PeerId;
 import io.raftwood.raft.ReplicaStatus;
-import io.raftwood.raft.Room;
 import io.raftwood.raft.failure.GroupUnavailableException;
 import java.util.List;
 import java.util.Map;
@@ -47,7 +47,7 @@ final class FakeAdmin implements ClusterAdmin {
   private volatile List<Alarm> alarms = List.of();
   private volatile int level = 1;
   private volatile String obstacle = "";
-  private volatile ChangeAnswer answer = ChangeAnswer.made(7, List.of());
+  private volatile NodeChangeResult answer = NodeChangeResult.made(7, List.of());
   private final List<String> changes = new CopyOnWriteArrayList<>();
 
   void ready(boolean value) {
@@ -229,8 +229,8 @@ final class FakeAdmin implements ClusterAdmin {
   }
 
   @Override
-  public List<NodeVitals> vitals() {
-    return List.of(new NodeVitals("n1", 0, new NodeFigures("1.2.3", 3_000, 4_000, Room.AMPLE)));
+  public List<NodeHealth> vitals() {
+    return List.of(new NodeHealth("n1", 0, new NodeStats("1.2.3", 3_000, 4_000, DiskSpace.AMPLE)));
   }
 
   @Override
@@ -264,19 +264,19 @@ final class FakeAdmin implements ClusterAdmin {
   }
 
   @Override
-  public CompletableFuture<ChangeAnswer> change(
+  public CompletableFuture<NodeChangeResult> change(
       NodeChange change, boolean force, Deadline deadline) {
     changes.add(change + (force ? " by force" : ""));
     return CompletableFuture.completedFuture(answer);
   }
 
   @Override
-  public ChangeAnswer plan(NodeChange change, boolean force) {
+  public NodeChangeResult plan(NodeChange change, boolean force) {
     return answer;
   }
 
   /** From now on changes are answered so. */
-  void answerChanges(ChangeAnswer next) {
+  void answerChanges(NodeChangeResult next) {
     answer = next;
   }
 

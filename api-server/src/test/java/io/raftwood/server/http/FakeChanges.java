@@ -2,7 +2,7 @@ package io.raftwood.server.http;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.change.ChangeFilter;
-import io.raftwood.change.Place;
+import io.raftwood.change.ChangePosition;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.GroupRecord;
 import io.raftwood.cluster.NodeRecord;
@@ -102,7 +102,7 @@ final class FakeChanges implements ChangeFeed, AutoCloseable {
   }
 
   @Override
-  public CompletableFuture<Place> end(String group) {
+  public CompletableFuture<ChangePosition> end(String group) {
     return real.end(group);
   }
 
@@ -116,7 +116,7 @@ final class FakeChanges implements ChangeFeed, AutoCloseable {
 
   @Override
   public CompletableFuture<Boolean> hasChanged(
-      String group, ChangeFilter filter, Place from, Place until) {
+      String group, ChangeFilter filter, ChangePosition from, ChangePosition until) {
     return real.hasChanged(group, filter, from, until);
   }
 
@@ -126,9 +126,9 @@ final class FakeChanges implements ChangeFeed, AutoCloseable {
     Watcher watcher = real.watch(filter, wake);
     return new Watcher() {
       @Override
-      public CompletableFuture<ChangeRead> read(String group, Place from, int bytesMax) {
+      public CompletableFuture<ChangeRead> read(String group, ChangePosition from, int bytesMax) {
         if (endless) {
-          Place next = Place.behind(from.revision());
+          ChangePosition next = ChangePosition.behind(from.revision());
           return CompletableFuture.completedFuture(new ChangeRead.Page(List.of(), next, false));
         }
         return failure

@@ -1,9 +1,9 @@
 package io.raftwood.server.http;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.change.ChangePosition;
 import io.raftwood.change.ChangeRing;
 import io.raftwood.change.PendingChanges;
-import io.raftwood.change.Place;
 import io.raftwood.fixtures.InMemoryTablet;
 import io.raftwood.kv.KvCommand;
 import io.raftwood.kv.KvCommandCodec;
@@ -135,7 +135,7 @@ final class FakeKvStore implements KvStore, ChangeSource {
 
   /** From now on it knows no change from before. */
   synchronized void forgetChanges() {
-    ring.restart(Place.behind(index));
+    ring.restart(ChangePosition.behind(index));
   }
 
   /** Carries out {@code all} as one transaction. */

@@ -5,10 +5,10 @@ import io.raftwood.fixtures.InMemoryRedis;
 import io.raftwood.fixtures.InMemoryTablets;
 import io.raftwood.kv.ReplicatedKvStore;
 import io.raftwood.kv.machine.KvMachine;
-import io.raftwood.raft.Answer;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.GroupClient;
 import io.raftwood.raft.Query;
+import io.raftwood.raft.QueryResult;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
@@ -94,7 +94,7 @@ final class OneReplica implements GroupClient, Transactions {
     if (options.bundle().isPresent()) {
       return options.bundle().get().add(owner(slot), query, options);
     }
-    Answer answer = state.query(query, ReadConsistency.LOCAL);
+    QueryResult answer = state.query(query, ReadConsistency.LOCAL);
     return CompletableFuture.completedFuture(
         new Replicated<>(answer.result(), answer.appliedIndex(), false));
   }

@@ -127,7 +127,7 @@ public final class TestServer implements AutoCloseable {
   }
 
   /** What ports of other protocols share. */
-  public SharedEdge shared() {
+  public SharedServerContext shared() {
     return endpoint.shared();
   }
 

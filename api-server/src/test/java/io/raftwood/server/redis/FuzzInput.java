@@ -1,7 +1,7 @@
 package io.raftwood.server.redis;
 
 import io.raftwood.kv.KvLimits;
-import io.raftwood.redis.syntax.CommandForm;
+import io.raftwood.redis.syntax.CommandSignature;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -57,10 +57,10 @@ final class FuzzInput {
   private static final List<Integer> OPTIONAL_ARGUMENTS =
       List.of(0, 0, 0, 0, 1, 1, 2, 2, 3, 3, 4, 5, 6, 7, 9, 12);
 
-  private final List<CommandForm> forms;
+  private final List<CommandSignature> forms;
 
   /** Draws its commands from {@code forms}. */
-  FuzzInput(List<CommandForm> forms) {
+  FuzzInput(List<CommandSignature> forms) {
     this.forms = forms;
   }
 
@@ -82,7 +82,7 @@ final class FuzzInput {
   }
 
   private String request(ByteBuffer in) {
-    CommandForm form = pick(forms, next(in));
+    CommandSignature form = pick(forms, next(in));
     int style = next(in);
     List<String> likely = style % 2 == 0 ? NUMBERS : ARGUMENTS;
     int optional = form.arity() < 0 ? pick(OPTIONAL_ARGUMENTS, style / 2) : 0;
@@ -99,7 +99,7 @@ final class FuzzInput {
     return RespClient.request(words.toArray(String[]::new));
   }
 
-  private static boolean isKey(CommandForm form, int at) {
+  private static boolean isKey(CommandSignature form, int at) {
     return form.firstKey() > 0
         && at >= form.firstKey()
         && (form.lastKey() < 0 || at <= form.lastKey())

@@ -8,7 +8,7 @@ import ch.qos.logback.core.read.ListAppender;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.raftwood.fixtures.InMemoryRedis;
 import io.raftwood.redis.machine.CommandTable;
-import io.raftwood.redis.syntax.CommandForm;
+import io.raftwood.redis.syntax.CommandSignature;
 import io.raftwood.server.http.TestServer;
 import io.raftwood.server.http.access.ConnectionUser;
 import io.raftwood.server.redis.resp.ProtocolException;
@@ -47,7 +47,7 @@ public final class RedisFuzzTarget implements AutoCloseable {
   private final Logger log = (Logger) LoggerFactory.getLogger("io.raftwood");
   private final ListAppender<ILoggingEvent> logged = new ListAppender<>();
   private final BlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>();
-  private final RedisEdge edge;
+  private final RedisContext edge;
   private final FuzzInput inputs;
   private InMemoryRedis store;
 
@@ -86,10 +86,10 @@ public final class RedisFuzzTarget implements AutoCloseable {
     ofFuzzer.run(input);
   }
 
-  private List<CommandForm> forms() {
-    Stream<CommandForm> own = edge.commands().values().stream().map(OwnCommand::form);
+  private List<CommandSignature> forms() {
+    Stream<CommandSignature> own = edge.commands().values().stream().map(LocalCommand::form);
     return Stream.concat(CommandTable.forms().stream(), own)
-        .sorted(Comparator.comparing(CommandForm::name))
+        .sorted(Comparator.comparing(CommandSignature::name))
         .toList();
   }
 
@@ -100,9 +100,10 @@ public final class RedisFuzzTarget implements AutoCloseable {
     InetSocketAddress address = new InetSocketAddress("127.0.0.1", 1);
     ConnectionUser user = http.shared().access().userOf(address, Optional::empty);
     ConnectionMemory memory = new ConnectionMemory(http.shared(), user);
-    Session session = new Session(1, address, NodeSide.plain(address), user, memory, tasks::add);
+    Session session =
+        new Session(1, address, LocalEndpoint.plain(address), user, memory, tasks::add);
     ReplyWriter replies = new ReplyWriter();
-    CallQueue calls = new CallQueue(edge, session, replies, () -> {});
+    RequestQueue calls = new RequestQueue(edge, session, replies, () -> {});
     RequestReader requests = new RequestReader(memory);
     Client client = new Client();
     byte[] sent = inputs.sent(input);
@@ -123,7 +124,7 @@ public final class RedisFuzzTarget implements AutoCloseable {
     return client.taken;
   }
 
-  private static void read(RequestReader requests, ByteBuffer piece, CallQueue calls) {
+  private static void read(RequestReader requests, ByteBuffer piece, RequestQueue calls) {
     try {
       for (Optional<Request> next = requests.next(piece);
           next.isPresent();
@@ -135,7 +136,7 @@ public final class RedisFuzzTarget implements AutoCloseable {
     }
   }
 
-  private void answer(CallQueue calls, ReplyWriter replies, Client client)
+  private void answer(RequestQueue calls, ReplyWriter replies, Client client)
       throws IOException, InterruptedException {
     while (!calls.isIdle()) {
       if (calls.isReady()) {

@@ -112,10 +112,10 @@ class RedisPortTest {
 
   @Test
   void manyConnectionsHaveNoMoreWaitingThanAFew() {
-    assertThat(new ConnectionShare(0).callBytes()).isEqualTo(16 << 20);
-    assertThat(new ConnectionShare(1024).callBytes()).isEqualTo(16 << 10);
-    assertThat(new ConnectionShare(1024).replyBytes()).isEqualTo(64 << 10);
-    assertThat(new ConnectionShare(100_000).inputBytes()).isEqualTo(1 << 10);
+    assertThat(new ConnectionQuota(0).callBytes()).isEqualTo(16 << 20);
+    assertThat(new ConnectionQuota(1024).callBytes()).isEqualTo(16 << 10);
+    assertThat(new ConnectionQuota(1024).replyBytes()).isEqualTo(64 << 10);
+    assertThat(new ConnectionQuota(100_000).inputBytes()).isEqualTo(1 << 10);
   }
 
   @Test

@@ -32,22 +32,22 @@ public final class HustdbClient implements Closeable {
   }
 
   /** Stores a value. */
-  public KvAnswer put(byte[] key, byte[] value, CallDetails options) {
+  public KvResponse put(byte[] key, byte[] value, RequestDetails options) {
     return call("PUT", "/put", key, value, options);
   }
 
   /** Reads a record. */
-  public KvAnswer get(byte[] key, CallDetails options) {
+  public KvResponse get(byte[] key, RequestDetails options) {
     return call("GET", "/get", key, NO_BODY, options);
   }
 
   /** Asks for a record's version. */
-  public KvAnswer exist(byte[] key, CallDetails options) {
+  public KvResponse exist(byte[] key, RequestDetails options) {
     return call("GET", "/exist", key, NO_BODY, options);
   }
 
   /** Removes a record. */
-  public KvAnswer del(byte[] key, CallDetails options) {
+  public KvResponse del(byte[] key, RequestDetails options) {
     return call("GET", "/del", key, NO_BODY, options);
   }
 
@@ -80,24 +80,25 @@ public final class HustdbClient implements Closeable {
    * @param target path and query, sent as it is
    * @param write whether the request can change anything
    */
-  public KvAnswer ask(
+  public KvResponse ask(
       String method, String target, List<HttpReply.Header> headers, byte[] body, boolean write) {
     long deadline = deadline();
     HttpConnection open;
     try {
       open = connected(deadline);
     } catch (IOException e) {
-      return KvAnswer.broken(KvAnswer.Meaning.FAILED, e);
+      return KvResponse.broken(KvResponse.Meaning.FAILED, e);
     }
     try {
       byte[] head = head(method, target, lines(headers), body);
-      return KvAnswer.of(send(open, head, body, deadline), write);
+      return KvResponse.of(send(open, head, body, deadline), write);
     } catch (IOException e) {
-      return KvAnswer.broken(write ? KvAnswer.Meaning.UNKNOWN : KvAnswer.Meaning.FAILED, e);
+      return KvResponse.broken(write ? KvResponse.Meaning.UNKNOWN : KvResponse.Meaning.FAILED, e);
     }
   }
 
-  private KvAnswer call(String method, String path, byte[] key, byte[] body, CallDetails options) {
+  private KvResponse call(
+      String method, String path, byte[] key, byte[] body, RequestDetails options) {
     boolean write = path.equals("/put") || path.equals("/del");
     String target = path + "?key=" + PercentEncoding.encode(key) + options.query();
     List<HttpReply.Header> headers =

@@ -22,8 +22,8 @@ public final class LineStream implements Closeable {
   private final Socket socket = new Socket();
   private final byte[] buffer = new byte[65_536];
   private final Deque<String> waiting = new ArrayDeque<>();
-  private final AnswerLines answer =
-      new AnswerLines(
+  private final ResponseLines answer =
+      new ResponseLines(
           (bytes, length) -> waiting.add(new String(bytes, 0, length, StandardCharsets.UTF_8)));
 
   private LineStream() {}

@@ -23,7 +23,7 @@ public final class HistoryRecorder {
   private final LongSupplier clock;
   private final long origin;
   private final AtomicLong definite = new AtomicLong();
-  private final Set<Call> open = new LinkedHashSet<>();
+  private final Set<Invocation> open = new LinkedHashSet<>();
   private final List<Operation> finished = new ArrayList<>();
 
   /** A recorder on the machine's monotonic clock. */
@@ -38,8 +38,8 @@ public final class HistoryRecorder {
   }
 
   /** Notes that {@code client} is about to send a request; call before the first byte. */
-  public Call invoke(int client, String key, Action action) {
-    Call call = new Call(client, key, action, clock.getAsLong() - origin);
+  public Invocation invoke(int client, String key, Action action) {
+    Invocation call = new Invocation(client, key, action, clock.getAsLong() - origin);
     synchronized (this) {
       open.add(call);
     }
@@ -54,7 +54,8 @@ public final class HistoryRecorder {
   /** Everything recorded so far in order of invocation; calls without an answer are unknown. */
   public synchronized List<Operation> operations() {
     List<Operation> all = new ArrayList<>(finished);
-    open.forEach(call -> all.add(call.operation(OptionalLong.empty(), new CallOutcome.Unknown())));
+    open.forEach(
+        call -> all.add(call.operation(OptionalLong.empty(), new OperationOutcome.Unknown())));
     all.sort(Comparator.comparingLong(Operation::invokedAt));
     return List.copyOf(all);
   }
@@ -70,7 +71,8 @@ public final class HistoryRecorder {
     }
   }
 
-  private synchronized void finish(Call call, OptionalLong returnedAt, CallOutcome outcome) {
+  private synchronized void finish(
+      Invocation call, OptionalLong returnedAt, OperationOutcome outcome) {
     if (!open.remove(call)) {
       throw new IllegalStateException("the call was finished before");
     }
@@ -78,13 +80,13 @@ public final class HistoryRecorder {
   }
 
   /** One operation under way. */
-  public final class Call {
+  public final class Invocation {
     private final int client;
     private final String key;
     private final Action action;
     private final long invokedAt;
 
-    private Call(int client, String key, Action action, long invokedAt) {
+    private Invocation(int client, String key, Action action, long invokedAt) {
       this.client = client;
       this.key = key;
       this.action = action;
@@ -92,16 +94,16 @@ public final class HistoryRecorder {
     }
 
     /** Notes the outcome, once; call after the last byte of the answer. */
-    public void complete(CallOutcome outcome) {
+    public void complete(OperationOutcome outcome) {
       long now = clock.getAsLong() - origin;
-      boolean unknown = outcome instanceof CallOutcome.Unknown;
+      boolean unknown = outcome instanceof OperationOutcome.Unknown;
       finish(this, unknown ? OptionalLong.empty() : OptionalLong.of(now), outcome);
       if (outcome.definite()) {
         definite.incrementAndGet();
       }
     }
 
-    private Operation operation(OptionalLong returnedAt, CallOutcome outcome) {
+    private Operation operation(OptionalLong returnedAt, OperationOutcome outcome) {
       return new Operation(client, key, action, invokedAt, returnedAt, outcome);
     }
   }

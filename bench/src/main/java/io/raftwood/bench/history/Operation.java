@@ -21,7 +21,7 @@ public record Operation(
     Action action,
     long invokedAt,
     OptionalLong returnedAt,
-    CallOutcome outcome) {
+    OperationOutcome outcome) {
 
   /** Refuses an operation that returned before it was invoked. */
   public Operation {
@@ -38,7 +38,8 @@ public record Operation(
     if (returnedAt.isEmpty() || returnedAt.getAsLong() <= time) {
       return this;
     }
-    CallOutcome open = outcome instanceof CallOutcome.Failed ? outcome : new CallOutcome.Unknown();
+    OperationOutcome open =
+        outcome instanceof OperationOutcome.Failed ? outcome : new OperationOutcome.Unknown();
     return new Operation(client, key, action, invokedAt, OptionalLong.empty(), open);
   }
 
@@ -80,18 +81,18 @@ public record Operation(
   }
 
   private void describeOutcome(JsonObject json) {
-    if (outcome instanceof CallOutcome.Done done) {
+    if (outcome instanceof OperationOutcome.Done done) {
       json.put("outcome", "ok").put("version", done.version());
       Optional<String> read = done.value();
       read.ifPresent(value -> json.put("read", value));
-    } else if (outcome instanceof CallOutcome.VersionMismatch mismatch) {
+    } else if (outcome instanceof OperationOutcome.VersionMismatch mismatch) {
       json.put("outcome", "version-mismatch").put("version", mismatch.current());
-    } else if (outcome instanceof CallOutcome.Absent) {
+    } else if (outcome instanceof OperationOutcome.Absent) {
       json.put("outcome", "absent");
-    } else if (outcome instanceof CallOutcome.Kept) {
+    } else if (outcome instanceof OperationOutcome.Kept) {
       json.put("outcome", "kept");
     } else {
-      json.put("outcome", outcome instanceof CallOutcome.Unknown ? "unknown" : "failed");
+      json.put("outcome", outcome instanceof OperationOutcome.Unknown ? "unknown" : "failed");
     }
   }
 }

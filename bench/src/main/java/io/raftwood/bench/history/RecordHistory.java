@@ -66,13 +66,14 @@ final class RecordHistory {
   /** Whether the operation can tell anything: it has an answer, or may have changed something. */
   static boolean matters(Operation operation) {
     return operation.outcome().definite()
-        || (operation.outcome() instanceof CallOutcome.Unknown && !operation.action().readOnly());
+        || (operation.outcome() instanceof OperationOutcome.Unknown
+            && !operation.action().readOnly());
   }
 
   private static Map<String, Set<Long>> observedVersions(List<Operation> operations) {
     Map<String, Set<Long>> observed = new HashMap<>();
     for (Operation operation : operations) {
-      if (operation.outcome() instanceof CallOutcome.Done done && done.value().isPresent()) {
+      if (operation.outcome() instanceof OperationOutcome.Done done && done.value().isPresent()) {
         observed.computeIfAbsent(done.value().get(), any -> new HashSet<>()).add(done.version());
       }
     }

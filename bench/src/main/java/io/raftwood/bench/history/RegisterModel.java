@@ -25,31 +25,32 @@ public final class RegisterModel {
       return TreeEntryModel.apply(state, action);
     }
     if (action instanceof Action.Probe) {
-      return new Step(state, state.exists() ? CallOutcome.written(0) : new CallOutcome.Absent());
+      return new Step(
+          state, state.exists() ? OperationOutcome.written(0) : new OperationOutcome.Absent());
     }
-    CallOutcome read =
+    OperationOutcome read =
         state.exists()
-            ? CallOutcome.read(state.version(), state.value())
-            : new CallOutcome.Absent();
+            ? OperationOutcome.read(state.version(), state.value())
+            : new OperationOutcome.Absent();
     return new Step(state, read);
   }
 
   private static Step put(State state, Action.Put put) {
     if (!met(put.expectedVersion(), state)) {
-      return new Step(state, new CallOutcome.VersionMismatch(state.version()));
+      return new Step(state, new OperationOutcome.VersionMismatch(state.version()));
     }
     long version = state.version() == VERSION_MAX ? 1 : state.version() + 1;
-    return new Step(new State(version, put.value()), CallOutcome.written(version));
+    return new Step(new State(version, put.value()), OperationOutcome.written(version));
   }
 
   private static Step delete(State state, Action.Delete delete) {
     if (!state.exists()) {
-      return new Step(state, new CallOutcome.Absent());
+      return new Step(state, new OperationOutcome.Absent());
     }
     if (!met(delete.expectedVersion(), state)) {
-      return new Step(state, new CallOutcome.VersionMismatch(state.version()));
+      return new Step(state, new OperationOutcome.VersionMismatch(state.version()));
     }
-    return new Step(ABSENT, CallOutcome.written(state.version()));
+    return new Step(ABSENT, OperationOutcome.written(state.version()));
   }
 
   private static boolean met(long expectedVersion, State state) {
@@ -75,5 +76,5 @@ public final class RegisterModel {
    * @param next the state afterwards
    * @param outcome what the client is told
    */
-  public record Step(State next, CallOutcome outcome) {}
+  public record Step(State next, OperationOutcome outcome) {}
 }

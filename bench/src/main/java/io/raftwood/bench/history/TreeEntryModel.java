@@ -30,8 +30,8 @@ final class TreeEntryModel {
       return kept(state);
     }
     return state.exists()
-        ? new Step(RegisterModel.ABSENT, CallOutcome.written(THERE))
-        : new Step(state, new CallOutcome.Absent());
+        ? new Step(RegisterModel.ABSENT, OperationOutcome.written(THERE))
+        : new Step(state, new OperationOutcome.Absent());
   }
 
   private static Optional<String> value(State state) {
@@ -39,10 +39,10 @@ final class TreeEntryModel {
   }
 
   private static Step stored(String value) {
-    return new Step(new State(THERE, value), CallOutcome.written(THERE));
+    return new Step(new State(THERE, value), OperationOutcome.written(THERE));
   }
 
   private static Step kept(State state) {
-    return new Step(state, new CallOutcome.Kept());
+    return new Step(state, new OperationOutcome.Kept());
   }
 }

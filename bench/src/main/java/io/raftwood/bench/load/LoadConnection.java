@@ -1,10 +1,10 @@
 package io.raftwood.bench.load;
 
 import io.raftwood.bench.client.Wire;
-import io.raftwood.bench.wire.AnswerEnds;
 import io.raftwood.bench.wire.LoadMix;
 import io.raftwood.bench.wire.LoadOperation;
 import io.raftwood.bench.wire.Requests;
+import io.raftwood.bench.wire.ResponseFramer;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -29,8 +29,8 @@ final class LoadConnection {
   private final InetSocketAddress endpoint;
   private final int pipeline;
   private final Requests requests;
-  private final AnswerEnds answers;
-  private final UnderWay underWay;
+  private final ResponseFramer answers;
+  private final InFlightRequests underWay;
 
   /** What is not sent yet, up to its position. */
   private final ByteBuffer output;
@@ -48,7 +48,7 @@ final class LoadConnection {
     this.pipeline = pipeline;
     this.requests = workload.dialect().requests(endpoint, workload.shape());
     this.answers = workload.dialect().answers(workload.shape());
-    this.underWay = new UnderWay(pipeline);
+    this.underWay = new InFlightRequests(pipeline);
     this.output =
         ByteBuffer.allocateDirect(
             Math.addExact(

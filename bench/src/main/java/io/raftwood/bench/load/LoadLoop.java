@@ -1,7 +1,7 @@
 package io.raftwood.bench.load;
 
-import io.raftwood.bench.wire.AnswerEnds;
 import io.raftwood.bench.wire.LoadOperation;
+import io.raftwood.bench.wire.ResponseFramer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.SelectionKey;
@@ -147,13 +147,13 @@ final class LoadLoop implements Runnable {
     long now = System.nanoTime();
     long latency = connection.latency(now);
     if (control.phase() == LoadControl.Phase.MEASURED) {
-      if (connection.status() == AnswerEnds.OK && connection.refused()) {
+      if (connection.status() == ResponseFramer.OK && connection.refused()) {
         statistics.error("refusal with status 200");
       } else {
         statistics.answer(connection.status(), latency, now - control.measuredFrom());
       }
     }
-    if (connection.preloading() >= 0 && connection.status() == AnswerEnds.OK) {
+    if (connection.preloading() >= 0 && connection.status() == ResponseFramer.OK) {
       control.preloaded();
       connection.preloading(-1);
     }

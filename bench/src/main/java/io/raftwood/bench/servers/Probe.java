@@ -1,10 +1,10 @@
 package io.raftwood.bench.servers;
 
-import io.raftwood.bench.wire.AnswerEnds;
 import io.raftwood.bench.wire.Dialect;
 import io.raftwood.bench.wire.LoadOperation;
 import io.raftwood.bench.wire.RequestShape;
 import io.raftwood.bench.wire.Requests;
+import io.raftwood.bench.wire.ResponseFramer;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -63,7 +63,7 @@ final class Probe {
   private static boolean stores(InetSocketAddress endpoint, Dialect dialect) throws IOException {
     RequestShape shape = new RequestShape(Optional.empty(), 1, 1, 1);
     Requests requests = dialect.requests(endpoint, shape);
-    AnswerEnds answers = dialect.answers(shape);
+    ResponseFramer answers = dialect.answers(shape);
     ByteBuffer output = ByteBuffer.allocate(requests.requestBytesMax(LoadOperation.PUT) + BYTES);
     requests.greet(output);
     requests.renderFirst(output, LoadOperation.PUT, 0, 0);
@@ -81,7 +81,7 @@ final class Probe {
         }
         input.position(input.position() + read).flip();
         if (answers.scan(input, output)) {
-          return answers.status() == AnswerEnds.OK;
+          return answers.status() == ResponseFramer.OK;
         }
         input.compact();
       }

@@ -1,10 +1,10 @@
 package io.raftwood.bench.watch;
 
 import io.raftwood.bench.servers.Peer;
-import io.raftwood.bench.wire.AnswerEnds;
 import io.raftwood.bench.wire.LoadOperation;
 import io.raftwood.bench.wire.RequestShape;
 import io.raftwood.bench.wire.Requests;
+import io.raftwood.bench.wire.ResponseFramer;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -84,7 +84,7 @@ final class TimedPuts implements Runnable {
     ByteBuffer output = ByteBuffer.allocate(requests.requestBytesMax(LoadOperation.PUT));
     requests.render(output, LoadOperation.PUT, number, (int) number);
     socket.getOutputStream().write(output.array(), 0, output.position());
-    AnswerEnds answers = peer.dialect().answers(shape);
+    ResponseFramer answers = peer.dialect().answers(shape);
     ByteBuffer input = ByteBuffer.allocate(BYTES);
     while (true) {
       int read = socket.getInputStream().read(input.array(), input.position(), input.remaining());
@@ -93,7 +93,7 @@ final class TimedPuts implements Runnable {
       }
       input.position(input.position() + read).flip();
       if (answers.scan(input, output)) {
-        return answers.status() == AnswerEnds.OK;
+        return answers.status() == ResponseFramer.OK;
       }
       input.compact();
     }

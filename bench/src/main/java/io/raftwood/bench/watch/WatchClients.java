@@ -1,6 +1,6 @@
 package io.raftwood.bench.watch;
 
-import io.raftwood.bench.client.AnswerLines;
+import io.raftwood.bench.client.ResponseLines;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
@@ -150,7 +150,7 @@ final class WatchClients implements Runnable, AutoCloseable {
   /** One client. */
   private final class Watcher {
     private final boolean timing;
-    private final AnswerLines answer = new AnswerLines(this::line);
+    private final ResponseLines answer = new ResponseLines(this::line);
     private boolean begun;
 
     Watcher(boolean timing) {

@@ -114,8 +114,8 @@ public final class WatchCommand implements Callable<Integer> {
 
   private void measure(Path directory, Consumer<String> progress)
       throws IOException, InterruptedException {
-    WatchTurn.Settings settings =
-        new WatchTurn.Settings(apart, rate, connections, keys, valueBytes, warmUp, duration);
+    WatchRound.Settings settings =
+        new WatchRound.Settings(apart, rate, connections, keys, valueBytes, warmUp, duration);
     List<Peer> peers = new ArrayList<>();
     try {
       progress.accept("starting the servers");
@@ -125,12 +125,12 @@ public final class WatchCommand implements Callable<Integer> {
         peers.addAll(Software.etcd.start(etcd.get(), directory));
       }
       if (!output.json()) {
-        say(progress, WatchFigures.head());
+        say(progress, WatchStats.head());
       }
       for (int round = 0; round < rounds; round++) {
         for (Peer peer : peers) {
           if (peer.dialect() != Dialect.ETCD_GRPC) {
-            turns(new WatchTurn(peer, settings, progress), progress);
+            turns(new WatchRound(peer, settings, progress), progress);
           }
         }
       }
@@ -145,10 +145,10 @@ public final class WatchCommand implements Callable<Integer> {
     }
   }
 
-  private void turns(WatchTurn turn, Consumer<String> progress)
+  private void turns(WatchRound turn, Consumer<String> progress)
       throws IOException, InterruptedException {
     for (int count : new int[] {0, watchers}) {
-      WatchFigures figures = turn.run(count);
+      WatchStats figures = turn.run(count);
       say(progress, output.json() ? figures.json().toString() : figures.row());
     }
   }

@@ -12,8 +12,8 @@ public enum Dialect {
     }
 
     @Override
-    public AnswerEnds answers(RequestShape shape) {
-      return new HttpAnswers();
+    public ResponseFramer answers(RequestShape shape) {
+      return new HttpResponses();
     }
   },
   /** The JSON gateway of etcd 3.4 and later. */
@@ -24,8 +24,8 @@ public enum Dialect {
     }
 
     @Override
-    public AnswerEnds answers(RequestShape shape) {
-      return new HttpAnswers();
+    public ResponseFramer answers(RequestShape shape) {
+      return new HttpResponses();
     }
   },
   /** etcd's own: gRPC. */
@@ -36,8 +36,8 @@ public enum Dialect {
     }
 
     @Override
-    public AnswerEnds answers(RequestShape shape) {
-      return new GrpcAnswers();
+    public ResponseFramer answers(RequestShape shape) {
+      return new GrpcResponses();
     }
   },
   /** ZooKeeper's. */
@@ -48,8 +48,8 @@ public enum Dialect {
     }
 
     @Override
-    public AnswerEnds answers(RequestShape shape) {
-      return new ZooKeeperAnswers();
+    public ResponseFramer answers(RequestShape shape) {
+      return new ZooKeeperResponses();
     }
   },
   /** RESP to Raftwood, which answers a write when it is replicated. */
@@ -60,8 +60,8 @@ public enum Dialect {
     }
 
     @Override
-    public AnswerEnds answers(RequestShape shape) {
-      return new RedisAnswers(shape.calls(), false);
+    public ResponseFramer answers(RequestShape shape) {
+      return new RedisResponses(shape.calls(), false);
     }
   },
   /** RESP to Redis and Valkey, which must be told to wait for a replica. */
@@ -72,8 +72,8 @@ public enum Dialect {
     }
 
     @Override
-    public AnswerEnds answers(RequestShape shape) {
-      return new RedisAnswers(shape.calls(), true);
+    public ResponseFramer answers(RequestShape shape) {
+      return new RedisResponses(shape.calls(), true);
     }
   },
   /** NATS, to a key-value bucket of JetStream. */
@@ -84,8 +84,8 @@ public enum Dialect {
     }
 
     @Override
-    public AnswerEnds answers(RequestShape shape) {
-      return new NatsAnswers();
+    public ResponseFramer answers(RequestShape shape) {
+      return new NatsResponses();
     }
   };
 
@@ -93,5 +93,5 @@ public enum Dialect {
   public abstract Requests requests(InetSocketAddress endpoint, RequestShape shape);
 
   /** The answers on one connection. */
-  public abstract AnswerEnds answers(RequestShape shape);
+  public abstract ResponseFramer answers(RequestShape shape);
 }

@@ -32,7 +32,7 @@ final class GrpcRequests implements Requests {
   private final byte[] getTail;
   private final byte[] key = Ascii.bytes("bench:" + "0".repeat(KeyDigits.COUNT));
   private final int valueBytes;
-  private final Noise noise;
+  private final RandomPayloads noise;
   private int stream = 1;
 
   GrpcRequests(InetSocketAddress endpoint, RequestShape shape) {
@@ -40,7 +40,7 @@ final class GrpcRequests implements Requests {
     if (valueBytes > VALUE_BYTES_MAX) {
       throw new IllegalArgumentException("value-bytes over gRPC: 1.." + VALUE_BYTES_MAX);
     }
-    noise = new Noise(shape);
+    noise = new RandomPayloads(shape);
     putHead = head(endpoint, "Put");
     getHead = head(endpoint, "Range");
     getTail = shape.consistency().equals(Optional.of("local")) ? SERIALIZABLE : new byte[0];
@@ -84,7 +84,7 @@ final class GrpcRequests implements Requests {
     frame(target, Short.BYTES + Integer.BYTES, SETTINGS, 0, 0);
     target.putShort((short) INITIAL_WINDOW).putInt(Integer.MAX_VALUE);
     frame(target, Integer.BYTES, WINDOW_UPDATE, 0, 0);
-    target.putInt(GrpcAnswers.WINDOW_STEP);
+    target.putInt(GrpcResponses.WINDOW_STEP);
   }
 
   @Override

@@ -18,7 +18,7 @@ public final class NatsRequests implements Requests {
   private final byte[] getTail;
   private final byte[] digits = new byte[KeyDigits.COUNT];
   private final int valueBytes;
-  private final Noise noise;
+  private final RandomPayloads noise;
 
   NatsRequests(RequestShape shape) {
     String inbox = "_INBOX." + UUID.randomUUID().toString().replace("-", "");
@@ -33,7 +33,7 @@ public final class NatsRequests implements Requests {
     putTail = Ascii.bytes(" " + inbox + " " + valueBytes + "\r\n");
     get = Ascii.bytes("PUB $JS.API.DIRECT.GET.KV_" + BUCKET + "." + subject);
     getTail = Ascii.bytes(" " + inbox + " 0\r\n\r\n");
-    noise = new Noise(shape);
+    noise = new RandomPayloads(shape);
   }
 
   @Override

@@ -18,14 +18,14 @@ final class RedisRequests implements Requests {
   private final byte[] length;
   private final RequestShape shape;
   private final boolean waits;
-  private final Noise noise;
+  private final RandomPayloads noise;
 
   /** If it {@code waits}, one {@code WAIT 1} follows the writes: a replica has them, too. */
   RedisRequests(RequestShape shape, boolean waits) {
     this.shape = shape;
     this.waits = waits;
     length = Ascii.bytes("\r\n$" + shape.valueBytes() + "\r\n");
-    noise = new Noise(shape);
+    noise = new RandomPayloads(shape);
   }
 
   @Override

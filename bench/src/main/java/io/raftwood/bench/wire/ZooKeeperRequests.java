@@ -24,12 +24,12 @@ final class ZooKeeperRequests implements Requests {
 
   private final byte[] path = Ascii.bytes("/bench:" + "0".repeat(KeyDigits.COUNT));
   private final int valueBytes;
-  private final Noise noise;
+  private final RandomPayloads noise;
   private final boolean synced;
 
   ZooKeeperRequests(RequestShape shape) {
     valueBytes = shape.valueBytes();
-    noise = new Noise(shape);
+    noise = new RandomPayloads(shape);
     synced = shape.consistency().equals(Optional.of("linearizable"));
   }
 

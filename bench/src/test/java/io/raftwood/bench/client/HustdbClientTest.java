@@ -2,7 +2,7 @@ package io.raftwood.bench.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.raftwood.bench.client.KvAnswer.Meaning;
+import io.raftwood.bench.client.KvResponse.Meaning;
 import io.raftwood.bench.fixtures.LoopbackServer;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -24,13 +24,13 @@ class HustdbClientTest {
   void sendsEveryByteOfKeyAndValueUnchanged() throws IOException {
     try (LoopbackServer server = answering(LoopbackServer.response("200 OK\r\nVersion: 7", ""));
         HustdbClient client = new HustdbClient(server.address(), TIMEOUT)) {
-      CallDetails options =
-          CallDetails.NONE
+      RequestDetails options =
+          RequestDetails.NONE
               .withExpectedVersion(6)
               .withTtlSeconds(9)
               .withConsistency("lease")
               .withIdempotencyKey("id-1");
-      KvAnswer answer = client.put(KEY, VALUE, options);
+      KvResponse answer = client.put(KEY, VALUE, options);
       assertThat(answer.meaning()).isEqualTo(Meaning.OK);
       assertThat(answer.version()).isEqualTo(7);
       String host = server.address().getHostString() + ":" + server.address().getPort();
@@ -50,11 +50,11 @@ class HustdbClientTest {
     String response = LoopbackServer.response("200 OK\r\nversion: 3\r\nStale: true", value);
     try (LoopbackServer server = answering(response);
         HustdbClient client = new HustdbClient(server.address(), TIMEOUT)) {
-      KvAnswer answer = client.get(KEY, CallDetails.NONE);
+      KvResponse answer = client.get(KEY, RequestDetails.NONE);
       assertThat(answer.value()).isEqualTo(VALUE);
       assertThat(answer.version()).isEqualTo(3);
       assertThat(answer.stale()).isTrue();
-      assertThat(client.exist(KEY, CallDetails.NONE).meaning()).isEqualTo(Meaning.OK);
+      assertThat(client.exist(KEY, RequestDetails.NONE).meaning()).isEqualTo(Meaning.OK);
       assertThat(server.connections()).isEqualTo(1);
     }
   }
@@ -79,9 +79,9 @@ class HustdbClientTest {
     String error = token.isEmpty() ? "" : "\r\nError: " + token;
     try (LoopbackServer server = answering(LoopbackServer.response(status + error, ""));
         HustdbClient client = new HustdbClient(server.address(), TIMEOUT)) {
-      assertThat(client.put(KEY, VALUE, CallDetails.NONE).meaning()).isEqualTo(write);
-      assertThat(client.del(KEY, CallDetails.NONE).meaning()).isEqualTo(write);
-      assertThat(client.get(KEY, CallDetails.NONE).meaning()).isEqualTo(read);
+      assertThat(client.put(KEY, VALUE, RequestDetails.NONE).meaning()).isEqualTo(write);
+      assertThat(client.del(KEY, RequestDetails.NONE).meaning()).isEqualTo(write);
+      assertThat(client.get(KEY, RequestDetails.NONE).meaning()).isEqualTo(read);
     }
   }
 
@@ -89,8 +89,8 @@ class HustdbClientTest {
   void aBrokenConnectionLeavesAWriteUnknownAndTheNextCallConnectsAgain() throws IOException {
     try (LoopbackServer server = answering("");
         HustdbClient client = new HustdbClient(server.address(), TIMEOUT)) {
-      assertThat(client.put(KEY, VALUE, CallDetails.NONE).meaning()).isEqualTo(Meaning.UNKNOWN);
-      assertThat(client.get(KEY, CallDetails.NONE).meaning()).isEqualTo(Meaning.FAILED);
+      assertThat(client.put(KEY, VALUE, RequestDetails.NONE).meaning()).isEqualTo(Meaning.UNKNOWN);
+      assertThat(client.get(KEY, RequestDetails.NONE).meaning()).isEqualTo(Meaning.FAILED);
       assertThat(server.connections()).isEqualTo(2);
     }
   }
@@ -99,7 +99,7 @@ class HustdbClientTest {
   void aHalfAnswerIsNoAnswer() throws IOException {
     try (LoopbackServer server = answering("HTTP/1.1 200 OK\r\nContent-Length: 9\r\n\r\nhalf");
         HustdbClient client = new HustdbClient(server.address(), Duration.ofMillis(100))) {
-      assertThat(client.put(KEY, VALUE, CallDetails.NONE).meaning()).isEqualTo(Meaning.UNKNOWN);
+      assertThat(client.put(KEY, VALUE, RequestDetails.NONE).meaning()).isEqualTo(Meaning.UNKNOWN);
     }
   }
 
@@ -110,7 +110,8 @@ class HustdbClientTest {
           new InetSocketAddress(InetAddress.getLoopbackAddress(), deaf.getLocalPort());
       try (HustdbClient client = new HustdbClient(address, Duration.ofMillis(200))) {
         byte[] large = new byte[30_000_000];
-        assertThat(client.put(KEY, large, CallDetails.NONE).meaning()).isEqualTo(Meaning.UNKNOWN);
+        assertThat(client.put(KEY, large, RequestDetails.NONE).meaning())
+            .isEqualTo(Meaning.UNKNOWN);
       }
     }
   }
@@ -120,7 +121,7 @@ class HustdbClientTest {
     LoopbackServer server = answering("");
     server.close();
     try (HustdbClient client = new HustdbClient(server.address(), TIMEOUT)) {
-      assertThat(client.put(KEY, VALUE, CallDetails.NONE).meaning()).isEqualTo(Meaning.FAILED);
+      assertThat(client.put(KEY, VALUE, RequestDetails.NONE).meaning()).isEqualTo(Meaning.FAILED);
     }
   }
 
@@ -143,8 +144,8 @@ class HustdbClientTest {
     try (LoopbackServer server =
             answering(LoopbackServer.response("200 OK\r\nConnection: close", "x"));
         HustdbClient client = new HustdbClient(server.address(), TIMEOUT)) {
-      client.get(KEY, CallDetails.NONE);
-      client.get(KEY, CallDetails.NONE);
+      client.get(KEY, RequestDetails.NONE);
+      client.get(KEY, RequestDetails.NONE);
       assertThat(server.connections()).isEqualTo(2);
     }
   }

@@ -10,12 +10,13 @@ final class BruteForceChecker {
   /** Whether some order explains every answer. */
   static boolean linearizable(List<Operation> history) {
     List<Operation> relevant = new ArrayList<>(history);
-    relevant.removeIf(operation -> operation.outcome() instanceof CallOutcome.Failed);
+    relevant.removeIf(operation -> operation.outcome() instanceof OperationOutcome.Failed);
     return explains(RegisterModel.ABSENT, relevant);
   }
 
   private static boolean explains(RegisterModel.State state, List<Operation> rest) {
-    if (rest.stream().allMatch(operation -> operation.outcome() instanceof CallOutcome.Unknown)) {
+    if (rest.stream()
+        .allMatch(operation -> operation.outcome() instanceof OperationOutcome.Unknown)) {
       return true;
     }
     for (Operation next : rest) {

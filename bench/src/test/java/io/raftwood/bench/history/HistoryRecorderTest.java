@@ -17,8 +17,8 @@ class HistoryRecorderTest {
 
   @Test
   void writesOneJsonObjectForEachOperation(@TempDir Path directory) throws IOException {
-    recorder.invoke(1, "k", new Action.Put("a\"\n\u00ff", 3)).complete(CallOutcome.written(4));
-    recorder.invoke(2, "k", new Action.Get()).complete(CallOutcome.read(4, "a"));
+    recorder.invoke(1, "k", new Action.Put("a\"\n\u00ff", 3)).complete(OperationOutcome.written(4));
+    recorder.invoke(2, "k", new Action.Get()).complete(OperationOutcome.read(4, "a"));
     recorder.invoke(3, "k", new Action.Delete(0));
     Path file = directory.resolve("history.jsonl");
     recorder.writeTo(file);
@@ -34,7 +34,7 @@ class HistoryRecorderTest {
 
   @Test
   void anUnknownOutcomeStaysOpen() {
-    recorder.invoke(1, "k", new Action.Delete(0)).complete(new CallOutcome.Unknown());
+    recorder.invoke(1, "k", new Action.Delete(0)).complete(new OperationOutcome.Unknown());
     assertThat(recorder.operations())
         .singleElement()
         .satisfies(operation -> assertThat(operation.returnedAt()).isEqualTo(OptionalLong.empty()));
@@ -43,9 +43,9 @@ class HistoryRecorderTest {
 
   @Test
   void aCallEndsOnce() {
-    HistoryRecorder.Call call = recorder.invoke(1, "k", new Action.Get());
-    call.complete(new CallOutcome.Absent());
-    assertThatThrownBy(() -> call.complete(new CallOutcome.Absent()))
+    HistoryRecorder.Invocation call = recorder.invoke(1, "k", new Action.Get());
+    call.complete(new OperationOutcome.Absent());
+    assertThatThrownBy(() -> call.complete(new OperationOutcome.Absent()))
         .isInstanceOf(IllegalStateException.class);
     assertThat(recorder.definiteCount()).isEqualTo(1);
   }

@@ -23,45 +23,45 @@ class LinearizabilityCheckerTest {
   @Test
   void sequentialUseOfARecordIsLinearizable() {
     assertLinearizable(
-        op(0, 1, GET, new CallOutcome.Absent()),
-        op(2, 3, put("a"), CallOutcome.written(1)),
-        op(4, 5, put("b"), CallOutcome.written(2)),
-        op(6, 7, GET, CallOutcome.read(2, "b")),
-        op(8, 9, new Action.Put("c", 1), new CallOutcome.VersionMismatch(2)),
-        op(10, 11, new Action.Put("c", 2), CallOutcome.written(3)),
-        op(12, 13, new Action.Delete(2), new CallOutcome.VersionMismatch(3)),
-        op(14, 15, new Action.Delete(0), CallOutcome.written(3)),
-        op(16, 17, new Action.Delete(3), new CallOutcome.Absent()),
-        op(18, 19, new Action.Put("d", 3), new CallOutcome.VersionMismatch(0)),
-        op(20, 21, put("d"), CallOutcome.written(1)));
+        op(0, 1, GET, new OperationOutcome.Absent()),
+        op(2, 3, put("a"), OperationOutcome.written(1)),
+        op(4, 5, put("b"), OperationOutcome.written(2)),
+        op(6, 7, GET, OperationOutcome.read(2, "b")),
+        op(8, 9, new Action.Put("c", 1), new OperationOutcome.VersionMismatch(2)),
+        op(10, 11, new Action.Put("c", 2), OperationOutcome.written(3)),
+        op(12, 13, new Action.Delete(2), new OperationOutcome.VersionMismatch(3)),
+        op(14, 15, new Action.Delete(0), OperationOutcome.written(3)),
+        op(16, 17, new Action.Delete(3), new OperationOutcome.Absent()),
+        op(18, 19, new Action.Put("d", 3), new OperationOutcome.VersionMismatch(0)),
+        op(20, 21, put("d"), OperationOutcome.written(1)));
   }
 
   @Test
   void aReadDuringAPutMaySeeEitherSide() {
-    Operation write = op(0, 10, put("a"), CallOutcome.written(1));
-    assertLinearizable(write, op(1, 2, GET, new CallOutcome.Absent()));
-    assertLinearizable(write, op(1, 2, GET, CallOutcome.read(1, "a")));
+    Operation write = op(0, 10, put("a"), OperationOutcome.written(1));
+    assertLinearizable(write, op(1, 2, GET, new OperationOutcome.Absent()));
+    assertLinearizable(write, op(1, 2, GET, OperationOutcome.read(1, "a")));
   }
 
   @Test
   void aReadAfterAnotherReadSawAPutMustSeeItToo() {
     assertViolation(
-        op(0, 10, put("a"), CallOutcome.written(1)),
-        op(1, 2, GET, CallOutcome.read(1, "a")),
-        op(3, 4, GET, new CallOutcome.Absent()));
+        op(0, 10, put("a"), OperationOutcome.written(1)),
+        op(1, 2, GET, OperationOutcome.read(1, "a")),
+        op(3, 4, GET, new OperationOutcome.Absent()));
   }
 
   @Test
   void aStaleReadIsNamedAsTheOffender() {
-    Operation stale = op(4, 5, GET, CallOutcome.read(1, "a"));
+    Operation stale = op(4, 5, GET, OperationOutcome.read(1, "a"));
     Verdict verdict =
         checker.check(
             List.of(
-                op(0, 1, put("a"), CallOutcome.written(1)),
-                op(2, 3, put("b"), CallOutcome.written(2)),
+                op(0, 1, put("a"), OperationOutcome.written(1)),
+                op(2, 3, put("b"), OperationOutcome.written(2)),
                 stale,
-                op(6, 7, GET, CallOutcome.read(2, "b")),
-                op(8, 9, GET, CallOutcome.read(1, "a"))));
+                op(6, 7, GET, OperationOutcome.read(2, "b")),
+                op(8, 9, GET, OperationOutcome.read(1, "a"))));
     assertThat(verdict).isInstanceOf(Verdict.Violation.class);
     Verdict.Violation violation = (Verdict.Violation) verdict;
     assertThat(violation.offender()).isEqualTo(stale);
@@ -73,40 +73,40 @@ class LinearizabilityCheckerTest {
   @Test
   void aLostUpdateIsAViolation() {
     assertViolation(
-        op(0, 1, put("a"), CallOutcome.written(1)),
-        op(2, 5, put("b"), CallOutcome.written(2)),
-        op(3, 6, put("c"), CallOutcome.written(2)));
+        op(0, 1, put("a"), OperationOutcome.written(1)),
+        op(2, 5, put("b"), OperationOutcome.written(2)),
+        op(3, 6, put("c"), OperationOutcome.written(2)));
   }
 
   @Test
   void anUnknownPutMayHaveHappenedNeverOrLate() {
-    Operation first = op(0, 1, put("a"), CallOutcome.written(1));
+    Operation first = op(0, 1, put("a"), OperationOutcome.written(1));
     Operation unknown = open(2, put("b"));
-    assertLinearizable(first, unknown, op(90, 91, GET, CallOutcome.read(1, "a")));
-    assertLinearizable(first, unknown, op(90, 91, GET, CallOutcome.read(2, "b")));
+    assertLinearizable(first, unknown, op(90, 91, GET, OperationOutcome.read(1, "a")));
+    assertLinearizable(first, unknown, op(90, 91, GET, OperationOutcome.read(2, "b")));
     assertLinearizable(
         first,
         unknown,
-        op(90, 91, GET, CallOutcome.read(1, "a")),
-        op(92, 93, GET, CallOutcome.read(2, "b")));
+        op(90, 91, GET, OperationOutcome.read(1, "a")),
+        op(92, 93, GET, OperationOutcome.read(2, "b")));
     assertViolation(
         first,
         unknown,
-        op(90, 91, GET, CallOutcome.read(2, "b")),
-        op(92, 93, GET, CallOutcome.read(1, "a")));
+        op(90, 91, GET, OperationOutcome.read(2, "b")),
+        op(92, 93, GET, OperationOutcome.read(1, "a")));
   }
 
   @Test
   void anUnknownPutDoesNotHappenBeforeItsInvocation() {
-    assertViolation(op(0, 1, GET, CallOutcome.read(1, "b")), open(2, put("b")));
+    assertViolation(op(0, 1, GET, OperationOutcome.read(1, "b")), open(2, put("b")));
   }
 
   @Test
   void aPutThatCertainlyFailedMustNotBeSeen() {
     Operation failed =
-        new Operation(0, "k", put("b"), 0, OptionalLong.of(1), new CallOutcome.Failed());
-    assertLinearizable(failed, op(2, 3, GET, new CallOutcome.Absent()));
-    assertViolation(failed, op(2, 3, GET, CallOutcome.read(1, "b")));
+        new Operation(0, "k", put("b"), 0, OptionalLong.of(1), new OperationOutcome.Failed());
+    assertLinearizable(failed, op(2, 3, GET, new OperationOutcome.Absent()));
+    assertViolation(failed, op(2, 3, GET, OperationOutcome.read(1, "b")));
   }
 
   @Test
@@ -117,8 +117,9 @@ class LinearizabilityCheckerTest {
   @Test
   void recordsAreCheckedApart() {
     Operation other =
-        new Operation(1, "other", GET, 2, OptionalLong.of(3), CallOutcome.read(7, "never"));
-    Verdict verdict = checker.check(List.of(op(0, 1, put("a"), CallOutcome.written(1)), other));
+        new Operation(1, "other", GET, 2, OptionalLong.of(3), OperationOutcome.read(7, "never"));
+    Verdict verdict =
+        checker.check(List.of(op(0, 1, put("a"), OperationOutcome.written(1)), other));
     assertThat(verdict).isInstanceOf(Verdict.Violation.class);
     assertThat(((Verdict.Violation) verdict).key()).isEqualTo("other");
   }
@@ -130,12 +131,12 @@ class LinearizabilityCheckerTest {
       history.add(open(i, i % 3 == 0 ? new Action.Delete(0) : put("u" + i)));
     }
     for (int i = 0; i < 40; i++) {
-      history.add(op(100 + 4 * i, 101 + 4 * i, put("p" + i), CallOutcome.written(i + 1)));
-      history.add(op(102 + 4 * i, 103 + 4 * i, GET, CallOutcome.read(i + 1, "p" + i)));
+      history.add(op(100 + 4 * i, 101 + 4 * i, put("p" + i), OperationOutcome.written(i + 1)));
+      history.add(op(102 + 4 * i, 103 + 4 * i, GET, OperationOutcome.read(i + 1, "p" + i)));
     }
     assertThat(checker.check(history)).isInstanceOf(Verdict.Linearizable.class);
-    history.add(op(1000, 1001, GET, CallOutcome.read(40, "p39")));
-    history.add(op(1002, 1003, GET, CallOutcome.read(41, "p39")));
+    history.add(op(1000, 1001, GET, OperationOutcome.read(40, "p39")));
+    history.add(op(1002, 1003, GET, OperationOutcome.read(41, "p39")));
     assertThat(checker.check(history)).isInstanceOf(Verdict.Violation.class);
   }
 
@@ -200,15 +201,17 @@ class LinearizabilityCheckerTest {
   private static void spoilOneRead(List<Operation> history, Random random) {
     List<Integer> reads = new ArrayList<>();
     for (int i = 0; i < history.size(); i++) {
-      if (history.get(i).outcome() instanceof CallOutcome.Done done && done.value().isPresent()) {
+      if (history.get(i).outcome() instanceof OperationOutcome.Done done
+          && done.value().isPresent()) {
         reads.add(i);
       }
     }
     int index = reads.get(random.nextInt(reads.size()));
-    CallOutcome.Done read = (CallOutcome.Done) history.get(index).outcome();
+    OperationOutcome.Done read = (OperationOutcome.Done) history.get(index).outcome();
     history.set(
         index,
-        withOutcome(history.get(index), new CallOutcome.Done(read.version() + 1, read.value())));
+        withOutcome(
+            history.get(index), new OperationOutcome.Done(read.version() + 1, read.value())));
   }
 
   private static void spoilAnyAnswer(List<Operation> history, Random random) {
@@ -217,19 +220,19 @@ class LinearizabilityCheckerTest {
     if (!operation.outcome().definite()) {
       return;
     }
-    List<CallOutcome> choices =
+    List<OperationOutcome> choices =
         operation.action().readOnly()
             ? List.of(
-                new CallOutcome.Absent(),
-                CallOutcome.read(1 + random.nextInt(3), "v" + random.nextInt(3)))
+                new OperationOutcome.Absent(),
+                OperationOutcome.read(1 + random.nextInt(3), "v" + random.nextInt(3)))
             : List.of(
-                CallOutcome.written(1 + random.nextInt(3)),
-                new CallOutcome.VersionMismatch(random.nextInt(3)),
-                new CallOutcome.Failed());
+                OperationOutcome.written(1 + random.nextInt(3)),
+                new OperationOutcome.VersionMismatch(random.nextInt(3)),
+                new OperationOutcome.Failed());
     history.set(index, withOutcome(operation, choices.get(random.nextInt(choices.size()))));
   }
 
-  private static Operation withOutcome(Operation operation, CallOutcome outcome) {
+  private static Operation withOutcome(Operation operation, OperationOutcome outcome) {
     return new Operation(
         operation.client(),
         operation.key(),
@@ -251,11 +254,13 @@ class LinearizabilityCheckerTest {
     return new Action.Put(value, 0);
   }
 
-  private static Operation op(long invoked, long returned, Action action, CallOutcome outcome) {
+  private static Operation op(
+      long invoked, long returned, Action action, OperationOutcome outcome) {
     return new Operation(0, "k", action, invoked, OptionalLong.of(returned), outcome);
   }
 
   private static Operation open(long invoked, Action action) {
-    return new Operation(0, "k", action, invoked, OptionalLong.empty(), new CallOutcome.Unknown());
+    return new Operation(
+        0, "k", action, invoked, OptionalLong.empty(), new OperationOutcome.Unknown());
   }
 }

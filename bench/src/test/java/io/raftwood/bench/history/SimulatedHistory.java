@@ -68,7 +68,7 @@ final class SimulatedHistory {
         draft.action(),
         draft.invoked(),
         draft.unknown() ? OptionalLong.empty() : OptionalLong.of(draft.returned()),
-        draft.unknown() ? new CallOutcome.Unknown() : step.outcome());
+        draft.unknown() ? new OperationOutcome.Unknown() : step.outcome());
   }
 
   private Action action(int number) {

@@ -10,21 +10,21 @@ import org.junit.jupiter.api.Test;
 
 /** Histories of entries of trees, judged by the checker. */
 class TreeEntryModelTest {
-  private static final CallOutcome DONE = CallOutcome.written(1);
-  private static final CallOutcome KEPT = new CallOutcome.Kept();
-  private static final CallOutcome ABSENT = new CallOutcome.Absent();
+  private static final OperationOutcome DONE = OperationOutcome.written(1);
+  private static final OperationOutcome KEPT = new OperationOutcome.Kept();
+  private static final OperationOutcome ABSENT = new OperationOutcome.Absent();
 
   @Test
   void oneClientAloneSeesWhatTheContractSays() {
     assertLinearizable(
         op(0, 1, insert("a"), DONE),
         op(2, 3, insert("b"), KEPT),
-        op(4, 5, new Action.Get(), CallOutcome.read(1, "a")),
+        op(4, 5, new Action.Get(), OperationOutcome.read(1, "a")),
         op(6, 7, swap("b", "c"), KEPT),
         op(8, 9, swap("a", "c"), DONE),
         op(10, 11, new Action.Swap(Optional.empty(), "d"), KEPT),
         op(12, 13, remove("a"), KEPT),
-        op(14, 15, new Action.Probe(), CallOutcome.written(0)),
+        op(14, 15, new Action.Probe(), OperationOutcome.written(0)),
         op(16, 17, remove("c"), DONE),
         op(18, 19, new Action.Probe(), ABSENT),
         op(20, 21, new Action.Remove(Optional.empty()), ABSENT),
@@ -49,9 +49,9 @@ class TreeEntryModelTest {
   @Test
   void anUnknownChangeMayHaveHappenedOrNot() {
     Operation unknown =
-        new Operation(0, "k", insert("a"), 0, OptionalLong.empty(), new CallOutcome.Unknown());
+        new Operation(0, "k", insert("a"), 0, OptionalLong.empty(), new OperationOutcome.Unknown());
     assertLinearizable(unknown, op(5, 6, new Action.Get(), ABSENT));
-    assertLinearizable(unknown, op(5, 6, new Action.Probe(), CallOutcome.written(0)));
+    assertLinearizable(unknown, op(5, 6, new Action.Probe(), OperationOutcome.written(0)));
     assertLinearizable(unknown, op(5, 6, swap("a", "b"), DONE));
     assertLinearizable(unknown, op(5, 6, swap("a", "b"), KEPT), op(7, 8, remove("a"), DONE));
     assertViolation(unknown, op(5, 6, swap("x", "b"), DONE));
@@ -74,7 +74,8 @@ class TreeEntryModelTest {
     return new LinearizabilityChecker(Duration.ofSeconds(10)).check(List.of(history));
   }
 
-  private static Operation op(long invoked, long returned, Action action, CallOutcome outcome) {
+  private static Operation op(
+      long invoked, long returned, Action action, OperationOutcome outcome) {
     return new Operation(0, "k", action, invoked, OptionalLong.of(returned), outcome);
   }
 

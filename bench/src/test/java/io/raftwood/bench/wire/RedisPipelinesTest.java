@@ -54,7 +54,7 @@ class RedisPipelinesTest {
 
   /** The replies arrive byte by byte. */
   private static List<Integer> statuses(Dialect dialect, String replies) throws IOException {
-    AnswerEnds answers = dialect.answers(THREE);
+    ResponseFramer answers = dialect.answers(THREE);
     ByteBuffer input = ByteBuffer.allocate(100);
     List<Integer> statuses = new ArrayList<>();
     for (byte next : Ascii.bytes(replies)) {

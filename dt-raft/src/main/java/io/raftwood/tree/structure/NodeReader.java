@@ -62,7 +62,7 @@ record NodeReader(StorageView view, long tree) {
   /**
    * The leaf whose range holds {@code key}; reads only inner nodes that are not in {@code known}.
    */
-  long leafOf(Bytes key, TreePlace place, KnownInnerRows known) {
+  long leafOf(Bytes key, TreeHandle place, InnerRowCache known) {
     Optional<InnerRow> root = known.find(place, TreeRecord.ROOT);
     if (root.isEmpty()) {
       if (!(node(TreeRecord.ROOT) instanceof InnerRow inner)) {
@@ -74,7 +74,7 @@ record NodeReader(StorageView view, long tree) {
     return descend(root.get(), key, node -> inner(node, place, known)).leaf();
   }
 
-  private InnerRow inner(long node, TreePlace place, KnownInnerRows known) {
+  private InnerRow inner(long node, TreeHandle place, InnerRowCache known) {
     Optional<InnerRow> kept = known.find(place, node);
     if (kept.isPresent()) {
       return kept.get();

@@ -78,18 +78,18 @@ public final class NodeView {
    * @param parent absent for the root
    * @param high the first key beyond its range; absent = no upper bound
    */
-  private record Place(Optional<NodeId> parent, Optional<Bytes> high) {}
+  private record Location(Optional<NodeId> parent, Optional<Bytes> high) {}
 
   /** Parents are not stored: descends with the node's lower bound until it is met. */
-  private Place place() {
+  private Location place() {
     if (id.node() == TreeRecord.ROOT) {
-      return new Place(Optional.empty(), Optional.empty());
+      return new Location(Optional.empty(), Optional.empty());
     }
     Optional<Bytes> high = Optional.empty();
     for (Descent.Step step : reader.descend(row.low()).steps()) {
       high = step.high().isPresent() ? step.high() : high;
       if (step.child() == id.node()) {
-        return new Place(Optional.of(new NodeId(id.tree(), step.node())), high);
+        return new Location(Optional.of(new NodeId(id.tree(), step.node())), high);
       }
     }
     throw new StorageException("node " + id + " hangs on no other");

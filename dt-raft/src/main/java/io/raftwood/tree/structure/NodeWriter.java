@@ -110,7 +110,7 @@ final class NodeWriter {
   void save() {
     TreeCounters counters = new TreeCounters(nextNode, rootLevel, entries, nodes, structure);
     if (structure != stored.counters().structure()) {
-      batch.put(TreeRowKeys.name(stored.id().name()), new TreePlace(tree, structure).encode());
+      batch.put(TreeRowKeys.name(stored.id().name()), new TreeHandle(tree, structure).encode());
     }
     if (!counters.equals(stored.counters())) {
       TreeRecord record = new TreeRecord(stored.id(), stored.fanout(), stored.created(), counters);

@@ -22,13 +22,13 @@ public final class TreeCatalog {
 
   /** The number of the tree of that name. */
   public static OptionalLong find(StorageView view, TreeId id) {
-    Optional<TreePlace> place = locate(view, id);
+    Optional<TreeHandle> place = locate(view, id);
     return place.isPresent() ? OptionalLong.of(place.get().tree()) : OptionalLong.empty();
   }
 
   /** The tree of that name. */
-  public static Optional<TreePlace> locate(StorageView view, TreeId id) {
-    return view.get(TreeRowKeys.name(id.name())).map(TreePlace::decode);
+  public static Optional<TreeHandle> locate(StorageView view, TreeId id) {
+    return view.get(TreeRowKeys.name(id.name())).map(TreeHandle::decode);
   }
 
   /** The id of a tree's root, the same for as long as the tree lives. */
@@ -46,7 +46,7 @@ public final class TreeCatalog {
   public static long create(StorageBatch batch, TreeId id, int slot, Fanout fanout, long revision) {
     long tree = TreeNumber.of(nextSequence(batch, slot), slot);
     TreeRecord record = new TreeRecord(id, fanout, revision, TreeCounters.EMPTY);
-    batch.put(TreeRowKeys.name(id.name()), new TreePlace(tree, 0).encode());
+    batch.put(TreeRowKeys.name(id.name()), new TreeHandle(tree, 0).encode());
     batch.put(TreeRowKeys.tree(tree), record.encode());
     batch.put(TreeRowKeys.node(tree, TreeRecord.ROOT), new LeafRow(Bytes.EMPTY, 0).encode());
     return tree;
@@ -103,7 +103,7 @@ public final class TreeCatalog {
     long items = 0;
     try (StorageCursor cursor = view.scan(TreeRowKeys.names())) {
       while (cursor.next()) {
-        long tree = TreePlace.decode(cursor.value()).tree();
+        long tree = TreeHandle.decode(cursor.value()).tree();
         TreeCounters counters = record(view, tree).counters();
         items += counters.nodes() + counters.entries();
       }

@@ -39,16 +39,16 @@ public record TreeDump(StorageView view, Predicate<Bytes> sink) {
    * @param part of the tree
    * @param row the last row of that part; empty = before all
    */
-  private record Place(Bytes name, int part, Bytes row) {
-    private static final Place FIRST = new Place(Bytes.EMPTY, DONE, Bytes.EMPTY);
+  private record Cursor(Bytes name, int part, Bytes row) {
+    private static final Cursor FIRST = new Cursor(Bytes.EMPTY, DONE, Bytes.EMPTY);
 
     Bytes encode() {
       ByteWriter writer = new ByteWriter(8 + name.length() + row.length());
       return writer.u8(TREES).sized(name).u8(part).raw(row).toBytes();
     }
 
-    static Place read(ByteReader reader) {
-      Place place = new Place(reader.sized(), reader.u8(), reader.rest());
+    static Cursor read(ByteReader reader) {
+      Cursor place = new Cursor(reader.sized(), reader.u8(), reader.rest());
       if (place.part > DONE) {
         throw new MalformedBytesException("a place in part " + place.part + " of a tree");
       }
@@ -65,13 +65,13 @@ public record TreeDump(StorageView view, Predicate<Bytes> sink) {
   public Optional<Bytes> run(Bytes after) {
     if (after.isEmpty() || after.at(0) == SEQUENCES) {
       Optional<Bytes> stop = sequences(after.isEmpty() ? Bytes.EMPTY : after.slice(1));
-      return stop.isPresent() ? stop : trees(Place.FIRST);
+      return stop.isPresent() ? stop : trees(Cursor.FIRST);
     }
     ByteReader reader = new ByteReader(after);
     if (reader.u8() != TREES) {
       throw new MalformedBytesException("a place in no trees");
     }
-    return trees(Place.read(reader));
+    return trees(Cursor.read(reader));
   }
 
   private Optional<Bytes> sequences(Bytes last) {
@@ -83,7 +83,7 @@ public record TreeDump(StorageView view, Predicate<Bytes> sink) {
         key -> Bytes.of(SEQUENCES).concat(key));
   }
 
-  private Optional<Bytes> trees(Place start) {
+  private Optional<Bytes> trees(Cursor start) {
     Bytes name = start.name;
     if (start.part != DONE) {
       Optional<Bytes> stop = tree(name, start.part, start.row);
@@ -116,7 +116,7 @@ public record TreeDump(StorageView view, Predicate<Bytes> sink) {
     }
     long tree = found.getAsLong();
     if (part == BEGIN && sink.test(item(tree, false).encode())) {
-      return Optional.of(new Place(name, NODES, Bytes.EMPTY).encode());
+      return Optional.of(new Cursor(name, NODES, Bytes.EMPTY).encode());
     }
     Optional<Bytes> stop = Optional.empty();
     for (int at = Math.max(part, NODES); at <= PROPERTIES && stop.isEmpty(); at++) {
@@ -126,10 +126,10 @@ public record TreeDump(StorageView view, Predicate<Bytes> sink) {
               rangeOf(tree, at),
               at == part ? row : Bytes.EMPTY,
               (key, value) -> item(tree, present, key, value),
-              key -> new Place(name, present, key).encode());
+              key -> new Cursor(name, present, key).encode());
     }
     if (stop.isEmpty() && sink.test(item(tree, true).encode())) {
-      return Optional.of(new Place(name, DONE, Bytes.EMPTY).encode());
+      return Optional.of(new Cursor(name, DONE, Bytes.EMPTY).encode());
     }
     return stop;
   }

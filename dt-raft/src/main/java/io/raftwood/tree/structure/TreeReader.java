@@ -20,14 +20,14 @@ import java.util.Optional;
  * @param view the group's state at one moment
  * @param place a tree that lives
  */
-public record TreeReader(StorageView view, TreePlace place) {
+public record TreeReader(StorageView view, TreeHandle place) {
   /** The entry of a key. */
   public Optional<EntryRow> entry(Bytes key) {
     return view.get(TreeRowKeys.entry(place.tree(), key)).map(EntryRow::decode);
   }
 
   /** The leaf whose range holds {@code key}; notes the inner nodes it reads in {@code known}. */
-  public NodeId leafOf(Bytes key, KnownInnerRows known) {
+  public NodeId leafOf(Bytes key, InnerRowCache known) {
     return new NodeId(place.tree(), new NodeReader(view, place.tree()).leafOf(key, place, known));
   }
 

@@ -89,7 +89,7 @@ public final class TreeRestore {
     }
     if (tree.whole()) {
       TreeRecord record = new TreeRecord(tree.id(), tree.fanout(), tree.created(), tree.counters());
-      TreePlace place = new TreePlace(number, tree.counters().structure());
+      TreeHandle place = new TreeHandle(number, tree.counters().structure());
       batch.put(TreeRowKeys.name(tree.id().name()), place.encode());
       batch.put(TreeRowKeys.tree(number), record.encode());
     }

@@ -66,7 +66,7 @@ public final class RowChecker {
   private void checkTrees() {
     Bytes from = TreeRowKeys.names().from();
     for (Bytes key : rows.subMap(from, TreeRowKeys.names().to().orElseThrow()).keySet()) {
-      TreePlace place = TreePlace.decode(rows.get(key));
+      TreeHandle place = TreeHandle.decode(rows.get(key));
       TreeId id = new TreeId(TreeRowKeys.nameOf(key));
       explained.add(key);
       trees.put(id, new Walk(this, place.tree()).check(id, place.structure()));

@@ -3,7 +3,7 @@ package io.raftwood.cache.machine;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cache.CacheCommand;
 import io.raftwood.cache.CacheCommandCodec;
-import io.raftwood.cache.CachePlace;
+import io.raftwood.cache.WritePosition;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.machine.Housekeeper;
 import io.raftwood.storage.KeyRange;
@@ -50,7 +50,7 @@ public final class CacheKeeper implements Housekeeper {
 
   @Override
   public Optional<Command> next(StorageView view, long clockMillis) {
-    CacheFigures figures = CacheFigures.read(view);
+    CacheStats figures = CacheStats.read(view);
     if (figures.budget() != budget) {
       return command(new CacheCommand.SetBudget(budget));
     }
@@ -77,9 +77,9 @@ public final class CacheKeeper implements Housekeeper {
     }
   }
 
-  private CacheCommand eviction(StorageView live, CacheFigures figures) {
-    List<CachePlace> removed = new ArrayList<>();
-    List<CachePlace> kept = new ArrayList<>();
+  private CacheCommand eviction(StorageView live, CacheStats figures) {
+    List<WritePosition> removed = new ArrayList<>();
+    List<WritePosition> kept = new ArrayList<>();
     long surplus = figures.bytes() - budget / 100 * LOW_WATER;
     try (StorageSnapshot view = live.moment();
         StorageCursor cursor = view.scan(CacheRowKeys.ordersFrom(figures.oldest()))) {
@@ -101,13 +101,13 @@ public final class CacheKeeper implements Housekeeper {
     int keyBytes = order.id().key().length();
     if (!order.id().inTable()) {
       return view.get(CacheRowKeys.name(order.id().key()))
-          .map(row -> CacheFigures.bytesOfPlain(keyBytes, NameRow.decode(row).value().length()))
+          .map(row -> CacheStats.bytesOfPlain(keyBytes, NameRow.decode(row).value().length()))
           .orElse(0L);
     }
     int tableBytes = order.id().table().length();
     return view.get(CacheRowKeys.field(order.generation(), order.id().key()))
         .map(FieldRow::decode)
-        .map(row -> CacheFigures.bytesOfField(tableBytes, keyBytes, row.value().length()))
+        .map(row -> CacheStats.bytesOfField(tableBytes, keyBytes, row.value().length()))
         .orElse(0L);
   }
 }

@@ -65,9 +65,9 @@ record CacheReader(QueryContext context) implements CacheQuery.Handler<CacheResu
   }
 
   @Override
-  public CacheResult figures(CacheQuery.Figures query) {
-    CacheFigures now = CacheFigures.read(context.view());
-    return new CacheResult.Figures(
+  public CacheResult figures(CacheQuery.Stats query) {
+    CacheStats now = CacheStats.read(context.view());
+    return new CacheResult.Stats(
         now.budget(), now.bytes(), now.records(), now.evicted(), now.expired());
   }
 

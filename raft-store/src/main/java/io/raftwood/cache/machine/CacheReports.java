@@ -3,8 +3,8 @@ package io.raftwood.cache.machine;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cache.CacheId;
 import io.raftwood.change.ChangeKind;
+import io.raftwood.change.ChangeTarget;
 import io.raftwood.change.ChangeType;
-import io.raftwood.change.Subject;
 import io.raftwood.raft.machine.ApplyContext;
 
 /**
@@ -46,13 +46,13 @@ record CacheReports(ApplyContext context) {
     context.changes().removed(subject(id), ChangeType.EVICTED, 0);
   }
 
-  private static Subject subject(Bytes name, NameRow row) {
+  private static ChangeTarget subject(Bytes name, NameRow row) {
     return row.table()
-        ? Subject.whole(ChangeKind.CACHE, name)
-        : new Subject(ChangeKind.CACHE, Bytes.EMPTY, name);
+        ? ChangeTarget.whole(ChangeKind.CACHE, name)
+        : new ChangeTarget(ChangeKind.CACHE, Bytes.EMPTY, name);
   }
 
-  private static Subject subject(CacheId id) {
-    return new Subject(ChangeKind.CACHE, id.table(), id.key());
+  private static ChangeTarget subject(CacheId id) {
+    return new ChangeTarget(ChangeKind.CACHE, id.table(), id.key());
   }
 }

@@ -3,7 +3,7 @@ package io.raftwood.cache.machine;
 import io.raftwood.bytes.ByteReader;
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
-import io.raftwood.cache.CachePlace;
+import io.raftwood.cache.WritePosition;
 import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.Keyspace;
 
@@ -57,7 +57,7 @@ final class CacheRowKeys {
     return key.slice(PREFIX_BYTES + NUMBER_BYTES);
   }
 
-  static Bytes order(CachePlace place) {
+  static Bytes order(WritePosition place) {
     return start(ORDER, NUMBER_BYTES + 2).u64(place.revision()).u16(place.part()).toBytes();
   }
 
@@ -66,9 +66,9 @@ final class CacheRowKeys {
     return new KeyRange(start(ORDER, NUMBER_BYTES).u64(revision).toBytes(), all(ORDER).to());
   }
 
-  static CachePlace place(Bytes key) {
+  static WritePosition place(Bytes key) {
     ByteReader in = new ByteReader(key.slice(PREFIX_BYTES));
-    return new CachePlace(in.u64(), in.u16());
+    return new WritePosition(in.u64(), in.u16());
   }
 
   /** A removed hash whose fields are still there. */

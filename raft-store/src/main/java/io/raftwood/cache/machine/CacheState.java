@@ -2,9 +2,9 @@ package io.raftwood.cache.machine;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cache.CacheId;
-import io.raftwood.cache.CachePlace;
+import io.raftwood.cache.WritePosition;
 import io.raftwood.raft.machine.ApplyContext;
-import io.raftwood.raft.machine.EntryRoom;
+import io.raftwood.raft.machine.EntryBudget;
 import io.raftwood.storage.StorageBatch;
 import io.raftwood.storage.StorageCursor;
 import io.raftwood.storage.StorageException;
@@ -19,22 +19,22 @@ final class CacheState {
   private static final int LONG_ROW_BYTES = 4 << 10;
 
   private final StorageBatch batch;
-  private final Optional<EntryRoom> room;
+  private final Optional<EntryBudget> room;
   private final CacheReports reports;
   private final long revision;
   private final long clockMillis;
-  private final CacheFigures before;
-  private CacheFigures figures;
+  private final CacheStats before;
+  private CacheStats figures;
   private int parts;
 
   CacheState(ApplyContext context) {
     this.batch = context.batch();
     this.room =
-        Optional.of(context.room()).filter(any -> context.level() >= EntryRoom.LOOKUP_LEVEL);
+        Optional.of(context.room()).filter(any -> context.level() >= EntryBudget.LOOKUP_LEVEL);
     this.reports = new CacheReports(context);
     this.revision = context.revision();
     this.clockMillis = context.clockMillis();
-    this.before = CacheFigures.read(batch);
+    this.before = CacheStats.read(batch);
     this.figures = before;
   }
 
@@ -42,7 +42,7 @@ final class CacheState {
     return clockMillis;
   }
 
-  CacheFigures figures() {
+  CacheStats figures() {
     return figures;
   }
 
@@ -82,7 +82,7 @@ final class CacheState {
     batch.put(CacheRowKeys.order(row.place()), new OrderRow(CacheId.key(name), 0).encode());
     addExpiry(name, expiryMillis);
     reports.put(name, row);
-    figures = figures.plus(CacheFigures.bytesOfPlain(name.length(), value.length()), 1);
+    figures = figures.plus(CacheStats.bytesOfPlain(name.length(), value.length()), 1);
   }
 
   /** Stores a field of a hash, or of no name; there must be room. */
@@ -91,7 +91,7 @@ final class CacheState {
     Optional<NameRow> found = live(name);
     if (found.isEmpty()) {
       remove(name);
-      figures = figures.plus(CacheFigures.bytesOfTable(name.length()), 0);
+      figures = figures.plus(CacheStats.bytesOfTable(name.length()), 0);
     }
     NameRow table = found.orElseGet(() -> NameRow.table(0, revision, 0));
     Optional<FieldRow> replaced = field(table, id.key());
@@ -139,10 +139,10 @@ final class CacheState {
     batch.delete(CacheRowKeys.name(name));
     if (row.table()) {
       batch.put(CacheRowKeys.doomed(row.generation()), Bytes.EMPTY);
-      figures = figures.plus(-CacheFigures.bytesOfTable(name.length()), 0);
+      figures = figures.plus(-CacheStats.bytesOfTable(name.length()), 0);
     } else {
       batch.delete(CacheRowKeys.order(row.place()));
-      long bytes = CacheFigures.bytesOfPlain(name.length(), row.value().length());
+      long bytes = CacheStats.bytesOfPlain(name.length(), row.value().length());
       figures = figures.plus(-bytes, -1);
     }
   }
@@ -161,7 +161,7 @@ final class CacheState {
     } else {
       forgetExpiry(id.table(), table);
       batch.delete(CacheRowKeys.name(id.table()));
-      figures = figures.plus(-CacheFigures.bytesOfTable(id.table().length()), 0);
+      figures = figures.plus(-CacheStats.bytesOfTable(id.table().length()), 0);
     }
   }
 
@@ -179,7 +179,7 @@ final class CacheState {
   }
 
   /** Removes what stands at {@code place}; whether anything did. */
-  boolean evict(CachePlace place) {
+  boolean evict(WritePosition place) {
     Optional<OrderRow> found = at(place);
     if (found.isEmpty()) {
       return false;
@@ -203,13 +203,13 @@ final class CacheState {
   }
 
   /** Moves what stands at {@code place} to the end of the order of writes. */
-  void keep(CachePlace place) {
+  void keep(WritePosition place) {
     Optional<OrderRow> found = at(place);
     if (found.isEmpty()) {
       return;
     }
     CacheId id = found.get().id();
-    CachePlace next = nextPlace();
+    WritePosition next = nextPlace();
     batch.delete(CacheRowKeys.order(place));
     batch.put(CacheRowKeys.order(next), found.get().encode());
     if (id.inTable()) {
@@ -269,7 +269,7 @@ final class CacheState {
     return removed;
   }
 
-  private Optional<OrderRow> at(CachePlace place) {
+  private Optional<OrderRow> at(WritePosition place) {
     return batch.get(CacheRowKeys.order(place)).map(OrderRow::decode);
   }
 
@@ -291,7 +291,7 @@ final class CacheState {
   }
 
   private static long bytesOf(Bytes field, FieldRow row) {
-    return CacheFigures.bytesOfField(row.tableBytes(), field.length(), row.value().length());
+    return CacheStats.bytesOfField(row.tableBytes(), field.length(), row.value().length());
   }
 
   private void addExpiry(Bytes name, long expiryMillis) {
@@ -306,8 +306,8 @@ final class CacheState {
     }
   }
 
-  private CachePlace nextPlace() {
-    return new CachePlace(revision, parts++);
+  private WritePosition nextPlace() {
+    return new WritePosition(revision, parts++);
   }
 
   private static StorageException missing(CacheId id) {

@@ -5,8 +5,8 @@ import io.raftwood.bytes.StrictNumbers;
 import io.raftwood.cache.CacheCommand;
 import io.raftwood.cache.CacheId;
 import io.raftwood.cache.CacheLimits;
-import io.raftwood.cache.CachePlace;
 import io.raftwood.cache.CacheResult;
+import io.raftwood.cache.WritePosition;
 import java.math.BigDecimal;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -149,7 +149,7 @@ record CacheWriter(CacheState state) implements CacheCommand.Handler<CacheResult
   @Override
   public CacheResult evict(CacheCommand.Evict command) {
     int removed = 0;
-    for (CachePlace place : command.removed()) {
+    for (WritePosition place : command.removed()) {
       removed += state.evict(place) ? 1 : 0;
     }
     command.kept().forEach(state::keep);
@@ -158,7 +158,7 @@ record CacheWriter(CacheState state) implements CacheCommand.Handler<CacheResult
   }
 
   private CacheResult store(Bytes key, Bytes value, long expiryMillis) {
-    long bytes = CacheFigures.bytesOfPlain(key.length(), value.length());
+    long bytes = CacheStats.bytesOfPlain(key.length(), value.length());
     if (bytes > state.figures().budget()) {
       return new CacheResult.TooLarge();
     }
@@ -171,8 +171,8 @@ record CacheWriter(CacheState state) implements CacheCommand.Handler<CacheResult
   private CacheResult store(CacheId id, Bytes value) {
     int tableBytes = id.table().length();
     long bytes =
-        CacheFigures.bytesOfTable(tableBytes)
-            + CacheFigures.bytesOfField(tableBytes, id.key().length(), value.length());
+        CacheStats.bytesOfTable(tableBytes)
+            + CacheStats.bytesOfField(tableBytes, id.key().length(), value.length());
     if (bytes > state.figures().budget()) {
       return new CacheResult.TooLarge();
     }

@@ -4,7 +4,7 @@ import io.raftwood.bytes.ByteReader;
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
-import io.raftwood.cache.CachePlace;
+import io.raftwood.cache.WritePosition;
 import io.raftwood.storage.StorageException;
 
 /**
@@ -13,7 +13,7 @@ import io.raftwood.storage.StorageException;
  * @param tableBytes the length of the hash's name, for the count of bytes
  * @param place in the order of writes
  */
-record FieldRow(int tableBytes, CachePlace place, Bytes value) {
+record FieldRow(int tableBytes, WritePosition place, Bytes value) {
   private static final int FORMAT = 1;
   private static final int HEAD_BYTES = 15;
 
@@ -34,7 +34,7 @@ record FieldRow(int tableBytes, CachePlace place, Bytes value) {
       if (format != FORMAT) {
         throw new StorageException("a cache field of format " + format);
       }
-      return new FieldRow(in.u32(), new CachePlace(in.u64(), in.u16()), in.rest());
+      return new FieldRow(in.u32(), new WritePosition(in.u64(), in.u16()), in.rest());
     } catch (MalformedBytesException e) {
       throw new StorageException("a cache field cannot be decoded", e);
     }

@@ -4,7 +4,7 @@ import io.raftwood.bytes.ByteReader;
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
-import io.raftwood.cache.CachePlace;
+import io.raftwood.cache.WritePosition;
 import io.raftwood.storage.StorageException;
 
 /**
@@ -18,12 +18,17 @@ import io.raftwood.storage.StorageException;
  * @param value of a plain key
  */
 record NameRow(
-    long expiryMillis, boolean table, CachePlace place, long generation, long fields, Bytes value) {
+    long expiryMillis,
+    boolean table,
+    WritePosition place,
+    long generation,
+    long fields,
+    Bytes value) {
   private static final int FORMAT = 1;
   private static final int HEAD_BYTES = 20;
-  private static final CachePlace NOWHERE = new CachePlace(0, 0);
+  private static final WritePosition NOWHERE = new WritePosition(0, 0);
 
-  static NameRow plain(long expiryMillis, CachePlace place, Bytes value) {
+  static NameRow plain(long expiryMillis, WritePosition place, Bytes value) {
     return new NameRow(expiryMillis, false, place, 0, 0, value);
   }
 
@@ -62,7 +67,7 @@ record NameRow(
       long expiryMillis = in.u64();
       return kind == 1
           ? table(expiryMillis, in.u64(), in.u64())
-          : plain(expiryMillis, new CachePlace(in.u64(), in.u16()), in.rest());
+          : plain(expiryMillis, new WritePosition(in.u64(), in.u16()), in.rest());
     } catch (MalformedBytesException e) {
       throw new StorageException("a cache row cannot be decoded", e);
     }

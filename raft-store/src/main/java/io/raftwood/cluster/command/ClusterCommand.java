@@ -1,7 +1,7 @@
 package io.raftwood.cluster.command;
 
 import io.raftwood.cluster.CacheRoster;
-import io.raftwood.cluster.CacheSeat;
+import io.raftwood.cluster.CacheVoter;
 import io.raftwood.cluster.ClusterFields;
 import io.raftwood.cluster.GroupPreference;
 import io.raftwood.cluster.formation.Formation;
@@ -85,7 +85,8 @@ public sealed interface ClusterCommand {
    * @param groups distinct groups with all their voters; a learner among these stops being one
    * @param expectedEpoch the map's epoch that the wish was made from; 0 = whatever it is
    */
-  record ChangePlacement(List<NodeMark> marks, List<GroupPreference> groups, long expectedEpoch)
+  record ChangePlacement(
+      List<MemberStateChange> marks, List<GroupPreference> groups, long expectedEpoch)
       implements ClusterCommand {
     public ChangePlacement {
       marks = List.copyOf(marks);
@@ -323,9 +324,9 @@ public sealed interface ClusterCommand {
    * @param voters at least one
    * @param settled whether this configuration is in force; else it is about to be asked for
    */
-  record SeatCacheVoters(String group, List<CacheSeat> voters, boolean settled)
+  record RecordCacheVoters(String group, List<CacheVoter> voters, boolean settled)
       implements ClusterCommand {
-    public SeatCacheVoters {
+    public RecordCacheVoters {
       voters = List.copyOf(voters);
     }
 
@@ -367,6 +368,6 @@ public sealed interface ClusterCommand {
 
     R beginCacheEpoch(BeginCacheEpoch command);
 
-    R seatCacheVoters(SeatCacheVoters command);
+    R seatCacheVoters(RecordCacheVoters command);
   }
 }

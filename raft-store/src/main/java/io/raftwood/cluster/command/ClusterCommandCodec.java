@@ -20,6 +20,7 @@ import io.raftwood.cluster.command.ClusterCommand.ForgetNode;
 import io.raftwood.cluster.command.ClusterCommand.FormCluster;
 import io.raftwood.cluster.command.ClusterCommand.IssueTableId;
 import io.raftwood.cluster.command.ClusterCommand.PutUser;
+import io.raftwood.cluster.command.ClusterCommand.RecordCacheVoters;
 import io.raftwood.cluster.command.ClusterCommand.RecordStart;
 import io.raftwood.cluster.command.ClusterCommand.RecoverCluster;
 import io.raftwood.cluster.command.ClusterCommand.RedeemTableId;
@@ -28,7 +29,6 @@ import io.raftwood.cluster.command.ClusterCommand.RegisterIncarnation;
 import io.raftwood.cluster.command.ClusterCommand.RemoveNode;
 import io.raftwood.cluster.command.ClusterCommand.RemoveUser;
 import io.raftwood.cluster.command.ClusterCommand.RevokeCertificates;
-import io.raftwood.cluster.command.ClusterCommand.SeatCacheVoters;
 import io.raftwood.cluster.command.ClusterCommand.UserRule;
 import io.raftwood.cluster.user.PasswordHash;
 import io.raftwood.cluster.user.Role;
@@ -40,8 +40,11 @@ public final class ClusterCommandCodec {
   private static final int CERTIFICATES_LEVEL = 3;
   private static final int REVOKE_CERTIFICATES = 28;
 
-  private static final Layout<NodeMark> MARK =
-      f -> new NodeMark(f.field(NodeMark::node, NAME), f.field(NodeMark::standing, STANDING));
+  private static final Layout<MemberStateChange> MARK =
+      f ->
+          new MemberStateChange(
+              f.field(MemberStateChange::node, NAME),
+              f.field(MemberStateChange::standing, STANDING));
 
   private static final Layout<GroupPreference> PREFERENCE =
       f ->
@@ -136,12 +139,12 @@ public final class ClusterCommandCodec {
                       f.text(BeginCacheEpoch::group), f.flag(BeginCacheEpoch::stuck)))
           .add(
               42,
-              SeatCacheVoters.class,
+              RecordCacheVoters.class,
               f ->
-                  new SeatCacheVoters(
-                      f.text(SeatCacheVoters::group),
-                      f.list(SeatCacheVoters::voters, SEAT),
-                      f.flag(SeatCacheVoters::settled)))
+                  new RecordCacheVoters(
+                      f.text(RecordCacheVoters::group),
+                      f.list(RecordCacheVoters::voters, SEAT),
+                      f.flag(RecordCacheVoters::settled)))
           .exhaustive()
           .inFormat(1);
 

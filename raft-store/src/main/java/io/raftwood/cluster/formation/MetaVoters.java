@@ -2,8 +2,8 @@ package io.raftwood.cluster.formation;
 
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.GroupRecord;
+import io.raftwood.cluster.MemberState;
 import io.raftwood.cluster.NodeRecord;
-import io.raftwood.cluster.NodeStanding;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -24,11 +24,11 @@ public final class MetaVoters {
    */
   static GroupRecord among(List<NodeRecord> nodes, GroupRecord meta) {
     List<NodeRecord> staying =
-        nodes.stream().filter(node -> node.standing() != NodeStanding.LEAVING).toList();
+        nodes.stream().filter(node -> node.standing() != MemberState.LEAVING).toList();
     List<String> names = staying.stream().map(NodeRecord::name).toList();
     List<String> voters = new ArrayList<>(meta.voters());
     voters.retainAll(names);
-    for (NodeStanding standing : List.of(NodeStanding.ACTIVE, NodeStanding.DRAINING)) {
+    for (MemberState standing : List.of(MemberState.ACTIVE, MemberState.DRAINING)) {
       staying.stream()
           .filter(node -> node.registered() && node.standing() == standing)
           .map(NodeRecord::name)

@@ -2,7 +2,7 @@ package io.raftwood.cluster.machine;
 
 import io.raftwood.cluster.CacheGroup;
 import io.raftwood.cluster.CacheMember;
-import io.raftwood.cluster.CacheSeat;
+import io.raftwood.cluster.CacheVoter;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.GroupRecord;
 import io.raftwood.cluster.NodeRecord;
@@ -54,7 +54,7 @@ final class CacheDecisions {
     if (!lost) {
       return new ClusterResult.InvalidPlacement("a quorum of " + command.group() + " remembers");
     }
-    List<CacheSeat> founders = map.cache().founders(placement.get().voters());
+    List<CacheVoter> founders = map.cache().founders(placement.get().voters());
     if (founders.isEmpty()) {
       return new ClusterResult.InvalidPlacement(
           "too few voters of " + command.group() + " have a memory");
@@ -67,7 +67,7 @@ final class CacheDecisions {
     return changed(groups, begun);
   }
 
-  ClusterResult seat(ClusterCommand.SeatCacheVoters command) {
+  ClusterResult seat(ClusterCommand.RecordCacheVoters command) {
     Optional<CacheGroup> group = map.cache().group(command.group());
     if (group.isEmpty()) {
       return unknown(command.group());

@@ -111,7 +111,7 @@ final class ClusterDecisions implements ClusterCommand.Handler<ClusterResult> {
   }
 
   @Override
-  public ClusterResult seatCacheVoters(ClusterCommand.SeatCacheVoters command) {
+  public ClusterResult seatCacheVoters(ClusterCommand.RecordCacheVoters command) {
     return onMap(map -> new CacheDecisions(state, map).seat(command));
   }
 

@@ -2,11 +2,11 @@ package io.raftwood.cluster.machine;
 
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.GroupRecord;
+import io.raftwood.cluster.MemberState;
 import io.raftwood.cluster.NodeRecord;
-import io.raftwood.cluster.NodeStanding;
 import io.raftwood.cluster.command.ClusterCommand;
 import io.raftwood.cluster.command.ClusterResult;
-import io.raftwood.cluster.command.NodeMark;
+import io.raftwood.cluster.command.MemberStateChange;
 import io.raftwood.cluster.formation.FormationPlan;
 import io.raftwood.cluster.formation.MetaVoters;
 import io.raftwood.cluster.placement.PlacementRules;
@@ -50,7 +50,7 @@ final class NodeDecisions {
   }
 
   private ClusterResult again(NodeRecord node, ClusterCommand.AddNode command) {
-    if (node.standing() == NodeStanding.LEAVING) {
+    if (node.standing() == MemberState.LEAVING) {
       return refused("node " + node.name() + " is being removed: wait until it is gone");
     }
     return node.http().equals(command.http()) && node.raft().equals(command.raft())
@@ -104,7 +104,7 @@ final class NodeDecisions {
   }
 
   ClusterResult remove(NodeRecord node) {
-    if (node.standing() == NodeStanding.LEAVING) {
+    if (node.standing() == MemberState.LEAVING) {
       return new ClusterResult.Accepted(map.epoch(), false);
     }
     List<String> hosted =
@@ -119,14 +119,14 @@ final class NodeDecisions {
     boolean last =
         map.nodes().stream()
             .filter(other -> !other.name().equals(node.name()))
-            .noneMatch(other -> other.registered() && other.standing() != NodeStanding.LEAVING);
+            .noneMatch(other -> other.registered() && other.standing() != MemberState.LEAVING);
     return last
         ? refused("no other node would be there")
-        : changed(replaced(node.with(NodeStanding.LEAVING)), map.groups());
+        : changed(replaced(node.with(MemberState.LEAVING)), map.groups());
   }
 
   ClusterResult forget(NodeRecord node) {
-    if (node.standing() != NodeStanding.LEAVING) {
+    if (node.standing() != MemberState.LEAVING) {
       return refused("node " + node.name() + " is not leaving");
     }
     state.bury(node, map.cache().member(node.name()));
@@ -148,12 +148,12 @@ final class NodeDecisions {
       return new ClusterResult.EpochMismatch(map.epoch());
     }
     List<NodeRecord> nodes = map.nodes();
-    for (NodeMark mark : command.marks()) {
+    for (MemberStateChange mark : command.marks()) {
       Optional<NodeRecord> node = map.node(mark.node());
       if (node.isEmpty()) {
         return new ClusterResult.UnknownNode(mark.node());
       }
-      if (node.get().standing() == NodeStanding.LEAVING) {
+      if (node.get().standing() == MemberState.LEAVING) {
         return refused("node " + mark.node() + " is leaving");
       }
       NodeRecord marked = node.get().with(mark.standing());

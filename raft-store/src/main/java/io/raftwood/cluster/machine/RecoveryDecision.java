@@ -4,8 +4,8 @@ import io.raftwood.cluster.CacheRoster;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.GroupPreference;
 import io.raftwood.cluster.GroupRecord;
+import io.raftwood.cluster.MemberState;
 import io.raftwood.cluster.NodeRecord;
-import io.raftwood.cluster.NodeStanding;
 import io.raftwood.cluster.command.ClusterCommand;
 import io.raftwood.cluster.command.ClusterResult;
 import io.raftwood.cluster.formation.Formation;
@@ -41,7 +41,7 @@ final class RecoveryDecision {
     for (NodeRecord node : map.nodes()) {
       if (formation.member(node.name()).isPresent()) {
         // Nobody is emptied or sent away while there are too few.
-        nodes.add(node.with(NodeStanding.ACTIVE));
+        nodes.add(node.with(MemberState.ACTIVE));
       } else {
         state.bury(node, map.cache().member(node.name()));
         cache = cache.without(node.name());

@@ -2,7 +2,7 @@ package io.raftwood.cluster.placement;
 
 import io.raftwood.cluster.GroupPreference;
 import io.raftwood.cluster.command.ClusterCommand;
-import io.raftwood.cluster.command.NodeMark;
+import io.raftwood.cluster.command.MemberStateChange;
 import java.util.List;
 
 /**
@@ -11,7 +11,7 @@ import java.util.List;
  * @param marks nodes that are to be emptied, or no longer
  * @param groups the groups that get other voters, or the same in another order
  */
-public record PlacementPlan(List<NodeMark> marks, List<GroupPreference> groups) {
+public record PlacementPlan(List<MemberStateChange> marks, List<GroupPreference> groups) {
   public PlacementPlan {
     marks = List.copyOf(marks);
     groups = List.copyOf(groups);

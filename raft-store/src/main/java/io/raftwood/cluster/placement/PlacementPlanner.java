@@ -3,9 +3,9 @@ package io.raftwood.cluster.placement;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.GroupPreference;
 import io.raftwood.cluster.GroupRecord;
+import io.raftwood.cluster.MemberState;
 import io.raftwood.cluster.NodeRecord;
-import io.raftwood.cluster.NodeStanding;
-import io.raftwood.cluster.command.NodeMark;
+import io.raftwood.cluster.command.MemberStateChange;
 import io.raftwood.cluster.formation.InitialPlacement;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -24,7 +24,7 @@ import java.util.function.Predicate;
  * <p>Every method ends with a {@link PlanRefusedException} when there is no good plan.
  */
 public final class PlacementPlanner {
-  private static final Optional<NodeStanding> ACTIVE = Optional.of(NodeStanding.ACTIVE);
+  private static final Optional<MemberState> ACTIVE = Optional.of(MemberState.ACTIVE);
 
   private final ClusterMap map;
   private final Set<String> live;
@@ -62,7 +62,7 @@ public final class PlacementPlanner {
         replace(group.getValue(), node, heir);
       }
     }
-    return plan(List.of(new NodeMark(node, NodeStanding.DRAINING)));
+    return plan(List.of(new MemberStateChange(node, MemberState.DRAINING)));
   }
 
   private static String noHeir(String node, String group, int voters) {
@@ -89,7 +89,7 @@ public final class PlacementPlanner {
     if (!target.registered() || !live.contains(next)) {
       throw new PlanRefusedException("node " + next + " is not up: start it first");
     }
-    if (target.standing() != NodeStanding.ACTIVE) {
+    if (target.standing() != MemberState.ACTIVE) {
       throw new PlanRefusedException("node " + next + " is " + target.standing().word());
     }
     for (Map.Entry<String, List<String>> group : wanted.entrySet()) {
@@ -111,7 +111,7 @@ public final class PlacementPlanner {
         replace(group.getValue(), old, heir);
       }
     }
-    return plan(List.of(new NodeMark(old, NodeStanding.DRAINING)));
+    return plan(List.of(new MemberStateChange(old, MemberState.DRAINING)));
   }
 
   /**
@@ -151,10 +151,10 @@ public final class PlacementPlanner {
 
   /** Lets {@code node} have replicas again. */
   public PlacementPlan undrain(String node) {
-    if (known(node).standing() == NodeStanding.LEAVING) {
+    if (known(node).standing() == MemberState.LEAVING) {
       throw new PlanRefusedException("node " + node + " is being removed");
     }
-    return new PlacementPlan(List.of(new NodeMark(node, NodeStanding.ACTIVE)), List.of());
+    return new PlacementPlan(List.of(new MemberStateChange(node, MemberState.ACTIVE)), List.of());
   }
 
   /** Lets {@code node}, one of its voters, lead {@code group} whenever it can. */
@@ -301,7 +301,7 @@ public final class PlacementPlanner {
     return map.node(node).orElseThrow(() -> PlanRefusedException.noNode(node));
   }
 
-  private PlacementPlan plan(List<NodeMark> marks) {
+  private PlacementPlan plan(List<MemberStateChange> marks) {
     List<GroupPreference> changed = new ArrayList<>();
     wanted.forEach(
         (group, voters) -> {

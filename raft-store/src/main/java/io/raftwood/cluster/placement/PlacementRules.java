@@ -3,8 +3,8 @@ package io.raftwood.cluster.placement;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.GroupPreference;
 import io.raftwood.cluster.GroupRecord;
+import io.raftwood.cluster.MemberState;
 import io.raftwood.cluster.NodeRecord;
-import io.raftwood.cluster.NodeStanding;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -64,7 +64,7 @@ public final class PlacementRules {
     if (!node.get().registered()) {
       return Optional.of("node " + name + " was added but has never been started");
     }
-    if (node.get().standing() != NodeStanding.ACTIVE) {
+    if (node.get().standing() != MemberState.ACTIVE) {
       return Optional.of("node " + name + " is " + node.get().standing().word());
     }
     boolean begun = map.cache().group(group).filter(cache -> cache.epoch() > 0).isPresent();

@@ -30,13 +30,13 @@ public final class ReplicatedCompareStore implements CompareStore {
           new GroupUnavailableException("this node does not know the cluster map yet"));
     }
     CopyMemory memory = new CopyMemory(copies);
-    return new CompareWalk(groups, owner.get(), id, options, memory)
+    return new ComparisonRun(groups, owner.get(), id, options, memory)
         .run()
         .whenComplete((found, failure) -> memory.release())
         .thenApply(found -> told(owner.get().name(), id, found));
   }
 
-  private Comparison told(String group, RecordId id, CompareWalk.Finding finding) {
+  private Comparison told(String group, RecordId id, ComparisonRun.Finding finding) {
     if (finding.comparison() instanceof Comparison.Diverged) {
       listener.diverged(id, (Comparison.Diverged) finding.comparison());
     } else if (finding.settled()) {

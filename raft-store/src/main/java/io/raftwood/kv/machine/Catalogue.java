@@ -3,9 +3,9 @@ package io.raftwood.kv.machine;
 import io.raftwood.bytes.ByteReader;
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
-import io.raftwood.kv.Figures;
 import io.raftwood.kv.KvResult;
-import io.raftwood.kv.KvResult.TableFigures;
+import io.raftwood.kv.KvResult.TableStats;
+import io.raftwood.kv.KvStats;
 import io.raftwood.kv.RecordId;
 import io.raftwood.kv.RecordKind;
 import io.raftwood.storage.KeyRange;
@@ -35,11 +35,11 @@ final class Catalogue {
 
   /** The kind of the table called {@code table}, if there is one. */
   static Optional<RecordKind> kindOf(StorageView view, Bytes table) {
-    return table(view, table).map(TableFigures::kind);
+    return table(view, table).map(TableStats::kind);
   }
 
   /** The table called {@code table}. */
-  static Optional<TableFigures> table(StorageView view, Bytes table) {
+  static Optional<TableStats> table(StorageView view, Bytes table) {
     return view.get(tableKey(table)).map(row -> decodeTable(table, row));
   }
 
@@ -52,7 +52,7 @@ final class Catalogue {
   }
 
   /** Reads a row of {@link #tablesBehind}. */
-  static TableFigures readTable(Bytes key, Bytes row) {
+  static TableStats readTable(Bytes key, Bytes row) {
     return decodeTable(key.slice(2), row);
   }
 
@@ -60,7 +60,7 @@ final class Catalogue {
   static KvResult.Totals totals(StorageView view) {
     Optional<Bytes> row = view.get(TOTALS_KEY);
     if (row.isEmpty()) {
-      return new KvResult.Totals(Figures.ZERO, Figures.ZERO);
+      return new KvResult.Totals(KvStats.ZERO, KvStats.ZERO);
     }
     ByteReader reader = totalsReader(row.get());
     return new KvResult.Totals(readFigures(reader), readFigures(reader));
@@ -107,7 +107,7 @@ final class Catalogue {
     long records = totals.keys().count() + totals.hashes().count() + objects(view).elements();
     try (StorageCursor rows = view.scan(tablesBehind(Bytes.EMPTY))) {
       while (rows.next()) {
-        TableFigures table = readTable(rows.key(), rows.value());
+        TableStats table = readTable(rows.key(), rows.value());
         // Fields of hashes are in the totals already.
         records += table.kind() == RecordKind.HASH_FIELD ? 0 : table.figures().count();
       }
@@ -132,15 +132,15 @@ final class Catalogue {
 
   /** A row was added for {@code id}, whose value has {@code valueBytes}. */
   static void added(StorageBatch batch, RecordId id, int valueBytes) {
-    Figures added = Figures.ofRecord(id.name().length() + (long) valueBytes);
+    KvStats added = KvStats.ofRecord(id.name().length() + (long) valueBytes);
     change(batch, id, added);
     count(batch, id, 1);
   }
 
   /** The row of {@code id} was removed. */
   static void removed(StorageBatch batch, RecordId id, int valueBytes) {
-    Figures removed = Figures.ofRecord(id.name().length() + (long) valueBytes);
-    change(batch, id, Figures.ZERO.minus(removed));
+    KvStats removed = KvStats.ofRecord(id.name().length() + (long) valueBytes);
+    change(batch, id, KvStats.ZERO.minus(removed));
     count(batch, id, -1);
   }
 
@@ -148,12 +148,12 @@ final class Catalogue {
   static void resized(StorageBatch batch, RecordId id, int oldBytes, int newBytes) {
     if (oldBytes != newBytes) {
       int name = id.name().length();
-      Figures grown = Figures.ofRecord(name + (long) newBytes);
-      change(batch, id, grown.minus(Figures.ofRecord(name + (long) oldBytes)));
+      KvStats grown = KvStats.ofRecord(name + (long) newBytes);
+      change(batch, id, grown.minus(KvStats.ofRecord(name + (long) oldBytes)));
     }
   }
 
-  private static void change(StorageBatch batch, RecordId id, Figures change) {
+  private static void change(StorageBatch batch, RecordId id, KvStats change) {
     switch (id.kind()) {
       case KEY:
         KvResult.Totals keys = totals(batch);
@@ -165,14 +165,14 @@ final class Catalogue {
         changeTable(batch, id, change);
         break;
       default:
-        changeTable(batch, id, new Figures(change.count(), 0, 0));
+        changeTable(batch, id, new KvStats(change.count(), 0, 0));
         break;
     }
   }
 
-  private static void changeTable(StorageBatch batch, RecordId id, Figures change) {
-    Optional<TableFigures> stored = table(batch, id.table());
-    Figures figures = stored.map(TableFigures::figures).orElse(Figures.ZERO).plus(change);
+  private static void changeTable(StorageBatch batch, RecordId id, KvStats change) {
+    Optional<TableStats> stored = table(batch, id.table());
+    KvStats figures = stored.map(TableStats::figures).orElse(KvStats.ZERO).plus(change);
     if (figures.count() == 0) {
       batch.delete(tableKey(id.table()));
       return;
@@ -211,12 +211,12 @@ final class Catalogue {
         .toBytes();
   }
 
-  private static TableFigures decodeTable(Bytes table, Bytes row) {
+  private static TableStats decodeTable(Bytes table, Bytes row) {
     ByteReader reader = reader(row, 2 + FIGURES_BYTES);
     int kind = reader.u8();
     for (RecordKind known : RecordKind.values()) {
       if (known.inTable() && known.number() == kind) {
-        return new TableFigures(known, table, readFigures(reader));
+        return new TableStats(known, table, readFigures(reader));
       }
     }
     throw new StorageException("a table of unknown kind " + kind + ": " + table);
@@ -224,7 +224,7 @@ final class Catalogue {
 
   /** Without objects the row is as it was before there were any. */
   private static void writeTotals(
-      StorageBatch batch, Figures keys, Figures hashes, Objects objects) {
+      StorageBatch batch, KvStats keys, KvStats hashes, Objects objects) {
     ByteWriter row = new ByteWriter(TOTALS_BYTES + OBJECTS_BYTES).u8(FORMAT);
     writeFigures(writeFigures(row, keys), hashes);
     if (objects.count() > 0) {
@@ -233,12 +233,12 @@ final class Catalogue {
     batch.put(TOTALS_KEY, row.toBytes());
   }
 
-  private static ByteWriter writeFigures(ByteWriter writer, Figures figures) {
+  private static ByteWriter writeFigures(ByteWriter writer, KvStats figures) {
     return writer.u64(figures.count()).u64(figures.size()).u64(figures.capacity());
   }
 
-  private static Figures readFigures(ByteReader reader) {
-    return new Figures(reader.u64(), reader.u64(), reader.u64());
+  private static KvStats readFigures(ByteReader reader) {
+    return new KvStats(reader.u64(), reader.u64(), reader.u64());
   }
 
   private static ByteReader reader(Bytes row, int bytes) {

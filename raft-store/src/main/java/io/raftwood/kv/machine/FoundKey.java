@@ -15,14 +15,14 @@ public final class FoundKey {
 
   /** The key {@code name}, unless it is absent or has expired. */
   public static Optional<FoundKey> find(QueryContext context, Bytes name) {
-    return RecordPlace.find(context, RecordId.key(name))
+    return RecordLocation.find(context, RecordId.key(name))
         .filter(row -> row.liveAt(context.clock()))
         .map(FoundKey::new);
   }
 
   /** The same without reading a long value: only a short one may be asked for. */
   public static Optional<FoundKey> findWithoutValue(QueryContext context, Bytes name) {
-    return RecordPlace.findWithoutValue(context, RecordId.key(name))
+    return RecordLocation.findWithoutValue(context, RecordId.key(name))
         .filter(row -> row.liveAt(context.clock()))
         .map(FoundKey::new);
   }

@@ -11,7 +11,7 @@ import io.raftwood.raft.CorruptEntryException;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.machine.QueryContext;
 import io.raftwood.raft.machine.TransactionalMachine;
-import io.raftwood.raft.transaction.Finding;
+import io.raftwood.raft.transaction.RecordState;
 import io.raftwood.storage.StorageSnapshot;
 import java.util.Optional;
 
@@ -35,7 +35,7 @@ public final class KvMachine implements TransactionalMachine {
 
   @Override
   public void raised(ApplyContext context, int before) {
-    if (RecordPlace.isByName(context.level()) && !RecordPlace.isByName(before)) {
+    if (RecordLocation.isByName(context.level()) && !RecordLocation.isByName(before)) {
       RecordMove.begin(context.batch());
     }
   }
@@ -43,7 +43,7 @@ public final class KvMachine implements TransactionalMachine {
   @Override
   public Optional<Bytes> replaces(Bytes command, int level) {
     return KvCommandCodec.written(command)
-        .map(RecordPlace.isByName(level) ? RowKeys::named : RowKeys::record);
+        .map(RecordLocation.isByName(level) ? RowKeys::named : RowKeys::record);
   }
 
   @Override
@@ -75,7 +75,7 @@ public final class KvMachine implements TransactionalMachine {
   /** Once all records stand in the order of their names, nothing puts them elsewhere again. */
   private static boolean isOneWalk(QueryContext context, Bytes query) {
     return KvQueryCodec.isRange(query)
-        && RecordPlace.isByName(context.level())
+        && RecordLocation.isByName(context.level())
         && !RecordMove.isUnderWay(context.view());
   }
 
@@ -92,9 +92,9 @@ public final class KvMachine implements TransactionalMachine {
   }
 
   @Override
-  public Optional<Finding> find(QueryContext context, Bytes query) {
+  public Optional<RecordState> find(QueryContext context, Bytes query) {
     return isOfObject(context, query)
-        ? Optional.of(Finding.OTHER_TYPE)
+        ? Optional.of(RecordState.OTHER_TYPE)
         : finding(query(context, query));
   }
 
@@ -105,14 +105,14 @@ public final class KvMachine implements TransactionalMachine {
   }
 
   @Override
-  public Optional<Finding> finding(Bytes answer) {
+  public Optional<RecordState> finding(Bytes answer) {
     KvResult read = KvResultCodec.decode(answer);
     KvResult result = read instanceof KvResult.Expiring expiring ? expiring.record() : read;
     if (result instanceof KvResult.Found found) {
-      return Optional.of(new Finding(found.version(), found.value()));
+      return Optional.of(new RecordState(found.version(), found.value()));
     }
     if (result instanceof KvResult.Exists exists) {
-      return Optional.of(new Finding(exists.version(), Bytes.EMPTY));
+      return Optional.of(new RecordState(exists.version(), Bytes.EMPTY));
     }
     if (result instanceof KvResult.Absent || result instanceof KvResult.WrongKind) {
       return Optional.empty();

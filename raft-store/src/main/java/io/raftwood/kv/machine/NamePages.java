@@ -112,7 +112,7 @@ record NamePages(QueryContext context) {
       if (page.isFull()) {
         break;
       }
-      page.take(name, RecordPlace.row(context.view(), rowKeys.get(name)).orElseThrow());
+      page.take(name, RecordLocation.row(context.view(), rowKeys.get(name)).orElseThrow());
     }
     return page.result();
   }
@@ -143,7 +143,7 @@ record NamePages(QueryContext context) {
   }
 
   private boolean isLive(Bytes row) {
-    return !RecordPlace.isPointer(row) && new RecordRow(row).liveAt(context.clock());
+    return !RecordLocation.isPointer(row) && new RecordRow(row).liveAt(context.clock());
   }
 
   /** How many there are. */

@@ -2,7 +2,7 @@ package io.raftwood.kv.machine;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.ObjectType;
-import io.raftwood.raft.machine.EntryRoom;
+import io.raftwood.raft.machine.EntryBudget;
 import io.raftwood.storage.StorageBatch;
 import io.raftwood.storage.StorageCursor;
 import java.util.ArrayList;
@@ -17,7 +17,7 @@ import java.util.Map;
  *
  * <p>When either happens is part of the format: every replica has to do the same.
  */
-record ObjectCompaction(StorageBatch batch, EntryRoom room) {
+record ObjectCompaction(StorageBatch batch, EntryBudget room) {
   /** An object is looked at after every so many removals. */
   private static final int INTERVAL = 64;
 

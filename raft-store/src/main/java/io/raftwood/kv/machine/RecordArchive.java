@@ -125,7 +125,7 @@ public final class RecordArchive implements Archive {
     try (StorageCursor rows = view.scan(range)) {
       while (rows.next()) {
         RecordId id = RowKeys.anyId(rows.key());
-        RecordRow row = RecordPlace.of(view, id, rows.value());
+        RecordRow row = RecordLocation.of(view, id, rows.value());
         page.add(
             new RecordItem(id, row.version(), row.modRevision(), row.expiryMillis(), row.value())
                 .encode());

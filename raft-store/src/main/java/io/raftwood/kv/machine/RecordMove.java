@@ -66,9 +66,9 @@ final class RecordMove {
         last = rows.key();
         looked++;
         Bytes row = rows.value();
-        if (!RecordPlace.isPointer(row)) {
+        if (!RecordLocation.isPointer(row)) {
           batch.put(RowKeys.named(RowKeys.recordId(last)), row);
-          batch.put(last, RecordPlace.BY_NAME);
+          batch.put(last, RecordLocation.BY_NAME);
           moved++;
           bytes += row.length();
         }
@@ -85,7 +85,7 @@ final class RecordMove {
    */
   static List<KeyRange> left(
       StorageView view, int level, RecordKind kind, Bytes table, NameRange names) {
-    Optional<Bytes> place = RecordPlace.isByName(level) ? place(view) : Optional.of(Bytes.EMPTY);
+    Optional<Bytes> place = RecordLocation.isByName(level) ? place(view) : Optional.of(Bytes.EMPTY);
     if (place.isEmpty() || !RowKeys.BY_SLOT.contains(kind)) {
       return List.of();
     }

@@ -3,7 +3,7 @@ package io.raftwood.kv.machine;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.KvQuery;
 import io.raftwood.kv.KvResult;
-import io.raftwood.kv.KvResult.TableFigures;
+import io.raftwood.kv.KvResult.TableStats;
 import io.raftwood.kv.RecordKind;
 import io.raftwood.kv.SlotRange;
 import io.raftwood.raft.Slot;
@@ -22,7 +22,8 @@ import java.util.Optional;
 record RecordPages(QueryContext context) {
   /** Records of all kinds. */
   KvResult listRecords(KvQuery.ListRecords query) {
-    PageWalk walk = new PageWalk(context.clock(), query.offset(), query.size(), query.withValues());
+    PageCollector walk =
+        new PageCollector(context.clock(), query.offset(), query.size(), query.withValues());
     for (int slot = query.slots().from(); slot < query.slots().to(); slot++) {
       if (takeSlot(walk, slot)) {
         return walk.page(false);
@@ -31,7 +32,7 @@ record RecordPages(QueryContext context) {
     return walk.page(true);
   }
 
-  private boolean takeSlot(PageWalk walk, int slot) {
+  private boolean takeSlot(PageCollector walk, int slot) {
     for (RecordKind kind : RecordKind.values()) {
       if (take(walk, RowKeys.slot(kind, slot))) {
         return true;
@@ -42,18 +43,19 @@ record RecordPages(QueryContext context) {
 
   /** Records of one table. */
   KvResult listTable(KvQuery.ListTable query) {
-    Optional<TableFigures> table = Catalogue.table(context.view(), query.table());
+    Optional<TableStats> table = Catalogue.table(context.view(), query.table());
     if (table.isEmpty()) {
       return new KvResult.Absent();
     }
     if (table.get().kind() != query.kind()) {
       return new KvResult.WrongKind();
     }
-    PageWalk walk = new PageWalk(context.clock(), query.offset(), query.size(), query.withValues());
+    PageCollector walk =
+        new PageCollector(context.clock(), query.offset(), query.size(), query.withValues());
     return walk.page(!takeTable(walk, query));
   }
 
-  private boolean takeTable(PageWalk walk, KvQuery.ListTable query) {
+  private boolean takeTable(PageCollector walk, KvQuery.ListTable query) {
     try (StorageCursor slots = context.view().scan(Catalogue.slotsOf(query.table()))) {
       while (slots.next()) {
         int slot = Catalogue.slotOf(slots.key());
@@ -73,7 +75,7 @@ record RecordPages(QueryContext context) {
 
   /** A scan from a place on. */
   KvResult scan(KvQuery.Scan query) {
-    PageWalk walk = new PageWalk(context.clock(), 0, query.size(), query.withValues());
+    PageCollector walk = new PageCollector(context.clock(), 0, query.size(), query.withValues());
     for (KeyRange range : scanned(query)) {
       KeyRange rest = query.after().isPresent() ? behind(range, query.after().get()) : range;
       if (!rest.isEmpty() && take(walk, rest)) {
@@ -114,7 +116,7 @@ record RecordPages(QueryContext context) {
     return next.compareTo(range.from()) > 0 ? new KeyRange(next, range.to()) : range;
   }
 
-  private boolean take(PageWalk walk, KeyRange range) {
+  private boolean take(PageCollector walk, KeyRange range) {
     try (StorageCursor rows = context.view().scan(range)) {
       return walk.takeAll(context.view(), rows);
     }

@@ -27,7 +27,7 @@ record RecordReader(QueryContext context) implements KvQuery.Handler<KvResult> {
   @Override
   public KvResult exist(KvQuery.Exist query) {
     Optional<RecordRow> row =
-        RecordPlace.findWithoutValue(context, query.id())
+        RecordLocation.findWithoutValue(context, query.id())
             .filter(one -> one.liveAt(context.clock()));
     if (row.isEmpty()) {
       return absent(query.id());
@@ -119,7 +119,7 @@ record RecordReader(QueryContext context) implements KvQuery.Handler<KvResult> {
   }
 
   private Optional<RecordRow> live(RecordId id) {
-    Optional<RecordRow> row = RecordPlace.find(context, id);
+    Optional<RecordRow> row = RecordLocation.find(context, id);
     return row.isPresent() && row.get().liveAt(context.clock()) ? row : Optional.empty();
   }
 }

@@ -4,7 +4,7 @@ import io.raftwood.bytes.ByteReader;
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.change.ChangeSink;
-import io.raftwood.change.Subject;
+import io.raftwood.change.ChangeTarget;
 import io.raftwood.kv.KvLimits;
 import io.raftwood.raft.machine.QueryClock;
 import io.raftwood.storage.StorageException;
@@ -107,7 +107,7 @@ record RecordRow(Bytes encoded, int valueLength) {
   }
 
   /** Tells {@code changes} that this is written. */
-  void report(ChangeSink changes, Subject what) {
+  void report(ChangeSink changes, ChangeTarget what) {
     changes.put(what, version(), expiryMillis(), encoded, VALUE_AT);
   }
 

@@ -91,7 +91,7 @@ record RecordWriter(ApplyContext context) implements KvCommand.Handler<KvResult>
   }
 
   private static OptionalLong number(RecordRow row) {
-    return row.valueLength() > RecordPlace.SHORT_VALUE_BYTES
+    return row.valueLength() > RecordLocation.SHORT_VALUE_BYTES
         ? OptionalLong.empty()
         : DecimalText.parse(row.value());
   }

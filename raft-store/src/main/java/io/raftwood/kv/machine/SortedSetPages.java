@@ -17,7 +17,7 @@ record SortedSetPages(QueryContext context) {
     return refusal(query.table())
         .orElseGet(
             () -> {
-              PageWalk walk = walk(query.offset(), query.size(), query.withScores());
+              PageCollector walk = walk(query.offset(), query.size(), query.withScores());
               return pageFrom(walk, query.table(), 0, Long.MAX_VALUE);
             });
   }
@@ -27,7 +27,7 @@ record SortedSetPages(QueryContext context) {
     return refusal(query.table())
         .orElseGet(
             () -> {
-              PageWalk walk = walk(query.offset(), query.size(), query.withScores());
+              PageCollector walk = walk(query.offset(), query.size(), query.withScores());
               ScoreIndex index = new ScoreIndex(query.table());
               if (query.offset() == 0) {
                 StorageCursor rows = index.fromScore(context.view(), query.min());
@@ -38,8 +38,8 @@ record SortedSetPages(QueryContext context) {
             });
   }
 
-  private PageWalk walk(long offset, int size, boolean withScores) {
-    return new PageWalk(context.clock(), offset, size, withScores);
+  private PageCollector walk(long offset, int size, boolean withScores) {
+    return new PageCollector(context.clock(), offset, size, withScores);
   }
 
   private Optional<KvResult> refusal(Bytes table) {
@@ -53,7 +53,7 @@ record SortedSetPages(QueryContext context) {
   }
 
   /** A page of the members that begin at rank {@code first} and end with the score {@code max}. */
-  private KvResult pageFrom(PageWalk walk, Bytes table, long first, long max) {
+  private KvResult pageFrom(PageCollector walk, Bytes table, long first, long max) {
     ScoreIndex index = new ScoreIndex(table);
     StorageCursor rows = index.from(context.view(), first + walk.toSkip());
     return page(walk, index, rows, max, () -> Math.max(0, behind(table, max) - first));
@@ -66,7 +66,7 @@ record SortedSetPages(QueryContext context) {
    *     through the index
    */
   private KvResult page(
-      PageWalk walk, ScoreIndex index, StorageCursor rows, long max, LongSupplier length) {
+      PageCollector walk, ScoreIndex index, StorageCursor rows, long max, LongSupplier length) {
     try (rows) {
       boolean more = rows.next() && index.score(rows.key()) <= max;
       walk.skip(more ? walk.toSkip() : length.getAsLong());

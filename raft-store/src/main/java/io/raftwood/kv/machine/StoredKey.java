@@ -34,7 +34,7 @@ public final class StoredKey {
   /** The key of the row that a write to the key {@code name} replaces. */
   public static Bytes row(Bytes name, int level) {
     RecordId id = RecordId.key(name);
-    return RecordPlace.isByName(level) ? RowKeys.named(id) : RowKeys.record(id);
+    return RecordLocation.isByName(level) ? RowKeys.named(id) : RowKeys.record(id);
   }
 
   /** What there was; empty if the key was absent or had expired. */

@@ -5,8 +5,8 @@ import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.DecimalText;
 import io.raftwood.change.ChangeKind;
+import io.raftwood.change.ChangeTarget;
 import io.raftwood.change.ChangeType;
-import io.raftwood.change.Subject;
 import io.raftwood.kv.RecordId;
 import io.raftwood.kv.RecordKind;
 import io.raftwood.raft.machine.ApplyContext;
@@ -41,7 +41,7 @@ final class StoredRecord {
 
   /** The same for a command that does not use a long value, which may be missing. */
   static StoredRecord withoutValue(ApplyContext context, RecordId id) {
-    return new StoredRecord(context, id, context.level() >= RecordPlace.SUMMARY_LEVEL);
+    return new StoredRecord(context, id, context.level() >= RecordLocation.SUMMARY_LEVEL);
   }
 
   private StoredRecord(ApplyContext context, RecordId id, boolean bySummary) {
@@ -49,17 +49,17 @@ final class StoredRecord {
     this.batch = context.batch();
     this.id = id;
     this.rowKey = RowKeys.record(id);
-    this.place = RecordPlace.isByName(context.level()) ? RowKeys.named(id) : rowKey;
+    this.place = RecordLocation.isByName(context.level()) ? RowKeys.named(id) : rowKey;
     if (bySummary) {
       Optional<Bytes> bySlot = batch.get(rowKey);
-      this.inPlace = bySlot.filter(RecordPlace::isPointer).isPresent();
-      this.row = bySlot.map(found -> RecordPlace.withoutValue(batch, id, found));
+      this.inPlace = bySlot.filter(RecordLocation::isPointer).isPresent();
+      this.row = bySlot.map(found -> RecordLocation.withoutValue(batch, id, found));
       return;
     }
-    Optional<RecordRow> placed = RecordPlace.row(batch, place);
+    Optional<RecordRow> placed = RecordLocation.row(batch, place);
     this.inPlace = placed.isPresent();
     boolean elsewhere = !inPlace && !place.equals(rowKey) && RecordMove.isUnderWay(batch);
-    this.row = elsewhere ? RecordPlace.row(batch, rowKey) : placed;
+    this.row = elsewhere ? RecordLocation.row(batch, rowKey) : placed;
   }
 
   /** The row unless it has expired at {@code clockMillis}. */
@@ -105,8 +105,8 @@ final class StoredRecord {
   }
 
   private void writePointer(RecordRow next) {
-    Bytes pointer = RecordPlace.pointer(next, context.level());
-    if (!inPlace || !pointer.equals(RecordPlace.pointer(row.orElseThrow(), context.level()))) {
+    Bytes pointer = RecordLocation.pointer(next, context.level());
+    if (!inPlace || !pointer.equals(RecordLocation.pointer(row.orElseThrow(), context.level()))) {
       batch.put(rowKey, pointer);
     }
   }
@@ -141,8 +141,8 @@ final class StoredRecord {
     context.changes().removed(subject(), how, stored.version());
   }
 
-  private Subject subject() {
-    return new Subject(ChangeKind.of(id.kind().number()), id.table(), id.name());
+  private ChangeTarget subject() {
+    return new ChangeTarget(ChangeKind.of(id.kind().number()), id.table(), id.name());
   }
 
   /** The score in the row of a sorted set's member. */

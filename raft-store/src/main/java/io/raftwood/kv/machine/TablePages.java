@@ -2,7 +2,7 @@ package io.raftwood.kv.machine;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.KvResult;
-import io.raftwood.kv.KvResult.TableFigures;
+import io.raftwood.kv.KvResult.TableStats;
 import io.raftwood.storage.StorageCursor;
 import io.raftwood.storage.StorageView;
 import java.util.ArrayList;
@@ -13,7 +13,7 @@ import java.util.Optional;
 record TablePages(StorageView view) {
   /** One table. */
   KvResult one(Bytes table) {
-    Optional<TableFigures> found = Catalogue.table(view, table);
+    Optional<TableStats> found = Catalogue.table(view, table);
     return found.isEmpty()
         ? new KvResult.Absent()
         : new KvResult.Tables(List.of(found.get()), true);
@@ -21,7 +21,7 @@ record TablePages(StorageView view) {
 
   /** The tables behind {@code after}. */
   KvResult behind(Bytes after, int size) {
-    List<TableFigures> tables = new ArrayList<>();
+    List<TableStats> tables = new ArrayList<>();
     try (StorageCursor rows = view.scan(Catalogue.tablesBehind(after))) {
       while (rows.next()) {
         if (tables.size() == size) {

@@ -2,7 +2,7 @@ package io.raftwood.membership.cache;
 
 import io.raftwood.cluster.CacheGroup;
 import io.raftwood.cluster.CacheRoster;
-import io.raftwood.cluster.CacheSeat;
+import io.raftwood.cluster.CacheVoter;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.GroupRecord;
 import io.raftwood.cluster.command.ClusterCommand;
@@ -119,7 +119,7 @@ public final class CacheEpochs {
     return board.leader(group.name(), StatusBoard.FRESH).isEmpty()
         && Stream.concat(group.seated().stream(), group.next().stream())
             .filter(roster::present)
-            .map(CacheSeat::node)
+            .map(CacheVoter::node)
             .allMatch(node -> runs(node, group.name()));
   }
 

@@ -49,7 +49,7 @@ public final class ClusterHandshake {
   private final LogPositions positions;
   private final LongSupplier nanoClock;
   private final ClusterCommands commands;
-  private final Map<String, HelloAnswer> answers = new ConcurrentHashMap<>();
+  private final Map<String, HelloResponse> answers = new ConcurrentHashMap<>();
   private final Set<String> outstanding = ConcurrentHashMap.newKeySet();
   private final CompletableFuture<JoinOutcome> outcome = new CompletableFuture<>();
   private final long startedNanos;
@@ -112,12 +112,12 @@ public final class ClusterHandshake {
     }
   }
 
-  private JoinFacts facts() {
+  private JoinState facts() {
     if (lastLogIndexes.isEmpty()) {
       lastLogIndexes = Optional.of(Map.copyOf(positions.lastLogIndexes()));
     }
     boolean patienceOver = nanoClock.getAsLong() - startedNanos >= PATIENCE.toNanos();
-    return new JoinFacts(
+    return new JoinState(
         identities.current(), plan, others().keySet(), answers, lastLogIndexes.get(), patienceOver);
   }
 

@@ -1,7 +1,7 @@
 package io.raftwood.membership.join;
 
 import io.raftwood.bytes.MalformedBytesException;
-import io.raftwood.membership.level.LevelNote;
+import io.raftwood.membership.level.LevelFile;
 import io.raftwood.raft.FeatureLevel;
 import io.raftwood.raft.TestFault;
 import io.raftwood.storage.DurableFiles;
@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * A node's data directory: held by one process at a time, with the node's identity in it. Opening
  * counts a process start, durably, before anything else happens. Thread-safe.
  */
-public final class DataDirectory implements IdentityStore, LevelNote, AutoCloseable {
+public final class DataDirectory implements IdentityStore, LevelFile, AutoCloseable {
   /** The file that is locked while a process uses the directory. */
   public static final String LOCK_FILE = "node.lock";
 

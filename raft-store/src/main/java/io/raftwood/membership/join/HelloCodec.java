@@ -49,16 +49,16 @@ public final class HelloCodec {
               new HelloRequest(
                   f.field(HelloRequest::identity, IDENTITY), f.field(HelloRequest::plan, PLAN)));
 
-  private static final Layout<HelloAnswer> ANSWER =
+  private static final Layout<HelloResponse> ANSWER =
       Layout.inFormat(
           1,
           f ->
-              new HelloAnswer(
-                  f.field(HelloAnswer::identity, IDENTITY),
-                  f.oneOf(HelloAnswer::serving, List.of(false, true)),
-                  f.field(HelloAnswer::plan, PLAN),
-                  f.field(HelloAnswer::map, MAP_OR_NONE),
-                  f.field(HelloAnswer::reportedCommits, COMMITS)));
+              new HelloResponse(
+                  f.field(HelloResponse::identity, IDENTITY),
+                  f.oneOf(HelloResponse::serving, List.of(false, true)),
+                  f.field(HelloResponse::plan, PLAN),
+                  f.field(HelloResponse::map, MAP_OR_NONE),
+                  f.field(HelloResponse::reportedCommits, COMMITS)));
 
   private HelloCodec() {}
 
@@ -70,11 +70,11 @@ public final class HelloCodec {
     return REQUEST.decode(bytes);
   }
 
-  public static Bytes encode(HelloAnswer answer) {
+  public static Bytes encode(HelloResponse answer) {
     return ANSWER.encode(answer);
   }
 
-  public static HelloAnswer decodeAnswer(Bytes bytes) {
+  public static HelloResponse decodeAnswer(Bytes bytes) {
     return ANSWER.decode(bytes);
   }
 }

@@ -49,8 +49,8 @@ public final class HelloService implements PeerService {
       if (refusal.isPresent()) {
         return refusal.get();
       }
-      HelloAnswer answer =
-          new HelloAnswer(
+      HelloResponse answer =
+          new HelloResponse(
               identities.current(),
               serving.getAsBoolean(),
               plan,

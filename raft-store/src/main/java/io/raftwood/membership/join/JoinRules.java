@@ -17,16 +17,16 @@ import java.util.TreeSet;
  * that it lists has agreed; only a listed incarnation may use index 0.
  */
 final class JoinRules {
-  private final JoinFacts facts;
+  private final JoinState facts;
   private final NodeIdentity self;
 
-  private JoinRules(JoinFacts facts) {
+  private JoinRules(JoinState facts) {
     this.facts = facts;
     this.self = facts.self();
   }
 
   /** The next step of a node that knows {@code facts}. */
-  static JoinStep next(JoinFacts facts) {
+  static JoinStep next(JoinState facts) {
     JoinRules rules = new JoinRules(facts);
     Optional<JoinStep> misnamed = rules.misnamed();
     if (misnamed.isPresent()) {
@@ -70,11 +70,11 @@ final class JoinRules {
    * half of the nodes; one starting node with a wrong disk must not stop the others.
    */
   private Optional<JoinStep> foreign() {
-    List<HelloAnswer> others =
+    List<HelloResponse> others =
         facts.members().stream()
             .filter(answer -> !answer.identity().clusterId().equals(self.clusterId()))
             .toList();
-    boolean serving = others.stream().anyMatch(HelloAnswer::serving);
+    boolean serving = others.stream().anyMatch(HelloResponse::serving);
     boolean half = 2 * others.size() >= facts.asked().size() + 1;
     return others.isEmpty() || !(serving || half)
         ? Optional.empty()
@@ -117,7 +117,7 @@ final class JoinRules {
 
   private JoinStep joinRunning() {
     NodeIdentity one = facts.members().get(0).identity();
-    for (HelloAnswer answer : facts.members()) {
+    for (HelloResponse answer : facts.members()) {
       if (!answer.identity().clusterId().equals(one.clusterId())) {
         return JoinRefusals.contradictory(one, answer.identity());
       }
@@ -177,7 +177,7 @@ final class JoinRules {
   // ---- nobody is a member yet
 
   private JoinStep form() {
-    for (HelloAnswer answer : facts.answers().values()) {
+    for (HelloResponse answer : facts.answers().values()) {
       if (!answer.plan().equals(facts.plan())) {
         return JoinRefusals.planDiffers(self, answer.identity());
       }
@@ -223,7 +223,7 @@ final class JoinRules {
       return new JoinStep.Abandon("the configuration has changed");
     }
     Set<String> undecided = new TreeSet<>();
-    for (HelloAnswer answer : facts.answers().values()) {
+    for (HelloResponse answer : facts.answers().values()) {
       NodeIdentity other = answer.identity();
       Optional<Formation.Member> listed = formation.member(other.name());
       if (listed.isEmpty() || !listed.get().incarnation().equals(other.incarnation())) {

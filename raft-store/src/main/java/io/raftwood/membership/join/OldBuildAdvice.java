@@ -30,7 +30,7 @@ public final class OldBuildAdvice implements PeerService {
   }
 
   /** Whether {@code answer} was meant for an older build than this one. */
-  static boolean given(HelloAnswer answer) {
+  static boolean given(HelloResponse answer) {
     return answer.identity().name().equals(NAME);
   }
 
@@ -52,9 +52,9 @@ public final class OldBuildAdvice implements PeerService {
     }
   }
 
-  private static HelloAnswer advise(HelloAnswer answer) {
+  private static HelloResponse advise(HelloResponse answer) {
     NodeIdentity self = answer.identity();
-    return new HelloAnswer(
+    return new HelloResponse(
         new NodeIdentity(
             NAME, self.incarnation(), self.starts(), self.phase(), self.index(), self.formation()),
         answer.serving(),

@@ -1,7 +1,7 @@
 package io.raftwood.membership.join;
 
 import io.raftwood.cluster.ClusterMap;
-import io.raftwood.cluster.NodeStanding;
+import io.raftwood.cluster.MemberState;
 import io.raftwood.cluster.command.ClusterCommand;
 import io.raftwood.cluster.command.ClusterResult;
 import io.raftwood.membership.meta.ClusterCommandReply;
@@ -93,7 +93,7 @@ public final class RemovalWatch {
   private boolean leaving() {
     return directory
         .node(self.name())
-        .filter(node -> node.standing() == NodeStanding.LEAVING)
+        .filter(node -> node.standing() == MemberState.LEAVING)
         .isPresent();
   }
 

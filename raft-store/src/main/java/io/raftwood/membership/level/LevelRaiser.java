@@ -35,7 +35,7 @@ public final class LevelRaiser {
   private final Supplier<Optional<ClusterMap>> map;
   private final Supplier<? extends Collection<? extends RaftGroup>> replicas;
   private final MemberLevels members;
-  private final Newcomers newcomers;
+  private final JoinLevelGuard newcomers;
   private final Set<String> underWay = ConcurrentHashMap.newKeySet();
   private volatile long proposedInTerm = -1;
 
@@ -44,7 +44,7 @@ public final class LevelRaiser {
       Supplier<Optional<ClusterMap>> map,
       Supplier<? extends Collection<? extends RaftGroup>> replicas,
       MemberLevels members,
-      Newcomers newcomers) {
+      JoinLevelGuard newcomers) {
     this.map = map;
     this.replicas = replicas;
     this.members = members;

@@ -14,7 +14,7 @@ import java.util.function.Supplier;
 /** Answers {@code FEATURE_LEVEL}: which levels this node reads. Notes one if it is asked to. */
 public final class LevelService implements PeerService {
   private final Supplier<Self> self;
-  private final LevelNote note;
+  private final LevelFile note;
   private final LongSupplier secondsKnown;
   private final Executor files;
   private final IntConsumer tooOld;
@@ -28,7 +28,7 @@ public final class LevelService implements PeerService {
    */
   public LevelService(
       Supplier<Self> self,
-      LevelNote note,
+      LevelFile note,
       LongSupplier secondsKnown,
       Executor files,
       IntConsumer tooOld) {
@@ -49,7 +49,7 @@ public final class LevelService implements PeerService {
   @Override
   public CompletableFuture<Bytes> serve(Bytes request) {
     try {
-      LevelQuestion question = LevelQuestion.decode(request);
+      LevelRequest question = LevelRequest.decode(request);
       if (!self.get().clusterId().equals(Optional.of(question.clusterId()))) {
         return CompletableFuture.failedFuture(
             new IllegalArgumentException("this node belongs to another cluster"));
@@ -68,7 +68,7 @@ public final class LevelService implements PeerService {
 
   private Bytes answer() {
     Self now = self.get();
-    return new LevelAnswer(
+    return new LevelResponse(
             now.node(),
             now.incarnation(),
             FeatureLevel.NEWEST,

@@ -38,7 +38,7 @@ public final class MemberLevels {
    * @param answer its last answer. What a disk has noted stays true while its node is down
    * @param failure why it did not answer the last question; empty if it did
    */
-  private record Heard(Optional<LevelAnswer> answer, String failure) {}
+  private record Heard(Optional<LevelResponse> answer, String failure) {}
 
   /** Asks all members of {@code map}; completes once each has answered or failed to. */
   public CompletableFuture<Void> ask(ClusterMap map) {
@@ -55,11 +55,11 @@ public final class MemberLevels {
   }
 
   /** Has {@code node} note {@code level}; what came of it shows in the other methods. */
-  CompletableFuture<Optional<LevelAnswer>> ask(String clusterId, NodeRecord node, int level) {
-    Bytes question = new LevelQuestion(clusterId, level).encode();
+  CompletableFuture<Optional<LevelResponse>> ask(String clusterId, NodeRecord node, int level) {
+    Bytes question = new LevelRequest(clusterId, level).encode();
     return transport
         .call(node.raft(), PeerMessageKind.FEATURE_LEVEL, question, TIMEOUT)
-        .thenApply(LevelAnswer::decode)
+        .thenApply(LevelResponse::decode)
         .handle(
             (answer, failure) -> {
               if (failure == null) {
@@ -85,7 +85,7 @@ public final class MemberLevels {
   int notedByAll(ClusterMap map) {
     return map.nodes().stream()
         .filter(NodeRecord::registered)
-        .mapToInt(node -> answer(node).map(LevelAnswer::noted).orElse(FeatureLevel.FIRST))
+        .mapToInt(node -> answer(node).map(LevelResponse::noted).orElse(FeatureLevel.FIRST))
         .min()
         .orElse(FeatureLevel.FIRST);
   }
@@ -99,14 +99,14 @@ public final class MemberLevels {
                 node ->
                     answer(node)
                         .filter(answer -> failure(node).isEmpty() && answer.newest() >= level)
-                        .map(LevelAnswer::secondsKnown)
+                        .map(LevelResponse::secondsKnown)
                         .orElse(0L))
             .min()
             .orElse(0);
     return Duration.ofSeconds(seconds);
   }
 
-  private Optional<LevelAnswer> answer(NodeRecord node) {
+  private Optional<LevelResponse> answer(NodeRecord node) {
     return Optional.ofNullable(heard.get(node.name()))
         .flatMap(Heard::answer)
         .filter(answer -> answer.incarnation().equals(node.incarnation()));
@@ -124,13 +124,13 @@ public final class MemberLevels {
             node ->
                 new LevelReport.Node(
                     node.name(),
-                    answer(node).map(LevelAnswer::newest).orElse(0),
+                    answer(node).map(LevelResponse::newest).orElse(0),
                     present >= level ? Optional.empty() : obstacle(node, level)))
         .toList();
   }
 
   private Optional<String> obstacle(NodeRecord node, int level) {
-    Optional<LevelAnswer> answer = answer(node);
+    Optional<LevelResponse> answer = answer(node);
     if (answer.filter(said -> said.noted() >= level).isPresent()) {
       return Optional.empty();
     }

@@ -6,7 +6,7 @@ import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.command.ClusterCommand;
 import io.raftwood.cluster.command.ClusterResultCodec;
 import io.raftwood.cluster.machine.ClusterMachine;
-import io.raftwood.membership.level.Newcomers;
+import io.raftwood.membership.level.JoinLevelGuard;
 import io.raftwood.peer.PeerService;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Committed;
@@ -27,7 +27,7 @@ public final class ClusterCommandService implements PeerService {
 
   private final Supplier<Optional<String>> clusterId;
   private final Supplier<Optional<RaftGroup>> meta;
-  private final Newcomers newcomers;
+  private final JoinLevelGuard newcomers;
 
   /**
    * Serves the cluster {@code clusterId} through this node's replica of the meta group.
@@ -39,7 +39,7 @@ public final class ClusterCommandService implements PeerService {
   public ClusterCommandService(
       Supplier<Optional<String>> clusterId,
       Supplier<Optional<RaftGroup>> meta,
-      Newcomers newcomers) {
+      JoinLevelGuard newcomers) {
     this.clusterId = clusterId;
     this.meta = meta;
     this.newcomers = newcomers;

@@ -4,8 +4,8 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.command.ClusterCommand;
 import io.raftwood.cluster.formation.Formation;
 import io.raftwood.cluster.machine.ClusterMachine;
-import io.raftwood.raft.Answer;
 import io.raftwood.raft.Deadline;
+import io.raftwood.raft.QueryResult;
 import io.raftwood.raft.RaftGroup;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.ReplicaStatus;
@@ -44,7 +44,7 @@ public final class ClusterMapFollower {
         .thenAccept(this::seen);
   }
 
-  private void seen(Answer answer) {
+  private void seen(QueryResult answer) {
     Bytes map = answer.result();
     if (map.isEmpty()) {
       found();

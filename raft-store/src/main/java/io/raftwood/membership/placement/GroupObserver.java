@@ -6,9 +6,9 @@ import io.raftwood.cluster.placement.PlacementPlanner;
 import io.raftwood.membership.meta.ClusterDirectory;
 import io.raftwood.membership.report.NodeReport;
 import io.raftwood.membership.report.StatusBoard;
+import io.raftwood.raft.DiskSpace;
 import io.raftwood.raft.PeerId;
 import io.raftwood.raft.ReplicaStatus;
-import io.raftwood.raft.Room;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -116,7 +116,7 @@ public final class GroupObserver {
   private Set<PeerId> full(ClusterMap map, String group) {
     return map.nodes().stream()
         .flatMap(node -> board.report(node.name(), StatusBoard.FRESH).stream())
-        .filter(report -> report.figures().room().atMost(Room.FULL))
+        .filter(report -> report.figures().room().atMost(DiskSpace.FULL))
         .flatMap(report -> map.peerOf(group, report.node()).stream())
         .collect(Collectors.toSet());
   }

@@ -2,8 +2,8 @@ package io.raftwood.membership.placement;
 
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.GroupRecord;
+import io.raftwood.cluster.MemberState;
 import io.raftwood.cluster.NodeRecord;
-import io.raftwood.cluster.NodeStanding;
 import io.raftwood.cluster.command.ClusterCommand;
 import io.raftwood.membership.meta.ClusterDirectory;
 import java.util.Optional;
@@ -47,7 +47,7 @@ public final class NodeDepartures {
       return;
     }
     for (NodeRecord node : map.get().nodes()) {
-      if (node.standing() == NodeStanding.LEAVING && gone(map.get(), node)) {
+      if (node.standing() == MemberState.LEAVING && gone(map.get(), node)) {
         LOG.info("node '{}' has left every group: removing it from the cluster map", node.name());
         propose.accept(new ClusterCommand.ForgetNode(node.name()));
       }

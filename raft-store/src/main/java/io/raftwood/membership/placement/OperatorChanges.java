@@ -1,13 +1,13 @@
 package io.raftwood.membership.placement;
 
-import io.raftwood.admin.ChangeAnswer;
-import io.raftwood.admin.ChangeAnswer.Verdict;
 import io.raftwood.admin.NodeChange;
+import io.raftwood.admin.NodeChangeResult;
+import io.raftwood.admin.NodeChangeResult.Verdict;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.GroupPreference;
 import io.raftwood.cluster.GroupRecord;
+import io.raftwood.cluster.MemberState;
 import io.raftwood.cluster.NodeRecord;
-import io.raftwood.cluster.NodeStanding;
 import io.raftwood.cluster.command.ClusterCommand;
 import io.raftwood.cluster.command.ClusterResult;
 import io.raftwood.cluster.placement.PlacementPlan;
@@ -62,7 +62,8 @@ public final class OperatorChanges {
   }
 
   /** Makes {@code change}; see {@link io.raftwood.admin.ClusterAdmin#change}. */
-  public CompletableFuture<ChangeAnswer> make(NodeChange change, boolean force, Deadline deadline) {
+  public CompletableFuture<NodeChangeResult> make(
+      NodeChange change, boolean force, Deadline deadline) {
     long epoch = directory.epoch();
     return attempt(change, force, deadline, REPETITIONS_MAX)
         .thenCompose(
@@ -77,13 +78,13 @@ public final class OperatorChanges {
   }
 
   /** What {@link #make} would do now; see {@link io.raftwood.admin.ClusterAdmin#plan}. */
-  public ChangeAnswer plan(NodeChange change, boolean force) {
+  public NodeChangeResult plan(NodeChange change, boolean force) {
     ClusterMap map = directory.map().orElseThrow(OperatorChanges::noMember);
     try {
       Wish wish = change.dispatch(new Planning(map, force));
       return (force ? Optional.<String>empty() : busy(map, wish))
           .map(OperatorChanges::underWay)
-          .orElseGet(() -> ChangeAnswer.made(map.epoch(), wish.groups()));
+          .orElseGet(() -> NodeChangeResult.made(map.epoch(), wish.groups()));
     } catch (PlanRefusedException e) {
       return refusal(e);
     }
@@ -93,24 +94,24 @@ public final class OperatorChanges {
     return new GroupUnavailableException("the node is not a member of a cluster yet");
   }
 
-  private static ChangeAnswer underWay(String group) {
-    return ChangeAnswer.not(
+  private static NodeChangeResult underWay(String group) {
+    return NodeChangeResult.not(
         Verdict.UNDER_WAY, "a change of " + group + " is under way: wait until it is done");
   }
 
-  private static ChangeAnswer refusal(PlanRefusedException e) {
+  private static NodeChangeResult refusal(PlanRefusedException e) {
     return e.unknownNode()
-        .map(name -> ChangeAnswer.not(Verdict.NO_SUCH_NODE, name))
-        .orElseGet(() -> ChangeAnswer.not(Verdict.REFUSED, e.getMessage()));
+        .map(name -> NodeChangeResult.not(Verdict.NO_SUCH_NODE, name))
+        .orElseGet(() -> NodeChangeResult.not(Verdict.REFUSED, e.getMessage()));
   }
 
   /**
    * This node may not know yet what another one has just been told: a refusal has to outlast that.
    */
-  private CompletableFuture<ChangeAnswer> reconsider(
-      ChangeAnswer refusal,
+  private CompletableFuture<NodeChangeResult> reconsider(
+      NodeChangeResult refusal,
       long epoch,
-      Supplier<CompletableFuture<ChangeAnswer>> again,
+      Supplier<CompletableFuture<NodeChangeResult>> again,
       Deadline deadline) {
     return catchUp
         .apply(deadline)
@@ -121,7 +122,7 @@ public final class OperatorChanges {
                     : CompletableFuture.completedFuture(refusal));
   }
 
-  private CompletableFuture<ChangeAnswer> attempt(
+  private CompletableFuture<NodeChangeResult> attempt(
       NodeChange change, boolean force, Deadline deadline, int repetitions) {
     Optional<ClusterMap> map = directory.map();
     if (map.isEmpty()) {
@@ -154,20 +155,21 @@ public final class OperatorChanges {
         .findFirst();
   }
 
-  private ChangeAnswer answer(Wish wish, ClusterResult result) {
+  private NodeChangeResult answer(Wish wish, ClusterResult result) {
     if (result instanceof ClusterResult.Accepted accepted) {
       if (wish.handsOver()) {
         wish.groups().forEach(group -> handOver.accept(group.group()));
       }
-      return ChangeAnswer.made(accepted.epoch(), wish.groups());
+      return NodeChangeResult.made(accepted.epoch(), wish.groups());
     }
     if (result instanceof ClusterResult.InvalidPlacement invalid) {
-      return ChangeAnswer.not(Verdict.REFUSED, invalid.reason());
+      return NodeChangeResult.not(Verdict.REFUSED, invalid.reason());
     }
     if (result instanceof ClusterResult.UnknownNode unknown) {
-      return ChangeAnswer.not(Verdict.NO_SUCH_NODE, unknown.name());
+      return NodeChangeResult.not(Verdict.NO_SUCH_NODE, unknown.name());
     }
-    return ChangeAnswer.not(Verdict.UNDER_WAY, "the cluster map changes all the time: try again");
+    return NodeChangeResult.not(
+        Verdict.UNDER_WAY, "the cluster map changes all the time: try again");
   }
 
   /**
@@ -204,7 +206,7 @@ public final class OperatorChanges {
     @Override
     public Wish remove(NodeChange.Remove change) {
       Optional<NodeRecord> node = map.node(change.node());
-      node.filter(found -> found.standing() != NodeStanding.LEAVING).ifPresent(this::removable);
+      node.filter(found -> found.standing() != MemberState.LEAVING).ifPresent(this::removable);
       return new Wish(new ClusterCommand.RemoveNode(change.node()), List.of(), false);
     }
 
@@ -272,7 +274,7 @@ public final class OperatorChanges {
     }
 
     @Override
-    public Wish place(NodeChange.Place change) {
+    public Wish place(NodeChange.AssignVoters change) {
       return placed(
           false,
           planner -> planner.place(change.group(), change.voters(), change.mayShrink() || force));

@@ -1,7 +1,7 @@
 package io.raftwood.membership.placement;
 
-import io.raftwood.admin.ChangeAnswer;
 import io.raftwood.admin.NodeChange;
+import io.raftwood.admin.NodeChangeResult;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.GroupRecord;
 import io.raftwood.cluster.NodeRecord;
@@ -110,7 +110,7 @@ public final class PeerChangeRequests implements PeerChanges {
           List<String> nodes = named.stream().map(peer -> node(map, group, peer)).toList();
           List<String> voters = choice.apply(record.voters(), nodes);
           return carriedOut(
-              new NodeChange.Place(group, voters, true),
+              new NodeChange.AssignVoters(group, voters, true),
               peers(map, record),
               group,
               () -> directory.map().filter(now -> groups.settled(now, group)).isPresent());
@@ -136,7 +136,7 @@ public final class PeerChangeRequests implements PeerChanges {
         .make(change, false, Deadline.after(PROPOSAL_TIME))
         .thenCompose(
             answer ->
-                answer.verdict() == ChangeAnswer.Verdict.MADE
+                answer.verdict() == NodeChangeResult.Verdict.MADE
                     ? awaited(before, group, done)
                     : refused(answer.message()))
         .exceptionally(

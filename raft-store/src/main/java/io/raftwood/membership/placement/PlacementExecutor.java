@@ -33,7 +33,7 @@ public final class PlacementExecutor {
   private final GroupObserver groups;
   private final PeerTransport transport;
   private final Optional<LeaderPreference> preference;
-  private final CacheSeats seats;
+  private final CacheVoters seats;
   private final Set<String> underWay = ConcurrentHashMap.newKeySet();
 
   /**
@@ -48,7 +48,7 @@ public final class PlacementExecutor {
       GroupObserver groups,
       PeerTransport transport,
       Optional<LeaderPreference> preference,
-      CacheSeats seats) {
+      CacheVoters seats) {
     this.preference = preference;
     this.seats = seats;
     this.leadsMeta = leadsMeta;

@@ -1,6 +1,6 @@
 package io.raftwood.membership.report;
 
-import io.raftwood.admin.NodeFigures;
+import io.raftwood.admin.NodeStats;
 import io.raftwood.raft.ReplicaStatus;
 import java.util.List;
 import java.util.Optional;
@@ -21,7 +21,7 @@ public record NodeReport(
     String incarnation,
     long epoch,
     List<ReplicaStatus> replicas,
-    NodeFigures figures) {
+    NodeStats figures) {
   public NodeReport {
     replicas = List.copyOf(replicas);
   }
@@ -29,7 +29,7 @@ public record NodeReport(
   /** A report that says nothing of process and disk. */
   public NodeReport(
       String clusterId, String node, String incarnation, long epoch, List<ReplicaStatus> replicas) {
-    this(clusterId, node, incarnation, epoch, replicas, NodeFigures.UNKNOWN);
+    this(clusterId, node, incarnation, epoch, replicas, NodeStats.UNKNOWN);
   }
 
   /** The status of its replica of {@code group}, if it hosts one. */

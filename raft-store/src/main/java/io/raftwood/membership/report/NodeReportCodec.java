@@ -5,12 +5,12 @@ import static io.raftwood.cluster.ClusterFields.NAME;
 import static io.raftwood.cluster.ClusterFields.PEER;
 import static io.raftwood.cluster.ClusterFields.TEXT_OR_NONE;
 
-import io.raftwood.admin.NodeFigures;
+import io.raftwood.admin.NodeStats;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.Layout;
 import io.raftwood.bytes.MalformedBytesException;
+import io.raftwood.raft.DiskSpace;
 import io.raftwood.raft.ReplicaStatus;
-import io.raftwood.raft.Room;
 import java.util.List;
 
 /** Reports as bytes: format byte, fields. Decoding is total. */
@@ -24,8 +24,8 @@ public final class NodeReportCodec {
           ReplicaStatus.Role.LEARNER,
           ReplicaStatus.Role.STOPPED);
 
-  private static final List<Room> ROOMS_BY_TAG =
-      List.of(Room.AMPLE, Room.SHORT, Room.FULL, Room.EXHAUSTED);
+  private static final List<DiskSpace> ROOMS_BY_TAG =
+      List.of(DiskSpace.AMPLE, DiskSpace.SHORT, DiskSpace.FULL, DiskSpace.EXHAUSTED);
 
   private static final Layout<ReplicaStatus> REPLICA =
       f ->
@@ -42,13 +42,13 @@ public final class NodeReportCodec {
               f.list(ReplicaStatus::voters, PEER),
               f.list(ReplicaStatus::learners, PEER));
 
-  private static final Layout<NodeFigures> FIGURES =
+  private static final Layout<NodeStats> FIGURES =
       f ->
-          new NodeFigures(
-              f.text(NodeFigures::version),
-              f.counter(NodeFigures::diskFreeBytes),
-              f.counter(NodeFigures::diskTotalBytes),
-              f.oneOf(NodeFigures::room, ROOMS_BY_TAG));
+          new NodeStats(
+              f.text(NodeStats::version),
+              f.counter(NodeStats::diskFreeBytes),
+              f.counter(NodeStats::diskTotalBytes),
+              f.oneOf(NodeStats::room, ROOMS_BY_TAG));
 
   private static final Layout<NodeReport> LAYOUT =
       Layout.inFormat(

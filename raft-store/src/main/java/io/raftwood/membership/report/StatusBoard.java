@@ -1,6 +1,6 @@
 package io.raftwood.membership.report;
 
-import io.raftwood.admin.NodeVitals;
+import io.raftwood.admin.NodeHealth;
 import io.raftwood.admin.ReplicaReport;
 import io.raftwood.cluster.CacheRoster;
 import io.raftwood.raft.ReplicaStatus;
@@ -20,7 +20,7 @@ import java.util.function.LongSupplier;
  */
 public final class StatusBoard {
   /** How old a report may be that is taken for how things are. */
-  public static final Duration FRESH = NodeVitals.CURRENT;
+  public static final Duration FRESH = NodeHealth.CURRENT;
 
   /** Longer than two nodes' reports are ever apart while both of them report. */
   private static final Duration SETTLING = Duration.ofSeconds(1);
@@ -102,12 +102,12 @@ public final class StatusBoard {
   }
 
   /** Process and disk of every node, by name, as the latest reports tell. */
-  public List<NodeVitals> vitals() {
+  public List<NodeHealth> vitals() {
     return entries.values().stream()
         .sorted(Comparator.comparing(entry -> entry.report().node()))
         .map(
             entry ->
-                new NodeVitals(
+                new NodeHealth(
                     entry.report().node(),
                     Duration.ofNanos(age(entry)).toMillis(),
                     entry.report().figures()))

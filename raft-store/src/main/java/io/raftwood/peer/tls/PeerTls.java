@@ -38,13 +38,13 @@ public final class PeerTls {
   /** Signatures take milliseconds, for which the connections that stand must not wait. */
   private static final ExecutorService HANDSHAKES = handshakes();
 
-  private final TlsPass pass;
+  private final TlsMigrationStage pass;
   private final SSLContext context;
   private final OpenConnections connections;
   private final String self;
   private final PeerNames names;
   private final RefusalLog refusals;
-  private final Strangers strangers = new Strangers();
+  private final UnauthenticatedConnections strangers = new UnauthenticatedConnections();
   private volatile LongConsumer unlisted = epoch -> {};
 
   /**
@@ -52,13 +52,13 @@ public final class PeerTls {
    *
    * @param identity its certificate and the cluster's authority
    */
-  public PeerTls(TlsPass pass, TlsIdentity identity, String self, PeerNames names) {
+  public PeerTls(TlsMigrationStage pass, TlsIdentity identity, String self, PeerNames names) {
     this(pass, identity.context(), identity.connections(), self, names, LOG::warn);
   }
 
   /** As the other, of its parts; refusals go to {@code log}. */
   public PeerTls(
-      TlsPass pass,
+      TlsMigrationStage pass,
       SSLContext context,
       OpenConnections connections,
       String self,
@@ -73,7 +73,7 @@ public final class PeerTls {
   }
 
   /** How far this node is on the way to TLS only. */
-  public TlsPass pass() {
+  public TlsMigrationStage pass() {
     return pass;
   }
 
@@ -95,8 +95,8 @@ public final class PeerTls {
     if (!pass.dialsTls()) {
       return List.of();
     }
-    DialedGreeting greeting = new DialedGreeting(this);
-    return List.of(newHandler(true), greeting, new Dial(greeting));
+    OutboundHandshake greeting = new OutboundHandshake(this);
+    return List.of(newHandler(true), greeting, new HandshakeConnect(greeting));
   }
 
   SslHandler newHandler(boolean client) {
@@ -124,7 +124,7 @@ public final class PeerTls {
     return refusals;
   }
 
-  Strangers strangers() {
+  UnauthenticatedConnections strangers() {
     return strangers;
   }
 

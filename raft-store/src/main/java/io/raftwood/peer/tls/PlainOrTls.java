@@ -50,7 +50,7 @@ final class PlainOrTls extends ChannelInboundHandlerAdapter {
     if (!bytes.isReadable()) {
       ReferenceCountUtil.release(message);
     } else if (bytes.getUnsignedByte(bytes.readerIndex()) == HANDSHAKE) {
-      AcceptedGreeting greeting = new AcceptedGreeting(tls);
+      InboundHandshake greeting = new InboundHandshake(tls);
       context.pipeline().addAfter(context.name(), greeting.getClass().getName(), greeting);
       greeting.begin(context.pipeline().context(greeting), GREETING_SECONDS);
       context.pipeline().addAfter(context.name(), "tls", tls.newHandler(false));
@@ -76,7 +76,7 @@ final class PlainOrTls extends ChannelInboundHandlerAdapter {
             "refused "
                 + host
                 + ": "
-                + Strangers.FROM_ONE_ADDRESS
+                + UnauthenticatedConnections.FROM_ONE_ADDRESS
                 + " connections from there have not authenticated yet");
     context.close();
   }

@@ -12,7 +12,7 @@ import io.raftwood.raft.entry.Entry;
 import io.raftwood.raft.entry.EntryCodec;
 import io.raftwood.raft.entry.KernelCommand;
 import io.raftwood.raft.machine.ApplyContext;
-import io.raftwood.raft.machine.EntryRoom;
+import io.raftwood.raft.machine.EntryBudget;
 import io.raftwood.raft.machine.Machine;
 import io.raftwood.raft.transaction.Transaction;
 import io.raftwood.raft.transaction.TransactionCodec;
@@ -177,7 +177,7 @@ public final class EntryApplier {
   private final class Round {
     private final StorageBatch batch;
     private final Position start;
-    private final EntryRoom room = new EntryRoom();
+    private final EntryBudget room = new EntryBudget();
     private long revision;
     private int commands;
     private int transactionResultBytes;
@@ -252,7 +252,7 @@ public final class EntryApplier {
         String where = "entry " + start.index() + ", family " + family;
         throw new IllegalStateException(where + ": a result of " + result.length() + " bytes");
       }
-      if (level < EntryRoom.LOOKUP_LEVEL || !machine.get().isCrowded(result)) {
+      if (level < EntryBudget.LOOKUP_LEVEL || !machine.get().isCrowded(result)) {
         remember(command, result);
       }
       return result;

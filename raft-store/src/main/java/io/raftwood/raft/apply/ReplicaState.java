@@ -1,13 +1,13 @@
 package io.raftwood.raft.apply;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.change.ChangePosition;
 import io.raftwood.change.ChangeRing;
 import io.raftwood.change.PendingChanges;
-import io.raftwood.change.Place;
-import io.raftwood.raft.Answer;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.FeatureLevel;
 import io.raftwood.raft.Query;
+import io.raftwood.raft.QueryResult;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.TestFault;
 import io.raftwood.raft.failure.LevelTooLowException;
@@ -94,7 +94,7 @@ public final class ReplicaState implements AutoCloseable {
     Tablet tablet = store.open(group);
     applier.load(tablet);
     publish(tablet);
-    ring.restart(Place.behind(applier.position().revision()));
+    ring.restart(ChangePosition.behind(applier.position().revision()));
   }
 
   private void publish(Tablet tablet) {
@@ -144,7 +144,7 @@ public final class ReplicaState implements AutoCloseable {
   }
 
   /** Answers a query from the present state, by its replicated time alone. */
-  public Answer query(Query query, ReadConsistency consistency) {
+  public QueryResult query(Query query, ReadConsistency consistency) {
     return query(query, consistency, QueryClock.APPLIED_ONLY);
   }
 
@@ -154,12 +154,12 @@ public final class ReplicaState implements AutoCloseable {
    * @param leaderMillis see {@link QueryClock}
    * @return of {@link ReadConsistency#LOCAL} if it is outdated by that clock
    */
-  public Answer query(Query query, ReadConsistency consistency, LongSupplier leaderMillis) {
+  public QueryResult query(Query query, ReadConsistency consistency, LongSupplier leaderMillis) {
     return ofPresent(
         leaderMillis,
         reads -> {
           Bytes result = queries.query(reads, query);
-          return new Answer(
+          return new QueryResult(
               result, reads.index(), reads.isOutdated() ? ReadConsistency.LOCAL : consistency);
         });
   }
@@ -260,7 +260,7 @@ public final class ReplicaState implements AutoCloseable {
     Tablet installed = store.install(group, checkpoint);
     applier.load(installed);
     publish(installed);
-    ring.restart(Place.behind(applier.position().revision()));
+    ring.restart(ChangePosition.behind(applier.position().revision()));
     held.releaseAll();
     hashes.cancelAll();
     old.close();

@@ -5,12 +5,12 @@ import io.raftwood.change.PendingChanges;
 import io.raftwood.raft.CorruptEntryException;
 import io.raftwood.raft.WorkAccount;
 import io.raftwood.raft.machine.ApplyContext;
-import io.raftwood.raft.machine.EntryRoom;
+import io.raftwood.raft.machine.EntryBudget;
 import io.raftwood.raft.machine.MeteredBatch;
 import io.raftwood.raft.machine.QueryClock;
 import io.raftwood.raft.machine.QueryContext;
 import io.raftwood.raft.machine.TransactionalMachine;
-import io.raftwood.raft.transaction.Finding;
+import io.raftwood.raft.transaction.RecordState;
 import io.raftwood.raft.transaction.Transaction;
 import io.raftwood.raft.transaction.Transaction.Condition;
 import io.raftwood.raft.transaction.Transaction.Step;
@@ -32,7 +32,7 @@ final class TransactionRun {
   private final PendingChanges reported;
   private final long clockMillis;
   private final int level;
-  private final EntryRoom room;
+  private final EntryBudget room;
   private long revision;
   private QueryClock queryClock;
 
@@ -156,7 +156,7 @@ final class TransactionRun {
     for (int i = 0; i < conditions.size(); i++) {
       Condition condition = conditions.get(i);
       TransactionalMachine machine = machine(condition.query().family());
-      Optional<Finding> found = machine.find(view(), condition.query().payload());
+      Optional<RecordState> found = machine.find(view(), condition.query().payload());
       if (condition.expected().isMetBy(found) != condition.holds()) {
         return i + 1;
       }

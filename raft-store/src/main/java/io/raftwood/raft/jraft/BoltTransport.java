@@ -65,7 +65,7 @@ public final class BoltTransport implements PeerTransport {
   /** As {@link #call}, but over the network even to this node itself. */
   CompletableFuture<Bytes> send(
       NodeAddress address, PeerMessageKind kind, Bytes request, Duration timeout) {
-    Call call = new Call(address, kind, request, timeout);
+    PendingRequest call = new PendingRequest(address, kind, request, timeout);
     if (client.checkConnection(address.toString())) {
       call.send();
     } else {
@@ -74,7 +74,7 @@ public final class BoltTransport implements PeerTransport {
     return call.answer;
   }
 
-  private void dial(Call call) {
+  private void dial(PendingRequest call) {
     if (failsAlready(call)) {
       return;
     }
@@ -92,7 +92,7 @@ public final class BoltTransport implements PeerTransport {
     }
   }
 
-  private boolean failsAlready(Call call) {
+  private boolean failsAlready(PendingRequest call) {
     Long refusedAt = refused.get(call.address);
     if (refusedAt != null && System.nanoTime() - refusedAt < REDIAL_NANOS) {
       call.fail("does not accept connections", false);
@@ -113,14 +113,14 @@ public final class BoltTransport implements PeerTransport {
   }
 
   /** One request under way. */
-  private final class Call implements InvokeCallback {
+  private final class PendingRequest implements InvokeCallback {
     final NodeAddress address;
     final PeerMessageKind kind;
     final PeerFrame.Request request;
     final Deadline deadline;
     final CompletableFuture<Bytes> answer = new CompletableFuture<>();
 
-    Call(NodeAddress address, PeerMessageKind kind, Bytes request, Duration timeout) {
+    PendingRequest(NodeAddress address, PeerMessageKind kind, Bytes request, Duration timeout) {
       this.address = address;
       this.kind = kind;
       this.request = new PeerFrame.Request(kind.tag(), request);

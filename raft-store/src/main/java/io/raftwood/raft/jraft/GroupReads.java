@@ -2,10 +2,10 @@ package io.raftwood.raft.jraft;
 
 import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.closure.ReadIndexClosure;
-import io.raftwood.raft.Answer;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.Durations;
 import io.raftwood.raft.Query;
+import io.raftwood.raft.QueryResult;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.apply.ReplicaState;
 import io.raftwood.raft.failure.GroupUnavailableException;
@@ -68,12 +68,13 @@ final class GroupReads {
   }
 
   /** From the state as it stands, which is said to be of {@code consistency}. */
-  CompletableFuture<Answer> local(Query query, ReadConsistency consistency) {
+  CompletableFuture<QueryResult> local(Query query, ReadConsistency consistency) {
     return answer(query, consistency, QueryClock.APPLIED_ONLY);
   }
 
   /** By the lease of {@code term} if it holds, else as {@link #linearizable}. */
-  CompletableFuture<Answer> byLease(Query query, long term, Deadline deadline, Executor executor) {
+  CompletableFuture<QueryResult> byLease(
+      Query query, long term, Deadline deadline, Executor executor) {
     return usesLease(term)
         ? current(query, ReadConsistency.LEASE, deadline, executor)
         : linearizable(query, deadline, executor);
@@ -89,7 +90,7 @@ final class GroupReads {
   }
 
   /** After a read index. */
-  CompletableFuture<Answer> linearizable(Query query, Deadline deadline, Executor executor) {
+  CompletableFuture<QueryResult> linearizable(Query query, Deadline deadline, Executor executor) {
     return readIndex(deadline)
         .thenComposeAsync(
             applied ->
@@ -108,7 +109,7 @@ final class GroupReads {
    * The leader's answer. One that is outdated cannot be corrected, only made again once the time
    * has moved: an entry under way may still give the record a longer life.
    */
-  private CompletableFuture<Answer> current(
+  private CompletableFuture<QueryResult> current(
       Query query, ReadConsistency consistency, Deadline deadline, Executor executor) {
     return answer(query, consistency, time)
         .thenCompose(
@@ -119,7 +120,7 @@ final class GroupReads {
                         .thenComposeAsync(moved -> local(query, consistency), executor));
   }
 
-  private CompletableFuture<Answer> answer(
+  private CompletableFuture<QueryResult> answer(
       Query query, ReadConsistency consistency, LongSupplier leaderMillis) {
     try {
       return CompletableFuture.completedFuture(state.query(query, consistency, leaderMillis));

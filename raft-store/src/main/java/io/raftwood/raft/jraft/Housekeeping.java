@@ -3,13 +3,13 @@ package io.raftwood.raft.jraft;
 import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.error.RaftError;
 import io.raftwood.raft.Deadline;
+import io.raftwood.raft.DiskSpace;
 import io.raftwood.raft.PeerId;
 import io.raftwood.raft.ReplicaStatus;
-import io.raftwood.raft.Room;
 import io.raftwood.raft.apply.ReplicaState;
 import io.raftwood.raft.jraft.snapshot.LogRetention;
 import io.raftwood.raft.jraft.snapshot.SnapshotTaker;
-import io.raftwood.raft.jraft.snapshot.SnapshotTaker.Effort;
+import io.raftwood.raft.jraft.snapshot.SnapshotTaker.Cleanup;
 import io.raftwood.raft.queue.ClusterClock;
 import io.raftwood.storage.TabletClosedException;
 import java.time.Duration;
@@ -49,7 +49,7 @@ final class Housekeeping {
   private boolean postponed;
   private long snapshotNanos;
   private long flushNanos;
-  private Room roomSeen = Room.AMPLE;
+  private DiskSpace roomSeen = DiskSpace.AMPLE;
 
   /** The log up to this index has piled up while snapshots were postponed. */
   private long backlogIndex = -1;
@@ -117,14 +117,14 @@ final class Housekeeping {
 
   /** Begins a snapshot if one is due. */
   private boolean tookSnapshot(JRaftGroup group, long now, boolean flushDue) {
-    boolean roomToFree = spec.room().here().get() != Room.EXHAUSTED;
+    boolean roomToFree = spec.room().here().get() != DiskSpace.EXHAUSTED;
     boolean paused = now - snapshotNanos < FREEING_PAUSE.toNanos();
     if (snapshots.isWasteful() && roomToFree && !paused) {
       snapshotNanos = now;
       group.freeSpace(); // whether it came to anything shows at the next look
       return true;
     }
-    if (snapshotDue(group, now) || flushDue && spec.room().here().get() == Room.FULL) {
+    if (snapshotDue(group, now) || flushDue && spec.room().here().get() == DiskSpace.FULL) {
       // One at the same index as the last takes nothing, but lets go of the log before it.
       snapshotNanos = now;
       flushNanos = now;
@@ -136,11 +136,11 @@ final class Housekeeping {
   }
 
   private boolean scarce() {
-    return spec.room().here().get().atMost(Room.SHORT);
+    return spec.room().here().get().atMost(DiskSpace.SHORT);
   }
 
-  private Effort effort() {
-    return scarce() ? Effort.THOROUGH : Effort.USUAL;
+  private Cleanup effort() {
+    return scarce() ? Cleanup.THOROUGH : Cleanup.USUAL;
   }
 
   private Duration flushInterval() {
@@ -163,11 +163,11 @@ final class Housekeeping {
    * again than otherwise.
    */
   private boolean snapshotDue(JRaftGroup group, long now) {
-    Room room = spec.room().here().get();
+    DiskSpace room = spec.room().here().get();
     boolean less = room != roomSeen && room.atMost(roomSeen);
-    boolean scarce = room.atMost(Room.SHORT);
+    boolean scarce = room.atMost(DiskSpace.SHORT);
     roomSeen = room;
-    if (room == Room.EXHAUSTED) {
+    if (room == DiskSpace.EXHAUSTED) {
       return false; // it would take the last bytes, and a snapshot that fails ends the node
     }
     long bytesMax = settings.snapshotLogBytes() / (scarce ? SHORT_LOG_SHARE : 1);

@@ -4,7 +4,6 @@ import com.alipay.sofa.jraft.conf.Configuration;
 import com.alipay.sofa.jraft.entity.Task;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.change.ChangeRing;
-import io.raftwood.raft.Answer;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Committed;
 import io.raftwood.raft.Deadline;
@@ -12,20 +11,21 @@ import io.raftwood.raft.Durations;
 import io.raftwood.raft.GroupControl;
 import io.raftwood.raft.PeerId;
 import io.raftwood.raft.Query;
+import io.raftwood.raft.QueryResult;
 import io.raftwood.raft.RaftGroup;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.ReplicaStatus;
 import io.raftwood.raft.TestFault;
 import io.raftwood.raft.apply.BarrierHashes;
 import io.raftwood.raft.apply.ChangeSource;
+import io.raftwood.raft.apply.DiskSpaceGate;
 import io.raftwood.raft.apply.ReplicaState;
-import io.raftwood.raft.apply.RoomGate;
 import io.raftwood.raft.failure.DiskFullException;
 import io.raftwood.raft.failure.GroupUnavailableException;
 import io.raftwood.raft.failure.LevelTooLowException;
 import io.raftwood.raft.failure.NotLeaderException;
 import io.raftwood.raft.jraft.snapshot.SnapshotRepair;
-import io.raftwood.raft.jraft.snapshot.SnapshotTaker.Effort;
+import io.raftwood.raft.jraft.snapshot.SnapshotTaker.Cleanup;
 import io.raftwood.raft.machine.QueryContext;
 import io.raftwood.raft.queue.BatchDelay;
 import io.raftwood.raft.queue.ClusterClock;
@@ -39,7 +39,7 @@ import io.raftwood.raft.time.WallClocks;
 import io.raftwood.storage.StorageSnapshot;
 import io.raftwood.storage.StorageView;
 import io.raftwood.storage.TabletClosedException;
-import io.raftwood.storage.TabletFigures;
+import io.raftwood.storage.TabletStats;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -59,7 +59,7 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
   private final ReplicaState state;
   private final ReplicaRole role;
   private final ProposalQueue proposals;
-  private final RoomGate gate;
+  private final DiskSpaceGate gate;
   private final GroupReads reads;
   private final BarrierHashes hashes;
   private final JRaftGroupControl control;
@@ -102,7 +102,7 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
         new TimeKeeper(
             spec.group(), settings.timeStepMax(), state, clock, walls, proposals, this::append);
     role = new ReplicaRole(spec, state, clock, time);
-    gate = new RoomGate(spec.group(), spec.machines(), spec.room().group());
+    gate = new DiskSpaceGate(spec.group(), spec.machines(), spec.room().group());
     handle = JRaftNodeHandle.start(runtime, spec, settings, state, role, lease);
     Duration lostAfter = settings.electionTimeout().multipliedBy(2);
     BatchDelay returning = BatchDelay.ofReturning(System::nanoTime, alarm);
@@ -198,7 +198,7 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
   }
 
   @Override
-  public CompletableFuture<Answer> query(
+  public CompletableFuture<QueryResult> query(
       Query query, ReadConsistency consistency, Deadline deadline, Executor executor) {
     if (consistency == ReadConsistency.LOCAL || TestFault.STALE_READS.active()) {
       return reads.local(query, consistency);
@@ -273,7 +273,7 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
 
   /** Begins to free what deletes have left on disk; does not block. */
   void freeSpace() {
-    var unused = control.snapshot(Effort.THOROUGH);
+    var unused = control.snapshot(Cleanup.THOROUGH);
   }
 
   /** The other voters that have answered this leader lately; empty on other replicas. */
@@ -367,12 +367,12 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
   }
 
   /** Sizes of the tablet. */
-  public TabletFigures figures() {
+  public TabletStats figures() {
     return state.tablet().figures();
   }
 
   /** What lets commands in by the room that the group's disks have. */
-  public RoomGate gate() {
+  public DiskSpaceGate gate() {
     return gate;
   }
 

@@ -17,7 +17,7 @@ import io.raftwood.raft.failure.GroupUnavailableException;
 import io.raftwood.raft.failure.NotLeaderException;
 import io.raftwood.raft.jraft.request.ElectionGuard;
 import io.raftwood.raft.jraft.request.TransferAnnouncement;
-import io.raftwood.raft.jraft.snapshot.SnapshotTaker.Effort;
+import io.raftwood.raft.jraft.snapshot.SnapshotTaker.Cleanup;
 import io.raftwood.raft.queue.LeaderLease;
 import io.raftwood.raft.queue.ProposalQueue;
 import java.time.Duration;
@@ -265,10 +265,10 @@ final class JRaftGroupControl implements GroupControl {
 
   @Override
   public CompletableFuture<Void> snapshot() {
-    return snapshot(Effort.PROMPT);
+    return snapshot(Cleanup.PROMPT);
   }
 
-  CompletableFuture<Void> snapshot(Effort effort) {
+  CompletableFuture<Void> snapshot(Cleanup effort) {
     return newEntry()
         .thenCompose(done -> run(closure -> handle.snapshotTaker().take(effort, closure)));
   }

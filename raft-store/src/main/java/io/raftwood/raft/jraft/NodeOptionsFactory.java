@@ -9,7 +9,7 @@ import com.alipay.sofa.jraft.storage.LogStorage;
 import com.alipay.sofa.jraft.storage.RaftMetaStorage;
 import com.alipay.sofa.jraft.storage.SnapshotStorage;
 import io.raftwood.peer.tls.PeerTls;
-import io.raftwood.raft.Room;
+import io.raftwood.raft.DiskSpace;
 import io.raftwood.raft.TestFault;
 import io.raftwood.raft.jraft.log.ChecksummedVote;
 import io.raftwood.raft.jraft.log.DurableLogStorage;
@@ -144,7 +144,7 @@ final class NodeOptionsFactory {
               uri,
               raftOptions,
               damage -> spec.faults().fault(spec.group() + ": its log is damaged", damage),
-              () -> spec.room().here().get().atMost(Room.SHORT));
+              () -> spec.room().here().get().atMost(DiskSpace.SHORT));
       log.set(storage);
       return storage;
     }

@@ -7,15 +7,15 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.util.Attribute;
 import io.netty.util.AttributeKey;
-import io.raftwood.peer.LongAnswers;
+import io.raftwood.peer.LargeResponseBudget;
 import io.raftwood.peer.PeerService;
 import io.raftwood.peer.tls.BoundPeer;
-import io.raftwood.raft.jraft.patch.QuickRequests;
+import io.raftwood.raft.jraft.patch.InlineRequests;
 
 /** Hands incoming {@link PeerFrame.Request}s to the services. */
 public final class PeerProcessor extends AsyncUserProcessor<PeerFrame.Request>
-    implements QuickRequests {
-  private static final AttributeKey<LongAnswers> UNSENT =
+    implements InlineRequests {
+  private static final AttributeKey<LargeResponseBudget> UNSENT =
       AttributeKey.valueOf("raftwood.long-answers");
 
   private final PeerServices services;
@@ -35,7 +35,7 @@ public final class PeerProcessor extends AsyncUserProcessor<PeerFrame.Request>
   @Override
   public void handleRequest(BizContext context, AsyncContext answer, PeerFrame.Request request) {
     Channel channel = context.getConnection().getChannel();
-    LongAnswers unsent = unsent(channel);
+    LargeResponseBudget unsent = unsent(channel);
     services
         .serve(
             BoundPeer.of(channel).map(BoundPeer::name),
@@ -58,17 +58,17 @@ public final class PeerProcessor extends AsyncUserProcessor<PeerFrame.Request>
             });
   }
 
-  private static LongAnswers unsent(Channel channel) {
-    Attribute<LongAnswers> kept = channel.attr(UNSENT);
+  private static LargeResponseBudget unsent(Channel channel) {
+    Attribute<LargeResponseBudget> kept = channel.attr(UNSENT);
     if (kept.get() == null) {
-      kept.setIfAbsent(new LongAnswers());
+      kept.setIfAbsent(new LargeResponseBudget());
     }
     return kept.get();
   }
 
   /** Bolt does not tell when an answer has left: what is written behind it has to wait for that. */
-  private static void watch(Channel channel, LongAnswers unsent, int bytes) {
-    if (LongAnswers.count(bytes)) {
+  private static void watch(Channel channel, LargeResponseBudget unsent, int bytes) {
+    if (LargeResponseBudget.count(bytes)) {
       channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(written -> unsent.left(bytes));
     }
   }

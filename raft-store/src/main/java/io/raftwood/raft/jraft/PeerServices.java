@@ -1,7 +1,7 @@
 package io.raftwood.raft.jraft;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.peer.LongAnswers;
+import io.raftwood.peer.LargeResponseBudget;
 import io.raftwood.peer.PeerMessageKind;
 import io.raftwood.peer.PeerService;
 import java.util.Map;
@@ -25,7 +25,7 @@ public final class PeerServices {
 
   /** Answers this node itself. Never fails: a failure becomes a {@code failed} response. */
   CompletableFuture<PeerFrame.Response> serve(int tag, Bytes request) {
-    return serve(Optional.empty(), new LongAnswers(), tag, request);
+    return serve(Optional.empty(), new LargeResponseBudget(), tag, request);
   }
 
   /**
@@ -35,7 +35,7 @@ public final class PeerServices {
    * @param unsent has room for the answer, if that is long and not {@code failed}
    */
   CompletableFuture<PeerFrame.Response> serve(
-      Optional<String> sender, LongAnswers unsent, int tag, Bytes request) {
+      Optional<String> sender, LargeResponseBudget unsent, int tag, Bytes request) {
     PeerService service = byTag.get(tag);
     if (service == null) {
       return CompletableFuture.completedFuture(

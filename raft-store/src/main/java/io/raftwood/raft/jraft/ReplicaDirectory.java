@@ -10,7 +10,7 @@ import com.alipay.sofa.jraft.option.LogStorageOptions;
 import com.alipay.sofa.jraft.option.RaftOptions;
 import com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotMetaTable;
 import io.raftwood.bytes.Bytes;
-import io.raftwood.raft.ReplicaRemains;
+import io.raftwood.raft.StoredReplicaState;
 import io.raftwood.raft.jraft.log.ConfigurationEntries;
 import io.raftwood.raft.jraft.log.DurableLogStorage;
 import io.raftwood.raft.jraft.snapshot.ChecksummedSnapshots;
@@ -179,7 +179,7 @@ public record ReplicaDirectory(Path path) {
    *
    * @throws StorageException when log or snapshot cannot be read; a fault
    */
-  public Optional<ReplicaRemains> remains(String group) {
+  public Optional<StoredReplicaState> remains(String group) {
     if (!Files.isDirectory(log()) || isRetiring() || has(Mark.DIVERGED)) {
       return Optional.empty();
     }
@@ -202,7 +202,7 @@ public record ReplicaDirectory(Path path) {
       return newest.isEmpty()
           ? Optional.empty()
           : Optional.of(
-              new ReplicaRemains(
+              new StoredReplicaState(
                   group,
                   term,
                   Math.max(last, covered),

@@ -3,7 +3,7 @@ package io.raftwood.raft.jraft;
 import com.alipay.sofa.jraft.JRaftUtils;
 import com.alipay.sofa.jraft.conf.Configuration;
 import io.raftwood.raft.CopyProgress;
-import io.raftwood.raft.Room;
+import io.raftwood.raft.DiskSpace;
 import io.raftwood.raft.SnapshotSettings;
 import io.raftwood.raft.jraft.patch.PatchedLog;
 import io.raftwood.raft.jraft.patch.RetainedLog;
@@ -58,7 +58,7 @@ public final class ReplicaSnapshots {
   /** One round, on the ticker. */
   void tick() {
     if (!retention.isIdle()) {
-      boolean diskShort = spec.room().here().get().atMost(Room.SHORT);
+      boolean diskShort = spec.room().here().get().atMost(DiskSpace.SHORT);
       retention.update(followers(), handle.durableIndex(), diskShort);
     }
     if (log.isCompactionDue() && compacting.compareAndSet(false, true)) {

@@ -4,7 +4,7 @@ import io.raftwood.change.ChangeRing;
 import io.raftwood.raft.AdmissionBudget;
 import io.raftwood.raft.FaultHandler;
 import io.raftwood.raft.PeerId;
-import io.raftwood.raft.ReplicaRoom;
+import io.raftwood.raft.ReplicaDiskSpace;
 import io.raftwood.raft.machine.Housekeeper;
 import io.raftwood.raft.machine.Machine;
 import io.raftwood.storage.TabletStore;
@@ -41,7 +41,7 @@ public record ReplicaSpec(
     List<Machine> machines,
     List<Housekeeper> housekeepers,
     AdmissionBudget budget,
-    ReplicaRoom room,
+    ReplicaDiskSpace room,
     ChangeRing changes,
     Function<PeerId, Optional<String>> nodeName,
     FaultHandler faults) {

@@ -298,10 +298,10 @@ final class ReplicationClient extends BoltRpcClient {
   }
 
   /** An answer on its way to JRaft. */
-  private abstract static class Answer implements InvokeCallback {
+  private abstract static class PendingResponse implements InvokeCallback {
     final InvokeCallback callback;
 
-    Answer(InvokeCallback callback) {
+    PendingResponse(InvokeCallback callback) {
       this.callback = callback;
     }
 
@@ -312,7 +312,7 @@ final class ReplicationClient extends BoltRpcClient {
   }
 
   /** One that comes when there is a leader again must not make the replica stand. */
-  private final class PreVote extends Answer {
+  private final class PreVote extends PendingResponse {
     private final RequestVoteRequest request;
 
     PreVote(RequestVoteRequest request, InvokeCallback callback) {
@@ -331,7 +331,7 @@ final class ReplicationClient extends BoltRpcClient {
   }
 
   /** One that tells how far a follower's log goes. */
-  private final class Acknowledgement extends Answer {
+  private final class Acknowledgement extends PendingResponse {
     private final String follower;
     private final long index;
 
@@ -351,7 +351,7 @@ final class ReplicationClient extends BoltRpcClient {
   }
 
   /** One with a read index, and perhaps the leader's clock. */
-  private static final class ReadIndex extends Answer {
+  private static final class ReadIndex extends PendingResponse {
     private final AtomicLong clock;
 
     ReadIndex(AtomicLong clock, InvokeCallback callback) {
@@ -369,7 +369,7 @@ final class ReplicationClient extends BoltRpcClient {
   }
 
   /** One that is counted until it has come. */
-  private abstract static class Awaited extends Answer {
+  private abstract static class Awaited extends PendingResponse {
     Awaited(InvokeCallback callback) {
       super(callback);
     }

@@ -21,11 +21,11 @@ public record ApplyContext(
     long clockMillis,
     int level,
     ChangeSink changes,
-    EntryRoom room) {
+    EntryBudget room) {
   /** Alone in its log entry. */
   public ApplyContext(
       StorageBatch batch, long revision, long clockMillis, int level, ChangeSink changes) {
-    this(batch, revision, clockMillis, level, changes, new EntryRoom());
+    this(batch, revision, clockMillis, level, changes, new EntryBudget());
   }
 
   /** The same, with another view of the same batch. */

@@ -30,7 +30,7 @@ public interface Machine {
 
   /**
    * Whether {@code result} says that the log entry had no room left for what a command writes
-   * ({@link EntryRoom}). Then it has changed nothing.
+   * ({@link EntryBudget}). Then it has changed nothing.
    */
   default boolean isCrowded(Bytes result) {
     return false;

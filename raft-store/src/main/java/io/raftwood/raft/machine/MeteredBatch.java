@@ -8,7 +8,7 @@ import java.util.function.LongSupplier;
 
 /**
  * A batch whose reads are charged. Its writes are not: a command has brought them along, has read
- * them, or takes {@link EntryRoom} for them.
+ * them, or takes {@link EntryBudget} for them.
  */
 public final class MeteredBatch extends MeteredView implements StorageBatch {
   private final StorageBatch batch;

@@ -2,7 +2,7 @@ package io.raftwood.raft.machine;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.raft.CorruptEntryException;
-import io.raftwood.raft.transaction.Finding;
+import io.raftwood.raft.transaction.RecordState;
 import io.raftwood.raft.transaction.Transaction;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -31,7 +31,7 @@ public interface TransactionalMachine extends Machine {
   }
 
   /** What a condition finds of the record that {@code query} is about; empty if there is none. */
-  default Optional<Finding> find(QueryContext context, Bytes query) {
+  default Optional<RecordState> find(QueryContext context, Bytes query) {
     return finding(queryWithin(context, query));
   }
 
@@ -40,7 +40,7 @@ public interface TransactionalMachine extends Machine {
    *
    * @throws CorruptEntryException when it is the answer to another kind of query
    */
-  Optional<Finding> finding(Bytes answer);
+  Optional<RecordState> finding(Bytes answer);
 
   /** Whether {@code result} says that {@code command} was refused. Then it has changed nothing. */
   boolean isRefusal(Bytes command, Bytes result);

@@ -54,7 +54,7 @@ public final class ProposalQueue {
   private final AtomicInteger commands = new AtomicInteger();
   private final AtomicInteger inFlight = new AtomicInteger();
   private final AtomicInteger inFlightCommands = new AtomicInteger();
-  private final LargeCommandPace large = new LargeCommandPace();
+  private final LargeCommandThrottle large = new LargeCommandThrottle();
   private final AtomicInteger pumpRequests = new AtomicInteger();
   private final AtomicInteger pauses = new AtomicInteger();
   private final Queue<CompletableFuture<Void>> awaitingEmptyFlight = new ConcurrentLinkedQueue<>();

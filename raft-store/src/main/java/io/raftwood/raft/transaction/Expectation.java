@@ -22,12 +22,12 @@ public record Expectation(
           OptionalLong.empty(), Optional.empty(), OptionalLong.empty(), OptionalLong.empty());
 
   /** Whether {@code found} is as wanted; empty = there is no such record. */
-  public boolean isMetBy(Optional<Finding> found) {
+  public boolean isMetBy(Optional<RecordState> found) {
     if (found.isEmpty()) {
       return equals(absence());
     }
-    Finding record = found.get();
-    if (record.equals(Finding.OTHER_TYPE)) {
+    RecordState record = found.get();
+    if (record.equals(RecordState.OTHER_TYPE)) {
       return equals(EXISTS);
     }
     return (version.isEmpty() || version.getAsLong() == record.version())

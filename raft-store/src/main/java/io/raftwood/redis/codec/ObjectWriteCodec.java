@@ -12,7 +12,7 @@ import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.redis.ObjectWrite;
-import io.raftwood.redis.ObjectWrite.FieldAnswer;
+import io.raftwood.redis.ObjectWrite.FieldReply;
 import io.raftwood.redis.RedisWrite.Pair;
 import io.raftwood.redis.SetOperation;
 import java.util.ArrayList;
@@ -37,7 +37,7 @@ final class ObjectWriteCodec {
   private static final int MOVE_MEMBER = 34;
   private static final int STORE_SET = 35;
 
-  private static final FieldAnswer[] ANSWERS = FieldAnswer.values();
+  private static final FieldReply[] ANSWERS = FieldReply.values();
   private static final SetOperation[] OPERATIONS = SetOperation.values();
   private static final ObjectWrite.Handler<ByteWriter> ENCODER = new Encoder();
 

@@ -22,7 +22,7 @@ import io.raftwood.redis.RedisLimits;
 import io.raftwood.redis.RedisWrite;
 import io.raftwood.redis.RedisWrite.ExpireWhen;
 import io.raftwood.redis.RedisWrite.Pair;
-import io.raftwood.redis.RedisWrite.SetAnswer;
+import io.raftwood.redis.RedisWrite.SetReply;
 import io.raftwood.redis.RedisWrite.When;
 import io.raftwood.redis.SortedSetWrite;
 import java.util.ArrayList;
@@ -49,7 +49,7 @@ public final class RedisWriteCodec {
   private static final int COPY = 13;
 
   private static final When[] WHEN = When.values();
-  private static final SetAnswer[] ANSWERS = SetAnswer.values();
+  private static final SetReply[] ANSWERS = SetReply.values();
   private static final ExpireWhen[] EXPIRE_WHEN = ExpireWhen.values();
   private static final RedisWrite.Handler<ByteWriter> ENCODER = new Encoder();
 
@@ -150,7 +150,7 @@ public final class RedisWriteCodec {
       return new RedisWrite.Expire(key, expiry, readOne(reader, EXPIRE_WHEN));
     }
     When when = readOne(reader, WHEN);
-    SetAnswer answer = readOne(reader, ANSWERS);
+    SetReply answer = readOne(reader, ANSWERS);
     return new RedisWrite.Set(key, readValue(reader), expiry, when, answer);
   }
 

@@ -11,10 +11,10 @@ import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.redis.Combination;
 import io.raftwood.redis.Combination.Kind;
 import io.raftwood.redis.Combination.Sum;
+import io.raftwood.redis.LexBound;
 import io.raftwood.redis.MemberRange;
 import io.raftwood.redis.MemberSelection;
-import io.raftwood.redis.NameCut;
-import io.raftwood.redis.ScoreCut;
+import io.raftwood.redis.ScoreBound;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -53,27 +53,27 @@ final class SortedSetFields {
     };
   }
 
-  private static ByteWriter writeCut(ByteWriter writer, ScoreCut cut) {
+  private static ByteWriter writeCut(ByteWriter writer, ScoreBound cut) {
     return RedisFields.writeDouble(writeFlag(writer, cut.behind()), cut.score());
   }
 
-  private static ScoreCut readScoreCut(ByteReader reader) {
+  private static ScoreBound readScoreCut(ByteReader reader) {
     boolean behind = readFlag(reader);
-    return new ScoreCut(RedisFields.readDouble(reader), behind);
+    return new ScoreBound(RedisFields.readDouble(reader), behind);
   }
 
-  private static ByteWriter writeCut(ByteWriter writer, NameCut cut) {
+  private static ByteWriter writeCut(ByteWriter writer, LexBound cut) {
     if (cut.member().isEmpty()) {
       return writer.u8(END);
     }
     return RedisFields.writeElement(writer.u8(cut.behind() ? BEHIND : BEFORE), cut.member().get());
   }
 
-  private static NameCut readNameCut(ByteReader reader) {
+  private static LexBound readNameCut(ByteReader reader) {
     int place = reader.count(END);
     return place == END
-        ? NameCut.END
-        : new NameCut(Optional.of(RedisFields.readElement(reader)), place == BEHIND);
+        ? LexBound.END
+        : new LexBound(Optional.of(RedisFields.readElement(reader)), place == BEHIND);
   }
 
   static ByteWriter writeSelection(ByteWriter writer, MemberSelection selection) {

@@ -11,8 +11,8 @@ import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.redis.RedisLimits;
 import io.raftwood.redis.RedisWrite;
 import io.raftwood.redis.SortedSetWrite;
-import io.raftwood.redis.SortedSetWrite.AddAnswer;
-import io.raftwood.redis.SortedSetWrite.PopAnswer;
+import io.raftwood.redis.SortedSetWrite.AddReply;
+import io.raftwood.redis.SortedSetWrite.PopReply;
 import io.raftwood.redis.SortedSetWrite.Scored;
 import io.raftwood.redis.SortedSetWrite.Than;
 import java.util.ArrayList;
@@ -31,8 +31,8 @@ final class SortedSetWriteCodec {
 
   private static final RedisWrite.When[] WHEN = RedisWrite.When.values();
   private static final Than[] THAN = Than.values();
-  private static final AddAnswer[] ADD_ANSWERS = AddAnswer.values();
-  private static final PopAnswer[] POP_ANSWERS = PopAnswer.values();
+  private static final AddReply[] ADD_ANSWERS = AddReply.values();
+  private static final PopReply[] POP_ANSWERS = PopReply.values();
   private static final SortedSetWrite.Handler<ByteWriter> ENCODER = new Encoder();
 
   private SortedSetWriteCodec() {}
@@ -75,7 +75,7 @@ final class SortedSetWriteCodec {
     Bytes key = readKey(reader);
     RedisWrite.When when = readOne(reader, WHEN);
     Than than = readOne(reader, THAN);
-    AddAnswer answer = readOne(reader, ADD_ANSWERS);
+    AddReply answer = readOne(reader, ADD_ANSWERS);
     int count = RedisFields.readCount(reader);
     List<Scored> members = new ArrayList<>(Math.min(count, reader.remaining()));
     for (int i = 0; i < count; i++) {

@@ -8,7 +8,7 @@ import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.RedisNumbers;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisSyntaxException;
-import io.raftwood.redis.syntax.Words;
+import io.raftwood.redis.syntax.Arguments;
 import java.util.Arrays;
 import java.util.List;
 
@@ -26,13 +26,13 @@ final class BitmapCommands {
 
   private BitmapCommands() {}
 
-  private static RedisReply getBit(CommandContext context, Words arguments) {
+  private static RedisReply getBit(CommandContext context, Arguments arguments) {
     Bytes key = arguments.key();
     long offset = offset(arguments.any(), READABLE_BITS);
     return bit(context.found().key(key).map(FoundKey::value).orElse(Bytes.EMPTY), offset);
   }
 
-  private static RedisReply setBit(CommandContext context, Words arguments) {
+  private static RedisReply setBit(CommandContext context, Arguments arguments) {
     Bytes name = arguments.key();
     long offset = offset(arguments.any(), WRITABLE_BITS);
     long bit = RedisNumbers.whole(arguments.any()).orElse(-1);

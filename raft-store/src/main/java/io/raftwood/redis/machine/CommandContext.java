@@ -14,8 +14,8 @@ import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisSyntaxException;
 import io.raftwood.redis.RedisTransaction;
 import io.raftwood.redis.RedisWrite;
+import io.raftwood.redis.syntax.Arguments;
 import io.raftwood.redis.syntax.RedisSyntax;
-import io.raftwood.redis.syntax.Words;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -107,7 +107,8 @@ final class CommandContext {
   }
 
   private RedisReply implement(CommandSpec spec, List<Bytes> arguments) {
-    return spec.implementation().run(this, new Words(spec.form().name(), arguments, this::seed));
+    return spec.implementation()
+        .run(this, new Arguments(spec.form().name(), arguments, this::seed));
   }
 
   private static RedisReply reply(Supplier<RedisReply> command) {

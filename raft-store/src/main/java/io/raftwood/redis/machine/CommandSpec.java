@@ -9,10 +9,10 @@ import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisWrite;
 import io.raftwood.redis.codec.RedisWriteCodec;
-import io.raftwood.redis.syntax.CommandForm;
-import io.raftwood.redis.syntax.FormReader;
+import io.raftwood.redis.syntax.Arguments;
+import io.raftwood.redis.syntax.CommandParser;
+import io.raftwood.redis.syntax.CommandSignature;
 import io.raftwood.redis.syntax.RedisSyntax;
-import io.raftwood.redis.syntax.Words;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -29,12 +29,12 @@ import java.util.function.UnaryOperator;
  * @param parser for a command that is logged as a record with a tag of its own
  */
 record CommandSpec(
-    CommandForm form,
+    CommandSignature form,
     Set<CommandFlag> flags,
     int level,
     UnaryOperator<List<Bytes>> keyFinder,
     Implementation implementation,
-    Optional<FormReader> parser) {
+    Optional<CommandParser> parser) {
 
   /** What a command does on a replica. */
   @FunctionalInterface
@@ -45,21 +45,21 @@ record CommandSpec(
      *
      * @param arguments positioned after the name; their number fits the arity
      */
-    RedisReply run(CommandContext context, Words arguments);
+    RedisReply run(CommandContext context, Arguments arguments);
   }
 
   /** A command that reads the key in its first argument. */
   static CommandSpec read(String name, int arity, Implementation implementation) {
-    return of(new CommandForm(name, arity, false, 1, 1, 1), implementation);
+    return of(new CommandSignature(name, arity, false, 1, 1, 1), implementation);
   }
 
   /** A command that may change the key in its first argument. */
   static CommandSpec write(String name, int arity, Implementation implementation) {
-    return of(new CommandForm(name, arity, true, 1, 1, 1), implementation);
+    return of(new CommandSignature(name, arity, true, 1, 1, 1), implementation);
   }
 
   /** A command with its keys at the positions that {@code form} gives. */
-  static CommandSpec of(CommandForm form, Implementation implementation) {
+  static CommandSpec of(CommandSignature form, Implementation implementation) {
     return new CommandSpec(
         form,
         form.writes() ? Set.of(CommandFlag.WRITE) : Set.of(),
@@ -70,7 +70,7 @@ record CommandSpec(
   }
 
   /** A command that is parsed to a record, which has its keys. Listings span groups. */
-  static CommandSpec ofRecord(FormReader parser) {
+  static CommandSpec ofRecord(CommandParser parser) {
     CommandSpec spec =
         of(
             parser.form(),
@@ -116,13 +116,13 @@ record CommandSpec(
         || RedisWriteCodec.removes(RedisWriteCodec.encode(write));
   }
 
-  private static List<Bytes> positionalKeys(CommandForm form, List<Bytes> arguments) {
+  private static List<Bytes> positionalKeys(CommandSignature form, List<Bytes> arguments) {
     int last = form.lastKey() < 0 ? arguments.size() + form.lastKey() : form.lastKey();
     List<Bytes> keys = new ArrayList<>();
     for (int at = form.firstKey(); at > 0 && at <= last; at += form.keyStep()) {
-      keys.add(Words.key(arguments.get(at)));
+      keys.add(Arguments.key(arguments.get(at)));
     }
-    Words.requireKeys(keys.size());
+    Arguments.requireKeys(keys.size());
     return keys;
   }
 }

@@ -2,9 +2,9 @@ package io.raftwood.redis.machine;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.redis.RedisCommand;
-import io.raftwood.redis.syntax.CommandForm;
+import io.raftwood.redis.syntax.Arguments;
+import io.raftwood.redis.syntax.CommandSignature;
 import io.raftwood.redis.syntax.RedisSyntax;
-import io.raftwood.redis.syntax.Words;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -33,16 +33,16 @@ public final class CommandTable {
           .map(name -> name.substring(0, name.indexOf('|')))
           .collect(Collectors.toUnmodifiableSet());
 
-  private static final List<CommandForm> FORMS =
+  private static final List<CommandSignature> FORMS =
       BY_NAME.values().stream()
           .map(CommandSpec::form)
-          .sorted(Comparator.comparing(CommandForm::name))
+          .sorted(Comparator.comparing(CommandSignature::name))
           .toList();
 
   private CommandTable() {}
 
   /** The forms of all commands and subcommands, by name. */
-  public static List<CommandForm> forms() {
+  public static List<CommandSignature> forms() {
     return FORMS;
   }
 
@@ -53,7 +53,7 @@ public final class CommandTable {
    * @throws io.raftwood.redis.RedisSyntaxException when they do not fit; it has the reply
    */
   public static Optional<RedisCommand> parse(List<Bytes> arguments) {
-    return parse(Words.lower(arguments.get(0)), arguments);
+    return parse(Arguments.lower(arguments.get(0)), arguments);
   }
 
   /** The same for a caller that has the name in lower case already. */
@@ -67,12 +67,12 @@ public final class CommandTable {
   }
 
   static Optional<CommandSpec> find(List<Bytes> arguments) {
-    return find(Words.lower(arguments.get(0)), arguments);
+    return find(Arguments.lower(arguments.get(0)), arguments);
   }
 
   static Optional<CommandSpec> find(String name, List<Bytes> arguments) {
     if (arguments.size() > 1 && WITH_SUBCOMMANDS.contains(name)) {
-      return Optional.ofNullable(BY_NAME.get(name + "|" + Words.lower(arguments.get(1))));
+      return Optional.ofNullable(BY_NAME.get(name + "|" + Arguments.lower(arguments.get(1))));
     }
     return name.indexOf('|') < 0 ? Optional.ofNullable(BY_NAME.get(name)) : Optional.empty();
   }

@@ -16,7 +16,7 @@ import java.util.function.BiPredicate;
  *
  * @param others one that is empty does not exist
  */
-record Difference(FoundObject first, List<Optional<FoundObject>> others, Effort effort) {
+record Difference(FoundObject first, List<Optional<FoundObject>> others, WorkLimit effort) {
   private static final long CHUNK_BYTES = 8 << 20;
 
   /**

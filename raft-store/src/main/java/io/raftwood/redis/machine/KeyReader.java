@@ -149,15 +149,15 @@ record KeyReader(QueryContext context) implements RedisRead.Handler<RedisReply> 
 
   @Override
   public RedisReply ofObjects(RedisRead.OfObjects query) {
-    return answer(query, Effort.whole(context));
+    return answer(query, WorkLimit.whole(context));
   }
 
   @Override
   public RedisReply ifShort(RedisRead.IfShort query) {
-    return answer(query.read(), Effort.brief(context));
+    return answer(query.read(), WorkLimit.brief(context));
   }
 
-  private RedisReply answer(RedisRead.OfObjects query, Effort effort) {
+  private RedisReply answer(RedisRead.OfObjects query, WorkLimit effort) {
     if (query instanceof ObjectRead read) {
       return read.dispatch(new ObjectReader(names(), effort));
     }

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Answers one query about objects. Its context has a view of one moment. */
-record ObjectReader(FoundNames names, Effort effort) implements ObjectRead.Handler<RedisReply> {
+record ObjectReader(FoundNames names, WorkLimit effort) implements ObjectRead.Handler<RedisReply> {
   private static final RedisReply END = new RedisReply.Bulk(Bytes.utf8("0"));
 
   /** More elements are looked at only if they stand at one place. */

@@ -7,7 +7,7 @@ import io.raftwood.kv.ObjectType;
 import io.raftwood.kv.machine.FoundObject;
 import io.raftwood.kv.machine.StoredObject;
 import io.raftwood.redis.ObjectWrite;
-import io.raftwood.redis.ObjectWrite.FieldAnswer;
+import io.raftwood.redis.ObjectWrite.FieldReply;
 import io.raftwood.redis.ObjectWrite.PopMembers;
 import io.raftwood.redis.RedisErrors;
 import io.raftwood.redis.RedisLimits;
@@ -35,7 +35,7 @@ record ObjectWriter(StoredNames names) implements ObjectWrite.Handler<RedisReply
   @Override
   public RedisReply setFields(ObjectWrite.SetFields command) {
     StoredObject hash = names.object(command.key(), ObjectType.HASH);
-    boolean onlyNew = command.answer() == FieldAnswer.IF_ABSENT;
+    boolean onlyNew = command.answer() == FieldReply.IF_ABSENT;
     if (onlyNew && hash.found().filter(found -> hasAny(found, command.fields())).isPresent()) {
       return NO;
     }
@@ -47,7 +47,7 @@ record ObjectWriter(StoredNames names) implements ObjectWrite.Handler<RedisReply
       added += hash.put(field.key(), field.value()) ? 1 : 0;
     }
     hash.save();
-    return command.answer() == FieldAnswer.STATUS ? RedisReply.OK : new RedisReply.Number(added);
+    return command.answer() == FieldReply.STATUS ? RedisReply.OK : new RedisReply.Number(added);
   }
 
   private static boolean hasAny(FoundObject hash, List<Pair> fields) {
@@ -176,7 +176,7 @@ record ObjectWriter(StoredNames names) implements ObjectWrite.Handler<RedisReply
   @Override
   public RedisReply storeSet(ObjectWrite.StoreSet command) {
     List<Bytes> members = new ArrayList<>();
-    Effort effort = names.effort();
+    WorkLimit effort = names.effort();
     new SetAlgebra(names.found(), command.sets(), effort)
         .forEach(
             command.operation(),

@@ -24,11 +24,11 @@ final class RandomElements {
   private static final int WALKS_MAX = 1000;
 
   private final FoundObject object;
-  private final Effort effort;
+  private final WorkLimit effort;
   private final SeededNumbers random;
 
   /** Of {@code object}, which has an element at least. */
-  RandomElements(FoundObject object, long seed, Effort effort) {
+  RandomElements(FoundObject object, long seed, WorkLimit effort) {
     this.object = object;
     this.effort = effort;
     this.random = new SeededNumbers(seed);

@@ -12,7 +12,7 @@ import io.raftwood.raft.machine.MeteredBatch;
 import io.raftwood.raft.machine.MeteredView;
 import io.raftwood.raft.machine.QueryContext;
 import io.raftwood.raft.machine.TransactionalMachine;
-import io.raftwood.raft.transaction.Finding;
+import io.raftwood.raft.transaction.RecordState;
 import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.GenericCommand;
 import io.raftwood.redis.Invocation;
@@ -251,11 +251,11 @@ public final class RedisMachine implements TransactionalMachine {
 
   /** Conditions are about the revision of a key, which stands for its version. */
   @Override
-  public Optional<Finding> finding(Bytes answer) {
+  public Optional<RecordState> finding(Bytes answer) {
     if (RedisReplyCodec.decode(answer) instanceof RedisReply.Number revision) {
       return revision.number() == 0
           ? Optional.empty()
-          : Optional.of(new Finding(revision.number(), Bytes.EMPTY));
+          : Optional.of(new RecordState(revision.number(), Bytes.EMPTY));
     }
     throw new CorruptEntryException("a condition of family " + RedisCommand.FAMILY);
   }

@@ -5,8 +5,8 @@ import io.raftwood.bytes.DecimalText;
 import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.script.ScriptRun;
-import io.raftwood.redis.syntax.CommandForm;
-import io.raftwood.redis.syntax.Words;
+import io.raftwood.redis.syntax.Arguments;
+import io.raftwood.redis.syntax.CommandSignature;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,12 +42,12 @@ record ScriptCalls(CommandContext context, boolean mayWrite) implements ScriptRu
       RedisReply.Error.of("This Redis command is not allowed from script");
 
   private static CommandSpec keyless(String name, int arity, CommandSpec.Implementation code) {
-    return CommandSpec.of(new CommandForm(name, arity, false, 0, 0, 0), code);
+    return CommandSpec.of(new CommandSignature(name, arity, false, 0, 0, 0), code);
   }
 
   @Override
   public RedisReply call(List<Bytes> arguments) {
-    String name = Words.lower(arguments.get(0));
+    String name = Arguments.lower(arguments.get(0));
     Optional<CommandSpec> found = find(name, arguments);
     if (found.isEmpty()) {
       return FORBIDDEN.contains(name)
@@ -69,7 +69,7 @@ record ScriptCalls(CommandContext context, boolean mayWrite) implements ScriptRu
 
   @Override
   public boolean knows(List<Bytes> arguments) {
-    String name = Words.lower(arguments.get(0));
+    String name = Arguments.lower(arguments.get(0));
     return FORBIDDEN.contains(name) || find(name, arguments).isPresent();
   }
 
@@ -80,7 +80,7 @@ record ScriptCalls(CommandContext context, boolean mayWrite) implements ScriptRu
         .or(() -> Optional.ofNullable(OF_CONNECTION.get(name)));
   }
 
-  private static RedisReply time(CommandContext context, Words arguments) {
+  private static RedisReply time(CommandContext context, Arguments arguments) {
     long millis = context.found().context().clock().nowMillis();
     return new RedisReply.Array(
         List.of(
@@ -88,7 +88,7 @@ record ScriptCalls(CommandContext context, boolean mayWrite) implements ScriptRu
             new RedisReply.Bulk(DecimalText.format(millis % 1000 * 1000))));
   }
 
-  private static RedisReply ping(CommandContext context, Words arguments) {
+  private static RedisReply ping(CommandContext context, Arguments arguments) {
     if (arguments.left() > 1) {
       throw arguments.wrongNumber();
     }
@@ -97,7 +97,7 @@ record ScriptCalls(CommandContext context, boolean mayWrite) implements ScriptRu
         : new RedisReply.Status("PONG");
   }
 
-  private static RedisReply select(CommandContext context, Words arguments) {
+  private static RedisReply select(CommandContext context, Arguments arguments) {
     return arguments.number() == 0
         ? RedisReply.OK
         : RedisReply.Error.of("DB index is out of range");

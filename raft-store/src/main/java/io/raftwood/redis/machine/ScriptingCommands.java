@@ -13,8 +13,8 @@ import io.raftwood.redis.script.ReplyTooLongException;
 import io.raftwood.redis.script.Script;
 import io.raftwood.redis.script.ScriptCache;
 import io.raftwood.redis.script.ScriptRun;
-import io.raftwood.redis.syntax.CommandForm;
-import io.raftwood.redis.syntax.Words;
+import io.raftwood.redis.syntax.Arguments;
+import io.raftwood.redis.syntax.CommandSignature;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -61,7 +61,7 @@ final class ScriptingCommands {
   private static CommandSpec evaluating(String name, boolean writes, boolean bySha) {
     CommandSpec spec =
         CommandSpec.of(
-                new CommandForm(name, -3, writes, 0, 0, 0, 2),
+                new CommandSignature(name, -3, writes, 0, 0, 0, 2),
                 (context, arguments) -> evaluate(context, arguments, writes, bySha))
             .withKeys(arguments -> keys(arguments, bySha))
             .with(CommandFlag.SCRIPT, CommandFlag.NO_SCRIPT);
@@ -70,7 +70,7 @@ final class ScriptingCommands {
 
   private static CommandSpec inAllGroups(
       String name, int arity, boolean writes, CommandSpec.Implementation implementation) {
-    return CommandSpec.of(new CommandForm(name, arity, writes, 0, 0, 0), implementation)
+    return CommandSpec.of(new CommandSignature(name, arity, writes, 0, 0, 0), implementation)
         .with(CommandFlag.ALL_GROUPS, CommandFlag.NO_SCRIPT);
   }
 
@@ -99,19 +99,19 @@ final class ScriptingCommands {
   }
 
   private static int keyCount(Bytes argument, int following) {
-    long count = Words.number(argument);
+    long count = Arguments.number(argument);
     if (count > following) {
       throw RedisSyntaxException.of("Number of keys can't be greater than number of args");
     }
     if (count < 0) {
       throw RedisSyntaxException.of("Number of keys can't be negative");
     }
-    Words.requireKeys((int) count);
+    Arguments.requireKeys((int) count);
     return (int) count;
   }
 
   private static RedisReply evaluate(
-      CommandContext context, Words arguments, boolean writes, boolean bySha) {
+      CommandContext context, Arguments arguments, boolean writes, boolean bySha) {
     Script script =
         bySha ? stored(context, arguments.any()) : compile(context, arguments.any(), writes);
     if (!writes && script.access() == Script.Access.WRITES) {
@@ -171,18 +171,18 @@ final class ScriptingCommands {
   }
 
   private static Optional<Bytes> sha(Bytes name) {
-    String digits = name.length() == SHA_DIGITS ? Words.lower(name) : "-";
+    String digits = name.length() == SHA_DIGITS ? Arguments.lower(name) : "-";
     return digits.chars().allMatch(HexFormat::isHexDigit)
         ? Optional.of(Bytes.fromHex(digits))
         : Optional.empty();
   }
 
-  private static RedisReply load(CommandContext context, Words arguments) {
+  private static RedisReply load(CommandContext context, Arguments arguments) {
     return new RedisReply.Bulk(Bytes.utf8(compile(context, arguments.any(), true).sha().toHex()));
   }
 
-  private static RedisReply exists(CommandContext context, Words arguments) {
-    Words.requireKeys(arguments.left());
+  private static RedisReply exists(CommandContext context, Arguments arguments) {
+    Arguments.requireKeys(arguments.left());
     List<RedisReply> replies = new ArrayList<>();
     for (Bytes name : arguments.rest()) {
       boolean there = sha(name).flatMap(sha -> find(context, sha)).isPresent();
@@ -191,7 +191,7 @@ final class ScriptingCommands {
     return new RedisReply.Array(replies);
   }
 
-  private static RedisReply flush(CommandContext context, Words arguments) {
+  private static RedisReply flush(CommandContext context, Arguments arguments) {
     if (arguments.left() > 1
         || arguments.hasNext() && !Set.of("sync", "async").contains(arguments.option())) {
       return RedisReply.Error.of("SCRIPT FLUSH only support SYNC|ASYNC option");

@@ -19,10 +19,10 @@ import java.util.stream.Stream;
 /** What several sets make. One that does not exist is empty. For one call. */
 final class SetAlgebra {
   private final List<Optional<FoundObject>> sets = new ArrayList<>();
-  private final Effort effort;
+  private final WorkLimit effort;
 
   /** Of the sets {@code names}; refuses what is none. */
-  SetAlgebra(FoundNames found, List<Bytes> names, Effort effort) {
+  SetAlgebra(FoundNames found, List<Bytes> names, WorkLimit effort) {
     this.effort = effort;
     Map<Bytes, Optional<FoundObject>> known = new HashMap<>();
     for (Bytes name : names) {

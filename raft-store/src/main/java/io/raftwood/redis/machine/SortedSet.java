@@ -5,10 +5,10 @@ import io.raftwood.kv.ScoreValue;
 import io.raftwood.kv.machine.FoundObject;
 import io.raftwood.kv.machine.ScoreOrder;
 import io.raftwood.kv.machine.ScoredMembers;
+import io.raftwood.redis.LexBound;
 import io.raftwood.redis.MemberRange;
 import io.raftwood.redis.MemberSelection;
-import io.raftwood.redis.NameCut;
-import io.raftwood.redis.ScoreCut;
+import io.raftwood.redis.ScoreBound;
 import io.raftwood.redis.SortedSetWrite.Scored;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,9 +20,9 @@ final class SortedSet {
 
   private final FoundObject object;
   private final ScoreOrder order;
-  private final Effort effort;
+  private final WorkLimit effort;
 
-  SortedSet(FoundObject object, Effort effort) {
+  SortedSet(FoundObject object, WorkLimit effort) {
     this.effort = effort;
     this.object = object;
     this.order = ScoreOrder.of(object);
@@ -91,13 +91,13 @@ final class SortedSet {
         : place(((MemberRange.ByName) range).to());
   }
 
-  private static Optional<Bytes> place(ScoreCut cut) {
+  private static Optional<Bytes> place(ScoreBound cut) {
     return Optional.of(ScoreOrder.place(cut.score(), cut.behind()));
   }
 
   /** Means something if the members are in the order of their bytes, as they are at one score. */
-  private Optional<Bytes> place(NameCut cut) {
-    if (cut.equals(NameCut.START)) {
+  private Optional<Bytes> place(LexBound cut) {
+    if (cut.equals(LexBound.START)) {
       return Optional.of(Bytes.EMPTY);
     }
     if (cut.member().isEmpty()) {

@@ -29,10 +29,10 @@ final class SortedSetAlgebra {
   private final List<Source> sources = new ArrayList<>();
   private final Kind kind;
   private final Sum sum;
-  private final Effort effort;
+  private final WorkLimit effort;
 
   /** Refuses what is no set. */
-  SortedSetAlgebra(FoundNames names, Combination combination, Effort effort) {
+  SortedSetAlgebra(FoundNames names, Combination combination, WorkLimit effort) {
     this.kind = combination.kind();
     this.sum = combination.sum();
     this.effort = effort;

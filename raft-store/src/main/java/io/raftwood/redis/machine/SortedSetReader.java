@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Answers one query about sorted sets. Its context has a view of one moment. */
-record SortedSetReader(FoundNames names, Effort effort)
+record SortedSetReader(FoundNames names, WorkLimit effort)
     implements SortedSetRead.Handler<RedisReply> {
   private Optional<SortedSet> find(Bytes key) {
     return names.object(key, ObjectType.SORTED_SET).map(found -> new SortedSet(found, effort));

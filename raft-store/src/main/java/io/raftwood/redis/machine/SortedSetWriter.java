@@ -12,8 +12,8 @@ import io.raftwood.redis.RedisLimits;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisWrite.When;
 import io.raftwood.redis.SortedSetWrite;
-import io.raftwood.redis.SortedSetWrite.AddAnswer;
-import io.raftwood.redis.SortedSetWrite.PopAnswer;
+import io.raftwood.redis.SortedSetWrite.AddReply;
+import io.raftwood.redis.SortedSetWrite.PopReply;
 import io.raftwood.redis.SortedSetWrite.Scored;
 import java.util.List;
 import java.util.Optional;
@@ -34,7 +34,7 @@ record SortedSetWriter(StoredNames names) implements SortedSetWrite.Handler<Redi
   @Override
   public RedisReply add(SortedSetWrite.Add command) {
     StoredObject set = names.object(command.key(), TYPE);
-    boolean increments = command.answer() == AddAnswer.SCORE;
+    boolean increments = command.answer() == AddReply.SCORE;
     if (set.found().isEmpty()) {
       if (command.when() == When.PRESENT) {
         return increments ? RedisReply.NIL : NONE;
@@ -57,7 +57,7 @@ record SortedSetWriter(StoredNames names) implements SortedSetWrite.Handler<Redi
     if (changed > 0) {
       set.save();
     }
-    return new RedisReply.Number(command.answer() == AddAnswer.CHANGED ? changed : added);
+    return new RedisReply.Number(command.answer() == AddReply.CHANGED ? changed : added);
   }
 
   private static RedisReply increment(StoredObject set, SortedSetWrite.Add command) {
@@ -142,7 +142,7 @@ record SortedSetWriter(StoredNames names) implements SortedSetWrite.Handler<Redi
         return answer(command.answer(), key, pop(set, set.found().get(), command));
       }
     }
-    return command.answer() == PopAnswer.NAMED
+    return command.answer() == PopReply.NAMED
         ? RedisReply.NO_ARRAY
         : new RedisReply.Array(List.of());
   }
@@ -158,7 +158,7 @@ record SortedSetWriter(StoredNames names) implements SortedSetWrite.Handler<Redi
     return members;
   }
 
-  private static RedisReply answer(PopAnswer answer, Bytes key, List<Scored> members) {
+  private static RedisReply answer(PopReply answer, Bytes key, List<Scored> members) {
     return switch (answer) {
       case ONE -> pair(members.get(0));
       case PAIRS -> SortedSetReader.pairs(members);

@@ -100,7 +100,7 @@ final class StoredName {
   /** All elements are written again, so there is a bound. */
   private void copy(FoundObject from, Bytes to) {
     List<RandomElements.Element> copied = new ArrayList<>();
-    Effort effort = Effort.of(context);
+    WorkLimit effort = WorkLimit.of(context);
     try (Elements elements = from.all()) {
       while (elements.next()) {
         if (copied.size() == RedisLimits.KEYS_MAX) {

@@ -45,8 +45,8 @@ record StoredNames(ApplyContext context) {
   }
 
   /** How much the command may look at and write of what it did not bring along. */
-  Effort effort() {
-    return Effort.of(context);
+  WorkLimit effort() {
+    return WorkLimit.of(context);
   }
 
   /** The same as a query sees it, with what the command has changed so far. */

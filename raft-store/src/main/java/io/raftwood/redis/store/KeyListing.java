@@ -5,8 +5,8 @@ import io.raftwood.kv.KvGroups;
 import io.raftwood.kv.KvQuery;
 import io.raftwood.kv.KvResult;
 import io.raftwood.kv.SlotRange;
-import io.raftwood.kv.walk.ScanCursor;
-import io.raftwood.kv.walk.ScanWalk;
+import io.raftwood.kv.scan.ClusterScan;
+import io.raftwood.kv.scan.ScanCursor;
 import io.raftwood.raft.GroupClient;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
@@ -64,7 +64,7 @@ record KeyListing(
                       .thenApply(KeyListing::keys),
                   KeyListing::plus)
               .thenCombine(
-                  ObjectWalk.count(client, group.slots().from(), options), KeyListing::plus);
+                  ObjectScan.count(client, group.slots().from(), options), KeyListing::plus);
     }
     return sum;
   }
@@ -93,9 +93,10 @@ record KeyListing(
   }
 
   private CompletableFuture<Replicated<RedisReply>> anyKey(int slot) {
-    ObjectWalk objects =
-        new ObjectWalk(client, groups, options, new SlotRange(slot, Slot.COUNT), Optional.empty());
-    return ScanWalk.page(groups, ScanWalk.Request.ofKeys(ScanCursor.atSlot(slot), CHOICE), options)
+    ObjectScan objects =
+        new ObjectScan(client, groups, options, new SlotRange(slot, Slot.COUNT), Optional.empty());
+    return ClusterScan.page(
+            groups, ClusterScan.Request.ofKeys(ScanCursor.atSlot(slot), CHOICE), options)
         .thenCombine(
             objects.next(),
             (page, names) -> {

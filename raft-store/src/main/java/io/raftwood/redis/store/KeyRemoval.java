@@ -6,7 +6,7 @@ import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.KvQuery;
 import io.raftwood.kv.KvResult;
 import io.raftwood.kv.SlotRange;
-import io.raftwood.kv.walk.StepLoop;
+import io.raftwood.kv.scan.StepLoop;
 import io.raftwood.raft.GroupClient;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
@@ -51,7 +51,7 @@ final class KeyRemoval {
   static CompletableFuture<Replicated<RedisReply>> run(
       GroupClient client, KvGroups groups, RequestOptions options) {
     KeyRemoval removal = new KeyRemoval(client, groups, options);
-    ObjectWalk objects = new ObjectWalk(client, groups, options, SlotRange.ALL, Optional.empty());
+    ObjectScan objects = new ObjectScan(client, groups, options, SlotRange.ALL, Optional.empty());
     return StepLoop.run(removal::step)
         .thenCompose(done -> StepLoop.run(() -> removal.objects(objects)))
         .handle(
@@ -83,7 +83,7 @@ final class KeyRemoval {
         .thenApply(done -> !done || goOn(page));
   }
 
-  private CompletableFuture<Boolean> objects(ObjectWalk walk) {
+  private CompletableFuture<Boolean> objects(ObjectScan walk) {
     return walk.next()
         .thenCompose(names -> StepLoop.run(() -> remove(names).thenApply(done -> !done)))
         .thenApply(done -> walk.hasNext());

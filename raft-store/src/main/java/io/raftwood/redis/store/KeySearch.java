@@ -5,8 +5,8 @@ import io.raftwood.kv.KvGroups;
 import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.NameRange;
 import io.raftwood.kv.SlotRange;
-import io.raftwood.kv.walk.RangeWalk;
-import io.raftwood.kv.walk.StepLoop;
+import io.raftwood.kv.scan.ClusterRangeScan;
+import io.raftwood.kv.scan.StepLoop;
 import io.raftwood.raft.GroupClient;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
@@ -48,20 +48,20 @@ final class KeySearch {
       RequestOptions options,
       LongConsumer memory) {
     KeySearch search = new KeySearch(groups, pattern, options, memory);
-    ObjectWalk objects = new ObjectWalk(client, groups, options, SlotRange.ALL, Optional.empty());
+    ObjectScan objects = new ObjectScan(client, groups, options, SlotRange.ALL, Optional.empty());
     return StepLoop.run(search::step)
         .thenCompose(done -> StepLoop.run(() -> search.objects(objects)))
         .thenApply(done -> new Replicated<>(search.reply(), -1, search.stale));
   }
 
   private CompletableFuture<Boolean> step() {
-    RangeWalk.Request page =
-        new RangeWalk.Request(Bytes.EMPTY, rest, false, KvLimits.PAGE_RECORDS_MAX, false);
-    return RangeWalk.page(groups, page, options).thenApply(this::take);
+    ClusterRangeScan.Request page =
+        new ClusterRangeScan.Request(Bytes.EMPTY, rest, false, KvLimits.PAGE_RECORDS_MAX, false);
+    return ClusterRangeScan.page(groups, page, options).thenApply(this::take);
   }
 
   /** Takes a page; whether to ask for the next one. */
-  private boolean take(Replicated<RangeWalk.Page> page) {
+  private boolean take(Replicated<ClusterRangeScan.Page> page) {
     stale |= page.stale();
     take(page.value().records().stream().map(named -> named.record().name()).toList());
     Optional<Bytes> last = page.value().last();
@@ -83,7 +83,7 @@ final class KeySearch {
     }
   }
 
-  private CompletableFuture<Boolean> objects(ObjectWalk walk) {
+  private CompletableFuture<Boolean> objects(ObjectScan walk) {
     return walk.next()
         .thenApply(
             names -> {

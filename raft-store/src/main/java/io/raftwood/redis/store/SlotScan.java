@@ -6,9 +6,9 @@ import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.KvResult.Listed;
 import io.raftwood.kv.ObjectType;
 import io.raftwood.kv.SlotRange;
-import io.raftwood.kv.walk.ScanCursor;
-import io.raftwood.kv.walk.ScanWalk;
-import io.raftwood.kv.walk.StepLoop;
+import io.raftwood.kv.scan.ClusterScan;
+import io.raftwood.kv.scan.ScanCursor;
+import io.raftwood.kv.scan.StepLoop;
 import io.raftwood.raft.GroupClient;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
@@ -85,18 +85,18 @@ final class SlotScan {
   private CompletableFuture<Boolean> page() {
     // The first page is to be enough; a slot that it did not end may be a long one.
     long size = looked == 0 ? wanted() + SPARE : KvLimits.PAGE_RECORDS_MAX;
-    ScanWalk.Request page =
-        new ScanWalk.Request(
+    ClusterScan.Request page =
+        new ClusterScan.Request(
             Bytes.EMPTY,
             scan.pattern().prefix(),
             rest,
             (int) Math.min(size, KvLimits.PAGE_RECORDS_MAX),
             false);
-    return ScanWalk.page(groups, page, options).thenApply(this::take);
+    return ClusterScan.page(groups, page, options).thenApply(this::take);
   }
 
   /** Takes a page; whether the step goes on. */
-  private boolean take(Replicated<ScanWalk.Page> page) {
+  private boolean take(Replicated<ClusterScan.Page> page) {
     stale |= page.stale();
     for (Listed key : page.value().records()) {
       if (!take(key.id().name())) {
@@ -129,8 +129,8 @@ final class SlotScan {
     slot = scan.from().slot();
     looked = 0;
     lookedBytes = 0;
-    ObjectWalk walk =
-        new ObjectWalk(
+    ObjectScan walk =
+        new ObjectScan(
             client, groups, options, new SlotRange(slot, matching.end().slotBehind()), type);
     return StepLoop.run(() -> walk.next().thenApply(names -> takeAll(names) && walk.hasNext()))
         .thenRun(() -> stale |= walk.isStale());

@@ -13,14 +13,14 @@ final class ExpireOptions {
   private ExpireOptions() {}
 
   /** {@code [NX | XX | GT | LT | XX GT | XX LT]}. */
-  static ExpireWhen read(Words words) {
+  static ExpireWhen read(Arguments words) {
     Set<String> given = new HashSet<>();
     while (words.hasNext()) {
       Bytes option = words.any();
-      if (!KNOWN.contains(Words.lower(option))) {
-        throw RedisSyntaxException.of("Unsupported option " + Words.shown(option));
+      if (!KNOWN.contains(Arguments.lower(option))) {
+        throw RedisSyntaxException.of("Unsupported option " + Arguments.shown(option));
       }
-      given.add(Words.lower(option));
+      given.add(Arguments.lower(option));
     }
     if (given.contains("nx") && given.size() > 1) {
       throw RedisSyntaxException.of(

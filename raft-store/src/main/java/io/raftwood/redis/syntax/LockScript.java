@@ -40,7 +40,7 @@ public enum LockScript {
   public static Optional<LockScript> of(Bytes text) {
     return text.length() > BYTES_MAX
         ? Optional.empty()
-        : Optional.ofNullable(BY_DIGEST.get(digest(Bytes.utf8(plain(Words.lower(text))))));
+        : Optional.ofNullable(BY_DIGEST.get(digest(Bytes.utf8(plain(Arguments.lower(text))))));
   }
 
   /** The name by which clients call the script {@code text} again: its SHA-1. */
@@ -114,7 +114,7 @@ public enum LockScript {
     if (arguments.size() > 2 && !arguments.get(2).equals(ADD)) {
       return call("pexpire", key, time);
     }
-    long more = Words.number(time);
+    long more = Arguments.number(time);
     if (more > Long.MAX_VALUE - expiryMillis) {
       throw RedisSyntaxException.of("invalid expire time in 'pexpire' command");
     }

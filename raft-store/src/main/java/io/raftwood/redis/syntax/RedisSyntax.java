@@ -18,22 +18,27 @@ import java.util.stream.Stream;
  * random: all replicas have to choose the same.
  */
 public final class RedisSyntax {
-  private static final Map<String, FormReader> BY_NAME =
-      Stream.of(StringForms.ALL, KeyForms.ALL, HashForms.ALL, SetForms.ALL, SortedSetForms.ALL)
+  private static final Map<String, CommandParser> BY_NAME =
+      Stream.of(
+              StringCommands.ALL,
+              KeyCommands.ALL,
+              HashCommands.ALL,
+              SetCommands.ALL,
+              SortedSetCommands.ALL)
           .flatMap(List::stream)
           .collect(
               Collectors.toUnmodifiableMap(reader -> reader.form().name(), Function.identity()));
 
-  private static final List<CommandForm> FORMS =
+  private static final List<CommandSignature> FORMS =
       BY_NAME.values().stream()
-          .map(FormReader::form)
-          .sorted(Comparator.comparing(CommandForm::name))
+          .map(CommandParser::form)
+          .sorted(Comparator.comparing(CommandSignature::name))
           .toList();
 
   private RedisSyntax() {}
 
   /** How the commands are called that {@link #read} knows, by name. */
-  public static List<CommandForm> forms() {
+  public static List<CommandSignature> forms() {
     return FORMS;
   }
 
@@ -44,12 +49,12 @@ public final class RedisSyntax {
    * @throws RedisSyntaxException when they do not fit; it has the reply
    */
   public static Optional<RedisCommand> read(List<Bytes> words) {
-    return Optional.ofNullable(BY_NAME.get(Words.lower(words.get(0))))
+    return Optional.ofNullable(BY_NAME.get(Arguments.lower(words.get(0))))
         .map(known -> known.parse(words));
   }
 
   /** The parsers of the commands that are logged as records. */
-  public static Collection<FormReader> parsers() {
+  public static Collection<CommandParser> parsers() {
     return BY_NAME.values();
   }
 
@@ -59,7 +64,7 @@ public final class RedisSyntax {
    * @throws RedisSyntaxException when there are too many, or one is too long
    */
   public static List<Bytes> keys(List<Bytes> words) {
-    return new Words(Words.lower(words.get(0)), words).keys();
+    return new Arguments(Arguments.lower(words.get(0)), words).keys();
   }
 
   /**
@@ -67,9 +72,9 @@ public final class RedisSyntax {
    *
    * @throws RedisSyntaxException when they do not fit
    */
-  public static void check(CommandForm form, List<Bytes> words) {
+  public static void check(CommandSignature form, List<Bytes> words) {
     if (!form.takes(words.size())) {
-      throw Words.wrongNumber(form.name());
+      throw Arguments.wrongNumber(form.name());
     }
     long bytes = 0;
     for (Bytes word : words) {

@@ -5,27 +5,27 @@ import io.raftwood.redis.Expiry;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisRead;
 import io.raftwood.redis.RedisWrite;
-import io.raftwood.redis.RedisWrite.SetAnswer;
+import io.raftwood.redis.RedisWrite.SetReply;
 import io.raftwood.redis.RedisWrite.When;
 import java.util.Optional;
 
 /** The options behind the value of {@code SET} and the key of {@code GETEX}. For one call. */
 final class SetOptions {
-  private final Words words;
+  private final Arguments words;
   private When when = When.ALWAYS;
-  private SetAnswer answer = SetAnswer.STATUS;
+  private SetReply answer = SetReply.STATUS;
 
   /** The option that is about the expiry; one kind of them is allowed. */
   private String expiring = "";
 
   private Bytes number = Bytes.EMPTY;
 
-  private SetOptions(Words words) {
+  private SetOptions(Arguments words) {
     this.words = words;
   }
 
   /** {@code SET key value [NX | XX] [GET] [EX n | PX n | EXAT n | PXAT n | KEEPTTL]}. */
-  static RedisCommand set(Words words) {
+  static RedisCommand set(Arguments words) {
     Bytes key = words.key();
     Bytes value = words.value();
     SetOptions options = new SetOptions(words);
@@ -37,7 +37,7 @@ final class SetOptions {
   }
 
   /** {@code GETEX key [EX n | PX n | EXAT n | PXAT n | PERSIST]}. */
-  static RedisCommand getAndExpire(Words words) {
+  static RedisCommand getAndExpire(Arguments words) {
     Bytes key = words.key();
     SetOptions options = new SetOptions(words);
     while (words.hasNext()) {
@@ -58,7 +58,7 @@ final class SetOptions {
     switch (option) {
       case "nx" -> only(When.ABSENT);
       case "xx" -> only(When.PRESENT);
-      case "get" -> answer = SetAnswer.OLD_VALUE;
+      case "get" -> answer = SetReply.OLD_VALUE;
       case "keepttl" -> expireBy(option);
       default -> takeTime(option);
     }
@@ -93,7 +93,7 @@ final class SetOptions {
       case "" -> Optional.empty();
       case "keepttl" -> Optional.of(Expiry.KEPT);
       case "persist" -> Optional.of(Expiry.NEVER);
-      default -> Optional.of(ExpiryWords.future(expiring, number, words.name()));
+      default -> Optional.of(ExpiryArguments.future(expiring, number, words.name()));
     };
   }
 }

@@ -265,7 +265,7 @@ final class CommittedRows {
       KeyRange range, boolean backward, Function<KeyRange, StorageCursor> stored) {
     return shared
         .ranges()
-        .open(new RangeCache.Walk(storedState, range, backward), () -> stored.apply(range));
+        .open(new RangeCache.Scan(storedState, range, backward), () -> stored.apply(range));
   }
 
   private static StorageCursor above(StorageCursor walk, UnwrittenStart start, boolean backward) {

@@ -31,7 +31,7 @@ final class RangeCache {
 
   private static final int REMEMBERED_MISSES = 1024;
 
-  private final Map<Walk, byte[]> ranges = new ConcurrentHashMap<>();
+  private final Map<Scan, byte[]> ranges = new ConcurrentHashMap<>();
   private final AtomicLong states = new AtomicLong();
 
   /** Hashes of walks that were not here. Threads may overwrite each other's. */
@@ -44,7 +44,7 @@ final class RangeCache {
    *
    * @param state from {@link #newState}
    */
-  record Walk(long state, KeyRange range, boolean backward) {}
+  record Scan(long state, KeyRange range, boolean backward) {}
 
   /** A number for what a RocksDB has now, after it was opened or written to. */
   long newState() {
@@ -52,7 +52,7 @@ final class RangeCache {
   }
 
   /** The entries of {@code walk}, from here or from {@code stored}. */
-  StorageCursor open(Walk walk, Supplier<StorageCursor> stored) {
+  StorageCursor open(Scan walk, Supplier<StorageCursor> stored) {
     byte[] kept = ranges.get(walk);
     if (kept != null) {
       return new Replay(kept);
@@ -61,7 +61,7 @@ final class RangeCache {
   }
 
   /** Who pages once through a large store must not pay for copies that nobody reads. */
-  private boolean missedBefore(Walk walk) {
+  private boolean missedBefore(Scan walk) {
     int hash = walk.hashCode();
     int place = PackedRow.mix(hash) & REMEMBERED_MISSES - 1;
     boolean again = misses[place] == hash;
@@ -69,7 +69,7 @@ final class RangeCache {
     return again;
   }
 
-  private synchronized void keep(Walk walk, byte[] rows) {
+  private synchronized void keep(Scan walk, byte[] rows) {
     KeyRange range = walk.range();
     int needed =
         ENTRY_BYTES + range.from().length() + range.to().map(Bytes::length).orElse(0) + rows.length;
@@ -89,7 +89,7 @@ final class RangeCache {
 
   /** Notes what a walk over RocksDB finds, and keeps that if the walk gets to its end. */
   private final class Recording implements StorageCursor {
-    private final Walk walk;
+    private final Scan walk;
     private final StorageCursor stored;
     private final List<Map.Entry<Bytes, Bytes>> entries = new ArrayList<>();
     private int length;
@@ -97,7 +97,7 @@ final class RangeCache {
     private Bytes key = Bytes.EMPTY;
     private Bytes value = Bytes.EMPTY;
 
-    Recording(Walk walk, StorageCursor stored) {
+    Recording(Scan walk, StorageCursor stored) {
       this.walk = walk;
       this.stored = stored;
     }

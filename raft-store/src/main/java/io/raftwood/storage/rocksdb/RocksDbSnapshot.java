@@ -21,7 +21,7 @@ import org.rocksdb.Snapshot;
  */
 final class RocksDbSnapshot implements StorageSnapshot {
   private final UseGate gate = new UseGate(() -> new IllegalStateException("snapshot is closed"));
-  private final Place place;
+  private final Origin place;
   private final Snapshot snapshot;
   private final ReadMemo memo;
   private final ReadOptions options;
@@ -32,10 +32,10 @@ final class RocksDbSnapshot implements StorageSnapshot {
    * @param gate of the tablet
    * @param reading options of all reads
    */
-  record Place(UseGate gate, RocksDB db, ReadOptions reading) {}
+  record Origin(UseGate gate, RocksDB db, ReadOptions reading) {}
 
   /** With a {@code memo} that nobody shares who sees another state. */
-  RocksDbSnapshot(Place place, Snapshot snapshot, ReadMemo memo) {
+  RocksDbSnapshot(Origin place, Snapshot snapshot, ReadMemo memo) {
     this.place = place;
     this.snapshot = snapshot;
     this.memo = memo;

@@ -10,7 +10,7 @@ import io.raftwood.storage.StorageException;
 import io.raftwood.storage.StorageSnapshot;
 import io.raftwood.storage.Tablet;
 import io.raftwood.storage.TabletClosedException;
-import io.raftwood.storage.TabletFigures;
+import io.raftwood.storage.TabletStats;
 import io.raftwood.storage.UseGate;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -122,7 +122,7 @@ final class RocksDbTablet implements Tablet {
           // After another commit, and perhaps another write, it may be of either state.
           ReadMemo known = rows.isUnchangedSince(written) ? present : ReadMemo.NONE;
           return new RocksDbSnapshot(
-              new RocksDbSnapshot.Place(gate, db, shared.reading()), moment, known);
+              new RocksDbSnapshot.Origin(gate, db, shared.reading()), moment, known);
         });
   }
 
@@ -239,11 +239,11 @@ final class RocksDbTablet implements Tablet {
   }
 
   @Override
-  public TabletFigures figures() {
+  public TabletStats figures() {
     return using(
         "measure",
         () ->
-            new TabletFigures(
+            new TabletStats(
                 blobs.diskBytes(),
                 db.getLongProperty("rocksdb.cur-size-all-mem-tables") + rows.unwrittenBytes(),
                 db.getLongProperty("rocksdb.estimate-num-keys") + rows.unwrittenRows()));

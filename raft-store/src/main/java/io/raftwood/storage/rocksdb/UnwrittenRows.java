@@ -49,7 +49,7 @@ final class UnwrittenRows implements ChangedRows {
   private static final int PLACES_FIRST = 1 << 8;
 
   /** What is left beside the beginning of a key is enough to say where its row begins. */
-  private static final int AT_BITS = Long.SIZE - KeyBeginnings.BITS;
+  private static final int AT_BITS = Long.SIZE - KeyPrefixes.BITS;
 
   private static final int NOWHERE = -1;
 
@@ -253,7 +253,7 @@ final class UnwrittenRows implements ChangedRows {
 
   /** Where the rows begin, each below the beginning of its key. */
   private long[] inOrder() {
-    KeyBeginnings keys = new KeyBeginnings();
+    KeyPrefixes keys = new KeyPrefixes();
     for (int i = 0; i < rows; i++) {
       keys.see(piece(begun[i]), offset(begun[i]) + ROW_AT);
     }

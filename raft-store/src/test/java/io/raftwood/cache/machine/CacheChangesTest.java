@@ -13,11 +13,11 @@ import io.raftwood.cache.CacheResult;
 import io.raftwood.cache.CacheResultCodec;
 import io.raftwood.change.Change;
 import io.raftwood.change.ChangeKind;
+import io.raftwood.change.ChangePosition;
 import io.raftwood.change.ChangeRing;
+import io.raftwood.change.ChangeTarget;
 import io.raftwood.change.ChangeType;
 import io.raftwood.change.PendingChanges;
-import io.raftwood.change.Place;
-import io.raftwood.change.Subject;
 import io.raftwood.fixtures.ChangeFollower;
 import io.raftwood.fixtures.SortedMapView;
 import io.raftwood.raft.FeatureLevel;
@@ -40,7 +40,7 @@ class CacheChangesTest {
   private final OverlayBatch batch = new OverlayBatch(new SortedMapView());
   private final PendingChanges pending = new PendingChanges();
   private final ChangeRing ring = new ChangeRing(() -> 1 << 20);
-  private final ChangeFollower follower = new ChangeFollower(Place.behind(0));
+  private final ChangeFollower follower = new ChangeFollower(ChangePosition.behind(0));
   private long clock = 1_700_000_000_000L;
   private long revision;
 
@@ -78,7 +78,7 @@ class CacheChangesTest {
   }
 
   private void assertKnown(String where, CacheId id) {
-    Change known = follower.present().get(new Subject(ChangeKind.CACHE, id.table(), id.key()));
+    Change known = follower.present().get(new ChangeTarget(ChangeKind.CACHE, id.table(), id.key()));
     Bytes answer =
         machine.query(
             new QueryContext(batch, clock), CacheQueryCodec.encode(new CacheQuery.Get(id)));

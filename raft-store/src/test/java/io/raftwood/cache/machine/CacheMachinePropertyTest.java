@@ -5,10 +5,10 @@ import io.raftwood.cache.CacheCommand;
 import io.raftwood.cache.CacheCommandCodec;
 import io.raftwood.cache.CacheId;
 import io.raftwood.cache.CacheLimits;
-import io.raftwood.cache.CachePlace;
 import io.raftwood.cache.CacheQuery;
 import io.raftwood.cache.CacheQueryCodec;
 import io.raftwood.cache.CacheResultCodec;
+import io.raftwood.cache.WritePosition;
 import io.raftwood.fixtures.ExtremeValues;
 import io.raftwood.fixtures.MeteredGroup;
 import io.raftwood.fixtures.MeteredGroup.Request;
@@ -27,7 +27,7 @@ class CacheMachinePropertyTest {
   private static final int BALLAST = 500;
 
   /** What the smallest record counts for the budget. */
-  private static final long RECORD_BYTES_MIN = CacheFigures.bytesOfPlain(1, 1);
+  private static final long RECORD_BYTES_MIN = CacheStats.bytesOfPlain(1, 1);
 
   private final MeteredGroup group =
       new MeteredGroup(List.of(new CacheMachine(new CacheActivity())), ROWS_PER_RECORD);
@@ -59,8 +59,8 @@ class CacheMachinePropertyTest {
         CacheId.class,
         () -> new CacheId(values.oneIn(2) ? Bytes.EMPTY : values.bytes(), values.bytes()));
     values.use(
-        CachePlace.class,
-        () -> new CachePlace(values.oneIn(4) ? values.number() : revision - values.number(), 0));
+        WritePosition.class,
+        () -> new WritePosition(values.oneIn(4) ? values.number() : revision - values.number(), 0));
   }
 
   private void round() {
@@ -92,7 +92,7 @@ class CacheMachinePropertyTest {
     if (command instanceof CacheCommand.Evict evict) {
       return 1L + evict.removed().size() + evict.kept().size();
     }
-    CacheFigures figures = CacheFigures.read(group.view());
+    CacheStats figures = CacheStats.read(group.view());
     long needed =
         command instanceof CacheCommand.Append ? CacheLimits.VALUE_BYTES_MAX : payload.length();
     long missing = figures.bytes() + needed + 1000 - figures.budget();

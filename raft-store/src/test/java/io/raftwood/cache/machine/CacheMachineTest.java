@@ -116,7 +116,7 @@ class CacheMachineTest {
   @Test
   void evictionSparesWhatWasReadAndTakesTheOldestWritten() {
     apply(new CacheCommand.SetBudget(100_000));
-    long each = CacheFigures.bytesOfPlain(4, 100);
+    long each = CacheStats.bytesOfPlain(4, 100);
     int fits = (int) (96_000 / each);
     for (int i = 0; i < fits; i++) {
       put("k" + (100 + i), 100);
@@ -138,7 +138,7 @@ class CacheMachineTest {
 
   @Test
   void withoutAnyKeeperTheOldestWrittenGoesWhenThereIsNoRoom() {
-    long each = CacheFigures.bytesOfPlain(4, 100);
+    long each = CacheStats.bytesOfPlain(4, 100);
     apply(new CacheCommand.SetBudget(3 * each));
     for (String key : new String[] {"k100", "k101", "k102", "k100", "k103"}) {
       put(key, 100);

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cache.CacheId;
-import io.raftwood.cache.CachePlace;
+import io.raftwood.cache.WritePosition;
 import io.raftwood.storage.Keyspace;
 import io.raftwood.storage.StorageCursor;
 import io.raftwood.storage.StorageView;
@@ -18,12 +18,12 @@ final class CacheRecount {
   private final Map<Bytes, NameRow> names = new HashMap<>();
   private final Map<Bytes, FieldRow> fields = new HashMap<>();
   private final Set<Bytes> expiries = new TreeSet<>();
-  private final Map<CachePlace, OrderRow> orders = new HashMap<>();
+  private final Map<WritePosition, OrderRow> orders = new HashMap<>();
   private final Set<Long> doomed = new TreeSet<>();
-  private final CacheFigures figures;
+  private final CacheStats figures;
 
   CacheRecount(StorageView view) {
-    figures = CacheFigures.read(view);
+    figures = CacheStats.read(view);
     try (StorageCursor cursor = view.scan(Keyspace.CACHE.range())) {
       while (cursor.next()) {
         take(cursor.key(), cursor.value());
@@ -51,7 +51,7 @@ final class CacheRecount {
     Set<Bytes> due = new TreeSet<>();
     Map<Long, Long> counts = new HashMap<>();
     for (Map.Entry<Bytes, OrderRow> order : byKey().entrySet()) {
-      CachePlace place = CacheRowKeys.place(order.getKey());
+      WritePosition place = CacheRowKeys.place(order.getKey());
       CacheId id = order.getValue().id();
       assertThat(place.revision()).as(context).isGreaterThanOrEqualTo(figures.oldest());
       if (id.inTable()) {
@@ -61,7 +61,7 @@ final class CacheRecount {
         assertThat(row.place()).as(context).isEqualTo(place);
         assertThat(row.tableBytes()).as(context).isEqualTo(id.table().length());
         bytes +=
-            CacheFigures.bytesOfField(id.table().length(), id.key().length(), row.value().length());
+            CacheStats.bytesOfField(id.table().length(), id.key().length(), row.value().length());
         counts.merge(order.getValue().generation(), 1L, Long::sum);
       } else {
         assertThat(names.get(id.key()).place()).as(context).isEqualTo(place);
@@ -75,10 +75,10 @@ final class CacheRecount {
         due.add(CacheRowKeys.expiry(row.expiryMillis(), name.getKey()));
       }
       if (row.table()) {
-        bytes += CacheFigures.bytesOfTable(length);
+        bytes += CacheStats.bytesOfTable(length);
         assertThat(counts.remove(row.generation())).as(context).isEqualTo(row.fields());
       } else {
-        bytes += CacheFigures.bytesOfPlain(length, row.value().length());
+        bytes += CacheStats.bytesOfPlain(length, row.value().length());
         assertThat(orders.get(row.place()).id()).as(context).isEqualTo(CacheId.key(name.getKey()));
       }
     }
@@ -95,7 +95,7 @@ final class CacheRecount {
     return rows;
   }
 
-  CacheFigures figures() {
+  CacheStats figures() {
     return figures;
   }
 }

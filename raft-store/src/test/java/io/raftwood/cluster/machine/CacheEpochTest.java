@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.CacheGroup;
-import io.raftwood.cluster.CacheSeat;
+import io.raftwood.cluster.CacheVoter;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.command.ClusterCommand;
 import io.raftwood.cluster.command.ClusterCommandCodec;
@@ -132,7 +132,7 @@ class CacheEpochTest {
   @Test
   void anotherEpochsVotersAreNotTakenDown() {
     beginFirst();
-    assertThat(apply(new ClusterCommand.SeatCacheVoters("cache-0", List.of(seat(1, 0)), true)))
+    assertThat(apply(new ClusterCommand.RecordCacheVoters("cache-0", List.of(seat(1, 0)), true)))
         .isInstanceOf(ClusterResult.InvalidPlacement.class);
   }
 
@@ -153,13 +153,13 @@ class CacheEpochTest {
     return apply(new ClusterCommand.BeginCacheEpoch(group, stuck));
   }
 
-  private void seat(boolean settled, CacheSeat... seats) {
-    assertThat(apply(new ClusterCommand.SeatCacheVoters(group().name(), List.of(seats), settled)))
+  private void seat(boolean settled, CacheVoter... seats) {
+    assertThat(apply(new ClusterCommand.RecordCacheVoters(group().name(), List.of(seats), settled)))
         .isInstanceOf(ClusterResult.Accepted.class);
   }
 
-  private static CacheSeat seat(int node, int index) {
-    return new CacheSeat("n" + node, index);
+  private static CacheVoter seat(int node, int index) {
+    return new CacheVoter("n" + node, index);
   }
 
   private CacheGroup group() {

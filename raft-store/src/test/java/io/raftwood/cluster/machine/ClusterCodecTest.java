@@ -8,17 +8,17 @@ import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.cluster.CacheGroup;
 import io.raftwood.cluster.CacheMember;
 import io.raftwood.cluster.CacheRoster;
-import io.raftwood.cluster.CacheSeat;
+import io.raftwood.cluster.CacheVoter;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.ClusterMapCodec;
 import io.raftwood.cluster.GroupPreference;
+import io.raftwood.cluster.MemberState;
 import io.raftwood.cluster.NodeRecord;
-import io.raftwood.cluster.NodeStanding;
 import io.raftwood.cluster.command.ClusterCommand;
 import io.raftwood.cluster.command.ClusterCommandCodec;
 import io.raftwood.cluster.command.ClusterResult;
 import io.raftwood.cluster.command.ClusterResultCodec;
-import io.raftwood.cluster.command.NodeMark;
+import io.raftwood.cluster.command.MemberStateChange;
 import io.raftwood.cluster.formation.InitialPlacement;
 import io.raftwood.cluster.user.PasswordHash;
 import io.raftwood.cluster.user.Role;
@@ -45,8 +45,8 @@ class ClusterCodecTest {
           new ClusterCommand.RecordStart("n1", Formations.incarnation(7), Long.MAX_VALUE),
           new ClusterCommand.ChangePlacement(
               List.of(
-                  new NodeMark("n3", NodeStanding.DRAINING),
-                  new NodeMark("n4", NodeStanding.ACTIVE)),
+                  new MemberStateChange("n3", MemberState.DRAINING),
+                  new MemberStateChange("n4", MemberState.ACTIVE)),
               List.of(new GroupPreference("data-0", List.of("n1", "n2"))),
               12),
           new ClusterCommand.PutUser(
@@ -65,8 +65,8 @@ class ClusterCodecTest {
           new ClusterCommand.RegisterCache(
               "n1", Formations.incarnation(7), Formations.incarnation(8)),
           new ClusterCommand.BeginCacheEpoch("cache-0-e1", true),
-          new ClusterCommand.SeatCacheVoters(
-              "cache-0", List.of(new CacheSeat("n1", 0), new CacheSeat("n2", 300)), true));
+          new ClusterCommand.RecordCacheVoters(
+              "cache-0", List.of(new CacheVoter("n1", 0), new CacheVoter("n2", 300)), true));
 
   private static final List<ClusterResult> RESULTS =
       List.of(
@@ -110,7 +110,7 @@ class ClusterCodecTest {
   @Test
   void mapsComeBackAsTheyWere() {
     ClusterMap initial = InitialPlacement.of(Formations.of(7, 4));
-    List<CacheSeat> seats = List.of(new CacheSeat("n1", 3), new CacheSeat("n3", 0));
+    List<CacheVoter> seats = List.of(new CacheVoter("n1", 3), new CacheVoter("n3", 0));
     ClusterMap map =
         new ClusterMap(
             initial.clusterId(),

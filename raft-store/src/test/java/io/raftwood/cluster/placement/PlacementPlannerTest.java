@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.GroupPreference;
 import io.raftwood.cluster.GroupRecord;
+import io.raftwood.cluster.MemberState;
 import io.raftwood.cluster.NodeRecord;
-import io.raftwood.cluster.NodeStanding;
-import io.raftwood.cluster.command.NodeMark;
+import io.raftwood.cluster.command.MemberStateChange;
 import io.raftwood.cluster.formation.InitialPlacement;
 import io.raftwood.cluster.formation.MetaVoters;
 import io.raftwood.fixtures.Formations;
@@ -31,7 +31,7 @@ class PlacementPlannerTest {
   @Test
   void theNodeWithTheFewestReplicasTakesTheDrainedOnesPlace() {
     PlacementPlan plan = planner(FOUR).drain("n2", false);
-    assertThat(plan.marks()).containsExactly(new NodeMark("n2", NodeStanding.DRAINING));
+    assertThat(plan.marks()).containsExactly(new MemberStateChange("n2", MemberState.DRAINING));
     assertThat(plan.groups())
         .containsExactly(
             wish("data-0", "n1", "n4", "n3"),
@@ -211,7 +211,7 @@ class PlacementPlannerTest {
   }
 
   private static boolean active(NodeRecord node) {
-    return node.standing() == NodeStanding.ACTIVE;
+    return node.standing() == MemberState.ACTIVE;
   }
 
   private static void checkEven(
@@ -249,7 +249,7 @@ class PlacementPlannerTest {
   private static ClusterMap marked(ClusterMap map, String name) {
     List<NodeRecord> nodes =
         map.nodes().stream()
-            .map(node -> node.name().equals(name) ? node.with(NodeStanding.DRAINING) : node)
+            .map(node -> node.name().equals(name) ? node.with(MemberState.DRAINING) : node)
             .toList();
     return new ClusterMap(map.clusterId(), map.epoch(), nodes, map.groups(), map.cache());
   }

@@ -69,7 +69,7 @@ record KvRecount(StorageView view, KvModel model, int level) {
     for (Held held : model.records()) {
       Bytes rowKey = RowKeys.record(held.id());
       if (isByName(held)) {
-        rows.put(rowKey, RecordPlace.BY_NAME);
+        rows.put(rowKey, RecordLocation.BY_NAME);
         rows.put(RowKeys.named(held.id()), row(held).encoded());
       } else {
         rows.put(rowKey, row(held).encoded());
@@ -84,7 +84,8 @@ record KvRecount(StorageView view, KvModel model, int level) {
 
   /** During the move a record may stand in either order, and in no more than one. */
   private boolean isByName(Held held) {
-    boolean named = RecordPlace.isByName(level) && held.id().kind() != RecordKind.SORTED_SET_MEMBER;
+    boolean named =
+        RecordLocation.isByName(level) && held.id().kind() != RecordKind.SORTED_SET_MEMBER;
     return named
         && (!RecordMove.isUnderWay(view) || view.get(RowKeys.named(held.id())).isPresent());
   }

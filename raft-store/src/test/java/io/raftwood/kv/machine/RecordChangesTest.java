@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.change.Change;
 import io.raftwood.change.ChangeKind;
+import io.raftwood.change.ChangePosition;
 import io.raftwood.change.ChangeRing;
 import io.raftwood.change.ChangeType;
 import io.raftwood.change.PendingChanges;
-import io.raftwood.change.Place;
 import io.raftwood.fixtures.ChangeFollower;
 import io.raftwood.fixtures.KvModel;
 import io.raftwood.fixtures.KvModel.Held;
@@ -41,7 +41,7 @@ class RecordChangesTest {
   private final OverlayBatch batch = new OverlayBatch(new SortedMapView());
   private final PendingChanges pending = new PendingChanges();
   private final ChangeRing ring = new ChangeRing(() -> 1 << 20);
-  private final ChangeFollower follower = new ChangeFollower(Place.behind(0));
+  private final ChangeFollower follower = new ChangeFollower(ChangePosition.behind(0));
   private final Map<ChangeType, Integer> seen = new EnumMap<>(ChangeType.class);
   private long clock = 1_700_000_000_000L;
   private long revision;
@@ -127,7 +127,7 @@ class RecordChangesTest {
         change.valueBytes(),
         change.expiryMillis(),
         change.timeMillis(),
-        Place.FIRST,
+        ChangePosition.FIRST,
         false);
   }
 
@@ -143,7 +143,7 @@ class RecordChangesTest {
         value.map(Bytes::length).orElse(0),
         type.isPut() ? record.expiryMillis() : 0,
         clock,
-        Place.FIRST,
+        ChangePosition.FIRST,
         false);
   }
 }

@@ -179,7 +179,7 @@ class RecordMoveTest {
       Query get = new Query(KvCommand.FAMILY, KvQueryCodec.encode(new KvQuery.Get(id)));
       assertThat(KvResultCodec.decode(replica.ask(get)))
           .isEqualTo(new KvResult.Found(1, 1, Bytes.utf8("v")));
-      assertThat(replica.state().tablet().get(RowKeys.record(id))).contains(RecordPlace.BY_NAME);
+      assertThat(replica.state().tablet().get(RowKeys.record(id))).contains(RecordLocation.BY_NAME);
     }
   }
 

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.change.Change;
+import io.raftwood.change.ChangePosition;
 import io.raftwood.change.ChangeRing;
 import io.raftwood.change.ChangeType;
-import io.raftwood.change.Place;
 import io.raftwood.fixtures.ChangeFollower;
 import io.raftwood.fixtures.InMemoryTablets;
 import io.raftwood.fixtures.KvModel;
@@ -129,7 +129,8 @@ class ReplicaChangesTest {
           .containsExactly("1", "text", "3");
       assertThat(replica.seen)
           .extracting(Change::next)
-          .containsExactly(new Place(1, 1), new Place(2, 1), new Place(3, 1));
+          .containsExactly(
+              new ChangePosition(1, 1), new ChangePosition(2, 1), new ChangePosition(3, 1));
       assertThat(replica.seen).extracting(Change::type).containsOnly(ChangeType.PUT);
     }
   }

@@ -5,14 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.raftwood.cluster.CacheGroup;
 import io.raftwood.cluster.CacheMember;
 import io.raftwood.cluster.CacheRoster;
-import io.raftwood.cluster.CacheSeat;
+import io.raftwood.cluster.CacheVoter;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.GroupRecord;
 import io.raftwood.cluster.command.ClusterCommand;
 import io.raftwood.cluster.formation.InitialPlacement;
 import io.raftwood.fixtures.Formations;
 import io.raftwood.membership.meta.ClusterDirectory;
-import io.raftwood.membership.placement.CacheSeats;
+import io.raftwood.membership.placement.CacheVoters;
 import io.raftwood.membership.placement.GroupPlacement;
 import io.raftwood.membership.placement.MembershipStep;
 import io.raftwood.membership.report.NodeReport;
@@ -42,9 +42,9 @@ class CacheEpochsTest {
       new CacheEpochs(() -> leadsMeta, directory, board, proposed::add, ELECTION, () -> nanos);
   private long mapEpoch = 1;
 
-  private static List<CacheSeat> seats(int... indexes) {
+  private static List<CacheVoter> seats(int... indexes) {
     return IntStream.range(0, indexes.length)
-        .mapToObj(i -> new CacheSeat("n" + (i + 1), indexes[i]))
+        .mapToObj(i -> new CacheVoter("n" + (i + 1), indexes[i]))
         .toList();
   }
 
@@ -71,7 +71,7 @@ class CacheEpochsTest {
         new CacheRoster(members, List.of(group)));
   }
 
-  private static CacheGroup group(List<CacheSeat> seated, List<CacheSeat> next) {
+  private static CacheGroup group(List<CacheVoter> seated, List<CacheVoter> next) {
     return new CacheGroup("cache-0", 1, seats(0, 0, 0), seated, next);
   }
 
@@ -155,24 +155,24 @@ class CacheEpochsTest {
 
   @Test
   void votersAreTakenDownBeforeAndAfterTheyChange() {
-    CacheSeats keeper = new CacheSeats(proposed::add);
+    CacheVoters keeper = new CacheVoters(proposed::add);
     ClusterMap before = map(group(seats(0, 0, 0), List.of()), 0, 0, 1);
     GroupPlacement actual = new GroupPlacement(peers(0, 0, 0), List.of());
     MembershipStep change = new MembershipStep.ChangeVoters(peers(0, 0, 1));
     assertThat(admit(keeper, before, actual, change)).isEmpty();
     assertThat(proposed)
-        .containsExactly(new ClusterCommand.SeatCacheVoters(GROUP, seats(0, 0, 1), false));
+        .containsExactly(new ClusterCommand.RecordCacheVoters(GROUP, seats(0, 0, 1), false));
     ClusterMap asked = map(group(seats(0, 0, 0), seats(0, 0, 1)), 0, 0, 1);
     assertThat(admit(keeper, asked, actual, change)).contains(change);
     keeper.done(asked, GROUP, change);
     assertThat(proposed)
-        .contains(new ClusterCommand.SeatCacheVoters(GROUP, seats(0, 0, 1), true))
+        .contains(new ClusterCommand.RecordCacheVoters(GROUP, seats(0, 0, 1), true))
         .hasSize(2);
   }
 
   @Test
   void aConfigurationNotKnownToBeInForceIsAskedForAgain() {
-    CacheSeats keeper = new CacheSeats(proposed::add);
+    CacheVoters keeper = new CacheVoters(proposed::add);
     ClusterMap asked = map(group(seats(0, 0, 0), seats(0, 0, 1)), 0, 0, 1);
     GroupPlacement actual = new GroupPlacement(peers(0, 0, 1), List.of());
     assertThat(keeper.admit(asked, asked.cache().groups().get(0), actual, Optional.empty()))
@@ -182,7 +182,7 @@ class CacheEpochsTest {
 
   @Test
   void otherStepsNeedNoSeats() {
-    CacheSeats keeper = new CacheSeats(proposed::add);
+    CacheVoters keeper = new CacheVoters(proposed::add);
     ClusterMap before = map(group(seats(0, 0, 0), List.of()), 0, 0, 1);
     MembershipStep add = new MembershipStep.AddLearner(peers(0, 0, 1).get(2));
     assertThat(admit(keeper, before, new GroupPlacement(peers(0, 0, 0), List.of()), add))
@@ -191,7 +191,7 @@ class CacheEpochsTest {
   }
 
   private static Optional<MembershipStep> admit(
-      CacheSeats keeper, ClusterMap map, GroupPlacement actual, MembershipStep step) {
+      CacheVoters keeper, ClusterMap map, GroupPlacement actual, MembershipStep step) {
     return keeper.admit(map, map.cache().groups().get(0), actual, Optional.of(step));
   }
 

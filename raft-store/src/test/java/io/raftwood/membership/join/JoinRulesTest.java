@@ -29,7 +29,7 @@ class JoinRulesTest {
   private static final NodeIdentity MEMBER = PREPARED.formed(FORMATION, 0);
   private static final NodeIdentity WIPED = NodeIdentity.fresh("n1", Formations.incarnation(50), 1);
 
-  private final Map<String, HelloAnswer> answers = new TreeMap<>();
+  private final Map<String, HelloResponse> answers = new TreeMap<>();
   private final Map<String, Long> disk = new TreeMap<>();
   private FormationPlan plan = PLAN;
   private boolean patienceOver;
@@ -93,13 +93,13 @@ class JoinRulesTest {
     @Test
     void differentConfigurationsAreRefused() {
       plan = Formations.of(3, 5).plan();
-      answers.put("n2", new HelloAnswer(fresh(2), false, PLAN, Optional.empty(), Map.of()));
+      answers.put("n2", new HelloResponse(fresh(2), false, PLAN, Optional.empty(), Map.of()));
       refused(FRESH, Reason.PLAN_DIFFERS, "different initial nodes or numbers of groups");
     }
 
     @Test
     void aNodeUnderAnotherNameIsRefused() {
-      answers.put("n2", new HelloAnswer(fresh(3), false, PLAN, Optional.empty(), Map.of()));
+      answers.put("n2", new HelloResponse(fresh(3), false, PLAN, Optional.empty(), Map.of()));
       refused(FRESH, Reason.PLAN_DIFFERS, "as 'n2' calls itself 'n3'");
     }
 
@@ -259,7 +259,7 @@ class JoinRulesTest {
     void aForeignClusterThatServesIsRefused() {
       answers.put(
           "n2",
-          new HelloAnswer(
+          new HelloResponse(
               foreign(2),
               true,
               PLAN,
@@ -270,7 +270,7 @@ class JoinRulesTest {
 
     @Test
     void aMemberMayHaveTheAddressOfARemovedOne() {
-      answers.put("n2", new HelloAnswer(member(3), true, PLAN, Optional.of(MAP), Map.of()));
+      answers.put("n2", new HelloResponse(member(3), true, PLAN, Optional.of(MAP), Map.of()));
       answer(member(3), MAP, Map.of());
       assertThat(next(again)).isInstanceOf(JoinStep.Enter.class);
     }
@@ -318,18 +318,19 @@ class JoinRulesTest {
 
   private void answer(NodeIdentity identity) {
     answers.put(
-        identity.name(), new HelloAnswer(identity, false, plan, Optional.empty(), Map.of()));
+        identity.name(), new HelloResponse(identity, false, plan, Optional.empty(), Map.of()));
   }
 
   private void answer(NodeIdentity identity, ClusterMap map, Map<String, Long> commits) {
-    answers.put(identity.name(), new HelloAnswer(identity, true, plan, Optional.of(map), commits));
+    answers.put(
+        identity.name(), new HelloResponse(identity, true, plan, Optional.of(map), commits));
   }
 
   private JoinStep next(NodeIdentity self) {
     Set<String> asked = new TreeSet<>();
     plan.nodes().forEach(node -> asked.add(node.name()));
     asked.remove(self.name());
-    return JoinRules.next(new JoinFacts(self, plan, asked, answers, disk, patienceOver));
+    return JoinRules.next(new JoinState(self, plan, asked, answers, disk, patienceOver));
   }
 
   private void refused(NodeIdentity self, Reason reason, String text) {

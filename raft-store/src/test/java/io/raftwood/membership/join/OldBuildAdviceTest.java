@@ -29,17 +29,17 @@ class OldBuildAdviceTest {
           request ->
               CompletableFuture.completedFuture(
                   HelloCodec.encode(
-                      new HelloAnswer(MEMBER, true, PLAN, Optional.empty(), Map.of()))),
+                      new HelloResponse(MEMBER, true, PLAN, Optional.empty(), Map.of()))),
           tooOld::contains);
 
   @Test
   void aNewcomerThatIsTooOldEndsWithTheAdvice() {
     tooOld.add("n2");
-    HelloAnswer answer = answer(NEWCOMER);
+    HelloResponse answer = answer(NEWCOMER);
     assertThat(OldBuildAdvice.given(answer)).isTrue();
     JoinStep step =
         JoinRules.next(
-            new JoinFacts(NEWCOMER, PLAN, Set.of("n1"), Map.of("n1", answer), Map.of(), false));
+            new JoinState(NEWCOMER, PLAN, Set.of("n1"), Map.of("n1", answer), Map.of(), false));
     assertThat(step).isInstanceOf(JoinStep.Refuse.class);
     assertThat(((JoinStep.Refuse) step).outcome().message())
         .contains("this-cluster-needs-a-newer-build");
@@ -52,7 +52,7 @@ class OldBuildAdviceTest {
     assertThat(answer(MEMBER).identity()).as("a member").isEqualTo(MEMBER);
   }
 
-  private HelloAnswer answer(NodeIdentity asking) {
+  private HelloResponse answer(NodeIdentity asking) {
     Bytes request = HelloCodec.encode(new HelloRequest(asking, PLAN));
     return HelloCodec.decodeAnswer(service.serve(request).join());
   }

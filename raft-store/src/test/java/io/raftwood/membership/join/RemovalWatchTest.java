@@ -3,8 +3,8 @@ package io.raftwood.membership.join;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.cluster.ClusterMap;
+import io.raftwood.cluster.MemberState;
 import io.raftwood.cluster.NodeRecord;
-import io.raftwood.cluster.NodeStanding;
 import io.raftwood.cluster.command.ClusterCommand;
 import io.raftwood.cluster.command.ClusterResult;
 import io.raftwood.cluster.formation.Formation;
@@ -82,7 +82,7 @@ class RemovalWatchTest {
     NodeRecord self = nodes.remove(2);
     nodes.add(
         new NodeRecord(
-            "n3", self.http(), self.raft(), self.incarnation(), 0, 2, NodeStanding.LEAVING));
+            "n3", self.http(), self.raft(), self.incarnation(), 0, 2, MemberState.LEAVING));
     directory.offer(new ClusterMap(MAP.clusterId(), 2, nodes, MAP.groups(), MAP.cache()));
     answer = new ClusterResult.UnknownNode("n3");
     for (int i = 0; i < 8; i++) {

@@ -14,22 +14,22 @@ class LevelMessagesTest {
 
   @Test
   void keepTheirBytes() {
-    LevelQuestion question = new LevelQuestion(Formations.incarnation(0xab), 2);
+    LevelRequest question = new LevelRequest(Formations.incarnation(0xab), 2);
     assertThat(question.encode()).isEqualTo(Bytes.fromHex("01" + "0".repeat(30) + "ab" + "0002"));
-    assertThat(LevelQuestion.decode(question.encode())).isEqualTo(question);
-    LevelAnswer answer = new LevelAnswer("n1", Formations.incarnation(0xcd), 3, 2, 300);
+    assertThat(LevelRequest.decode(question.encode())).isEqualTo(question);
+    LevelResponse answer = new LevelResponse("n1", Formations.incarnation(0xcd), 3, 2, 300);
     assertThat(answer.encode())
         .isEqualTo(
             Bytes.fromHex("01" + "026e31" + "0".repeat(30) + "cd" + "0003" + "0002" + "ac02"));
-    assertThat(LevelAnswer.decode(answer.encode())).isEqualTo(answer);
+    assertThat(LevelResponse.decode(answer.encode())).isEqualTo(answer);
   }
 
   @Test
   void whateverIsDamagedIsReadOrRefused() {
-    new TotalDecoder(LevelQuestion::decode, MalformedBytesException.class)
-        .survivesDamage(new LevelQuestion(Formations.incarnation(1), 2).encode(), random, 2_000);
-    new TotalDecoder(LevelAnswer::decode, MalformedBytesException.class)
+    new TotalDecoder(LevelRequest::decode, MalformedBytesException.class)
+        .survivesDamage(new LevelRequest(Formations.incarnation(1), 2).encode(), random, 2_000);
+    new TotalDecoder(LevelResponse::decode, MalformedBytesException.class)
         .survivesDamage(
-            new LevelAnswer("n1", Formations.incarnation(1), 2, 2, 5).encode(), random, 2_000);
+            new LevelResponse("n1", Formations.incarnation(1), 2, 2, 5).encode(), random, 2_000);
   }
 }

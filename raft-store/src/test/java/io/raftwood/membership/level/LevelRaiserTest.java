@@ -32,8 +32,8 @@ class LevelRaiserTest {
   private final SoloGroup data = new SoloGroup("data-0");
   private final Map<String, Node> nodes = new TreeMap<>();
   private final MemberLevels members = new MemberLevels(transport());
-  private final Newcomers newcomers =
-      new Newcomers(() -> Optional.of(meta.map()), members, meta::level);
+  private final JoinLevelGuard newcomers =
+      new JoinLevelGuard(() -> Optional.of(meta.map()), members, meta::level);
   private final LevelRaiser raiser =
       new LevelRaiser(() -> Optional.of(meta.map()), () -> List.of(data, meta), members, newcomers);
   private final LevelControl control =
@@ -210,10 +210,10 @@ class LevelRaiserTest {
   void aNodeSaysWhenItsClusterNeedsANewerBuild() {
     List<Integer> needed = new ArrayList<>();
     LevelService service = nodes.get("n1").service(needed::add);
-    service.serve(new LevelQuestion(FORMATION.clusterId(), NEWEST + 1).encode()).join();
+    service.serve(new LevelRequest(FORMATION.clusterId(), NEWEST + 1).encode()).join();
     assertThat(needed).containsExactly(NEWEST + 1);
     assertThat(nodes.get("n1").noted).isEqualTo(1);
-    assertThat(service.serve(new LevelQuestion(Formations.incarnation(9), 2).encode()))
+    assertThat(service.serve(new LevelRequest(Formations.incarnation(9), 2).encode()))
         .isCompletedExceptionally();
     assertThat(service.serve(Bytes.of(1, 2))).isCompletedExceptionally();
     assertThat(nodes.get("n1").noted).isEqualTo(1);
@@ -272,7 +272,7 @@ class LevelRaiserTest {
     OLD
   }
 
-  private static final class Node implements LevelNote {
+  private static final class Node implements LevelFile {
     final String name;
     final String incarnation;
     State state = State.UP;

@@ -4,11 +4,11 @@ import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.command.ClusterCommand;
 import io.raftwood.cluster.machine.ClusterMachine;
 import io.raftwood.fixtures.InMemoryTablets;
-import io.raftwood.raft.Answer;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Committed;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.Query;
+import io.raftwood.raft.QueryResult;
 import io.raftwood.raft.RaftGroup;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.ReplicaStatus;
@@ -86,7 +86,7 @@ final class SoloGroup implements RaftGroup {
   }
 
   @Override
-  public CompletableFuture<Answer> query(
+  public CompletableFuture<QueryResult> query(
       Query query, ReadConsistency consistency, Deadline deadline, Executor executor) {
     return CompletableFuture.completedFuture(state.query(query, consistency));
   }

@@ -2,16 +2,16 @@ package io.raftwood.membership.placement;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.raftwood.admin.ChangeAnswer;
-import io.raftwood.admin.ChangeAnswer.Verdict;
 import io.raftwood.admin.NodeChange;
+import io.raftwood.admin.NodeChangeResult;
+import io.raftwood.admin.NodeChangeResult.Verdict;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.GroupPreference;
+import io.raftwood.cluster.MemberState;
 import io.raftwood.cluster.NodeRecord;
-import io.raftwood.cluster.NodeStanding;
 import io.raftwood.cluster.command.ClusterCommand;
 import io.raftwood.cluster.command.ClusterResult;
-import io.raftwood.cluster.command.NodeMark;
+import io.raftwood.cluster.command.MemberStateChange;
 import io.raftwood.cluster.formation.InitialPlacement;
 import io.raftwood.fixtures.Formations;
 import io.raftwood.membership.meta.ClusterDirectory;
@@ -64,12 +64,12 @@ class OperatorChangesTest {
 
   @Test
   void aDrainIsOneCommandFromTheEpochItWasPlannedOn() {
-    ChangeAnswer answer = make(new NodeChange.Drain("n2"));
+    NodeChangeResult answer = make(new NodeChange.Drain("n2"));
     assertThat(answer.verdict()).isEqualTo(Verdict.MADE);
     assertThat(proposed)
         .containsExactly(
             new ClusterCommand.ChangePlacement(
-                List.of(new NodeMark("n2", NodeStanding.DRAINING)),
+                List.of(new MemberStateChange("n2", MemberState.DRAINING)),
                 List.of(
                     new GroupPreference("data-0", List.of("n1", "n4", "n3")),
                     new GroupPreference("cache-0", List.of("n1", "n4", "n3"))),
@@ -79,7 +79,7 @@ class OperatorChangesTest {
 
   @Test
   void aPlanIsWhatAChangeWouldDo() {
-    ChangeAnswer plan = changes.plan(new NodeChange.Drain("n2"), false);
+    NodeChangeResult plan = changes.plan(new NodeChange.Drain("n2"), false);
     assertThat(proposed).isEmpty();
     assertThat(plan.groups()).isEqualTo(make(new NodeChange.Drain("n2")).groups()).hasSize(2);
     assertThat(changes.plan(new NodeChange.Drain("n9"), false).verdict())
@@ -104,7 +104,7 @@ class OperatorChangesTest {
   @Test
   void aChangeThatCrossesAnotherIsRefusedUnlessForced() {
     report(PEERS.subList(0, 2));
-    ChangeAnswer answer = make(new NodeChange.Drain("n2"));
+    NodeChangeResult answer = make(new NodeChange.Drain("n2"));
     assertThat(answer.verdict()).isEqualTo(Verdict.UNDER_WAY);
     assertThat(answer.message()).contains("a change of data-0 is under way");
     assertThat(proposed).isEmpty();
@@ -145,11 +145,11 @@ class OperatorChangesTest {
   @Test
   void whatTheMapRefusesIsSaid() {
     results.add(new ClusterResult.InvalidPlacement("no"));
-    ChangeAnswer answer = make(NodeChange.Add.at("n5", "h:1", "h:2"));
-    assertThat(answer).isEqualTo(ChangeAnswer.not(Verdict.REFUSED, "no"));
+    NodeChangeResult answer = make(NodeChange.Add.at("n5", "h:1", "h:2"));
+    assertThat(answer).isEqualTo(NodeChangeResult.not(Verdict.REFUSED, "no"));
   }
 
-  private ChangeAnswer make(NodeChange change) {
+  private NodeChangeResult make(NodeChange change) {
     return changes.make(change, false, soon()).join();
   }
 

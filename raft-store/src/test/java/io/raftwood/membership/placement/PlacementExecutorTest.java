@@ -57,7 +57,7 @@ class PlacementExecutorTest {
           groups,
           transport(),
           Optional.empty(),
-          new CacheSeats(told::add));
+          new CacheVoters(told::add));
 
   PlacementExecutorTest() {
     directory.offer(MAP);

@@ -38,7 +38,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class PeerTlsTest {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 
-  private static TlsNode node(String name, TlsPass pass) {
+  private static TlsNode node(String name, TlsMigrationStage pass) {
     return new TlsNode(name, pass, TestCertificates.node(name));
   }
 
@@ -53,7 +53,7 @@ class PeerTlsTest {
     "DIAL,REQUIRE",
     "REQUIRE,REQUIRE"
   })
-  void neighbouringPassesReachEachOther(TlsPass earlier, TlsPass later) {
+  void neighbouringPassesReachEachOther(TlsMigrationStage earlier, TlsMigrationStage later) {
     try (TlsNode one = node("n1", earlier);
         TlsNode two = node("n2", later)) {
       TlsNode.introduce("n1", one, "n2", two);
@@ -66,8 +66,8 @@ class PeerTlsTest {
 
   @Test
   void whoWantsTlsNeverFallsBackToPlain() {
-    try (TlsNode dialing = node("n1", TlsPass.DIAL);
-        TlsNode plain = node("n2", TlsPass.OFF)) {
+    try (TlsNode dialing = node("n1", TlsMigrationStage.DIAL);
+        TlsNode plain = node("n2", TlsMigrationStage.OFF)) {
       TlsNode.introduce("n1", dialing, "n2", plain);
       assertThat(dialing.failure(plain).maybeDelivered()).isFalse();
       assertThat(plain.served).hasValue(0);
@@ -77,8 +77,8 @@ class PeerTlsTest {
 
   @Test
   void plainBytesAreRefused() {
-    try (TlsNode plain = node("n1", TlsPass.ACCEPT);
-        TlsNode strict = node("n2", TlsPass.REQUIRE)) {
+    try (TlsNode plain = node("n1", TlsMigrationStage.ACCEPT);
+        TlsNode strict = node("n2", TlsMigrationStage.REQUIRE)) {
       TlsNode.introduce("n1", plain, "n2", strict);
       plain.failure(strict);
       assertThat(strict.served).hasValue(0);
@@ -102,8 +102,8 @@ class PeerTlsTest {
   }
 
   private static void refused(TlsFiles shown, String there, String here) {
-    try (TlsNode asking = new TlsNode("n1", TlsPass.REQUIRE, shown);
-        TlsNode strict = node("n2", TlsPass.REQUIRE)) {
+    try (TlsNode asking = new TlsNode("n1", TlsMigrationStage.REQUIRE, shown);
+        TlsNode strict = node("n2", TlsMigrationStage.REQUIRE)) {
       refused(asking, strict, there, here);
     }
   }
@@ -130,22 +130,22 @@ class PeerTlsTest {
     SSLContext nobody = SSLContext.getInstance("TLS");
     nobody.init(null, new TrustManager[] {new Gullible()}, null);
     OpenConnections trusted = TlsIdentity.load(TestCertificates.node("n1")).connections();
-    try (TlsNode asking = new TlsNode("n1", TlsPass.REQUIRE, nobody, trusted);
-        TlsNode strict = node("n2", TlsPass.REQUIRE)) {
+    try (TlsNode asking = new TlsNode("n1", TlsMigrationStage.REQUIRE, nobody, trusted);
+        TlsNode strict = node("n2", TlsMigrationStage.REQUIRE)) {
       refused(asking, strict, "it has no certificate", "certificate");
     }
   }
 
   @Test
   void whoOpensManyConnectionsAndProvesNothingIsTurnedAway() throws IOException {
-    try (TlsNode asking = node("n1", TlsPass.REQUIRE);
-        TlsNode strict = node("n2", TlsPass.REQUIRE)) {
+    try (TlsNode asking = node("n1", TlsMigrationStage.REQUIRE);
+        TlsNode strict = node("n2", TlsMigrationStage.REQUIRE)) {
       TlsNode.introduce("n1", asking, "n2", strict);
       List<Socket> silent = new ArrayList<>();
       while (strict.log.isEmpty()) {
         silent.add(new Socket(strict.address.host(), strict.address.port()));
       }
-      assertThat(silent).hasSizeGreaterThan(Strangers.FROM_ONE_ADDRESS);
+      assertThat(silent).hasSizeGreaterThan(UnauthenticatedConnections.FROM_ONE_ADDRESS);
       assertThat(strict.log).singleElement().asString().contains("have not authenticated yet");
       for (Socket one : silent) {
         one.close();
@@ -156,8 +156,8 @@ class PeerTlsTest {
 
   @Test
   void whoAnswersMustBeWhoWasMeant() {
-    try (TlsNode asking = node("n1", TlsPass.REQUIRE);
-        TlsNode answering = node("n3", TlsPass.REQUIRE)) {
+    try (TlsNode asking = node("n1", TlsMigrationStage.REQUIRE);
+        TlsNode answering = node("n3", TlsMigrationStage.REQUIRE)) {
       TlsNode.introduce("n1", asking, "n3", answering);
       asking.map.remove("n3");
       asking.map.put("n2", answering.address);
@@ -172,8 +172,8 @@ class PeerTlsTest {
 
   @Test
   void aNodeThatIsRemovedIsHeardNoMoreAndLearnsWhy() {
-    try (TlsNode leaving = node("n1", TlsPass.REQUIRE);
-        TlsNode staying = node("n2", TlsPass.REQUIRE)) {
+    try (TlsNode leaving = node("n1", TlsMigrationStage.REQUIRE);
+        TlsNode staying = node("n2", TlsMigrationStage.REQUIRE)) {
       TlsNode.introduce("n1", leaving, "n2", staying);
       AtomicLong told = new AtomicLong();
       leaving.tls.orElseThrow().onUnlisted(told::set);
@@ -200,8 +200,8 @@ class PeerTlsTest {
             .getNotBefore()
             .toInstant()
             .getEpochSecond();
-    try (TlsNode revoked = new TlsNode("n1", TlsPass.REQUIRE, files);
-        TlsNode other = node("n2", TlsPass.REQUIRE)) {
+    try (TlsNode revoked = new TlsNode("n1", TlsMigrationStage.REQUIRE, files);
+        TlsNode other = node("n2", TlsMigrationStage.REQUIRE)) {
       TlsNode.introduce("n1", revoked, "n2", other);
       other.certificatesFrom.put("n1", begin);
       assertThat(revoked.reaches(other)).as("the oldest that counts").isTrue();
@@ -217,8 +217,8 @@ class PeerTlsTest {
 
   @Test
   void aRevokedNodeIsSentNothingMore() {
-    try (TlsNode asking = node("n1", TlsPass.REQUIRE);
-        TlsNode revoked = node("n2", TlsPass.REQUIRE)) {
+    try (TlsNode asking = node("n1", TlsMigrationStage.REQUIRE);
+        TlsNode revoked = node("n2", TlsMigrationStage.REQUIRE)) {
       TlsNode.introduce("n1", asking, "n2", revoked);
       assertThat(asking.reaches(revoked)).isTrue();
       asking.certificatesFrom.put("n2", Long.MAX_VALUE);
@@ -237,10 +237,14 @@ class PeerTlsTest {
     Path staying = Files.writeString(directory.resolve("ca2"), both);
     try (TlsNode one =
             new TlsNode(
-                "n1", TlsPass.REQUIRE, new TlsFiles(shrinking, own.certificate(), own.key()));
+                "n1",
+                TlsMigrationStage.REQUIRE,
+                new TlsFiles(shrinking, own.certificate(), own.key()));
         TlsNode two =
             new TlsNode(
-                "n2", TlsPass.REQUIRE, new TlsFiles(staying, other.certificate(), other.key()))) {
+                "n2",
+                TlsMigrationStage.REQUIRE,
+                new TlsFiles(staying, other.certificate(), other.key()))) {
       TlsNode.introduce("n1", one, "n2", two);
       assertThat(one.reaches(two)).isTrue();
       assertThat(two.reaches(one)).isTrue();
@@ -253,8 +257,8 @@ class PeerTlsTest {
   @Test
   void newFilesAreUsedWithoutARestart(@TempDir Path directory) throws IOException {
     TlsFiles files = copy(TestCertificates.expiredNode("n1"), directory);
-    try (TlsNode renewed = new TlsNode("n1", TlsPass.REQUIRE, files);
-        TlsNode other = node("n2", TlsPass.REQUIRE)) {
+    try (TlsNode renewed = new TlsNode("n1", TlsMigrationStage.REQUIRE, files);
+        TlsNode other = node("n2", TlsMigrationStage.REQUIRE)) {
       TlsNode.introduce("n1", renewed, "n2", other);
       assertThat(renewed.failure(other).maybeDelivered()).isFalse();
       copy(TestCertificates.node("n1"), directory);
@@ -275,8 +279,8 @@ class PeerTlsTest {
   /** As a process that stands still: Linux takes its connections, and nobody speaks. */
   @Test
   void aSilentPeerHoldsUpNeitherItsOwnCallersNorOthers() throws IOException {
-    try (TlsNode asking = node("n1", TlsPass.REQUIRE);
-        TlsNode other = node("n2", TlsPass.REQUIRE);
+    try (TlsNode asking = node("n1", TlsMigrationStage.REQUIRE);
+        TlsNode other = node("n2", TlsMigrationStage.REQUIRE);
         ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
       TlsNode.introduce("n1", asking, "n2", other);
       NodeAddress standing = new NodeAddress("127.0.0.1", silent.getLocalPort());
@@ -293,8 +297,8 @@ class PeerTlsTest {
   /** Before a node has a map it may not know all others: they are who their certificates say. */
   @Test
   void aNodeWithoutAMapTakesNodesThatItDoesNotKnow() {
-    try (TlsNode old = node("n1", TlsPass.REQUIRE);
-        TlsNode fresh = node("n2", TlsPass.REQUIRE)) {
+    try (TlsNode old = node("n1", TlsMigrationStage.REQUIRE);
+        TlsNode fresh = node("n2", TlsMigrationStage.REQUIRE)) {
       TlsNode.introduce("n1", old, "n2", fresh);
       fresh.map.clear();
       fresh.epoch.set(0);
@@ -321,8 +325,8 @@ class PeerTlsTest {
   @Test
   void aLongAnswerThatHasLeftLeavesItsRoomToOthers() {
     LongAnswerer service = new LongAnswerer(1 << 20);
-    try (TlsNode one = node("n1", TlsPass.REQUIRE);
-        TlsNode two = node("n2", TlsPass.REQUIRE)) {
+    try (TlsNode one = node("n1", TlsMigrationStage.REQUIRE);
+        TlsNode two = node("n2", TlsMigrationStage.REQUIRE)) {
       TlsNode.introduce("n1", one, "n2", two);
       two.runtime.serve(PeerMessageKind.HELLO, service);
       assertThat(one.call(two.address, PATIENCE).join().length()).isEqualTo(service.length());

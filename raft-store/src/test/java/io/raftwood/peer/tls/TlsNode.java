@@ -35,17 +35,17 @@ final class TlsNode implements AutoCloseable {
   final JRaftRuntime runtime;
 
   /** A node called {@code name} that shows the certificate in {@code files}. */
-  TlsNode(String name, TlsPass pass, TlsFiles files) {
+  TlsNode(String name, TlsMigrationStage pass, TlsFiles files) {
     this(name, pass, TlsIdentity.load(files));
   }
 
-  private TlsNode(String name, TlsPass pass, TlsIdentity identity) {
+  private TlsNode(String name, TlsMigrationStage pass, TlsIdentity identity) {
     this(name, pass, identity.context(), identity.connections());
   }
 
-  TlsNode(String name, TlsPass pass, SSLContext context, OpenConnections connections) {
+  TlsNode(String name, TlsMigrationStage pass, SSLContext context, OpenConnections connections) {
     tls =
-        pass == TlsPass.OFF
+        pass == TlsMigrationStage.OFF
             ? Optional.empty()
             : Optional.of(new PeerTls(pass, context, connections, name, new Names(), log::add));
     runtime = new JRaftRuntime(address, tls);

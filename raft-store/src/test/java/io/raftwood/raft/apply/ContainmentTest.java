@@ -15,7 +15,7 @@ import io.raftwood.raft.entry.KernelCommand;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.machine.QueryContext;
 import io.raftwood.raft.machine.TransactionalMachine;
-import io.raftwood.raft.transaction.Finding;
+import io.raftwood.raft.transaction.RecordState;
 import io.raftwood.raft.transaction.Transaction;
 import io.raftwood.raft.transaction.TransactionCodec;
 import io.raftwood.storage.KeyRange;
@@ -80,7 +80,7 @@ class ContainmentTest {
     }
 
     @Override
-    public Optional<Finding> finding(Bytes answer) {
+    public Optional<RecordState> finding(Bytes answer) {
       return Optional.empty();
     }
 

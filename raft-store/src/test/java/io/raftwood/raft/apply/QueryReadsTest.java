@@ -22,10 +22,10 @@ import io.raftwood.kv.RecordId;
 import io.raftwood.kv.RecordKind;
 import io.raftwood.kv.SlotRange;
 import io.raftwood.kv.machine.KvMachine;
-import io.raftwood.raft.Answer;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.FeatureLevel;
 import io.raftwood.raft.Query;
+import io.raftwood.raft.QueryResult;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.machine.QueryClock;
 import io.raftwood.raft.transaction.Transaction;
@@ -148,7 +148,7 @@ class QueryReadsTest {
           replica.afterEachLook(looks::incrementAndGet);
           writeAll();
         });
-    Answer answer =
+    QueryResult answer =
         replica.state().query(read("get plain"), ReadConsistency.LEASE, () -> QueryClock.UNKNOWN);
     assertThat(RedisReplyCodec.decode(answer.result()))
         .isEqualTo(new RedisReply.Bulk(Bytes.utf8("1")));
@@ -164,7 +164,7 @@ class QueryReadsTest {
               .as(name)
               .isEqualTo(ReadConsistency.LEASE);
           for (long leader : List.of(clock + LIFE_MILLIS, QueryClock.UNKNOWN)) {
-            Answer outdated = at(leader, query);
+            QueryResult outdated = at(leader, query);
             assertThat(outdated.consistency()).as(name).isEqualTo(ReadConsistency.LOCAL);
             assertThat(outdated.result()).as(name).isEqualTo(replica.ask(query));
           }
@@ -186,7 +186,7 @@ class QueryReadsTest {
     assertThat(activity.hits()).isZero();
   }
 
-  private Answer at(long leaderMillis, Query query) {
+  private QueryResult at(long leaderMillis, Query query) {
     return replica.state().query(query, ReadConsistency.LEASE, () -> leaderMillis);
   }
 

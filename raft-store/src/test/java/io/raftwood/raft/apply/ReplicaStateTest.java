@@ -7,10 +7,10 @@ import io.raftwood.bytes.ByteReader;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.fixtures.InMemoryTablets;
-import io.raftwood.raft.Answer;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.CorruptEntryException;
 import io.raftwood.raft.Query;
+import io.raftwood.raft.QueryResult;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.entry.EntryCodec;
 import io.raftwood.raft.entry.KernelCommand;
@@ -232,7 +232,7 @@ class ReplicaStateTest {
   private static long readUntil(AtomicBoolean done, ReplicaState replica) {
     long reads = 0;
     do {
-      Answer answer = row(replica, 1);
+      QueryResult answer = row(replica, 1);
       ByteReader reader = new ByteReader(answer.result());
       reader.u64();
       long number = reader.u64() - T;
@@ -295,12 +295,12 @@ class ReplicaStateTest {
     return IntStream.range(0, count).mapToObj(i -> Bytes.utf8("c")).toArray(Bytes[]::new);
   }
 
-  private static Answer row(ReplicaState replica, int revision) {
+  private static QueryResult row(ReplicaState replica, int revision) {
     Query query = new Query(JournalMachine.FAMILY, Bytes.of(revision));
     return replica.query(query, ReadConsistency.LOCAL);
   }
 
-  private static String content(Answer answer) {
+  private static String content(QueryResult answer) {
     return answer.result().slice(16).toUtf8();
   }
 

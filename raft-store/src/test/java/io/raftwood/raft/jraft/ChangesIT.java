@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.change.Change;
 import io.raftwood.change.ChangeFilter;
+import io.raftwood.change.ChangePosition;
 import io.raftwood.change.ChangeRing;
-import io.raftwood.change.Place;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.GroupRecord;
 import io.raftwood.cluster.NodeRecord;
@@ -64,7 +64,7 @@ class ChangesIT {
         Await.until(
             InProcessCluster.PATIENCE,
             () -> "begins at " + ring.begin(),
-            () -> ring.walk(Place.FIRST).isPresent());
+            () -> ring.walk(ChangePosition.FIRST).isPresent());
       }
       List<Change> expected = read(0);
       assertThat(expected).extracting(Change::name).endsWith(Bytes.utf8("without2"));
@@ -109,7 +109,7 @@ class ChangesIT {
   /** All changes from the first on. */
   private List<Change> read(int number) {
     List<Change> changes = new ArrayList<>();
-    Place[] next = {Place.FIRST};
+    ChangePosition[] next = {ChangePosition.FIRST};
     try (Watcher watcher = feeds.get(number).watch(ChangeFilter.ALL, () -> {})) {
       Await.until(
           InProcessCluster.PATIENCE,

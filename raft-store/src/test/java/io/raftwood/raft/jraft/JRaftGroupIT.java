@@ -11,8 +11,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.raftwood.fixtures.Await;
 import io.raftwood.fixtures.InProcessCluster;
 import io.raftwood.kv.KvResult;
-import io.raftwood.raft.Answer;
 import io.raftwood.raft.ProposalSettings;
+import io.raftwood.raft.QueryResult;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.ReplicaStatus;
 import io.raftwood.raft.ReplicaStatus.Role;
@@ -96,7 +96,7 @@ class JRaftGroupIT {
       int leader = cluster.awaitLeader();
       put(cluster, leader, "k", "v");
       get(cluster, leader, "k", ReadConsistency.LINEARIZABLE);
-      Answer answer = query(cluster, leader, "k", ReadConsistency.LEASE);
+      QueryResult answer = query(cluster, leader, "k", ReadConsistency.LEASE);
       assertThat(answer.consistency()).isEqualTo(ReadConsistency.LEASE);
 
       int target = (leader + 1) % 3;

@@ -18,11 +18,11 @@ import io.raftwood.kv.KvResult;
 import io.raftwood.kv.KvResultCodec;
 import io.raftwood.kv.RecordId;
 import io.raftwood.kv.machine.FoundKey;
-import io.raftwood.raft.Answer;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Committed;
+import io.raftwood.raft.DiskSpace;
+import io.raftwood.raft.QueryResult;
 import io.raftwood.raft.ReadConsistency;
-import io.raftwood.raft.Room;
 import io.raftwood.raft.entry.KernelCommand;
 import io.raftwood.raft.jraft.request.ReadIndexClock;
 import io.raftwood.raft.queue.ProposalQueue;
@@ -70,7 +70,7 @@ class LeaseReadIT {
             InProcessCluster.PATIENCE,
             cluster::describe,
             () -> get(cluster, follower, "k", ReadConsistency.LOCAL).equals(fresh));
-        CompletableFuture<Answer> read = ask(cluster, leader, "k", ReadConsistency.LEASE);
+        CompletableFuture<QueryResult> read = ask(cluster, leader, "k", ReadConsistency.LEASE);
         assertThat(read).isNotDone();
         assertThat(written).isNotDone();
         goOn.complete(null);
@@ -100,7 +100,7 @@ class LeaseReadIT {
       assertThat(linearizable(cluster, follower, "long")).isEqualTo(ReadConsistency.LINEARIZABLE);
 
       CompletableFuture<Committed> admitted = putFor(cluster, leader, "short", 2);
-      cluster.leave(Room.EXHAUSTED);
+      cluster.leave(DiskSpace.EXHAUSTED);
       long written = admitted.join().index();
       Await.until(
           InProcessCluster.PATIENCE,

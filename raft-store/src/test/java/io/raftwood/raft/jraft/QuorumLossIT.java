@@ -14,12 +14,12 @@ import io.raftwood.kv.KvQueryCodec;
 import io.raftwood.kv.KvResult;
 import io.raftwood.kv.KvResultCodec;
 import io.raftwood.kv.RecordId;
-import io.raftwood.raft.Answer;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Committed;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.ProposalSettings;
 import io.raftwood.raft.Query;
+import io.raftwood.raft.QueryResult;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.failure.GroupUnavailableException;
 import io.raftwood.raft.failure.OverloadedException;
@@ -53,7 +53,8 @@ class QuorumLossIT {
           InProcessCluster.PATIENCE,
           cluster::describe,
           () -> {
-            CompletableFuture<Answer> read = read(cluster.replica(leader), ReadConsistency.LEASE);
+            CompletableFuture<QueryResult> read =
+                read(cluster.replica(leader), ReadConsistency.LEASE);
             return catchThrowable(read::join) != null;
           });
       for (int i = 0; i < 3; i++) {
@@ -178,7 +179,7 @@ class QuorumLossIT {
 
   /** Whether the replica answered; what it answers is not older than what was acknowledged. */
   private static boolean neverOld(JRaftGroup replica, ReadConsistency consistency) {
-    CompletableFuture<Answer> read = read(replica, consistency);
+    CompletableFuture<QueryResult> read = read(replica, consistency);
     if (catchThrowable(read::join) != null) {
       return false;
     }
@@ -197,7 +198,8 @@ class QuorumLossIT {
     return ((KvResult.Stored) KvResultCodec.decode(committed.result())).version();
   }
 
-  private static CompletableFuture<Answer> read(JRaftGroup replica, ReadConsistency consistency) {
+  private static CompletableFuture<QueryResult> read(
+      JRaftGroup replica, ReadConsistency consistency) {
     Bytes payload = KvQueryCodec.encode(new KvQuery.Get(RecordId.key(Bytes.utf8(KEY))));
     return replica.query(
         new Query(KvCommand.FAMILY, payload),
@@ -206,7 +208,7 @@ class QuorumLossIT {
         Runnable::run);
   }
 
-  private static String value(Answer answer) {
+  private static String value(QueryResult answer) {
     return ((KvResult.Found) KvResultCodec.decode(answer.result())).value().toUtf8();
   }
 }

@@ -10,11 +10,11 @@ import io.raftwood.kv.KvQueryCodec;
 import io.raftwood.kv.KvResult;
 import io.raftwood.kv.KvResultCodec;
 import io.raftwood.kv.RecordId;
-import io.raftwood.raft.Answer;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Committed;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.Query;
+import io.raftwood.raft.QueryResult;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.apply.StateHash;
 import io.raftwood.raft.entry.KernelCommand;
@@ -48,16 +48,16 @@ final class ReplicaCalls {
     return value(query(cluster, number, key, consistency));
   }
 
-  static String value(Answer answer) {
+  static String value(QueryResult answer) {
     return ((KvResult.Found) KvResultCodec.decode(answer.result())).value().toUtf8();
   }
 
-  static Answer query(
+  static QueryResult query(
       InProcessCluster cluster, int number, String key, ReadConsistency consistency) {
     return ask(cluster, number, key, consistency).join();
   }
 
-  static CompletableFuture<Answer> ask(
+  static CompletableFuture<QueryResult> ask(
       InProcessCluster cluster, int number, String key, ReadConsistency consistency) {
     Bytes payload = KvQueryCodec.encode(new KvQuery.Get(RecordId.key(Bytes.utf8(key))));
     return cluster

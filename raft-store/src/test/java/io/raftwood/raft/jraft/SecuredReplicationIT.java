@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.fixtures.Await;
 import io.raftwood.fixtures.InProcessCluster;
-import io.raftwood.peer.tls.TlsPass;
+import io.raftwood.peer.tls.TlsMigrationStage;
 import io.raftwood.raft.ReadConsistency;
 import java.nio.file.Path;
 import java.util.List;
@@ -24,7 +24,8 @@ class SecuredReplicationIT {
   void aLivingClusterGoesFromPlainToTls() {
     try (InProcessCluster cluster = new InProcessCluster(directory, 3, JRaftGroupIT.SETTINGS)) {
       int written = 0;
-      for (TlsPass pass : List.of(TlsPass.ACCEPT, TlsPass.DIAL, TlsPass.REQUIRE)) {
+      for (TlsMigrationStage pass :
+          List.of(TlsMigrationStage.ACCEPT, TlsMigrationStage.DIAL, TlsMigrationStage.REQUIRE)) {
         cluster.enter(pass);
         for (int number = 0; number < 3; number++) {
           cluster.stop(number);
@@ -48,7 +49,7 @@ class SecuredReplicationIT {
   @Test
   void votesEntriesReadIndexesAndSnapshotsTravel() {
     try (InProcessCluster cluster =
-        new InProcessCluster(directory, 3, 0, JRaftGroupIT.SETTINGS, TlsPass.REQUIRE)) {
+        new InProcessCluster(directory, 3, 0, JRaftGroupIT.SETTINGS, TlsMigrationStage.REQUIRE)) {
       int first = cluster.awaitLeader();
       putMany(cluster, first, 0, 100);
       int follower = (first + 1) % 3;

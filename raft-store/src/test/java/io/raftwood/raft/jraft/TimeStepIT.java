@@ -12,9 +12,9 @@ import io.raftwood.kv.KvCommandCodec;
 import io.raftwood.kv.KvResult;
 import io.raftwood.kv.KvResultCodec;
 import io.raftwood.kv.RecordId;
-import io.raftwood.raft.Answer;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Deadline;
+import io.raftwood.raft.QueryResult;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.apply.Position;
 import io.raftwood.raft.apply.TimeRow;
@@ -63,7 +63,7 @@ class TimeStepIT {
     cluster.holdWallClocks(clocksAnswer);
     restartWithClocks(2 * DAY, 2 * DAY, 2 * DAY);
     int leader = cluster.awaitLeader();
-    List<CompletableFuture<Answer>> reads =
+    List<CompletableFuture<QueryResult>> reads =
         List.of(
             ReplicaCalls.ask(cluster, leader, "session", ReadConsistency.LEASE),
             ReplicaCalls.ask(cluster, (leader + 1) % 3, "session", ReadConsistency.LINEARIZABLE));
@@ -71,7 +71,7 @@ class TimeStepIT {
     var lock = cluster.replica(leader).propose(put("lock", LOCK_SECONDS), deadline());
     clocksAnswer.complete(null);
 
-    for (CompletableFuture<Answer> read : reads) {
+    for (CompletableFuture<QueryResult> read : reads) {
       assertThat(KvResultCodec.decode(read.join().result())).isEqualTo(new KvResult.Absent());
     }
     lock.join();
@@ -171,7 +171,8 @@ class TimeStepIT {
   }
 
   private boolean found(String key) {
-    Answer answer = ReplicaCalls.query(cluster, cluster.awaitLeader(), key, ReadConsistency.LEASE);
+    QueryResult answer =
+        ReplicaCalls.query(cluster, cluster.awaitLeader(), key, ReadConsistency.LEASE);
     return KvResultCodec.decode(answer.result()) instanceof KvResult.Expiring;
   }
 

@@ -22,7 +22,7 @@ import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisWrite;
 import io.raftwood.redis.RedisWrite.ExpireWhen;
 import io.raftwood.redis.RedisWrite.Pair;
-import io.raftwood.redis.RedisWrite.SetAnswer;
+import io.raftwood.redis.RedisWrite.SetReply;
 import io.raftwood.redis.RedisWrite.When;
 import io.raftwood.redis.SetOperation;
 import java.util.Collections;
@@ -57,10 +57,10 @@ class RedisCodecTest {
 
   @Test
   void commandsKeepFormatOneByteForByte() {
-    keeps("set", new RedisWrite.Set(KEY, VALUE, AFTER, When.ABSENT, SetAnswer.OLD_VALUE));
+    keeps("set", new RedisWrite.Set(KEY, VALUE, AFTER, When.ABSENT, SetReply.OLD_VALUE));
     keeps(
         "set-kept",
-        new RedisWrite.Set(KEY, Bytes.EMPTY, Expiry.KEPT, When.PRESENT, SetAnswer.NUMBER));
+        new RedisWrite.Set(KEY, Bytes.EMPTY, Expiry.KEPT, When.PRESENT, SetReply.NUMBER));
     keeps(
         "set-many",
         new RedisWrite.SetMany(List.of(new Pair(KEY, VALUE), new Pair(OTHER, VALUE)), true));
@@ -82,7 +82,7 @@ class RedisCodecTest {
     keeps(
         "set-fields",
         new ObjectWrite.SetFields(
-            KEY, List.of(new Pair(OTHER, VALUE)), ObjectWrite.FieldAnswer.STATUS));
+            KEY, List.of(new Pair(OTHER, VALUE)), ObjectWrite.FieldReply.STATUS));
     keeps("increment-field", new ObjectWrite.IncrementField(KEY, OTHER, -2));
     keeps(
         "increment-field-decimal",
@@ -179,7 +179,7 @@ class RedisCodecTest {
             new ObjectWrite.AddMembers(KEY, List.of()),
             new ObjectWrite.AddMembers(KEY, List.of(longValue)),
             new ObjectWrite.PopMembers(KEY, -2, 0),
-            new ObjectWrite.SetFields(KEY, List.of(), ObjectWrite.FieldAnswer.NEW),
+            new ObjectWrite.SetFields(KEY, List.of(), ObjectWrite.FieldReply.NEW),
             new ObjectWrite.IncrementFieldDecimal(KEY, KEY, KEY),
             new RedisWrite.Delete(List.of()),
             new RedisWrite.Delete(Collections.nCopies(RedisLimits.KEYS_MAX + 1, KEY)))) {

@@ -7,7 +7,7 @@ import io.raftwood.redis.Expiry;
 import io.raftwood.redis.Expiry.Rule;
 import io.raftwood.redis.ObjectRead;
 import io.raftwood.redis.ObjectWrite;
-import io.raftwood.redis.ObjectWrite.FieldAnswer;
+import io.raftwood.redis.ObjectWrite.FieldReply;
 import io.raftwood.redis.RedisRead;
 import io.raftwood.redis.RedisRead.Trait;
 import io.raftwood.redis.RedisReply;
@@ -15,7 +15,7 @@ import io.raftwood.redis.RedisReply.Shape;
 import io.raftwood.redis.RedisWrite;
 import io.raftwood.redis.RedisWrite.ExpireWhen;
 import io.raftwood.redis.RedisWrite.Pair;
-import io.raftwood.redis.RedisWrite.SetAnswer;
+import io.raftwood.redis.RedisWrite.SetReply;
 import io.raftwood.redis.RedisWrite.When;
 import io.raftwood.redis.SetOperation;
 import java.util.ArrayList;
@@ -61,7 +61,7 @@ record RedisValues(SplittableRandom random) {
     return switch (random.nextInt(8)) {
       case 0 ->
           new ObjectWrite.SetFields(
-              key(), several(() -> new Pair(bytes(0), bytes(0))), one(FieldAnswer.values()));
+              key(), several(() -> new Pair(bytes(0), bytes(0))), one(FieldReply.values()));
       case 1 -> new ObjectWrite.IncrementField(key(), bytes(0), random.nextLong());
       case 2 -> new ObjectWrite.IncrementFieldDecimal(key(), bytes(0), Bytes.utf8("-1e3"));
       case 3 ->
@@ -76,8 +76,7 @@ record RedisValues(SplittableRandom random) {
   private RedisWrite ofValue() {
     return switch (random.nextInt(6)) {
       case 0 ->
-          new RedisWrite.Set(
-              key(), bytes(0), expiry(), one(When.values()), one(SetAnswer.values()));
+          new RedisWrite.Set(key(), bytes(0), expiry(), one(When.values()), one(SetReply.values()));
       case 1 ->
           new RedisWrite.SetMany(several(() -> new Pair(key(), bytes(0))), random.nextBoolean());
       case 2 -> new RedisWrite.Append(key(), bytes(0));

@@ -12,18 +12,18 @@ import io.raftwood.raft.CorruptEntryException;
 import io.raftwood.redis.Combination;
 import io.raftwood.redis.Combination.Kind;
 import io.raftwood.redis.Combination.Sum;
+import io.raftwood.redis.LexBound;
 import io.raftwood.redis.MemberRange;
 import io.raftwood.redis.MemberSelection;
-import io.raftwood.redis.NameCut;
 import io.raftwood.redis.RedisLimits;
 import io.raftwood.redis.RedisRead;
 import io.raftwood.redis.RedisWrite;
 import io.raftwood.redis.RedisWrite.When;
-import io.raftwood.redis.ScoreCut;
+import io.raftwood.redis.ScoreBound;
 import io.raftwood.redis.SortedSetRead;
 import io.raftwood.redis.SortedSetWrite;
-import io.raftwood.redis.SortedSetWrite.AddAnswer;
-import io.raftwood.redis.SortedSetWrite.PopAnswer;
+import io.raftwood.redis.SortedSetWrite.AddReply;
+import io.raftwood.redis.SortedSetWrite.PopReply;
 import io.raftwood.redis.SortedSetWrite.Scored;
 import io.raftwood.redis.SortedSetWrite.Than;
 import java.util.ArrayList;
@@ -71,16 +71,16 @@ class SortedSetCodecTest {
       case 0 -> new MemberRange.ByRank(random.nextLong(), random.nextLong());
       case 1 ->
           new MemberRange.ByScore(
-              new ScoreCut(score(), random.nextBoolean()),
-              new ScoreCut(score(), random.nextBoolean()));
+              new ScoreBound(score(), random.nextBoolean()),
+              new ScoreBound(score(), random.nextBoolean()));
       default -> new MemberRange.ByName(cut(), cut());
     };
   }
 
-  private NameCut cut() {
+  private LexBound cut() {
     return random.nextInt(3) == 0
-        ? NameCut.END
-        : new NameCut(Optional.of(member()), random.nextBoolean());
+        ? LexBound.END
+        : new LexBound(Optional.of(member()), random.nextBoolean());
   }
 
   private MemberSelection selection() {
@@ -102,7 +102,7 @@ class SortedSetCodecTest {
               key(),
               one(When.values()),
               one(Than.values()),
-              one(AddAnswer.values()),
+              one(AddReply.values()),
               several(() -> new Scored(score(), member())));
       case 1 -> new SortedSetWrite.RemoveRange(key(), range());
       case 2 ->
@@ -110,7 +110,7 @@ class SortedSetCodecTest {
               several(this::key),
               random.nextBoolean(),
               random.nextInt(999),
-              one(PopAnswer.values()));
+              one(PopReply.values()));
       case 3 -> new SortedSetWrite.StoreSelection(key(), selection());
       default -> new SortedSetWrite.StoreCombination(key(), combination());
     };
@@ -140,16 +140,16 @@ class SortedSetCodecTest {
     keeps(
         "add-scored",
         new SortedSetWrite.Add(
-            KEY, When.PRESENT, Than.LESS, AddAnswer.CHANGED, List.of(new Scored(-0.5, OTHER))));
+            KEY, When.PRESENT, Than.LESS, AddReply.CHANGED, List.of(new Scored(-0.5, OTHER))));
     keeps("remove-range", new SortedSetWrite.RemoveRange(KEY, RANKS));
-    keeps("pop-scored", new SortedSetWrite.Pop(List.of(KEY, OTHER), true, 300, PopAnswer.NAMED));
+    keeps("pop-scored", new SortedSetWrite.Pop(List.of(KEY, OTHER), true, 300, PopReply.NAMED));
     keeps(
         "store-selection",
         new SortedSetWrite.StoreSelection(
             KEY,
             new MemberSelection(
                 OTHER,
-                new MemberRange.ByScore(new ScoreCut(1, true), new ScoreCut(2, false)),
+                new MemberRange.ByScore(new ScoreBound(1, true), new ScoreBound(2, false)),
                 true,
                 1,
                 -1)));
@@ -168,7 +168,8 @@ class SortedSetCodecTest {
   void queriesKeepTheirFormat() {
     keeps("scores", new SortedSetRead.Scores(KEY, true, List.of(OTHER)));
     keeps("rank", new SortedSetRead.Rank(KEY, true, OTHER));
-    MemberRange names = new MemberRange.ByName(new NameCut(Optional.of(OTHER), true), NameCut.END);
+    MemberRange names =
+        new MemberRange.ByName(new LexBound(Optional.of(OTHER), true), LexBound.END);
     keeps("count-range", new SortedSetRead.Count(KEY, names));
     keeps("select", new SortedSetRead.Select(new MemberSelection(KEY, RANKS, false, 0, -1), true));
     keeps(
@@ -189,7 +190,7 @@ class SortedSetCodecTest {
     for (Scored member : List.of(new Scored(Double.NaN, OTHER), new Scored(1, longMember))) {
       refuses(List.of(member));
     }
-    RedisWrite pop = new SortedSetWrite.Pop(List.of(KEY), false, -1, PopAnswer.PAIRS);
+    RedisWrite pop = new SortedSetWrite.Pop(List.of(KEY), false, -1, PopReply.PAIRS);
     assertThatIllegalArgumentException().isThrownBy(() -> RedisWriteCodec.encode(pop));
     refuses(List.of());
     refuses(Collections.nCopies(RedisLimits.KEYS_MAX + 1, new Scored(1, OTHER)));
@@ -198,7 +199,7 @@ class SortedSetCodecTest {
   }
 
   private static void refuses(List<Scored> members) {
-    RedisWrite add = new SortedSetWrite.Add(KEY, When.ALWAYS, Than.ANY, AddAnswer.ADDED, members);
+    RedisWrite add = new SortedSetWrite.Add(KEY, When.ALWAYS, Than.ANY, AddReply.ADDED, members);
     assertThatIllegalArgumentException().isThrownBy(() -> RedisWriteCodec.encode(add));
   }
 

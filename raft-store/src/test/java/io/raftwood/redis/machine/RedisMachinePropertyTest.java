@@ -20,7 +20,7 @@ import io.raftwood.redis.RedisTransaction;
 import io.raftwood.redis.RedisWrite;
 import io.raftwood.redis.codec.RedisReadCodec;
 import io.raftwood.redis.codec.RedisWriteCodec;
-import io.raftwood.redis.syntax.CommandForm;
+import io.raftwood.redis.syntax.CommandSignature;
 import io.raftwood.redis.syntax.RedisSyntax;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -68,7 +68,8 @@ class RedisMachinePropertyTest {
         throw new AssertionError("seed %d, round %d: %s".formatted(SEED, round, history), e);
       }
     }
-    assertThat(drawn).containsAll(RedisSyntax.forms().stream().map(CommandForm::name).toList());
+    assertThat(drawn)
+        .containsAll(RedisSyntax.forms().stream().map(CommandSignature::name).toList());
   }
 
   private void play(int level) {

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.InMemoryRedis;
-import io.raftwood.kv.Figures;
 import io.raftwood.kv.KvCommand;
 import io.raftwood.kv.KvQuery;
 import io.raftwood.kv.KvResult;
+import io.raftwood.kv.KvStats;
 import io.raftwood.kv.RecordId;
 import io.raftwood.redis.Expiry;
 import io.raftwood.redis.RedisCommand;
@@ -66,7 +66,7 @@ class RedisModelTest {
             Bytes.utf8("5"),
             Expiry.NEVER,
             RedisWrite.When.ALWAYS,
-            RedisWrite.SetAnswer.STATUS));
+            RedisWrite.SetReply.STATUS));
   }
 
   /** Random times are far away. */
@@ -125,7 +125,7 @@ class RedisModelTest {
         });
     store.apply(new KvCommand.PurgeExpired(100));
     model.entries.keySet().removeIf(key -> model.live(key).isEmpty());
-    Figures keys = ((KvResult.Totals) store.query(new KvQuery.CountAll())).keys();
+    KvStats keys = ((KvResult.Totals) store.query(new KvQuery.CountAll())).keys();
     assertThat(keys.count()).as(when).isEqualTo(model.entries.size());
     assertThat(keys.size())
         .as(when)

@@ -3,7 +3,7 @@ package io.raftwood.redis.machine;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.Await;
 import io.raftwood.redis.RedisReply;
-import io.raftwood.redis.syntax.RespCalls;
+import io.raftwood.redis.syntax.RespCodec;
 import java.io.File;
 import java.io.IOException;
 import java.net.UnixDomainSocketAddress;
@@ -21,13 +21,13 @@ import java.util.stream.Stream;
 public final class RedisServer implements AutoCloseable {
   private final Process process;
   private final SocketChannel channel;
-  private final RespCalls connection;
+  private final RespCodec connection;
 
   private RedisServer(Process process, SocketChannel channel) {
     this.process = process;
     this.channel = channel;
     this.connection =
-        new RespCalls(Channels.newInputStream(channel), Channels.newOutputStream(channel));
+        new RespCodec(Channels.newInputStream(channel), Channels.newOutputStream(channel));
   }
 
   /**

@@ -7,13 +7,13 @@ import io.raftwood.fixtures.InMemoryKvGroups;
 import io.raftwood.fixtures.InMemoryRedis;
 import io.raftwood.fixtures.TestOptions;
 import io.raftwood.raft.Command;
+import io.raftwood.raft.DiskSpace;
 import io.raftwood.raft.GroupClient;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
-import io.raftwood.raft.Room;
 import io.raftwood.raft.Slot;
-import io.raftwood.raft.apply.RoomGate;
+import io.raftwood.raft.apply.DiskSpaceGate;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisErrors;
 import io.raftwood.redis.RedisReply;
@@ -37,7 +37,7 @@ class ScriptRoutingTest {
   private final List<InMemoryRedis> groups = List.of(new InMemoryRedis(), new InMemoryRedis());
   private final RedisStore store =
       new ReplicatedRedisStore(new Client(), new InMemoryKvGroups(2, List.of("n1")), false);
-  private Room room = Room.AMPLE;
+  private DiskSpace room = DiskSpace.AMPLE;
 
   @Test
   void aKeyOfAnotherGroupUndoesTheScript() {
@@ -73,7 +73,7 @@ class ScriptRoutingTest {
   @Test
   void onFullDisksAScriptMayOnlyRemove() {
     call("set", LOW, "v");
-    room = Room.FULL;
+    room = DiskSpace.FULL;
 
     assertThat(code(call("eval", "redis.call('del','a') redis.pcall('set','b',1)", "0")))
         .isEqualTo("OOM");
@@ -99,7 +99,8 @@ class ScriptRoutingTest {
   }
 
   private final class Client implements GroupClient {
-    private final RoomGate gate = new RoomGate("data", List.of(new RedisMachine()), () -> room);
+    private final DiskSpaceGate gate =
+        new DiskSpaceGate("data", List.of(new RedisMachine()), () -> room);
 
     @Override
     public CompletableFuture<Replicated<Bytes>> write(

@@ -19,7 +19,7 @@ import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisSyntaxException;
 import io.raftwood.redis.RedisWrite;
 import io.raftwood.redis.RedisWrite.ExpireWhen;
-import io.raftwood.redis.RedisWrite.SetAnswer;
+import io.raftwood.redis.RedisWrite.SetReply;
 import io.raftwood.redis.RedisWrite.When;
 import io.raftwood.redis.ScanPosition;
 import java.util.Collections;
@@ -61,19 +61,19 @@ class RedisSyntaxTest {
     assertThat(RedisSyntax.read(words("lpush k v"))).isEmpty();
     assertThat(RedisSyntax.read(List.of(Bytes.EMPTY))).isEmpty();
     assertThat(RedisSyntax.forms())
-        .contains(new CommandForm("mset", -3, true, 1, -1, 2))
-        .contains(new CommandForm("get", 2, false, 1, 1, 1));
+        .contains(new CommandSignature("mset", -3, true, 1, -1, 2))
+        .contains(new CommandSignature("get", 2, false, 1, 1, 1));
   }
 
   @Test
   void optionsOfSet() {
-    means("set k v", set(Expiry.NEVER, When.ALWAYS, SetAnswer.STATUS));
-    means("set k v nx px 5", set(new Expiry(Rule.AFTER, 5), When.ABSENT, SetAnswer.STATUS));
+    means("set k v", set(Expiry.NEVER, When.ALWAYS, SetReply.STATUS));
+    means("set k v nx px 5", set(new Expiry(Rule.AFTER, 5), When.ABSENT, SetReply.STATUS));
     means(
-        "set k v EXAT 7 XX GET", set(new Expiry(Rule.AT, 7000), When.PRESENT, SetAnswer.OLD_VALUE));
-    means("set k v keepttl", set(Expiry.KEPT, When.ALWAYS, SetAnswer.STATUS));
-    means("setex k 5 v", set(new Expiry(Rule.AFTER, 5000), When.ALWAYS, SetAnswer.STATUS));
-    means("setnx k v", set(Expiry.NEVER, When.ABSENT, SetAnswer.NUMBER));
+        "set k v EXAT 7 XX GET", set(new Expiry(Rule.AT, 7000), When.PRESENT, SetReply.OLD_VALUE));
+    means("set k v keepttl", set(Expiry.KEPT, When.ALWAYS, SetReply.STATUS));
+    means("setex k 5 v", set(new Expiry(Rule.AFTER, 5000), When.ALWAYS, SetReply.STATUS));
+    means("setnx k v", set(Expiry.NEVER, When.ABSENT, SetReply.NUMBER));
     for (String wrong : List.of("nx xx", "ex", "ex 1 px 1", "keepttl ex 1", "persist", "what")) {
       refuses("set k v " + wrong, "syntax error");
     }
@@ -82,7 +82,7 @@ class RedisSyntaxTest {
     refuses("set k v ex 1.5", "value is not an integer or out of range");
   }
 
-  private static RedisCommand set(Expiry expiry, When when, SetAnswer answer) {
+  private static RedisCommand set(Expiry expiry, When when, SetReply answer) {
     return new RedisWrite.Set(KEY, VALUE, expiry, when, answer);
   }
 
@@ -134,7 +134,7 @@ class RedisSyntaxTest {
                 "zdiffstore k 1 l",
                 "zmpop 1 k min")
             .collect(Collectors.toMap(call -> call.split(" ")[0], Function.identity()));
-    for (CommandForm form : RedisSyntax.forms()) {
+    for (CommandSignature form : RedisSyntax.forms()) {
       String plain = form.name() + " k 5 6 7".substring(0, 2 * (Math.abs(form.arity()) - 1));
       String call = special.getOrDefault(form.name(), plain);
       assertThat(RedisSyntax.read(words(call)).orElseThrow().writes())

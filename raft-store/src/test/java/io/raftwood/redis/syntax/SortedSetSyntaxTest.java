@@ -7,18 +7,18 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.redis.Combination;
 import io.raftwood.redis.Combination.Kind;
 import io.raftwood.redis.Combination.Sum;
+import io.raftwood.redis.LexBound;
 import io.raftwood.redis.MemberRange;
 import io.raftwood.redis.MemberSelection;
-import io.raftwood.redis.NameCut;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisSyntaxException;
 import io.raftwood.redis.RedisWrite.When;
-import io.raftwood.redis.ScoreCut;
+import io.raftwood.redis.ScoreBound;
 import io.raftwood.redis.SortedSetRead;
 import io.raftwood.redis.SortedSetWrite;
-import io.raftwood.redis.SortedSetWrite.AddAnswer;
-import io.raftwood.redis.SortedSetWrite.PopAnswer;
+import io.raftwood.redis.SortedSetWrite.AddReply;
+import io.raftwood.redis.SortedSetWrite.PopReply;
 import io.raftwood.redis.SortedSetWrite.Scored;
 import io.raftwood.redis.SortedSetWrite.Than;
 import java.util.List;
@@ -46,16 +46,16 @@ class SortedSetSyntaxTest {
     assertThat(refused.reply()).as(call).isEqualTo(RedisReply.Error.of(message));
   }
 
-  private static RedisCommand add(When when, Than than, AddAnswer answer, double score) {
+  private static RedisCommand add(When when, Than than, AddReply answer, double score) {
     return new SortedSetWrite.Add(KEY, when, than, answer, List.of(new Scored(score, MEMBER)));
   }
 
   @Test
   void membersAreAddedWithOptions() {
-    means("zadd k 1.5 m", add(When.ALWAYS, Than.ANY, AddAnswer.ADDED, 1.5));
-    means("zadd k XX gt CH -inf m", add(When.PRESENT, Than.LESS, AddAnswer.CHANGED, -1 / 0.0));
-    means("zadd k nx incr 2 m", add(When.ABSENT, Than.ANY, AddAnswer.SCORE, 2));
-    means("zincrby k 2 m", add(When.ALWAYS, Than.ANY, AddAnswer.SCORE, 2));
+    means("zadd k 1.5 m", add(When.ALWAYS, Than.ANY, AddReply.ADDED, 1.5));
+    means("zadd k XX gt CH -inf m", add(When.PRESENT, Than.LESS, AddReply.CHANGED, -1 / 0.0));
+    means("zadd k nx incr 2 m", add(When.ABSENT, Than.ANY, AddReply.SCORE, 2));
+    means("zincrby k 2 m", add(When.ALWAYS, Than.ANY, AddReply.SCORE, 2));
     refuses("zadd k 1 m 2", "syntax error");
     refuses("zadd k nx ch", "syntax error");
     refuses("zadd k one m", "value is not a valid float");
@@ -71,7 +71,7 @@ class SortedSetSyntaxTest {
   }
 
   private static MemberRange scores(double from, boolean behind, double to, boolean behindTo) {
-    return new MemberRange.ByScore(new ScoreCut(from, behind), new ScoreCut(to, behindTo));
+    return new MemberRange.ByScore(new ScoreBound(from, behind), new ScoreBound(to, behindTo));
   }
 
   @Test
@@ -83,7 +83,7 @@ class SortedSetSyntaxTest {
     means("zrangebyscore k 1 (2 limit 3 4", select(scores(1, false, 2, false), false, 3, 4));
     means(
         "zrangebylex k - +",
-        select(new MemberRange.ByName(NameCut.START, NameCut.END), false, 0, -1));
+        select(new MemberRange.ByName(LexBound.START, LexBound.END), false, 0, -1));
     refuses("zrange k 0 x", "value is not an integer or out of range");
     refuses("zrangebyscore k 1 x", "min or max is not a float");
     refuses("zrangebylex k a +", "min or max not valid string range item");
@@ -118,11 +118,11 @@ class SortedSetSyntaxTest {
 
   @Test
   void theFirstOrLastAreTaken() {
-    means("zpopmin k", new SortedSetWrite.Pop(List.of(KEY), false, 1, PopAnswer.ONE));
-    means("zpopmax k 3", new SortedSetWrite.Pop(List.of(KEY), true, 3, PopAnswer.PAIRS));
+    means("zpopmin k", new SortedSetWrite.Pop(List.of(KEY), false, 1, PopReply.ONE));
+    means("zpopmax k 3", new SortedSetWrite.Pop(List.of(KEY), true, 3, PopReply.PAIRS));
     means(
         "zmpop 2 k l max count 3",
-        new SortedSetWrite.Pop(List.of(KEY, OTHER), true, 3, PopAnswer.NAMED));
+        new SortedSetWrite.Pop(List.of(KEY, OTHER), true, 3, PopReply.NAMED));
     refuses("zpopmin k -1", "value is out of range, must be positive");
     refuses("zpopmin k 1 2", "syntax error");
     refuses("zmpop 0 k min", "numkeys should be greater than 0");

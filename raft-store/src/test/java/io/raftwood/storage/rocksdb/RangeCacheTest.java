@@ -142,7 +142,7 @@ class RangeCacheTest {
 
   private StorageCursor walk(long state) {
     return cache.open(
-        new RangeCache.Walk(state, SEVENS, false),
+        new RangeCache.Scan(state, SEVENS, false),
         () -> {
           walks++;
           return tablet.scan(SEVENS);

@@ -12,7 +12,7 @@ import io.raftwood.storage.StorageCursor;
 import io.raftwood.storage.StorageException;
 import io.raftwood.storage.StorageSnapshot;
 import io.raftwood.storage.Tablet;
-import io.raftwood.storage.TabletFigures;
+import io.raftwood.storage.TabletStats;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -82,9 +82,9 @@ class RocksDbTabletTest extends StorageContract {
         batch.put(new ByteWriter().u64(n).toBytes(), Bytes.wrap(new byte[100]));
       }
       tablet.commit(batch);
-      TabletFigures before = tablet.figures();
+      TabletStats before = tablet.figures();
       tablet.flush();
-      TabletFigures after = tablet.figures();
+      TabletStats after = tablet.figures();
 
       assertThat(before.diskBytes()).isZero();
       assertThat(before.memtableBytes()).isGreaterThan(200_000);

@@ -37,7 +37,7 @@ public final class CredentialCheck {
   private final Supplier<PasswordHash> decoy;
   private final Mac mac;
   private final WrongPasswords wrong = new WrongPasswords(System::nanoTime);
-  private final ClientTries tries = new ClientTries();
+  private final PendingLogins tries = new PendingLogins();
   private final Map<Bytes, Verified> remembered = new ConcurrentHashMap<>();
   private final Map<Bytes, CompletableFuture<Optional<UserRecord>>> underWay =
       new ConcurrentHashMap<>();

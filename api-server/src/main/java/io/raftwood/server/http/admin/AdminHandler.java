@@ -5,7 +5,7 @@ import com.alibaba.fastjson2.JSONWriter;
 import io.raftwood.admin.Alarm;
 import io.raftwood.admin.ClusterAdmin;
 import io.raftwood.admin.GroupCheck;
-import io.raftwood.admin.NodeVitals;
+import io.raftwood.admin.NodeHealth;
 import io.raftwood.admin.ReplicaReport;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.ClusterMap;
@@ -14,7 +14,7 @@ import io.raftwood.cluster.NodeRecord;
 import io.raftwood.raft.CopyProgress;
 import io.raftwood.raft.PeerId;
 import io.raftwood.raft.ReplicaStatus;
-import io.raftwood.server.http.call.Call;
+import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.Outcome;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.Reply;
@@ -52,7 +52,7 @@ public final class AdminHandler {
         Route.only("POST", "admin/check", OutcomeGroup.ADMIN, this::check));
   }
 
-  private void check(Call call) {
+  private void check(ApiExchange call) {
     checks.serve(
         call,
         "",
@@ -73,7 +73,7 @@ public final class AdminHandler {
     Set<String> down =
         admin.vitals().stream()
             .filter(node -> !node.up())
-            .map(NodeVitals::node)
+            .map(NodeHealth::node)
             .collect(Collectors.toSet());
     fields.put("replicas", replicas.stream().map(report -> fields(report, down)).toList());
     return fields;
@@ -83,8 +83,8 @@ public final class AdminHandler {
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("id", map.clusterId());
     fields.put("epoch", map.epoch());
-    Map<String, NodeVitals> vitals =
-        admin.vitals().stream().collect(Collectors.toMap(NodeVitals::node, Function.identity()));
+    Map<String, NodeHealth> vitals =
+        admin.vitals().stream().collect(Collectors.toMap(NodeHealth::node, Function.identity()));
     fields.put(
         "nodes",
         map.nodes().stream()
@@ -106,7 +106,7 @@ public final class AdminHandler {
     return node;
   }
 
-  private static Map<String, Object> fields(NodeRecord node, Optional<NodeVitals> vitals) {
+  private static Map<String, Object> fields(NodeRecord node, Optional<NodeHealth> vitals) {
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("name", node.name());
     fields.put("http", node.http().toString());
@@ -128,10 +128,10 @@ public final class AdminHandler {
   }
 
   /** One word for operators: up, down, never-started. */
-  static String state(NodeRecord node, Optional<NodeVitals> vitals) {
+  static String state(NodeRecord node, Optional<NodeHealth> vitals) {
     return !node.registered()
         ? "never-started"
-        : vitals.filter(NodeVitals::up).isPresent() ? "up" : "down";
+        : vitals.filter(NodeHealth::up).isPresent() ? "up" : "down";
   }
 
   private static Map<String, Object> fields(GroupRecord group) {

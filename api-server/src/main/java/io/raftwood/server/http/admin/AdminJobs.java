@@ -1,7 +1,7 @@
 package io.raftwood.server.http.admin;
 
 import io.raftwood.admin.JobProgress;
-import io.raftwood.server.http.call.Call;
+import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.Outcome;
 import io.raftwood.server.http.call.Reply;
 import io.raftwood.server.http.call.RequestRefusedException;
@@ -61,7 +61,8 @@ final class AdminJobs {
    *
    * @param subject what the other parameters select: jobs of different subjects are different
    */
-  void serve(Call call, String subject, Function<JobProgress, CompletableFuture<Reply>> work) {
+  void serve(
+      ApiExchange call, String subject, Function<JobProgress, CompletableFuture<Reply>> work) {
     Optional<String> name = AdminParameters.optional(call, "job");
     if (name.isEmpty()) {
       call.answerWhen(work.apply(JobProgress.until(call.deadline())), reply -> reply);

@@ -1,6 +1,6 @@
 package io.raftwood.server.http.admin;
 
-import io.raftwood.server.http.call.Call;
+import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.NumberText;
 import io.raftwood.server.http.call.Outcome;
 import io.raftwood.server.http.call.PercentCode;
@@ -12,13 +12,13 @@ final class AdminParameters {
   private AdminParameters() {}
 
   /** The percent-decoded value of {@code name}, never empty. */
-  static String required(Call call, String name) {
+  static String required(ApiExchange call, String name) {
     return optional(call, name)
         .orElseThrow(() -> new RequestRefusedException(Outcome.MISSING_PARAMETER, name));
   }
 
   /** The value of {@code node}, which can be a node's name whether there is such a node or not. */
-  static String nodeName(Call call) {
+  static String nodeName(ApiExchange call) {
     String name = required(call, "node");
     if (!name.matches("[A-Za-z0-9_.-]{1,64}")) {
       throw new RequestRefusedException(Outcome.MALFORMED_PARAMETER, "node");
@@ -27,7 +27,7 @@ final class AdminParameters {
   }
 
   /** The percent-decoded value of {@code name}, if it is given and not empty. */
-  static Optional<String> optional(Call call, String name) {
+  static Optional<String> optional(ApiExchange call, String name) {
     return call.query()
         .first(name)
         .filter(raw -> !raw.isEmpty())
@@ -40,7 +40,7 @@ final class AdminParameters {
   }
 
   /** A whole number within 0..{@code most}. */
-  static long number(Call call, String name, long most) {
+  static long number(ApiExchange call, String name, long most) {
     String text = required(call, name);
     long value = NumberText.signed64(text).orElse(-1);
     if (value < 0 || value > most) {

@@ -8,7 +8,7 @@ import io.raftwood.backup.NoSuchViewException;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.raft.apply.Position;
-import io.raftwood.server.http.call.Call;
+import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.LongReads;
 import io.raftwood.server.http.call.Outcome;
 import io.raftwood.server.http.call.OutcomeGroup;
@@ -47,7 +47,7 @@ public final class BackupHandler {
         Route.only("POST", "admin/backup/end", OutcomeGroup.ADMIN, this::end));
   }
 
-  private void begin(Call call) {
+  private void begin(ApiExchange call) {
     String group = AdminParameters.required(call, "group");
     reads.answer(
         call,
@@ -72,7 +72,7 @@ public final class BackupHandler {
   }
 
   /** The place to go on is the body: it may be too long for a request line. */
-  private void page(Call call) {
+  private void page(ApiExchange call) {
     String view = AdminParameters.required(call, "view");
     int family = (int) AdminParameters.number(call, "family", 255);
     int bytes = (int) Math.max(1, AdminParameters.number(call, "bytes", PAGE_BYTES_MAX));
@@ -98,7 +98,7 @@ public final class BackupHandler {
     }
   }
 
-  private void end(Call call) {
+  private void end(ApiExchange call) {
     views.end(AdminParameters.required(call, "view"));
     call.answer(Reply.of(Outcome.OK));
   }

@@ -3,7 +3,7 @@ package io.raftwood.server.http.admin;
 import io.raftwood.admin.ClusterAdmin;
 import io.raftwood.cluster.command.ClusterCommand;
 import io.raftwood.cluster.command.ClusterResult;
-import io.raftwood.server.http.call.Call;
+import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.Outcome;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.Reply;
@@ -33,13 +33,13 @@ public final class CertificateHandler {
         Route.only("POST", "admin/nodes/revoke-certificates", OutcomeGroup.ADMIN, this::revoke));
   }
 
-  private void revoke(Call call) {
+  private void revoke(ApiExchange call) {
     String node = AdminParameters.nodeName(call);
     ClusterCommand command = new ClusterCommand.RevokeCertificates(node, seconds(call));
     call.answerWhen(admin.propose(command, call.deadline()), result -> reply(result, node));
   }
 
-  private static long seconds(Call call) {
+  private static long seconds(ApiExchange call) {
     String text = AdminParameters.required(call, BEFORE);
     try {
       long seconds = text.equals("none") ? 0 : Instant.parse(text).getEpochSecond();

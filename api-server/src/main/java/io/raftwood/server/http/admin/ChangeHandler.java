@@ -2,12 +2,12 @@ package io.raftwood.server.http.admin;
 
 import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONWriter;
-import io.raftwood.admin.ChangeAnswer;
 import io.raftwood.admin.ClusterAdmin;
 import io.raftwood.admin.NodeChange;
+import io.raftwood.admin.NodeChangeResult;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.GroupPreference;
-import io.raftwood.server.http.call.Call;
+import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.Outcome;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.Reply;
@@ -67,7 +67,7 @@ public final class ChangeHandler {
    * Adds a change, and its plan. The plan has a path of its own because a build that knew no plans
    * would carry out a change, whatever parameter said that it is not meant.
    */
-  private void add(List<Route> routes, String path, Function<Call, NodeChange> change) {
+  private void add(List<Route> routes, String path, Function<ApiExchange, NodeChange> change) {
     routes.add(
         Route.only(
             "POST", "admin/" + path, OutcomeGroup.ADMIN, call -> make(call, change.apply(call))));
@@ -79,28 +79,29 @@ public final class ChangeHandler {
             call -> call.answer(reply(admin.plan(change.apply(call), force(call))))));
   }
 
-  private void make(Call call, NodeChange change) {
+  private void make(ApiExchange call, NodeChange change) {
     call.answerWhen(admin.change(change, force(call), call.deadline()), ChangeHandler::reply);
   }
 
-  private static boolean force(Call call) {
+  private static boolean force(ApiExchange call) {
     return call.query().first("force").filter("true"::equals).isPresent();
   }
 
-  private static NodeChange add(Call call) {
+  private static NodeChange add(ApiExchange call) {
     String name = AdminParameters.nodeName(call);
     return NodeChange.Add.at(name, address(call, "http"), address(call, "raft"));
   }
 
-  private static NodeChange place(Call call) {
+  private static NodeChange place(ApiExchange call) {
     String voters = required(call, "voters");
     if (!voters.matches("[A-Za-z0-9_.,-]{1,1024}")) {
       throw new RequestRefusedException(Outcome.MALFORMED_PARAMETER, "voters");
     }
-    return new NodeChange.Place(required(call, "group"), List.of(voters.split(",", -1)), false);
+    return new NodeChange.AssignVoters(
+        required(call, "group"), List.of(voters.split(",", -1)), false);
   }
 
-  private static String address(Call call, String name) {
+  private static String address(ApiExchange call, String name) {
     String text = required(call, name);
     if (!NodeChange.Add.isAddress(text)) {
       throw new RequestRefusedException(Outcome.MALFORMED_PARAMETER, name);
@@ -108,7 +109,7 @@ public final class ChangeHandler {
     return text;
   }
 
-  private void table(Call call) {
+  private void table(ApiExchange call) {
     var map = admin.clusterMap();
     if (map.isEmpty()) {
       call.answer(Reply.of(Outcome.NOT_READY));
@@ -122,11 +123,11 @@ public final class ChangeHandler {
     }
   }
 
-  private static String required(Call call, String name) {
+  private static String required(ApiExchange call, String name) {
     return AdminParameters.required(call, name);
   }
 
-  private static Reply reply(ChangeAnswer answer) {
+  private static Reply reply(NodeChangeResult answer) {
     switch (answer.verdict()) {
       case MADE:
         return made(answer);
@@ -139,7 +140,7 @@ public final class ChangeHandler {
     }
   }
 
-  private static Reply made(ChangeAnswer answer) {
+  private static Reply made(NodeChangeResult answer) {
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("epoch", answer.epoch());
     fields.put("groups", answer.groups().stream().map(ChangeHandler::fields).toList());

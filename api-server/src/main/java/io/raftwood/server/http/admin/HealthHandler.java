@@ -6,7 +6,7 @@ import io.raftwood.admin.Alarm;
 import io.raftwood.admin.ClusterAdmin;
 import io.raftwood.admin.ClusterHealth;
 import io.raftwood.admin.GroupHealth;
-import io.raftwood.admin.NodeVitals;
+import io.raftwood.admin.NodeHealth;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.NodeRecord;
@@ -57,7 +57,7 @@ public final class HealthHandler {
   }
 
   private Map<String, Object> fields(NodeRecord node, ClusterHealth health) {
-    Optional<NodeVitals> vitals =
+    Optional<NodeHealth> vitals =
         admin.vitals().stream().filter(one -> one.node().equals(node.name())).findFirst();
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("name", node.name());

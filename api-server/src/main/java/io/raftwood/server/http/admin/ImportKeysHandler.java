@@ -15,7 +15,7 @@ import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisTransaction;
 import io.raftwood.redis.RedisWrite;
 import io.raftwood.redis.store.RedisStore;
-import io.raftwood.server.http.call.Call;
+import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.IdempotencyKey;
 import io.raftwood.server.http.call.LongReads;
 import io.raftwood.server.http.call.Outcome;
@@ -57,7 +57,7 @@ public final class ImportKeysHandler {
   /** The names that lie in one group, and what it has answered. */
   private record Part(List<Bytes> names, RedisReply reply) {}
 
-  private void present(Call call) {
+  private void present(ApiExchange call) {
     answer(call, Optional.empty(), ImportKeysHandler::eachExists, ImportKeysHandler::found);
   }
 
@@ -78,12 +78,12 @@ public final class ImportKeysHandler {
     return Reply.body(Outcome.OK, ArchivePage.encodeItems(found), "application/octet-stream");
   }
 
-  private void remove(Call call) {
+  private void remove(ApiExchange call) {
     answer(call, IdempotencyKey.of(call), RedisWrite.Delete::new, parts -> Reply.of(Outcome.OK));
   }
 
   private void answer(
-      Call call,
+      ApiExchange call,
       Optional<Bytes> idempotencyKey,
       Function<List<Bytes>, RedisCommand> command,
       Function<List<Part>, Reply> reply) {

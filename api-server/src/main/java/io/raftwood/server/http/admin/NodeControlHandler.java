@@ -6,7 +6,7 @@ import io.raftwood.admin.EffectiveSetting;
 import io.raftwood.admin.LogLevel;
 import io.raftwood.admin.NodeControls;
 import io.raftwood.bytes.Bytes;
-import io.raftwood.server.http.call.Call;
+import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.Outcome;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.Reply;
@@ -72,7 +72,7 @@ public final class NodeControlHandler {
     return fields;
   }
 
-  private Reply change(Call call) {
+  private Reply change(ApiExchange call) {
     String word = AdminParameters.required(call, "level");
     String logger = AdminParameters.optional(call, "logger").orElse(ROOT);
     Optional<LogLevel> level = LogLevel.of(word);

@@ -3,7 +3,7 @@ package io.raftwood.server.http.admin;
 import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONWriter;
 import io.raftwood.admin.ClusterAdmin;
-import io.raftwood.admin.NodeVitals;
+import io.raftwood.admin.NodeHealth;
 import io.raftwood.admin.ReplicaReport;
 import io.raftwood.admin.SnapshotReport;
 import io.raftwood.bytes.Bytes;
@@ -12,7 +12,7 @@ import io.raftwood.cluster.GroupRecord;
 import io.raftwood.cluster.NodeRecord;
 import io.raftwood.raft.PeerId;
 import io.raftwood.raft.ReplicaStatus;
-import io.raftwood.server.http.call.Call;
+import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.Outcome;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.Reply;
@@ -55,7 +55,7 @@ public final class PlacementHandler {
         Route.only("POST", "admin/snapshot", OutcomeGroup.ADMIN, this::snapshot));
   }
 
-  private Route onMap(String path, BiFunction<ClusterMap, Call, Reply> answer) {
+  private Route onMap(String path, BiFunction<ClusterMap, ApiExchange, Reply> answer) {
     return Route.only(
         "GET",
         path,
@@ -73,7 +73,7 @@ public final class PlacementHandler {
     return map.nodes().stream().map(node -> fields(map, node, replicas)).toList();
   }
 
-  private Optional<NodeVitals> vitals(String node) {
+  private Optional<NodeHealth> vitals(String node) {
     return admin.vitals().stream().filter(one -> one.node().equals(node)).findFirst();
   }
 
@@ -110,7 +110,7 @@ public final class PlacementHandler {
     return map.groups().stream().filter(which).map(GroupRecord::name).toList();
   }
 
-  private Reply groups(ClusterMap map, Call call) {
+  private Reply groups(ClusterMap map, ApiExchange call) {
     Optional<String> only = AdminParameters.optional(call, "group");
     List<ReplicaReport> replicas = admin.replicas();
     List<Map<String, Object>> groups =
@@ -186,7 +186,7 @@ public final class PlacementHandler {
         .orElseGet(peer::toString);
   }
 
-  private void snapshot(Call call) {
+  private void snapshot(ApiExchange call) {
     Optional<String> group = AdminParameters.optional(call, "group");
     boolean known =
         group.isEmpty() || admin.clusterMap().flatMap(map -> map.group(group.get())).isPresent();

@@ -15,7 +15,7 @@ import io.raftwood.kv.RecordItem;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.entry.EntryCodec;
-import io.raftwood.server.http.call.Call;
+import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.LongReads;
 import io.raftwood.server.http.call.Outcome;
 import io.raftwood.server.http.call.OutcomeGroup;
@@ -59,22 +59,22 @@ public final class RestoreHandler {
         withItems("admin/import", this::importItems));
   }
 
-  static Route withItems(String path, Consumer<Call> handler) {
+  static Route withItems(String path, Consumer<ApiExchange> handler) {
     return new Route("/" + path, path, OutcomeGroup.ADMIN, true, "POST", handler);
   }
 
-  private void begin(Call call) {
+  private void begin(ApiExchange call) {
     Bytes id = id(call);
     long revision = AdminParameters.number(call, "revision", REVISION_MAX);
     long clock = AdminParameters.number(call, "clock", EntryCodec.STAMP_MILLIS_MAX);
     answer(call, () -> restores.begin(id, revision, clock, options(call)));
   }
 
-  private void put(Call call) {
+  private void put(ApiExchange call) {
     put(call, id(call), RestoreRule.RESTORE);
   }
 
-  private void importItems(Call call) {
+  private void importItems(ApiExchange call) {
     String rule = call.query().first("rule").orElse("newer");
     if (!rule.equals("newer") && !rule.equals("overwrite")) {
       throw new RequestRefusedException(Outcome.MALFORMED_PARAMETER, "rule");
@@ -103,19 +103,19 @@ public final class RestoreHandler {
     }
   }
 
-  private void put(Call call, Bytes id, RestoreRule rule) {
+  private void put(ApiExchange call, Bytes id, RestoreRule rule) {
     int family = (int) AdminParameters.number(call, "family", 255);
     Bytes body = call.body();
     answer(
         call, () -> restores.put(id, rule, family, ArchivePage.decodeItems(body), options(call)));
   }
 
-  private void end(Call call) {
+  private void end(ApiExchange call) {
     Bytes id = id(call);
     answer(call, () -> restores.end(id, options(call)));
   }
 
-  private static Bytes id(Call call) {
+  private static Bytes id(ApiExchange call) {
     String text = AdminParameters.required(call, "id");
     if (!text.matches("[0-9a-f]{" + 2 * RestoreCommand.ID_BYTES + "}")) {
       throw new RequestRefusedException(Outcome.MALFORMED_PARAMETER, "id");
@@ -123,12 +123,12 @@ public final class RestoreHandler {
     return Bytes.fromHex(text);
   }
 
-  private RequestOptions options(Call call) {
+  private RequestOptions options(ApiExchange call) {
     return new RequestOptions(
         ReadConsistency.LINEARIZABLE, false, call.deadline(), Optional.empty(), reads.executor());
   }
 
-  private void answer(Call call, Supplier<CompletableFuture<RestoreResult>> work) {
+  private void answer(ApiExchange call, Supplier<CompletableFuture<RestoreResult>> work) {
     reads.answer(call, () -> begun(work).thenApply(RestoreHandler::reply));
   }
 

@@ -7,7 +7,7 @@ import io.raftwood.admin.ClusterAdmin;
 import io.raftwood.admin.HealthCheck;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.server.http.call.Access;
-import io.raftwood.server.http.call.Call;
+import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.Outcome;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.Reply;
@@ -44,7 +44,7 @@ public final class ServiceHandler {
             .with(Access.USER));
   }
 
-  private void readiness(Call call) {
+  private void readiness(ApiExchange call) {
     List<HealthCheck> checks = new ArrayList<>(admin.readiness());
     checks.add(new HealthCheck("draining", !draining.getAsBoolean(), "the node is shutting down"));
     boolean ready = checks.stream().allMatch(HealthCheck::passed);

@@ -9,7 +9,7 @@ import io.raftwood.cluster.command.ClusterResult;
 import io.raftwood.cluster.command.ClusterResult.TableIdRefusal;
 import io.raftwood.cluster.placement.PlanRefusedException;
 import io.raftwood.raft.failure.GroupUnavailableException;
-import io.raftwood.server.http.call.Call;
+import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.Outcome;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.Reply;
@@ -64,7 +64,7 @@ public final class SlotTableHandler {
         .orElseGet(() -> Reply.of(Outcome.NOT_READY));
   }
 
-  private void set(Call call) {
+  private void set(ApiExchange call) {
     if (!call.query().mentions("id")) {
       issue(call);
       return;
@@ -82,7 +82,7 @@ public final class SlotTableHandler {
     }
   }
 
-  private void issue(Call call) {
+  private void issue(ApiExchange call) {
     if (key.isEmpty()) {
       call.answer(Reply.of(Outcome.NO_PUBLIC_KEY));
       return;
@@ -108,7 +108,7 @@ public final class SlotTableHandler {
   }
 
   /** An invalid table uses the id up, too. */
-  private CompletableFuture<Reply> redeem(Call call, long id) {
+  private CompletableFuture<Reply> redeem(ApiExchange call, long id) {
     try {
       SlotTable table = SlotTableJson.parse(call.body());
       return redeem(call, id, table, REPETITIONS_MAX);
@@ -117,7 +117,7 @@ public final class SlotTableHandler {
     }
   }
 
-  private CompletableFuture<Reply> spend(Call call, long id, RuntimeException why) {
+  private CompletableFuture<Reply> spend(ApiExchange call, long id, RuntimeException why) {
     return admin
         .propose(new ClusterCommand.RedeemTableId(id, List.of(), 0), call.deadline())
         .thenApply(
@@ -127,7 +127,8 @@ public final class SlotTableHandler {
                     : refusal(result));
   }
 
-  private CompletableFuture<Reply> redeem(Call call, long id, SlotTable table, int repetitions) {
+  private CompletableFuture<Reply> redeem(
+      ApiExchange call, long id, SlotTable table, int repetitions) {
     Optional<ClusterMap> map = admin.clusterMap();
     if (map.isEmpty()) {
       return CompletableFuture.completedFuture(Reply.of(Outcome.NOT_READY));
@@ -146,7 +147,7 @@ public final class SlotTableHandler {
 
   /** A map that has moved on (a node was started, say) leaves the id good: once more, then. */
   private CompletableFuture<Reply> redeemed(
-      Call call, long id, SlotTable table, int repetitions, ClusterResult result) {
+      ApiExchange call, long id, SlotTable table, int repetitions, ClusterResult result) {
     if (result instanceof ClusterResult.EpochMismatch) {
       return repetitions > 0
           ? redeem(call, id, table, repetitions - 1)

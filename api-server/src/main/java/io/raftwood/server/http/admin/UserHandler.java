@@ -14,7 +14,7 @@ import io.raftwood.cluster.user.UserRecord;
 import io.raftwood.cluster.user.Users;
 import io.raftwood.server.http.access.PasswordWork;
 import io.raftwood.server.http.call.Access;
-import io.raftwood.server.http.call.Call;
+import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.Outcome;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.Reply;
@@ -76,7 +76,7 @@ public final class UserHandler {
     return fields;
   }
 
-  private void put(Call call) {
+  private void put(ApiExchange call) {
     String name = name(call);
     UserRule rule = rule(call);
     Set<Role> roles = roles(call, rule);
@@ -102,13 +102,13 @@ public final class UserHandler {
     return Bytes.wrap(salt);
   }
 
-  private void remove(Call call) {
+  private void remove(ApiExchange call) {
     call.answerWhen(
         admin.propose(new ClusterCommand.RemoveUser(name(call)), call.deadline()),
         UserHandler::reply);
   }
 
-  private static String name(Call call) {
+  private static String name(ApiExchange call) {
     String name = required(call, "name");
     if (!UserRecord.isName(name)) {
       throw new RequestRefusedException(Outcome.MALFORMED_PARAMETER, "name");
@@ -120,7 +120,7 @@ public final class UserHandler {
    * Whoever was let in without a name may make the first user and nothing else, whatever this node
    * knows of users: it may have been wrong, or may be by now.
    */
-  private UserRule rule(Call call) {
+  private UserRule rule(ApiExchange call) {
     if (settings.authentication() && call.user().isEmpty()) {
       return UserRule.FIRST;
     }
@@ -133,7 +133,7 @@ public final class UserHandler {
     throw new RequestRefusedException(Outcome.MALFORMED_PARAMETER, "rule");
   }
 
-  private static Set<Role> roles(Call call, UserRule rule) {
+  private static Set<Role> roles(ApiExchange call, UserRule rule) {
     if (rule == UserRule.PASSWORD) {
       return EnumSet.allOf(Role.class);
     }
@@ -147,7 +147,7 @@ public final class UserHandler {
     return roles;
   }
 
-  private static String required(Call call, String name) {
+  private static String required(ApiExchange call, String name) {
     return call.query()
         .first(name)
         .filter(text -> !text.isEmpty())

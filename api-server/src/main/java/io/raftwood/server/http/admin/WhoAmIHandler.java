@@ -3,7 +3,7 @@ package io.raftwood.server.http.admin;
 import com.alibaba.fastjson2.JSON;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.server.http.call.Access;
-import io.raftwood.server.http.call.Call;
+import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.Outcome;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.Reply;
@@ -33,7 +33,7 @@ public final class WhoAmIHandler {
         Route.only("GET", "whoami", OutcomeGroup.SERVICE, this::answer).with(Access.USER));
   }
 
-  private void answer(Call call) {
+  private void answer(ApiExchange call) {
     CompletableFuture<List<String>> roles = CompletableFuture.completedFuture(new ArrayList<>());
     for (Access role : ROLES) {
       roles =
@@ -49,7 +49,7 @@ public final class WhoAmIHandler {
     call.answerWhen(roles, found -> reply(call, found));
   }
 
-  private Reply reply(Call call, List<String> roles) {
+  private Reply reply(ApiExchange call, List<String> roles) {
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("authentication", authentication);
     call.user().ifPresent(name -> fields.put("user", name));

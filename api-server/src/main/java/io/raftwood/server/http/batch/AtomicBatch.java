@@ -2,7 +2,7 @@ package io.raftwood.server.http.batch;
 
 import io.raftwood.raft.Bundle;
 import io.raftwood.server.http.call.Access;
-import io.raftwood.server.http.call.Call;
+import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.ErrorMapper;
 import io.raftwood.server.http.call.Outcome;
 import io.raftwood.server.http.call.Reply;
@@ -18,12 +18,12 @@ import java.util.concurrent.atomic.AtomicInteger;
  * nothing back of the others. Whatever cannot be done so is refused as a whole.
  */
 final class AtomicBatch {
-  private final Call call;
+  private final ApiExchange call;
   private final List<BatchLine> lines;
-  private final BatchAnswers answers;
+  private final BatchResponses answers;
 
   /** Answers {@code call}, whose body holds {@code lines}, with {@code answers}. */
-  AtomicBatch(Call call, List<BatchLine> lines, BatchAnswers answers) {
+  AtomicBatch(ApiExchange call, List<BatchLine> lines, BatchResponses answers) {
     this.call = call;
     this.lines = lines;
     this.answers = answers;
@@ -41,7 +41,7 @@ final class AtomicBatch {
       return;
     }
     AtomicInteger open = new AtomicInteger(lines.size() + 1);
-    List<BatchCall> calls = new ArrayList<>(lines.size());
+    List<BatchedRequest> calls = new ArrayList<>(lines.size());
     Runnable answered =
         () -> {
           if (open.decrementAndGet() == 0) {
@@ -49,7 +49,7 @@ final class AtomicBatch {
           }
         };
     for (BatchLine line : lines) {
-      BatchCall one = new BatchCall(call, line, bundle, answered);
+      BatchedRequest one = new BatchedRequest(call, line, bundle, answered);
       calls.add(one);
       Optional<String> obstacle = begun(line, one);
       if (obstacle.isPresent()) {
@@ -66,7 +66,7 @@ final class AtomicBatch {
   }
 
   /** Why the line cannot be one of several. Nothing is done before the bundle leaves. */
-  private Optional<String> begun(BatchLine line, BatchCall one) {
+  private Optional<String> begun(BatchLine line, BatchedRequest one) {
     if (!line.route().family().writes()) {
       return Optional.of("it does not write");
     }
@@ -80,7 +80,7 @@ final class AtomicBatch {
     call.answer(Reply.of(Outcome.NOT_ATOMIC, why));
   }
 
-  private void end(List<BatchCall> calls) {
+  private void end(List<BatchedRequest> calls) {
     try {
       for (int i = 0; i < calls.size(); i++) {
         answers.add(lines.get(i).route(), calls.get(i).reply().orElseThrow());

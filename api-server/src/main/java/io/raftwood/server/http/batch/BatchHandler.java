@@ -2,7 +2,7 @@ package io.raftwood.server.http.batch;
 
 import io.raftwood.raft.Bundle;
 import io.raftwood.server.http.call.Access;
-import io.raftwood.server.http.call.Call;
+import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.ErrorMapper;
 import io.raftwood.server.http.call.Guard;
 import io.raftwood.server.http.call.HttpMetrics;
@@ -86,15 +86,15 @@ public final class BatchHandler {
     return List.of(new Route("/batch", "batch", OutcomeGroup.BATCH, true, "POST", this::batch));
   }
 
-  private void batch(Call call) {
+  private void batch(ApiExchange call) {
     boolean atomic = atomic(call.query());
     Guard.IDEMPOTENCY_KEY.refuseMisspelled(call.query().names());
     if (call.body().isEmpty()) {
       throw new RequestRefusedException(Outcome.MISSING_PARAMETER, "body");
     }
-    BatchForm form = BatchForm.of(call.header("Content-Type"));
+    BatchFormat form = BatchFormat.of(call.header("Content-Type"));
     List<BatchLine> lines = form.read(call, () -> new BatchFields(calls));
-    BatchAnswers answers = new BatchAnswers(table, metrics, form.answers());
+    BatchResponses answers = new BatchResponses(table, metrics, form.answers());
     admitted(call, lines)
         .whenComplete(
             (refusals, failure) -> {
@@ -120,7 +120,7 @@ public final class BatchHandler {
   }
 
   /** What is said to commands that the caller may not give, by what they need. */
-  static CompletableFuture<Map<Access, Reply>> admitted(Call call, List<BatchLine> lines) {
+  static CompletableFuture<Map<Access, Reply>> admitted(ApiExchange call, List<BatchLine> lines) {
     CompletableFuture<Map<Access, Reply>> all = CompletableFuture.completedFuture(Map.of());
     Set<Access> needed = EnumSet.noneOf(Access.class);
     lines.forEach(line -> needed.add(line.route().access()));

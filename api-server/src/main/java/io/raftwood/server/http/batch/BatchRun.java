@@ -2,7 +2,7 @@ package io.raftwood.server.http.batch;
 
 import io.raftwood.raft.Bundle;
 import io.raftwood.server.http.call.Access;
-import io.raftwood.server.http.call.Call;
+import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.ErrorMapper;
 import io.raftwood.server.http.call.Outcome;
 import io.raftwood.server.http.call.Reply;
@@ -25,9 +25,9 @@ final class BatchRun {
   /** Once the answers are as long as this, further lines that read are refused. */
   private static final int ANSWERS_BYTES_MAX = 32 << 20;
 
-  private final Call call;
+  private final ApiExchange call;
   private final List<BatchLine> lines;
-  private final BatchAnswers answers;
+  private final BatchResponses answers;
   private final BooleanSupplier crowded;
   private final AtomicLong bytesRead = new AtomicLong();
   private int done;
@@ -37,7 +37,8 @@ final class BatchRun {
    *
    * @param crowded whether there is no room for what lines read
    */
-  BatchRun(Call call, List<BatchLine> lines, BatchAnswers answers, BooleanSupplier crowded) {
+  BatchRun(
+      ApiExchange call, List<BatchLine> lines, BatchResponses answers, BooleanSupplier crowded) {
     this.call = call;
     this.lines = lines;
     this.answers = answers;
@@ -59,7 +60,7 @@ final class BatchRun {
     Bundle bundle = bundles.get();
     // One more than there are lines: none of them ends the round before the bundle has left.
     AtomicInteger open = new AtomicInteger(next.size() + 1);
-    List<BatchCall> calls = new ArrayList<>(next.size());
+    List<BatchedRequest> calls = new ArrayList<>(next.size());
     Runnable answered =
         () -> {
           if (open.decrementAndGet() == 0) {
@@ -67,8 +68,9 @@ final class BatchRun {
           }
         };
     for (BatchLine line : next) {
-      BatchCall one =
-          new BatchCall(call, line, bundle, reply -> writes(line) ? reply : kept(reply), answered);
+      BatchedRequest one =
+          new BatchedRequest(
+              call, line, bundle, reply -> writes(line) ? reply : kept(reply), answered);
       calls.add(one);
       Reply refusal = refusals.get(line.route().access());
       if (refusal != null) {
@@ -120,7 +122,7 @@ final class BatchRun {
 
   private void end(
       List<BatchLine> round,
-      List<BatchCall> calls,
+      List<BatchedRequest> calls,
       Supplier<Bundle> bundles,
       Map<Access, Reply> refusals) {
     try {

@@ -12,7 +12,7 @@ import java.util.function.Supplier;
  * Calls and answers as bytes with their lengths before them: nothing is escaped, nothing is
  * searched for. A call is its name, then names and values of its fields, then an empty name.
  */
-final class BinaryBatch implements BatchForm {
+final class BinaryBatch implements BatchFormat {
   /** The media type of requests and of answers. */
   static final String TYPE = "application/x-raftwood-batch";
 
@@ -21,13 +21,13 @@ final class BinaryBatch implements BatchForm {
     List<T> lines = new ArrayList<>();
     ByteReader reader = new ByteReader(body);
     while (reader.remaining() > 0) {
-      BatchForm.requireRoom(lines);
+      BatchFormat.requireRoom(lines);
       try {
         lines.add(line(reader, fields.get(), lines.size() + 1));
       } catch (BatchFields.MalformedException e) {
-        throw BatchForm.malformed(lines.size() + 1, e.getMessage());
+        throw BatchFormat.malformed(lines.size() + 1, e.getMessage());
       } catch (MalformedBytesException e) {
-        throw BatchForm.malformed(lines.size() + 1, "not of the binary form");
+        throw BatchFormat.malformed(lines.size() + 1, "not of the binary form");
       }
     }
     return lines;
@@ -47,7 +47,7 @@ final class BinaryBatch implements BatchForm {
   }
 
   @Override
-  public AnswerFields answers() {
-    return new BinaryAnswerFields();
+  public ResponseFields answers() {
+    return new BinaryResponseFields();
   }
 }

@@ -16,7 +16,7 @@ import java.util.function.Supplier;
  * may lack its end; a byte-order mark, a carriage return before a line's end and lines of blanks
  * mean nothing. A field that ends with {@code 64} is base64 of the one that is meant.
  */
-final class JsonBatch implements BatchForm {
+final class JsonBatch implements BatchFormat {
   private static final String BASE64_SUFFIX = "64";
   private static final Bytes MARK = Bytes.utf8("\ufeff");
 
@@ -33,7 +33,7 @@ final class JsonBatch implements BatchForm {
         end++;
       }
       if (!blank) {
-        BatchForm.requireRoom(lines);
+        BatchFormat.requireRoom(lines);
         lines.add(line(text, at, end, number, fields.get()));
       }
       at = end + 1;
@@ -51,7 +51,7 @@ final class JsonBatch implements BatchForm {
       }
       return fields.line(number);
     } catch (BatchFields.MalformedException | MalformedJsonException e) {
-      throw BatchForm.malformed(number, e.getMessage());
+      throw BatchFormat.malformed(number, e.getMessage());
     }
   }
 
@@ -87,7 +87,7 @@ final class JsonBatch implements BatchForm {
   }
 
   @Override
-  public AnswerFields answers() {
-    return new JsonAnswerFields();
+  public ResponseFields answers() {
+    return new JsonResponseFields();
   }
 }

@@ -10,9 +10,9 @@ import io.raftwood.raft.transaction.Transaction.Condition;
 import io.raftwood.raft.transaction.Transaction.Step;
 import io.raftwood.raft.transaction.TransactionResult;
 import io.raftwood.raft.transaction.Transactions;
-import io.raftwood.server.http.batch.TransactionLine.Place;
+import io.raftwood.server.http.batch.TransactionLine.Clause;
 import io.raftwood.server.http.batch.TransactionParts.Part;
-import io.raftwood.server.http.call.Call;
+import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.ErrorMapper;
 import io.raftwood.server.http.call.HttpMetrics;
 import io.raftwood.server.http.call.IdempotencyKey;
@@ -29,25 +29,25 @@ import java.util.Optional;
  * what they would send travels as one command. Confined to one thread at a time.
  */
 final class OpenTransaction {
-  private final Call call;
+  private final ApiExchange call;
   private final List<TransactionLine> lines;
-  private final AnswerFields fields;
-  private final BatchAnswers answers;
+  private final ResponseFields fields;
+  private final BatchResponses answers;
   private final HttpMetrics metrics;
   private final TransactionParts parts = new TransactionParts();
-  private final List<BatchCall> calls = new ArrayList<>();
+  private final List<BatchedRequest> calls = new ArrayList<>();
 
   /** Answers {@code call}, whose body holds {@code lines}, by {@code fields}. */
   OpenTransaction(
-      Call call,
+      ApiExchange call,
       List<TransactionLine> lines,
-      AnswerFields fields,
+      ResponseFields fields,
       OutcomeTable table,
       HttpMetrics metrics) {
     this.call = call;
     this.lines = lines;
     this.fields = fields;
-    this.answers = new BatchAnswers(table, metrics, fields);
+    this.answers = new BatchResponses(table, metrics, fields);
     this.metrics = metrics;
   }
 
@@ -74,7 +74,7 @@ final class OpenTransaction {
 
   /** Nothing is done before the transaction leaves: who answers at once has refused the line. */
   private void begin(TransactionLine line) {
-    BatchCall one = new BatchCall(call, line.call(), parts, () -> {});
+    BatchedRequest one = new BatchedRequest(call, line.call(), parts, () -> {});
     calls.add(one);
     one.begin();
     Optional<Reply> refusal = one.reply();
@@ -83,7 +83,7 @@ final class OpenTransaction {
     }
     if (refusal.isPresent() || parts.parts().size() != calls.size()) {
       String why = refusal.map(reply -> error(line, reply)).orElse("it cannot be one of several");
-      throw BatchForm.malformed(line.call().number(), why);
+      throw BatchFormat.malformed(line.call().number(), why);
     }
   }
 
@@ -115,18 +115,18 @@ final class OpenTransaction {
       if (line.place().isCondition()) {
         Step look = parts.parts().get(i).step();
         Query query = new Query(look.family(), look.payload());
-        conditions.add(new Condition(line.place() == Place.IF, query, line.expected()));
+        conditions.add(new Condition(line.place() == Clause.IF, query, line.expected()));
       }
     }
-    return new Transaction(conditions, steps(Place.THEN), steps(Place.ELSE));
+    return new Transaction(conditions, steps(Clause.THEN), steps(Clause.ELSE));
   }
 
-  private List<Step> steps(Place place) {
+  private List<Step> steps(Clause place) {
     return at(place).stream().map(i -> parts.parts().get(i).step()).toList();
   }
 
   /** Where in the request the lines of one place stand. */
-  private List<Integer> at(Place place) {
+  private List<Integer> at(Clause place) {
     List<Integer> found = new ArrayList<>();
     for (int i = 0; i < lines.size(); i++) {
       if (lines.get(i).place() == place) {
@@ -153,13 +153,13 @@ final class OpenTransaction {
         : Reply.of(Outcome.OVERLOADED);
   }
 
-  private static Place branch(int unmet) {
-    return unmet == 0 ? Place.THEN : Place.ELSE;
+  private static Clause branch(int unmet) {
+    return unmet == 0 ? Clause.THEN : Clause.ELSE;
   }
 
   private Reply done(TransactionResult.Done done, long index) {
-    Place branch = branch(done.unmet());
-    String name = branch == Place.THEN ? "then" : "else";
+    Clause branch = branch(done.unmet());
+    String name = branch == Clause.THEN ? "then" : "else";
     metrics.transaction(name);
     fields.begin(200);
     fields.text("branch", name);

@@ -3,7 +3,7 @@ package io.raftwood.server.http.batch;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.raft.transaction.Expectation;
 import io.raftwood.server.http.batch.BatchFields.MalformedException;
-import io.raftwood.server.http.batch.TransactionLine.Place;
+import io.raftwood.server.http.batch.TransactionLine.Clause;
 import io.raftwood.server.http.call.NumberText;
 import io.raftwood.server.http.call.Parameter;
 import io.raftwood.server.http.call.Route;
@@ -20,13 +20,13 @@ import java.util.Set;
  * expected. An unknown field of a condition is refused: the condition would hold too often.
  */
 final class TransactionFields implements LineFields<TransactionLine> {
-  private static final Map<String, Place> PLACES =
+  private static final Map<String, Clause> PLACES =
       Map.of(
-          "if", Place.IF,
-          "if-not", Place.IF_NOT,
-          "then", Place.THEN,
-          "call", Place.THEN,
-          "else", Place.ELSE);
+          "if", Clause.IF,
+          "if-not", Clause.IF_NOT,
+          "then", Clause.THEN,
+          "call", Clause.THEN,
+          "else", Clause.ELSE);
 
   /** Calls that can be conditions, and what each can expect. */
   private static final Map<String, Set<String>> CONDITIONS = conditions();
@@ -36,7 +36,7 @@ final class TransactionFields implements LineFields<TransactionLine> {
   private final Map<String, Route> calls;
   private final BatchFields fields;
   private final List<Parameter> taken = new ArrayList<>();
-  private Optional<Place> place = Optional.empty();
+  private Optional<Clause> place = Optional.empty();
   private String name = "";
 
   /** For calls of {@code calls}, the endpoints by name. */
@@ -82,7 +82,7 @@ final class TransactionFields implements LineFields<TransactionLine> {
 
   @Override
   public TransactionLine line(int number) {
-    Place found =
+    Clause found =
         place.orElseThrow(() -> new MalformedException("neither if, if-not, then, else nor call"));
     if (!calls.containsKey(name)) {
       throw new MalformedException("no such call in a transaction");

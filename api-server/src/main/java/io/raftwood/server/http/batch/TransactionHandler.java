@@ -2,7 +2,7 @@ package io.raftwood.server.http.batch;
 
 import io.raftwood.raft.transaction.Transaction;
 import io.raftwood.raft.transaction.Transactions;
-import io.raftwood.server.http.call.Call;
+import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.ErrorMapper;
 import io.raftwood.server.http.call.Guard;
 import io.raftwood.server.http.call.HttpMetrics;
@@ -61,14 +61,14 @@ public final class TransactionHandler {
     return List.of(new Route("/txn", "txn", OutcomeGroup.BATCH, true, "POST", this::transaction));
   }
 
-  private void transaction(Call call) {
+  private void transaction(ApiExchange call) {
     if (call.body().isEmpty()) {
       throw new RequestRefusedException(Outcome.MISSING_PARAMETER, "body");
     }
     if (call.header(IdempotencyKey.HEADER).isEmpty()) {
       Guard.IDEMPOTENCY_KEY.refuseMisspelled(call.query().names());
     }
-    BatchForm form = BatchForm.of(call.header("Content-Type"));
+    BatchFormat form = BatchFormat.of(call.header("Content-Type"));
     List<TransactionLine> lines = form.read(call, () -> new TransactionFields(calls));
     if (lines.size() > Transaction.PARTS_MAX) {
       throw new RequestRefusedException(Outcome.TOO_LONG, "body");

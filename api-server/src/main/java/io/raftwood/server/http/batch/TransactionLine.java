@@ -9,9 +9,9 @@ import io.raftwood.raft.transaction.Expectation;
  * @param call as in a batch
  * @param expected what a condition wants of the record; of no meaning elsewhere
  */
-record TransactionLine(Place place, BatchLine call, Expectation expected) {
+record TransactionLine(Clause place, BatchLine call, Expectation expected) {
   /** What a call is for. */
-  enum Place {
+  enum Clause {
     /** A condition that is to hold. */
     IF,
     /** A condition that is not to hold. */

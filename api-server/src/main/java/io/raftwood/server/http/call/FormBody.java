@@ -15,7 +15,7 @@ public final class FormBody {
    *
    * @throws RequestRefusedException when the request calls its body something else
    */
-  public static String text(Call call) {
+  public static String text(ApiExchange call) {
     Optional<String> type = call.header("Content-Type");
     boolean nothing = type.isEmpty() && call.body().isEmpty();
     if (!nothing && !type.map(FormBody::isForm).orElse(false)) {
@@ -33,7 +33,7 @@ public final class FormBody {
    *
    * @throws RequestRefusedException when the body is no form, or there are more than {@code most}
    */
-  public static RawQuery parameters(Call call, int most) {
+  public static RawQuery parameters(ApiExchange call, int most) {
     if (call.body().isEmpty()) {
       return call.query();
     }

@@ -16,7 +16,7 @@ public final class IdempotencyKey {
    *
    * @throws RequestRefusedException when it is empty or too long
    */
-  public static Optional<Bytes> of(Call call) {
+  public static Optional<Bytes> of(ApiExchange call) {
     return call.header(HEADER).map(IdempotencyKey::parse);
   }
 

@@ -55,7 +55,7 @@ public final class LongReads {
    * Answers {@code call} with what {@code read} comes to; {@code read} begins on a thread of this,
    * and what follows should run on {@link #executor}. Too many such requests: overloaded.
    */
-  public void answer(Call call, Supplier<CompletableFuture<Reply>> read) {
+  public void answer(ApiExchange call, Supplier<CompletableFuture<Reply>> read) {
     call.answerWhen(
         start(call.deadline(), read),
         reply -> {

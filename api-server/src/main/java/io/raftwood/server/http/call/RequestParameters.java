@@ -126,13 +126,13 @@ public final class RequestParameters {
   }
 
   /** How a plain read is done: as {@code consistency} says, else by lease, stale if need be. */
-  public RequestOptions readOptions(Call call) {
+  public RequestOptions readOptions(ApiExchange call) {
     return readOptions(call, consistency(call.query()), dialect.staleFallback(), call.executor());
   }
 
   /** The same for a read that {@code executor} goes on with; {@code asked} is its consistency. */
   public static RequestOptions readOptions(
-      Call call, Optional<ReadConsistency> asked, boolean staleFallback, Executor executor) {
+      ApiExchange call, Optional<ReadConsistency> asked, boolean staleFallback, Executor executor) {
     return new RequestOptions(
         asked.orElse(ReadConsistency.LEASE),
         asked.isEmpty() && staleFallback,
@@ -143,7 +143,7 @@ public final class RequestParameters {
   }
 
   /** How a write is done: under the {@code Idempotency-Key}, if there is one. */
-  public RequestOptions writeOptions(Call call) {
+  public RequestOptions writeOptions(ApiExchange call) {
     Optional<Bytes> idempotencyKey = IdempotencyKey.of(call);
     if (idempotencyKey.isEmpty()) {
       refuseMisspelled(call, Guard.IDEMPOTENCY_KEY);
@@ -161,7 +161,7 @@ public final class RequestParameters {
    * For a write that lacks {@code guard}. Strict mode ignores unknown parameters as the original
    * does, but that has no batches.
    */
-  public void refuseMisspelled(Call call, Guard guard) {
+  public void refuseMisspelled(ApiExchange call, Guard guard) {
     if (!dialect.strict() || call.bundle().isPresent()) {
       guard.refuseMisspelled(call.query().names());
     }

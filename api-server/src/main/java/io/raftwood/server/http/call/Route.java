@@ -20,7 +20,7 @@ public record Route(
     OutcomeGroup family,
     boolean takesBody,
     String method,
-    Consumer<Call> handler,
+    Consumer<ApiExchange> handler,
     Access access) {
   /**
    * What a page of a backup has beside the longest value: the longest field, the name of its hash,
@@ -35,7 +35,7 @@ public record Route(
       OutcomeGroup family,
       boolean takesBody,
       String method,
-      Consumer<Call> handler) {
+      Consumer<ApiExchange> handler) {
     this(path, operation, family, takesBody, method, handler, family.access());
   }
 
@@ -45,18 +45,18 @@ public record Route(
   }
 
   /** An endpoint that any method reaches and that reads no body. */
-  public static Route any(String path, OutcomeGroup family, Consumer<Call> handler) {
+  public static Route any(String path, OutcomeGroup family, Consumer<ApiExchange> handler) {
     return new Route("/" + path, path, family, false, "", handler);
   }
 
   /** An endpoint that any method reaches and that reads the body. */
-  public static Route withBody(String path, OutcomeGroup family, Consumer<Call> handler) {
+  public static Route withBody(String path, OutcomeGroup family, Consumer<ApiExchange> handler) {
     return new Route("/" + path, path, family, true, "", handler);
   }
 
   /** An endpoint that one method reaches. */
   public static Route only(
-      String method, String path, OutcomeGroup family, Consumer<Call> handler) {
+      String method, String path, OutcomeGroup family, Consumer<ApiExchange> handler) {
     return new Route("/" + path, path, family, false, method, handler);
   }
 

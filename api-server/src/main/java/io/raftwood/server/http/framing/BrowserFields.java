@@ -45,10 +45,10 @@ final class BrowserFields {
    * browser sends {@code Accept-Language}. So do a few programs; those of Node.js have {@code
    * Sec-Fetch-Mode} beside it, and no {@code Sec-Fetch-Site}.
    */
-  Optional<BrowserMarks> marks(String host) {
+  Optional<FetchMetadata> marks(String host) {
     boolean marked = !site.isEmpty() || !origin.isEmpty();
     return marked || speaks && !fetched
-        ? Optional.of(new BrowserMarks(host, site, origin))
+        ? Optional.of(new FetchMetadata(host, site, origin))
         : Optional.empty();
   }
 }

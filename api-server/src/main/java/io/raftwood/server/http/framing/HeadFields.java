@@ -148,7 +148,7 @@ final class HeadFields {
   }
 
   /** What a browser says of the request; empty if a program sent it. */
-  Optional<BrowserMarks> browser() {
+  Optional<FetchMetadata> browser() {
     return browser.marks(host);
   }
 

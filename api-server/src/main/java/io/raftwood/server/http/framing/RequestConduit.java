@@ -88,7 +88,7 @@ public final class RequestConduit extends AbstractStreamSourceConduit<StreamSour
   }
 
   /** What a browser says of the present request; empty if a program sent it. */
-  public Optional<BrowserMarks> browser() {
+  public Optional<FetchMetadata> browser() {
     return head.known().browser();
   }
 

@@ -4,7 +4,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.cache.CacheCommand;
 import io.raftwood.cache.CacheId;
 import io.raftwood.cache.CacheQuery;
-import io.raftwood.server.http.call.Call;
+import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.Route;
 import java.util.List;
@@ -40,70 +40,70 @@ public final class CacheHandler {
 
   /** Makes a query of a request. */
   private interface QueryReader {
-    CacheQuery read(Call call);
+    CacheQuery read(ApiExchange call);
   }
 
   /** Makes a command of a request. */
   private interface CommandReader {
-    CacheCommand read(Call call);
+    CacheCommand read(ApiExchange call);
   }
 
   private Route read(String name, QueryReader query) {
-    Consumer<Call> handler = call -> requests.read(call, query.read(call));
+    Consumer<ApiExchange> handler = call -> requests.read(call, query.read(call));
     return Route.any("cache/" + name, OutcomeGroup.CACHE_READ, handler);
   }
 
   private Route write(String name, CommandReader command) {
-    Consumer<Call> handler = call -> requests.write(call, command.read(call));
+    Consumer<ApiExchange> handler = call -> requests.write(call, command.read(call));
     return Route.any("cache/" + name, OutcomeGroup.CACHE_WRITE, handler);
   }
 
   private Route writeWithBody(String name, CommandReader command) {
-    Consumer<Call> handler = call -> requests.write(call, command.read(call));
+    Consumer<ApiExchange> handler = call -> requests.write(call, command.read(call));
     return Route.withBody("cache/" + name, OutcomeGroup.CACHE_WRITE, handler);
   }
 
-  private CacheCommand put(Call call) {
+  private CacheCommand put(ApiExchange call) {
     CacheId id = key(call);
     Bytes value = requests.value(call);
     return new CacheCommand.Put(id, value, requests.optionalTtl(call));
   }
 
-  private CacheCommand append(Call call) {
+  private CacheCommand append(ApiExchange call) {
     Bytes key = requests.key(call);
     return new CacheCommand.Append(key, requests.value(call));
   }
 
-  private CacheCommand hset(Call call) {
+  private CacheCommand hset(ApiExchange call) {
     CacheId id = field(call);
     return new CacheCommand.Put(id, requests.value(call), 0);
   }
 
-  private CacheCommand expire(Call call) {
+  private CacheCommand expire(ApiExchange call) {
     Bytes key = requests.key(call);
     return new CacheCommand.Expire(key, requests.ttl(call));
   }
 
-  private CacheCommand increment(Call call) {
+  private CacheCommand increment(ApiExchange call) {
     CacheId id = field(call);
     return new CacheCommand.Increment(id, requests.whole(call));
   }
 
-  private CacheCommand incrementDecimal(Call call) {
+  private CacheCommand incrementDecimal(ApiExchange call) {
     CacheId id = field(call);
     return new CacheCommand.IncrementDecimal(id, requests.decimal(call));
   }
 
-  private CacheId key(Call call) {
+  private CacheId key(ApiExchange call) {
     return CacheId.key(requests.key(call));
   }
 
-  private CacheId field(Call call) {
+  private CacheId field(ApiExchange call) {
     Bytes table = requests.table(call);
     return CacheId.field(table, requests.key(call));
   }
 
-  private CacheId readField(Call call) {
+  private CacheId readField(ApiExchange call) {
     Bytes table = requests.readTable(call);
     return CacheId.field(table, requests.key(call));
   }

@@ -63,7 +63,7 @@ final class CacheReply implements CacheResult.Handler<Reply> {
   }
 
   @Override
-  public Reply figures(CacheResult.Figures result) {
+  public Reply figures(CacheResult.Stats result) {
     throw notForClients(result);
   }
 

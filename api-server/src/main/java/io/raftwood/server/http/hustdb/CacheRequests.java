@@ -7,7 +7,7 @@ import io.raftwood.cache.CacheLimits;
 import io.raftwood.cache.CacheQuery;
 import io.raftwood.cache.CacheResult;
 import io.raftwood.raft.RequestOptions;
-import io.raftwood.server.http.call.Call;
+import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.Outcome;
 import io.raftwood.server.http.call.PercentCode;
 import io.raftwood.server.http.call.Reply;
@@ -37,22 +37,22 @@ public final class CacheRequests {
   }
 
   /** {@code key}: a key, or a field of a hash. */
-  Bytes key(Call call) {
+  Bytes key(ApiExchange call) {
     return parameters.required(call.query(), "key", CacheLimits.NAME_BYTES_MAX);
   }
 
   /** {@code tb} of a write: any bytes, not decoded. */
-  Bytes table(Call call) {
+  Bytes table(ApiExchange call) {
     return PercentCode.raw(text(call, "tb"));
   }
 
   /** {@code tb} of a read: strict mode takes no other characters than elsewhere. */
-  Bytes readTable(Call call) {
+  Bytes readTable(ApiExchange call) {
     return dialect.strict() ? parameters.table(call.query()) : table(call);
   }
 
   /** The value: the body, else {@code val}. */
-  Bytes value(Call call) {
+  Bytes value(ApiExchange call) {
     Bytes value =
         call.body().isEmpty() ? parameters.value(call.query()).orElse(Bytes.EMPTY) : call.body();
     if (value.isEmpty()) {
@@ -65,12 +65,12 @@ public final class CacheRequests {
   }
 
   /** {@code ttl} in seconds, 1 or more. */
-  long ttl(Call call) {
+  long ttl(ApiExchange call) {
     return seconds(text(call, "ttl"));
   }
 
   /** {@code ttl} in seconds; 0 = absent. */
-  long optionalTtl(Call call) {
+  long optionalTtl(ApiExchange call) {
     return parameters.raw(call.query(), "ttl").map(CacheRequests::seconds).orElse(0L);
   }
 
@@ -83,13 +83,13 @@ public final class CacheRequests {
   }
 
   /** {@code val}: a signed 64-bit number. */
-  long whole(Call call) {
+  long whole(ApiExchange call) {
     return StrictNumbers.whole(PercentCode.raw(text(call, "val")))
         .orElseThrow(() -> malformed("val"));
   }
 
   /** {@code val}: a decimal number, as text. */
-  Bytes decimal(Call call) {
+  Bytes decimal(ApiExchange call) {
     Bytes number = PercentCode.raw(text(call, "val"));
     if (StrictNumbers.decimal(number).isEmpty()) {
       throw malformed("val");
@@ -98,7 +98,7 @@ public final class CacheRequests {
   }
 
   /** An empty parameter is not a missing one here: the original's answers differ. */
-  private String text(Call call, String name) {
+  private String text(ApiExchange call, String name) {
     Optional<String> text = parameters.raw(call.query(), name);
     if (text.isEmpty() && call.query().first(name).isPresent()) {
       throw malformed(name);
@@ -116,7 +116,7 @@ public final class CacheRequests {
   }
 
   /** Asks the cache and answers, as fresh as {@code consistency} says. */
-  void read(Call call, CacheQuery query) {
+  void read(ApiExchange call, CacheQuery query) {
     RequestOptions options = parameters.readOptions(call);
     call.answerWhen(
         service.store().query(query, options),
@@ -124,7 +124,7 @@ public final class CacheRequests {
   }
 
   /** Has the cache carry out {@code command}, and answers. */
-  void write(Call call, CacheCommand command) {
+  void write(ApiExchange call, CacheCommand command) {
     RequestOptions options = parameters.writeOptions(call);
     call.answerWhen(
         service.store().execute(command, options),

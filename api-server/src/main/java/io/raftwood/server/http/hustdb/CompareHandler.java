@@ -9,7 +9,7 @@ import io.raftwood.kv.compare.Comparison;
 import io.raftwood.kv.compare.Comparison.Diverged;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.RequestOptions;
-import io.raftwood.server.http.call.Call;
+import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.Outcome;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.Reply;
@@ -50,7 +50,7 @@ public final class CompareHandler {
             call -> compare(call, RecordId.member(requests.table(call), requests.member(call)))));
   }
 
-  private void compare(Call call, RecordId id) {
+  private void compare(ApiExchange call, RecordId id) {
     RequestOptions options =
         new RequestOptions(
             ReadConsistency.LINEARIZABLE,

@@ -2,7 +2,7 @@ package io.raftwood.server.http.hustdb;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
-import io.raftwood.kv.walk.ScanCursor;
+import io.raftwood.kv.scan.ScanCursor;
 import io.raftwood.server.http.call.Outcome;
 import io.raftwood.server.http.call.RequestRefusedException;
 import java.util.Base64;

@@ -5,7 +5,7 @@ import io.raftwood.kv.KvCommand;
 import io.raftwood.kv.KvQuery;
 import io.raftwood.kv.RecordId;
 import io.raftwood.kv.Ttl;
-import io.raftwood.server.http.call.Call;
+import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.Outcome;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.RawQuery;
@@ -34,27 +34,27 @@ public final class HashHandler {
         Route.withBody("hset", OutcomeGroup.PUT, this::set));
   }
 
-  private void get(Call call) {
+  private void get(ApiExchange call) {
     requests.read(call, new KvQuery.Get(id(call)));
   }
 
-  private void exist(Call call) {
+  private void exist(ApiExchange call) {
     requests.read(call, new KvQuery.Exist(id(call)));
   }
 
-  private void set(Call call) {
+  private void set(ApiExchange call) {
     RecordId id = id(call);
     Bytes value = requests.value(call);
     Ttl ttl = requests.ttl(call);
     requests.write(call, id, new KvCommand.Put(id, value, ttl, requests.expectedVersion(call)));
   }
 
-  private void delete(Call call) {
+  private void delete(ApiExchange call) {
     RecordId id = id(call);
     requests.write(call, id, new KvCommand.Delete(id, requests.expectedVersion(call)));
   }
 
-  private void increment(Call call) {
+  private void increment(ApiExchange call) {
     INCREMENT_PARAMETERS.forEach(name -> refuseIfEmpty(call.query(), name));
     RecordId id = id(call);
     long delta = requests.parameters().requiredSigned64(call.query(), "val");
@@ -70,7 +70,7 @@ public final class HashHandler {
     }
   }
 
-  private RecordId id(Call call) {
+  private RecordId id(ApiExchange call) {
     return RecordId.field(requests.table(call), requests.key(call));
   }
 }

@@ -5,7 +5,7 @@ import io.raftwood.kv.KvCommand;
 import io.raftwood.kv.KvQuery;
 import io.raftwood.kv.RecordId;
 import io.raftwood.kv.Ttl;
-import io.raftwood.server.http.call.Call;
+import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.Route;
 import java.util.List;
@@ -28,27 +28,27 @@ public final class KvHandler {
         Route.withBody("put", OutcomeGroup.PUT, this::put));
   }
 
-  private void get(Call call) {
+  private void get(ApiExchange call) {
     requests.read(call, new KvQuery.Get(id(call)));
   }
 
-  private void exist(Call call) {
+  private void exist(ApiExchange call) {
     requests.read(call, new KvQuery.Exist(id(call)));
   }
 
-  private void put(Call call) {
+  private void put(ApiExchange call) {
     RecordId id = id(call);
     Bytes value = requests.keyValue(call);
     Ttl ttl = requests.ttl(call);
     requests.write(call, id, new KvCommand.Put(id, value, ttl, requests.expectedVersion(call)));
   }
 
-  private void delete(Call call) {
+  private void delete(ApiExchange call) {
     RecordId id = id(call);
     requests.write(call, id, new KvCommand.Delete(id, requests.expectedVersion(call)));
   }
 
-  private RecordId id(Call call) {
+  private RecordId id(ApiExchange call) {
     return RecordId.key(requests.key(call));
   }
 }

@@ -6,13 +6,13 @@ import io.raftwood.kv.KvQuery;
 import io.raftwood.kv.KvResult;
 import io.raftwood.kv.RecordKind;
 import io.raftwood.kv.SlotRange;
-import io.raftwood.kv.walk.PeerFigures;
-import io.raftwood.kv.walk.PeerListing;
+import io.raftwood.kv.scan.PeerListing;
+import io.raftwood.kv.scan.PeerStats;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.Slot;
-import io.raftwood.server.http.call.Call;
+import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.LongReads;
 import io.raftwood.server.http.call.Outcome;
 import io.raftwood.server.http.call.OutcomeGroup;
@@ -61,7 +61,7 @@ public final class PeerHandler {
         Route.any("file_count", OutcomeGroup.PEER, this::fileCount));
   }
 
-  private void keys(Call call) {
+  private void keys(ApiExchange call) {
     String node = node(call);
     long file = parameters.requiredSigned64(call.query(), "file");
     PageWindow window = PageWindow.read(parameters, strict, call.query());
@@ -76,7 +76,7 @@ public final class PeerHandler {
     answer(call, () -> PeerListing.records(groups, node, query, options), page -> page(page, true));
   }
 
-  private void table(Call call, RecordKind kind) {
+  private void table(ApiExchange call, RecordKind kind) {
     String node = node(call);
     Bytes table = parameters.table(call.query());
     PageWindow window = PageWindow.read(parameters, strict, call.query());
@@ -87,7 +87,7 @@ public final class PeerHandler {
     answer(call, () -> PeerListing.table(groups, node, query, options), page -> page(page, false));
   }
 
-  private void figures(Call call) {
+  private void figures(ApiExchange call) {
     String node = node(call);
     Optional<Bytes> table =
         parameters.raw(call.query(), "tb").map(text -> parameters.table(call.query()));
@@ -95,41 +95,41 @@ public final class PeerHandler {
     if (table.isEmpty()) {
       answer(
           call,
-          () -> PeerFigures.totals(groups, node, options),
-          totals -> text(FiguresJson.of((KvResult.Totals) totals)));
+          () -> PeerStats.totals(groups, node, options),
+          totals -> text(StatsJson.of((KvResult.Totals) totals)));
     } else {
       answer(
           call,
-          () -> PeerFigures.table(groups, node, table.get(), options),
+          () -> PeerStats.table(groups, node, table.get(), options),
           PeerHandler::tableFigures);
     }
   }
 
-  private void allFigures(Call call) {
+  private void allFigures(ApiExchange call) {
     String node = node(call);
     RequestOptions options = options(call);
     reads.answer(
         call,
         () ->
-            PeerFigures.totals(groups, node, options)
+            PeerStats.totals(groups, node, options)
                 .thenCompose(
                     totals ->
-                        PeerFigures.tables(groups, node, options)
+                        PeerStats.tables(groups, node, options)
                             .thenApply(tables -> allFigures(totals, tables))));
   }
 
   /** The number is always the same; but a node that does not answer has no files to be counted. */
-  private void fileCount(Call call) {
+  private void fileCount(ApiExchange call) {
     String node = node(call);
     RequestOptions options = options(call);
     reads.answer(
         call,
         () ->
-            PeerFigures.totals(groups, node, options)
+            PeerStats.totals(groups, node, options)
                 .thenApply(alive -> text(Bytes.utf8(Integer.toString(FILES)))));
   }
 
-  private String node(Call call) {
+  private String node(ApiExchange call) {
     List<String> nodes = groups.nodes();
     if (nodes.isEmpty()) {
       throw new RequestRefusedException(Outcome.NOT_READY, "");
@@ -140,13 +140,13 @@ public final class PeerHandler {
         first ? 0 : (int) parameters.requiredUpTo(nodes.size() - 1L, call.query(), "peer"));
   }
 
-  private RequestOptions options(Call call) {
+  private RequestOptions options(ApiExchange call) {
     return new RequestOptions(
         ReadConsistency.LOCAL, false, call.deadline(), Optional.empty(), reads.executor());
   }
 
   private void answer(
-      Call call,
+      ApiExchange call,
       Supplier<CompletableFuture<Replicated<KvResult>>> read,
       Function<KvResult, Reply> toReply) {
     reads.answer(
@@ -170,7 +170,7 @@ public final class PeerHandler {
   private static Reply tableFigures(KvResult result) {
     // A name that groups know as different kinds is shown as the first of them.
     return result instanceof KvResult.Tables
-        ? text(FiguresJson.of(((KvResult.Tables) result).tables().get(0)))
+        ? text(StatsJson.of(((KvResult.Tables) result).tables().get(0)))
         : refusal(result);
   }
 
@@ -178,8 +178,8 @@ public final class PeerHandler {
     if (!(tables.value() instanceof KvResult.Tables)) {
       return refusal(tables.value());
     }
-    List<KvResult.TableFigures> all = ((KvResult.Tables) tables.value()).tables();
-    return fresh(text(FiguresJson.of((KvResult.Totals) totals.value(), all)), tables);
+    List<KvResult.TableStats> all = ((KvResult.Tables) tables.value()).tables();
+    return fresh(text(StatsJson.of((KvResult.Totals) totals.value(), all)), tables);
   }
 
   private static Reply refusal(KvResult result) {

@@ -6,11 +6,11 @@ import io.raftwood.kv.Folders;
 import io.raftwood.kv.KvGroups;
 import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.NameRange;
-import io.raftwood.kv.walk.CountWalk;
-import io.raftwood.kv.walk.RangeWalk;
-import io.raftwood.kv.walk.ScanCursor;
+import io.raftwood.kv.scan.ClusterCount;
+import io.raftwood.kv.scan.ClusterRangeScan;
+import io.raftwood.kv.scan.ScanCursor;
 import io.raftwood.raft.RequestOptions;
-import io.raftwood.server.http.call.Call;
+import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.FormBody;
 import io.raftwood.server.http.call.LongReads;
 import io.raftwood.server.http.call.Outcome;
@@ -67,7 +67,7 @@ public final class RangeHandler {
     return List.of(Route.withBody("range", OutcomeGroup.SCAN, this::range));
   }
 
-  private void range(Call call) {
+  private void range(ApiExchange call) {
     RawQuery query = FormBody.parameters(call, settings.limits().parametersMax());
     boolean counts = parameters.flag(query, "count", false);
     Asked asked = asked(query, counts);
@@ -76,27 +76,27 @@ public final class RangeHandler {
       reads.answer(call, () -> count(asked, options));
       return;
     }
-    RangeWalk.Request all =
-        new RangeWalk.Request(
+    ClusterRangeScan.Request all =
+        new ClusterRangeScan.Request(
             asked.table(),
             asked.names(),
             asked.reverse(),
             limit(query),
             parameters.flag(query, "values", true),
             asked.folders());
-    RangeWalk.Request page = asked.from().map(last -> all.behind(last.place())).orElse(all);
+    ClusterRangeScan.Request page = asked.from().map(last -> all.behind(last.place())).orElse(all);
     call.answerWhen(
         page(asked.cursors(), page, options(call, query, call.executor())), reply -> reply);
   }
 
-  private RequestOptions options(Call call, RawQuery query, Executor executor) {
+  private RequestOptions options(ApiExchange call, RawQuery query, Executor executor) {
     return RequestParameters.readOptions(
         call, parameters.consistency(query), settings.dialect().staleFallback(), executor);
   }
 
   private CompletableFuture<Reply> page(
-      CursorText cursors, RangeWalk.Request request, RequestOptions options) {
-    return RangeWalk.page(groups, request, options)
+      CursorText cursors, ClusterRangeScan.Request request, RequestOptions options) {
+    return ClusterRangeScan.page(groups, request, options)
         .thenApply(
             page -> {
               String next = cursors.json(page.value().last().map(last -> new ScanCursor(0, last)));
@@ -106,7 +106,7 @@ public final class RangeHandler {
   }
 
   private CompletableFuture<Reply> count(Asked asked, RequestOptions options) {
-    return CountWalk.count(groups, asked.table(), asked.names(), asked.from(), options)
+    return ClusterCount.count(groups, asked.table(), asked.names(), asked.from(), options)
         .thenApply(
             part -> {
               String next = asked.cursors().json(part.value().next());

@@ -6,7 +6,7 @@ import io.raftwood.bytes.DecimalText;
 import io.raftwood.kv.Folders;
 import io.raftwood.kv.KvResult.Ranged;
 import io.raftwood.kv.RecordKind;
-import io.raftwood.kv.walk.RangeWalk.Named;
+import io.raftwood.kv.scan.ClusterRangeScan.Named;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;

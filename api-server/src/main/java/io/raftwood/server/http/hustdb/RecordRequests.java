@@ -10,7 +10,7 @@ import io.raftwood.kv.KvStore;
 import io.raftwood.kv.RecordId;
 import io.raftwood.kv.Ttl;
 import io.raftwood.raft.RequestOptions;
-import io.raftwood.server.http.call.Call;
+import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.Guard;
 import io.raftwood.server.http.call.NumberText;
 import io.raftwood.server.http.call.Outcome;
@@ -57,17 +57,17 @@ public final class RecordRequests {
   }
 
   /** {@code key}: a key or hash field. */
-  Bytes key(Call call) {
+  Bytes key(ApiExchange call) {
     return parameters.required(call.query(), "key", keyBytesMax);
   }
 
   /** {@code tb}. */
-  Bytes table(Call call) {
+  Bytes table(ApiExchange call) {
     return parameters.table(call.query());
   }
 
   /** The value: the body, else {@code val}. */
-  Bytes value(Call call) {
+  Bytes value(ApiExchange call) {
     Bytes value = anyValue(call);
     if (value.isEmpty()) {
       throw new RequestRefusedException(Outcome.MISSING_PARAMETER, "val");
@@ -76,16 +76,16 @@ public final class RecordRequests {
   }
 
   /** The value of a key. hustdb refuses an empty one, so that takes {@code allow-empty}. */
-  Bytes keyValue(Call call) {
+  Bytes keyValue(ApiExchange call) {
     return parameters.flag(call.query(), "allow-empty", false) ? anyValue(call) : value(call);
   }
 
-  private Bytes anyValue(Call call) {
+  private Bytes anyValue(ApiExchange call) {
     return call.body().isEmpty() ? parameters.value(call.query()).orElse(Bytes.EMPTY) : call.body();
   }
 
   /** The member of a set: the body, byte for byte. */
-  Bytes member(Call call) {
+  Bytes member(ApiExchange call) {
     if (call.body().isEmpty()) {
       throw new RequestRefusedException(Outcome.MISSING_MEMBER, "body");
     }
@@ -97,7 +97,7 @@ public final class RecordRequests {
    * too, as the original does. The default takes it byte for byte: a body is bytes, and so every
    * member can be sent as the listings return it.
    */
-  Bytes scoredMember(Call call) {
+  Bytes scoredMember(ApiExchange call) {
     Bytes body = dialect.strict() ? PercentCode.decodeLeniently(call.body()) : call.body();
     if (!body.isEmpty()) {
       return bounded(body);
@@ -119,7 +119,7 @@ public final class RecordRequests {
    * {@code keep-ttl} or {@code expires-in}, else {@code ttl}. That is not read beside the others,
    * so a client can say in it what a node that ignores them is to do.
    */
-  Ttl ttl(Call call) {
+  Ttl ttl(ApiExchange call) {
     boolean keep = parameters.flag(call.query(), "keep-ttl", false);
     Optional<String> exact = parameters.raw(call.query(), "expires-in");
     if (exact.isPresent()) {
@@ -137,7 +137,7 @@ public final class RecordRequests {
   }
 
   /** {@code ver}; 0 = unconditional. */
-  long expectedVersion(Call call) {
+  long expectedVersion(ApiExchange call) {
     if (parameters.raw(call.query(), "ver").isEmpty()) {
       parameters.refuseMisspelled(call, Guard.VERSION);
     }
@@ -149,7 +149,7 @@ public final class RecordRequests {
   }
 
   /** Asks the store and answers, as fresh as {@code consistency} says. */
-  void read(Call call, KvQuery query) {
+  void read(ApiExchange call, KvQuery query) {
     RequestOptions options = parameters.readOptions(call);
     call.answerWhen(
         store.query(query, options),
@@ -157,7 +157,7 @@ public final class RecordRequests {
   }
 
   /** Has the store carry out {@code command} on {@code id}, and answers. */
-  void write(Call call, RecordId id, KvCommand command) {
+  void write(ApiExchange call, RecordId id, KvCommand command) {
     RequestOptions options = parameters.writeOptions(call);
     call.answerWhen(
         store.execute(command, options),

@@ -3,10 +3,10 @@ package io.raftwood.server.http.hustdb;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.KvGroups;
 import io.raftwood.kv.KvLimits;
-import io.raftwood.kv.walk.ScanCursor;
-import io.raftwood.kv.walk.ScanWalk;
+import io.raftwood.kv.scan.ClusterScan;
+import io.raftwood.kv.scan.ScanCursor;
 import io.raftwood.raft.RequestOptions;
-import io.raftwood.server.http.call.Call;
+import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.LongReads;
 import io.raftwood.server.http.call.Outcome;
 import io.raftwood.server.http.call.OutcomeGroup;
@@ -48,20 +48,20 @@ public final class ScanHandler {
     return List.of(Route.withBody("scan", OutcomeGroup.SCAN, this::scan));
   }
 
-  private void scan(Call call) {
-    ScanWalk.Request request = request(call);
+  private void scan(ApiExchange call) {
+    ClusterScan.Request request = request(call);
     RequestOptions options =
         RequestParameters.readOptions(
             call, parameters.consistency(call.query()), staleFallback, reads.executor());
     reads.answer(
         call,
         () ->
-            ScanWalk.page(groups, request, options)
+            ClusterScan.page(groups, request, options)
                 .thenApply(
                     page -> reply(request, page.value()).freshAs(page, options.consistency())));
   }
 
-  private ScanWalk.Request request(Call call) {
+  private ClusterScan.Request request(ApiExchange call) {
     RawQuery query = call.query();
     Bytes table =
         parameters.raw(query, "tb").map(text -> parameters.table(query)).orElse(Bytes.EMPTY);
@@ -72,18 +72,18 @@ public final class ScanHandler {
     }
     boolean withValues = !parameters.flag(query, "noval", true);
     Optional<ScanCursor> cursor = cursorText(call).map(new CursorText(table, prefix)::read);
-    return new ScanWalk.Request(table, prefix, cursor, (int) limit, withValues);
+    return new ClusterScan.Request(table, prefix, cursor, (int) limit, withValues);
   }
 
   /** A cursor is as long as a name, so it may be too long for the request line: then the body. */
-  private Optional<String> cursorText(Call call) {
+  private Optional<String> cursorText(ApiExchange call) {
     if (call.body().isEmpty()) {
       return parameters.raw(call.query(), "cursor");
     }
     return Optional.of(new String(call.body().unsafeArray(), StandardCharsets.ISO_8859_1).strip());
   }
 
-  private static Reply reply(ScanWalk.Request request, ScanWalk.Page page) {
+  private static Reply reply(ClusterScan.Request request, ClusterScan.Page page) {
     String cursor = new CursorText(request.table(), request.prefix()).json(page.next());
     return Reply.body(Outcome.OK, ListingJson.ofScan(page.records(), cursor), JSON_TYPE);
   }

@@ -4,7 +4,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.KvQuery;
 import io.raftwood.raft.Slot;
-import io.raftwood.server.http.call.Call;
+import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.Outcome;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.RequestParameters;
@@ -33,14 +33,14 @@ public final class ScoreRangeHandler {
         Route.any("zrangebyscore", OutcomeGroup.RANGE, this::byScore));
   }
 
-  private void byRank(Call call) {
+  private void byRank(ApiExchange call) {
     Bytes table = requests.table(call);
     PageWindow window = window(call, table);
     requests.read(
         call, new KvQuery.RangeByRank(table, window.offset(), window.size(), window.withValues()));
   }
 
-  private void byScore(Call call) {
+  private void byScore(ApiExchange call) {
     Bytes table = requests.table(call);
     long min = parameters.requiredSigned64(call.query(), "min");
     long max = parameters.requiredSigned64(call.query(), "max");
@@ -55,7 +55,7 @@ public final class ScoreRangeHandler {
   }
 
   /** The table's slot must lie within {@code start..end}. */
-  private PageWindow window(Call call, Bytes table) {
+  private PageWindow window(ApiExchange call, Bytes table) {
     PageWindow window = PageWindow.read(parameters, requests.dialect().strict(), call.query());
     if (!window.slots().contains(Slot.of(table))) {
       throw new RequestRefusedException(Outcome.EMPTY_RANGE, "start");

@@ -5,7 +5,7 @@ import io.raftwood.kv.KvCommand;
 import io.raftwood.kv.KvQuery;
 import io.raftwood.kv.RecordId;
 import io.raftwood.kv.Ttl;
-import io.raftwood.server.http.call.Call;
+import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.Route;
 import java.util.List;
@@ -28,27 +28,27 @@ public final class SetHandler {
         post("srem", OutcomeGroup.PUT, this::remove));
   }
 
-  private static Route post(String path, OutcomeGroup family, Consumer<Call> handler) {
+  private static Route post(String path, OutcomeGroup family, Consumer<ApiExchange> handler) {
     return new Route("/" + path, path, family, true, "POST", handler);
   }
 
-  private void isMember(Call call) {
+  private void isMember(ApiExchange call) {
     requests.read(call, new KvQuery.Exist(id(call)));
   }
 
-  private void add(Call call) {
+  private void add(ApiExchange call) {
     RecordId id = id(call);
     Ttl ttl = requests.ttl(call);
     requests.write(
         call, id, new KvCommand.Put(id, Bytes.EMPTY, ttl, requests.expectedVersion(call)));
   }
 
-  private void remove(Call call) {
+  private void remove(ApiExchange call) {
     RecordId id = id(call);
     requests.write(call, id, new KvCommand.Delete(id, requests.expectedVersion(call)));
   }
 
-  private RecordId id(Call call) {
+  private RecordId id(ApiExchange call) {
     return RecordId.member(requests.table(call), requests.member(call));
   }
 }

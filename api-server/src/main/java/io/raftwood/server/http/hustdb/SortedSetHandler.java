@@ -5,7 +5,7 @@ import io.raftwood.kv.KvCommand.ScoreChange;
 import io.raftwood.kv.KvQuery;
 import io.raftwood.kv.RecordId;
 import io.raftwood.kv.Ttl;
-import io.raftwood.server.http.call.Call;
+import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.Route;
 import java.util.List;
@@ -31,15 +31,15 @@ public final class SortedSetHandler {
         Route.withBody("zrem", OutcomeGroup.PUT, this::remove));
   }
 
-  private void score(Call call) {
+  private void score(ApiExchange call) {
     requests.read(call, new KvQuery.Get(id(call)));
   }
 
-  private void isMember(Call call) {
+  private void isMember(ApiExchange call) {
     requests.read(call, new KvQuery.Exist(id(call)));
   }
 
-  private void add(Call call) {
+  private void add(ApiExchange call) {
     RecordId id = id(call);
     long score = requests.parameters().requiredSigned64(call.query(), "score");
     ScoreChange change = change(requests.parameters().signed64(call.query(), "opt").orElse(0));
@@ -56,12 +56,12 @@ public final class SortedSetHandler {
     return opt > 0 ? ScoreChange.ADD : ScoreChange.SUBTRACT;
   }
 
-  private void remove(Call call) {
+  private void remove(ApiExchange call) {
     RecordId id = id(call);
     requests.write(call, id, new KvCommand.Delete(id, requests.expectedVersion(call)));
   }
 
-  private RecordId id(Call call) {
+  private RecordId id(ApiExchange call) {
     return RecordId.scored(requests.table(call), requests.scoredMember(call));
   }
 }

@@ -1,7 +1,7 @@
 package io.raftwood.server.http.tree;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.server.http.call.Call;
+import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.LongReads;
 import io.raftwood.server.http.call.Outcome;
 import io.raftwood.server.http.call.OutcomeGroup;
@@ -36,22 +36,22 @@ public final class TreeExtensionHandler {
         requests.route("info", OutcomeGroup.TREE_READ, this::info));
   }
 
-  private void create(Call call) {
+  private void create(ApiExchange call) {
     TreeForm form = TreeForm.ofWrite(call);
     requests.write(
         call, new TreeCommand.Create(TreeRequests.tree(form), requests.settings().fanout()));
   }
 
-  private void drop(Call call) {
+  private void drop(ApiExchange call) {
     requests.write(call, new TreeCommand.Drop(TreeRequests.tree(TreeForm.ofWrite(call))));
   }
 
-  private void get(Call call) {
+  private void get(ApiExchange call) {
     TreeForm form = TreeForm.of(call);
     requests.read(call, form, new TreeQuery.Get(TreeRequests.tree(form), TreeRequests.key(form)));
   }
 
-  private void range(Call call) {
+  private void range(ApiExchange call) {
     TreeForm form = TreeForm.of(call);
     requests.readLong(
         call,
@@ -64,13 +64,13 @@ public final class TreeExtensionHandler {
             reverse(form)));
   }
 
-  private void list(Call call) {
+  private void list(ApiExchange call) {
     TreeForm form = TreeForm.of(call);
     Bytes from = form.find("from", TreeLimits.TREE_ID_BYTES_MAX).orElse(Bytes.EMPTY);
     requests.list(call, form, new TreeQuery.ListTrees(from, TreeRequests.limit(form)));
   }
 
-  private void info(Call call) {
+  private void info(ApiExchange call) {
     TreeForm form = TreeForm.of(call);
     requests.read(call, form, new TreeQuery.GetInfo(TreeRequests.tree(form)));
   }

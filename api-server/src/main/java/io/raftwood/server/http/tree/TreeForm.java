@@ -1,7 +1,7 @@
 package io.raftwood.server.http.tree;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.server.http.call.Call;
+import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.FormBody;
 import io.raftwood.server.http.call.Guard;
 import io.raftwood.server.http.call.IdempotencyKey;
@@ -68,7 +68,7 @@ final class TreeForm {
   }
 
   /** The form in the body of {@code call}, or in its line of a batch. */
-  static TreeForm of(Call call) {
+  static TreeForm of(ApiExchange call) {
     return call.parsedForm().map(TreeForm::new).orElseGet(() -> of(FormBody.text(call)));
   }
 
@@ -78,7 +78,7 @@ final class TreeForm {
   }
 
   /** The form in the body of {@code call}, which writes. */
-  static TreeForm ofWrite(Call call) {
+  static TreeForm ofWrite(ApiExchange call) {
     TreeForm form = of(call);
     form.ignored.addAll(call.query().names());
     if (call.header(IdempotencyKey.HEADER).isEmpty()) {

@@ -1,6 +1,6 @@
 package io.raftwood.server.http.tree;
 
-import io.raftwood.server.http.call.Call;
+import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.Route;
 import io.raftwood.tree.model.TreeCommand;
@@ -26,7 +26,7 @@ public final class TreeHandler {
         requests.route("seek", OutcomeGroup.TREE_READ, this::seek));
   }
 
-  private void insert(Call call) {
+  private void insert(ApiExchange call) {
     TreeForm form = TreeForm.ofWrite(call);
     requests.write(
         call,
@@ -37,7 +37,7 @@ public final class TreeHandler {
             requests.settings().creation()));
   }
 
-  private void delete(Call call) {
+  private void delete(ApiExchange call) {
     TreeForm form = TreeForm.ofWrite(call);
     requests.write(
         call,
@@ -45,7 +45,7 @@ public final class TreeHandler {
             TreeRequests.tree(form), TreeRequests.key(form), TreeRequests.oldValue(form)));
   }
 
-  private void setCas(Call call) {
+  private void setCas(ApiExchange call) {
     TreeForm form = TreeForm.ofWrite(call);
     requests.write(
         call,
@@ -57,7 +57,7 @@ public final class TreeHandler {
             requests.settings().creation()));
   }
 
-  private void seek(Call call) {
+  private void seek(ApiExchange call) {
     TreeForm form = TreeForm.of(call);
     requests.read(
         call,

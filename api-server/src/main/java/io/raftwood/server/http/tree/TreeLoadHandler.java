@@ -6,7 +6,7 @@ import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.failure.OutcomeUnknownException;
 import io.raftwood.raft.failure.ReplicationException;
-import io.raftwood.server.http.call.Call;
+import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.Guard;
 import io.raftwood.server.http.call.IdempotencyKey;
 import io.raftwood.server.http.call.LongReads;
@@ -44,7 +44,7 @@ public final class TreeLoadHandler {
     return List.of(requests.route("load", OutcomeGroup.TREE, this::load));
   }
 
-  private void load(Call call) {
+  private void load(ApiExchange call) {
     TreeId tree = TreeRequests.tree(TreeForm.of(call.query().toString()));
     if (call.body().isEmpty()) {
       throw new RequestRefusedException(Outcome.MISSING_PARAMETER, "body");
@@ -62,7 +62,7 @@ public final class TreeLoadHandler {
   }
 
   /** Shorter than others: each command of the load gets it with its number behind. */
-  private static Optional<Bytes> idempotencyKey(Call call) {
+  private static Optional<Bytes> idempotencyKey(ApiExchange call) {
     Optional<Bytes> key = IdempotencyKey.of(call);
     if (key.isEmpty()) {
       Guard.IDEMPOTENCY_KEY.refuseMisspelled(call.query().names());
@@ -76,11 +76,11 @@ public final class TreeLoadHandler {
   private final class Load {
     private final TreeId tree;
     private final LoadLines lines;
-    private final Call call;
+    private final ApiExchange call;
     private final Optional<Bytes> idempotencyKey;
     private int commands;
 
-    Load(TreeId tree, LoadLines lines, Call call, Optional<Bytes> idempotencyKey) {
+    Load(TreeId tree, LoadLines lines, ApiExchange call, Optional<Bytes> idempotencyKey) {
       this.tree = tree;
       this.lines = lines;
       this.call = call;

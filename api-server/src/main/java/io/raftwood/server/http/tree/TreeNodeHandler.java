@@ -1,7 +1,7 @@
 package io.raftwood.server.http.tree;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.server.http.call.Call;
+import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.Outcome;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.RequestRefusedException;
@@ -40,18 +40,18 @@ public final class TreeNodeHandler {
         requests.route("casmetaprop", OutcomeGroup.TREE, this::casMetaProp));
   }
 
-  private void getRoot(Call call) {
+  private void getRoot(ApiExchange call) {
     TreeForm form = TreeForm.of(call);
     requests.read(call, form, new TreeQuery.GetRoot(TreeRequests.tree(form)));
   }
 
-  private void read(Call call, Function<NodeId, TreeQuery> query) {
+  private void read(ApiExchange call, Function<NodeId, TreeQuery> query) {
     TreeForm form = TreeForm.of(call);
     TreeRequests.withNode(
         call, TreeRequests.node(form), node -> requests.read(call, form, query.apply(node)));
   }
 
-  private void getMetaProp(Call call) {
+  private void getMetaProp(ApiExchange call) {
     TreeForm form = TreeForm.of(call);
     Bytes name = propertyName(form);
     TreeRequests.withNode(
@@ -60,7 +60,7 @@ public final class TreeNodeHandler {
         node -> requests.read(call, form, new TreeQuery.GetMetaProp(node, name)));
   }
 
-  private void casMetaProp(Call call) {
+  private void casMetaProp(ApiExchange call) {
     TreeForm form = TreeForm.ofWrite(call);
     Optional<NodeId> node = TreeRequests.node(form);
     Bytes name = propertyName(form);

@@ -5,7 +5,7 @@ import io.raftwood.kv.KvGroups;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
-import io.raftwood.server.http.call.Call;
+import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.IdempotencyKey;
 import io.raftwood.server.http.call.LongReads;
 import io.raftwood.server.http.call.NumberText;
@@ -72,12 +72,12 @@ public final class TreeRequests {
   }
 
   /** The endpoint of a call; it is answered once this node knows the cluster. */
-  Route route(String call, OutcomeGroup family, Consumer<Call> handler) {
+  Route route(String call, OutcomeGroup family, Consumer<ApiExchange> handler) {
     String path = "dt/" + call;
     return new Route("/" + path, path, family, true, "POST", ifReady(handler));
   }
 
-  private Consumer<Call> ifReady(Consumer<Call> handler) {
+  private Consumer<ApiExchange> ifReady(Consumer<ApiExchange> handler) {
     return call -> {
       if (groups.groups().isEmpty()) {
         call.answer(Reply.of(Outcome.NOT_READY));
@@ -134,20 +134,20 @@ public final class TreeRequests {
   }
 
   /** Asks the store and answers, as fresh as the form's {@code consistency} says. */
-  void read(Call call, TreeForm form, TreeQuery query) {
+  void read(ApiExchange call, TreeForm form, TreeQuery query) {
     RequestOptions options = options(call, form, call.executor());
     call.answerWhen(store.query(query, options), found -> readReply(found, options));
   }
 
   /** As {@link #read}, for what takes as long as its page. */
-  void readLong(Call call, TreeForm form, TreeQuery query) {
+  void readLong(ApiExchange call, TreeForm form, TreeQuery query) {
     RequestOptions options = options(call, form, longReads.executor());
     longReads.answer(
         call, () -> store.query(query, options).thenApply(found -> readReply(found, options)));
   }
 
   /** Asks all groups for their trees and answers. */
-  void list(Call call, TreeForm form, TreeQuery.ListTrees query) {
+  void list(ApiExchange call, TreeForm form, TreeQuery.ListTrees query) {
     RequestOptions options = options(call, form, longReads.executor());
     longReads.answer(
         call,
@@ -173,7 +173,7 @@ public final class TreeRequests {
     return new Replicated<>(trees, index, all.stream().anyMatch(Replicated::stale));
   }
 
-  private static RequestOptions options(Call call, TreeForm form, Executor executor) {
+  private static RequestOptions options(ApiExchange call, TreeForm form, Executor executor) {
     return new RequestOptions(
         consistency(form), false, call.deadline(), Optional.empty(), executor, call.bundle());
   }
@@ -195,14 +195,14 @@ public final class TreeRequests {
   }
 
   /** Has the store carry out {@code command}, and answers. */
-  void write(Call call, TreeCommand command) {
+  void write(ApiExchange call, TreeCommand command) {
     Optional<Bytes> idempotencyKey = IdempotencyKey.of(call);
     RequestOptions options = write(call, call.executor(), idempotencyKey);
     call.answerWhen(store.execute(command, options), TreeRequests::reply);
   }
 
   /** Options of a command. */
-  static RequestOptions write(Call call, Executor executor, Optional<Bytes> idempotencyKey) {
+  static RequestOptions write(ApiExchange call, Executor executor, Optional<Bytes> idempotencyKey) {
     return new RequestOptions(
         ReadConsistency.LINEARIZABLE,
         false,
@@ -213,7 +213,7 @@ public final class TreeRequests {
   }
 
   /** Goes on with the form's node, or answers that there is no such node. */
-  static void withNode(Call call, Optional<NodeId> node, Consumer<NodeId> rest) {
+  static void withNode(ApiExchange call, Optional<NodeId> node, Consumer<NodeId> rest) {
     node.ifPresentOrElse(rest, () -> call.answer(Reply.of(Outcome.NO_SUCH_NODE)));
   }
 }

@@ -1,7 +1,7 @@
 package io.raftwood.server.http.watch;
 
 import io.raftwood.change.Change;
-import io.raftwood.server.http.watch.WatchWalk.Sent;
+import io.raftwood.server.http.watch.WatchScan.Sent;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -15,14 +15,14 @@ final class PendingPage {
   private static final int RECORDS_MAX = 1000;
 
   private final StatePages pages;
-  private final Watchers.Seat seat;
+  private final Watchers.Registration seat;
   private Optional<StatePages.Page> page = Optional.empty();
   private int records = RECORDS_FIRST;
 
   /** The memory that the page takes, or that it has found no room for. */
   private long bytes;
 
-  PendingPage(StatePages pages, Watchers.Seat seat) {
+  PendingPage(StatePages pages, Watchers.Registration seat) {
     this.pages = pages;
     this.seat = seat;
   }
@@ -94,7 +94,7 @@ final class PendingPage {
   }
 
   private static List<Sent> lines(StatePages.Page read, WatchCursor cursor) {
-    StatePlace from = cursor.state().orElseThrow();
+    InitialStateCursor from = cursor.state().orElseThrow();
     return read.records().stream()
         .map(record -> new Sent(record, cursor.with(Optional.of(from.of(record)))))
         .toList();

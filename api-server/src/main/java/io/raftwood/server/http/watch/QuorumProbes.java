@@ -1,6 +1,6 @@
 package io.raftwood.server.http.watch;
 
-import io.raftwood.change.Place;
+import io.raftwood.change.ChangePosition;
 import io.raftwood.watch.ChangeFeed;
 import java.time.Duration;
 import java.util.List;
@@ -45,7 +45,7 @@ final class QuorumProbes {
   @FunctionalInterface
   interface Read {
     /** A place that the changes of {@code group} have reached by now. */
-    CompletableFuture<Place> of(String group);
+    CompletableFuture<ChangePosition> of(String group);
   }
 
   /** Contact is lost after {@code timeout}, when other requests give up as well. */
@@ -98,7 +98,7 @@ final class QuorumProbes {
     }
 
     /** Another replica may have answered the read, while the one here stands still. */
-    private CompletableFuture<Boolean> reach(Place place, long deadlineNanos) {
+    private CompletableFuture<Boolean> reach(ChangePosition place, long deadlineNanos) {
       return feed.end(group)
           .thenCompose(
               end -> {

@@ -4,8 +4,8 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.change.Change;
 import io.raftwood.change.ChangeFilter;
 import io.raftwood.change.ChangeKind;
+import io.raftwood.change.ChangePosition;
 import io.raftwood.change.ChangeType;
-import io.raftwood.change.Place;
 import io.raftwood.kv.KvCommand;
 import io.raftwood.kv.KvQuery;
 import io.raftwood.kv.KvQueryCodec;
@@ -29,8 +29,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * What a group holds of what is watched, in pages that go on behind a {@link StatePlace}. Each page
- * is one moment of the group; the next one may be a later moment. Nothing blocks.
+ * What a group holds of what is watched, in pages that go on behind a {@link InitialStateCursor}.
+ * Each page is one moment of the group; the next one may be a later moment. Nothing blocks.
  */
 final class StatePages {
   private final ChangeFeed feed;
@@ -52,10 +52,11 @@ final class StatePages {
    * @param place of the moment: changes before it are in the page, others are not; empty = there
    *     was nothing to look at
    */
-  record Page(List<Change> records, Optional<StatePlace> upTo, Optional<Place> place) {}
+  record Page(
+      List<Change> records, Optional<InitialStateCursor> upTo, Optional<ChangePosition> place) {}
 
   /** The page behind {@code from}; fails as {@link ChangeFeed#query}. */
-  CompletableFuture<Page> behind(StatePlace from, int limit) {
+  CompletableFuture<Page> behind(InitialStateCursor from, int limit) {
     switch (from.part()) {
       case KEYS:
         return filter.table().isEmpty() && filter.kinds().contains(ChangeKind.KEY)
@@ -76,11 +77,11 @@ final class StatePages {
         || filter.kinds().contains(ChangeKind.SORTED_SET_MEMBER);
   }
 
-  private static CompletableFuture<Page> nothing(Optional<StatePlace> upTo) {
+  private static CompletableFuture<Page> nothing(Optional<InitialStateCursor> upTo) {
     return CompletableFuture.completedFuture(new Page(List.of(), upTo, Optional.empty()));
   }
 
-  private CompletableFuture<Page> tables(StatePlace from, int limit) {
+  private CompletableFuture<Page> tables(InitialStateCursor from, int limit) {
     KvQuery query =
         from.whole()
             ? new KvQuery.CountTables(from.table(), 1)
@@ -98,15 +99,17 @@ final class StatePages {
    * The records of the table that was found. A new one has a page of its own before: else nobody
    * would hear of tables that are made before it while it is looked up.
    */
-  private CompletableFuture<Page> table(StatePlace from, Moment<KvResult> found, int limit) {
+  private CompletableFuture<Page> table(
+      InitialStateCursor from, Moment<KvResult> found, int limit) {
     boolean none = !(found.value() instanceof KvResult.Tables tables) || tables.tables().isEmpty();
     if (none) {
       // Of a table that was just being read the rest is gone; others may follow.
       boolean others = !from.whole() && filter.table().isEmpty();
-      Optional<StatePlace> next = others ? Optional.of(from.behindTable()) : from.nextPart();
+      Optional<InitialStateCursor> next =
+          others ? Optional.of(from.behindTable()) : from.nextPart();
       return empty(next, found.place());
     }
-    KvResult.TableFigures table = ((KvResult.Tables) found.value()).tables().get(0);
+    KvResult.TableStats table = ((KvResult.Tables) found.value()).tables().get(0);
     if (!filter.kinds().contains(kind(table.kind()))) {
       return empty(Optional.of(from.in(table.table()).behindTable()), found.place());
     }
@@ -115,7 +118,7 @@ final class StatePages {
         : empty(Optional.of(from.in(table.table())), found.place());
   }
 
-  private CompletableFuture<Page> records(StatePlace from, RecordKind kind, int limit) {
+  private CompletableFuture<Page> records(InitialStateCursor from, RecordKind kind, int limit) {
     NameRange rest =
         from.name().isEmpty()
             ? names()
@@ -128,7 +131,7 @@ final class StatePages {
                 // The table was dropped and made anew with another kind: look again.
                 return new Page(List.of(), Optional.of(from), Optional.of(found.place()));
               }
-              Optional<StatePlace> next =
+              Optional<InitialStateCursor> next =
                   range.last().isPresent()
                       ? range.last().map(from::behind)
                       : kind.inTable() ? Optional.of(from.behindTable()) : from.nextPart();
@@ -147,7 +150,7 @@ final class StatePages {
         : NameRange.prefix(filter.name());
   }
 
-  private static Change put(ChangeKind kind, Bytes table, Ranged record, Place place) {
+  private static Change put(ChangeKind kind, Bytes table, Ranged record, ChangePosition place) {
     int bytes = record.value().map(Bytes::length).orElse(0);
     return new Change(
         ChangeType.PUT,
@@ -167,7 +170,7 @@ final class StatePages {
     return ChangeKind.of(kind.number());
   }
 
-  private CompletableFuture<Page> trees(StatePlace from, int limit) {
+  private CompletableFuture<Page> trees(InitialStateCursor from, int limit) {
     if (!from.whole()) {
       return entries(from, limit);
     }
@@ -186,7 +189,7 @@ final class StatePages {
             });
   }
 
-  private CompletableFuture<Page> entries(StatePlace from, int limit) {
+  private CompletableFuture<Page> entries(InitialStateCursor from, int limit) {
     Bytes start = from.name().isEmpty() ? before(filter.name()) : from.name();
     TreeQuery query =
         new TreeQuery.Range(new TreeId(from.table()), start, Bytes.EMPTY, limit, false);
@@ -232,7 +235,7 @@ final class StatePages {
     return key.compareTo(prefix) > 0 && !key.startsWith(prefix);
   }
 
-  private Change put(Bytes tree, TreeEntry entry, Place place) {
+  private Change put(Bytes tree, TreeEntry entry, ChangePosition place) {
     Optional<Bytes> value = withValues ? Optional.of(entry.value()) : Optional.empty();
     return new Change(
         ChangeType.PUT,
@@ -249,19 +252,20 @@ final class StatePages {
   }
 
   /** What was found, and of which moment. */
-  private record Moment<T>(T value, Place place) {}
+  private record Moment<T>(T value, ChangePosition place) {}
 
-  private CompletableFuture<Moment<KvResult>> ask(StatePlace from, KvQuery query) {
+  private CompletableFuture<Moment<KvResult>> ask(InitialStateCursor from, KvQuery query) {
     return feed.query(from.group(), new Query(KvCommand.FAMILY, KvQueryCodec.encode(query)))
         .thenApply(found -> new Moment<>(KvResultCodec.decode(found.result()), found.place()));
   }
 
-  private CompletableFuture<Moment<TreeResult>> askTrees(StatePlace from, TreeQuery query) {
+  private CompletableFuture<Moment<TreeResult>> askTrees(InitialStateCursor from, TreeQuery query) {
     return feed.query(from.group(), new Query(TreeMachine.FAMILY, TreeQueryCodec.encode(query)))
         .thenApply(found -> new Moment<>(TreeResultCodec.decode(found.result()), found.place()));
   }
 
-  private static CompletableFuture<Page> empty(Optional<StatePlace> upTo, Place place) {
+  private static CompletableFuture<Page> empty(
+      Optional<InitialStateCursor> upTo, ChangePosition place) {
     return CompletableFuture.completedFuture(new Page(List.of(), upTo, Optional.of(place)));
   }
 }

@@ -2,9 +2,9 @@ package io.raftwood.server.http.watch;
 
 import io.raftwood.raft.failure.GroupUnavailableException;
 import io.raftwood.raft.failure.ReplicationException;
-import io.raftwood.server.http.call.Call;
+import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.ErrorMapper;
-import io.raftwood.server.http.call.Holder;
+import io.raftwood.server.http.call.LongRequestListener;
 import io.raftwood.server.http.call.Reply;
 import io.raftwood.server.http.settings.WatchSettings;
 import java.time.Duration;
@@ -17,7 +17,7 @@ import java.util.function.Function;
  * One open request. It takes a step only when the client has taken what the last ones found, so a
  * slow client costs nothing but its socket. Confined to the request's I/O thread.
  */
-final class Watch implements Holder {
+final class Watch implements LongRequestListener {
   /** So long it looks for changes in a row; others want to be served, too. */
   private static final long TURN_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
@@ -32,12 +32,12 @@ final class Watch implements Holder {
   /** So many times the time between two lines a client may keep memory that others wait for. */
   private static final int STALLED_MAX = 12;
 
-  private final Call call;
-  private final WatchOrder order;
-  private final WatchAnswer answer;
-  private final Watchers.Seat seat;
+  private final ApiExchange call;
+  private final WatchSpec order;
+  private final WatchResponse answer;
+  private final Watchers.Registration seat;
   private final WatchSettings settings;
-  private WatchWalk walk;
+  private WatchScan walk;
   private WatchCursor here = WatchCursor.NOWHERE;
   private WatchCursor told = WatchCursor.NOWHERE;
 
@@ -52,23 +52,23 @@ final class Watch implements Holder {
 
   /** Answers {@code call} as {@code order} says. */
   Watch(
-      Call call,
-      WatchOrder order,
+      ApiExchange call,
+      WatchSpec order,
       Function<WatchCursor, String> cursors,
-      Watchers.Seat seat,
+      Watchers.Registration seat,
       WatchSettings settings) {
     this.call = call;
     this.order = order;
     this.answer =
         order.patience().isPresent()
-            ? new ListAnswer(call, order, cursors)
-            : new StreamAnswer(call, order, cursors);
+            ? new LongPollResponse(call, order, cursors)
+            : new StreamingResponse(call, order, cursors);
     this.seat = seat;
     this.settings = settings;
   }
 
   /** Begins; {@code beginning} gets what is told that there may be something new. */
-  void start(Function<Runnable, WatchWalk> beginning) {
+  void start(Function<Runnable, WatchScan> beginning) {
     if (over) {
       return;
     }
@@ -101,7 +101,7 @@ final class Watch implements Holder {
         walk.woken();
       }
       settle();
-      CompletableFuture<WatchWalk.Step> step = nextStep();
+      CompletableFuture<WatchScan.Step> step = nextStep();
       if (!step.isDone()) {
         busy = true;
         step.whenComplete((found, failure) -> call.executor().execute(() -> goOn(step)));
@@ -131,7 +131,7 @@ final class Watch implements Holder {
         });
   }
 
-  private CompletableFuture<WatchWalk.Step> nextStep() {
+  private CompletableFuture<WatchScan.Step> nextStep() {
     try {
       return walk.next();
     } catch (RuntimeException e) {
@@ -139,7 +139,7 @@ final class Watch implements Holder {
     }
   }
 
-  private void goOn(CompletableFuture<WatchWalk.Step> step) {
+  private void goOn(CompletableFuture<WatchScan.Step> step) {
     busy = false;
     if (!over && take(step)) {
       pump();
@@ -152,14 +152,14 @@ final class Watch implements Holder {
   }
 
   /** Whether there may be more. */
-  private boolean take(CompletableFuture<WatchWalk.Step> done) {
+  private boolean take(CompletableFuture<WatchScan.Step> done) {
     boolean more = tell(done);
     settle();
     return more;
   }
 
-  private boolean tell(CompletableFuture<WatchWalk.Step> done) {
-    WatchWalk.Step step;
+  private boolean tell(CompletableFuture<WatchScan.Step> done) {
+    WatchScan.Step step;
     try {
       step = done.join();
     } catch (CompletionException e) {
@@ -169,10 +169,10 @@ final class Watch implements Holder {
     here = walk.cursor();
     step.changes().forEach(answer::add);
     seat.found(step.changes());
-    if (step.rest() == WatchWalk.Rest.SYNCED) {
+    if (step.rest() == WatchScan.Rest.SYNCED) {
       answer.synced(here);
     }
-    boolean more = step.rest() == WatchWalk.Rest.MORE || step.rest() == WatchWalk.Rest.SYNCED;
+    boolean more = step.rest() == WatchScan.Rest.MORE || step.rest() == WatchScan.Rest.SYNCED;
     // Who waits for memory hears of it as well.
     boolean due = answer.isFull() || isOverdue() || !more && isDue();
     rest(step.rest(), due && !trySend());
@@ -180,11 +180,11 @@ final class Watch implements Holder {
   }
 
   /** The first answer follows a probe within milliseconds, so it does not wait for a tick. */
-  private void rest(WatchWalk.Rest rest, boolean putOff) {
-    if (rest == WatchWalk.Rest.SOON) {
+  private void rest(WatchScan.Rest rest, boolean putOff) {
+    if (rest == WatchScan.Rest.SOON) {
       soon();
-    } else if (rest == WatchWalk.Rest.CROWDED
-        || rest == WatchWalk.Rest.NOTHING && putOff && !begun) {
+    } else if (rest == WatchScan.Rest.CROWDED
+        || rest == WatchScan.Rest.NOTHING && putOff && !begun) {
       pause();
     }
   }
@@ -225,7 +225,7 @@ final class Watch implements Holder {
   /** A watch without a cursor begins with a linearizable read. */
   private boolean hasJustRead() {
     return !begun
-        && order.start() != WatchWalk.Start.CURSOR
+        && order.start() != WatchScan.Start.CURSOR
         && !walk.isOpening()
         && order.patience().map(Duration::isZero).orElse(true);
   }
@@ -235,7 +235,7 @@ final class Watch implements Holder {
   }
 
   private void failed(Throwable failure) {
-    if (failure instanceof WatchWalk.GoneException gone) {
+    if (failure instanceof WatchScan.GoneException gone) {
       over = true;
       answer.gone(gone.reason());
     } else if (!begun) {

@@ -4,7 +4,7 @@ import io.raftwood.bytes.ByteReader;
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
-import io.raftwood.change.Place;
+import io.raftwood.change.ChangePosition;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -18,7 +18,7 @@ import java.util.zip.CRC32C;
  * @param groups where it stands in each group that it has looked at; few
  * @param state how much of the state was sent; empty = all, or none was wanted
  */
-record WatchCursor(List<InGroup> groups, Optional<StatePlace> state) {
+record WatchCursor(List<InGroup> groups, Optional<InitialStateCursor> state) {
   private static final int FORMAT = 1;
   private static final int GROUPS_MAX = 1024;
   private static final int NO_STATE = 0;
@@ -32,10 +32,10 @@ record WatchCursor(List<InGroup> groups, Optional<StatePlace> state) {
   static final WatchCursor NOWHERE = new WatchCursor(List.of(), Optional.empty());
 
   /** A group by its full name, and the place up to which its changes were sent. */
-  record InGroup(String group, Place place) {}
+  record InGroup(String group, ChangePosition place) {}
 
   /** The place in {@code group}, if it was looked at. */
-  Optional<Place> in(String group) {
+  Optional<ChangePosition> in(String group) {
     for (InGroup one : groups) {
       if (one.group().equals(group)) {
         return Optional.of(one.place());
@@ -45,7 +45,7 @@ record WatchCursor(List<InGroup> groups, Optional<StatePlace> state) {
   }
 
   /** This with another place in {@code group}. */
-  WatchCursor with(String group, Place place) {
+  WatchCursor with(String group, ChangePosition place) {
     InGroup moved = new InGroup(group, place);
     if (groups.size() == 1 && groups.get(0).group().equals(group)) {
       return new WatchCursor(List.of(moved), state);
@@ -57,14 +57,14 @@ record WatchCursor(List<InGroup> groups, Optional<StatePlace> state) {
   }
 
   /** This with so much of the state sent. */
-  WatchCursor with(Optional<StatePlace> sent) {
+  WatchCursor with(Optional<InitialStateCursor> sent) {
     return new WatchCursor(groups, sent);
   }
 
   /** Whether it is behind {@code older} by so many revisions in any group. */
   boolean isAheadOf(WatchCursor older, long revisions) {
     for (InGroup one : groups) {
-      long before = older.in(one.group()).map(Place::revision).orElse(0L);
+      long before = older.in(one.group()).map(ChangePosition::revision).orElse(0L);
       if (one.place().revision() - before >= revisions) {
         return true;
       }
@@ -79,7 +79,7 @@ record WatchCursor(List<InGroup> groups, Optional<StatePlace> state) {
       bytes += one.group().length() + NUMBERS_BYTES;
     }
     if (state.isPresent()) {
-      StatePlace sent = state.get();
+      InitialStateCursor sent = state.get();
       bytes += sent.group().length() + sent.table().length() + sent.name().length() + NUMBERS_BYTES;
     }
     return bytes / 3 * 4;
@@ -140,8 +140,8 @@ record WatchCursor(List<InGroup> groups, Optional<StatePlace> state) {
     for (int left = in.count(GROUPS_MAX); left > 0; left--) {
       groups.add(new InGroup(in.text(), place(in)));
     }
-    Optional<StatePlace> state =
-        in.u8() == NO_STATE ? Optional.empty() : Optional.of(StatePlace.read(in));
+    Optional<InitialStateCursor> state =
+        in.u8() == NO_STATE ? Optional.empty() : Optional.of(InitialStateCursor.read(in));
     in.expectEnd();
     return ours ? Optional.of(new WatchCursor(groups, state)) : Optional.empty();
   }
@@ -154,13 +154,13 @@ record WatchCursor(List<InGroup> groups, Optional<StatePlace> state) {
     }
   }
 
-  private static Place place(ByteReader in) {
+  private static ChangePosition place(ByteReader in) {
     long revision = in.varint();
     int number = in.count(Integer.MAX_VALUE);
     if (revision < 0) {
       throw new MalformedBytesException("a negative revision");
     }
-    return new Place(revision, number);
+    return new ChangePosition(revision, number);
   }
 
   private static int checksum(Bytes... parts) {

@@ -5,7 +5,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.cache.CacheQuery;
 import io.raftwood.cache.CacheStore;
 import io.raftwood.change.ChangeKind;
-import io.raftwood.change.Place;
+import io.raftwood.change.ChangePosition;
 import io.raftwood.kv.KvGroups;
 import io.raftwood.kv.KvQuery;
 import io.raftwood.kv.KvResult;
@@ -14,8 +14,8 @@ import io.raftwood.raft.Deadline;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.failure.GroupUnavailableException;
+import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.ByteBudget;
-import io.raftwood.server.http.call.Call;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.Route;
 import io.raftwood.server.http.settings.HttpSettings;
@@ -72,38 +72,41 @@ public final class WatchHandler {
     return List.of(Route.withBody("watch", OutcomeGroup.SCAN, this::watch));
   }
 
-  private void watch(Call call) {
+  private void watch(ApiExchange call) {
     String id = feed.cluster();
     if (id.isEmpty()) {
       throw new GroupUnavailableException("this node does not know the cluster map yet");
     }
     int cluster = WatchCursor.mark(id);
-    WatchOrder order = parameters.read(call, cluster);
-    Bytes selection = WatchOrder.selection(order.filter());
+    WatchSpec order = parameters.read(call, cluster);
+    Bytes selection = WatchSpec.selection(order.filter());
     Function<WatchCursor, String> cursors = cursor -> cursor.text(cluster, selection);
     boolean cached = order.filter().kinds().contains(ChangeKind.CACHE);
     Executor executor = call.executor();
     QuorumProbes.Read read = group -> cached ? readCache(executor) : read(group, executor);
     long began = System.nanoTime();
-    Watchers.Seat seat =
+    Watchers.Registration seat =
         watchers.enter(call.user(), order.bytes(), watched -> probes.contact(watched, began, read));
     Watch watch = new Watch(call, order, cursors, seat, settings);
     call.hold(watch);
-    Function<String, CompletableFuture<Place>> newest =
+    Function<String, CompletableFuture<ChangePosition>> newest =
         cached ? group -> read.of(group).thenCompose(first -> feed.end(group)) : read::of;
-    watch.start(wake -> new WatchWalk(feed, order, newest, seat, wake));
+    watch.start(wake -> new WatchScan(feed, order, newest, seat, wake));
   }
 
   /** Behind everything that was acknowledged until now. */
-  private CompletableFuture<Place> read(String group, Executor executor) {
+  private CompletableFuture<ChangePosition> read(String group, Executor executor) {
     return groups
         .query(group, ANY, linearizable(executor))
-        .thenApply(answer -> Place.behind(((KvResult.Observed) answer.value()).revision()));
+        .thenApply(
+            answer -> ChangePosition.behind(((KvResult.Observed) answer.value()).revision()));
   }
 
   /** The cache does not tell its revision. */
-  private CompletableFuture<Place> readCache(Executor executor) {
-    return cache.query(ANY_CACHED, linearizable(executor)).thenApply(answer -> Place.FIRST);
+  private CompletableFuture<ChangePosition> readCache(Executor executor) {
+    return cache
+        .query(ANY_CACHED, linearizable(executor))
+        .thenApply(answer -> ChangePosition.FIRST);
   }
 
   private RequestOptions linearizable(Executor executor) {

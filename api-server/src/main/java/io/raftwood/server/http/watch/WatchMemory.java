@@ -46,15 +46,15 @@ final class WatchMemory {
    * @param reserved what was taken for them beforehand
    * @return for how many; 0 if there is no room for one
    */
-  int admit(List<WatchWalk.Sent> found, long reserved) {
+  int admit(List<WatchScan.Sent> found, long reserved) {
     int count = admit(found, reserved, STEP_BYTES_MAX);
     return count > 0 ? count : admit(found, reserved, FREE_BYTES / 2);
   }
 
-  private int admit(List<WatchWalk.Sent> found, long reserved, int bytesMax) {
+  private int admit(List<WatchScan.Sent> found, long reserved, int bytesMax) {
     long needed = 0;
     int count = 0;
-    for (WatchWalk.Sent sent : found) {
+    for (WatchScan.Sent sent : found) {
       long more = sent.memoryBytes();
       if (count > 0 && needed + more > bytesMax) {
         break;

@@ -5,7 +5,7 @@ import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.change.ChangeFilter;
 import io.raftwood.change.ChangeKind;
 import io.raftwood.kv.KvLimits;
-import io.raftwood.server.http.call.Call;
+import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.FormBody;
 import io.raftwood.server.http.call.Outcome;
 import io.raftwood.server.http.call.RawQuery;
@@ -42,7 +42,7 @@ final class WatchParameters {
   }
 
   /** What {@code call} asks for; {@code cluster} is this one's {@link WatchCursor#mark}. */
-  WatchOrder read(Call call, int cluster) {
+  WatchSpec read(ApiExchange call, int cluster) {
     RawQuery query = FormBody.parameters(call, limits.parametersMax());
     ChangeFilter filter = filter(query);
     Optional<String> resumed = call.header(RESUMED).filter(id -> !id.isEmpty());
@@ -59,19 +59,19 @@ final class WatchParameters {
             : cursor(from, cluster, filter, resumed.isPresent() ? RESUMED : "from");
     boolean events =
         call.header("Accept").filter(types -> types.contains("text/event-stream")).isPresent();
-    return new WatchOrder(
+    return new WatchSpec(
         filter,
         parameters.flag(query, "values", !parameters.flag(query, "noval", false)),
-        now ? WatchWalk.Start.NOW : state ? WatchWalk.Start.STATE : WatchWalk.Start.CURSOR,
+        now ? WatchScan.Start.NOW : state ? WatchScan.Start.STATE : WatchScan.Start.CURSOR,
         cursor,
-        events ? LineForm.EVENTS : LineForm.JSON_LINES,
+        events ? StreamFormat.EVENTS : StreamFormat.JSON_LINES,
         parameters.raw(query, "wait").map(WatchParameters::wait));
   }
 
   private static WatchCursor cursor(
       String text, int cluster, ChangeFilter filter, String parameter) {
     try {
-      return WatchCursor.read(text, cluster, WatchOrder.selection(filter))
+      return WatchCursor.read(text, cluster, WatchSpec.selection(filter))
           .orElseThrow(() -> new RequestRefusedException(Outcome.GONE, "other-cluster"));
     } catch (MalformedBytesException e) {
       throw malformed(parameter);

@@ -99,13 +99,13 @@ final class Watchers implements WatchMemory.Budget {
    * @param nameBytes what the names of his request take for as long as he watches
    * @param contact of this node to some groups
    */
-  Seat enter(
+  Registration enter(
       Optional<String> user, long nameBytes, Function<List<String>, QuorumProbes.Contact> contact) {
     long counted = Math.max(0, nameBytes - FREE_NAME_BYTES);
     if (!names.tryAcquire(counted)) {
       throw new RequestRefusedException(Outcome.TOO_MANY_WATCHERS, "node");
     }
-    Seat seat = new Seat(user, counted, contact);
+    Registration seat = new Registration(user, counted, contact);
     int ofUser = user.map(name -> ofUsers.merge(name, 1, Integer::sum)).orElse(0);
     boolean full = count.incrementAndGet() > settings.watchersMax();
     if (full || ofUser > settings.watchersPerUser()) {
@@ -130,14 +130,14 @@ final class Watchers implements WatchMemory.Budget {
   }
 
   /** The place of one watcher. */
-  final class Seat {
+  final class Registration {
     private final Optional<String> user;
     private final long nameBytes;
     private final Function<List<String>, QuorumProbes.Contact> contact;
     private final WatchMemory memory = new WatchMemory(Watchers.this);
     private final AtomicBoolean left = new AtomicBoolean();
 
-    private Seat(
+    private Registration(
         Optional<String> user,
         long nameBytes,
         Function<List<String>, QuorumProbes.Contact> contact) {
@@ -161,7 +161,7 @@ final class Watchers implements WatchMemory.Budget {
     }
 
     /** Counts changes that are about to be sent. */
-    void found(List<WatchWalk.Sent> sent) {
+    void found(List<WatchScan.Sent> sent) {
       if (sent.isEmpty()) {
         return;
       }

@@ -29,7 +29,7 @@ public final class ReplyWriter {
   private static final String TEXT_FORMAT = "txt:";
 
   private final ReplyBytes bytes = new ReplyBytes();
-  private final RedisReply.Handler<Void> forms = new Forms();
+  private final RedisReply.Handler<Void> forms = new StoreReplies();
   private int version = FIRST_VERSION;
 
   /** {@code reply}, which is always the same, encoded once for all who ask for it. */
@@ -166,7 +166,7 @@ public final class ReplyWriter {
   }
 
   /** The store's replies. */
-  private final class Forms implements RedisReply.Handler<Void> {
+  private final class StoreReplies implements RedisReply.Handler<Void> {
     @Override
     public Void nil(RedisReply.Nil reply) {
       ReplyWriter.this.nil();

@@ -225,7 +225,7 @@ public final class RequestReader {
       word[filled++] = next;
       return false;
     }
-    List<Bytes> typed = InlineWords.split(word, filled);
+    List<Bytes> typed = InlineArguments.split(word, filled);
     typed.forEach(each -> admit(each.length() + WORD_OVERHEAD));
     words = refusal.isEmpty() ? typed : List.of();
     word = NO_WORD;

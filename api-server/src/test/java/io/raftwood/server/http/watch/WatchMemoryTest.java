@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.change.Change;
 import io.raftwood.change.ChangeKind;
+import io.raftwood.change.ChangePosition;
 import io.raftwood.change.ChangeType;
-import io.raftwood.change.Place;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -48,13 +48,14 @@ class WatchMemoryTest implements WatchMemory.Budget {
 
   @Test
   void aCursorWithALongNameCountsInEveryLine() {
-    StatePlace state = StatePlace.before("data-0").behind(Bytes.wrap(new byte[2 << 20]));
+    InitialStateCursor state =
+        InitialStateCursor.before("data-0").behind(Bytes.wrap(new byte[2 << 20]));
     WatchCursor cursor = WatchCursor.NOWHERE.with(Optional.of(state));
     assertThat(memory.admit(changes(1, cursor), 0)).isEqualTo(1);
     assertThat(taken).isGreaterThan(cursor.text(0, Bytes.EMPTY).length());
   }
 
-  private static List<WatchWalk.Sent> changes(int valueBytes, WatchCursor cursor) {
+  private static List<WatchScan.Sent> changes(int valueBytes, WatchCursor cursor) {
     Change change =
         new Change(
             ChangeType.PUT,
@@ -66,8 +67,8 @@ class WatchMemoryTest implements WatchMemory.Budget {
             valueBytes,
             0,
             0,
-            Place.behind(1),
+            ChangePosition.behind(1),
             false);
-    return Collections.nCopies(100, new WatchWalk.Sent(change, cursor));
+    return Collections.nCopies(100, new WatchScan.Sent(change, cursor));
   }
 }

@@ -1,7 +1,7 @@
 package io.raftwood.bench.torture.cluster;
 
 import io.raftwood.bench.client.HustdbClient;
-import io.raftwood.bench.client.KvAnswer;
+import io.raftwood.bench.client.KvResponse;
 import io.raftwood.bench.torture.network.NodePorts;
 import java.time.Duration;
 import java.util.Arrays;
@@ -39,8 +39,8 @@ public final class LargePuts {
     Arrays.fill(value, (byte) ('a' + number));
     try (HustdbClient client = new HustdbClient(nodes.get(asked).http(), TIMEOUT)) {
       String target = "/put?key=" + key(Integer.parseInt(group.substring(DATA.length())), number);
-      KvAnswer answer = client.ask("POST", target, List.of(), value, true);
-      return answer.meaning() == KvAnswer.Meaning.OK;
+      KvResponse answer = client.ask("POST", target, List.of(), value, true);
+      return answer.meaning() == KvResponse.Meaning.OK;
     }
   }
 

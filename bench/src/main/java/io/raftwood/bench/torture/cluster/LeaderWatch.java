@@ -51,7 +51,7 @@ public final class LeaderWatch implements AutoCloseable {
   /** A node knows best what it leads itself. */
   private void ask(int node) {
     try {
-      for (SeenReplica replica : cluster.replicas(node)) {
+      for (ObservedReplica replica : cluster.replicas(node)) {
         if (replica.leads() && replica.node().equals(cluster.name(node))) {
           timeline.leader(replica.group(), replica.node(), replica.term());
           check.saw(replica.group(), replica.term(), replica.node());

@@ -145,7 +145,7 @@ public final class NodeDisks {
 
   /** A node whose disk fails must say so in one line, and end with its code for that. */
   private String ending(int node, boolean demanded) {
-    Optional<NodeEnd> end = processes.end(node);
+    Optional<NodeExit> end = processes.end(node);
     if (end.isEmpty()) {
       if (demanded) {
         processes.surprise(node, "does not end though its disk fails");

@@ -126,14 +126,14 @@ public final class NodeProcesses {
   }
 
   /** How a node's process ended; empty while it runs. */
-  public synchronized Optional<NodeEnd> end(int node) {
+  public synchronized Optional<NodeExit> end(int node) {
     NodeProcess process = processes[node];
     return process.server().running()
         ? Optional.empty()
         : Optional.of(
-            new NodeEnd(
+            new NodeExit(
                 process.server().exitCode(),
-                nodes.get(node).lastLine(NodeEnd.REASON, process.logStart())));
+                nodes.get(node).lastLine(NodeExit.REASON, process.logStart())));
   }
 
   /** Notes something about a node that must not be; the end of its log is added. */

@@ -12,7 +12,7 @@ import java.util.function.IntPredicate;
  * new is wanted again after all faults. Thread-safe.
  */
 public final class Placements {
-  private final List<AdminCalls> admin;
+  private final List<AdminEndpoints> admin;
   private final IntPredicate answering;
   private final Map<String, List<String>> first = new LinkedHashMap<>();
 
@@ -21,7 +21,7 @@ public final class Placements {
    *
    * @param answering whether a node can be expected to answer
    */
-  Placements(List<AdminCalls> admin, IntPredicate answering) {
+  Placements(List<AdminEndpoints> admin, IntPredicate answering) {
     this.admin = List.copyOf(admin);
     this.answering = answering;
   }

@@ -24,7 +24,7 @@ public final class TortureCluster implements AutoCloseable {
   private final ClusterShape shape;
   private final Path directory;
   private final List<TortureNode> nodes = new ArrayList<>();
-  private final List<AdminCalls> admin = new ArrayList<>();
+  private final List<AdminEndpoints> admin = new ArrayList<>();
   private final Placements placements;
   private final NodeProcesses processes;
   private final NodeDisks disks;
@@ -49,7 +49,7 @@ public final class TortureCluster implements AutoCloseable {
       String name = "n" + (i + 1);
       nodes.add(
           new TortureNode(name, network.address(i), directory.resolve(name), disks.directory(i)));
-      admin.add(new AdminCalls(network.address(i)));
+      admin.add(new AdminEndpoints(network.address(i)));
     }
     NodeCommands commands = new NodeCommands(command, network, shape.jvmFlags(), nodes);
     this.processes = new NodeProcesses(commands, preloads);
@@ -136,7 +136,7 @@ public final class TortureCluster implements AutoCloseable {
   }
 
   private boolean allReady() throws IOException {
-    for (AdminCalls node : admin) {
+    for (AdminEndpoints node : admin) {
       if (!node.ready()) {
         return false;
       }
@@ -165,7 +165,7 @@ public final class TortureCluster implements AutoCloseable {
   }
 
   /** What one node says of all replicas. */
-  public List<SeenReplica> replicas(int node) throws IOException {
+  public List<ObservedReplica> replicas(int node) throws IOException {
     return admin.get(node).replicas();
   }
 
@@ -212,7 +212,7 @@ public final class TortureCluster implements AutoCloseable {
     try {
       return replicas(asked).stream()
           .filter(replica -> replica.leads() && replica.group().equals(group))
-          .max(Comparator.comparingLong(SeenReplica::term))
+          .max(Comparator.comparingLong(ObservedReplica::term))
           .flatMap(replica -> indexOf(replica.node()));
     } catch (IOException e) {
       return Optional.empty();

@@ -20,7 +20,7 @@ final class ClockFaults {
   private ClockFaults() {}
 
   /** One node's wall clock jumps hours ahead or back, and returns. */
-  static String jump(Strike strike) throws IOException {
+  static String jump(FaultContext strike) throws IOException {
     int node = strike.oftenLeader();
     int hours = 1 + strike.random().nextInt(HOURS_MAX);
     long seconds = Duration.ofHours(strike.random().nextBoolean() ? hours : -hours).toSeconds();
@@ -32,7 +32,7 @@ final class ClockFaults {
   }
 
   /** All clocks of one node, which is started anew for it, go too fast or too slowly. */
-  static String drift(Strike strike) throws IOException {
+  static String drift(FaultContext strike) throws IOException {
     int node = strike.oftenLeader();
     int perMille = PER_MILLE_MIN + strike.random().nextInt(PER_MILLE_MAX - PER_MILLE_MIN + 1);
     double rate = 1 + (strike.random().nextBoolean() ? perMille : -perMille) / 1000.0;

@@ -1,6 +1,6 @@
 package io.raftwood.bench.torture.fault;
 
-import io.raftwood.bench.torture.cluster.NodeEnd;
+import io.raftwood.bench.torture.cluster.NodeExit;
 import io.raftwood.bench.torture.cluster.ReplicaComparison;
 import io.raftwood.bench.torture.cluster.TortureCluster;
 import io.raftwood.bench.torture.timeline.Waits;
@@ -25,11 +25,11 @@ final class DamageFaults {
   private static final Duration SNAPSHOT_LIMIT = Duration.ofSeconds(3);
   private static final Duration LOOKS_LIMIT = Duration.ofSeconds(60);
 
-  private final Strike strike;
+  private final FaultContext strike;
   private final TortureCluster cluster;
   private final int victim;
 
-  private DamageFaults(Strike strike) {
+  private DamageFaults(FaultContext strike) {
     this.strike = strike;
     this.cluster = strike.cluster();
     this.victim = strike.oftenLeader();
@@ -43,7 +43,7 @@ final class DamageFaults {
   }
 
   /** Damages one node; what was done, and what became of it. */
-  static String strike(Strike strike, Damage damage) throws IOException {
+  static String strike(FaultContext strike, Damage damage) throws IOException {
     strike.awaitWhole();
     return new DamageFaults(strike).carryOut(damage);
   }
@@ -78,7 +78,7 @@ final class DamageFaults {
         decided
             && Waits.until(
                 LOOKS_LIMIT, () -> cluster.processes().end(victim).isPresent() || looksWhole());
-    Optional<NodeEnd> end = cluster.processes().end(victim);
+    Optional<NodeExit> end = cluster.processes().end(victim);
     if (looked && end.isEmpty()) {
       cluster.processes().expectNoEnd(victim);
       return "which did no harm";

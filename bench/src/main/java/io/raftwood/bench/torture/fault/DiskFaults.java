@@ -12,7 +12,7 @@ final class DiskFaults {
   private DiskFaults() {}
 
   /** The power of {@code nodes} fails at once, and comes back. */
-  static String cutPower(Strike strike, List<Integer> nodes) throws IOException {
+  static String cutPower(FaultContext strike, List<Integer> nodes) throws IOException {
     strike.cluster().disks().cutPower(nodes);
     for (int node : nodes) {
       strike.cluster().processes().launch(node);
@@ -21,28 +21,28 @@ final class DiskFaults {
   }
 
   /** A node's disk fails, and is in order again when the node is started. */
-  static String failDisk(Strike strike, int node) throws IOException {
+  static String failDisk(FaultContext strike, int node) throws IOException {
     String end = strike.cluster().disks().fail(node);
     strike.cluster().processes().launch(node);
     return strike.cluster().name(node) + ", " + end;
   }
 
   /** A node's disk is full; the node is started again if that ended it. */
-  static String fillDisk(Strike strike, int node) throws IOException {
+  static String fillDisk(FaultContext strike, int node) throws IOException {
     String end = strike.cluster().disks().fill(node, strike.length());
     strike.cluster().processes().launch(node);
     return strike.cluster().name(node) + ", " + end;
   }
 
   /** A node's syncs fail while its writes succeed; they are in order when it is started again. */
-  static String failSyncs(Strike strike, int node) throws IOException {
+  static String failSyncs(FaultContext strike, int node) throws IOException {
     String end = strike.cluster().disks().failSyncs(node);
     strike.cluster().processes().launch(node);
     return strike.cluster().name(node) + ", " + end;
   }
 
   /** A node's syncs take longer. */
-  static String slowSyncs(Strike strike, int node) throws IOException {
+  static String slowSyncs(FaultContext strike, int node) throws IOException {
     int millis = SYNC_MIN_MILLIS + strike.random().nextInt(SYNC_MAX_MILLIS - SYNC_MIN_MILLIS + 1);
     strike.cluster().disks().slowSyncs(node, Duration.ofMillis(millis), strike.length());
     return strike.cluster().name(node) + " by " + millis + " ms";

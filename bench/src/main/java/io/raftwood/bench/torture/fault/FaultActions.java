@@ -1,6 +1,6 @@
 package io.raftwood.bench.torture.fault;
 
-import io.raftwood.bench.torture.disk.RestingFiles;
+import io.raftwood.bench.torture.disk.StoppedNodeFiles;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -16,7 +16,7 @@ final class FaultActions {
    * @return whom it struck, for people
    * @throws FaultNotDoneException if there was nothing that it could strike
    */
-  static String carryOut(FaultKind kind, Strike strike, Duration runTime) throws IOException {
+  static String carryOut(FaultKind kind, FaultContext strike, Duration runTime) throws IOException {
     return switch (kind.means()) {
       case PROCESSES -> process(kind, strike, runTime);
       case REQUESTS -> requests(kind, strike);
@@ -28,7 +28,7 @@ final class FaultActions {
     };
   }
 
-  private static String process(FaultKind kind, Strike strike, Duration runTime)
+  private static String process(FaultKind kind, FaultContext strike, Duration runTime)
       throws IOException {
     return switch (kind) {
       case KILL_ONE -> ProcessFaults.kill(strike, List.of(strike.anyNode()));
@@ -43,7 +43,7 @@ final class FaultActions {
     };
   }
 
-  private static String requests(FaultKind kind, Strike strike) throws IOException {
+  private static String requests(FaultKind kind, FaultContext strike) throws IOException {
     return switch (kind) {
       case LEADER_TRANSFER -> ProcessFaults.transferLeaders(strike);
       case SNAPSHOT_STORM -> ProcessFaults.takeSnapshots(strike);
@@ -53,7 +53,7 @@ final class FaultActions {
     };
   }
 
-  private static String sequence(FaultKind kind, Strike strike) throws IOException {
+  private static String sequence(FaultKind kind, FaultContext strike) throws IOException {
     return switch (kind) {
       case FAILOVER -> LeaderDeath.measure(strike);
       case RESTART_UNAPPLIED -> UnappliedLog.restart(strike);
@@ -62,7 +62,7 @@ final class FaultActions {
     };
   }
 
-  private static String network(FaultKind kind, Strike strike) throws IOException {
+  private static String network(FaultKind kind, FaultContext strike) throws IOException {
     return switch (kind) {
       case ISOLATE_ONE -> NetworkFaults.isolate(strike, strike.anyNode());
       case ISOLATE_LEADER -> NetworkFaults.isolate(strike, strike.leader());
@@ -79,7 +79,7 @@ final class FaultActions {
     };
   }
 
-  private static String disk(FaultKind kind, Strike strike) throws IOException {
+  private static String disk(FaultKind kind, FaultContext strike) throws IOException {
     return switch (kind) {
       case POWER_CUT -> DiskFaults.cutPower(strike, strike.allShuffled());
       case DISK_FAILS -> DiskFaults.failDisk(strike, strike.oftenLeader());
@@ -90,20 +90,20 @@ final class FaultActions {
     };
   }
 
-  private static String files(FaultKind kind, Strike strike) throws IOException {
+  private static String files(FaultKind kind, FaultContext strike) throws IOException {
     return switch (kind) {
-      case FLIP_LOG -> DamageFaults.strike(strike, RestingFiles.LOG::flip);
-      case FLIP_VOTE -> DamageFaults.strike(strike, RestingFiles.VOTE::flip);
-      case FLIP_TABLET -> DamageFaults.strike(strike, RestingFiles.TABLET::flip);
-      case FLIP_SNAPSHOT -> DamageFaults.strike(strike, RestingFiles.SNAPSHOT::flip);
-      case CUT_LOG -> DamageFaults.strike(strike, RestingFiles.LOG::cut);
-      case CUT_TABLET -> DamageFaults.strike(strike, RestingFiles.TABLET::cut);
-      case CUT_SNAPSHOT -> DamageFaults.strike(strike, RestingFiles.SNAPSHOT::cut);
+      case FLIP_LOG -> DamageFaults.strike(strike, StoppedNodeFiles.LOG::flip);
+      case FLIP_VOTE -> DamageFaults.strike(strike, StoppedNodeFiles.VOTE::flip);
+      case FLIP_TABLET -> DamageFaults.strike(strike, StoppedNodeFiles.TABLET::flip);
+      case FLIP_SNAPSHOT -> DamageFaults.strike(strike, StoppedNodeFiles.SNAPSHOT::flip);
+      case CUT_LOG -> DamageFaults.strike(strike, StoppedNodeFiles.LOG::cut);
+      case CUT_TABLET -> DamageFaults.strike(strike, StoppedNodeFiles.TABLET::cut);
+      case CUT_SNAPSHOT -> DamageFaults.strike(strike, StoppedNodeFiles.SNAPSHOT::cut);
       default -> throw new IllegalArgumentException(kind + " is no fault of files");
     };
   }
 
-  private static String clocks(FaultKind kind, Strike strike) throws IOException {
+  private static String clocks(FaultKind kind, FaultContext strike) throws IOException {
     return switch (kind) {
       case CLOCK_JUMP -> ClockFaults.jump(strike);
       case CLOCK_DRIFT -> ClockFaults.drift(strike);

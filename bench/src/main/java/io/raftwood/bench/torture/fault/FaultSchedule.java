@@ -90,8 +90,8 @@ public final class FaultSchedule {
       throws IOException, InterruptedException {
     FaultKind kind = choice.next();
     Optional<FaultKind> other = random.nextInt(4) == 0 ? choice.nextBeside(kind) : Optional.empty();
-    Strike strike = newStrike();
-    Strike otherStrike = newStrike();
+    FaultContext strike = newStrike();
+    FaultContext otherStrike = newStrike();
     Duration delay = between(0, LENGTH_MIN_MILLIS);
     Optional<Future<?>> beside =
         other.map(
@@ -112,7 +112,7 @@ public final class FaultSchedule {
     }
   }
 
-  private void run(FaultKind kind, Strike strike, Duration time) throws IOException {
+  private void run(FaultKind kind, FaultContext strike, Duration time) throws IOException {
     long start = timeline.now();
     try {
       String whom = FaultActions.carryOut(kind, strike, time);
@@ -136,10 +136,10 @@ public final class FaultSchedule {
     }
   }
 
-  private Strike newStrike() {
+  private FaultContext newStrike() {
     Random own = new Random(random.nextLong());
     Duration length = between(LENGTH_MIN_MILLIS, LENGTH_MAX_MILLIS);
-    return new Strike(cluster, links, own, length, failovers);
+    return new FaultContext(cluster, links, own, length, failovers);
   }
 
   private Duration between(int min, int max) {

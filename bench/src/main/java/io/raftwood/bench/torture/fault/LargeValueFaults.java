@@ -13,7 +13,7 @@ final class LargeValueFaults {
   private LargeValueFaults() {}
 
   /** Puts values of 64 KiB to 32 MiB, one after another, for a while. */
-  static String putSome(Strike strike) {
+  static String putSome(FaultContext strike) {
     long end = System.nanoTime() + strike.length().toNanos();
     int answered = 0;
     int sent = 0;
@@ -31,7 +31,7 @@ final class LargeValueFaults {
   }
 
   /** As many of each order of magnitude, and the largest that there may be more often. */
-  private static int size(Strike strike) {
+  private static int size(FaultContext strike) {
     int power = SMALLEST_POWER + strike.random().nextInt(LARGEST_POWER - SMALLEST_POWER + 2);
     return power > LARGEST_POWER - 1
         ? LargePuts.BYTES_MAX

@@ -1,6 +1,6 @@
 package io.raftwood.bench.torture.fault;
 
-import io.raftwood.bench.torture.cluster.SeenReplica;
+import io.raftwood.bench.torture.cluster.ObservedReplica;
 import io.raftwood.bench.torture.cluster.TortureCluster;
 import io.raftwood.bench.torture.timeline.Waits;
 import io.raftwood.bench.torture.timeline.WakeUps;
@@ -15,7 +15,7 @@ final class LeaderDeath {
   private LeaderDeath() {}
 
   /** Kills the leader of a data group; the time ends when another node says that it leads. */
-  static String measure(Strike strike) throws IOException {
+  static String measure(FaultContext strike) throws IOException {
     strike.awaitWhole();
     TortureCluster cluster = strike.cluster();
     String group = strike.anyGroup();
@@ -57,11 +57,11 @@ final class LeaderDeath {
 
   /** How far the replica of {@code node} is; as far as can be if there is none. */
   private static long applied(TortureCluster cluster, String group, int node) throws IOException {
-    return own(cluster, group, node).map(SeenReplica::appliedIndex).orElse(Long.MAX_VALUE);
+    return own(cluster, group, node).map(ObservedReplica::appliedIndex).orElse(Long.MAX_VALUE);
   }
 
   /** What {@code node} says of its replica. */
-  private static Optional<SeenReplica> own(TortureCluster cluster, String group, int node)
+  private static Optional<ObservedReplica> own(TortureCluster cluster, String group, int node)
       throws IOException {
     return cluster.replicas(node).stream()
         .filter(one -> one.group().equals(group) && one.node().equals(cluster.name(node)))
@@ -80,7 +80,7 @@ final class LeaderDeath {
 
   private static boolean leads(TortureCluster cluster, String group, int node) {
     try {
-      return own(cluster, group, node).filter(SeenReplica::leads).isPresent();
+      return own(cluster, group, node).filter(ObservedReplica::leads).isPresent();
     } catch (IOException e) {
       return false;
     }

@@ -18,7 +18,7 @@ final class MembershipFaults {
    * Takes a voter, often the leader, out of a data group and adds it again. If there is another
    * node it votes meanwhile.
    */
-  static String changeVoters(Strike strike) throws IOException {
+  static String changeVoters(FaultContext strike) throws IOException {
     TortureCluster cluster = strike.cluster();
     String group = strike.anyGroup();
     List<String> voters = cluster.placements().firstVoters(group);
@@ -48,7 +48,7 @@ final class MembershipFaults {
         + (back ? "" : "; " + out + ", which was not back in time");
   }
 
-  static boolean place(Strike strike, String group, List<String> voters, boolean force) {
+  static boolean place(FaultContext strike, String group, List<String> voters, boolean force) {
     return Waits.until(
         ACCEPTED_LIMIT,
         () -> {

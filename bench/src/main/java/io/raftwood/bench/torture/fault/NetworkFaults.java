@@ -15,26 +15,26 @@ final class NetworkFaults {
   private NetworkFaults() {}
 
   /** Cuts one node off. */
-  static String isolate(Strike strike, int node) throws IOException {
+  static String isolate(FaultContext strike, int node) throws IOException {
     Set<Link> links = new HashSet<>(hearing(strike, node));
     links.addAll(heard(strike, node));
     return cut(strike, links, strike.cluster().name(node));
   }
 
   /** A node hears nobody. */
-  static String deafen(Strike strike) throws IOException {
+  static String deafen(FaultContext strike) throws IOException {
     int node = strike.oftenLeader();
     return cut(strike, hearing(strike, node), strike.cluster().name(node));
   }
 
   /** A node is heard by nobody. */
-  static String mute(Strike strike) throws IOException {
+  static String mute(FaultContext strike) throws IOException {
     int node = strike.oftenLeader();
     return cut(strike, heard(strike, node), strike.cluster().name(node));
   }
 
   /** Every node hears those that make a majority with it and come next in a ring. */
-  static String majorityRing(Strike strike) throws IOException {
+  static String majorityRing(FaultContext strike) throws IOException {
     List<Integer> ring = strike.allShuffled();
     Set<Link> links = new HashSet<>();
     int size = ring.size();
@@ -47,7 +47,7 @@ final class NetworkFaults {
   }
 
   /** Two halves, and one node that hears both. */
-  static String bridge(Strike strike) throws IOException {
+  static String bridge(FaultContext strike) throws IOException {
     List<Integer> all = strike.allShuffled();
     int half = (all.size() - 1) / 2;
     Set<Link> links = new HashSet<>();
@@ -60,7 +60,7 @@ final class NetworkFaults {
   }
 
   /** Loses packets everywhere. */
-  static String losePackets(Strike strike) throws IOException {
+  static String losePackets(FaultContext strike) throws IOException {
     int percent = 5 + strike.random().nextInt(30);
     for (int node = 0; node < strike.cluster().size(); node++) {
       strike.links().lose(node, percent);
@@ -70,7 +70,7 @@ final class NetworkFaults {
   }
 
   /** Alters a byte in some of the packets that a node, mostly a follower, receives from others. */
-  static String flipMessages(Strike strike) throws IOException {
+  static String flipMessages(FaultContext strike) throws IOException {
     int leader = strike.cluster().leader(strike.busiestGroup()).orElse(-1);
     List<Integer> all = strike.allShuffled();
     int node = all.get(0) == leader && strike.random().nextInt(3) > 0 ? all.get(1) : all.get(0);
@@ -80,7 +80,7 @@ final class NetworkFaults {
   }
 
   /** Makes a node's interface slow. */
-  static String slowLink(Strike strike) throws IOException {
+  static String slowLink(FaultContext strike) throws IOException {
     int node = strike.oftenLeader();
     strike.links().slow(node);
     strike.last();
@@ -88,7 +88,7 @@ final class NetworkFaults {
   }
 
   /** Breaks a random part of all links one by one, then mends them in another order. */
-  static String swizzleClog(Strike strike) throws IOException {
+  static String swizzleClog(FaultContext strike) throws IOException {
     List<Link> links = new ArrayList<>();
     for (int node = 0; node < strike.cluster().size(); node++) {
       links.addAll(hearing(strike, node));
@@ -109,13 +109,13 @@ final class NetworkFaults {
     return chosen.size() + " of " + links.size() + " links";
   }
 
-  private static String cut(Strike strike, Set<Link> links, String whom) throws IOException {
+  private static String cut(FaultContext strike, Set<Link> links, String whom) throws IOException {
     strike.links().cut(links);
     strike.last();
     return whom;
   }
 
-  private static Set<Link> hearing(Strike strike, int node) {
+  private static Set<Link> hearing(FaultContext strike, int node) {
     Set<Link> links = new HashSet<>();
     for (int other = 0; other < strike.cluster().size(); other++) {
       if (other != node) {
@@ -125,13 +125,13 @@ final class NetworkFaults {
     return links;
   }
 
-  private static Set<Link> heard(Strike strike, int node) {
+  private static Set<Link> heard(FaultContext strike, int node) {
     Set<Link> links = new HashSet<>();
     hearing(strike, node).forEach(link -> links.add(new Link(link.to(), link.from())));
     return links;
   }
 
-  private static String names(Strike strike, List<Integer> nodes) {
+  private static String names(FaultContext strike, List<Integer> nodes) {
     return String.join(" ", nodes.stream().map(strike.cluster()::name).toList());
   }
 }

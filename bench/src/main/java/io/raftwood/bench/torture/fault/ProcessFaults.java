@@ -17,7 +17,7 @@ final class ProcessFaults {
   private ProcessFaults() {}
 
   /** SIGKILL for {@code nodes} at once, and their return. */
-  static String kill(Strike strike, List<Integer> nodes) throws IOException {
+  static String kill(FaultContext strike, List<Integer> nodes) throws IOException {
     for (int node : nodes) {
       strike.cluster().processes().kill(node);
     }
@@ -29,7 +29,8 @@ final class ProcessFaults {
   }
 
   /** SIGSTOP for {@code nodes}, and SIGCONT. */
-  static String pause(Strike strike, List<Integer> nodes, Duration runTime) throws IOException {
+  static String pause(FaultContext strike, List<Integer> nodes, Duration runTime)
+      throws IOException {
     for (int node : nodes) {
       strike.cluster().processes().pause(node);
     }
@@ -42,7 +43,7 @@ final class ProcessFaults {
   }
 
   /** Kills one node again and again. */
-  static String restartLoop(Strike strike) throws IOException {
+  static String restartLoop(FaultContext strike) throws IOException {
     int node = strike.oftenLeader();
     int rounds = 2 + strike.random().nextInt(3);
     for (int i = 0; i < rounds && !Thread.currentThread().isInterrupted(); i++) {
@@ -54,7 +55,7 @@ final class ProcessFaults {
   }
 
   /** Asks for one leader after another. */
-  static String transferLeaders(Strike strike) {
+  static String transferLeaders(FaultContext strike) {
     long end = System.nanoTime() + strike.length().toNanos();
     int done = 0;
     while (System.nanoTime() - end < 0 && !Thread.currentThread().isInterrupted()) {
@@ -70,7 +71,7 @@ final class ProcessFaults {
   }
 
   /** Asks for one snapshot after another. */
-  static String takeSnapshots(Strike strike) {
+  static String takeSnapshots(FaultContext strike) {
     long end = System.nanoTime() + strike.length().toNanos();
     int done = 0;
     while (System.nanoTime() - end < 0 && !Thread.currentThread().isInterrupted()) {

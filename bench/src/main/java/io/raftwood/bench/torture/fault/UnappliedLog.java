@@ -20,13 +20,13 @@ final class UnappliedLog {
   private static final Duration GOES_ON_LIMIT = Duration.ofSeconds(45);
 
   private final TortureCluster cluster;
-  private final Strike strike;
+  private final FaultContext strike;
   private final String group;
   private final int leader;
   private final int lacking;
   private final int late;
 
-  private UnappliedLog(Strike strike) {
+  private UnappliedLog(FaultContext strike) {
     this.cluster = strike.cluster();
     this.strike = strike;
     this.group = strike.anyGroup();
@@ -43,7 +43,7 @@ final class UnappliedLog {
    * Kills a voter, writes 80 MiB without it, kills all, and starts all but one that has these
    * values. The group must go on; then that one is started, too.
    */
-  static String restart(Strike strike) throws IOException {
+  static String restart(FaultContext strike) throws IOException {
     strike.awaitWhole();
     return new UnappliedLog(strike).restart();
   }

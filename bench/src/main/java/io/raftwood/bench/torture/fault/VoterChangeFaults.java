@@ -1,7 +1,7 @@
 package io.raftwood.bench.torture.fault;
 
 import io.raftwood.bench.torture.cluster.ObservedPlacement;
-import io.raftwood.bench.torture.cluster.SeenReplica;
+import io.raftwood.bench.torture.cluster.ObservedReplica;
 import io.raftwood.bench.torture.cluster.TortureCluster;
 import io.raftwood.bench.torture.network.Link;
 import io.raftwood.bench.torture.timeline.Waits;
@@ -25,13 +25,13 @@ final class VoterChangeFaults {
   private static final Duration GOES_ON_LIMIT = Duration.ofSeconds(30);
   private static final long NEARLY = 50;
 
-  private final Strike strike;
+  private final FaultContext strike;
   private final TortureCluster cluster;
   private final String group;
   private final List<String> voters;
   private final int leader;
 
-  private VoterChangeFaults(Strike strike) throws FaultNotDoneException {
+  private VoterChangeFaults(FaultContext strike) throws FaultNotDoneException {
     this.strike = strike;
     this.cluster = strike.cluster();
     this.group = strike.busiestGroup();
@@ -48,7 +48,7 @@ final class VoterChangeFaults {
    * leader begins the change, and only the new voter hears of it. The others elect a leader of
    * their own.
    */
-  static String split(Strike strike) throws IOException {
+  static String split(FaultContext strike) throws IOException {
     strike.awaitWhole();
     return new VoterChangeFaults(strike).split();
   }
@@ -57,7 +57,7 @@ final class VoterChangeFaults {
    * Restarts a learner and makes it a voter. Then it is the only one with all that was acknowledged
    * when the leader dies, so that no other can be elected.
    */
-  static String promoteRestarted(Strike strike) throws IOException {
+  static String promoteRestarted(FaultContext strike) throws IOException {
     strike.awaitWhole();
     return new VoterChangeFaults(strike).promoteRestarted();
   }
@@ -205,7 +205,7 @@ final class VoterChangeFaults {
     return cluster.replicas(node).stream()
         .filter(one -> one.group().equals(group) && one.node().equals(cluster.name(node)))
         .filter(one -> one.role().equals(role))
-        .map(SeenReplica::appliedIndex)
+        .map(ObservedReplica::appliedIndex)
         .findFirst();
   }
 

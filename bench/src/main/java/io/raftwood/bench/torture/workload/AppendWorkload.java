@@ -1,6 +1,6 @@
 package io.raftwood.bench.torture.workload;
 
-import io.raftwood.bench.client.KvAnswer;
+import io.raftwood.bench.client.KvResponse;
 import io.raftwood.bench.torture.check.Append;
 import io.raftwood.bench.torture.check.AppendCheck;
 import io.raftwood.bench.torture.check.CheckResult;
@@ -54,7 +54,7 @@ public final class AppendWorkload implements Workload {
                       .write(
                           session.anyNode(), "/cache/put?key=torture-begin", "x", Optional.empty())
                       .meaning()
-                  == KvAnswer.Meaning.OK);
+                  == KvResponse.Meaning.OK);
     }
   }
 
@@ -133,9 +133,9 @@ public final class AppendWorkload implements Workload {
       String piece = number + "-" + sent + AppendCheck.END;
       long start = session.now();
       String target = "/cache/append?key=" + name(key);
-      KvAnswer answer = session.write(session.anyNode(), target, piece, Optional.empty());
-      boolean done = answer.meaning() == KvAnswer.Meaning.OK;
-      if (answer.meaning() != KvAnswer.Meaning.FAILED) {
+      KvResponse answer = session.write(session.anyNode(), target, piece, Optional.empty());
+      boolean done = answer.meaning() == KvResponse.Meaning.OK;
+      if (answer.meaning() != KvResponse.Meaning.FAILED) {
         long end = done ? session.now() : Long.MAX_VALUE;
         appends.add(new Append(name(key), piece, true, start, end));
       }
@@ -145,12 +145,12 @@ public final class AppendWorkload implements Workload {
     private boolean raise(int key) {
       long start = session.now();
       String target = COUNTER + name(key);
-      KvAnswer answer = session.write(session.anyNode(), target, "", Optional.empty());
-      if (answer.meaning() == KvAnswer.Meaning.OK) {
+      KvResponse answer = session.write(session.anyNode(), target, "", Optional.empty());
+      if (answer.meaning() == KvResponse.Meaning.OK) {
         counters.add(Observation.of(name(key), true, start, session.now(), number(answer)));
         return true;
       }
-      if (answer.meaning() != KvAnswer.Meaning.FAILED) {
+      if (answer.meaning() != KvResponse.Meaning.FAILED) {
         counters.add(Observation.unknown(name(key), start));
       }
       return false;
@@ -158,11 +158,11 @@ public final class AppendWorkload implements Workload {
 
     boolean read(int node, int key, String consistency) {
       long start = session.now();
-      KvAnswer answer = session.read(node, "/cache/get?key=" + name(key) + consistency);
+      KvResponse answer = session.read(node, "/cache/get?key=" + name(key) + consistency);
       if (!evidence(answer)) {
         return false;
       }
-      boolean there = answer.meaning() == KvAnswer.Meaning.OK;
+      boolean there = answer.meaning() == KvResponse.Meaning.OK;
       String value = there ? new String(answer.value(), StandardCharsets.US_ASCII) : "";
       appends.add(new Append(name(key), value, false, start, session.now()));
       return true;
@@ -170,24 +170,24 @@ public final class AppendWorkload implements Workload {
 
     boolean look(int node, int key, String consistency) {
       long start = session.now();
-      KvAnswer answer = session.read(node, FIELD + name(key) + consistency);
+      KvResponse answer = session.read(node, FIELD + name(key) + consistency);
       if (!evidence(answer)) {
         return false;
       }
-      long value = answer.meaning() == KvAnswer.Meaning.OK ? number(answer) : 0;
+      long value = answer.meaning() == KvResponse.Meaning.OK ? number(answer) : 0;
       counters.add(Observation.of(name(key), false, start, session.now(), value));
       return true;
     }
 
-    private boolean evidence(KvAnswer answer) {
-      return RecordCalls.told(answer) && !answer.stale();
+    private boolean evidence(KvResponse answer) {
+      return RecordOperations.told(answer) && !answer.stale();
     }
 
     private String name(int key) {
       return "torture-" + key;
     }
 
-    private long number(KvAnswer answer) {
+    private long number(KvResponse answer) {
       String text = answer.reply().orElseThrow().text();
       return text.matches("-?[0-9]{1,18}") ? Long.parseLong(text) : -1;
     }

@@ -1,6 +1,6 @@
 package io.raftwood.bench.torture.workload;
 
-import io.raftwood.bench.client.KvAnswer;
+import io.raftwood.bench.client.KvResponse;
 import io.raftwood.bench.torture.check.CheckResult;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -44,7 +44,7 @@ public final class BankWorkload implements Workload {
             target,
             () ->
                 session.write(session.anyNode(), target, Long.toString(BALANCE), id).meaning()
-                    == KvAnswer.Meaning.OK);
+                    == KvResponse.Meaning.OK);
         writes.set(account, 1);
       }
     }
@@ -102,11 +102,11 @@ public final class BankWorkload implements Workload {
       FinalReads.require(
           "get " + key(account),
           () -> {
-            KvAnswer answer =
+            KvResponse answer =
                 session.read(node, "/get?key=" + key(one) + "&consistency=linearizable");
             balances[one] = number(answer);
             versions[one] = answer.version();
-            return answer.meaning() == KvAnswer.Meaning.OK;
+            return answer.meaning() == KvResponse.Meaning.OK;
           });
     }
     long sum = Arrays.stream(balances).sum();
@@ -126,7 +126,7 @@ public final class BankWorkload implements Workload {
     return "bank-" + account;
   }
 
-  private static long number(KvAnswer answer) {
+  private static long number(KvResponse answer) {
     String text = answer.reply().map(reply -> reply.text()).orElse("");
     return text.matches("[0-9]{1,18}") ? Long.parseLong(text) : -1;
   }
@@ -174,11 +174,11 @@ public final class BankWorkload implements Workload {
 
     private boolean read(int account) {
       String consistency = session.random().nextBoolean() ? "" : "&consistency=linearizable";
-      KvAnswer answer = session.read(session.anyNode(), "/get?key=" + key(account) + consistency);
-      if (answer.meaning() == KvAnswer.Meaning.ABSENT && !answer.stale()) {
+      KvResponse answer = session.read(session.anyNode(), "/get?key=" + key(account) + consistency);
+      if (answer.meaning() == KvResponse.Meaning.ABSENT && !answer.stale()) {
         faults.add(key(account) + " is not there");
       }
-      if (answer.meaning() != KvAnswer.Meaning.OK) {
+      if (answer.meaning() != KvResponse.Meaning.OK) {
         return false;
       }
       long balance = number(answer) + (withdrawn ? amount : -amount);
@@ -195,15 +195,15 @@ public final class BankWorkload implements Workload {
     private boolean write(Change wanted) {
       String target = "/put?key=" + key(wanted.account()) + "&ver=" + wanted.version();
       known = false;
-      KvAnswer answer =
+      KvResponse answer =
           session.write(
               session.anyNode(), target, Long.toString(wanted.balance()), Optional.of(wanted.id()));
-      if (!RecordCalls.told(answer)) {
+      if (!RecordOperations.told(answer)) {
         return false;
       }
       known = true;
       change = Optional.empty();
-      if (answer.meaning() == KvAnswer.Meaning.OK) {
+      if (answer.meaning() == KvResponse.Meaning.OK) {
         writes.incrementAndGet(wanted.account());
         done.addAndGet(withdrawn ? 1 : 0);
         withdrawn = !withdrawn;

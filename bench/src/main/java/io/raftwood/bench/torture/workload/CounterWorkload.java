@@ -1,6 +1,6 @@
 package io.raftwood.bench.torture.workload;
 
-import io.raftwood.bench.client.KvAnswer;
+import io.raftwood.bench.client.KvResponse;
 import io.raftwood.bench.torture.check.CheckResult;
 import io.raftwood.bench.torture.check.CounterCheck;
 import io.raftwood.bench.torture.check.MonotonicCheck;
@@ -110,8 +110,8 @@ public final class CounterWorkload implements Workload {
       int tries = id.isPresent() ? TRIES : 1;
       for (int i = 0; i < tries; i++) {
         String target = "/hincrby?tb=torture_counter&val=1&key=" + field;
-        KvAnswer answer = session.write(session.anyNode(), target, "", id);
-        if (answer.meaning() == KvAnswer.Meaning.OK) {
+        KvResponse answer = session.write(session.anyNode(), target, "", id);
+        if (answer.meaning() == KvResponse.Meaning.OK) {
           long value = number(answer);
           values.add(Observation.of(field, true, start, session.now(), value));
           if (id.isPresent() && session.random().nextInt(4) == 0) {
@@ -120,7 +120,7 @@ public final class CounterWorkload implements Workload {
           return true;
         }
         // A counter is always there and a number: any other answer than success is none.
-        maybeDone |= answer.meaning() != KvAnswer.Meaning.FAILED;
+        maybeDone |= answer.meaning() != KvResponse.Meaning.FAILED;
         Pace.afterFailure();
       }
       if (maybeDone) {
@@ -131,8 +131,8 @@ public final class CounterWorkload implements Workload {
 
     /** As a client does whose connection broke before the answer: it must get the same one. */
     private void repeat(String target, String id, long value) {
-      KvAnswer again = session.write(session.anyNode(), target, "", Optional.of(id));
-      if (again.meaning() == KvAnswer.Meaning.OK) {
+      KvResponse again = session.write(session.anyNode(), target, "", Optional.of(id));
+      if (again.meaning() == KvResponse.Meaning.OK) {
         repetitions.incrementAndGet();
         if (number(again) != value) {
           unlike.add(id + " was answered " + value + ", then " + number(again));
@@ -142,9 +142,9 @@ public final class CounterWorkload implements Workload {
 
     boolean read(int node, String field, String consistency) {
       long start = session.now();
-      KvAnswer answer = session.read(node, "/hget?tb=torture_counter&key=" + field + consistency);
-      boolean absent = answer.meaning() == KvAnswer.Meaning.ABSENT;
-      if (answer.stale() || (answer.meaning() != KvAnswer.Meaning.OK && !absent)) {
+      KvResponse answer = session.read(node, "/hget?tb=torture_counter&key=" + field + consistency);
+      boolean absent = answer.meaning() == KvResponse.Meaning.ABSENT;
+      if (answer.stale() || (answer.meaning() != KvResponse.Meaning.OK && !absent)) {
         return false;
       }
       long end = session.now();
@@ -153,7 +153,7 @@ public final class CounterWorkload implements Workload {
       return true;
     }
 
-    private long number(KvAnswer answer) {
+    private long number(KvResponse answer) {
       String text = answer.reply().orElseThrow().text();
       return text.matches("-?[0-9]{1,18}") ? Long.parseLong(text) : -1;
     }

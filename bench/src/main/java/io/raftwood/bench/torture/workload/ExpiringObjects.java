@@ -1,7 +1,7 @@
 package io.raftwood.bench.torture.workload;
 
-import io.raftwood.bench.history.CallOutcome;
 import io.raftwood.bench.history.HistoryRecorder;
+import io.raftwood.bench.history.OperationOutcome;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
@@ -24,7 +24,7 @@ final class ExpiringObjects {
   private static final int NANOS = 1_000_000;
 
   private final RedisSession session;
-  private final ObjectCalls calls;
+  private final ObjectOperations calls;
   private final Queue<String> faults;
   private final int lifetimeMax;
   private Optional<Life> present = Optional.empty();
@@ -38,8 +38,8 @@ final class ExpiringObjects {
    * @param expiry of each element: may have happened until it is known
    */
   private record Life(
-      RedisObject object, long earliestEnd, Collection<HistoryRecorder.Call> expiry) {
-    void end(CallOutcome outcome) {
+      RedisObject object, long earliestEnd, Collection<HistoryRecorder.Invocation> expiry) {
+    void end(OperationOutcome outcome) {
       expiry.forEach(element -> element.complete(outcome));
     }
   }
@@ -49,7 +49,8 @@ final class ExpiringObjects {
    *
    * @param lifetimeMax in milliseconds
    */
-  ExpiringObjects(RedisSession session, ObjectCalls calls, Queue<String> faults, int lifetimeMax) {
+  ExpiringObjects(
+      RedisSession session, ObjectOperations calls, Queue<String> faults, int lifetimeMax) {
     this.session = session;
     this.calls = calls;
     this.faults = faults;
@@ -67,11 +68,11 @@ final class ExpiringObjects {
     long start = session.now();
     long earliestEnd = start + (long) (EARLY * millis * NANOS);
     Life life = new Life(object, earliestEnd, calls.expiry(object, ELEMENTS));
-    CallOutcome made = calls.make(node, object, ELEMENTS, millis);
-    if (made instanceof CallOutcome.Failed) {
+    OperationOutcome made = calls.make(node, object, ELEMENTS, millis);
+    if (made instanceof OperationOutcome.Failed) {
       life.end(made);
     }
-    if (!made.equals(ObjectCalls.DONE)) {
+    if (!made.equals(ObjectOperations.DONE)) {
       return false;
     }
     lastEnd = Math.max(lastEnd, session.now() + (long) millis * NANOS);
@@ -113,11 +114,11 @@ final class ExpiringObjects {
 
   private boolean persist(int node, Life life) {
     Object reply = session.ask(node, "PERSIST " + life.object().name());
-    return prevented(life, ObjectCalls.count(reply, new CallOutcome.Absent()));
+    return prevented(life, ObjectOperations.count(reply, new OperationOutcome.Absent()));
   }
 
   private boolean replace(int node, Life life) {
-    CallOutcome removed = calls.delete(node, life.object(), ELEMENTS);
+    OperationOutcome removed = calls.delete(node, life.object(), ELEMENTS);
     return prevented(life, removed) && calls.add(node, life.object(), "a");
   }
 
@@ -126,14 +127,14 @@ final class ExpiringObjects {
    *
    * @param outcome absent if it had expired before
    */
-  private boolean prevented(Life life, CallOutcome outcome) {
-    if (outcome instanceof CallOutcome.Failed) {
+  private boolean prevented(Life life, OperationOutcome outcome) {
+    if (outcome instanceof OperationOutcome.Failed) {
       return false;
     }
-    if (outcome instanceof CallOutcome.Absent) {
+    if (outcome instanceof OperationOutcome.Absent) {
       expired(life);
     } else if (outcome.definite()) {
-      life.end(new CallOutcome.Failed());
+      life.end(new OperationOutcome.Failed());
     }
     present = Optional.empty();
     return outcome.definite();
@@ -143,7 +144,7 @@ final class ExpiringObjects {
     if (session.now() < life.earliestEnd()) {
       faults.add(life.object().name() + " has expired too early");
     }
-    life.end(ObjectCalls.DONE);
+    life.end(ObjectOperations.DONE);
     present = Optional.empty();
   }
 
@@ -151,7 +152,7 @@ final class ExpiringObjects {
    * Whether the present one has expired, and those that were kept from it would have by now. Asked
    * when the client has ended.
    */
-  boolean isOver(ObjectCalls last) {
+  boolean isOver(ObjectOperations last) {
     return session.now() > lastEnd
         && present
             .map(life -> last.look(0, life.object(), ELEMENTS).filter(Map::isEmpty).isPresent())
@@ -160,7 +161,7 @@ final class ExpiringObjects {
 
   /** From now on what has not expired contradicts the history. */
   void end() {
-    present.ifPresent(life -> life.end(ObjectCalls.DONE));
+    present.ifPresent(life -> life.end(ObjectOperations.DONE));
     present = Optional.empty();
   }
 }

@@ -1,6 +1,6 @@
 package io.raftwood.bench.torture.workload;
 
-import io.raftwood.bench.client.KvAnswer;
+import io.raftwood.bench.client.KvResponse;
 import io.raftwood.bench.torture.check.CheckResult;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -113,16 +113,16 @@ public final class LargeWorkload implements Workload {
       String value = value(next, size());
       written = next;
       String target = "/put?key=" + key();
-      KvAnswer answer = session.write(session.anyNode(), target, value, Optional.empty());
-      if (answer.meaning() == KvAnswer.Meaning.OK) {
+      KvResponse answer = session.write(session.anyNode(), target, value, Optional.empty());
+      if (answer.meaning() == KvResponse.Meaning.OK) {
         acknowledged = next;
         done.incrementAndGet();
-      } else if (answer.meaning() == KvAnswer.Meaning.FAILED) {
+      } else if (answer.meaning() == KvResponse.Meaning.FAILED) {
         refused.incrementAndGet();
       } else {
         unknown.add(key() + " " + next + ": " + answer.detail());
       }
-      return answer.meaning() == KvAnswer.Meaning.OK;
+      return answer.meaning() == KvResponse.Meaning.OK;
     }
 
     /** All clients begin with the largest value at once. */
@@ -135,14 +135,14 @@ public final class LargeWorkload implements Workload {
 
     /** Reads the value; false if the answer does not tell it. */
     boolean read(WorkloadClient reader, int node) {
-      KvAnswer answer = reader.read(node, "/get?consistency=linearizable&key=" + key());
-      if (answer.meaning() == KvAnswer.Meaning.ABSENT) {
+      KvResponse answer = reader.read(node, "/get?consistency=linearizable&key=" + key());
+      if (answer.meaning() == KvResponse.Meaning.ABSENT) {
         if (acknowledged > 0) {
           wrong.add(key() + " is missing on n" + (node + 1));
         }
         return true;
       }
-      if (answer.meaning() != KvAnswer.Meaning.OK) {
+      if (answer.meaning() != KvResponse.Meaning.OK) {
         return false;
       }
       String value = new String(answer.value(), StandardCharsets.ISO_8859_1);

@@ -3,7 +3,7 @@ package io.raftwood.bench.torture.workload;
 import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.bench.client.HttpReply;
-import io.raftwood.bench.client.KvAnswer;
+import io.raftwood.bench.client.KvResponse;
 import io.raftwood.bench.torture.check.CheckResult;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -57,7 +57,7 @@ public final class LevelWorkload implements Workload {
           .append(key)
           .append("\",\"val\":\"old\"}\n");
     }
-    KvAnswer answer =
+    KvResponse answer =
         session.write(session.anyNode(), "/batch", lines.toString(), Optional.empty());
     String text = answer.reply().map(HttpReply::text).orElse("");
     return text.lines().filter(line -> line.startsWith("{\"status\":200")).count() == BATCH;
@@ -85,7 +85,7 @@ public final class LevelWorkload implements Workload {
 
   private static boolean raise(WorkloadClient session) {
     return session.write(session.anyNode(), "/admin/level/raise", "", Optional.empty()).meaning()
-        == KvAnswer.Meaning.OK;
+        == KvResponse.Meaning.OK;
   }
 
   private static boolean hasMoved(WorkloadClient session, int node) throws IOException {
@@ -109,8 +109,8 @@ public final class LevelWorkload implements Workload {
 
   private static JSONObject ask(WorkloadClient session, int node, String target)
       throws IOException {
-    KvAnswer answer = session.read(node, target);
-    if (answer.meaning() != KvAnswer.Meaning.OK) {
+    KvResponse answer = session.read(node, target);
+    if (answer.meaning() != KvResponse.Meaning.OK) {
       throw new IOException(target + ": " + answer.detail());
     }
     return JSON.parseObject(answer.reply().orElseThrow().text());

@@ -69,7 +69,7 @@ public final class ObjectsWorkload implements Workload {
   @Override
   public void finish(Endpoints endpoints) throws IOException {
     try (RedisSession session = endpoints.redisSession(name(), 99)) {
-      ObjectCalls last = new ObjectCalls(session, 99, recorder, faults);
+      ObjectOperations last = new ObjectOperations(session, 99, recorder, faults);
       Waits.until(
           patience, () -> clients.stream().allMatch(client -> client.expiring.isOver(last)));
       clients.forEach(client -> client.expiring.end());
@@ -110,14 +110,14 @@ public final class ObjectsWorkload implements Workload {
   private final class ObjectsClient implements Client {
     private final RedisSession session;
     private final int number;
-    private final ObjectCalls calls;
+    private final ObjectOperations calls;
     private final ExpiringObjects expiring;
     private int made;
 
     ObjectsClient(RedisSession session, int number) {
       this.session = session;
       this.number = number;
-      this.calls = new ObjectCalls(session, number, recorder, faults);
+      this.calls = new ObjectOperations(session, number, recorder, faults);
       this.expiring = new ExpiringObjects(session, calls, faults, lifetimeMax);
     }
 

@@ -3,7 +3,7 @@ package io.raftwood.bench.torture.workload;
 import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONArray;
 import com.alibaba.fastjson2.JSONObject;
-import io.raftwood.bench.client.KvAnswer;
+import io.raftwood.bench.client.KvResponse;
 import io.raftwood.bench.torture.check.CheckResult;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -29,7 +29,7 @@ public final class RangeWorkload implements Workload {
   private static final int LIMIT_MAX = 40;
   private static final int SHOWN = 5;
 
-  private final Queue<OwnNames> owned = new ConcurrentLinkedQueue<>();
+  private final Queue<OwnedKeys> owned = new ConcurrentLinkedQueue<>();
   private final Queue<String> wrong = new ConcurrentLinkedQueue<>();
   private final AtomicInteger pages = new AtomicInteger();
 
@@ -67,13 +67,13 @@ public final class RangeWorkload implements Workload {
     try (WorkloadClient session = endpoints.session(name(), 98)) {
       // A new cluster has its feature level a few seconds after its nodes are ready.
       FinalReads.require(
-          "range", () -> RecordCalls.told(session.read(session.anyNode(), "/range?limit=1")));
+          "range", () -> RecordOperations.told(session.read(session.anyNode(), "/range?limit=1")));
     }
   }
 
   @Override
   public Client client(Endpoints endpoints, int number) {
-    OwnNames names = new OwnNames("torture-range-" + number + "-");
+    OwnedKeys names = new OwnedKeys("torture-range-" + number + "-");
     owned.add(names);
     return new RangeClient(endpoints.session(name(), number), number, names);
   }
@@ -81,7 +81,7 @@ public final class RangeWorkload implements Workload {
   @Override
   public void finish(Endpoints endpoints) throws IOException {
     try (WorkloadClient session = endpoints.session(name(), 99)) {
-      for (OwnNames names : owned) {
+      for (OwnedKeys names : owned) {
         for (int node = 0; node < endpoints.nodes().size(); node++) {
           int asked = node;
           FinalReads.require(
@@ -114,13 +114,13 @@ public final class RangeWorkload implements Workload {
   /**
    * Reads a range to its end, a page from each node that {@code nodes} names; false if one failed.
    */
-  private boolean compare(WorkloadClient session, IntSupplier nodes, OwnNames names, Asked asked) {
+  private boolean compare(WorkloadClient session, IntSupplier nodes, OwnedKeys names, Asked asked) {
     List<String> shown = new ArrayList<>();
     String target = asked.target(names.prefix());
     String cursor = "";
     while (cursor != null) {
-      KvAnswer answer = session.read(nodes.getAsInt(), target + "&cursor=" + cursor);
-      if (answer.meaning() != KvAnswer.Meaning.OK || answer.stale()) {
+      KvResponse answer = session.read(nodes.getAsInt(), target + "&cursor=" + cursor);
+      if (answer.meaning() != KvResponse.Meaning.OK || answer.stale()) {
         return false;
       }
       JSONObject page = JSON.parseObject(answer.reply().orElseThrow().text());
@@ -148,10 +148,10 @@ public final class RangeWorkload implements Workload {
   private final class RangeClient implements Client {
     private final WorkloadClient session;
     private final int number;
-    private final OwnNames names;
+    private final OwnedKeys names;
     private int writes;
 
-    RangeClient(WorkloadClient session, int number, OwnNames names) {
+    RangeClient(WorkloadClient session, int number, OwnedKeys names) {
       this.session = session;
       this.number = number;
       this.names = names;
@@ -183,8 +183,8 @@ public final class RangeWorkload implements Workload {
     /** Repeats it until it is known to have happened, or that seems vain. */
     private boolean write(String target, String body) {
       Optional<String> id = Optional.of("range-" + number + "-" + writes);
-      for (int attempt = 0; attempt < RecordCalls.TRIES; attempt++) {
-        if (RecordCalls.told(session.write(session.anyNode(), target, body, id))) {
+      for (int attempt = 0; attempt < RecordOperations.TRIES; attempt++) {
+        if (RecordOperations.told(session.write(session.anyNode(), target, body, id))) {
           return true;
         }
         Pace.afterFailure();

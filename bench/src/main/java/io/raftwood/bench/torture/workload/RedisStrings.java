@@ -1,8 +1,8 @@
 package io.raftwood.bench.torture.workload;
 
 import io.raftwood.bench.history.Action;
-import io.raftwood.bench.history.CallOutcome;
 import io.raftwood.bench.history.HistoryRecorder;
+import io.raftwood.bench.history.OperationOutcome;
 import io.raftwood.bench.torture.check.CheckResult;
 import io.raftwood.bench.torture.workload.RedisConnection.Refusal;
 import java.io.IOException;
@@ -33,9 +33,9 @@ final class RedisStrings {
   /** Makes the registers. */
   void prepare(RedisSession session, int client) throws IOException {
     for (String key : REGISTERS) {
-      HistoryRecorder.Call call = recorder.invoke(client, key, new Action.Insert("0"));
+      HistoryRecorder.Invocation call = recorder.invoke(client, key, new Action.Insert("0"));
       FinalReads.require(key, () -> session.ask(0, "SETNX " + key + " 0") instanceof Long);
-      call.complete(ObjectCalls.DONE);
+      call.complete(ObjectOperations.DONE);
     }
   }
 
@@ -55,21 +55,23 @@ final class RedisStrings {
    */
   private boolean set(RedisSession session, int client, int node, String key) {
     String value = Long.toString(lastValue.incrementAndGet());
-    List<HistoryRecorder.Call> halves =
+    List<HistoryRecorder.Invocation> halves =
         List.of(
             recorder.invoke(client, key, new Action.Remove(Optional.empty())),
             recorder.invoke(client, key, new Action.Insert(value)));
-    CallOutcome outcome = ObjectCalls.expect(session.ask(node, "SET " + key + " " + value), "OK");
+    OperationOutcome outcome =
+        ObjectOperations.expect(session.ask(node, "SET " + key + " " + value), "OK");
     halves.forEach(half -> half.complete(outcome));
     return outcome.definite();
   }
 
   /** Reads a register. Nil is recorded as a value that nobody wrote. */
   boolean get(RedisSession session, int client, int node, String key) {
-    HistoryRecorder.Call call = recorder.invoke(client, key, new Action.Get());
+    HistoryRecorder.Invocation call = recorder.invoke(client, key, new Action.Get());
     Object reply = session.ask(node, "GET " + key);
     boolean told = !(reply instanceof Refusal);
-    call.complete(told ? CallOutcome.read(1, reply.toString()) : new CallOutcome.Failed());
+    call.complete(
+        told ? OperationOutcome.read(1, reply.toString()) : new OperationOutcome.Failed());
     return told;
   }
 

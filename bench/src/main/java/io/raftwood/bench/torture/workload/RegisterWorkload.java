@@ -1,6 +1,6 @@
 package io.raftwood.bench.torture.workload;
 
-import io.raftwood.bench.client.KvAnswer;
+import io.raftwood.bench.client.KvResponse;
 import io.raftwood.bench.history.Action;
 import io.raftwood.bench.history.HistoryRecorder;
 import io.raftwood.bench.torture.check.CheckResult;
@@ -44,8 +44,8 @@ public final class RegisterWorkload implements Workload {
           String name = key(key);
           FinalReads.require(
               "get " + name,
-              () -> RecordCalls.told(client.get(asked, name, "&consistency=linearizable")));
-          FinalReads.require("get2 " + name, () -> RecordCalls.told(client.get2(asked, name)));
+              () -> RecordOperations.told(client.get(asked, name, "&consistency=linearizable")));
+          FinalReads.require("get2 " + name, () -> RecordOperations.told(client.get2(asked, name)));
         }
       }
     }
@@ -73,14 +73,14 @@ public final class RegisterWorkload implements Workload {
   private final class RegisterClient implements Client {
     private final WorkloadClient session;
     private final int number;
-    private final RecordCalls calls;
+    private final RecordOperations calls;
     private final Map<String, Long> versions = new HashMap<>();
     private int written;
 
     RegisterClient(WorkloadClient session, int number) {
       this.session = session;
       this.number = number;
-      this.calls = new RecordCalls(recorder, number);
+      this.calls = new RecordOperations(recorder, number);
     }
 
     @Override
@@ -89,13 +89,13 @@ public final class RegisterWorkload implements Workload {
       int node = session.anyNode();
       int choice = session.random().nextInt(100);
       if (choice < 4) {
-        return RecordCalls.told(putForAWhile(node));
+        return RecordOperations.told(putForAWhile(node));
       }
-      KvAnswer answer = operation(key, node, choice);
+      KvResponse answer = operation(key, node, choice);
       if (answer.version() > 0) {
         versions.put(key, answer.version());
       }
-      return RecordCalls.told(answer);
+      return RecordOperations.told(answer);
     }
 
     @Override
@@ -103,7 +103,7 @@ public final class RegisterWorkload implements Workload {
       session.close();
     }
 
-    private KvAnswer operation(String key, int node, int choice) {
+    private KvResponse operation(String key, int node, int choice) {
       long version = versions.getOrDefault(key, 1L);
       if (choice < 18) {
         return get(node, key, "&consistency=linearizable");
@@ -124,19 +124,19 @@ public final class RegisterWorkload implements Workload {
     }
 
     /** Nothing is said of it, but that it is there, or gone, on all replicas alike. */
-    private KvAnswer putForAWhile(int node) {
+    private KvResponse putForAWhile(int node) {
       int seconds = 1 + session.random().nextInt(SECONDS_MAX);
       String target = "/put?key=for-a-while-" + nextValue() + "&ttl=" + seconds;
       return session.write(node, target, "x", Optional.empty());
     }
 
-    KvAnswer get(int node, String key, String consistency) {
+    KvResponse get(int node, String key, String consistency) {
       String target = "/get?key=" + key + consistency;
       return calls.call(key, new Action.Get(), () -> session.read(node, target), Optional.empty());
     }
 
-    KvAnswer get2(int node, String key) {
-      KvAnswer answer =
+    KvResponse get2(int node, String key) {
+      KvResponse answer =
           calls.call(
               key,
               new Action.Get(),
@@ -151,7 +151,7 @@ public final class RegisterWorkload implements Workload {
       return answer;
     }
 
-    private KvAnswer put(int node, String key, long version) {
+    private KvResponse put(int node, String key, long version) {
       String value = nextValue();
       return calls.call(
           key,
@@ -160,7 +160,7 @@ public final class RegisterWorkload implements Workload {
           Optional.empty());
     }
 
-    private KvAnswer putUntilKnown(String key, long version) {
+    private KvResponse putUntilKnown(String key, long version) {
       String value = nextValue();
       long expected = session.random().nextBoolean() ? version : 0;
       Optional<String> id = Optional.of("register-" + value);
@@ -170,7 +170,7 @@ public final class RegisterWorkload implements Workload {
           () -> session.write(session.anyNode(), target(key, expected), value, id));
     }
 
-    private KvAnswer del(int node, String key, long version) {
+    private KvResponse del(int node, String key, long version) {
       return calls.call(
           key,
           new Action.Delete(version),

@@ -1,8 +1,8 @@
 package io.raftwood.bench.torture.workload;
 
 import io.raftwood.bench.history.Action;
-import io.raftwood.bench.history.CallOutcome;
 import io.raftwood.bench.history.HistoryRecorder;
+import io.raftwood.bench.history.OperationOutcome;
 import io.raftwood.bench.torture.check.CheckResult;
 import io.raftwood.bench.torture.check.CounterCheck;
 import io.raftwood.bench.torture.check.Observation;
@@ -168,9 +168,9 @@ public final class ScriptsWorkload implements Workload {
 
     private boolean acquire(int node, String lock) {
       String token = Long.toString(lastToken.incrementAndGet());
-      HistoryRecorder.Call call = locks.invoke(number, lock, new Action.Insert(token));
+      HistoryRecorder.Invocation call = locks.invoke(number, lock, new Action.Insert(token));
       Object reply = run(node, Script.ACQUIRE, lock + " " + token);
-      call.complete(ObjectCalls.count(reply, new CallOutcome.Kept()));
+      call.complete(ObjectOperations.count(reply, new OperationOutcome.Kept()));
       return !(reply instanceof Refusal);
     }
 
@@ -180,20 +180,23 @@ public final class ScriptsWorkload implements Workload {
       if (!(holder instanceof String token)) {
         return !(holder instanceof Refusal);
       }
-      HistoryRecorder.Call call = locks.invoke(number, lock, new Action.Remove(Optional.of(token)));
+      HistoryRecorder.Invocation call =
+          locks.invoke(number, lock, new Action.Remove(Optional.of(token)));
       Object reply = run(node, Script.RELEASE, lock + " " + token);
-      call.complete(ObjectCalls.count(reply, new CallOutcome.Failed()));
+      call.complete(ObjectOperations.count(reply, new OperationOutcome.Failed()));
       return !(reply instanceof Refusal);
     }
 
     Object holder(int node, String lock) {
-      HistoryRecorder.Call call = locks.invoke(number, lock, new Action.Get());
+      HistoryRecorder.Invocation call = locks.invoke(number, lock, new Action.Get());
       Object reply = run(node, Script.READ, lock);
       if (reply instanceof String token) {
-        call.complete(CallOutcome.read(1, token));
+        call.complete(OperationOutcome.read(1, token));
       } else {
         call.complete(
-            reply instanceof Refusal ? new CallOutcome.Failed() : new CallOutcome.Absent());
+            reply instanceof Refusal
+                ? new OperationOutcome.Failed()
+                : new OperationOutcome.Absent());
       }
       return reply;
     }

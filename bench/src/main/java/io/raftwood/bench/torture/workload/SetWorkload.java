@@ -3,7 +3,7 @@ package io.raftwood.bench.torture.workload;
 import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONArray;
 import com.alibaba.fastjson2.JSONException;
-import io.raftwood.bench.client.KvAnswer;
+import io.raftwood.bench.client.KvResponse;
 import io.raftwood.bench.history.Action;
 import io.raftwood.bench.history.HistoryRecorder;
 import io.raftwood.bench.torture.check.CheckResult;
@@ -57,7 +57,7 @@ public final class SetWorkload implements Workload {
           String name = "c" + member;
           FinalReads.require(
               "sismember " + name,
-              () -> RecordCalls.told(client.find(asked, name, "&consistency=linearizable")));
+              () -> RecordOperations.told(client.find(asked, name, "&consistency=linearizable")));
         }
       }
       listings.add(client.listing(endpoints.nodes().size()));
@@ -81,13 +81,13 @@ public final class SetWorkload implements Workload {
   private final class SetClient implements Client {
     private final WorkloadClient session;
     private final int number;
-    private final RecordCalls calls;
+    private final RecordOperations calls;
     private int added;
 
     SetClient(WorkloadClient session, int number) {
       this.session = session;
       this.number = number;
-      this.calls = new RecordCalls(recorder, number);
+      this.calls = new RecordOperations(recorder, number);
     }
 
     @Override
@@ -100,12 +100,12 @@ public final class SetWorkload implements Workload {
       int node = session.anyNode();
       if (choice < 80) {
         String consistency = choice < 65 ? "" : "&consistency=linearizable";
-        return RecordCalls.told(find(node, member, consistency));
+        return RecordOperations.told(find(node, member, consistency));
       }
       boolean adds = choice < 91;
       Action action = adds ? new Action.Put(VALUE, 0) : new Action.Delete(0);
       String target = (adds ? "/sadd" : "/srem") + "?tb=torture_contested";
-      return RecordCalls.told(
+      return RecordOperations.told(
           calls.call(
               member,
               action,
@@ -121,17 +121,17 @@ public final class SetWorkload implements Workload {
     private boolean addOnce() {
       added++;
       String member = "m" + number + "-" + added;
-      KvAnswer answer =
+      KvResponse answer =
           session.write(session.anyNode(), "/sadd?tb=torture_set", member, Optional.empty());
-      if (answer.meaning() == KvAnswer.Meaning.OK) {
+      if (answer.meaning() == KvResponse.Meaning.OK) {
         acknowledged.add(member);
-      } else if (answer.meaning() != KvAnswer.Meaning.FAILED) {
+      } else if (answer.meaning() != KvResponse.Meaning.FAILED) {
         unknown.add(member);
       }
-      return answer.meaning() == KvAnswer.Meaning.OK;
+      return answer.meaning() == KvResponse.Meaning.OK;
     }
 
-    KvAnswer find(int node, String member, String consistency) {
+    KvResponse find(int node, String member, String consistency) {
       byte[] body = member.getBytes(StandardCharsets.US_ASCII);
       String target = "/sismember?tb=torture_contested" + consistency;
       return calls.call(
@@ -169,9 +169,9 @@ public final class SetWorkload implements Workload {
       while (page == PAGE) {
         String target =
             "/smembers?tb=torture_set&peer=" + peer + "&size=" + PAGE + "&offset=" + members.size();
-        KvAnswer answer = session.read(peer, target);
-        boolean none = answer.meaning() == KvAnswer.Meaning.ABSENT;
-        if (answer.meaning() != KvAnswer.Meaning.OK && !none) {
+        KvResponse answer = session.read(peer, target);
+        boolean none = answer.meaning() == KvResponse.Meaning.ABSENT;
+        if (answer.meaning() != KvResponse.Meaning.OK && !none) {
           throw new IOException("smembers: " + answer.detail());
         }
         page = none ? 0 : addTo(members, answer);
@@ -179,7 +179,7 @@ public final class SetWorkload implements Workload {
       return members;
     }
 
-    private int addTo(List<String> members, KvAnswer answer) throws IOException {
+    private int addTo(List<String> members, KvResponse answer) throws IOException {
       try {
         JSONArray elements = JSON.parseArray(answer.reply().orElseThrow().text());
         for (int i = 0; i < elements.size(); i++) {

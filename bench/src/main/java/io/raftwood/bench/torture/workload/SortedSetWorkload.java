@@ -4,10 +4,10 @@ import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONArray;
 import com.alibaba.fastjson2.JSONException;
 import com.alibaba.fastjson2.JSONObject;
-import io.raftwood.bench.client.KvAnswer;
+import io.raftwood.bench.client.KvResponse;
 import io.raftwood.bench.history.Action;
-import io.raftwood.bench.history.CallOutcome;
 import io.raftwood.bench.history.HistoryRecorder;
+import io.raftwood.bench.history.OperationOutcome;
 import io.raftwood.bench.torture.check.CheckResult;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -83,14 +83,14 @@ public final class SortedSetWorkload implements Workload {
   private final class SortedSetClient implements Client {
     private final WorkloadClient session;
     private final int number;
-    private final RecordCalls calls;
+    private final RecordOperations calls;
     private final Map<String, Long> versions = new HashMap<>();
     private long scores;
 
     SortedSetClient(WorkloadClient session, int number) {
       this.session = session;
       this.number = number;
-      this.calls = new RecordCalls(recorder, number);
+      this.calls = new RecordOperations(recorder, number);
     }
 
     @Override
@@ -102,11 +102,11 @@ public final class SortedSetWorkload implements Workload {
       if (choice < 20) {
         return page(node, table, choice < 8 ? "" : "&consistency=linearizable");
       }
-      KvAnswer answer = operation(node, table, member, choice);
+      KvResponse answer = operation(node, table, member, choice);
       if (answer.version() > 0) {
         versions.put(table + member, answer.version());
       }
-      return RecordCalls.told(answer);
+      return RecordOperations.told(answer);
     }
 
     @Override
@@ -114,7 +114,7 @@ public final class SortedSetWorkload implements Workload {
       session.close();
     }
 
-    private KvAnswer operation(int node, String table, String member, int choice) {
+    private KvResponse operation(int node, String table, String member, int choice) {
       String query = "?tb=" + table + "&key=" + member;
       String key = table + "/" + member;
       if (choice < 45) {
@@ -144,27 +144,27 @@ public final class SortedSetWorkload implements Workload {
 
     /** One look at all members. */
     boolean page(int node, String table, String consistency) throws JSONException {
-      List<HistoryRecorder.Call> reads = new ArrayList<>();
+      List<HistoryRecorder.Invocation> reads = new ArrayList<>();
       for (int i = 0; i < MEMBERS; i++) {
         reads.add(recorder.invoke(number, table + "/" + member(i), new Action.Get()));
       }
       String target = "/zrangebyrank?tb=" + table + "&offset=0&size=100&noval=false" + consistency;
-      KvAnswer answer = session.read(node, target);
-      boolean absent = answer.meaning() == KvAnswer.Meaning.ABSENT;
-      if (answer.stale() || (answer.meaning() != KvAnswer.Meaning.OK && !absent)) {
-        reads.forEach(read -> read.complete(new CallOutcome.Failed()));
+      KvResponse answer = session.read(node, target);
+      boolean absent = answer.meaning() == KvResponse.Meaning.ABSENT;
+      if (answer.stale() || (answer.meaning() != KvResponse.Meaning.OK && !absent)) {
+        reads.forEach(read -> read.complete(new OperationOutcome.Failed()));
         return false;
       }
-      Map<String, CallOutcome> found = absent ? Map.of() : elements(answer);
+      Map<String, OperationOutcome> found = absent ? Map.of() : elements(answer);
       for (int i = 0; i < MEMBERS; i++) {
-        reads.get(i).complete(found.getOrDefault(member(i), new CallOutcome.Absent()));
+        reads.get(i).complete(found.getOrDefault(member(i), new OperationOutcome.Absent()));
       }
       return true;
     }
 
-    private Map<String, CallOutcome> elements(KvAnswer answer) {
+    private Map<String, OperationOutcome> elements(KvResponse answer) {
       JSONArray elements = JSON.parseArray(answer.reply().orElseThrow().text());
-      Map<String, CallOutcome> found = new HashMap<>();
+      Map<String, OperationOutcome> found = new HashMap<>();
       long last = Long.MIN_VALUE;
       for (int i = 0; i < elements.size(); i++) {
         JSONObject element = elements.getJSONObject(i);
@@ -172,9 +172,10 @@ public final class SortedSetWorkload implements Workload {
             new String(
                 Base64.getDecoder().decode(element.getString("key")), StandardCharsets.US_ASCII);
         long score = Long.parseLong(element.getString("val"));
-        CallOutcome old =
+        OperationOutcome old =
             found.put(
-                member, CallOutcome.read(element.getLongValue("ver"), element.getString("val")));
+                member,
+                OperationOutcome.read(element.getLongValue("ver"), element.getString("val")));
         if (score < last || old != null) {
           disorders.add(elements.toString());
         }

@@ -3,7 +3,7 @@ package io.raftwood.bench.torture.workload;
 import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONException;
 import com.alibaba.fastjson2.JSONObject;
-import io.raftwood.bench.client.KvAnswer;
+import io.raftwood.bench.client.KvResponse;
 import io.raftwood.bench.torture.check.CheckResult;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -48,7 +48,7 @@ public final class TransferWorkload implements Workload {
           "/txn",
           () ->
               session.write(session.anyNode(), "/txn", opening.toString(), id).meaning()
-                  == KvAnswer.Meaning.OK);
+                  == KvResponse.Meaning.OK);
     }
   }
 
@@ -149,8 +149,8 @@ public final class TransferWorkload implements Workload {
 
     boolean send() {
       Optional<String> id = Optional.of("transfer-" + number + "-" + ids);
-      KvAnswer answer = session.write(session.anyNode(), "/txn", transfer.orElseThrow(), id);
-      if (answer.meaning() != KvAnswer.Meaning.OK) {
+      KvResponse answer = session.write(session.anyNode(), "/txn", transfer.orElseThrow(), id);
+      if (answer.meaning() != KvResponse.Meaning.OK) {
         return false;
       }
       if (lines(answer).get(0).getString("branch").equals("then")) {
@@ -201,14 +201,14 @@ public final class TransferWorkload implements Workload {
 
     /** The scores that are read together; 0 where there is none. */
     private Optional<long[]> ask(int node, String reads) {
-      KvAnswer answer = session.write(node, "/txn", reads, Optional.empty());
-      return answer.meaning() == KvAnswer.Meaning.OK
+      KvResponse answer = session.write(node, "/txn", reads, Optional.empty());
+      return answer.meaning() == KvResponse.Meaning.OK
           ? Optional.of(
               lines(answer).stream().skip(1).mapToLong(line -> line.getLongValue("body")).toArray())
           : Optional.empty();
     }
 
-    private List<JSONObject> lines(KvAnswer answer) {
+    private List<JSONObject> lines(KvResponse answer) {
       List<JSONObject> lines = new ArrayList<>();
       try {
         answer

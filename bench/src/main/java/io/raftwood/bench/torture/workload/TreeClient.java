@@ -1,10 +1,10 @@
 package io.raftwood.bench.torture.workload;
 
 import com.alibaba.fastjson2.JSONArray;
-import io.raftwood.bench.client.KvAnswer;
+import io.raftwood.bench.client.KvResponse;
 import io.raftwood.bench.history.Action;
-import io.raftwood.bench.history.CallOutcome;
 import io.raftwood.bench.history.HistoryRecorder;
+import io.raftwood.bench.history.OperationOutcome;
 import io.raftwood.bench.torture.check.Observation;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -118,46 +118,48 @@ final class TreeClient implements Workload.Client {
         session.random().nextInt(4) == 0
             ? Optional.of("tree-" + number + "-" + nextValue())
             : Optional.empty();
-    HistoryRecorder.Call record = notes.recorder().invoke(number, key, action);
-    TreeAnswer answer = session.tree(session.anyNode(), call, true, id, pairs);
+    HistoryRecorder.Invocation record = notes.recorder().invoke(number, key, action);
+    TreeResponse answer = session.tree(session.anyNode(), call, true, id, pairs);
     boolean maybeDone = false;
     for (int i = 1; i < TRIES && id.isPresent() && !told(answer); i++) {
-      maybeDone |= answer.meaning() == KvAnswer.Meaning.UNKNOWN;
+      maybeDone |= answer.meaning() == KvResponse.Meaning.UNKNOWN;
       Pace.afterFailure();
       answer = session.tree(session.anyNode(), call, true, id, pairs);
     }
-    CallOutcome outcome = outcome(action, answer);
-    boolean open = maybeDone && outcome instanceof CallOutcome.Failed;
-    record.complete(open ? new CallOutcome.Unknown() : outcome);
+    OperationOutcome outcome = outcome(action, answer);
+    boolean open = maybeDone && outcome instanceof OperationOutcome.Failed;
+    record.complete(open ? new OperationOutcome.Unknown() : outcome);
     return told(answer);
   }
 
-  private static CallOutcome outcome(Action action, TreeAnswer answer) {
+  private static OperationOutcome outcome(Action action, TreeResponse answer) {
     return switch (answer.meaning()) {
       case OK -> done(action, answer);
-      case CONFLICT -> new CallOutcome.Kept();
-      case UNKNOWN -> new CallOutcome.Unknown();
+      case CONFLICT -> new OperationOutcome.Kept();
+      case UNKNOWN -> new OperationOutcome.Unknown();
       // The tree is there all the time: that it is not is explained by nothing.
-      case ABSENT -> CallOutcome.written(-1);
-      case FAILED -> new CallOutcome.Failed();
+      case ABSENT -> OperationOutcome.written(-1);
+      case FAILED -> new OperationOutcome.Failed();
     };
   }
 
-  private static CallOutcome done(Action action, TreeAnswer answer) {
+  private static OperationOutcome done(Action action, TreeResponse answer) {
     if (action instanceof Action.Insert) {
-      return answer.data().isPresent() ? CallOutcome.written(THERE) : new CallOutcome.Kept();
+      return answer.data().isPresent()
+          ? OperationOutcome.written(THERE)
+          : new OperationOutcome.Kept();
     }
     if (action instanceof Action.Remove) {
       boolean existed = answer.envelope().getBooleanValue("existed");
-      return existed ? CallOutcome.written(THERE) : new CallOutcome.Absent();
+      return existed ? OperationOutcome.written(THERE) : new OperationOutcome.Absent();
     }
-    return CallOutcome.written(THERE);
+    return OperationOutcome.written(THERE);
   }
 
   private boolean get(int node, String key, String consistency) {
-    HistoryRecorder.Call record = notes.recorder().invoke(number, key, new Action.Get());
+    HistoryRecorder.Invocation record = notes.recorder().invoke(number, key, new Action.Get());
     long start = session.now();
-    TreeAnswer answer =
+    TreeResponse answer =
         session.tree(
             node,
             "get",
@@ -169,8 +171,9 @@ final class TreeClient implements Workload.Client {
             key,
             "consistency",
             consistency);
-    boolean noTree = answer.meaning() == KvAnswer.Meaning.ABSENT;
-    CallOutcome otherwise = noTree ? CallOutcome.written(-1) : new CallOutcome.Failed();
+    boolean noTree = answer.meaning() == KvResponse.Meaning.ABSENT;
+    OperationOutcome otherwise =
+        noTree ? OperationOutcome.written(-1) : new OperationOutcome.Failed();
     record.complete(answer.ok() ? read(answer.data()) : otherwise);
     if (!answer.ok()) {
       return false;
@@ -184,17 +187,19 @@ final class TreeClient implements Workload.Client {
     return true;
   }
 
-  private static CallOutcome read(Optional<String> value) {
-    return value.map(text -> CallOutcome.read(THERE, text)).orElseGet(CallOutcome.Absent::new);
+  private static OperationOutcome read(Optional<String> value) {
+    return value
+        .map(text -> OperationOutcome.read(THERE, text))
+        .orElseGet(OperationOutcome.Absent::new);
   }
 
   /** What {@code seek} says of the shared keys up to both neighbours, as probes of these. */
   private boolean seek(int node, String key) {
-    Map<String, HistoryRecorder.Call> probes = new LinkedHashMap<>();
+    Map<String, HistoryRecorder.Invocation> probes = new LinkedHashMap<>();
     for (String one : shared) {
       probes.put(one, notes.recorder().invoke(number, one, new Action.Probe()));
     }
-    TreeAnswer answer =
+    TreeResponse answer =
         session.tree(
             node, "seek", false, Optional.empty(), "tree_id", TreeWorkload.TREE, "key", key);
     JSONArray beside = answer.ok() ? answer.envelope().getJSONArray("data") : new JSONArray();
@@ -204,7 +209,7 @@ final class TreeClient implements Workload.Client {
             probe.complete(
                 beside.size() == 2
                     ? probed(one, key, exact, beside.getString(0), beside.getString(1))
-                    : new CallOutcome.Failed()));
+                    : new OperationOutcome.Failed()));
     if (beside.size() == 2) {
       boolean before = beside.getString(0).compareTo(key) < 0;
       String next = beside.getString(1);
@@ -215,14 +220,14 @@ final class TreeClient implements Workload.Client {
     return answer.ok();
   }
 
-  private static CallOutcome probed(
+  private static OperationOutcome probed(
       String one, String key, boolean exact, String previous, String next) {
     boolean there = one.equals(key) ? exact : one.equals(previous) || one.equals(next);
     if (there) {
-      return CallOutcome.written(0);
+      return OperationOutcome.written(0);
     }
     boolean between = one.compareTo(previous) > 0 && (next.isEmpty() || one.compareTo(next) < 0);
-    return between ? new CallOutcome.Absent() : new CallOutcome.Failed();
+    return between ? new OperationOutcome.Absent() : new OperationOutcome.Failed();
   }
 
   /** One page over the whole tree, if it is one page. */
@@ -232,16 +237,16 @@ final class TreeClient implements Workload.Client {
 
   /** Reads the whole tree in one page, as a read of each of {@code keys}; the keys in it. */
   Optional<List<String>> everything(int node, Collection<String> keys) {
-    Map<String, HistoryRecorder.Call> reads = new LinkedHashMap<>();
+    Map<String, HistoryRecorder.Invocation> reads = new LinkedHashMap<>();
     for (String key : keys) {
       reads.put(key, notes.recorder().invoke(number, key, new Action.Get()));
     }
-    TreeAnswer answer =
+    TreeResponse answer =
         session.tree(
             node, "range", false, Optional.empty(), "tree_id", TreeWorkload.TREE, "limit", "10000");
     boolean whole = answer.ok() && !answer.envelope().getBooleanValue("more");
     if (!whole) {
-      reads.values().forEach(read -> read.complete(new CallOutcome.Failed()));
+      reads.values().forEach(read -> read.complete(new OperationOutcome.Failed()));
       return Optional.empty();
     }
     JSONArray entries = answer.envelope().getJSONArray("data");
@@ -262,7 +267,7 @@ final class TreeClient implements Workload.Client {
   /** The number as it is now. */
   Optional<Long> readNumber(int node, String consistency) {
     long start = session.now();
-    TreeAnswer answer =
+    TreeResponse answer =
         session.tree(
             node,
             "get",
@@ -289,7 +294,7 @@ final class TreeClient implements Workload.Client {
       return false;
     }
     long start = session.now();
-    TreeAnswer answer =
+    TreeResponse answer =
         session.tree(
             session.anyNode(),
             "setcas",
@@ -307,15 +312,15 @@ final class TreeClient implements Workload.Client {
       notes
           .numbers()
           .add(Observation.of(TreeWorkload.NUMBER, true, start, session.now(), now.get() + 1));
-    } else if (answer.meaning() == KvAnswer.Meaning.UNKNOWN) {
+    } else if (answer.meaning() == KvResponse.Meaning.UNKNOWN) {
       notes.numbers().add(Observation.unknown(TreeWorkload.NUMBER, start));
     }
     return told(answer);
   }
 
-  private static boolean told(TreeAnswer answer) {
-    return answer.meaning() != KvAnswer.Meaning.UNKNOWN
-        && answer.meaning() != KvAnswer.Meaning.FAILED;
+  private static boolean told(TreeResponse answer) {
+    return answer.meaning() != KvResponse.Meaning.UNKNOWN
+        && answer.meaning() != KvResponse.Meaning.FAILED;
   }
 
   private String nextValue() {

@@ -104,7 +104,8 @@ final class TreeShape {
     FinalReads.require(
         name + " " + String.join(" ", pairs),
         () -> {
-          TreeAnswer answer = session.tree(session.anyNode(), name, false, Optional.empty(), pairs);
+          TreeResponse answer =
+              session.tree(session.anyNode(), name, false, Optional.empty(), pairs);
           answers.add(answer.envelope());
           return answer.ok();
         });

@@ -21,7 +21,7 @@ import java.util.Optional;
 record WatchLine(
     List<WatchedChange> changes, boolean synced, Optional<String> gone, Optional<String> cursor) {
   /** The forms in which a node answers. */
-  enum Form {
+  enum Format {
     /** A line of JSON for each change. */
     LINES("application/x-ndjson", ""),
     /** Server-sent events, as browsers read them. */
@@ -32,7 +32,7 @@ record WatchLine(
     private final String accept;
     private final String parameters;
 
-    Form(String accept, String parameters) {
+    Format(String accept, String parameters) {
       this.accept = accept;
       this.parameters = parameters;
     }
@@ -55,9 +55,9 @@ record WatchLine(
    *
    * @throws JSONException when it has another form
    */
-  static Optional<WatchLine> parse(Form form, String line) {
+  static Optional<WatchLine> parse(Format form, String line) {
     String text = line;
-    if (form == Form.EVENTS) {
+    if (form == Format.EVENTS) {
       if (!line.startsWith(DATA)) {
         return Optional.empty();
       }
@@ -69,7 +69,7 @@ record WatchLine(
     JSONObject object = JSON.parseObject(text);
     Optional<String> cursor = Optional.ofNullable(object.getString("cursor"));
     List<JSONObject> lines =
-        form == Form.LIST ? objects(object.getJSONArray("changes")) : List.of(object);
+        form == Format.LIST ? objects(object.getJSONArray("changes")) : List.of(object);
     return Optional.of(
         new WatchLine(
             lines.stream().filter(one -> one.containsKey("kind")).map(WatchLine::change).toList(),

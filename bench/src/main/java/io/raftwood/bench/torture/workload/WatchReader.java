@@ -39,7 +39,7 @@ final class WatchReader implements Workload.Client {
   private long lastLine;
 
   private Optional<LineStream> stream = Optional.empty();
-  private WatchLine.Form form = WatchLine.Form.LINES;
+  private WatchLine.Format form = WatchLine.Format.LINES;
   private int unread;
 
   /**
@@ -121,7 +121,7 @@ final class WatchReader implements Workload.Client {
 
   /** Has one node say at once where it is now. */
   boolean ask(int node) {
-    return connect(node, WatchLine.Form.LIST) && read(ANSWER) && stream.isEmpty();
+    return connect(node, WatchLine.Format.LIST) && read(ANSWER) && stream.isEmpty();
   }
 
   private void beginAgain() {
@@ -130,11 +130,11 @@ final class WatchReader implements Workload.Client {
     cursor = first;
   }
 
-  private WatchLine.Form anyForm() {
-    return WatchLine.Form.values()[random.nextInt(WatchLine.Form.values().length)];
+  private WatchLine.Format anyForm() {
+    return WatchLine.Format.values()[random.nextInt(WatchLine.Format.values().length)];
   }
 
-  private boolean connect(int node, WatchLine.Form wanted) {
+  private boolean connect(int node, WatchLine.Format wanted) {
     close();
     long start = endpoints.timeline().now();
     form = wanted;

@@ -1,6 +1,6 @@
 package io.raftwood.bench.torture.workload;
 
-import io.raftwood.bench.client.KvAnswer;
+import io.raftwood.bench.client.KvResponse;
 import io.raftwood.bench.torture.check.OwnChanges;
 import io.raftwood.bench.torture.check.WatchedChange;
 import java.util.ArrayList;
@@ -146,7 +146,7 @@ final class WatchWriter implements Workload.Client {
     return "v" + written;
   }
 
-  private Answer record(Kind kind, boolean deletes, String name) {
+  private Response record(Kind kind, boolean deletes, String name) {
     String path = (deletes ? kind.delete : kind.put) + "?";
     String in = "tb=" + tableOf(kind);
     return switch (kind) {
@@ -157,19 +157,19 @@ final class WatchWriter implements Workload.Client {
     };
   }
 
-  private Answer send(String target, String body) {
-    KvAnswer answer = session.write(session.anyNode(), target, body, id());
-    return new Answer(answer.meaning(), answer.version());
+  private Response send(String target, String body) {
+    KvResponse answer = session.write(session.anyNode(), target, body, id());
+    return new Response(answer.meaning(), answer.version());
   }
 
-  private Answer entry(boolean deletes, String key) {
+  private Response entry(boolean deletes, String key) {
     int node = session.anyNode();
-    TreeAnswer answer =
+    TreeResponse answer =
         deletes
             ? session.tree(node, "delete", true, id(), "tree_id", table, "key", key)
             : session.tree(
                 node, "insert", true, id(), "tree_id", table, "key", key, "value", value());
-    return new Answer(answer.meaning(), WatchedChange.ANY);
+    return new Response(answer.meaning(), WatchedChange.ANY);
   }
 
   private Optional<String> id() {
@@ -177,13 +177,13 @@ final class WatchWriter implements Workload.Client {
   }
 
   /** What a client was told. */
-  private record Answer(KvAnswer.Meaning meaning, long version) {}
+  private record Response(KvResponse.Meaning meaning, long version) {}
 
   /** Repeats a write until it is known to have happened, or that seems vain. */
-  private boolean untilKnown(String what, Supplier<Answer> request) {
-    for (int attempt = 0; attempt < RecordCalls.TRIES; attempt++) {
-      Answer answer = request.get();
-      if (answer.meaning == KvAnswer.Meaning.OK) {
+  private boolean untilKnown(String what, Supplier<Response> request) {
+    for (int attempt = 0; attempt < RecordOperations.TRIES; attempt++) {
+      Response answer = request.get();
+      if (answer.meaning == KvResponse.Meaning.OK) {
         changes.happened(new WatchedChange(what, answer.version));
         return true;
       }

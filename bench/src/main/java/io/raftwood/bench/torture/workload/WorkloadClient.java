@@ -2,7 +2,7 @@ package io.raftwood.bench.torture.workload;
 
 import io.raftwood.bench.client.HttpReply;
 import io.raftwood.bench.client.HustdbClient;
-import io.raftwood.bench.client.KvAnswer;
+import io.raftwood.bench.client.KvResponse;
 import io.raftwood.bench.client.PercentEncoding;
 import io.raftwood.bench.torture.timeline.Timeline;
 import java.nio.charset.StandardCharsets;
@@ -50,17 +50,17 @@ final class WorkloadClient implements AutoCloseable {
   }
 
   /** Sends a request that changes nothing. */
-  KvAnswer read(int node, String target) {
+  KvResponse read(int node, String target) {
     return read(node, "GET", target, NO_BODY);
   }
 
   /** The same with a method and a body. */
-  KvAnswer read(int node, String method, String target, byte[] body) {
+  KvResponse read(int node, String method, String target, byte[] body) {
     return ask(node, method, target, List.of(), body, false);
   }
 
   /** Sends a request that can change something. */
-  KvAnswer write(int node, String target, String body, Optional<String> idempotencyKey) {
+  KvResponse write(int node, String target, String body, Optional<String> idempotencyKey) {
     byte[] bytes = body.getBytes(StandardCharsets.US_ASCII);
     List<HttpReply.Header> headers = new ArrayList<>();
     idempotencyKey.ifPresent(id -> headers.add(new HttpReply.Header("Idempotency-Key", id)));
@@ -68,7 +68,7 @@ final class WorkloadClient implements AutoCloseable {
   }
 
   /** Calls the DT API; {@code pairs} are names and values of the form. */
-  TreeAnswer tree(
+  TreeResponse tree(
       int node, String call, boolean write, Optional<String> idempotencyKey, String... pairs) {
     StringBuilder form = new StringBuilder();
     for (int i = 0; i < pairs.length; i += 2) {
@@ -79,8 +79,8 @@ final class WorkloadClient implements AutoCloseable {
     idempotencyKey.ifPresent(id -> headers.add(new HttpReply.Header("Idempotency-Key", id)));
     byte[] body = form.toString().getBytes(StandardCharsets.US_ASCII);
     long start = now();
-    TreeAnswer answer =
-        TreeAnswer.of(nodes.get(node).ask("POST", "/dt/" + call, headers, body, write), write);
+    TreeResponse answer =
+        TreeResponse.of(nodes.get(node).ask("POST", "/dt/" + call, headers, body, write), write);
     note(node, start, answer.meaning());
     return answer;
   }
@@ -90,7 +90,7 @@ final class WorkloadClient implements AutoCloseable {
     nodes.forEach(HustdbClient::close);
   }
 
-  private KvAnswer ask(
+  private KvResponse ask(
       int node,
       String method,
       String target,
@@ -98,12 +98,12 @@ final class WorkloadClient implements AutoCloseable {
       byte[] body,
       boolean write) {
     long start = now();
-    KvAnswer answer = nodes.get(node).ask(method, target, headers, body, write);
+    KvResponse answer = nodes.get(node).ask(method, target, headers, body, write);
     note(node, start, answer.meaning());
     return answer;
   }
 
-  private void note(int node, long start, KvAnswer.Meaning meaning) {
+  private void note(int node, long start, KvResponse.Meaning meaning) {
     Timeline.End end =
         switch (meaning) {
           case OK, ABSENT, CONFLICT -> Timeline.End.DONE;

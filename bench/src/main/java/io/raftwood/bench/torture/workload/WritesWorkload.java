@@ -1,6 +1,6 @@
 package io.raftwood.bench.torture.workload;
 
-import io.raftwood.bench.client.KvAnswer;
+import io.raftwood.bench.client.KvResponse;
 import io.raftwood.bench.torture.check.CheckResult;
 import io.raftwood.bench.torture.check.WritesCheck;
 import java.io.IOException;
@@ -106,17 +106,17 @@ public final class WritesWorkload implements Workload {
   }
 
   private static boolean isThere(WorkloadClient session, String key) throws IOException {
-    List<KvAnswer> told = new ArrayList<>();
+    List<KvResponse> told = new ArrayList<>();
     String target = "/get?consistency=linearizable&key=" + key;
     FinalReads.require(
         "get " + key,
         () -> {
-          KvAnswer answer = session.read(session.anyNode(), target);
+          KvResponse answer = session.read(session.anyNode(), target);
           told.add(answer);
-          return RecordCalls.told(answer);
+          return RecordOperations.told(answer);
         });
-    KvAnswer last = told.get(told.size() - 1);
-    if (last.meaning() == KvAnswer.Meaning.ABSENT) {
+    KvResponse last = told.get(told.size() - 1);
+    if (last.meaning() == KvResponse.Meaning.ABSENT) {
       return false;
     }
     String value = new String(last.value(), StandardCharsets.US_ASCII);
@@ -147,13 +147,14 @@ public final class WritesWorkload implements Workload {
         written++;
         String key = "w" + number + "-" + written;
         String target = "/put?key=" + key;
-        KvAnswer answer = session.write(session.anyNode(), target, valueOf(key), Optional.empty());
-        if (answer.meaning() == KvAnswer.Meaning.OK) {
+        KvResponse answer =
+            session.write(session.anyNode(), target, valueOf(key), Optional.empty());
+        if (answer.meaning() == KvResponse.Meaning.OK) {
           acknowledged.add(key);
-        } else if (answer.meaning() != KvAnswer.Meaning.FAILED) {
+        } else if (answer.meaning() != KvResponse.Meaning.FAILED) {
           unknown.add(key);
         }
-        if (answer.meaning() != KvAnswer.Meaning.OK) {
+        if (answer.meaning() != KvResponse.Meaning.OK) {
           return false;
         }
       }

@@ -19,15 +19,15 @@ class NodeStatementsTest {
 
   @Test
   void onlyTheDocumentedCodesWithALineAreAnExplanation() {
-    assertThat(new NodeEnd(5, Optional.of("FAULT, the node ends: x")).explained()).isTrue();
-    assertThat(new NodeEnd(4, Optional.of("refused (LOG_ROLLED_BACK): x")).explained()).isTrue();
-    assertThat(new NodeEnd(5, Optional.empty()).explained()).isFalse();
-    assertThat(new NodeEnd(134, Optional.of("FAULT, x")).explained()).isFalse();
-    assertThat(new NodeEnd(0, Optional.of("FAULT, x")).explained()).isFalse();
-    assertThat(new NodeEnd(4, Optional.of("refused (SUPERSEDED): x")).fault()).isFalse();
-    assertThat(new NodeEnd(5, Optional.of("FAULT, x")).fault()).isTrue();
-    assertThat(new NodeEnd(1, Optional.of("cannot start: x")).fault()).isTrue();
-    assertThat(new NodeEnd(1, Optional.empty()).fault()).isFalse();
+    assertThat(new NodeExit(5, Optional.of("FAULT, the node ends: x")).explained()).isTrue();
+    assertThat(new NodeExit(4, Optional.of("refused (LOG_ROLLED_BACK): x")).explained()).isTrue();
+    assertThat(new NodeExit(5, Optional.empty()).explained()).isFalse();
+    assertThat(new NodeExit(134, Optional.of("FAULT, x")).explained()).isFalse();
+    assertThat(new NodeExit(0, Optional.of("FAULT, x")).explained()).isFalse();
+    assertThat(new NodeExit(4, Optional.of("refused (SUPERSEDED): x")).fault()).isFalse();
+    assertThat(new NodeExit(5, Optional.of("FAULT, x")).fault()).isTrue();
+    assertThat(new NodeExit(1, Optional.of("cannot start: x")).fault()).isTrue();
+    assertThat(new NodeExit(1, Optional.empty()).fault()).isFalse();
   }
 
   @Test
@@ -35,10 +35,10 @@ class NodeStatementsTest {
     TortureNode node = node();
     Files.writeString(node.log(), "12:00 ERROR ServerMain: FAULT, the node ends: old\n");
     long start = Files.size(node.log());
-    assertThat(node.lastLine(NodeEnd.REASON, start)).isEmpty();
+    assertThat(node.lastLine(NodeExit.REASON, start)).isEmpty();
     Files.writeString(
         node.log(), "old line\n12:01 ERROR ServerMain: refused (LOG_ROLLED_BACK): new\n\tat x\n");
-    assertThat(node.lastLine(NodeEnd.REASON, 3)).contains("refused (LOG_ROLLED_BACK): new");
+    assertThat(node.lastLine(NodeExit.REASON, 3)).contains("refused (LOG_ROLLED_BACK): new");
   }
 
   @Test

@@ -11,7 +11,7 @@ import com.alipay.sofa.jraft.option.LogStorageOptions;
 import com.alipay.sofa.jraft.option.RaftOptions;
 import com.alipay.sofa.jraft.storage.LogStorage;
 import io.raftwood.raft.Durations;
-import io.raftwood.raft.jraft.patch.LogCuts;
+import io.raftwood.raft.jraft.patch.TruncationRaces;
 import io.raftwood.storage.StorageException;
 import io.raftwood.storage.log.DamagedLogException;
 import io.raftwood.storage.log.LogItem;
@@ -36,7 +36,7 @@ public final class DurableLogStorage implements LogStorage {
   private static final Logger LOG = LoggerFactory.getLogger(DurableLogStorage.class);
 
   private final NewestEntry memo = new NewestEntry();
-  private final LogCuts cuts = new LogCuts();
+  private final TruncationRaces cuts = new TruncationRaces();
   private final Durations syncs = new Durations();
   private final Path path;
   private final Consumer<StorageException> onUnreadable;
@@ -73,7 +73,7 @@ public final class DurableLogStorage implements LogStorage {
   }
 
   /** What entries are cut off by. */
-  public LogCuts cuts() {
+  public TruncationRaces cuts() {
     return cuts;
   }
 

@@ -28,11 +28,11 @@ public final class PatchedLibraries {
   static List<Class<?>> reflecting() {
     return List.of(
         CommittedAtStart.class,
-        ElectionPace.class,
+        ElectionTimer.class,
         FirstElection.class,
         PatchedLog.class,
         PromotedLearner.class,
-        PromptReads.class,
+        InlineReadIndex.class,
         ReadConfirmation.class,
         SnapshotPieces.class,
         UnappliedEntries.class);

@@ -14,7 +14,7 @@ import java.util.List;
 
 /**
  * JRaft 1.4.1 has no way to give a node another log manager: this one takes the place of its own,
- * does all by it, and covers defects by {@link LogCuts}, {@link UnappliedEntries}, {@link
+ * does all by it, and covers defects by {@link TruncationRaces}, {@link UnappliedEntries}, {@link
  * AppliedTerms}, {@link RetainedLog} and {@link EntriesInSnapshot}.
  */
 public final class PatchedLog implements LogManager {
@@ -22,13 +22,13 @@ public final class PatchedLog implements LogManager {
       new PrivateField<>(NodeImpl.class, "logManager");
 
   private final LogManagerImpl log;
-  private final LogCuts cuts;
+  private final TruncationRaces cuts;
   private final UnappliedEntries unapplied;
   private final AppliedTerms terms;
   private final RetainedLog retained;
 
   /** {@code cuts} is what the log's storage cuts by. */
-  PatchedLog(LogManagerImpl log, LogCuts cuts) {
+  PatchedLog(LogManagerImpl log, TruncationRaces cuts) {
     this.log = log;
     this.cuts = cuts;
     unapplied = new UnappliedEntries(log);
@@ -40,7 +40,7 @@ public final class PatchedLog implements LogManager {
    * Mends the log of {@code node}: to be called when its log has been opened and nothing else has
    * begun to use it, which is when the node asks for the storage of its term and vote.
    */
-  public static void mend(NodeImpl node, LogCuts cuts) {
+  public static void mend(NodeImpl node, TruncationRaces cuts) {
     LOG.set(node, new PatchedLog((LogManagerImpl) LOG.of(node), cuts));
   }
 

@@ -21,9 +21,9 @@ import java.util.function.Supplier;
 
 /**
  * JRaft 1.4.1 has no way to give a node other rules for reads and elections: this one covers its
- * defects by {@link ReadConfirmation}, {@link CommittedAtStart}, {@link ElectionPace}, {@link
- * FirstElection}, {@link LeaderConnection}, {@link PromotedLearner}, {@link PromptReads} and {@link
- * SplitVotes}.
+ * defects by {@link ReadConfirmation}, {@link CommittedAtStart}, {@link ElectionTimer}, {@link
+ * FirstElection}, {@link LeaderConnection}, {@link PromotedLearner}, {@link InlineReadIndex} and
+ * {@link SplitVotes}.
  *
  * <p>It overrides public methods, and what it must know besides it reads by {@link PrivateField}: a
  * version that has renamed a field is noticed by {@link PatchedLibraries}. A copy of JRaft's class,
@@ -34,7 +34,7 @@ public class PatchedNode extends NodeImpl {
   private final SplitVotes splitVotes;
   private final ReadConfirmation.Memory reads = new ReadConfirmation.Memory();
   private final Supplier<CompletableFuture<Void>> settled;
-  private ElectionPace pace;
+  private ElectionTimer pace;
 
   /**
    * A replica of {@code groupId}, not started yet.
@@ -49,7 +49,7 @@ public class PatchedNode extends NodeImpl {
 
   @Override
   public boolean init(NodeOptions options) {
-    int randomMillis = ElectionPace.randomMillis(options.getElectionTimeoutMs());
+    int randomMillis = ElectionTimer.randomMillis(options.getElectionTimeoutMs());
     options.getRaftOptions().setMaxElectionDelayMs(randomMillis);
     if (!super.init(options)) {
       return false;
@@ -61,7 +61,7 @@ public class PatchedNode extends NodeImpl {
     } finally {
       writeLock.unlock();
     }
-    pace = new ElectionPace(this, options);
+    pace = new ElectionTimer(this, options);
     return true;
   }
 
@@ -110,12 +110,12 @@ public class PatchedNode extends NodeImpl {
         ifFree(
             () -> {
               if (!confirmsReads()) {
-                return PromptReads.askLeader(this, context, done);
+                return InlineReadIndex.askLeader(this, context, done);
               }
-              ReadIndexRequest own = PromptReads.request(this).build();
+              ReadIndexRequest own = InlineReadIndex.request(this).build();
               return settled.get().isDone()
                   && ReadConfirmation.beginAtOnce(
-                      this, reads, own, PromptReads.onceApplied(this, own, context, done));
+                      this, reads, own, InlineReadIndex.onceApplied(this, own, context, done));
             });
     if (!begun) {
       super.readIndex(context, done);

@@ -22,7 +22,7 @@ public final class PeerProtocol extends RpcProtocolV2 {
   private final CommandDecoder decoder = new ChecksumDecoder();
 
   private PeerProtocol() {
-    getCommandHandler().registerProcessor(RpcCommandCode.RPC_RESPONSE, new PromptAnswers());
+    getCommandHandler().registerProcessor(RpcCommandCode.RPC_RESPONSE, new InlineResponses());
     getCommandHandler()
         .registerProcessor(RpcCommandCode.RPC_REQUEST, new RequestThreads(getCommandFactory()));
   }

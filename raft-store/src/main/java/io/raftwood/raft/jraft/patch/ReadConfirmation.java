@@ -116,12 +116,13 @@ final class ReadConfirmation {
     }
     ReadConfirmation confirmation = new ReadConfirmation(term, index, done);
     List<PeerId> voters = confirmation.missing(List.of(self, reader), configuration);
-    voters.removeIf(voter -> !PromptReads.reaches(leader, voter));
+    voters.removeIf(voter -> !InlineReadIndex.reaches(leader, voter));
     // Its own reads are not answered from here: each answer would begin the next, ever deeper.
     if (voters.isEmpty() && (own || !confirmation.ballot.isGranted())) {
       return false;
     }
-    confirmation.ask(voters, (voter, answer) -> PromptReads.askVoter(leader, term, voter, answer));
+    confirmation.ask(
+        voters, (voter, answer) -> InlineReadIndex.askVoter(leader, term, voter, answer));
     return true;
   }
 

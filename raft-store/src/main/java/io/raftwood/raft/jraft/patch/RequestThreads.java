@@ -21,7 +21,7 @@ import java.util.concurrent.ExecutorService;
  * that nothing is committed by it that the follower does not have, and its term is looked at like
  * that of any message.
  *
- * <p>{@link QuickRequests} need no other thread at all.
+ * <p>{@link InlineRequests} need no other thread at all.
  */
 public final class RequestThreads extends RpcRequestProcessor {
   /** Instead of the request's type when the processor of appends is asked for a thread. */
@@ -40,7 +40,7 @@ public final class RequestThreads extends RpcRequestProcessor {
     Executor thread = isHeartbeat(request) ? thread(context, request) : null;
     if (thread != null) {
       thread.execute(() -> take(context, request));
-    } else if (QuickRequests.include(context, request)) {
+    } else if (InlineRequests.include(context, request)) {
       take(context, request);
     } else {
       super.process(context, request, pool);

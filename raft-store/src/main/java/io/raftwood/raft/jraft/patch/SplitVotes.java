@@ -29,7 +29,7 @@ final class SplitVotes {
       term = nextTerm;
       untilNanos =
           nanoClock.getAsLong()
-              + TimeUnit.MILLISECONDS.toNanos(ElectionPace.electionMillis(electionTimeoutMillis));
+              + TimeUnit.MILLISECONDS.toNanos(ElectionTimer.electionMillis(electionTimeoutMillis));
     }
   }
 

@@ -27,8 +27,8 @@ public final class ReadIndexProcessor extends ReadIndexRequestProcessor {
   @Override
   public Message processRequest0(
       RaftServerService replica, ReadIndexRequest request, RpcRequestClosure done) {
-    Answer answer =
-        new Answer(
+    Responder answer =
+        new Responder(
             done, replica instanceof ReadIndexClock.Source source ? source : OptionalLong::empty);
     if (replica instanceof PatchedNode node && node.handleAtOnce(request, answer)) {
       return null;
@@ -43,11 +43,11 @@ public final class ReadIndexProcessor extends ReadIndexRequestProcessor {
   }
 
   /** Sends the read index, or why there is none. */
-  private static final class Answer extends RpcResponseClosureAdapter<ReadIndexResponse> {
+  private static final class Responder extends RpcResponseClosureAdapter<ReadIndexResponse> {
     private final RpcRequestClosure done;
     private final ReadIndexClock.Source clock;
 
-    Answer(RpcRequestClosure done, ReadIndexClock.Source clock) {
+    Responder(RpcRequestClosure done, ReadIndexClock.Source clock) {
       this.clock = clock;
       this.done = done;
     }

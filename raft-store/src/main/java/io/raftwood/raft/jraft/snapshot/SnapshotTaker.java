@@ -41,7 +41,7 @@ public final class SnapshotTaker {
   private volatile boolean wasteful;
 
   /** How much is done to free space. */
-  public enum Effort {
+  public enum Cleanup {
     /** Whatever it takes, once a quarter of the files is useless. */
     USUAL(USELESS_BYTES_USUAL, 4),
     /** Once anything worth mentioning is. */
@@ -52,7 +52,7 @@ public final class SnapshotTaker {
     private final long bytesMin;
     private final int part;
 
-    Effort(long bytesMin, int part) {
+    Cleanup(long bytesMin, int part) {
       this.bytesMin = bytesMin;
       this.part = part;
     }
@@ -89,7 +89,7 @@ public final class SnapshotTaker {
    * Begins a snapshot; does not block. {@code done} is told how it went, by any thread: {@link
    * RaftError#EBUSY} says that another one is under way, or that a tablet is being replaced.
    */
-  public void take(Effort effort, Closure done) {
+  public void take(Cleanup effort, Closure done) {
     background.execute(
         () -> {
           if (done(this::compact, effort)) {
@@ -101,7 +101,7 @@ public final class SnapshotTaker {
   }
 
   /** Begins to write what the tablet has in memory, and to look for waste; does not block. */
-  public void flush(Effort effort) {
+  public void flush(Cleanup effort) {
     background.execute(() -> done(this::look, effort));
   }
 
@@ -110,18 +110,18 @@ public final class SnapshotTaker {
     return wasteful;
   }
 
-  private void compact(Tablet present, Effort effort) {
+  private void compact(Tablet present, Cleanup effort) {
     long useless = present.uselessBytes();
     long disk = present.figures().diskBytes();
     boolean pays = effort.pays(useless, disk);
-    wasteful = pays && effort == Effort.PROMPT && disk - useless > PROMPT_BYTES_MAX;
+    wasteful = pays && effort == Cleanup.PROMPT && disk - useless > PROMPT_BYTES_MAX;
     if (pays && !wasteful) {
       present.freeUseless();
     }
   }
 
   /** The last snapshot also keeps files that RocksDB has replaced by smaller ones by itself. */
-  private void look(Tablet present, Effort effort) {
+  private void look(Tablet present, Cleanup effort) {
     long disk = present.figures().diskBytes();
     long stored = storedBytes.getAsLong();
     long useless = present.uselessBytes() + Math.max(0, stored - disk);
@@ -129,7 +129,7 @@ public final class SnapshotTaker {
   }
 
   /** Returns whether the tablet is open and sound. */
-  private boolean done(BiConsumer<Tablet, Effort> work, Effort effort) {
+  private boolean done(BiConsumer<Tablet, Cleanup> work, Cleanup effort) {
     try {
       Tablet present = tablet.get();
       present.flush();

@@ -31,7 +31,7 @@ import java.util.function.LongConsumer;
 final class LogFixture implements AutoCloseable {
   static final int MEMORY_BYTES = 1000;
 
-  final LogCuts cuts = new LogCuts();
+  final TruncationRaces cuts = new TruncationRaces();
   final LogManagerImpl plain = new LogManagerImpl();
   final PatchedLog mended = new PatchedLog(plain, cuts);
 

@@ -17,7 +17,7 @@ import io.raftwood.fixtures.TestCertificates;
 import io.raftwood.peer.NodeAddress;
 import io.raftwood.peer.tls.PeerNames;
 import io.raftwood.peer.tls.PeerTls;
-import io.raftwood.peer.tls.TlsPass;
+import io.raftwood.peer.tls.TlsMigrationStage;
 import io.raftwood.raft.jraft.JRaftRuntime;
 import io.raftwood.tls.TlsIdentity;
 import java.util.List;
@@ -109,7 +109,7 @@ class SendersTest {
 
   private PeerTls tls(String name) {
     return new PeerTls(
-        TlsPass.REQUIRE,
+        TlsMigrationStage.REQUIRE,
         TlsIdentity.load(TestCertificates.node(name)),
         name,
         new PeerNames() {

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.error.RaftError;
-import io.raftwood.raft.jraft.snapshot.SnapshotTaker.Effort;
+import io.raftwood.raft.jraft.snapshot.SnapshotTaker.Cleanup;
 import io.raftwood.storage.StorageException;
 import io.raftwood.storage.Tablet;
 import io.raftwood.storage.TabletClosedException;
-import io.raftwood.storage.TabletFigures;
+import io.raftwood.storage.TabletStats;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,7 +25,7 @@ class SnapshotTakerTest {
 
   @Test
   void whatTheTabletHasInMemoryIsWrittenFirst() {
-    taker(() -> steps.add("flush")).take(Effort.USUAL, this::answered);
+    taker(() -> steps.add("flush")).take(Cleanup.USUAL, this::answered);
     assertThat(steps).containsExactly("flush", "snapshot");
     assertThat(answers).containsExactly(RaftError.SUCCESS);
   }
@@ -34,12 +34,12 @@ class SnapshotTakerTest {
   void whatDeletesHaveLeftIsFreedBeforeASnapshotKeepsIt() {
     SnapshotTaker taker = taker(() -> steps.add("flush"));
     useless = 20 * MIB;
-    taker.flush(Effort.USUAL);
+    taker.flush(Cleanup.USUAL);
     assertThat(taker.isWasteful()).as("a fifth").isFalse();
-    taker.flush(Effort.THOROUGH);
+    taker.flush(Cleanup.THOROUGH);
     assertThat(taker.isWasteful()).isTrue();
     steps.clear();
-    taker.take(Effort.THOROUGH, this::answered);
+    taker.take(Cleanup.THOROUGH, this::answered);
     assertThat(steps).containsExactly("flush", "free", "snapshot");
     assertThat(taker.isWasteful()).isFalse();
   }
@@ -49,11 +49,11 @@ class SnapshotTakerTest {
     SnapshotTaker taker = taker(() -> steps.add("flush"));
     disk = 1000 * MIB;
     useless = 100 * MIB;
-    taker.take(Effort.PROMPT, this::answered);
+    taker.take(Cleanup.PROMPT, this::answered);
     assertThat(steps).containsExactly("flush", "snapshot");
     assertThat(taker.isWasteful()).as("done afterwards").isTrue();
     steps.clear();
-    taker.take(Effort.THOROUGH, this::answered);
+    taker.take(Cleanup.THOROUGH, this::answered);
     assertThat(steps).containsExactly("flush", "free", "snapshot");
   }
 
@@ -61,10 +61,10 @@ class SnapshotTakerTest {
   void whatOnlyTheLastSnapshotKeepsIsWasteToo() {
     SnapshotTaker taker = taker(() -> {});
     stored = 130 * MIB;
-    taker.flush(Effort.USUAL);
+    taker.flush(Cleanup.USUAL);
     assertThat(taker.isWasteful()).isFalse();
     stored = 140 * MIB;
-    taker.flush(Effort.USUAL);
+    taker.flush(Cleanup.USUAL);
     assertThat(taker.isWasteful()).isTrue();
   }
 
@@ -75,7 +75,7 @@ class SnapshotTakerTest {
             () -> {
               throw new TabletClosedException("g", 1);
             });
-    taker.take(Effort.USUAL, this::answered);
+    taker.take(Cleanup.USUAL, this::answered);
     assertThat(steps).isEmpty();
     assertThat(answers).containsExactly(RaftError.EBUSY);
   }
@@ -87,8 +87,8 @@ class SnapshotTakerTest {
             () -> {
               throw new StorageException("no room");
             });
-    taker.take(Effort.USUAL, this::answered);
-    taker.flush(Effort.USUAL);
+    taker.take(Cleanup.USUAL, this::answered);
+    taker.flush(Cleanup.USUAL);
     assertThat(steps).containsExactly("fault", "fault");
     assertThat(answers).containsExactly(RaftError.EBUSY);
   }
@@ -114,7 +114,7 @@ class SnapshotTakerTest {
                       return useless;
                     }
                     default -> {
-                      return new TabletFigures(disk, 0, 0);
+                      return new TabletStats(disk, 0, 0);
                     }
                   }
                   return null;

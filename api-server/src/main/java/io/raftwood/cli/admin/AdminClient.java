@@ -1,0 +1,244 @@
+package io.raftwood.cli.admin;
+
+import io.raftwood.cli.client.AuthFailures;
+import io.raftwood.cli.client.ClusterView;
+import io.raftwood.cli.client.HttpExchange;
+import io.raftwood.cli.client.Identity;
+import io.raftwood.cli.client.NotSentException;
+import io.raftwood.cli.client.ParallelRequests;
+import io.raftwood.cli.command.CommandFailedException;
+import io.raftwood.cli.command.ExitCode;
+import io.raftwood.cli.node.NodeClient;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * Asks nodes in turn until one gives an answer that another one would give, too. One that stays
+ * silent holds up no other. For one thread.
+ */
+final class AdminClient {
+  private static final int OK = 200;
+  private static final byte[] NO_BODY = new byte[0];
+
+  /** What every node would say alike. */
+  private static final Set<Integer> DEFINITE = Set.of(400, 401, 403, 409);
+
+  /** What changes nothing that matters, however often it is done. */
+  private static final String HARMLESS = "/admin/level";
+
+  private final NodeClient client;
+  private final AdminOptions options;
+
+  /** In the order in which they are asked: who stayed silent is the last. */
+  private final List<String> endpoints;
+
+  private Optional<String> authorization;
+
+  AdminClient(AdminOptions options) {
+    this.options = options;
+    this.endpoints = new ArrayList<>(options.endpoints());
+    Identity identity = options.identity();
+    identity.encryption().prepare(endpoints);
+    this.authorization = identity.authorization();
+    this.client = new NodeClient(identity.encryption());
+  }
+
+  /** From now on asks as the user of {@code header}, unless the options name one. */
+  void asIfUnnamed(String header) {
+    authorization = authorization.or(() -> Optional.of(header));
+  }
+
+  /**
+   * The body of the first 200.
+   *
+   * @param body empty = none
+   * @throws CommandFailedException when there is none
+   */
+  String ask(String method, String path, byte[] body) {
+    boolean repeatable = method.equals("GET") || path.startsWith(HARMLESS);
+    if (!repeatable && endpoints.size() > 1) {
+      // A change goes to one node only, so it has to be one that answers.
+      new Round("GET", "/livez", NO_BODY, true).findAnswering();
+    }
+    return new Round(method, path, body, repeatable).answer();
+  }
+
+  /** As {@link #ask}, for a job: the node that answers runs it, and is asked first from now on. */
+  String poll(String path) {
+    Round round = new Round("POST", path, NO_BODY, true);
+    String body = round.answer();
+    endpoints.sort(Comparator.comparing(endpoint -> !endpoint.equals(round.answering)));
+    return body;
+  }
+
+  /**
+   * The cluster's status, from the node that knows most of it: one that came back with an empty
+   * disk, or is cut off, does not speak for the others.
+   *
+   * @param strangers is told who knows no cluster, if another one does
+   */
+  String status(Consumer<List<String>> strangers) {
+    Round round = new Round("GET", "/admin/status", NO_BODY, true);
+    String best = round.answer();
+    if (ClusterView.of(best) == ClusterView.COMPLETE) {
+      return best;
+    }
+    Map<String, String> all = round.othersToo(best);
+    best = all.values().stream().max(Comparator.comparing(ClusterView::of)).orElse(best);
+    if (ClusterView.of(best) != ClusterView.NONE) {
+      strangers.accept(
+          all.entrySet().stream()
+              .filter(entry -> ClusterView.of(entry.getValue()) == ClusterView.NONE)
+              .map(Map.Entry::getKey)
+              .toList());
+    }
+    return best;
+  }
+
+  /** One request to the nodes. */
+  private final class Round {
+    private final ParallelRequests<NodeClient.Response> questions = new ParallelRequests<>();
+    private final Map<String, String> refusals = new LinkedHashMap<>();
+    private final NodeClient.Request request;
+    private final boolean repeatable;
+    private String answering = "";
+    private boolean responded;
+
+    Round(String method, String path, byte[] body, boolean repeatable) {
+      this.request = new NodeClient.Request(method, path, authorization, body);
+      this.repeatable = repeatable;
+    }
+
+    String answer() {
+      for (String endpoint : List.copyOf(endpoints)) {
+        ask(endpoint);
+        Optional<String> body = next(repeatable ? patience() : options.timeout().plusSeconds(1));
+        if (body.isPresent()) {
+          return body.get();
+        }
+      }
+      while (questions.awaitsSomebody()) {
+        Optional<String> body = next(options.timeout());
+        if (body.isPresent()) {
+          return body.get();
+        }
+      }
+      StringBuilder all = new StringBuilder();
+      refusals.forEach((node, why) -> all.append("\n  ").append(node).append(": ").append(why));
+      throw new CommandFailedException(
+          ExitCode.UNAVAILABLE,
+          responded
+              ? "no node could serve the request; retry, or see 'raftwood admin status':" + all
+              : "no node responded; check that the nodes are running, and --endpoints:" + all);
+    }
+
+    /** Puts those that answer before those that do not. */
+    void findAnswering() {
+      try {
+        answer();
+      } catch (CommandFailedException e) {
+        // Whoever is asked next says so again, and why.
+      }
+    }
+
+    /** What the others say beside {@code first}, by endpoint; who is slow is left out. */
+    Map<String, String> othersToo(String first) {
+      Map<String, String> all = new LinkedHashMap<>(Map.of(answering, first));
+      List<String> others =
+          endpoints.stream().filter(endpoint -> !endpoint.equals(answering)).toList();
+      ParallelRequests.ofAll(others, patience(), this::question)
+          .forEach(
+              (endpoint, said) ->
+                  said.answer()
+                      .filter(answer -> answer.status() == OK)
+                      .ifPresent(answer -> all.put(endpoint, answer.body())));
+      return all;
+    }
+
+    private ParallelRequests.Query<NodeClient.Response> question(String endpoint) {
+      return () -> client.ask(request, endpoint, options.timeout());
+    }
+
+    private void ask(String endpoint) {
+      questions.ask(endpoint, options.timeout(), question(endpoint));
+    }
+
+    /** So long that all are asked in half of the time, however short that is. */
+    private Duration patience() {
+      Duration share = options.timeout().dividedBy(2L * endpoints.size());
+      return share.compareTo(ParallelRequests.PATIENCE) < 0 ? share : ParallelRequests.PATIENCE;
+    }
+
+    private Optional<String> next(Duration wait) {
+      Optional<ParallelRequests.Result<NodeClient.Response>> next = questions.next(wait);
+      if (next.isEmpty()) {
+        return Optional.empty();
+      }
+      String endpoint = next.get().endpoint();
+      next.get().failure().ifPresent(failure -> failed(endpoint, failure));
+      Optional<String> body = next.get().answer().flatMap(answer -> taken(endpoint, answer));
+      if (body.isPresent()) {
+        answering = endpoint;
+        endpoints.sort(Comparator.comparing(questions::awaits));
+      }
+      return body;
+    }
+
+    private Optional<String> taken(String endpoint, NodeClient.Response answer) {
+      if (answer.status() == OK) {
+        return Optional.of(answer.body());
+      }
+      if (DEFINITE.contains(answer.status()) || answer.error().startsWith("no-such-")) {
+        throw new CommandFailedException(
+            exitCode(answer), endpoint + ": HTTP " + answer.status() + " " + advice(answer));
+      }
+      if (!repeatable && answer.error().equals("outcome-unknown")) {
+        throw unknown(endpoint);
+      }
+      responded = true;
+      String first = answer.body().lines().findFirst().map(line -> " " + line).orElse("");
+      String error = answer.error().isEmpty() ? "" : " " + answer.error();
+      refusals.put(endpoint, "HTTP " + answer.status() + error + first);
+      return Optional.empty();
+    }
+
+    private void failed(String endpoint, IOException failure) {
+      if (failure.getCause() instanceof IllegalArgumentException) {
+        throw CommandFailedException.usage("--endpoints: '" + endpoint + "' is not host:port");
+      }
+      if (!repeatable && !(failure instanceof NotSentException)) {
+        throw unknown(endpoint);
+      }
+      refusals.put(endpoint, HttpExchange.reason(failure));
+    }
+
+    private CommandFailedException unknown(String endpoint) {
+      return new CommandFailedException(
+          ExitCode.UNAVAILABLE,
+          endpoint
+              + " gave no definite response: "
+              + request.path().replaceAll("[?].*", "")
+              + " may have been executed, or may still be; check the cluster's state before you"
+              + " repeat the command");
+    }
+  }
+
+  private static int exitCode(NodeClient.Response answer) {
+    return answer.error().startsWith("change-") ? ExitCode.CONFLICT : ExitCode.FAILED;
+  }
+
+  private String advice(NodeClient.Response answer) {
+    return answer.error()
+        + AuthFailures.advice(answer.error(), authorization.isPresent())
+            .map(text -> ": " + text)
+            .orElse("");
+  }
+}

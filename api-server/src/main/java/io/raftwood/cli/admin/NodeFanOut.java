@@ -1,0 +1,108 @@
+package io.raftwood.cli.admin;
+
+import com.alibaba.fastjson2.JSON;
+import com.alibaba.fastjson2.JSONObject;
+import io.raftwood.cli.client.Identity;
+import io.raftwood.cli.client.NodeEndpoints;
+import io.raftwood.cli.client.ParallelRequests;
+import io.raftwood.cli.command.CommandFailedException;
+import io.raftwood.cli.command.ExitCode;
+import io.raftwood.cli.node.NodeClient;
+import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Asks every node of a cluster, or one, for what only that node can say. For one thread. */
+final class NodeFanOut {
+  private static final int OK = 200;
+  private static final byte[] NO_BODY = new byte[0];
+
+  private final AdminOptions options;
+  private final Identity identity;
+  private final NodeClient client;
+  private boolean complete = true;
+  private boolean everybody;
+
+  /** Asks as {@code options} say; their endpoints only tell which nodes there are. */
+  NodeFanOut(AdminOptions options) {
+    this.options = options;
+    this.identity = options.identity();
+    this.client = new NodeClient(identity.encryption());
+  }
+
+  /**
+   * The answers by node, in the cluster's order. Who gives none is named on {@code err}.
+   *
+   * @param only the one node to ask; empty = all
+   * @throws CommandFailedException when there is no such node, or all refuse
+   */
+  Map<String, JSONObject> ask(String method, String path, Optional<String> only, PrintWriter err) {
+    Map<String, String> addresses = addresses(only);
+    Optional<String> authorization = identity.authorization();
+    NodeClient.Request request = new NodeClient.Request(method, path, authorization, NO_BODY);
+    Map<String, ParallelRequests.Result<NodeClient.Response>> all =
+        ParallelRequests.ofAll(
+            addresses.keySet(),
+            options.timeout(),
+            name -> () -> client.ask(request, addresses.get(name), options.timeout()));
+    Map<String, JSONObject> answers = new LinkedHashMap<>();
+    List<String> failures = new ArrayList<>();
+    addresses.forEach(
+        (name, address) ->
+            all.get(name)
+                .answer()
+                .ifPresentOrElse(
+                    answer -> sort(name, answer, answers, failures),
+                    () -> failures.add(name + " (" + address + ") does not respond")));
+    if (answers.isEmpty()) {
+      throw new CommandFailedException(ExitCode.FAILED, String.join("; ", failures));
+    }
+    failures.forEach(failure -> err.println("raftwood: " + failure));
+    err.flush();
+    complete = failures.isEmpty();
+    everybody = complete && only.isEmpty();
+    return answers;
+  }
+
+  private static void sort(
+      String name,
+      NodeClient.Response answer,
+      Map<String, JSONObject> answers,
+      List<String> failures) {
+    if (answer.status() == OK) {
+      answers.put(name, JSON.parseObject(answer.body()));
+    } else {
+      failures.add(name + ": HTTP " + answer.status() + " " + answer.error());
+    }
+  }
+
+  /** 0 when everybody answered. */
+  int exitCode() {
+    return complete ? ExitCode.OK : ExitCode.UNAVAILABLE;
+  }
+
+  /** Whether the answers are those of all nodes of the cluster. */
+  boolean areAll() {
+    return everybody;
+  }
+
+  private Map<String, String> addresses(Optional<String> only) {
+    Map<String, String> known = new LinkedHashMap<>();
+    String nodes = new AdminClient(options).ask("GET", "/admin/nodes", NO_BODY);
+    for (JSONObject node : JSON.parseArray(nodes).toList(JSONObject.class)) {
+      known.put(node.getString("name"), node.getString("http"));
+    }
+    Map<String, String> addresses =
+        new LinkedHashMap<>(NodeEndpoints.of(options.endpoints(), known, identity));
+    only.ifPresent(name -> addresses.keySet().retainAll(Set.of(name)));
+    if (addresses.isEmpty()) {
+      throw new CommandFailedException(
+          ExitCode.FAILED, "the cluster has no node " + only.orElse(""));
+    }
+    return addresses;
+  }
+}

@@ -1,0 +1,224 @@
+package io.raftwood.cli.admin;
+
+import com.alibaba.fastjson2.JSON;
+import com.alibaba.fastjson2.JSONArray;
+import com.alibaba.fastjson2.JSONException;
+import com.alibaba.fastjson2.JSONObject;
+import io.raftwood.cli.command.CommandFailedException;
+import io.raftwood.cli.command.ExitCode;
+import io.raftwood.cli.command.StandardStreams;
+import io.raftwood.cli.node.Pause;
+import io.raftwood.cli.node.TextTable;
+import java.io.PrintWriter;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
+import picocli.CommandLine.Model.CommandSpec;
+
+/** Asks for changes of nodes and placement, prints what is wished, and follows them. */
+final class PlacementClient {
+  private static final byte[] NO_BODY = new byte[0];
+  private static final Duration POLL = Duration.ofMillis(500);
+  private static final int CALM_POLLS = 2;
+
+  private final StandardStreams streams;
+  private final CommandSpec spec;
+  private final AdminOptions options;
+  private final AdminClient calls;
+
+  /** Of all snapshots that were being copied at the last poll. */
+  private long copiedBytes;
+
+  /** Asks whom {@code options} name, for the command of {@code spec}. */
+  PlacementClient(StandardStreams streams, CommandSpec spec, AdminOptions options) {
+    this.streams = streams;
+    this.spec = spec;
+    this.options = options;
+    this.calls = new AdminClient(options);
+  }
+
+  /** {@code name=value} of a query, with {@code value} encoded. */
+  static String parameter(String name, String value) {
+    return name + "=" + URLEncoder.encode(value, StandardCharsets.UTF_8).replace("+", "%20");
+  }
+
+  /** Asks for a change and prints it; the exit code. */
+  int change(String path, byte[] body, WaitOptions wait) {
+    return change(path, body, wait, this::unsettled);
+  }
+
+  /** The same; {@code open} says what is still to be done, nothing when all is. */
+  int change(String path, byte[] body, WaitOptions wait, Supplier<List<String>> open) {
+    String answer = calls.ask("POST", path, body);
+    if (options.json()) {
+      out().println(answer.strip());
+    } else {
+      print(JSON.parseObject(answer));
+    }
+    out().flush();
+    if (wait.wanted()) {
+      follow(wait, open);
+    }
+    return ExitCode.OK;
+  }
+
+  private void print(JSONObject answer) {
+    List<JSONObject> groups = objects(answer.getJSONArray("groups"));
+    out().println("accepted, epoch " + answer.getLongValue("epoch"));
+    for (JSONObject group : groups) {
+      out().println("  " + group.getString("name") + ": " + names(group, "voters"));
+    }
+  }
+
+  /** Polls until nothing is open, twice in a row: reports are up to half a second old. */
+  private void follow(WaitOptions wait, Supplier<List<String>> open) {
+    Duration limit = wait.limit();
+    long deadline = System.nanoTime() + limit.toNanos();
+    boolean terminal = streams.errTerminal().getAsBoolean();
+    int calm = 0;
+    while (calm < CALM_POLLS) {
+      long copiedBefore = copiedBytes;
+      List<String> left = openNow(open);
+      if (copiedBytes > copiedBefore && wait.extendsWithProgress()) {
+        deadline = System.nanoTime() + limit.toNanos();
+      }
+      calm = left.isEmpty() ? calm + 1 : 0;
+      if (System.nanoTime() - deadline > 0) {
+        throw new CommandFailedException(
+            ExitCode.UNAVAILABLE,
+            "not done after "
+                + limit.toSeconds()
+                + " s; the change continues in the background. Waiting for: "
+                + String.join(", ", left));
+      }
+      if (terminal) {
+        progress(left);
+      }
+      if (calm < CALM_POLLS) {
+        Pause.of(POLL);
+      }
+    }
+    if (terminal) {
+      spec.commandLine().getErr().print("\r\033[K");
+      spec.commandLine().getErr().flush();
+    }
+    if (!options.json()) {
+      out().println("done");
+      out().flush();
+    }
+  }
+
+  private void progress(List<String> left) {
+    spec.commandLine().getErr().print("\r\033[Kwaiting for " + String.join(", ", left));
+    spec.commandLine().getErr().flush();
+  }
+
+  /** Leaders change while this is asked: a node that cannot answer now is asked again. */
+  private static List<String> openNow(Supplier<List<String>> open) {
+    try {
+      return open.get();
+    } catch (CommandFailedException e) {
+      return List.of("a response");
+    }
+  }
+
+  /** The groups that are not as wanted. */
+  List<String> unsettled() {
+    List<String> open = new ArrayList<>();
+    long copied = 0;
+    for (JSONObject group : list("/admin/groups")) {
+      if (!group.getBooleanValue("settled")) {
+        StringBuilder text = new StringBuilder(group.getString("name"));
+        JSONObject copies = group.getJSONObject("copies");
+        for (String node : copies == null ? Set.<String>of() : copies.keySet()) {
+          JSONObject copy = copies.getJSONObject(node);
+          copied += copy.getLongValue("doneBytes");
+          text.append(" (")
+              .append(node)
+              .append(' ')
+              .append(StatusReport.progress(copy))
+              .append(')');
+        }
+        open.add(text.toString());
+      }
+    }
+    copiedBytes = copied;
+    return open;
+  }
+
+  /** The groups that their first voter does not lead. */
+  List<String> notLedByTheirFirst() {
+    List<String> open = unsettled();
+    for (JSONObject group : list("/admin/groups")) {
+      String first = group.getJSONObject("wanted").getJSONArray("voters").getString(0);
+      if (!first.equals(group.getString("leader"))) {
+        open.add(group.getString("name") + " led by " + first);
+      }
+    }
+    return open;
+  }
+
+  /** {@code group}, while {@code node} does not lead it. */
+  List<String> notLedBy(String group, String node) {
+    return list("/admin/groups?" + parameter("group", group)).stream()
+        .filter(found -> !node.equals(found.getString("leader")))
+        .map(found -> group + " led by " + node)
+        .toList();
+  }
+
+  /** {@code name}, while the cluster lists it. */
+  List<String> listed(String name) {
+    return list("/admin/nodes").stream()
+        .map(node -> node.getString("name"))
+        .filter(name::equals)
+        .map(node -> "node " + node + " to leave")
+        .toList();
+  }
+
+  /** The objects of the array at {@code path}. */
+  List<JSONObject> list(String path) {
+    try {
+      return objects(JSON.parseArray(calls.ask("GET", path, NO_BODY)));
+    } catch (JSONException e) {
+      throw new CommandFailedException(ExitCode.FAILED, "the node's response is not JSON: " + e);
+    }
+  }
+
+  /** Prints the answer of {@code path} as it is, if JSON is wanted; whether it did. */
+  boolean printedAsIs(String method, String path) {
+    if (options.json()) {
+      out().println(calls.ask(method, path, NO_BODY).strip());
+      out().flush();
+    }
+    return options.json();
+  }
+
+  /** The body that {@code path} answers. */
+  String text(String path) {
+    return calls.ask("GET", path, NO_BODY);
+  }
+
+  /** Prints {@code table}. */
+  void print(TextTable table) {
+    out().print(table);
+    out().flush();
+  }
+
+  /** The names in {@code object}'s array {@code key}, a hyphen if there are none. */
+  static String names(JSONObject object, String key) {
+    JSONArray names = object == null ? null : object.getJSONArray(key);
+    return names == null || names.isEmpty() ? "-" : String.join(",", names.toList(String.class));
+  }
+
+  private static List<JSONObject> objects(JSONArray array) {
+    return array == null ? List.of() : array.toList(JSONObject.class);
+  }
+
+  private PrintWriter out() {
+    return spec.commandLine().getOut();
+  }
+}

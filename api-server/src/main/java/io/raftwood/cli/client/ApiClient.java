@@ -1,0 +1,217 @@
+package io.raftwood.cli.client;
+
+import io.raftwood.cli.command.CommandFailedException;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Sends a request to the nodes in turn until one gives a definite answer. A request goes to the
+ * next node when there is no connection, no answer soon, or one that may be another at another node
+ * or later. A write goes there with the same idempotency key, so it is carried out once; that the
+ * first one to arrive wins holds for refusals too, so a definite answer is the only one. For one
+ * thread.
+ */
+final class ApiClient {
+  /** A node answers within ten seconds, by default, if it can. */
+  private static final Duration ATTEMPT = Duration.ofSeconds(12);
+
+  /** With less time left an attempt would only make the outcome of a write unknown. */
+  private static final Duration ATTEMPT_MIN = Duration.ofMillis(500);
+
+  private static final Duration PAUSE = Duration.ofMillis(250);
+
+  private static final String UNKNOWN = "outcome-unknown";
+  private static final String DISK_FULL = "disk-full";
+
+  /** What a node says that another one, or the same one later, may answer otherwise. */
+  static final Set<String> PASSING = Set.of("no-quorum", "overloaded", "not-ready", UNKNOWN);
+
+  private final NodeHttpClient http;
+
+  /** In the order in which they are asked: who stayed silent is the last. */
+  private final List<String> endpoints;
+
+  private final Duration limit;
+  private final ApiRefusals refusals;
+
+  /**
+   * Asks {@code endpoints}.
+   *
+   * @param limit for each request in all
+   * @param identity as whom
+   * @param refusals knows what the refusals mean
+   * @throws CommandFailedException (usage) when one is not as {@link NodeUrl} says
+   */
+  ApiClient(List<String> endpoints, Duration limit, Identity identity, ApiRefusals refusals) {
+    this.http = new NodeHttpClient(identity);
+    endpoints.forEach(NodeUrl::parse);
+    identity.encryption().prepare(endpoints);
+    this.endpoints = new ArrayList<>(endpoints);
+    this.limit = limit;
+    this.refusals = refusals;
+  }
+
+  /**
+   * The answer that is a success: status 200 without {@code Error}; or one that shows two copies
+   * that differ.
+   *
+   * @throws CommandFailedException when there is none
+   */
+  ApiResponse send(ApiRequest request) {
+    if (!request.mayBeAskedTwice() && endpoints.size() > 1) {
+      // It goes to one node at a time, so the first one has to be one that answers.
+      send(ApiRequest.read("/livez", request.target()));
+    }
+    Tries tries = new Tries(request, System.nanoTime() + limit.toNanos());
+    while (!tries.settledInRound(endpoints) && !tries.settledInPause()) {
+      if (!tries.worthAnotherRound()) {
+        throw tries.failure();
+      }
+    }
+    endpoints.sort(Comparator.comparing(tries.questions::awaits));
+    return tries.reply();
+  }
+
+  /** What the nodes answer to a read, each for itself; who is slow or refuses is left out. */
+  List<ApiResponse> sendToEach(ApiRequest request) {
+    return ParallelRequests.ofAll(
+            endpoints,
+            least(ParallelRequests.PATIENCE, limit),
+            endpoint -> () -> http.send(endpoint, request, limit))
+        .values()
+        .stream()
+        .flatMap(said -> said.answer().stream())
+        .filter(said -> said.status() == 200 && said.error().isEmpty())
+        .toList();
+  }
+
+  private static Duration least(Duration one, Duration other) {
+    return one.compareTo(other) < 0 ? one : other;
+  }
+
+  /** What became of a request so far. */
+  private final class Tries {
+    private final ParallelRequests<ApiResponse> questions = new ParallelRequests<>();
+    private final ApiRequest request;
+    private final long end;
+    private final Map<String, String> reasons = new LinkedHashMap<>();
+    private ApiResponse reply;
+    private boolean somebodyThere;
+    private boolean mayBeDone;
+
+    Tries(ApiRequest request, long end) {
+      this.request = request;
+      this.end = end;
+    }
+
+    /** Asks each of {@code endpoints} that has answered what it was asked before. */
+    boolean settledInRound(List<String> endpoints) {
+      somebodyThere = false;
+      for (String endpoint : endpoints) {
+        if (!questions.awaits(endpoint) && enough()) {
+          ask(endpoint);
+          if (settledWithin(patience(endpoints.size()))) {
+            return true;
+          }
+        }
+      }
+      return false;
+    }
+
+    boolean settledInPause() {
+      return worthAnotherRound() && settledWithin(least(PAUSE, left()));
+    }
+
+    private void ask(String endpoint) {
+      Duration attempt = least(ATTEMPT, left());
+      reasons.put(endpoint, "no response");
+      questions.ask(endpoint, attempt, () -> http.send(endpoint, request, attempt));
+    }
+
+    /** So long that all are asked in half of the time, however short that is. */
+    private Duration patience(int nodes) {
+      return request.mayBeAskedTwice()
+          ? least(ParallelRequests.PATIENCE, left().dividedBy(2L * nodes))
+          : least(ATTEMPT, left());
+    }
+
+    private Duration left() {
+      return Duration.ofNanos(Math.max(0, end - System.nanoTime()));
+    }
+
+    private boolean enough() {
+      return left().compareTo(ATTEMPT_MIN) >= 0;
+    }
+
+    /** Whether the next answer arrives in time and is definite. */
+    private boolean settledWithin(Duration wait) {
+      Optional<ParallelRequests.Result<ApiResponse>> next = questions.next(wait);
+      return next.isPresent() && settledBy(next.get());
+    }
+
+    private boolean settledBy(ParallelRequests.Result<ApiResponse> next) {
+      next.failure().ifPresent(failure -> failed(next.endpoint(), failure));
+      if (next.answer().isEmpty()) {
+        return false;
+      }
+      reply = next.answer().get();
+      somebodyThere = true;
+      mayBeDone |= reply.error().equals(UNKNOWN);
+      reasons.put(reply.endpoint(), reply.error());
+      return !PASSING.contains(reply.error()) && !(mayBeDone() && isDiskFull());
+    }
+
+    private void failed(String endpoint, IOException failure) {
+      reasons.put(endpoint, HttpExchange.reason(failure));
+      if (!(failure instanceof NotSentException)) {
+        somebodyThere = true;
+        mayBeDone |= request.idempotencyKey().isPresent();
+      }
+    }
+
+    private boolean mayBeDone() {
+      return mayBeDone || request.idempotencyKey().isPresent() && questions.awaitsSomebody();
+    }
+
+    /** Where nobody listens a moment later nobody does. */
+    boolean worthAnotherRound() {
+      return questions.awaitsSomebody()
+          ? !left().isZero()
+          : (somebodyThere || mayBeDone) && enough();
+    }
+
+    ApiResponse reply() {
+      if (reply.status() == 200 && reply.error().isEmpty() || reply.diverged()) {
+        return reply;
+      }
+      if (isDiskFull()) {
+        throw UnavailableMessage.diskFull(request, reply);
+      }
+      throw AuthFailures.refusal(request, reply, http.named()).orElse(refusals.of(request, reply));
+    }
+
+    /** Said before anybody looks whether the key was used: it settles no earlier attempt. */
+    private boolean isDiskFull() {
+      return reply.error().equals(DISK_FULL);
+    }
+
+    CommandFailedException failure() {
+      String all =
+          reasons.entrySet().stream()
+              .map(entry -> "\n  " + entry.getKey() + ": " + entry.getValue())
+              .collect(Collectors.joining());
+      return mayBeDone()
+          ? UnavailableMessage.unknown(request, all)
+          : UnavailableMessage.unavailable(
+              request, all, somebodyThere || questions.awaitsSomebody());
+    }
+  }
+}

@@ -1,0 +1,63 @@
+package io.raftwood.cli.client;
+
+import io.raftwood.cli.command.CommandFailedException;
+import io.raftwood.cli.command.ExitCode;
+import java.util.Optional;
+
+/** What is said to whom a node does not let in. */
+public final class AuthFailures {
+  private static final String FORBIDDEN = "forbidden";
+
+  private AuthFailures() {}
+
+  /** What {@code reply} means if it refuses the user, whatever was asked. */
+  static Optional<CommandFailedException> refusal(
+      ApiRequest request, ApiResponse reply, boolean named) {
+    return advice(reply.error(), named)
+        .map(
+            text ->
+                new CommandFailedException(
+                    ExitCode.FAILED,
+                    reply.error(),
+                    request.target().text()
+                        + ": "
+                        + reply.endpoint()
+                        + " returned HTTP "
+                        + reply.status()
+                        + " "
+                        + reply.error()
+                        + ": "
+                        + text));
+  }
+
+  /**
+   * What to do about the {@code Error} of a node, if it refuses the user.
+   *
+   * @param named whether there was a user's name in the request
+   */
+  public static Optional<String> advice(String error, boolean named) {
+    if (error.equals("unauthorized")) {
+      return Optional.of(
+          named
+              ? "wrong user name or password; see --user, --password-file and the"
+                  + " variable RAFTWOOD_PASSWORD"
+              : "authentication is required: give --user NAME, and the password with"
+                  + " --password-file FILE or the variable RAFTWOOD_PASSWORD; 'raftwood user"
+                  + " add' creates a user. A client certificate (--cert) works if its user"
+                  + " exists");
+    }
+    if (error.startsWith(FORBIDDEN)) {
+      String role = error.substring(Math.min(error.length(), FORBIDDEN.length() + 1));
+      return Optional.of(
+          "the user lacks the role '"
+              + role
+              + "'; 'raftwood user list' shows who has it, --user selects another user");
+    }
+    if (error.startsWith("password-delayed")) {
+      return Optional.of(
+          "too many failed logins for this user from this address; wait that long before"
+              + " you retry");
+    }
+    return Optional.empty();
+  }
+}

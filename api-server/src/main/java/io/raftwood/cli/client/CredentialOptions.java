@@ -1,0 +1,117 @@
+package io.raftwood.cli.client;
+
+import io.raftwood.bytes.TextLines;
+import io.raftwood.bytes.UnreadableTextException;
+import io.raftwood.cli.command.CommandFailedException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.Optional;
+import java.util.function.Function;
+import picocli.CommandLine.Option;
+
+/** As whom a command asks. A password is never an argument: others could read it. */
+public final class CredentialOptions {
+  private static final String VARIABLE = "RAFTWOOD_PASSWORD";
+  private static final int LINE_BYTES_MAX = 1 << 16;
+
+  private final Function<String, String> environment = System::getenv;
+
+  @Option(
+      names = "--user",
+      paramLabel = "NAME",
+      description = "User name, if the nodes require authentication.")
+  private Optional<String> user = Optional.empty();
+
+  @Option(
+      names = "--password-file",
+      paramLabel = "FILE",
+      description =
+          "File whose first line is the password (default: the variable RAFTWOOD_PASSWORD).")
+  private Optional<Path> passwordFile = Optional.empty();
+
+  @Option(
+      names = "--ca",
+      paramLabel = "FILE",
+      description =
+          "CA certificate of the cluster, for https:// endpoints (default: the CAs that this"
+              + " machine trusts).")
+  private Optional<Path> ca = Optional.empty();
+
+  @Option(
+      names = "--cert",
+      paramLabel = "FILE",
+      description = "Client certificate that identifies the user, if the nodes accept one.")
+  private Optional<Path> certificate = Optional.empty();
+
+  @Option(names = "--key", paramLabel = "FILE", description = "Private key of --cert.")
+  private Optional<Path> key = Optional.empty();
+
+  /** Read before all other options, whose defaults it holds. */
+  @Option(
+      names = "--client-config",
+      paramLabel = "FILE",
+      description =
+          "YAML file with defaults for endpoints, ca, cert, key, user and password-file"
+              + " (default: ~/.config/raftwood/client.yaml).")
+  void clientFile(Path file) {
+    // Nothing is left to do.
+  }
+
+  /**
+   * As whom to ask.
+   *
+   * @throws CommandFailedException (usage) when a user has neither a password nor a certificate
+   */
+  public Identity identity() {
+    Encryption encryption = new Encryption(ca, certificate, key);
+    return new Identity(user.flatMap(name -> header(name, encryption)), encryption);
+  }
+
+  private Optional<String> header(String name, Encryption encryption) {
+    boolean certified = certificate.isPresent() && passwordFile.isEmpty() && password().isEmpty();
+    return certified && encryption.user().equals(user)
+        ? Optional.empty()
+        : Optional.of(header(name, password(name)));
+  }
+
+  /** The header of {@code name}, whose password is {@code password}. */
+  public static String header(String name, String password) {
+    byte[] pair = (name + ":" + password).getBytes(StandardCharsets.UTF_8);
+    return "Basic " + Base64.getEncoder().encodeToString(pair);
+  }
+
+  private String password(String name) {
+    if (passwordFile.isPresent()) {
+      return firstLine("--password-file", passwordFile.get());
+    }
+    return password()
+        .orElseThrow(
+            () ->
+                CommandFailedException.usage(
+                    "--user " + name + ": no password: give --password-file or set " + VARIABLE));
+  }
+
+  private Optional<String> password() {
+    return Optional.ofNullable(environment.apply(VARIABLE)).filter(given -> !given.isEmpty());
+  }
+
+  /**
+   * The first line of a file without its end.
+   *
+   * @throws CommandFailedException (usage) when it cannot be read or the line is empty
+   */
+  public static String firstLine(String option, Path file) {
+    try (TextLines lines = TextLines.of(file, LINE_BYTES_MAX)) {
+      return lines
+          .next()
+          .filter(line -> !line.isEmpty())
+          .orElseThrow(
+              () ->
+                  CommandFailedException.usage(
+                      option + ": the first line of " + file + " is empty"));
+    } catch (UnreadableTextException e) {
+      throw CommandFailedException.usage(option + ": " + e.getMessage());
+    }
+  }
+}

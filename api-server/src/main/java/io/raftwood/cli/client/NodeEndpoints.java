@@ -1,0 +1,107 @@
+package io.raftwood.cli.client;
+
+import com.alibaba.fastjson2.JSON;
+import com.alibaba.fastjson2.JSONObject;
+import io.raftwood.cli.command.CommandFailedException;
+import io.raftwood.server.config.Endpoint;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/**
+ * Where to ask single nodes. The cluster knows their plain addresses only, so who asks over TLS
+ * takes the endpoint on each node's host, or else the same port there. Where the host does not
+ * tell, the endpoints are asked who they are. A node on loopback that is none of them is asked in
+ * the clear.
+ */
+public final class NodeEndpoints {
+  /** The first handshake of a command is slow, and a silent node is waited for once. */
+  private static final Duration PATIENCE = Duration.ofSeconds(10);
+
+  private NodeEndpoints() {}
+
+  /**
+   * Endpoints by the nodes' names.
+   *
+   * @param given the endpoints of the command
+   * @param addresses {@code host:port} by the nodes' names, as the cluster has them
+   * @throws CommandFailedException (usage) when two nodes cannot be told apart
+   */
+  public static Map<String, String> of(
+      List<String> given, Map<String, String> addresses, Identity identity) {
+    return of(given, addresses, endpoints -> identify(endpoints, identity));
+  }
+
+  /** As the other; {@code identify} gives those of some endpoints that answer, by their names. */
+  static Map<String, String> of(
+      List<String> given,
+      Map<String, String> addresses,
+      Function<List<String>, Map<String, String>> identify) {
+    List<String> encrypted = given.stream().filter(NodeUrl::isEncrypted).toList();
+    if (encrypted.isEmpty()) {
+      return addresses;
+    }
+    List<String> hosts = addresses.values().stream().map(NodeEndpoints::host).toList();
+    boolean hostsTell =
+        Set.copyOf(hosts).size() == hosts.size() && hosts.stream().noneMatch(Endpoint::isLoopback);
+    Map<String, String> known = hostsTell ? Map.of() : identify.apply(encrypted);
+    Map<String, String> urls = new LinkedHashMap<>();
+    addresses.forEach(
+        (name, address) ->
+            urls.put(name, known.getOrDefault(name, guess(address, encrypted, known))));
+    if (Set.copyOf(urls.values()).size() < urls.size()) {
+      throw CommandFailedException.usage(
+          "--endpoints: several nodes are on one host; name the https:// endpoint of each, or run"
+              + " the command on that host with http://");
+    }
+    return urls;
+  }
+
+  private static String guess(String address, List<String> encrypted, Map<String, String> known) {
+    String host = host(address);
+    if (Endpoint.isLoopback(host)) {
+      return address;
+    }
+    Endpoint guess =
+        encrypted.stream()
+            .filter(one -> !known.containsValue(one) && host(one).equals(host))
+            .findFirst()
+            .map(NodeUrl::parse)
+            .orElse(new Endpoint(host, NodeUrl.parse(encrypted.get(0)).port()));
+    return NodeUrl.ENCRYPTED + guess;
+  }
+
+  private static String host(String endpoint) {
+    return NodeUrl.parse(endpoint).host();
+  }
+
+  private static Map<String, String> identify(List<String> endpoints, Identity identity) {
+    Map<String, String> headers =
+        identity.authorization().map(header -> Map.of("Authorization", header)).orElse(Map.of());
+    HttpExchange status = new HttpExchange("GET", "/admin/status", headers, Optional.empty());
+    Map<String, String> known = new HashMap<>();
+    ParallelRequests.ofAll(
+            endpoints, PATIENCE, url -> () -> status.send(url, identity.encryption(), PATIENCE))
+        .forEach(
+            (url, said) ->
+                said.answer()
+                    .filter(answer -> answer.status() == 200)
+                    .flatMap(answer -> speaker(answer.body().toUtf8()))
+                    .ifPresent(name -> known.put(name, url)));
+    return known;
+  }
+
+  /** Whose {@code status} it is: a node tells the end of its own certificate alone. */
+  private static Optional<String> speaker(String status) {
+    return Optional.ofNullable(JSON.parseObject(status).getJSONObject("cluster")).stream()
+        .flatMap(cluster -> cluster.getList("nodes", JSONObject.class).stream())
+        .filter(node -> node.containsKey("certificateEnds"))
+        .map(node -> node.getString("name"))
+        .findFirst();
+  }
+}

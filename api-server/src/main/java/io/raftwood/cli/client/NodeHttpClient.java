@@ -1,0 +1,99 @@
+package io.raftwood.cli.client;
+
+import io.raftwood.bytes.Bytes;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.net.HttpURLConnection;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+
+/** Sends calls on records and trees to single nodes. Thread-safe. */
+final class NodeHttpClient {
+  private final Identity identity;
+
+  /** Asks as {@code identity}. */
+  NodeHttpClient(Identity identity) {
+    this.identity = identity;
+  }
+
+  /** Whether requests say whose they are. */
+  boolean named() {
+    return identity.authorization().isPresent();
+  }
+
+  /** Sends {@code request} as {@link HttpExchange#send} does. */
+  ApiResponse send(String endpoint, ApiRequest request, Duration limit) throws IOException {
+    HttpExchange.Response answer = exchange(request).send(endpoint, identity.encryption(), limit);
+    return reply(endpoint, answer);
+  }
+
+  /**
+   * Sends {@code request} and hands the lines of a success to {@code lines} as they come. The
+   * answer is returned if it is none.
+   *
+   * @param silence after which the node is taken for dead
+   * @throws IOException when the answer breaks off, or there is none
+   */
+  Optional<ApiResponse> follow(
+      String endpoint, ApiRequest request, Duration silence, ResponseStream.Lines lines)
+      throws IOException {
+    HttpURLConnection connection =
+        exchange(request).begun(endpoint, identity.encryption(), silence);
+    boolean refused =
+        connection.getResponseCode() != HttpURLConnection.HTTP_OK
+            || connection.getHeaderField("Error") != null;
+    if (refused) {
+      return Optional.of(reply(endpoint, new HttpExchange.Response(connection)));
+    }
+    try {
+      BufferedReader reader =
+          new BufferedReader(
+              new InputStreamReader(connection.getInputStream(), StandardCharsets.UTF_8));
+      String line = reader.readLine();
+      while (line != null && lines.take(line)) {
+        line = reader.readLine();
+      }
+      return Optional.empty();
+    } finally {
+      connection.disconnect();
+    }
+  }
+
+  private HttpExchange exchange(ApiRequest request) {
+    Map<String, String> headers = new TreeMap<>();
+    identity.authorization().ifPresent(header -> headers.put("Authorization", header));
+    request.idempotencyKey().ifPresent(key -> headers.put("Idempotency-Key", key));
+    boolean posts = request.idempotencyKey().isPresent() || !request.body().isEmpty();
+    if (posts) {
+      headers.put("Content-Type", request.type());
+    }
+    Optional<Bytes> body = posts ? Optional.of(request.body()) : Optional.empty();
+    return new HttpExchange(posts ? "POST" : "GET", request.uri(), headers, body);
+  }
+
+  private static ApiResponse reply(String endpoint, HttpExchange.Response answer) {
+    return new ApiResponse(
+        endpoint,
+        answer.status(),
+        answer.header("Error"),
+        number(answer.header("Version")),
+        number(answer.header("Ttl")),
+        answer.header("Stale").equals("true"),
+        new ApiResponse.Copies(
+            number(answer.header("Version1")),
+            number(answer.header("Version2")),
+            number(answer.header("Val-Offset"))),
+        answer.body());
+  }
+
+  private static OptionalLong number(String text) {
+    return text.matches("[0-9]{1,18}")
+        ? OptionalLong.of(Long.parseLong(text))
+        : OptionalLong.empty();
+  }
+}

@@ -1,0 +1,48 @@
+package io.raftwood.cli.client;
+
+import io.raftwood.cli.command.CommandFailedException;
+import io.raftwood.server.config.ConfigException;
+import io.raftwood.server.config.Endpoint;
+
+/**
+ * Where a node is, as a user writes it: {@code host:port}, {@code http://host:port} or {@code
+ * https://host:port}.
+ */
+public final class NodeUrl {
+  private static final String PLAIN = "http://";
+  static final String ENCRYPTED = "https://";
+
+  private NodeUrl() {}
+
+  /** Whether {@code endpoint} speaks TLS. */
+  public static boolean isEncrypted(String endpoint) {
+    return endpoint.startsWith(ENCRYPTED);
+  }
+
+  /** The address of {@code uri} there. */
+  public static String of(String endpoint, String uri) {
+    return (isEncrypted(endpoint) ? ENCRYPTED : PLAIN) + bare(endpoint) + uri;
+  }
+
+  /** {@code endpoint} as {@code host:port}. */
+  static String bare(String endpoint) {
+    String behind =
+        isEncrypted(endpoint)
+            ? endpoint.substring(ENCRYPTED.length())
+            : endpoint.startsWith(PLAIN) ? endpoint.substring(PLAIN.length()) : endpoint;
+    return behind.endsWith("/") ? behind.substring(0, behind.length() - 1) : behind;
+  }
+
+  /**
+   * Host and port of {@code endpoint}.
+   *
+   * @throws CommandFailedException (usage) when it has another form
+   */
+  static Endpoint parse(String endpoint) {
+    try {
+      return Endpoint.parse(bare(endpoint));
+    } catch (ConfigException e) {
+      throw CommandFailedException.usage("--endpoints: " + e.getMessage());
+    }
+  }
+}

@@ -1,0 +1,31 @@
+package io.raftwood.cli.client;
+
+import java.util.Optional;
+import picocli.CommandLine.Option;
+
+/** Options of every command that reads with a choice of consistency. */
+public class ReadOptions extends RequestFlags {
+  @Option(
+      names = "--consistency",
+      description =
+          "Read consistency: ${COMPLETION-CANDIDATES}. The default is linearizable for trees. For"
+              + " records it is lease; if no leader responds in time, a stale read from any"
+              + " replica, with a warning.")
+  private Optional<Consistency> consistency = Optional.empty();
+
+  @Override
+  public ApiRequest request(String path, Target target) {
+    return withConsistency(super.request(path, target));
+  }
+
+  /** Adds the consistency, if one was chosen, to the query. */
+  public ApiRequest withConsistency(ApiRequest request) {
+    return consistency.map(level -> request.with("consistency", level.name())).orElse(request);
+  }
+
+  /** A read that has the consistency in its body, as the DT API takes its parameters. */
+  public ApiRequest formRequest(String path, Target target) {
+    ApiRequest request = super.request(path, target);
+    return consistency.map(level -> request.withField("consistency", level.name())).orElse(request);
+  }
+}

@@ -1,0 +1,79 @@
+package io.raftwood.cli.client;
+
+import java.io.IOException;
+import java.net.ConnectException;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateExpiredException;
+import java.security.cert.CertificateNotYetValidException;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLHandshakeException;
+
+/** Says in words why a node and a command do not understand each other, and what to do. */
+public final class TlsFailure {
+  /** What a port for HTTPS answers to a request in the clear, as {@code Error}. */
+  public static final String WANTED = "https-required";
+
+  /** In what the JDK says of an answer in the clear, which it has two sentences for. */
+  private static final String NOT_TLS = "recognized SSL message";
+
+  private static final String REFUSED = "Received fatal alert: ";
+
+  private TlsFailure() {}
+
+  /** What to do about a port that answers {@link #WANTED}: the node has done nothing. */
+  public static ConnectException wanted(String endpoint) {
+    return new ConnectException(
+        "the node speaks HTTPS; use https://"
+            + NodeUrl.bare(endpoint)
+            + ", and --ca FILE for the cluster's CA certificate");
+  }
+
+  /**
+   * What {@code failure} of a request to {@code endpoint}, over TLS, means.
+   *
+   * @return a {@link ConnectException} if the node has seen nothing of the request
+   */
+  public static IOException explained(String endpoint, Encryption encryption, IOException failure) {
+    if (!(failure instanceof SSLException)) {
+      return failure;
+    }
+    String message = String.valueOf(failure.getMessage());
+    if (message.contains(NOT_TLS)) {
+      return unsent("the node speaks plain HTTP; use http://" + NodeUrl.bare(endpoint), failure);
+    }
+    return failure instanceof SSLHandshakeException
+        ? unsent(words(encryption, failure, message), failure)
+        : failure;
+  }
+
+  private static String words(Encryption encryption, IOException failure, String message) {
+    if (message.startsWith(REFUSED)) {
+      return "the node rejected the TLS handshake ("
+          + message.substring(REFUSED.length())
+          + "); its log says why, see --cert and --key";
+    }
+    for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+      if (cause instanceof CertificateExpiredException
+          || cause instanceof CertificateNotYetValidException) {
+        return "the node's certificate has expired or is not valid yet ("
+            + cause.getMessage()
+            + ")";
+      }
+    }
+    if (message.contains("PKIX path")) {
+      return encryption.namesAuthority()
+          ? "the node's certificate was not issued by the CA in --ca"
+          : "the node's certificate was not issued by a CA that this machine trusts; give"
+              + " the cluster's CA certificate with --ca FILE";
+    }
+    return failure.getCause() instanceof CertificateException
+        ? "the node's certificate is not for this address: " + message
+        : message;
+  }
+
+  private static ConnectException unsent(String words, IOException cause) {
+    ConnectException unsent = new ConnectException(words);
+    unsent.initCause(cause);
+    return unsent;
+  }
+}

@@ -1,0 +1,51 @@
+package io.raftwood.cli.client;
+
+import io.raftwood.cli.command.CommandFailedException;
+import java.security.SecureRandom;
+import java.util.HexFormat;
+import java.util.Optional;
+import picocli.CommandLine.Option;
+
+/** Options of every command that changes something, in one request. */
+public class WriteOptions extends RequestFlags {
+  private static final int RANDOM_KEY_BYTES = 16;
+
+  @Option(
+      names = "--idempotency-key",
+      paramLabel = "TEXT",
+      description =
+          "Commands with the same key are applied only once within ten minutes. Use it to retry"
+              + " a command whose outcome is unknown (default: random).")
+  private Optional<String> idempotencyKey = Optional.empty();
+
+  @Override
+  public ApiRequest request(String path, Target target) {
+    return ApiRequest.write(path, target, idempotencyKey());
+  }
+
+  /** Whether the request's key was given. */
+  public boolean isNamed() {
+    return idempotencyKey.isPresent();
+  }
+
+  /**
+   * The key that every sending of the request has.
+   *
+   * @throws CommandFailedException (usage) when a node would not take it
+   */
+  private String idempotencyKey() {
+    String key = idempotencyKey.orElseGet(WriteOptions::randomKey);
+    if (!key.matches("[!-~]{1,128}")) {
+      throw CommandFailedException.usage(
+          "--idempotency-key: give 1 to 128 printable ASCII characters without spaces");
+    }
+    return key;
+  }
+
+  /** A key that nobody else has. */
+  public static String randomKey() {
+    byte[] bytes = new byte[RANDOM_KEY_BYTES];
+    new SecureRandom().nextBytes(bytes);
+    return "cli-" + HexFormat.of().formatHex(bytes);
+  }
+}

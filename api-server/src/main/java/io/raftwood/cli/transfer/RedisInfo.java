@@ -1,0 +1,138 @@
+package io.raftwood.cli.transfer;
+
+import io.raftwood.redis.RedisReply;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** What a Redis says of itself in {@code INFO}, at one moment. */
+final class RedisInfo {
+  private static final Pattern KEYS = Pattern.compile("keys=(\\d+)");
+  private static final Pattern EXPIRING = Pattern.compile("keys=\\d+,expires=[1-9]");
+  private static final long CLOCKS_APART_MILLIS = 2000;
+
+  private final Map<String, String> fields = new LinkedHashMap<>();
+  private final String database;
+  private final long askedMillis = System.currentTimeMillis();
+  private final long answeredMillis;
+
+  /**
+   * Asks {@code source}.
+   *
+   * @throws CommandFailedException when it does not say, or is nothing to import from
+   */
+  RedisInfo(RedisSource source) {
+    database = "db" + source.address().database();
+    take(source.text(source.ask("INFO")));
+    answeredMillis = System.currentTimeMillis();
+    if (fields.containsKey("raftwood_version")) {
+      // It may be the target itself, where a large object would be removed before it is read.
+      throw source.failure("is a Raftwood node: copy from it with 'raftwood export'");
+    }
+    if (fields.containsKey("sentinel_masters")) {
+      throw source.failure("is a Sentinel: give the address of its master");
+    }
+    if (isInCluster() && source.ask("CLUSTER", "INFO") instanceof RedisReply.Bulk cluster) {
+      take(cluster.value().toUtf8());
+    }
+  }
+
+  private void take(String lines) {
+    lines
+        .lines()
+        .map(line -> line.split(":", 2))
+        .filter(pair -> pair.length == 2)
+        .forEach(pair -> fields.put(pair[0], pair[1]));
+  }
+
+  private String field(String name) {
+    return fields.getOrDefault(name, "");
+  }
+
+  /** Is another after each start; empty if it does not say. */
+  String runId() {
+    return field("run_id");
+  }
+
+  /** Its count of writes, which begins at 0 again whenever it saves. */
+  String writes() {
+    return field("rdb_changes_since_last_save");
+  }
+
+  /** How many keys it has evicted since its start, of all databases. */
+  long evictedKeys() {
+    return number("evicted_keys");
+  }
+
+  /** Bytes that it has left below its limit; negative above it, and without one very many. */
+  long headroom() {
+    long limit = number("maxmemory");
+    return limit == 0
+        ? Long.MAX_VALUE
+        : limit - number("used_memory") + number("mem_not_counted_for_evict");
+  }
+
+  /** Whether it evicts keys at its limit. A replica leaves that to its master. */
+  boolean evicts() {
+    String policy = field("maxmemory_policy");
+    boolean candidates =
+        policy.startsWith("allkeys")
+            || policy.startsWith("volatile")
+                && fields.values().stream().anyMatch(value -> EXPIRING.matcher(value).lookingAt());
+    return candidates && number("maxmemory") > 0 && !field("role").equals("slave");
+  }
+
+  /** 0 if it does not say. */
+  private long number(String name) {
+    return field(name).matches("\\d{1,18}") ? Long.parseLong(field(name)) : 0;
+  }
+
+  boolean isInCluster() {
+    return field("cluster_enabled").equals("1");
+  }
+
+  /** Whether its clock is so far from this machine's that expiries mean something else. */
+  boolean hasOtherTime() {
+    String micros = field("server_time_usec");
+    long millis = micros.matches("\\d{1,18}") ? Long.parseLong(micros) / 1000 : askedMillis;
+    return Math.max(askedMillis - millis, millis - answeredMillis) > CLOCKS_APART_MILLIS;
+  }
+
+  /** Keys of the database that is imported. */
+  long keys() {
+    return keys(database);
+  }
+
+  private long keys(String ofDatabase) {
+    Matcher count = KEYS.matcher(field(ofDatabase));
+    return count.lookingAt() ? Long.parseLong(count.group(1)) : 0;
+  }
+
+  /** What an import of this database does not see, for people. */
+  List<String> gaps() {
+    List<String> gaps = new ArrayList<>();
+    for (String name : fields.keySet()) {
+      if (name.matches("db\\d+") && !name.equals(database) && keys(name) > 0) {
+        gaps.add(
+            LeftOutKeys.counted(keys(name))
+                + " of database "
+                + name.substring(2)
+                + ": import each database separately");
+      }
+    }
+    // A node that has just started counts one master, however many there are.
+    boolean alone = field("cluster_state").equals("ok") && field("cluster_size").equals("1");
+    if (isInCluster() && !alone) {
+      gaps.add(
+          "the keys of the other masters of this Redis Cluster: import each master"
+              + " separately");
+    }
+    if (field("master_link_status").equals("down")) {
+      gaps.add("what this replica has missed: it is not connected to its master");
+    }
+    return gaps;
+  }
+}

@@ -1,0 +1,63 @@
+package io.raftwood.server.disk;
+
+import io.raftwood.admin.NodeStats;
+import io.raftwood.raft.DiskSpace;
+import io.raftwood.raft.DiskThresholds;
+import io.raftwood.raft.DiskThresholds.Disk;
+import java.util.Locale;
+
+/**
+ * Says why a disk has little room: for its free space, or for the quota, with the figures.
+ *
+ * @param thresholds of this node; others are taken to have the same
+ */
+public record LowDiskMessage(DiskThresholds thresholds) {
+  private static final double MIB = 1 << 20;
+
+  /** Of this node's {@code disk}, which has {@code room}. */
+  public String of(DiskSpace room, Disk disk) {
+    boolean free =
+        new DiskThresholds(thresholds.alarmFreeBytes(), thresholds.minFreeBytes(), 0)
+            .judge(room, disk)
+            .atMost(room);
+    return free || thresholds.quotaBytes() == 0
+        ? free(room, disk)
+        : String.format(
+            Locale.ROOT,
+            "%s: %s of disk.quota (%s) used; the file system has %s free",
+            room.word(),
+            shown(disk.usedBytes()),
+            shown(thresholds.quotaBytes()),
+            shown(disk.freeBytes()));
+  }
+
+  /** Of another node, which reports free space and room, and not what counts against its quota. */
+  public String of(NodeStats figures) {
+    DiskSpace room = figures.room();
+    Disk disk = new Disk(figures.diskFreeBytes(), figures.diskTotalBytes(), 0);
+    boolean free = disk.freeBytes() < 2 * thresholds.freeThreshold(room, disk.totalBytes());
+    return free
+        ? free(room, disk)
+        : String.format(
+            Locale.ROOT,
+            "%s: it has reached a threshold of its disk.quota%s; the file system has %s free",
+            room.word(),
+            thresholds.quotaBytes() == 0 ? "" : " (here " + shown(thresholds.quotaBytes()) + ")",
+            shown(disk.freeBytes()));
+  }
+
+  private String free(DiskSpace room, Disk disk) {
+    return String.format(
+        Locale.ROOT,
+        "%s: %s of %s free; the threshold is %s (%s)",
+        room.word(),
+        shown(disk.freeBytes()),
+        shown(disk.totalBytes()),
+        shown(thresholds.freeThreshold(room, disk.totalBytes())),
+        room == DiskSpace.SHORT ? "disk.alarm-free" : "disk.min-free");
+  }
+
+  private static String shown(long bytes) {
+    return String.format(Locale.ROOT, "%.1f MiB", bytes / MIB);
+  }
+}

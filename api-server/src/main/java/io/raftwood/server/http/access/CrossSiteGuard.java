@@ -1,0 +1,95 @@
+package io.raftwood.server.http.access;
+
+import io.raftwood.server.http.call.Outcome;
+import io.raftwood.server.http.call.Reply;
+import io.raftwood.server.http.call.RequestHead;
+import io.raftwood.server.http.framing.FetchMetadata;
+import io.undertow.server.HttpServerExchange;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Refuses what other sites' web pages send. A page can make the browser that shows it call any
+ * address, and a picture is enough for a delete; and it can read the answers if its own name leads
+ * to the node. Programs are let through at one look. Immutable, thread-safe.
+ */
+public final class CrossSiteGuard {
+  /** Of {@code Sec-Fetch-Site}: the node's own page, or what somebody typed into the browser. */
+  private static final Set<String> OWN_SITES = Set.of("same-origin", "none");
+
+  private static final String LOCAL = "localhost";
+
+  private final Set<String> names;
+
+  /** Serves browsers under {@code names}, addresses and {@code localhost}. */
+  public CrossSiteGuard(Set<String> names) {
+    this.names =
+        names.stream()
+            .map(CrossSiteGuard::plain)
+            .filter(name -> !isLocalOrAddress(name))
+            .collect(Collectors.toUnmodifiableSet());
+  }
+
+  /** Why the request is refused, or empty. */
+  public Optional<Reply> refusal(HttpServerExchange exchange) {
+    Optional<FetchMetadata> browser = RequestHead.conduit(exchange).browser();
+    return browser.isEmpty() ? Optional.empty() : refusal(browser.get(), exchange);
+  }
+
+  private Optional<Reply> refusal(FetchMetadata marks, HttpServerExchange exchange) {
+    boolean unsure = marks.site().isEmpty() && marks.origin().isEmpty();
+    if (unsure && !isFromThisMachine(exchange)) {
+      // It may be a program, and those of other machines reach the node by whatever name.
+      return Optional.empty();
+    }
+    if (isForeign(marks)) {
+      return Optional.of(Reply.of(Outcome.FOREIGN_PAGE));
+    }
+    String host = host(marks.host());
+    return isLocalOrAddress(host) || names.contains(host)
+        ? Optional.empty()
+        : Optional.of(Reply.of(Outcome.UNKNOWN_HOST, host.isEmpty() ? "none" : host));
+  }
+
+  /** Whatever headers say of a proxy: a page can set those. */
+  private static boolean isFromThisMachine(HttpServerExchange exchange) {
+    return AccessControl.isOwn(
+        exchange.getSourceAddress().getAddress(), exchange.getDestinationAddress().getAddress());
+  }
+
+  private boolean isForeign(FetchMetadata marks) {
+    if (!marks.site().isEmpty()) {
+      return !OWN_SITES.contains(marks.site());
+    }
+    if (marks.origin().isEmpty()) {
+      return false;
+    }
+    int scheme = marks.origin().indexOf("://");
+    String authority = scheme < 0 ? "" : marks.origin().substring(scheme + 3);
+    // A proxy may have put another name into Host.
+    return !authority.equalsIgnoreCase(marks.host()) && !names.contains(host(authority));
+  }
+
+  /** Without the port. */
+  private static String host(String authority) {
+    int colon = authority.startsWith("[") ? authority.length() : authority.indexOf(':');
+    return plain(colon < 0 ? authority : authority.substring(0, colon));
+  }
+
+  private static String plain(String name) {
+    String small = name.toLowerCase(Locale.ROOT);
+    return small.endsWith(".") ? small.substring(0, small.length() - 1) : small;
+  }
+
+  /** No name server is asked for those, so no page can have made them lead here. */
+  private static boolean isLocalOrAddress(String host) {
+    boolean number = !host.isEmpty() && host.chars().allMatch(next -> next == '.' || isDigit(next));
+    return number || host.startsWith("[") || host.equals(LOCAL);
+  }
+
+  private static boolean isDigit(int next) {
+    return next >= '0' && next <= '9';
+  }
+}

@@ -1,0 +1,128 @@
+package io.raftwood.server.http.batch;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.raft.Bundle;
+import io.raftwood.raft.Deadline;
+import io.raftwood.server.http.call.Access;
+import io.raftwood.server.http.call.ApiExchange;
+import io.raftwood.server.http.call.ErrorMapper;
+import io.raftwood.server.http.call.IdempotencyKey;
+import io.raftwood.server.http.call.Parameter;
+import io.raftwood.server.http.call.RawQuery;
+import io.raftwood.server.http.call.Reply;
+import io.raftwood.server.http.call.Reservation;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+
+/** A line of a batch as its endpoint sees it. Answered from any thread. */
+final class BatchedRequest implements ApiExchange {
+  private final ApiExchange batch;
+  private final BatchLine line;
+  private final Bundle bundle;
+  private final UnaryOperator<Reply> kept;
+  private final Runnable answered;
+  private final AtomicReference<Reply> reply = new AtomicReference<>();
+
+  /**
+   * A call within {@code batch}.
+   *
+   * @param answered is told once that there is a {@link #reply}
+   */
+  BatchedRequest(ApiExchange batch, BatchLine line, Bundle bundle, Runnable answered) {
+    this(batch, line, bundle, UnaryOperator.identity(), answered);
+  }
+
+  /** The same; {@code kept} says what is kept of an answer, as soon as it is there. */
+  BatchedRequest(
+      ApiExchange batch,
+      BatchLine line,
+      Bundle bundle,
+      UnaryOperator<Reply> kept,
+      Runnable answered) {
+    this.kept = kept;
+    this.batch = batch;
+    this.line = line;
+    this.bundle = bundle;
+    this.answered = answered;
+  }
+
+  /** Has the endpoint answer. */
+  void begin() {
+    try {
+      line.route().handler().accept(this);
+    } catch (RuntimeException e) {
+      answer(ErrorMapper.reply(e));
+    }
+  }
+
+  /** What it was answered with; empty as long as it was not. */
+  Optional<Reply> reply() {
+    return Optional.ofNullable(reply.get());
+  }
+
+  @Override
+  public RawQuery query() {
+    return line.query();
+  }
+
+  @Override
+  public Optional<List<Parameter>> parsedForm() {
+    return Optional.of(line.form());
+  }
+
+  @Override
+  public Bytes body() {
+    return line.body();
+  }
+
+  @Override
+  public Optional<String> header(String name) {
+    return name.equals(IdempotencyKey.HEADER) ? line.idempotencyKey() : Optional.empty();
+  }
+
+  @Override
+  public Reservation memory() {
+    return batch.memory();
+  }
+
+  @Override
+  public Deadline deadline() {
+    return batch.deadline();
+  }
+
+  @Override
+  public Executor executor() {
+    return batch.executor();
+  }
+
+  @Override
+  public Optional<Bundle> bundle() {
+    return Optional.of(bundle);
+  }
+
+  @Override
+  public CompletableFuture<Reply> verdict(Access access) {
+    return batch.verdict(access);
+  }
+
+  @Override
+  public void answer(Reply said) {
+    if (reply.compareAndSet(null, kept.apply(said))) {
+      answered.run();
+    }
+  }
+
+  @Override
+  public <T> void answerWhen(CompletionStage<T> stage, Function<T, Reply> toReply) {
+    stage
+        .thenApply(toReply)
+        .whenComplete(
+            (said, failure) -> answer(failure == null ? said : ErrorMapper.reply(failure)));
+  }
+}

@@ -1,0 +1,107 @@
+package io.raftwood.server.http.watch;
+
+import io.raftwood.bytes.ByteWriter;
+import io.raftwood.bytes.Bytes;
+import io.raftwood.server.http.call.ApiExchange;
+import io.raftwood.server.http.call.Outcome;
+import io.raftwood.server.http.call.Reply;
+import io.raftwood.watch.ChangeRead;
+import java.nio.charset.StandardCharsets;
+import java.util.function.Function;
+
+/** One answer with what there is, and the cursor to ask with again. */
+final class LongPollResponse implements WatchResponse {
+  private static final int FULL_BYTES = 1 << 20;
+  private static final byte[] START = ascii("{\"changes\":[");
+
+  private final ApiExchange call;
+  private final boolean withValues;
+  private final Function<WatchCursor, String> cursors;
+  private ByteWriter changes = new ByteWriter().raw(START);
+  private int sentBytes;
+  private boolean over;
+
+  /**
+   * Answers {@code call}.
+   *
+   * @param cursors makes text of them
+   */
+  LongPollResponse(ApiExchange call, WatchSpec order, Function<WatchCursor, String> cursors) {
+    this.call = call;
+    this.withValues = order.withValues();
+    this.cursors = cursors;
+  }
+
+  @Override
+  public boolean isReady() {
+    return !over;
+  }
+
+  @Override
+  public void add(WatchScan.Sent sent) {
+    changes = ChangeJson.withRoom(changes, sent.lineBytesMax());
+    separate();
+    ChangeJson.write(changes, sent.change(), withValues);
+    changes.u8('}');
+  }
+
+  @Override
+  public void synced(WatchCursor cursor) {
+    separate();
+    changes.raw(ascii("{\"op\":\"synced\"}"));
+  }
+
+  private void separate() {
+    if (bytes() > 0) {
+      changes.u8(',');
+    }
+  }
+
+  @Override
+  public int bytes() {
+    return changes.length() - START.length;
+  }
+
+  @Override
+  public long heldBytes() {
+    return 2L * changes.length() + sentBytes;
+  }
+
+  @Override
+  public boolean isFull() {
+    return bytes() >= FULL_BYTES;
+  }
+
+  @Override
+  public void send(WatchCursor cursor) {
+    over = true;
+    Bytes json = changes.raw(ascii("],\"cursor\":\"" + cursors.apply(cursor) + "\"}")).toBytes();
+    changes = new ByteWriter().raw(START);
+    sentBytes = json.length();
+    call.answer(Reply.body(Outcome.OK, json, "application/json"));
+  }
+
+  @Override
+  public void gone(ChangeRead.Reason reason) {
+    refuse(Reply.of(Outcome.GONE, reason.text()));
+  }
+
+  @Override
+  public void refuse(Reply why) {
+    over = true;
+    call.answer(why);
+  }
+
+  /** The time to take an ordinary answer is limited anyway. */
+  @Override
+  public void abortIfStalled(long nanos) {}
+
+  @Override
+  public void end(WatchCursor cursor) {
+    send(cursor);
+  }
+
+  private static byte[] ascii(String text) {
+    return text.getBytes(StandardCharsets.US_ASCII);
+  }
+}

@@ -1,0 +1,379 @@
+package io.raftwood.server.http.watch;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.change.Change;
+import io.raftwood.change.ChangeFilter;
+import io.raftwood.change.ChangePosition;
+import io.raftwood.raft.failure.GroupUnavailableException;
+import io.raftwood.raft.failure.OverloadedException;
+import io.raftwood.watch.ChangeFeed;
+import io.raftwood.watch.ChangeRead;
+import io.raftwood.watch.Watcher;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+
+/**
+ * What one watcher is sent, step by step: changes of all groups; before that the state, if it is
+ * wanted. Pages of the state are mixed with the changes of what was sent already, so that a store
+ * of any size comes to an end, and nothing is older than what was sent before. Used by one thread
+ * after the other.
+ */
+final class WatchScan implements AutoCloseable {
+  /** What one look for changes brings; a single change can be longer. */
+  private static final int STEP_BYTES = 16 << 10;
+
+  private final ChangeFeed feed;
+  private final ChangeFilter filter;
+  private final Watcher watcher;
+  private final PendingPage page;
+  private final LargeValues values;
+  private final Watchers.Registration seat;
+  private final Set<String> ended = new HashSet<>();
+  private final Function<String, CompletableFuture<ChangePosition>> newest;
+  private boolean opening;
+  private List<String> groups = List.of();
+  private WatchCursor cursor;
+
+  /** The group whose transaction may be sent in part: no other comes between. */
+  private Optional<String> unfinished;
+
+  /** Where a watch begins. */
+  enum Start {
+    /** With the next change. */
+    NOW,
+    /** With the state. */
+    STATE,
+    /** Where another one has ended. */
+    CURSOR
+  }
+
+  /**
+   * Begins.
+   *
+   * @param newest a place of a group behind everything that was acknowledged before: where it
+   *     begins, with the state or without
+   * @param wake told that there may be something new, as {@link ChangeFeed#watch} says
+   */
+  WatchScan(
+      ChangeFeed feed,
+      WatchSpec order,
+      Function<String, CompletableFuture<ChangePosition>> newest,
+      Watchers.Registration seat,
+      Runnable wake) {
+    this.feed = feed;
+    this.filter = order.filter();
+    this.page = new PendingPage(new StatePages(feed, filter, order.withValues()), seat);
+    this.newest = newest;
+    this.values = new LargeValues(feed, order.withValues());
+    this.seat = seat;
+    this.opening = order.start() == Start.NOW;
+    this.cursor = order.cursor();
+    // A cursor names the group last that has moved last.
+    this.unfinished = cursor.groups().stream().map(WatchCursor.InGroup::group).reduce((a, b) -> b);
+    this.groups = feed.groups(filter);
+    if (groups.isEmpty()) {
+      throw new GroupUnavailableException("this node does not know the cluster map yet");
+    }
+    if (order.start() == Start.STATE) {
+      cursor = cursor.with(Optional.of(InitialStateCursor.before(groups.get(0))));
+    }
+    this.watcher = feed.watch(filter, wake);
+  }
+
+  /** A change, and where who has seen it stands. */
+  record Sent(Change change, WatchCursor cursor) {
+    /** At most so long is its line; an event has the cursor twice. */
+    int lineBytesMax() {
+      return ChangeJson.bytesMax(change) + 2 * cursor.textBytesMax();
+    }
+
+    /** What the change and its line take in memory. */
+    long memoryBytes() {
+      return (long) change.name().length()
+          + change.value().map(Bytes::length).orElse(0)
+          + lineBytesMax();
+    }
+  }
+
+  /**
+   * What a step has found.
+   *
+   * @param changes to be sent; may be none
+   * @param rest what is to be done now
+   */
+  record Step(List<Sent> changes, Rest rest) {}
+
+  /** What follows a step. */
+  enum Rest {
+    /** Another one. */
+    MORE,
+    /** The state was sent; then another step. */
+    SYNCED,
+    /** Nothing until the next wake. */
+    NOTHING,
+    /** This replica is a little behind another one: another step soon. */
+    SOON,
+    /** Other watchers have the memory: another step after a pause. */
+    CROWDED
+  }
+
+  /** The changes from the cursor on are not to be had any more. */
+  static final class GoneException extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    private final ChangeRead.Reason reason;
+
+    GoneException(ChangeRead.Reason reason) {
+      super(reason.text(), null, false, false);
+      this.reason = reason;
+    }
+
+    ChangeRead.Reason reason() {
+      return reason;
+    }
+  }
+
+  /** Everything before was found. */
+  WatchCursor cursor() {
+    return cursor;
+  }
+
+  /**
+   * Whether the cursor still lacks groups: whoever went on there would get all of their changes.
+   */
+  boolean isOpening() {
+    return opening;
+  }
+
+  /** The groups that it watches. */
+  List<String> watched() {
+    return groups;
+  }
+
+  /** What it keeps in memory between two steps. */
+  long heldBytes() {
+    return 2L * cursor.textBytesMax() + page.heldBytes();
+  }
+
+  /** There may be something new. */
+  void woken() {
+    ended.clear();
+  }
+
+  /**
+   * Takes the next step; not before the last one has completed. Fails with {@link GoneException},
+   * or as the feed does: then the same step can be tried again.
+   */
+  CompletableFuture<Step> next() {
+    if (ended.isEmpty()) {
+      groups = feed.groups(filter);
+    }
+    List<String> all = groups();
+    // First of all, so that no change is told with a cursor that lacks a group.
+    for (String group : all) {
+      if (cursor.in(group).isEmpty()) {
+        return begin(group);
+      }
+    }
+    opening = false;
+    if (unfinished.isPresent()) {
+      return changes(unfinished.get());
+    }
+    for (String group : all) {
+      if (!ended.contains(group)) {
+        return changes(group);
+      }
+    }
+    if (cursor.state().isEmpty()) {
+      return step(Rest.NOTHING);
+    }
+    return page.get().isPresent() ? page() : readPage(cursor.state().get());
+  }
+
+  /** Those that are there, and those that were; of the state's those that were begun. */
+  private List<String> groups() {
+    List<String> all = new ArrayList<>();
+    cursor.groups().forEach(one -> all.add(one.group()));
+    Optional<InitialStateCursor> state = cursor.state();
+    for (String group : groups) {
+      boolean begun = state.isEmpty() || group.equals(state.get().group());
+      if (begun && cursor.in(group).isEmpty()) {
+        all.add(group);
+      }
+    }
+    return all;
+  }
+
+  /** A group that came later is followed from its beginning. */
+  private CompletableFuture<Step> begin(String group) {
+    if (cursor.state().isEmpty() && !opening) {
+      cursor = cursor.with(group, ChangePosition.FIRST);
+      return step(Rest.MORE);
+    }
+    return newest
+        .apply(group)
+        .thenApply(
+            end -> {
+              cursor = cursor.with(group, end);
+              return new Step(List.of(), Rest.MORE);
+            });
+  }
+
+  private CompletableFuture<Step> changes(String group) {
+    ChangePosition from = cursor.in(group).orElseThrow();
+    return watcher
+        .read(group, from, STEP_BYTES)
+        .thenCompose(read -> take(group, read))
+        .exceptionallyCompose(
+            failure ->
+                failure.getCause() instanceof OverloadedException
+                    ? crowded()
+                    : CompletableFuture.failedFuture(failure));
+  }
+
+  private CompletableFuture<Step> take(String group, ChangeRead read) {
+    if (read instanceof ChangeRead.Gone gone) {
+      throw new GoneException(gone.reason());
+    }
+    ChangeRead.Page found = (ChangeRead.Page) read;
+    Optional<InitialStateCursor> sent = cursor.state().filter(state -> state.group().equals(group));
+    // A page of the state that waits comes before the changes behind its moment.
+    Optional<ChangePosition> limit =
+        sent.flatMap(state -> page.get()).flatMap(StatePages.Page::place);
+    List<Sent> changes = new ArrayList<>(found.changes().size());
+    for (Change change : found.changes()) {
+      boolean early = limit.filter(moment -> change.next().compareTo(moment) > 0).isEmpty();
+      if (!early || !sent.map(state -> state.covers(change)).orElse(true)) {
+        continue;
+      }
+      if (values.isNeededFor(change)) {
+        // It makes a step of its own: there may be no room for several.
+        return changes.isEmpty()
+            ? large(group, sent(group, change))
+            : sendFirst(group, changes, admit(changes));
+      }
+      changes.add(sent(group, change));
+    }
+    int admitted = admit(changes);
+    if (admitted < changes.size()) {
+      return sendFirst(group, changes, admitted);
+    }
+    moveBehind(group, changes);
+    boolean reached = limit.filter(moment -> found.next().compareTo(moment) >= 0).isPresent();
+    if (!reached) {
+      cursor = cursor.with(group, found.next());
+    } else if (limit.get().compareTo(cursor.in(group).orElseThrow()) > 0) {
+      // Never back: a page of an older moment is to be read again.
+      cursor = cursor.with(group, limit.get());
+    }
+    if (found.end() || reached) {
+      ended.add(group);
+      unfinished = Optional.empty();
+    }
+    return step(changes, Rest.MORE);
+  }
+
+  /** Until the state is sent the client's copy is not whole anyway, and changes are left out. */
+  private Sent sent(String group, Change change) {
+    return new Sent(
+        cursor.state().isPresent() ? change.withMore(false) : change,
+        cursor.with(group, change.next()));
+  }
+
+  private int admit(List<Sent> changes) {
+    return seat.memory().admit(changes, 0);
+  }
+
+  /** The others are read again. */
+  private CompletableFuture<Step> sendFirst(String group, List<Sent> changes, int count) {
+    if (count == 0) {
+      return crowded();
+    }
+    List<Sent> first = List.copyOf(changes.subList(0, count));
+    moveBehind(group, first);
+    return step(first, Rest.MORE);
+  }
+
+  private void moveBehind(String group, List<Sent> changes) {
+    if (!changes.isEmpty()) {
+      Sent last = changes.get(changes.size() - 1);
+      cursor = last.cursor();
+      unfinished = last.change().more() ? Optional.of(group) : Optional.empty();
+    }
+  }
+
+  /** Watchers that kept their pages while they wait could wait for each other. */
+  private CompletableFuture<Step> crowded() {
+    page.drop();
+    return step(Rest.CROWDED);
+  }
+
+  private CompletableFuture<Step> large(String group, Sent sent) {
+    if (!seat.memory().tryTake(sent.memoryBytes() + LargeValues.memoryBytes(sent.change()))) {
+      return crowded();
+    }
+    return values
+        .read(group, sent.change())
+        .thenCompose(
+            filled ->
+                filled.isEmpty()
+                    ? step(Rest.SOON)
+                    : sendFirst(group, List.of(new Sent(filled.get(), sent.cursor())), 1));
+  }
+
+  private CompletableFuture<Step> readPage(InitialStateCursor from) {
+    return page.read(cursor)
+        .thenCompose(
+            kept -> {
+              // Changes up to the page's moment come first.
+              ended.remove(from.group());
+              return step(kept ? Rest.MORE : Rest.CROWDED);
+            });
+  }
+
+  /** All changes before the page's moment were sent, unless this node has not come so far. */
+  private CompletableFuture<Step> page() {
+    InitialStateCursor from = cursor.state().orElseThrow();
+    StatePages.Page read = page.get().orElseThrow();
+    ChangePosition here = cursor.in(from.group()).orElseThrow();
+    int order = read.place().map(place -> place.compareTo(here)).orElse(0);
+    if (order != 0) {
+      if (order < 0) {
+        // An older replica has answered: changes between its moment and here would be missing.
+        page.drop();
+      }
+      ended.remove(from.group());
+      return step(Rest.SOON);
+    }
+    ended.remove(from.group());
+    List<Sent> records = page.take(cursor, STEP_BYTES);
+    cursor = cursor.with(read.upTo().or(() -> behind(from.group())));
+    return step(records, cursor.state().isPresent() ? Rest.MORE : Rest.SYNCED);
+  }
+
+  /** The beginning of the next group. */
+  private Optional<InitialStateCursor> behind(String group) {
+    int next = groups.indexOf(group) + 1;
+    return next < groups.size()
+        ? Optional.of(InitialStateCursor.before(groups.get(next)))
+        : Optional.empty();
+  }
+
+  private static CompletableFuture<Step> step(Rest rest) {
+    return step(List.of(), rest);
+  }
+
+  private static CompletableFuture<Step> step(List<Sent> changes, Rest rest) {
+    return CompletableFuture.completedFuture(new Step(changes, rest));
+  }
+
+  @Override
+  public void close() {
+    watcher.close();
+  }
+}

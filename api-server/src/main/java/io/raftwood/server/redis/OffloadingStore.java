@@ -1,0 +1,135 @@
+package io.raftwood.server.redis;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.raft.AdmissionBudget;
+import io.raftwood.raft.Replicated;
+import io.raftwood.raft.RequestOptions;
+import io.raftwood.raft.failure.OverloadedException;
+import io.raftwood.redis.GenericCommand;
+import io.raftwood.redis.Invocation;
+import io.raftwood.redis.ObjectRead;
+import io.raftwood.redis.RedisCommand;
+import io.raftwood.redis.RedisErrors;
+import io.raftwood.redis.RedisLimits;
+import io.raftwood.redis.RedisListing;
+import io.raftwood.redis.RedisRead;
+import io.raftwood.redis.RedisReply;
+import io.raftwood.redis.RedisTransaction;
+import io.raftwood.redis.store.RedisStore;
+import io.raftwood.server.http.call.LongReads;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.LongConsumer;
+
+/**
+ * A store that reads much where nobody waits for the thread. Each connection has one such read at
+ * most, so they only wait for their turn there. Nobody knows before how large an object is, and
+ * most are small: so the first look may only be a short one.
+ *
+ * @param handedOver bounds the long replies that wait for their I/O threads, which encode them more
+ *     slowly than they are read
+ */
+record OffloadingStore(RedisStore store, LongReads threads, AdmissionBudget handedOver)
+    implements RedisStore {
+  private static final int COUNTED_BYTES_MIN = 256 << 10;
+
+  OffloadingStore(RedisStore store, LongReads threads) {
+    this(store, threads, new AdmissionBudget(32 << 20));
+  }
+
+  @Override
+  public CompletableFuture<Replicated<RedisReply>> execute(
+      RedisCommand command, RequestOptions options) {
+    if (hasManyKeys(command) || command instanceof RedisTransaction calls && mayBeLong(calls)) {
+      return executeApart(command, options);
+    }
+    return isOfAnySize(command)
+        ? store
+            .execute(brief(command), options)
+            .thenCompose(answer -> answerOf(command, answer, options))
+        : store.execute(command, options);
+  }
+
+  @Override
+  public CompletableFuture<Replicated<RedisReply>> list(
+      RedisListing listing, RequestOptions options, LongConsumer memory) {
+    return store.list(listing, options, memory);
+  }
+
+  @Override
+  public List<RedisReply> getByLease(List<Bytes> keys) {
+    return store.getByLease(keys);
+  }
+
+  /** Whether {@code command} reads so many keys that others would wait. */
+  static boolean hasManyKeys(RedisCommand command) {
+    return command instanceof RedisRead read && read.keys().size() > RedisLimits.FEW_KEYS;
+  }
+
+  /** Whether it is a read whose work shows only when it runs. */
+  private static boolean isOfAnySize(RedisCommand command) {
+    return command instanceof RedisRead.OfObjects read && !read.isShort()
+        || command instanceof GenericCommand && !command.writes();
+  }
+
+  private static RedisCommand brief(RedisCommand read) {
+    return read instanceof GenericCommand generic
+        ? generic.inMode(Invocation.Mode.BRIEF)
+        : new RedisRead.IfShort((RedisRead.OfObjects) read);
+  }
+
+  /** What writes is carried out elsewhere anyway. */
+  private static boolean mayBeLong(RedisTransaction calls) {
+    return !calls.writes()
+        && (calls.watched().size() + calls.calls().size() > RedisLimits.FEW_KEYS
+            || calls.calls().stream().anyMatch(call -> hasManyKeys(call) || isOfAnySize(call))
+            || calls.calls().stream().filter(OffloadingStore::readsMoreThanItReplies).count() > 1);
+  }
+
+  /** The limit on a transaction's replies does not bound these: a long value gives a short one. */
+  private static boolean readsMoreThanItReplies(RedisCommand call) {
+    return call instanceof RedisRead.GetRange
+        || call instanceof ObjectRead.FieldLength
+        || call instanceof ObjectRead.HasElements;
+  }
+
+  private CompletableFuture<Replicated<RedisReply>> answerOf(
+      RedisCommand read, Replicated<RedisReply> answer, RequestOptions options) {
+    // What travelled with others is asked again alone: long replies must not wait for each other.
+    return answer.value().equals(RedisErrors.LONG) && options.bundle().isEmpty()
+        ? executeApart(read, options)
+        : CompletableFuture.completedFuture(answer);
+  }
+
+  private CompletableFuture<Replicated<RedisReply>> executeApart(
+      RedisCommand read, RequestOptions options) {
+    RequestOptions apart =
+        new RequestOptions(
+            options.consistency(),
+            options.staleFallback(),
+            options.deadline(),
+            options.idempotencyKey(),
+            threads.executor());
+    return threads
+        .queue(options.deadline(), () -> store.execute(read, apart))
+        .thenCompose(answer -> handOver(answer, options.executor()));
+  }
+
+  private CompletableFuture<Replicated<RedisReply>> handOver(
+      Replicated<RedisReply> answer, Executor ioThread) {
+    long bytes = OutputBufferAccount.length(answer.value());
+    if (bytes < COUNTED_BYTES_MIN) {
+      return CompletableFuture.completedFuture(answer);
+    }
+    if (!handedOver.tryAcquire(bytes)) {
+      throw new OverloadedException("too many long replies wait for their turn");
+    }
+    return CompletableFuture.supplyAsync(
+        () -> {
+          handedOver.release(bytes);
+          return answer;
+        },
+        ioThread);
+  }
+}

@@ -1,0 +1,126 @@
+package io.raftwood.server.redis;
+
+import io.raftwood.raft.transaction.Transaction;
+import io.raftwood.redis.CommandFlag;
+import io.raftwood.redis.RedisReply;
+import io.raftwood.redis.RedisSyntaxException;
+import io.raftwood.server.http.call.ByteBudget;
+import io.raftwood.server.redis.resp.ReplyWriter;
+import java.util.List;
+
+/**
+ * What waits for one client, counted in the memory for the answers of all. Most libraries send a
+ * whole pipeline before they take the first reply, so there must be room for many; but who takes
+ * none must not fill the memory of all. For one thread.
+ */
+final class OutputBufferAccount {
+  /** So little is not worth counting. */
+  private static final int FREE_BYTES = 16 << 10;
+
+  /** So much every client may leave, unless there are thousands. */
+  private static final int ALWAYS_BYTES = 64 << 10;
+
+  /** With more, no further call is carried out: enough for a million short replies. */
+  private static final int BYTES_MAX = 8 << 20;
+
+  private static final RedisReply.Error NO_ROOM =
+      new RedisReply.Error(
+          "TRYAGAIN", "overloaded, nothing was done: too many long replies wait for their clients");
+
+  private final ReplyWriter replies;
+  private final ByteBudget answers;
+  private long counted;
+  private boolean closed;
+
+  /** Counts in {@code answers} what waits in {@code replies}. */
+  OutputBufferAccount(ReplyWriter replies, ByteBudget answers) {
+    this.replies = replies;
+    this.answers = answers;
+  }
+
+  /** What to say to a call that has only read: {@code reply} if {@code answers} has room for it. */
+  static RedisReply admitted(RedisReply reply, ByteBudget answers) {
+    return hasRoom(length(reply), answers) ? reply : NO_ROOM;
+  }
+
+  /** Refuses, before anything is done, what may be answered with so many bytes. */
+  static void requireRoom(long bytes, ByteBudget answers) {
+    if (!hasRoom(bytes, answers)) {
+      throw new RedisSyntaxException(NO_ROOM);
+    }
+  }
+
+  /** Whether {@code call} may be carried out: a write's reply cannot be given up afterwards. */
+  static boolean hasRoomFor(ParsedRequest call, ByteBudget answers) {
+    return !call.writes()
+        || !call.reads()
+        || answers.hasRoom(
+            call.has(CommandFlag.SCRIPT)
+                ? Transaction.LARGE_RESULTS_BYTES_MAX
+                : Transaction.RESULTS_BYTES_MAX);
+  }
+
+  /** Refuses {@code call} unless it {@link #hasRoomFor has room}. */
+  static void requireRoomFor(ParsedRequest call, ByteBudget answers) {
+    if (!hasRoomFor(call, answers)) {
+      throw new RedisSyntaxException(NO_ROOM);
+    }
+  }
+
+  private static boolean hasRoom(long bytes, ByteBudget answers) {
+    return bytes <= FREE_BYTES || answers.hasRoom(bytes);
+  }
+
+  /** The bytes of the values in {@code reply}. */
+  static long length(RedisReply reply) {
+    if (reply instanceof RedisReply.Bulk bulk) {
+      return bulk.value().length();
+    }
+    if (reply instanceof RedisReply.Resp3 value) {
+      return value.text().length();
+    }
+    if (reply instanceof RedisReply.Status status) {
+      return status.text().length();
+    }
+    if (reply instanceof RedisReply.Error error) {
+      return (long) error.code().length() + error.message().length();
+    }
+    if (reply instanceof RedisReply.Array array) {
+      return length(array.replies());
+    }
+    return reply instanceof RedisReply.Shaped shaped ? length(shaped.replies()) : 0;
+  }
+
+  private static long length(List<RedisReply> replies) {
+    return replies.stream().mapToLong(OutputBufferAccount::length).sum();
+  }
+
+  /** Whether there may be one more; up to {@code share} bytes every client may leave. */
+  boolean leaveRoom(int share) {
+    count();
+    long bytes = replies.held();
+    return bytes <= Math.min(ALWAYS_BYTES, share) || bytes <= BYTES_MAX && answers.isHalfFree();
+  }
+
+  /** Counts what waits now; when there is more, and when the client has taken some. */
+  void count() {
+    long bytes = closed || replies.held() <= FREE_BYTES ? 0 : replies.held();
+    if (bytes > counted) {
+      answers.acquire(bytes - counted);
+    } else if (bytes < counted) {
+      answers.release(counted - bytes);
+    }
+    counted = bytes;
+  }
+
+  /** Whether the heap is in danger, and this client leaves more than its {@code share}. */
+  boolean isTooMuch(int share) {
+    return counted > Math.min(ALWAYS_BYTES, share) && answers.isOverdrawn();
+  }
+
+  /** The client takes no more. */
+  void close() {
+    closed = true;
+    count();
+  }
+}

@@ -1,0 +1,102 @@
+package io.raftwood.server.redis;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.redis.CommandFlag;
+import io.raftwood.redis.RedisCommand;
+import io.raftwood.redis.RedisListing;
+import io.raftwood.redis.RedisRead;
+import io.raftwood.redis.RedisReply;
+import io.raftwood.redis.RedisSyntaxException;
+import io.raftwood.redis.machine.CommandTable;
+import io.raftwood.server.redis.LocalCommand.Within;
+import io.raftwood.server.redis.resp.Request;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * A request as it is understood; one of the last three is there.
+ *
+ * @param name the command's; empty if there is no such command
+ * @param begunNanos when it was there, in the scale of {@link System#nanoTime}
+ * @param data what the store is asked
+ * @param own a command about the connection or the node
+ * @param refusal why it is not carried out
+ */
+record ParsedRequest(
+    String name,
+    Request request,
+    long begunNanos,
+    Optional<RedisCommand> data,
+    Optional<LocalCommand> own,
+    Optional<RedisReply.Error> refusal) {
+  /** Understands {@code request}; {@code commands} are those about connection and node. */
+  static ParsedRequest of(Request request, Map<String, LocalCommand> commands, long begunNanos) {
+    if (request.refusal().isPresent()) {
+      return refused("", request, begunNanos, request.refusal().get());
+    }
+    String name = LocalCommand.lower(request.words().get(0));
+    try {
+      Optional<RedisCommand> data = CommandTable.parse(name, request.words());
+      if (data.isPresent()) {
+        return new ParsedRequest(
+            name, request, begunNanos, data, Optional.empty(), Optional.empty());
+      }
+    } catch (RedisSyntaxException e) {
+      return refused(name, request, begunNanos, e.reply());
+    }
+    Optional<LocalCommand> own = Optional.ofNullable(commands.get(name));
+    return own.isPresent()
+        ? new ParsedRequest(name, request, begunNanos, Optional.empty(), own, Optional.empty())
+        : refused("", request, begunNanos, UnknownCommand.reply(request.words()));
+  }
+
+  private static ParsedRequest refused(
+      String name, Request request, long begunNanos, RedisReply.Error refusal) {
+    return new ParsedRequest(
+        name, request, begunNanos, Optional.empty(), Optional.empty(), Optional.of(refusal));
+  }
+
+  /** Whether it may change data. */
+  boolean writes() {
+    return data.filter(RedisCommand::writes).isPresent();
+  }
+
+  /** Whether it answers with data. */
+  boolean reads() {
+    return !writes() || data.get().answersWithValue();
+  }
+
+  /** Whether its entry in the command table has {@code flag}. */
+  boolean has(CommandFlag flag) {
+    return data.isPresent() && data.get().has(flag);
+  }
+
+  /** Its key, if it is a {@code GET}. */
+  Optional<Bytes> getsKey() {
+    return data.isPresent() && data.get() instanceof RedisRead.Get get
+        ? Optional.of(get.key())
+        : Optional.empty();
+  }
+
+  /** Whether it looks at all keys. */
+  boolean lists() {
+    return data.filter(RedisListing.class::isInstance).isPresent();
+  }
+
+  /** Whether it is carried out without neighbours: others would wait for their answers. */
+  boolean isAlone() {
+    return lists()
+        || has(CommandFlag.ALL_GROUPS)
+        || data.filter(OffloadingStore::hasManyKeys).isPresent();
+  }
+
+  /** Whether it is carried out even in the middle of a transaction. */
+  boolean isAtOnce() {
+    return own.filter(command -> command.within() == Within.AT_ONCE).isPresent();
+  }
+
+  /** Whether it can be carried out together with {@code first}, its predecessor. */
+  boolean joins(ParsedRequest first) {
+    return data.isPresent() && !isAlone() && writes() == first.writes();
+  }
+}

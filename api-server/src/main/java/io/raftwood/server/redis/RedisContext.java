@@ -1,0 +1,79 @@
+package io.raftwood.server.redis;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.raft.Bundle;
+import io.raftwood.raft.Deadline;
+import io.raftwood.raft.ReadConsistency;
+import io.raftwood.raft.RequestOptions;
+import io.raftwood.redis.store.RedisStore;
+import io.raftwood.server.http.SharedServerContext;
+import io.raftwood.server.http.slow.SlowRequest;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/**
+ * What all connections share. Thread-safe.
+ *
+ * @param shared with HTTP
+ * @param store for data
+ * @param bundles makes what neighbouring calls travel with
+ * @param commands those about a connection or the node, by name
+ * @param metrics counts
+ */
+record RedisContext(
+    SharedServerContext shared,
+    RedisStore store,
+    Supplier<Bundle> bundles,
+    Map<String, LocalCommand> commands,
+    RedisMetrics metrics) {
+
+  /**
+   * What a call travels with. No client of Redis could be told that an answer is stale, so none is.
+   */
+  static RequestOptions options(
+      SharedServerContext shared, Executor executor, Optional<Bundle> bundle) {
+    Deadline deadline = Deadline.after(shared.settings().timeouts().request());
+    return new RequestOptions(
+        ReadConsistency.LEASE, false, deadline, Optional.empty(), executor, bundle);
+  }
+
+  /** Notes that {@code call} was answered. */
+  void answered(Session session, ParsedRequest call, String outcome) {
+    long nanos = System.nanoTime() - call.begunNanos();
+    metrics.answered(call.name(), outcome, nanos);
+    if (shared.slow().isSlow(nanos)) {
+      shared.slow().add(slow(session, call, outcome, nanos));
+    }
+  }
+
+  /** What each connection may have waiting now. */
+  ConnectionQuota share() {
+    return new ConnectionQuota(metrics.connections());
+  }
+
+  private static SlowRequest slow(Session session, ParsedRequest call, String outcome, long nanos) {
+    long millis = TimeUnit.NANOSECONDS.toMillis(nanos);
+    return new SlowRequest(
+        "redis-" + session.id(),
+        Instant.now().minusNanos(nanos).truncatedTo(ChronoUnit.MILLIS),
+        "redis-" + call.name(),
+        target(call),
+        session.client().getHostString(),
+        outcome,
+        millis,
+        millis);
+  }
+
+  /** The command and its first word, mostly a key; passwords are not kept. */
+  private static String target(ParsedRequest call) {
+    List<Bytes> words = call.request().words();
+    boolean keyed = call.data().isPresent() && words.size() > 1;
+    return keyed ? call.name() + " " + UnknownCommand.shown(words.get(1)) : call.name();
+  }
+}

@@ -1,0 +1,87 @@
+package io.raftwood.server.warmup;
+
+import io.prometheus.metrics.core.metrics.GaugeWithCallback;
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import io.raftwood.admin.HealthCheck;
+import io.raftwood.cluster.NodeRecord;
+import io.raftwood.membership.report.StatusBoard;
+import io.raftwood.membership.report.WarmingNodes;
+import io.raftwood.peer.PeerMessageKind;
+import io.raftwood.peer.PeerTransport;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+
+/** Who is told that this node warms up: load balancers, other nodes, monitoring. Thread-safe. */
+public final class WarmUpStatus {
+  private static final Duration TELL_TIME = Duration.ofSeconds(1);
+
+  private final String self;
+  private final BooleanSupplier warming;
+  private final Supplier<List<NodeRecord>> nodes;
+  private final StatusBoard board;
+
+  /** Whether the node has called itself ready: another one that gets warm does not change that. */
+  private volatile boolean serving;
+
+  /** Of the one of {@code nodes} that is called {@code self}; it is slow while {@code warming}. */
+  public WarmUpStatus(
+      String self, BooleanSupplier warming, Supplier<List<NodeRecord>> nodes, StatusBoard board) {
+    this.self = self;
+    this.warming = warming;
+    this.nodes = nodes;
+    this.board = board;
+  }
+
+  /**
+   * The other checks of {@code /readyz}, and one for the warm-up while that is under way. It fails
+   * only if clients have a warm node to go to: slow answers are better than none.
+   */
+  public List<HealthCheck> addTo(List<HealthCheck> others) {
+    if (!warming.getAsBoolean()) {
+      return others;
+    }
+    boolean needed = serving || nodes.get().stream().noneMatch(this::isAnotherWarmNode);
+    if (needed && others.stream().allMatch(HealthCheck::passed)) {
+      serving = true;
+    }
+    List<HealthCheck> checks = new ArrayList<>(others);
+    checks.add(
+        new HealthCheck(
+            "warm-up",
+            needed,
+            needed
+                ? "in progress; the node already serves requests"
+                : "in progress; other nodes are warm"));
+    return checks;
+  }
+
+  /** A node can catch up before the first report reaches it: who was not heard yet may be warm. */
+  private boolean isAnotherWarmNode(NodeRecord node) {
+    return !node.name().equals(self)
+        && board.mayBeUp(node.name())
+        && !board.warming().contains(node.name());
+  }
+
+  /** Tells the nodes, while it is so. Older builds refuse the message. */
+  public void tell(PeerTransport transport) {
+    if (warming.getAsBoolean()) {
+      for (NodeRecord node : nodes.get()) {
+        var unused =
+            transport.call(
+                node.raft(), PeerMessageKind.WARMING, WarmingNodes.message(self), TELL_TIME);
+      }
+    }
+  }
+
+  /** Shows it in {@code /metrics}. */
+  public void register(PrometheusRegistry registry) {
+    GaugeWithCallback.builder()
+        .name("raftwood_warming_up")
+        .help("1 while the node warms up after its start, then 0.")
+        .callback(callback -> callback.call(warming.getAsBoolean() ? 1 : 0))
+        .register(registry);
+  }
+}

@@ -1,0 +1,108 @@
+package io.raftwood.kv.machine;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.kv.KvLimits;
+import io.raftwood.kv.KvResult;
+import io.raftwood.kv.KvResult.Listed;
+import io.raftwood.kv.RecordId;
+import io.raftwood.kv.RecordKind;
+import io.raftwood.raft.machine.QueryClock;
+import io.raftwood.storage.StorageCursor;
+import io.raftwood.storage.StorageView;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Collects one page while rows pass by. Used by one thread, within one query. */
+final class PageCollector {
+  private final QueryClock clock;
+  private final long offset;
+  private final int size;
+  private final boolean withValues;
+  private final List<Listed> records = new ArrayList<>();
+  private long passed;
+  private long bytes;
+  private boolean tooLarge;
+  private Bytes last = Bytes.EMPTY;
+
+  /** A page of {@code size} records behind {@code offset} positions. */
+  PageCollector(QueryClock clock, long offset, int size, boolean withValues) {
+    this.clock = clock;
+    this.offset = offset;
+    this.size = size;
+    this.withValues = withValues;
+  }
+
+  /** Positions left to skip. */
+  long toSkip() {
+    return offset - passed;
+  }
+
+  /** Passes by {@code positions} without looking, not more than {@link #toSkip}. */
+  void skip(long positions) {
+    passed += positions;
+  }
+
+  /** Whether the page has all its records. */
+  boolean isFull() {
+    return records.size() == size;
+  }
+
+  /**
+   * Takes records until the rows or the page end. The rows are those of records, by slot.
+   *
+   * @param view where {@code rows} are from, of one moment
+   * @return whether the page ended first: full in number or bytes, and more rows there are
+   */
+  boolean takeAll(StorageView view, StorageCursor rows) {
+    while (rows.next()) {
+      if (toSkip() > 0) {
+        passed++;
+      } else if (isFull() || !takeOne(view, rows)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private boolean takeOne(StorageView view, StorageCursor rows) {
+    RecordId id = RowKeys.recordId(rows.key());
+    return take(rows.key(), id, RecordLocation.of(view, id, rows.value()));
+  }
+
+  /**
+   * Takes one record, unless it has expired; its position counts in either case.
+   *
+   * @return whether the page had room for its bytes; if not, it is not passed
+   */
+  boolean take(Bytes rowKey, RecordId id, RecordRow row) {
+    if (row.liveAt(clock)) {
+      boolean valued = withValues && id.kind() != RecordKind.SET_MEMBER;
+      Optional<Bytes> value =
+          valued ? Optional.of(RecordReader.shownValue(id.kind(), row)) : Optional.empty();
+      Listed listed = new Listed(id, row.version(), value);
+      bytes += listed.bytes();
+      tooLarge = bytes > KvLimits.PAGE_BYTES_MAX && !records.isEmpty();
+      if (tooLarge) {
+        return false;
+      }
+      records.add(listed);
+    }
+    passed++;
+    last = rowKey;
+    return true;
+  }
+
+  /** The page, refused if it would have become too large. */
+  KvResult page(boolean end) {
+    return tooLarge
+        ? new KvResult.PageTooLarge()
+        : new KvResult.Page(List.copyOf(records), end, passed, Optional.empty());
+  }
+
+  /** The page of a scan: never refused, but ended before what it has no room for. */
+  KvResult scanPage(boolean end) {
+    Optional<Bytes> place = end ? Optional.empty() : Optional.of(last);
+    return new KvResult.Page(List.copyOf(records), end, 0, place);
+  }
+}

@@ -1,0 +1,159 @@
+package io.raftwood.kv.scan;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.kv.Folders;
+import io.raftwood.kv.KvGroups;
+import io.raftwood.kv.KvLimits;
+import io.raftwood.kv.KvQuery;
+import io.raftwood.kv.KvResult.Ranged;
+import io.raftwood.kv.NameRange;
+import io.raftwood.kv.RecordKind;
+import io.raftwood.raft.Replicated;
+import io.raftwood.raft.RequestOptions;
+import io.raftwood.raft.failure.GroupUnavailableException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * One page of names in order over the whole cluster. Slots spread the names over all groups, so
+ * each is asked for its part, with the options' consistency, and the parts are merged. Nothing
+ * blocks.
+ *
+ * <p>{@link Replicated#appliedIndex} of the answer is the group's if there is one only, else
+ * negative; it is stale if any answer was.
+ */
+public final class ClusterRangeScan {
+  /** What a group is asked for beyond its share, so that it seldom has to be asked again. */
+  private static final int SPARE = 8;
+
+  private final KvGroups groups;
+  private final Request request;
+  private final RequestOptions options;
+  private final List<RangePart> parts;
+  private final List<Named> records = new ArrayList<>();
+  private long bytes;
+  private int share;
+
+  private ClusterRangeScan(KvGroups groups, Request request, RequestOptions options) {
+    this.groups = groups;
+    this.request = request;
+    this.options = options;
+    this.parts =
+        groups.groups().stream().map(group -> new RangePart(group.name(), request)).toList();
+    // A folder usually has records in every group.
+    this.share =
+        parts.size() <= 1 || request.folders().isPresent()
+            ? request.limit()
+            : Math.min(request.limit(), request.limit() * 3 / (2 * parts.size()) + SPARE);
+  }
+
+  /**
+   * What to list.
+   *
+   * @param table of whatever kind, an unknown one has no records; empty = keys
+   * @param names from where to where
+   * @param reverse from the last name to the first
+   * @param limit most records of the page, 1..{@link KvLimits#PAGE_RECORDS_MAX}
+   * @param withValues whether values are wanted
+   * @param folders as in {@link KvQuery.Range}
+   */
+  public record Request(
+      Bytes table,
+      NameRange names,
+      boolean reverse,
+      int limit,
+      boolean withValues,
+      Optional<Folders> folders) {
+    /** Without folders. */
+    public Request(Bytes table, NameRange names, boolean reverse, int limit, boolean withValues) {
+      this(table, names, reverse, limit, withValues, Optional.empty());
+    }
+
+    /** The same for what is left behind the record or folder {@code last}. */
+    public Request behind(Bytes last) {
+      NameRange rest =
+          folders.map(cut -> cut.behind(names, last)).orElseGet(() -> names.behind(last, reverse));
+      return new Request(table, rest.intersect(names), reverse, limit, withValues, folders);
+    }
+  }
+
+  /** A record and what it is: only its group knows what a table holds. */
+  public record Named(RecordKind kind, Ranged record) {}
+
+  /**
+   * A page.
+   *
+   * @param records may be fewer than asked for, even none, before the end
+   * @param last the name to go on behind ({@link Request#behind}); empty = nothing follows
+   */
+  public record Page(List<Named> records, Optional<Bytes> last) {}
+
+  /** Reads one page; fails as {@link KvGroups#query}. */
+  public static CompletableFuture<Replicated<Page>> page(
+      KvGroups groups, Request request, RequestOptions options) {
+    ClusterRangeScan walk = new ClusterRangeScan(groups, request, options);
+    if (walk.parts.isEmpty()) {
+      return CompletableFuture.failedFuture(
+          new GroupUnavailableException("this node does not know the cluster map yet"));
+    }
+    return StepLoop.run(walk::round).thenApply(done -> walk.answer());
+  }
+
+  /** Asks all whose records are used up, at the same time, and merges; whether to do so again. */
+  private CompletableFuture<Boolean> round() {
+    if (options.deadline().passed()) {
+      return CompletableFuture.failedFuture(
+          new GroupUnavailableException("the deadline passed before the range scan was complete"));
+    }
+    int limit = share;
+    share = request.limit();
+    return CompletableFuture.allOf(
+            parts.stream()
+                .filter(RangePart::isDry)
+                .map(part -> part.ask(groups, limit, options))
+                .toArray(CompletableFuture<?>[]::new))
+        .thenApply(answered -> merge());
+  }
+
+  /** Takes records as long as it is known which comes next; whether a part must be asked again. */
+  private boolean merge() {
+    while (!isFull()) {
+      int first = -1;
+      for (int at = 0; at < parts.size(); at++) {
+        RangePart part = parts.get(at);
+        if (part.isDry()) {
+          return true;
+        }
+        if (part.hasNext() && (first < 0 || part.isBefore(parts.get(first)))) {
+          first = at;
+        }
+      }
+      if (first < 0) {
+        return false;
+      }
+      Named next = parts.get(first).next();
+      if (request.folders().isPresent()) {
+        parts.forEach(part -> part.passOver(next.record().name()));
+      }
+      records.add(next);
+      bytes += next.record().bytes();
+    }
+    return false;
+  }
+
+  private boolean isFull() {
+    return records.size() == request.limit() || bytes >= KvLimits.RANGE_BYTES_MAX;
+  }
+
+  private Replicated<Page> answer() {
+    boolean more = parts.stream().anyMatch(part -> part.hasNext() || part.isDry());
+    Optional<Bytes> last =
+        more ? Optional.of(records.get(records.size() - 1).record().name()) : Optional.empty();
+    return new Replicated<>(
+        new Page(records, last),
+        parts.size() == 1 ? parts.get(0).appliedIndex() : -1,
+        parts.stream().anyMatch(RangePart::isStale));
+  }
+}

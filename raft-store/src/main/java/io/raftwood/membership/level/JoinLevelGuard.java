@@ -1,0 +1,110 @@
+package io.raftwood.membership.level;
+
+import io.raftwood.cluster.ClusterMap;
+import io.raftwood.cluster.NodeRecord;
+import io.raftwood.cluster.command.ClusterCommand;
+import io.raftwood.raft.FeatureLevel;
+import io.raftwood.raft.failure.GroupUnavailableException;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.IntSupplier;
+import java.util.function.Supplier;
+
+/**
+ * Sees to it that a node becomes a member, or comes back on an empty disk, only if it reads the
+ * cluster's feature level: it has to note the level before the meta group's leader registers it.
+ * Thread-safe; no method blocks.
+ */
+public final class JoinLevelGuard {
+  private final Supplier<Optional<ClusterMap>> map;
+  private final MemberLevels members;
+  private final IntSupplier present;
+  private int coming = FeatureLevel.FIRST;
+
+  /**
+   * A door to the cluster of {@code map}.
+   *
+   * @param present the highest level of a group on this node
+   */
+  public JoinLevelGuard(
+      Supplier<Optional<ClusterMap>> map, MemberLevels members, IntSupplier present) {
+    this.map = map;
+    this.members = members;
+    this.present = present;
+  }
+
+  /**
+   * From now on who registers must have noted {@code level}: the meta group is about to be raised
+   * to it. What was let in before has been proposed when this returns.
+   */
+  synchronized void demand(int level) {
+    coming = level;
+  }
+
+  private synchronized int demanded() {
+    return Math.max(coming, present.getAsInt());
+  }
+
+  /**
+   * Has {@code proposal} proposed, unless {@code command} registers a node that does not read the
+   * level. Then the future fails with {@link GroupUnavailableException}.
+   */
+  public <T> CompletableFuture<T> admit(
+      ClusterCommand command, Supplier<CompletableFuture<T>> proposal) {
+    if (command instanceof ClusterCommand.RegisterIncarnation newcomer) {
+      return admit(newcomer, FeatureLevel.FIRST, proposal);
+    }
+    return proposal.get();
+  }
+
+  /**
+   * Whether the node called {@code name} was refused because its build knows no feature levels.
+   * Asks it again: it may have a newer one now.
+   */
+  public boolean tooOld(String name) {
+    if (demanded() == FeatureLevel.FIRST || !members.knowsNone(name)) {
+      return false;
+    }
+    map.get()
+        .ifPresent(
+            known ->
+                known
+                    .node(name)
+                    .ifPresent(node -> members.ask(known.clusterId(), node, FeatureLevel.FIRST)));
+    return true;
+  }
+
+  private <T> CompletableFuture<T> admit(
+      ClusterCommand.RegisterIncarnation newcomer,
+      int noted,
+      Supplier<CompletableFuture<T>> proposal) {
+    synchronized (this) {
+      if (noted >= demanded()) {
+        return proposal.get();
+      }
+    }
+    int level = demanded();
+    Optional<NodeRecord> node = map.get().flatMap(known -> known.node(newcomer.name()));
+    if (node.isEmpty()) {
+      // The answer will be that the cluster has no such node.
+      return proposal.get();
+    }
+    return members
+        .ask(map.get().orElseThrow().clusterId(), node.get(), level)
+        .thenCompose(
+            answer ->
+                answer
+                    .filter(said -> said.incarnation().equals(newcomer.incarnation()))
+                    .filter(said -> said.noted() >= level)
+                    .map(said -> admit(newcomer, said.noted(), proposal))
+                    .orElseGet(() -> refuse(newcomer, level)));
+  }
+
+  private static <T> CompletableFuture<T> refuse(
+      ClusterCommand.RegisterIncarnation newcomer, int level) {
+    return CompletableFuture.failedFuture(
+        new GroupUnavailableException(
+            "node '%s' does not read feature level %d: install a newer build there"
+                .formatted(newcomer.name(), level)));
+  }
+}

@@ -1,0 +1,82 @@
+package io.raftwood.raft.apply;
+
+import io.raftwood.raft.Command;
+import io.raftwood.raft.DiskSpace;
+import io.raftwood.raft.entry.BundleCodec;
+import io.raftwood.raft.entry.KernelCommand;
+import io.raftwood.raft.failure.DiskFullException;
+import io.raftwood.raft.machine.Machine;
+import io.raftwood.raft.transaction.Transaction;
+import io.raftwood.raft.transaction.TransactionCodec;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Supplier;
+
+/**
+ * Refuses commands that a group's disks have no room for, before they enter the log. Thread-safe,
+ * never blocks.
+ */
+public final class DiskSpaceGate {
+  private final String group;
+  private final MachineTable machines;
+  private final Supplier<DiskSpace> room;
+  private final LongAdder refused = new LongAdder();
+
+  /**
+   * A gate of {@code group}.
+   *
+   * @param machines know which commands add data
+   * @param room of the group now; cheap
+   */
+  public DiskSpaceGate(String group, List<Machine> machines, Supplier<DiskSpace> room) {
+    this.group = group;
+    this.machines = new MachineTable(machines);
+    this.room = room;
+  }
+
+  /** Why {@code command} must not be proposed now, if so. */
+  public Optional<DiskFullException> refusal(Command command) {
+    DiskSpace now = room.get();
+    if (!now.atMost(DiskSpace.FULL) || passes(command, now)) {
+      return Optional.empty();
+    }
+    refused.increment();
+    return Optional.of(
+        new DiskFullException(
+            group + ": the disks of its leader or of too many voters are " + now.word()));
+  }
+
+  /** The kernel's own commands add nothing but themselves; a bundle is what is in it. */
+  private boolean passes(Command command, DiskSpace now) {
+    if (command.family() == Transaction.FAMILY) {
+      return now == DiskSpace.FULL && removes(command);
+    }
+    if (command.family() == BundleCodec.FAMILY) {
+      return BundleCodec.commands(command.payload()).stream().allMatch(one -> passes(one, now));
+    }
+    return command.family() == KernelCommand.FAMILY
+        || now == DiskSpace.FULL
+            && machines
+                .find(command.family())
+                .filter(machine -> !machine.adds(command.payload()))
+                .isPresent();
+  }
+
+  /** Whatever branch it takes. */
+  private boolean removes(Command command) {
+    return TransactionCodec.decode(command.payload())
+        .commands()
+        .allMatch(one -> passes(one, DiskSpace.FULL));
+  }
+
+  /** Commands refused so far. */
+  public long refused() {
+    return refused.sum();
+  }
+
+  /** The room of the group now. */
+  public DiskSpace room() {
+    return room.get();
+  }
+}

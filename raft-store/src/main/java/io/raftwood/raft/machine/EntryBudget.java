@@ -1,0 +1,91 @@
+package io.raftwood.raft.machine;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.raft.WorkAccount;
+import java.util.HashSet;
+import java.util.Set;
+
+/**
+ * How much the commands of one log entry may still write of what they did not bring along: a few
+ * bytes are enough to write a value of many mebibytes again, and every node has all that an entry
+ * writes in memory at once. Once nothing is left it stays so, so that of neighbouring commands all
+ * behind the first refused one are refused, too. Part of what commands do: the same on every
+ * replica. For one thread.
+ */
+public final class EntryBudget {
+  /** The feature level from which {@link #takeLookup} may be used. */
+  public static final int LOOKUP_LEVEL = 6;
+
+  private static final long BYTES_MAX = 32L << 20;
+
+  private static final int REMOVED_ROWS_MAX = 10_000;
+  private static final long REMOVED_BYTES_MAX = 8 << 20;
+
+  /** Of {@link WorkAccount}s: each of the hundreds of commands in an entry may have its limit. */
+  private static final long WORK_MAX = 512L << 20;
+
+  private final Set<Bytes> lookedUp = new HashSet<>();
+  private long left = BYTES_MAX;
+  private long workLeft = WORK_MAX;
+  private long removedRowsLeft = REMOVED_ROWS_MAX;
+  private long removedBytesLeft = REMOVED_BYTES_MAX;
+
+  /** Notes that a value of {@code bytes} was written. */
+  public void take(long bytes) {
+    left -= bytes;
+  }
+
+  /**
+   * Notes that a row of {@code bytes} was read and may be written again: work each time, but memory
+   * only once.
+   */
+  public void takeLookup(Bytes key, long bytes) {
+    workLeft -= bytes;
+    left -= lookedUp.add(key) ? bytes : 0;
+  }
+
+  /**
+   * Whether {@code rows} more may be removed at once with what they belong to. If not, a purge has
+   * to remove them later: short commands could have millions of rows removed.
+   */
+  public boolean takeRemoved(long rows) {
+    boolean fits = rows <= removedRowsLeft && removedBytesLeft > 0;
+    removedRowsLeft -= fits ? rows : 0;
+    return fits;
+  }
+
+  /**
+   * Whether the next one of these rows, which has so many bytes, may be removed at once, too: to
+   * remove a row means to read it. The last one may take more than there is.
+   */
+  public boolean takeRemovedBytes(long bytes) {
+    boolean fits = removedBytesLeft > 0;
+    removedBytesLeft -= bytes;
+    return fits;
+  }
+
+  /** Notes the work of a command or transaction that has ended, whether it was done or undone. */
+  public void takeWork(WorkAccount account) {
+    workLeft -= account.isLegacy() ? 0 : account.spent();
+  }
+
+  /** Whether the entry may do more work; the last command may do more than there is left. */
+  public boolean hasWorkLeft() {
+    return workLeft > 0;
+  }
+
+  /** Leaves nothing. */
+  public void end() {
+    left = 0;
+  }
+
+  /** Whether nothing was written yet. */
+  public boolean isWhole() {
+    return left == BYTES_MAX;
+  }
+
+  /** Whether a command may write; the last one may take more than there is. */
+  public boolean isLeft() {
+    return left > 0 && hasWorkLeft();
+  }
+}

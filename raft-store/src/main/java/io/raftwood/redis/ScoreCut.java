@@ -1,8 +1,0 @@
-package io.raftwood.redis;
-
-/**
- * A place between the members of a sorted set: before or behind all members with a score.
- *
- * @param score may be infinite, but is a number
- */
-public record ScoreCut(double score, boolean behind) {}

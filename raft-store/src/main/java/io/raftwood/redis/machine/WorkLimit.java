@@ -1,0 +1,108 @@
+package io.raftwood.redis.machine;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.kv.KvLimits;
+import io.raftwood.raft.WorkAccount;
+import io.raftwood.raft.machine.ApplyContext;
+import io.raftwood.raft.machine.EntryBudget;
+import io.raftwood.raft.machine.MeteredView;
+import io.raftwood.raft.machine.QueryContext;
+import io.raftwood.redis.GlobPattern;
+import io.raftwood.redis.RedisErrors;
+import io.raftwood.redis.RedisLimits;
+import io.raftwood.redis.RedisReply;
+import io.raftwood.storage.StorageView;
+
+/**
+ * How many elements one call looks at and answers; refuses it when that are too many. Their bytes
+ * are charged to its {@link WorkAccount} by the view. For one call.
+ */
+final class WorkLimit {
+  private static final int SHORT_LOOKS = 1000;
+  private static final int SHORT_BYTES = 1 << 20;
+
+  /** The longest field with its value is never too much: what is stored can be read. */
+  private static final int BYTES =
+      RedisLimits.REPLY_BYTES_MAX + KvLimits.ELEMENT_BYTES_MAX + 2 * RedisLimits.REPLY_OVERHEAD;
+
+  private static final RedisReply.Error TOO_MANY_LOOKS =
+      RedisReply.Error.of(
+          "this looks at more than %d elements, which is too long for others to wait"
+              .formatted(RedisLimits.LOOKS_MAX));
+
+  private static final RedisReply.Error TOO_LONG =
+      RedisReply.Error.of(
+          "too many or too long elements for one call: HSCAN, SSCAN and ZSCAN show some at a time");
+
+  /**
+   * What a look, and an element that is taken, count for in an entry of the log: as so many bytes.
+   */
+  private static final int LOOK_ROOM = 16;
+
+  private static final int ELEMENT_ROOM = 320;
+
+  private final boolean brief;
+  private final EntryBudget room;
+  private final WorkAccount account;
+  private long looksLeft;
+  private long bytesLeft;
+
+  private WorkLimit(boolean brief, EntryBudget room, StorageView view) {
+    this.account = ((MeteredView) view).account();
+    this.brief = brief;
+    this.room = room;
+    this.looksLeft = brief ? SHORT_LOOKS : RedisLimits.LOOKS_MAX;
+    this.bytesLeft = brief ? SHORT_BYTES : BYTES;
+  }
+
+  /** As much as a call may take. */
+  static WorkLimit whole(QueryContext context) {
+    return new WorkLimit(false, new EntryBudget(), context.view());
+  }
+
+  /**
+   * The same for a command, which shares its entry's room with others: a short one can have as many
+   * elements moved as a call can hold, and there are hundreds in an entry.
+   */
+  static WorkLimit of(ApplyContext context) {
+    return new WorkLimit(false, context.room(), context.batch());
+  }
+
+  /** Short work; else the refusal is {@link RedisErrors#LONG}. */
+  static WorkLimit brief(QueryContext context) {
+    return new WorkLimit(true, new EntryBudget(), context.view());
+  }
+
+  /** See {@link WorkAccount#isLegacy}. */
+  boolean isLegacy() {
+    return account.isLegacy();
+  }
+
+  /** Whether {@code name} matches, at the call's expense. */
+  boolean matches(GlobPattern pattern, Bytes name) {
+    return pattern.matches(name, account::steps);
+  }
+
+  /** Another element is looked at. */
+  void look() {
+    room.take(LOOK_ROOM);
+    if (--looksLeft < 0) {
+      throw new RefusedException(brief ? RedisErrors.LONG : TOO_MANY_LOOKS);
+    }
+  }
+
+  /** {@code value} as a part of the reply. */
+  RedisReply answer(Bytes value) {
+    take(value);
+    return new RedisReply.Bulk(value);
+  }
+
+  /** {@code value} is kept for the reply. */
+  void take(Bytes value) {
+    room.take(ELEMENT_ROOM + value.length());
+    bytesLeft -= value.length() + RedisLimits.REPLY_OVERHEAD;
+    if (bytesLeft < 0) {
+      throw new RefusedException(brief ? RedisErrors.LONG : TOO_LONG);
+    }
+  }
+}

@@ -1,0 +1,56 @@
+package io.raftwood.redis.syntax;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.redis.RedisCommand;
+import java.util.List;
+import java.util.function.Function;
+
+/**
+ * A form and what makes the command.
+ *
+ * @param reader takes the words behind the name; their number is right
+ */
+public record CommandParser(CommandSignature form, Function<Arguments, RedisCommand> reader) {
+  /** A command that may change one key. */
+  static CommandParser write(String name, int arity, Function<Arguments, RedisCommand> reader) {
+    return new CommandParser(new CommandSignature(name, arity, true, 1, 1, 1), reader);
+  }
+
+  /** A command that looks at one key. */
+  static CommandParser read(String name, int arity, Function<Arguments, RedisCommand> reader) {
+    return new CommandParser(new CommandSignature(name, arity, false, 1, 1, 1), reader);
+  }
+
+  /** A command that looks at all keys. */
+  static CommandParser list(String name, int arity, Function<Arguments, RedisCommand> reader) {
+    return new CommandParser(new CommandSignature(name, arity, false, 0, 0, 0), reader);
+  }
+
+  /** A command whose keys stand behind their number. */
+  static CommandParser counted(
+      String name, int arity, boolean writes, Function<Arguments, RedisCommand> reader) {
+    return new CommandParser(new CommandSignature(name, arity, writes, 0, 0, 0, 1), reader);
+  }
+
+  /** A command that changes its first key, and reads those that stand behind their number. */
+  static CommandParser store(String name, Function<Arguments, RedisCommand> reader) {
+    return new CommandParser(new CommandSignature(name, -4, true, 1, 1, 1, 2), reader);
+  }
+
+  /** This command with keys up to {@code last}, each {@code step} behind the one before. */
+  CommandParser keysTo(int last, int step) {
+    return new CommandParser(
+        new CommandSignature(form.name(), form.arity(), form.writes(), form.firstKey(), last, step),
+        reader);
+  }
+
+  /**
+   * The command that {@code arguments} ask for, the name first.
+   *
+   * @throws io.raftwood.redis.RedisSyntaxException when they do not fit
+   */
+  public RedisCommand parse(List<Bytes> arguments) {
+    RedisSyntax.check(form, arguments);
+    return reader.apply(new Arguments(form.name(), arguments));
+  }
+}

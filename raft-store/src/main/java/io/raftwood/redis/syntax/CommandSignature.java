@@ -1,0 +1,33 @@
+package io.raftwood.redis.syntax;
+
+/**
+ * How a command is called, as {@code COMMAND} tells it.
+ *
+ * @param name in lower case
+ * @param arity number of words with the name; negative = so many at least
+ * @param writes whether it may change something
+ * @param firstKey the position of the first key; 0 = only {@code keyCount} says where keys are
+ * @param lastKey the position of the last key; -1 = the last word
+ * @param keyStep from one key to the next
+ * @param keyCount the position of a word that says how many keys, or further keys, stand behind it;
+ *     0 = there is none
+ */
+public record CommandSignature(
+    String name, int arity, boolean writes, int firstKey, int lastKey, int keyStep, int keyCount) {
+
+  /** A command whose keys are not counted. */
+  public CommandSignature(
+      String name, int arity, boolean writes, int firstKey, int lastKey, int keyStep) {
+    this(name, arity, writes, firstKey, lastKey, keyStep, 0);
+  }
+
+  /** Whether a call may have so many words, its name included. */
+  public boolean takes(int words) {
+    return arity < 0 ? words >= -arity : words == arity;
+  }
+
+  /** Whether it may name keys. */
+  public boolean hasKeys() {
+    return firstKey > 0 || keyCount > 0;
+  }
+}

@@ -1,0 +1,96 @@
+package io.raftwood.redis.syntax;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.kv.ObjectType;
+import io.raftwood.redis.GlobPattern;
+import io.raftwood.redis.ObjectRead;
+import io.raftwood.redis.ObjectRead.ScanElements;
+import io.raftwood.redis.RedisCommand;
+import io.raftwood.redis.RedisNumbers;
+import io.raftwood.redis.RedisSyntaxException;
+import java.util.List;
+import java.util.Optional;
+
+/** What commands about hashes, sets and sorted sets have in common. Each takes all words. */
+final class ElementCommands {
+  private ElementCommands() {}
+
+  /**
+   * {@code HRANDFIELD} and the like: {@code key [count [WITHVALUES]]}.
+   *
+   * @param option what asks for the values, in lower case; empty = nothing does
+   */
+  static RedisCommand choose(ObjectType type, String option, Arguments words) {
+    Bytes key = words.key();
+    long seed = words.seed();
+    if (!words.hasNext()) {
+      return new ObjectRead.ChooseElements(type, key, Optional.empty(), false, seed);
+    }
+    if (option.isEmpty() && words.left() > 1) {
+      throw words.syntaxError();
+    }
+    long count = words.number();
+    if (count == Long.MIN_VALUE) {
+      throw RedisSyntaxException.of(
+          "value is out of range, value must between %d and %d"
+              .formatted(-Long.MAX_VALUE, Long.MAX_VALUE));
+    }
+    boolean withValues = words.hasNext();
+    if (withValues && !words.option().equals(option) || words.hasNext()) {
+      throw words.syntaxError();
+    }
+    if (withValues && Math.abs(count) > Long.MAX_VALUE / 2) {
+      throw RedisSyntaxException.of("value is out of range");
+    }
+    return new ObjectRead.ChooseElements(type, key, Optional.of(count), withValues, seed);
+  }
+
+  /** {@code HSCAN} and the like: {@code key cursor [MATCH pattern] [COUNT n]}. */
+  static RedisCommand scan(ObjectType type, Arguments words) {
+    Bytes key = words.key();
+    long place = RedisNumbers.whole(words.any()).orElse(-1);
+    if (place < 0 || place >= ScanElements.PLACES) {
+      throw RedisSyntaxException.of("invalid cursor");
+    }
+    GlobPattern pattern = GlobPattern.ALL;
+    long count = 10;
+    while (words.hasNext()) {
+      switch (words.option()) {
+        case "match" -> pattern = new GlobPattern(words.any());
+        case "count" -> count = words.number();
+        default -> throw words.syntaxError();
+      }
+    }
+    if (count < 1) {
+      throw words.syntaxError();
+    }
+    return new ScanElements(type, key, place, pattern.text(), count);
+  }
+
+  /** {@code numkeys key ...}: other words may follow. */
+  static List<Bytes> countedKeys(Arguments words) {
+    long count = RedisNumbers.whole(words.any()).orElse(0);
+    if (count < 1) {
+      throw RedisSyntaxException.of("numkeys should be greater than 0");
+    }
+    if (count > words.left()) {
+      throw RedisSyntaxException.of("Number of keys can't be greater than number of args");
+    }
+    return words.keys((int) count);
+  }
+
+  /** {@code [LIMIT n]}, with which a call ends; 0 = it is not there. */
+  static long limit(Arguments words) {
+    long limit = 0;
+    while (words.hasNext()) {
+      if (!words.option().equals("limit") || !words.hasNext()) {
+        throw words.syntaxError();
+      }
+      limit = RedisNumbers.whole(words.any()).orElse(-1);
+      if (limit < 0) {
+        throw RedisSyntaxException.of("LIMIT can't be negative");
+      }
+    }
+    return limit;
+  }
+}

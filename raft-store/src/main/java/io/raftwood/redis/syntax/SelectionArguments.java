@@ -1,0 +1,111 @@
+package io.raftwood.redis.syntax;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.redis.MemberRange;
+import io.raftwood.redis.MemberSelection;
+import io.raftwood.redis.RedisCommand;
+import io.raftwood.redis.RedisSyntaxException;
+import io.raftwood.redis.SortedSetRead;
+import io.raftwood.redis.SortedSetWrite;
+
+/**
+ * Which members a call of {@code ZRANGE} and its like asks for. For one call.
+ *
+ * <p>What a command's name says already is no option of it.
+ */
+final class SelectionArguments {
+  /** By what members are chosen. */
+  enum By {
+    /** What the options say, else their ranks. */
+    ANY,
+    /** Their ranks. */
+    RANK,
+    /** Their scores. */
+    SCORE,
+    /** Their bytes. */
+    NAME
+  }
+
+  /** In which order they come. */
+  enum Order {
+    /** What the options say, else the least first. */
+    ANY,
+    /** The least first. */
+    FORWARD,
+    /** The greatest first. */
+    BACKWARD
+  }
+
+  private final Arguments words;
+  private By by;
+  private Order order;
+  private boolean withScores;
+  private long offset;
+  private long limit = -1;
+
+  private SelectionArguments(Arguments words, By by, Order order) {
+    this.words = words;
+    this.by = by;
+    this.order = order;
+  }
+
+  /** {@code key first last [options]}, as a question. */
+  static RedisCommand select(Arguments words, By by, Order order) {
+    SelectionArguments options = new SelectionArguments(words, by, order);
+    MemberSelection selection = options.read(true);
+    return new SortedSetRead.Select(selection, options.withScores);
+  }
+
+  /** {@code destination key first last [options]}. */
+  static RedisCommand store(Arguments words) {
+    Bytes to = words.key();
+    return new SortedSetWrite.StoreSelection(
+        to, new SelectionArguments(words, By.ANY, Order.ANY).read(false));
+  }
+
+  private MemberSelection read(boolean maySayScores) {
+    Bytes key = words.key();
+    Bytes first = words.any();
+    Bytes last = words.any();
+    while (words.hasNext()) {
+      take(words.option(), maySayScores);
+    }
+    boolean byRank = by == By.ANY || by == By.RANK;
+    if (limit != -1 && byRank) {
+      throw RedisSyntaxException.of(
+          "syntax error, LIMIT is only supported in combination with either BYSCORE or BYLEX");
+    }
+    if (withScores && by == By.NAME) {
+      throw RedisSyntaxException.of(
+          "syntax error, WITHSCORES not supported in combination with BYLEX");
+    }
+    boolean backward = order == Order.BACKWARD;
+    if (byRank) {
+      return new MemberSelection(key, RangeArguments.ranks(first, last), backward, 0, -1);
+    }
+    Bytes least = backward ? last : first;
+    Bytes greatest = backward ? first : last;
+    MemberRange range =
+        by == By.SCORE
+            ? RangeArguments.scores(least, greatest)
+            : RangeArguments.names(least, greatest);
+    return new MemberSelection(key, range, backward, offset, limit);
+  }
+
+  private void take(String option, boolean maySayScores) {
+    if (option.equals("withscores") && maySayScores) {
+      withScores = true;
+    } else if (option.equals("limit") && words.left() >= 2) {
+      offset = words.number();
+      limit = words.number();
+    } else if (option.equals("rev") && order == Order.ANY) {
+      order = Order.BACKWARD;
+    } else if (option.equals("bylex") && by == By.ANY) {
+      by = By.NAME;
+    } else if (option.equals("byscore") && by == By.ANY) {
+      by = By.SCORE;
+    } else {
+      throw words.syntaxError();
+    }
+  }
+}

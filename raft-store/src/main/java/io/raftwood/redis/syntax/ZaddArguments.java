@@ -1,0 +1,89 @@
+package io.raftwood.redis.syntax;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.redis.RedisCommand;
+import io.raftwood.redis.RedisDoubles;
+import io.raftwood.redis.RedisErrors;
+import io.raftwood.redis.RedisSyntaxException;
+import io.raftwood.redis.RedisWrite.When;
+import io.raftwood.redis.SortedSetWrite;
+import io.raftwood.redis.SortedSetWrite.AddReply;
+import io.raftwood.redis.SortedSetWrite.Scored;
+import io.raftwood.redis.SortedSetWrite.Than;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** The words of {@code ZADD} and {@code ZINCRBY}. Pure functions. */
+final class ZaddArguments {
+  private static final Set<String> OPTIONS = Set.of("nx", "xx", "gt", "lt", "ch", "incr");
+
+  private ZaddArguments() {}
+
+  /**
+   * {@code key [NX | XX] [GT | LT] [CH] [INCR] score member ...}.
+   *
+   * @param increments whether the command's name says {@code INCR} already
+   */
+  static RedisCommand read(Arguments words, boolean increments) {
+    Bytes key = words.key();
+    Set<String> options = new HashSet<>();
+    while (words.hasNext() && OPTIONS.contains(Arguments.lower(words.peek()))) {
+      options.add(words.option());
+    }
+    boolean adds = increments || options.contains("incr");
+    if (words.left() == 0 || words.left() % 2 != 0) {
+      throw words.syntaxError();
+    }
+    requireCompatible(options, adds && words.left() > 2);
+    return new SortedSetWrite.Add(
+        key, when(options), than(options), answer(options, adds), members(words));
+  }
+
+  private static void requireCompatible(Set<String> options, boolean addsToSeveral) {
+    if (options.contains("nx") && options.contains("xx")) {
+      throw RedisSyntaxException.of("XX and NX options at the same time are not compatible");
+    }
+    if (options.stream().filter(Set.of("nx", "gt", "lt")::contains).count() > 1) {
+      throw RedisSyntaxException.of(
+          "GT, LT, and/or NX options at the same time are not compatible");
+    }
+    if (addsToSeveral) {
+      throw RedisSyntaxException.of("INCR option supports a single increment-element pair");
+    }
+  }
+
+  private static When when(Set<String> options) {
+    if (options.contains("nx")) {
+      return When.ABSENT;
+    }
+    return options.contains("xx") ? When.PRESENT : When.ALWAYS;
+  }
+
+  private static Than than(Set<String> options) {
+    if (options.contains("gt")) {
+      return Than.LESS;
+    }
+    return options.contains("lt") ? Than.GREATER : Than.ANY;
+  }
+
+  private static AddReply answer(Set<String> options, boolean adds) {
+    if (adds) {
+      return AddReply.SCORE;
+    }
+    return options.contains("ch") ? AddReply.CHANGED : AddReply.ADDED;
+  }
+
+  private static List<Scored> members(Arguments words) {
+    Arguments.requireElements(words.left() / 2);
+    List<Scored> members = new ArrayList<>(words.left() / 2);
+    while (words.hasNext()) {
+      double score =
+          RedisDoubles.number(words.any())
+              .orElseThrow(() -> new RedisSyntaxException(RedisErrors.NOT_A_NUMBER));
+      members.add(new Scored(score, words.element()));
+    }
+    return members;
+  }
+}

@@ -1,0 +1,139 @@
+package io.raftwood.watch;
+
+import io.raftwood.bytes.ByteReader;
+import io.raftwood.bytes.ByteWriter;
+import io.raftwood.bytes.Bytes;
+import io.raftwood.bytes.MalformedBytesException;
+import io.raftwood.change.ChangeFilter;
+import io.raftwood.change.ChangeKind;
+import io.raftwood.change.ChangePosition;
+import io.raftwood.raft.Query;
+import java.util.EnumSet;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * What one node asks another about the changes of a group, byte by byte in {@code docs/formats.md}.
+ * Tags are never reused: 1 read, 2 end, 3 query.
+ */
+sealed interface ChangeRequest {
+  int FORMAT = 1;
+  int READ = 1;
+  int END = 2;
+  int QUERY = 3;
+
+  /** The group's name. */
+  String group();
+
+  Bytes encode();
+
+  /** The changes from {@code from} on; the page ends behind the one that reaches the bytes. */
+  record Read(String group, ChangePosition from, ChangeFilter filter, int bytesMax)
+      implements ChangeRequest {
+    @Override
+    public Bytes encode() {
+      ByteWriter out = head(READ, group);
+      writePlace(out, from);
+      out.u32(bytesMax).u8(kinds(filter.kinds()));
+      out.u8(filter.table().isPresent() ? 1 : 0).sized(filter.table().orElse(Bytes.EMPTY));
+      return out.u8(filter.exact() ? 1 : 0).raw(filter.name()).toBytes();
+    }
+  }
+
+  /** Where the changes end. */
+  record End(String group) implements ChangeRequest {
+    @Override
+    public Bytes encode() {
+      return head(END, group).toBytes();
+    }
+  }
+
+  /** The answer to a query, from one moment. */
+  record Ask(String group, Query query) implements ChangeRequest {
+    @Override
+    public Bytes encode() {
+      return head(QUERY, group).u8(query.family()).raw(query.payload()).toBytes();
+    }
+  }
+
+  private static ByteWriter head(int tag, String group) {
+    return new ByteWriter().u8(FORMAT).u8(tag).text(group);
+  }
+
+  /**
+   * Reads a question.
+   *
+   * @throws MalformedBytesException when it is none that this version knows
+   */
+  static ChangeRequest decode(Bytes bytes) {
+    ByteReader in = new ByteReader(bytes);
+    int format = in.u8();
+    int tag = in.u8();
+    if (format != FORMAT || tag < READ || tag > QUERY) {
+      throw new MalformedBytesException(
+          "a question about changes of format " + format + ", tag " + tag);
+    }
+    String group = in.text();
+    switch (tag) {
+      case READ:
+        ChangePosition from = readPlace(in);
+        int bytesMax = in.u32();
+        return new Read(group, from, readFilter(in), bytesMax);
+      case END:
+        in.expectEnd();
+        return new End(group);
+      default:
+        return new Ask(group, new Query(in.u8(), in.rest()));
+    }
+  }
+
+  /** Writes a place. */
+  static void writePlace(ByteWriter out, ChangePosition place) {
+    out.u64(place.revision()).u32(place.number());
+  }
+
+  /** Reads a place. */
+  static ChangePosition readPlace(ByteReader in) {
+    long revision = in.u64();
+    int number = in.u32();
+    if (revision < 0 || number < 0) {
+      throw new MalformedBytesException("not a place: " + revision + ", " + number);
+    }
+    return new ChangePosition(revision, number);
+  }
+
+  /** Reads a yes or no. */
+  static boolean readFlag(ByteReader in) {
+    int flag = in.u8();
+    if (flag > 1) {
+      throw new MalformedBytesException("not a flag: " + flag);
+    }
+    return flag == 1;
+  }
+
+  private static ChangeFilter readFilter(ByteReader in) {
+    Set<ChangeKind> kinds = kinds(in.u8());
+    boolean ofTable = readFlag(in);
+    Bytes table = in.sized();
+    boolean exact = readFlag(in);
+    return new ChangeFilter(
+        kinds, ofTable ? Optional.of(table) : Optional.empty(), in.rest(), exact);
+  }
+
+  private static int kinds(Set<ChangeKind> kinds) {
+    return kinds.stream().mapToInt(kind -> 1 << kind.number()).sum();
+  }
+
+  private static Set<ChangeKind> kinds(int bits) {
+    Set<ChangeKind> kinds = EnumSet.noneOf(ChangeKind.class);
+    for (ChangeKind kind : ChangeKind.values()) {
+      if ((bits & 1 << kind.number()) != 0) {
+        kinds.add(kind);
+      }
+    }
+    if (kinds.isEmpty() || kinds(kinds) != bits) {
+      throw new MalformedBytesException("kinds of changes that this version does not know");
+    }
+    return kinds;
+  }
+}

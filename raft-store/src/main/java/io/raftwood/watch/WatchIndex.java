@@ -1,0 +1,100 @@
+package io.raftwood.watch;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.change.ChangeFilter;
+import io.raftwood.change.ChangeTarget;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/**
+ * Who wants which names. A change is looked up once as a whole name, and once for each length of
+ * prefix that anybody has: so it costs the same whether ten or ten thousand watch. Not thread-safe.
+ */
+final class WatchIndex {
+  private final Set<Subscription> all = new HashSet<>();
+  private final Map<Wanted, Set<Subscription>> exact = new HashMap<>();
+  private final Map<Wanted, Set<Subscription>> prefixes = new HashMap<>();
+
+  /** How many want a prefix of this length, of any table and of a certain one. */
+  private final TreeMap<Integer, Integer> lengths = new TreeMap<>();
+
+  /** Names in a table, or wherever they are. */
+  private record Wanted(Optional<Bytes> table, Bytes name) {}
+
+  void add(Subscription subscription) {
+    if (!all.add(subscription)) {
+      return;
+    }
+    ChangeFilter filter = subscription.filter();
+    (filter.exact() ? exact : prefixes)
+        .computeIfAbsent(wanted(filter), absent -> new HashSet<>())
+        .add(subscription);
+    if (!filter.exact()) {
+      lengths.merge(filter.name().length(), 1, Integer::sum);
+    }
+  }
+
+  void remove(Subscription subscription) {
+    if (!all.remove(subscription)) {
+      return;
+    }
+    ChangeFilter filter = subscription.filter();
+    Map<Wanted, Set<Subscription>> sharing = filter.exact() ? exact : prefixes;
+    Wanted wanted = wanted(filter);
+    sharing.get(wanted).remove(subscription);
+    if (sharing.get(wanted).isEmpty()) {
+      sharing.remove(wanted);
+    }
+    if (!filter.exact() && lengths.merge(filter.name().length(), -1, Integer::sum) == 0) {
+      lengths.remove(filter.name().length());
+    }
+  }
+
+  private static Wanted wanted(ChangeFilter filter) {
+    return new Wanted(filter.table(), filter.name());
+  }
+
+  Collection<Subscription> all() {
+    return all;
+  }
+
+  /** Calls {@code found} for all who want a change of {@code subject}. */
+  void find(ChangeTarget subject, Consumer<Subscription> found) {
+    if (subject.name().isEmpty()) {
+      tell(all, subject, found);
+      return;
+    }
+    find(Optional.empty(), subject, found);
+    if (!subject.table().isEmpty()) {
+      find(Optional.of(subject.table()), subject, found);
+    }
+  }
+
+  private void find(Optional<Bytes> table, ChangeTarget subject, Consumer<Subscription> found) {
+    Bytes name = subject.name();
+    tell(exact.getOrDefault(new Wanted(table, name), Set.of()), subject, found);
+    for (int length : lengths.headMap(name.length(), true).keySet()) {
+      Wanted prefix = new Wanted(table, name.slice(0, length));
+      tell(prefixes.getOrDefault(prefix, Set.of()), subject, found);
+    }
+  }
+
+  private static void tell(
+      Set<Subscription> wanting, ChangeTarget subject, Consumer<Subscription> found) {
+    for (Subscription one : wanting) {
+      if (takes(one, subject)) {
+        found.accept(one);
+      }
+    }
+  }
+
+  private static boolean takes(Subscription one, ChangeTarget subject) {
+    return one.filter().takes(subject.kind(), subject.table(), subject.name());
+  }
+}

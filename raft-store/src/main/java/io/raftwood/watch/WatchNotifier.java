@@ -1,0 +1,140 @@
+package io.raftwood.watch;
+
+import io.raftwood.change.ChangePosition;
+import io.raftwood.change.ChangeRing;
+import io.raftwood.change.ChangeScan;
+import io.raftwood.change.ChangeTarget;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+
+/**
+ * Wakes those who watch when there is something for them. It walks over new changes in rounds, on a
+ * thread of its own: whoever applies entries only says that there are some, and not even that while
+ * nobody watches. Between two rounds is a pause, so that many changes make one wake.
+ */
+final class WatchNotifier {
+  private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
+
+  private final Supplier<Map<String, ChangeRing>> rings;
+  private final ScheduledExecutorService thread;
+  private final WatchIndex interests = new WatchIndex();
+  private final Map<String, Seen> seen = new ConcurrentHashMap<>();
+  private final AtomicBoolean due = new AtomicBoolean();
+  private volatile boolean watched;
+  private volatile long lastNanos = System.nanoTime() - PAUSE_NANOS;
+
+  /**
+   * Looks at {@code rings}, by the names of their groups.
+   *
+   * @param thread where the rounds run, and what is woken begins
+   */
+  WatchNotifier(Supplier<Map<String, ChangeRing>> rings, ScheduledExecutorService thread) {
+    this.rings = rings;
+    this.thread = thread;
+  }
+
+  /** How far a ring was looked through. */
+  private record Seen(ChangeRing ring, ChangePosition place) {}
+
+  /** From now on {@code subscription} is woken. */
+  synchronized void add(Subscription subscription) {
+    if (!watched) {
+      watched = true;
+      rings.get().forEach((group, ring) -> begin(group, ring, ring.end()));
+    }
+    interests.add(subscription);
+  }
+
+  synchronized void remove(Subscription subscription) {
+    interests.remove(subscription);
+    if (interests.all().isEmpty()) {
+      watched = false;
+      seen.clear();
+    }
+  }
+
+  /** Whether anybody watches. */
+  boolean isWatched() {
+    return watched;
+  }
+
+  /** Who watches now. */
+  synchronized List<Subscription> all() {
+    return List.copyOf(interests.all());
+  }
+
+  /** Up to here all changes of the ring are noted with those who want them. */
+  Optional<ChangePosition> noted(String group, ChangeRing ring) {
+    return Optional.ofNullable(seen.get(group))
+        .filter(known -> known.ring == ring)
+        .map(Seen::place);
+  }
+
+  private void begin(String group, ChangeRing ring, ChangePosition place) {
+    ring.onChange(this::changed);
+    seen.put(group, new Seen(ring, place));
+  }
+
+  /** There are new changes; called by whoever adds them. */
+  private void changed() {
+    if (watched && due.compareAndSet(false, true)) {
+      long pause = Math.max(0, lastNanos + PAUSE_NANOS - System.nanoTime());
+      thread.schedule(this::round, pause, TimeUnit.NANOSECONDS);
+    }
+  }
+
+  /** Looks at all that is new. */
+  void round() {
+    // First of all: what comes from now on asks for a round of its own.
+    due.set(false);
+    lastNanos = System.nanoTime();
+    List<Subscription> woken = new ArrayList<>();
+    Map<String, ChangeRing> present = rings.get();
+    seen.keySet().retainAll(present.keySet());
+    present.forEach((group, ring) -> look(group, ring, woken));
+    woken.forEach(Subscription::wake);
+  }
+
+  private synchronized void look(String group, ChangeRing ring, List<Subscription> woken) {
+    if (!watched) {
+      return;
+    }
+    Optional<ChangePosition> known = noted(group, ring);
+    ChangePosition from = known.orElse(ChangePosition.FIRST);
+    Optional<ChangeScan> walk = known.flatMap(ring::walk);
+    if (walk.isEmpty()) {
+      // A replica that has begun, or has got a snapshot, or was too fast for this thread.
+      ChangePosition begin = ring.begin();
+      begin(group, ring, begin);
+      interests.all().stream().filter(one -> one.missed(group, from, begin)).forEach(woken::add);
+      walk = ring.walk(begin);
+    }
+    walk.ifPresent(changes -> look(group, ring, changes, woken));
+  }
+
+  private void look(String group, ChangeRing ring, ChangeScan changes, List<Subscription> woken) {
+    while (changes.next()) {
+      ChangeTarget subject = changes.subject();
+      interests.find(
+          subject,
+          one -> {
+            if (one.found(group, changes.place())) {
+              woken.add(one);
+            }
+          });
+    }
+    seen.put(group, new Seen(ring, changes.end()));
+  }
+
+  /** Something else has changed that all should know. */
+  void wakeAll() {
+    all().stream().filter(Subscription::wakes).forEach(Subscription::wake);
+  }
+}
