@@ -25,7 +25,7 @@ final class StatedRedisLimits {
   private StatedRedisLimits() {}
 
   static List<StatedLimit> all() {
-    return Stream.of(strings(), objects(), transactions(), listings())
+    return Stream.of(strings(), objects(), transactions(), scripts(), listings())
         .flatMap(List::stream)
         .toList();
   }
@@ -150,6 +150,35 @@ final class StatedRedisLimits {
             34,
             TOO_MUCH,
             n -> multi(n, each(n, i -> "COPY mib c" + i + " REPLACE\r\n")).after(set("mib", MIB))));
+  }
+
+  private static List<StatedLimit> scripts() {
+    String keep = "local t = {} for i = 1, ARGV[1] + 0 do t[i] = string.rep('x', 2^20) end";
+    return Stream.of("EVAL", "EVAL_RO")
+        .flatMap(
+            eval ->
+                Stream.of(
+                    exact(
+                        "script text of " + eval, MIB, "at most", n -> redis(eval, dense(n), "0")),
+                    between(
+                        "script memory of " + eval,
+                        60,
+                        65,
+                        "script",
+                        n -> redis(eval, keep + " --" + n, "0", "" + n)),
+                    between(
+                        "script steps of " + eval,
+                        4_000_000,
+                        10_000_001,
+                        "script",
+                        n -> redis(eval, "for i = 1, " + n + " do end", "0"))))
+        .toList();
+  }
+
+  /** The source with the largest compiled form. */
+  private static String dense(int bytes) {
+    String body = "if f then " + "f{}".repeat((bytes - 30) / 3) + " end";
+    return "local f " + body + " ".repeat(bytes - body.length() - "local f ".length());
   }
 
   private static List<StatedLimit> listings() {

@@ -148,6 +148,11 @@ final class RequestQueue {
     } else if (call.own().isPresent()) {
       runOwn(call);
     } else {
+      Optional<RedisReply> digest = Refusals.loadWithoutStoring(session.user(), call);
+      if (digest.isPresent()) {
+        answer(call, digest.get());
+        return;
+      }
       Refusals.requireData(session.user(), call);
       OutputBufferAccount.requireRoomFor(call, edge.shared().answers());
       session.memory().reserveCopy(call.request().bytes());

@@ -2,8 +2,10 @@ package io.raftwood.server.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.user.Role;
 import io.raftwood.fixtures.TestCertificates;
+import io.raftwood.redis.syntax.LockScript;
 import io.raftwood.server.http.TestServer;
 import io.raftwood.server.http.call.ByteBudget;
 import io.raftwood.server.http.settings.AccessSettings;
@@ -125,6 +127,24 @@ class RedisAccessTest {
               .isEqualTo(!user.getValue().contains(request));
         }
       }
+    }
+  }
+
+  /** Libraries of locks prepare their scripts when they connect, whatever they go on to do. */
+  @Test
+  void everyUserMayLookForScriptsAndLoadThatOfALock() throws IOException {
+    server.http.user("carl", "pc", Role.WRITE);
+    String lock =
+        "if redis.call('get',KEYS[1]) == ARGV[1] then return redis.call('del',KEYS[1]) end return 0";
+    String sha = LockScript.digest(Bytes.utf8(lock));
+    try (RespClient client = server.connect()) {
+      assertThat(client.ask("SCRIPT", "LOAD", lock)).startsWith("-NOAUTH");
+      assertThat(client.ask("SCRIPT", "EXISTS", sha)).startsWith("-NOAUTH");
+      client.ask("AUTH", "anna", "pa");
+      // Not from the store, which knows no scripts here.
+      assertThat(client.ask("SCRIPT", "LOAD", lock)).isEqualTo("$40\r\n" + sha + "\r\n");
+      client.ask("AUTH", "carl", "pc");
+      assertThat(client.ask("SCRIPT", "EXISTS", sha)).doesNotStartWith("-NOPERM");
     }
   }
 

@@ -10,7 +10,7 @@ import java.util.Map;
  * replicas may differ in what they hold. Thread-safe.
  */
 public final class ScriptCache {
-  /** Of source text; the compiled form is about ten times as large. */
+  /** Of source text; the compiled form is about ten times as large, at worst sixty. */
   private static final int MAX_BYTES = 1 << 20;
 
   private static final int ENTRY_OVERHEAD = 100;
