@@ -237,7 +237,7 @@ public final class SnapshotManifest {
     byte[] buffer = new byte[BUFFER_BYTES];
     long length = 0;
     try (InputStream in = Files.newInputStream(file)) {
-      for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
+      for (int count = read(in, name, buffer); count >= 0; count = read(in, name, buffer)) {
         sha256.update(buffer, 0, count);
         length += count;
       }
@@ -245,6 +245,15 @@ public final class SnapshotManifest {
       throw new StorageException("cannot read " + file, e);
     }
     return new FileDigest(length, Bytes.wrap(sha256.digest()));
+  }
+
+  /** Opening may fail for lack of descriptors; a read that fails is a bad sector. */
+  private static int read(InputStream in, String name, byte[] buffer) {
+    try {
+      return in.read(buffer);
+    } catch (IOException e) {
+      throw new DamagedSnapshotException(name, "is unreadable: " + e.getMessage());
+    }
   }
 
   /** A new digest of the kind that manifests use. */
