@@ -142,6 +142,20 @@ public final class ChecksummedSnapshots extends LocalSnapshotStorage {
   /** Opens the newest snapshot, as JRaft wants it: null if there is none. */
   @Override
   public SnapshotReader open() {
+    return open(damaged);
+  }
+
+  /** The same for who can try again later: only proven damage is a fault. */
+  SnapshotReader tryOpen() {
+    return open(
+        failure -> {
+          if (failure instanceof DamagedSnapshotException) {
+            damaged.accept(failure);
+          }
+        });
+  }
+
+  private SnapshotReader open(Consumer<StorageException> failed) {
     long index = getLastSnapshotIndex();
     if (index > 0) {
       try {
@@ -149,9 +163,9 @@ public final class ChecksummedSnapshots extends LocalSnapshotStorage {
       } catch (StorageException e) {
         if (index != getLastSnapshotIndex()) {
           // It was deleted meanwhile, as there is a newer one.
-          return open();
+          return open(failed);
         }
-        damaged.accept(e);
+        failed.accept(e);
         throw e;
       }
     }

@@ -99,7 +99,7 @@ public final class SnapshotScrub implements AutoCloseable {
       return;
     }
     // Open, so that JRaft does not delete it meanwhile.
-    try (SnapshotReader reader = snapshots.open()) {
+    try (SnapshotReader reader = snapshots.tryOpen()) {
       if (reader == null) {
         throw new IOException("JRaft does not open it");
       }

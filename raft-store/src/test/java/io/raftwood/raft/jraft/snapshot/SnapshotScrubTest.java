@@ -72,6 +72,20 @@ class SnapshotScrubTest {
     assertThat(damaged).containsExactly(SnapshotManifest.FILE_NAME);
   }
 
+  /** The directory stands for any failure to get at a file, such as a lack of descriptors. */
+  @Test
+  void aSnapshotThatCannotBeOpenedIsNoFaultButOneWithAWrongSealIs() throws IOException {
+    Path seal = stored.tablet().resolveSibling(ChecksummedSnapshots.SEAL);
+    Files.delete(seal);
+    Files.createDirectory(seal);
+    pass(HOURS);
+    assertThat(stored.faults).isEmpty();
+    Files.delete(seal);
+    Files.createFile(seal);
+    pass(HOURS);
+    assertThat(stored.faults).isNotEmpty();
+  }
+
   @Test
   void nothingIsReadOnceItIsClosed() {
     scrub.close();

@@ -7,9 +7,12 @@ import com.alipay.sofa.jraft.option.RaftOptions;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
 import com.alipay.sofa.jraft.util.Endpoint;
 import io.raftwood.storage.SnapshotManifest;
+import io.raftwood.storage.StorageException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 
@@ -20,10 +23,11 @@ final class StoredSnapshots {
 
   final IncomingSnapshot incoming =
       new IncomingSnapshot(new RateLimiter(System::nanoTime), 1L << 40);
+  final List<StorageException> faults = new ArrayList<>();
   final ChecksummedSnapshots storage;
 
   StoredSnapshots(Path root) {
-    storage = new ChecksummedSnapshots(root.toString(), new RaftOptions(), incoming, damage -> {});
+    storage = new ChecksummedSnapshots(root.toString(), new RaftOptions(), incoming, faults::add);
     storage.setServerAddr(new Endpoint("127.0.0.1", 1));
     assertThat(storage.init(null)).isTrue();
   }
