@@ -8,15 +8,18 @@ import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.zip.CRC32C;
+import org.rocksdb.CompressionType;
 
 /**
  * Verifies the checksums in one of RocksDB's blob files, for which its Java API has no method. The
  * file is a header, records and a footer; numbers are little-endian.
  */
 final class BlobFile {
+  static final CompressionType COMPRESSION = CompressionType.LZ4_COMPRESSION;
+
   private static final int MAGIC = 0x248f37;
 
-  /** Magic number, version, and settings without a checksum. */
+  /** Magic number, version, column family, flags, compression, expiries; no checksum. */
   private static final int HEADER_BYTES = 30;
 
   /** Lengths of key and value, expiry; the checksum of these; that of key and value. */
@@ -35,8 +38,7 @@ final class BlobFile {
     byte[] buffer = new byte[BUFFER_BYTES];
     try (DataInputStream in =
         new DataInputStream(new BufferedInputStream(Files.newInputStream(file), BUFFER_BYTES))) {
-      ByteBuffer header = read(in, HEADER_BYTES);
-      require(header.getInt(0) == MAGIC && header.getInt(4) == 1, "header");
+      require(read(in, HEADER_BYTES).equals(header()), "header");
       while (left > 0) {
         ByteBuffer record = read(in, RECORD_HEADER_BYTES);
         require(isSealed(record, 24), "header of a record");
@@ -52,6 +54,15 @@ final class BlobFile {
       }
       require(left == 0 && isSealed(read(in, FOOTER_BYTES), 28), "footer");
     }
+  }
+
+  /** That of all blob files of tablets. With any other, RocksDB reads no value of the file. */
+  private static ByteBuffer header() {
+    return ByteBuffer.allocate(HEADER_BYTES)
+        .order(ByteOrder.LITTLE_ENDIAN)
+        .putInt(0, MAGIC)
+        .putInt(4, 1)
+        .put(13, COMPRESSION.getValue());
   }
 
   private static ByteBuffer read(DataInputStream in, int length) throws IOException {

@@ -177,7 +177,7 @@ final class SharedResources implements AutoCloseable {
         // BlobPolicy turns blob files on.
         .setMinBlobSize(BlobPolicy.VALUE_BYTES_MIN)
         .setBlobFileSize(BLOB_FILE_BYTES)
-        .setBlobCompressionType(CompressionType.LZ4_COMPRESSION);
+        .setBlobCompressionType(BlobFile.COMPRESSION);
   }
 
   private static void setSafety(Options options) {

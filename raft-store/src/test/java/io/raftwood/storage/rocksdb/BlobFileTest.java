@@ -6,36 +6,29 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.rocksdb.CompressionType;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.Options;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 
 class BlobFileTest {
-  /** Column family, flags, compression and expiries have no checksum. */
-  private static final int UNCHECKED_FROM = 8;
-
-  private static final int HEADER_BYTES = 30;
-
   @TempDir Path directory;
 
   @Test
-  void aFileOfRocksDbIsSoundUntilAnyByteOfItsRecordsChangesOrItIsCut() throws Exception {
+  void aFileOfRocksDbIsSoundUntilAnyByteChangesOrItIsCut() throws Exception {
     Path file = write(40);
     BlobFile.verify(file);
     byte[] whole = Files.readAllBytes(file);
     for (int at = 0; at < whole.length; at++) {
-      if (at < UNCHECKED_FROM || at >= HEADER_BYTES) {
-        byte[] flipped = whole.clone();
-        flipped[at] ^= (byte) (1 << at % Byte.SIZE);
-        Files.write(file, flipped);
-        assertThatThrownBy(() -> BlobFile.verify(file))
-            .as("%d", at)
-            .isInstanceOf(IOException.class);
-      }
+      byte[] flipped = whole.clone();
+      flipped[at] ^= (byte) (1 << at % Byte.SIZE);
+      Files.write(file, flipped);
+      assertThatThrownBy(() -> BlobFile.verify(file)).as("%d", at).isInstanceOf(IOException.class);
       Files.write(file, Arrays.copyOf(whole, at));
       assertThatThrownBy(() -> BlobFile.verify(file)).as("%d", at).isInstanceOf(IOException.class);
     }
@@ -53,12 +46,18 @@ class BlobFileTest {
 
   private Path write(int valueBytes) throws RocksDBException, IOException {
     RocksDbLibrary.load(directory.resolve("library"));
+    byte[] value = new byte[valueBytes];
+    new Random(1).nextBytes(value);
     Path database = directory.resolve("db");
-    try (Options options = new Options().setCreateIfMissing(true).setEnableBlobFiles(true);
+    try (Options options =
+            new Options()
+                .setCreateIfMissing(true)
+                .setEnableBlobFiles(true)
+                .setBlobCompressionType(CompressionType.LZ4_COMPRESSION);
         RocksDB db = RocksDB.open(options, database.toString());
         FlushOptions flush = new FlushOptions().setWaitForFlush(true)) {
-      db.put(new byte[] {1}, new byte[valueBytes]);
-      db.put(new byte[] {2}, new byte[valueBytes]);
+      db.put(new byte[] {1}, value);
+      db.put(new byte[] {2}, value);
       db.flush(flush);
     }
     try (Stream<Path> files = Files.list(database)) {
