@@ -54,7 +54,7 @@ public final class IncomingSnapshot {
     progress = Optional.empty();
   }
 
-  /** All files of the stored snapshot at {@code index} were verified just now. */
+  /** All files of the stored snapshot at {@code index} were verified just now; 0 = of none. */
   void verified(long index) {
     verifiedIndex.set(index);
   }

@@ -123,9 +123,7 @@ final class SnapshotDownload extends SnapshotCopier {
       throw new IOException("it was not renamed");
     }
     // JRaft keeps a stored snapshot with the same index, and drops the copy.
-    if (before != index) {
-      incoming.verified(index);
-    }
+    incoming.verified(before == index ? 0 : index);
     storage.deletePartialCopy();
   }
 

@@ -167,6 +167,15 @@ class SnapshotDownloadTest {
     assertCopied(2 * TABLE_BYTES);
   }
 
+  /** JRaft loads no copy that is cancelled at its end, and later keeps it in place of a new one. */
+  @Test
+  void aSecondCopyDoesNotVouchForTheStoredOneWithItsIndex() throws Exception {
+    assertCopied(3 * TABLE_BYTES);
+    StoredSnapshots.flipBit(follower.tablet().resolve("1.sst"));
+    assertThat(copy().isOk()).isTrue();
+    assertThat(follower.incoming.takeVerified(9)).isFalse();
+  }
+
   @Test
   void anOwnSnapshotDeletesAPartialCopy() throws Exception {
     interruptInSecondTable();
