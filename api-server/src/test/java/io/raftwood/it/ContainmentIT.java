@@ -107,7 +107,7 @@ class ContainmentIT {
 
   private boolean isQuarantined() throws IOException {
     HttpReply ready = ask(0, "/readyz?verbose");
-    return ready.status() == 503 && ready.text().contains("[!]divergence:data-0 n1 differs");
+    return ready.status() == 503 && ready.text().contains("[!]divergence:data-0 n1 has diverged");
   }
 
   /** Also through the quarantined node, which has another value and must not show it. */

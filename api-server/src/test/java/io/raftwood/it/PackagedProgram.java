@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -162,12 +163,20 @@ final class PackagedProgram {
     return options;
   }
 
+  /** In the launcher's order: class data fits only a class path that begins with a node's. */
   private String jars() {
     try (Stream<Path> files = Files.list(lib)) {
-      return files.sorted().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
+      return files
+          .sorted(Comparator.comparing(PackagedProgram::isOfBench).thenComparing(Path::toString))
+          .map(Path::toString)
+          .collect(Collectors.joining(File.pathSeparator));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  private static boolean isOfBench(Path jar) {
+    return jar.getFileName().toString().matches("(bench|HdrHistogram)-.*");
   }
 
   /** Once for each build, though several test JVMs begin at the same time. */

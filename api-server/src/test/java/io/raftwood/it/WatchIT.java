@@ -82,7 +82,7 @@ class WatchIT {
       cluster.awaitLeader(GROUP, node);
       post(1, "/put?key=" + key, "meanwhile");
       if (node != GUARDED) {
-        browser.awaitText("See the cluster from another node");
+        browser.awaitText("Open the console of another node");
       }
       cluster.start(node);
       post(1, "/put?key=" + key, "after");
