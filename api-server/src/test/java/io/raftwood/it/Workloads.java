@@ -33,11 +33,6 @@ final class Workloads implements AutoCloseable {
     await(part + " of the work", () -> progress().anyMatch(done -> done >= part));
   }
 
-  /** Waits until only those are left that run until they are stopped. */
-  void awaitFixedWork() {
-    await("all fixed work", () -> progress().allMatch(done -> done == 0 || done >= 1));
-  }
-
   private DoubleStream progress() {
     return workloads.stream().mapToDouble(Workload::progress);
   }

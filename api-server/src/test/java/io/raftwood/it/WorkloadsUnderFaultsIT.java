@@ -26,50 +26,52 @@ class WorkloadsUnderFaultsIT {
   @Test
   void oneGroupSurvivesKillsPausesAndRestarts() throws Exception {
     try (Cluster cluster =
-            ProcessCluster.start(ClusterSpec.threeNodes().fullyOptimized(), directory);
-        Workloads workloads =
-            new Workloads(
-                cluster,
-                new TreeWorkload(cluster),
-                new RegisterWorkload(cluster, seed),
-                new PackageWorkload(cluster, seed),
-                new ModelWorkload(cluster, 1, OPERATIONS, seed))) {
-      FaultSchedule faults = new FaultSchedule(cluster, 1, seed);
-      workloads.start();
-      Duration least = Duration.ofSeconds(TestSettings.number("seconds", 40));
-      long end = System.nanoTime() + least.toNanos();
-      killLeadersMidway(workloads, faults);
-      // The registers need the CPU for themselves to meet rare races.
-      workloads.awaitFixedWork();
-      faults.injectEach(PAUSE_LEADER, STOP_ANY, PAUSE_ANY, KILL_LEADER, KILL_ANY);
-      while (System.nanoTime() - end < 0) {
-        faults.injectAny();
-      }
-      TestSettings.say(NAME, "faults " + faults.done());
-      workloads.stopAndVerify();
+        ProcessCluster.start(ClusterSpec.threeNodes().fullyOptimized(), directory)) {
+      loadWhileLeadersAreKilled(cluster, 1);
+      // Not beside the load: the registers need the CPU to meet rare races, and a history of
+      // minutes would be too long for the checker.
+      raceUnderAllFaults(cluster);
     }
   }
 
   @Test
   void threeGroupsSurviveKillsOfTheirLeaders() throws Exception {
     try (Cluster cluster =
-            ProcessCluster.start(ClusterSpec.threeNodes().withDataGroups(3), directory);
-        Workloads workloads =
-            new Workloads(
-                cluster,
-                new PackageWorkload(cluster, seed),
-                new ModelWorkload(cluster, 3, OPERATIONS, seed))) {
+        ProcessCluster.start(ClusterSpec.threeNodes().withDataGroups(3), directory)) {
+      loadWhileLeadersAreKilled(cluster, 3);
+    }
+  }
+
+  private void loadWhileLeadersAreKilled(Cluster cluster, int groups) throws Exception {
+    try (Workloads workloads =
+        new Workloads(
+            cluster,
+            new PackageWorkload(cluster, seed),
+            new ModelWorkload(cluster, groups, OPERATIONS, seed))) {
+      FaultSchedule faults = new FaultSchedule(cluster, groups, seed);
       workloads.start();
-      killLeadersMidway(workloads, new FaultSchedule(cluster, 3, seed));
+      for (double part : new double[] {0.2, 0.6}) {
+        workloads.awaitProgress(part);
+        faults.inject(KILL_LEADER);
+      }
       workloads.stopAndVerify();
     }
   }
 
-  private static void killLeadersMidway(Workloads workloads, FaultSchedule faults)
-      throws Exception {
-    for (double part : new double[] {0.2, 0.6}) {
-      workloads.awaitProgress(part);
-      faults.inject(KILL_LEADER);
+  private void raceUnderAllFaults(Cluster cluster) throws Exception {
+    try (Workloads workloads =
+        new Workloads(cluster, new TreeWorkload(cluster), new RegisterWorkload(cluster, seed))) {
+      FaultSchedule faults = new FaultSchedule(cluster, 1, seed);
+      workloads.start();
+      Duration least = Duration.ofSeconds(TestSettings.number("seconds", 40));
+      long end = System.nanoTime() + least.toNanos();
+      faults.injectEach(
+          KILL_LEADER, PAUSE_LEADER, STOP_ANY, KILL_LEADER, PAUSE_ANY, KILL_LEADER, KILL_ANY);
+      while (System.nanoTime() - end < 0) {
+        faults.injectAny();
+      }
+      TestSettings.say(NAME, "faults " + faults.done());
+      workloads.stopAndVerify();
     }
   }
 }
