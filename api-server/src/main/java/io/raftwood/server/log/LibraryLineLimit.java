@@ -4,6 +4,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.turbo.TurboFilter;
 import ch.qos.logback.core.spi.FilterReply;
+import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,9 +41,14 @@ final class LibraryLineLimit extends TurboFilter {
       Marker marker, Logger logger, Level level, String format, Object[] params, Throwable t) {
     // Without a text it is only asked whether the level is on.
     boolean line = format != null && level.isGreaterOrEqual(logger.getEffectiveLevel());
-    return line && isLibrary(logger.getName()) && !count(format)
+    return line && isLibrary(logger.getName()) && (isPeerGone(format, t) || !count(format))
         ? FilterReply.DENY
         : FilterReply.NEUTRAL;
+  }
+
+  /** A peer may close its connection while responses are in flight; Bolt logs each as an error. */
+  private static boolean isPeerGone(String format, Throwable cause) {
+    return cause instanceof IOException && format.startsWith("Rpc response send failed");
   }
 
   private boolean isLibrary(String logger) {

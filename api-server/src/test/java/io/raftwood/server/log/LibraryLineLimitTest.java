@@ -7,6 +7,7 @@ import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.util.LogbackMDCAdapter;
 import ch.qos.logback.core.read.ListAppender;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -38,6 +39,15 @@ class LibraryLineLimitTest {
     now = Duration.ofMinutes(1).toNanos();
     replicator.error("no connection to {}", 51);
     assertThat(lines.list).hasSize(LibraryLineLimit.LINES_A_MINUTE + 2);
+  }
+
+  @Test
+  void aResponseToAPeerThatHasClosedItsConnectionIsNoError() {
+    Logger bolt = context.getLogger("com.alipay.sofa.common.log");
+    bolt.error("Rpc response send failed! id=1", new IOException("Connection reset by peer"));
+    assertThat(lines.list).isEmpty();
+    bolt.error("Rpc response send failed! id=2", new IllegalStateException("a bug"));
+    assertThat(lines.list).hasSize(1);
   }
 
   @Test
