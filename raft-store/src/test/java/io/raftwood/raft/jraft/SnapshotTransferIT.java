@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.alipay.remoting.rpc.RpcClient;
 import com.alipay.remoting.rpc.RpcResponseFuture;
 import com.alipay.sofa.jraft.entity.RaftOutter.SnapshotMeta;
+import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesResponse;
 import com.alipay.sofa.jraft.rpc.RpcRequests.ErrorResponse;
@@ -23,9 +24,14 @@ import io.raftwood.storage.SnapshotManifest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.Timeout.ThreadMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Snapshots from a leader to a replica that needs one, over real JRaft and RocksDB. */
@@ -121,6 +127,70 @@ class SnapshotTransferIT {
       assertThat(cluster.faults).isEmpty();
     } finally {
       client.shutdown();
+    }
+  }
+
+  @Test
+  @Timeout(value = 2, unit = TimeUnit.MINUTES, threadMode = ThreadMode.SEPARATE_THREAD)
+  void aReplicaStopsWhileItWaitsForAPieceOfASnapshot() throws Exception {
+    RpcClient client = new RpcClient();
+    client.startup();
+    try (InProcessCluster cluster = new InProcessCluster(directory, 3, SETTINGS);
+        SlowSnapshotSource source = new SlowSnapshotSource()) {
+      int leader = cluster.awaitLeader();
+      int follower = (leader + 1) % 3;
+      String address = cluster.peer(follower).host() + ":" + cluster.peer(follower).port();
+      int patience = (int) InProcessCluster.PATIENCE.toMillis();
+      RpcResponseFuture install =
+          client.invokeWithFuture(
+              address, install(cluster, leader, follower, source.port()), patience);
+      source.awaitAsked();
+      cluster.stop(follower);
+      assertThat(((ErrorResponse) install.get(patience)).getErrorCode())
+          .isEqualTo(RaftError.ECANCELED.getNumber());
+      assertThat(cluster.faults).isEmpty();
+    } finally {
+      client.shutdown();
+    }
+  }
+
+  /** A frozen process keeps its connections, so the leader offers it a snapshot. */
+  @Test
+  void aLeaderGoesOnTakingSnapshotsWhileAFollowerIsFrozen() {
+    JRaftGroupSettings frequent =
+        new JRaftGroupSettings(
+            SETTINGS.electionTimeout(),
+            Duration.ofSeconds(1),
+            0,
+            SETTINGS.snapshotLogBytes(),
+            SETTINGS.catchUpMargin(),
+            SETTINGS.flushInterval(),
+            SETTINGS.proposals(),
+            SETTINGS.timeStepMax(),
+            SETTINGS.snapshots());
+    try (InProcessCluster cluster = new InProcessCluster(directory, 3, frequent)) {
+      int leader = cluster.awaitLeader();
+      int follower = (leader + 1) % 3;
+      cluster.stop(follower);
+      CompletableFuture<Long> offered = new CompletableFuture<>();
+      try (ScriptedServer frozen =
+          new ScriptedServer(
+              cluster.peer(follower).port(),
+              new ScriptedProcessor<>(AppendEntriesRequest.class, (context, request) -> {}),
+              new ScriptedProcessor<>(
+                  InstallSnapshotRequest.class,
+                  (context, request) -> offered.complete(applied(cluster, leader))))) {
+        Await.until(
+            InProcessCluster.PATIENCE,
+            () -> "offered: " + offered.isDone() + ", " + cluster.describe(),
+            () -> {
+              put(cluster, leader, "k", "v");
+              // Far enough that it cannot be a snapshot that was under way at the offer.
+              return offered.isDone()
+                  && cluster.replica(leader).status().snapshotIndex() > offered.join() + 100;
+            });
+      }
+      assertThat(cluster.faults).isEmpty();
     }
   }
 

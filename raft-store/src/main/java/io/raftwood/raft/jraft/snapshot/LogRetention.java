@@ -167,11 +167,12 @@ public final class LogRetention {
 
   /**
    * Whether a follower is still copying. A newer snapshot would have other files, so an interrupted
-   * copy could use less of what it has.
+   * copy could use less of what it has. One that has requested nothing, such as a frozen process,
+   * has nothing to lose.
    */
   public synchronized boolean postponesSnapshots() {
     return copies.values().stream()
-        .anyMatch(copy -> copy.retained && copy.acknowledged < copy.snapshotIndex);
+        .anyMatch(copy -> copy.retained && copy.begun && copy.acknowledged < copy.snapshotIndex);
   }
 
   /** For whom the leader gave up, and why; until that follower has caught up or is removed. */

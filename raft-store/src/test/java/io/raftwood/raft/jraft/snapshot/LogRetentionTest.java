@@ -80,6 +80,17 @@ class LogRetentionTest {
   }
 
   @Test
+  void snapshotsArePostponedOnlyOnceTheCopyHasBegun() {
+    retention.offered("a", 100, () -> requests);
+    after(1, 500);
+    assertThat(retention.postponesSnapshots()).isFalse();
+    assertThat(retained).isEqualTo(100);
+    requests++;
+    after(1, 500);
+    assertThat(retention.postponesSnapshots()).isTrue();
+  }
+
+  @Test
   void nothingIsRetainedBelowTheDiskAlarm() {
     retention.offered("a", 100, () -> ++requests);
     diskShort = true;
