@@ -49,11 +49,13 @@ public final class ServerMain {
   public static int run(LoadedConfig config) {
     CompletableFuture<Void> stopped = new CompletableFuture<>();
     CompletableFuture<Void> signal = new CompletableFuture<>();
+    CompletableFuture<JoinOutcome.Refused> removal = new CompletableFuture<>();
     Thread hook = new Thread(() -> stopBySignal(signal, stopped), "stop-signal");
     Runtime.getRuntime().addShutdownHook(hook);
+    removal.thenRun(() -> new Thread(() -> stopByRemoval(stopped), "stop-removal").start());
     int code = EXIT_CANNOT_START;
     try {
-      code = runNode(config, signal);
+      code = runNode(config, signal, removal);
     } finally {
       stopped.complete(null);
     }
@@ -73,7 +75,10 @@ public final class ServerMain {
     }
   }
 
-  private static int runNode(LoadedConfig config, CompletableFuture<Void> signal) {
+  private static int runNode(
+      LoadedConfig config,
+      CompletableFuture<Void> signal,
+      CompletableFuture<JoinOutcome.Refused> removal) {
     if (!TestFault.activeNames().isEmpty()) {
       LOG.warn("defective on purpose, for tests of tests only: {}", TestFault.activeNames());
     }
@@ -81,7 +86,6 @@ public final class ServerMain {
     if (!config.config().node().warmUp().isZero()) {
       CompilerPriority.lower();
     }
-    CompletableFuture<JoinOutcome.Refused> removal = new CompletableFuture<>();
     try (ServerNode node = compose(config, new ProcessEndings(removal))) {
       CompletableFuture<JoinOutcome> joined = node.start();
       awaitStart(joined, signal);
@@ -135,15 +139,35 @@ public final class ServerMain {
   private static void stopBySignal(
       CompletableFuture<Void> signal, CompletableFuture<Void> stopped) {
     signal.complete(null);
+    awaitStop(stopped, STOP_TIME);
+  }
+
+  private static void stopByRemoval(CompletableFuture<Void> stopped) {
+    if (!awaitStop(stopped, STOP_TIME)) {
+      Runtime.getRuntime().halt(EXIT_REFUSED);
+    }
+  }
+
+  /** Whether the node has stopped within {@code limit}; if not, logs what every thread is doing. */
+  static boolean awaitStop(CompletableFuture<Void> stopped, Duration limit) {
     try {
-      stopped.get(STOP_TIME.toSeconds(), TimeUnit.SECONDS);
+      stopped.get(limit.toMillis(), TimeUnit.MILLISECONDS);
+      return true;
     } catch (TimeoutException e) {
-      LOG.warn("graceful shutdown did not finish within {}; exiting anyway", STOP_TIME);
+      LOG.warn("graceful shutdown did not finish within {}; exiting anyway", limit);
+      Thread.getAllStackTraces().forEach(ServerMain::logStack);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (java.util.concurrent.ExecutionException e) {
       LOG.warn("stopping failed", e);
     }
+    return false;
+  }
+
+  private static void logStack(Thread thread, StackTraceElement[] frames) {
+    Throwable stack = new Throwable(thread.getState().name());
+    stack.setStackTrace(frames);
+    LOG.warn("stack of thread {}", thread.getName(), stack);
   }
 
   private static int failedStart(RuntimeException thrown) {
