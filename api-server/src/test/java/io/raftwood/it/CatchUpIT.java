@@ -130,19 +130,22 @@ class CatchUpIT {
     cluster.pause(node);
     // A snapshot truncates the log up to the one before it: three of them leave no way but one.
     AtomicLong newest = new AtomicLong(last);
-    for (int snapshots = 0; snapshots < 3; snapshots++) {
-      Await.until(
-          "a leader's snapshot past " + newest,
-          LIMIT,
-          () -> {
-            int leader = cluster.awaitLeader(GROUP);
-            ClusterStatus.Replica replica = replica(leader, cluster.node(leader).name());
-            return replica.indexes().snapshot() > newest.get()
-                && newest.getAndSet(replica.indexes().snapshot()) >= 0;
-          },
-          cluster::logs);
+    try {
+      for (int snapshots = 0; snapshots < 3; snapshots++) {
+        Await.until(
+            "a leader's snapshot past " + newest,
+            LIMIT,
+            () -> {
+              int leader = cluster.awaitLeader(GROUP);
+              ClusterStatus.Replica replica = replica(leader, cluster.node(leader).name());
+              return replica.indexes().snapshot() > newest.get()
+                  && newest.getAndSet(replica.indexes().snapshot()) >= 0;
+            },
+            cluster::logs);
+      }
+    } finally {
+      cluster.resume(node); // the next test uses the cluster too
     }
-    cluster.resume(node);
     Await.until(
         name + " has applied what it missed",
         LIMIT,

@@ -14,6 +14,7 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 /** A cluster of server processes, which can be killed, paused and given other builds or clocks. */
 final class ProcessCluster implements Cluster {
   private static final Duration EXIT_LIMIT = Duration.ofSeconds(60);
+  private static final Duration DUMP_TIME = Duration.ofSeconds(10);
   private static final int NODES_ADDED_MAX = 8;
 
   private final List<NodeFiles> nodes = new CopyOnWriteArrayList<>();
@@ -140,8 +141,30 @@ final class ProcessCluster implements Cluster {
 
   @Override
   public int stop(int i) throws InterruptedException {
-    process(i).terminate();
-    return process(i).awaitExit(EXIT_LIMIT);
+    ServerProcess process = process(i);
+    if (process.paused()) {
+      throw new AssertionError(node(i).name() + " is paused, so it cannot react to SIGTERM");
+    }
+    process.terminate();
+    if (!process.awaitEnd(EXIT_LIMIT)) {
+      throw new AssertionError(
+          "%s still runs %s after SIGTERM\n%s%s"
+              .formatted(node(i).name(), EXIT_LIMIT, node(i).logTail(), threads(process, node(i))));
+    }
+    return process.exitCode();
+  }
+
+  /** Whatever the JVM prints on SIGQUIT: nothing, if it hangs in native code as it exits. */
+  private static String threads(ServerProcess process, NodeFiles node) throws InterruptedException {
+    int before = node.logLines().size();
+    try {
+      process.dumpThreads();
+    } catch (IOException e) {
+      return "--- no thread dump: " + e;
+    }
+    process.awaitEnd(DUMP_TIME);
+    List<String> lines = node.logLines();
+    return "--- thread dump\n" + String.join("\n", lines.subList(before, lines.size()));
   }
 
   /** Freezes node {@code i} (SIGSTOP). */

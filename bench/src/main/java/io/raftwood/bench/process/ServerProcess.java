@@ -86,6 +86,11 @@ public final class ServerProcess {
     paused = false;
   }
 
+  /** Sends SIGQUIT, on which a JVM prints the stacks of its threads; does not wait for them. */
+  public void dumpThreads() throws IOException {
+    signal("QUIT");
+  }
+
   /** Waits for the end; false if it does not come within {@code limit}. */
   public boolean awaitEnd(Duration limit) throws InterruptedException {
     return process.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS);
