@@ -20,6 +20,11 @@ public enum CommandFlag {
   SCRIPT,
   /** It is sent to every data group. */
   ALL_GROUPS,
+  /**
+   * It loads a script or looks for one, and touches no key. It needs no role, but without {@code
+   * write} nothing is stored. If a transaction cannot hold it, it is sent ahead.
+   */
+  PREPARES_SCRIPT,
   /** It needs the role {@code admin}, and no other. */
   ADMIN
 }

@@ -12,46 +12,37 @@ import io.raftwood.redis.RedisTransaction;
 import io.raftwood.redis.store.RedisStore;
 import io.raftwood.redis.syntax.Arguments;
 import io.raftwood.redis.syntax.LockScript;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Serves the usual scripts of locks while the feature level is too low for Lua. They are recognised
  * and done as a client would do them with {@code WATCH}. Thread-safe.
  */
-final class LockScriptFallback {
+record LockScriptFallback(RedisStore store, NodeScripts scripts) {
   private static final RedisReply BUSY =
       new RedisReply.Error("TRYAGAIN", "others change the key all the time, nothing was done");
   private static final RedisReply NOT_THE_OWNER = new RedisReply.Number(0);
   private static final int ATTEMPTS = 10;
 
-  /** With more, all are forgotten: clients send again what they need. */
-  private static final int LOADED_MAX = 1000;
-
-  private final RedisStore store;
-  private final Map<String, LockScript> loaded = new ConcurrentHashMap<>();
-
   /** A script with what it is called with. */
   private record Run(LockScript script, Bytes key, List<Bytes> arguments, RequestOptions options) {}
-
-  LockScriptFallback(RedisStore store) {
-    this.store = store;
-  }
 
   /**
    * The reply to a command that has passed the command table; empty if it needs the higher level.
    */
   Optional<CompletableFuture<RedisReply>> execute(List<Bytes> arguments, RequestOptions options) {
     return switch (Arguments.lower(arguments.get(0))) {
-      case "eval" -> load(arguments.get(1)).map(script -> run(script, arguments, options));
-      case "evalsha" -> {
-        LockScript script = loaded.get(Arguments.lower(arguments.get(1)));
-        yield Optional.of(
-            script == null ? done(RedisErrors.NO_SCRIPT) : run(script, arguments, options));
-      }
+      case "eval" ->
+          scripts
+              .load(arguments.get(1))
+              .flatMap(sha -> LockScript.of(arguments.get(1)))
+              .map(script -> run(script, arguments, options));
+      // That of a script which this node has arrives as EVAL.
+      case "evalsha" -> Optional.of(done(RedisErrors.NO_SCRIPT));
       case "script" -> script(arguments).map(LockScriptFallback::done);
       default -> Optional.empty();
     };
@@ -60,27 +51,13 @@ final class LockScriptFallback {
   private Optional<RedisReply> script(List<Bytes> arguments) {
     List<Bytes> rest = arguments.subList(2, arguments.size());
     return switch (Arguments.lower(arguments.get(1))) {
-      case "load" ->
-          load(rest.get(0))
-              .map(script -> new RedisReply.Bulk(Bytes.utf8(LockScript.digest(rest.get(0)))));
-      case "exists" -> Optional.of(new RedisReply.Array(rest.stream().map(this::exists).toList()));
+      case "load" -> scripts.load(rest.get(0)).map(sha -> new RedisReply.Bulk(Bytes.utf8(sha)));
+      // None is stored; NodeScripts adds its own.
+      case "exists" ->
+          Optional.of(
+              new RedisReply.Array(Collections.nCopies(rest.size(), new RedisReply.Number(0))));
       default -> Optional.empty();
     };
-  }
-
-  private RedisReply exists(Bytes sha) {
-    return new RedisReply.Number(loaded.containsKey(Arguments.lower(sha)) ? 1 : 0);
-  }
-
-  private Optional<LockScript> load(Bytes text) {
-    Optional<LockScript> script = LockScript.of(text);
-    if (script.isPresent()) {
-      if (loaded.size() >= LOADED_MAX) {
-        loaded.clear();
-      }
-      loaded.put(LockScript.digest(text), script.get());
-    }
-    return script;
   }
 
   /** After the script come the number of keys, the keys, and arguments. */

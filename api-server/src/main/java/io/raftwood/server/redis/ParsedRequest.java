@@ -56,6 +56,12 @@ record ParsedRequest(
         name, request, begunNanos, Optional.empty(), Optional.empty(), Optional.of(refusal));
   }
 
+  /** This request for the one of {@code commands} that has its name, instead of the store. */
+  ParsedRequest asLocal(Map<String, LocalCommand> commands) {
+    return new ParsedRequest(
+        name, request, begunNanos, Optional.empty(), Optional.of(commands.get(name)), refusal);
+  }
+
   /** Whether it may change data. */
   boolean writes() {
     return data.filter(RedisCommand::writes).isPresent();

@@ -41,6 +41,7 @@ public final class RedisEndpoint {
   private final RedisContext edge;
   private final NodeView view;
   private final Map<Long, RedisConnection> connections = new ConcurrentHashMap<>();
+  private final NodeScripts scripts = new NodeScripts();
   private final AtomicLong lastId = new AtomicLong();
   private Optional<SharedServerContext.Port> plain = Optional.empty();
   private Optional<SharedServerContext.Port> encrypted = Optional.empty();
@@ -64,7 +65,9 @@ public final class RedisEndpoint {
         new NodeView(() -> node.ready().getAsBoolean() && !shared.isDraining(), node.heard());
     RedisMetrics metrics = new RedisMetrics(registry, connections::size);
     RedisStore patient =
-        new OffloadingStore(new ScriptGuard(store, System::nanoTime, registry), shared.longReads());
+        new OffloadingStore(
+            new ScriptGuard(new NodeScriptStore(store, scripts), System::nanoTime, registry),
+            shared.longReads());
     this.edge = new RedisContext(shared, patient, bundles, commands(patient, shared), metrics);
   }
 
@@ -79,7 +82,10 @@ public final class RedisEndpoint {
     own.addAll(TransactionCommands.all(caller));
     own.add(
         Subcommands.of(
-            "script", false, LocalCommand.of("script|kill", 2, RedisEndpoint::killScript)));
+            "script",
+            false,
+            LocalCommand.of("script|load", 3, scripts::loadWithoutStoring),
+            LocalCommand.of("script|kill", 2, RedisEndpoint::killScript)));
     Stream<CommandSignature> forms =
         Stream.concat(CommandTable.forms().stream(), own.stream().map(LocalCommand::form));
     own.add(CommandList.command(forms.toList()));

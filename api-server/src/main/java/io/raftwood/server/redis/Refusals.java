@@ -1,13 +1,10 @@
 package io.raftwood.server.redis;
 
-import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.user.Role;
 import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisSyntaxException;
-import io.raftwood.redis.syntax.LockScript;
 import io.raftwood.server.http.access.ConnectionUser;
-import java.util.Optional;
 
 /** Who may call what. Pure functions. */
 final class Refusals {
@@ -46,28 +43,15 @@ final class Refusals {
     if (call.has(CommandFlag.ADMIN)) {
       return user.may(Role.ADMIN);
     }
-    if (isScript("exists", call)) {
+    if (call.has(CommandFlag.PREPARES_SCRIPT) && !call.writes()) {
       return user.isAdmitted();
     }
     return (!call.writes() || user.may(Role.WRITE)) && (!call.reads() || user.may(Role.READ));
   }
 
-  /**
-   * The reply to {@code SCRIPT LOAD} of a lock's script by a user who may not write, and so cannot
-   * run it. Nothing is stored. Libraries load these when they connect.
-   */
-  static Optional<RedisReply> loadWithoutStoring(ConnectionUser user, ParsedRequest call) {
-    if (!isScript("load", call) || !user.isAdmitted() || user.may(Role.WRITE)) {
-      return Optional.empty();
-    }
-    Bytes text = call.request().words().get(2);
-    return LockScript.of(text)
-        .map(lock -> new RedisReply.Bulk(Bytes.utf8(LockScript.digest(text))));
-  }
-
-  private static boolean isScript(String subcommand, ParsedRequest call) {
-    return call.name().equals("script")
-        && LocalCommand.lower(call.request().words().get(1)).equals(subcommand);
+  /** Whether {@code call} loads a script that {@code user} may not store. */
+  static boolean loadsWithoutStoring(ConnectionUser user, ParsedRequest call) {
+    return call.has(CommandFlag.PREPARES_SCRIPT) && call.writes() && !user.may(Role.WRITE);
   }
 
   /** What is said to {@code user}, who lacks a role for the command {@code name}. */

@@ -129,7 +129,10 @@ final class RequestQueue {
   private void carryOut(ParsedRequest call) {
     try {
       SubscribeCommands.requireAllowed(session, call);
-      begin(call);
+      begin(
+          Refusals.loadsWithoutStoring(session.user(), call)
+              ? call.asLocal(edge.commands())
+              : call);
     } catch (RedisSyntaxException e) {
       answer(call, e.reply());
     } catch (RuntimeException e) {
@@ -148,11 +151,6 @@ final class RequestQueue {
     } else if (call.own().isPresent()) {
       runOwn(call);
     } else {
-      Optional<RedisReply> digest = Refusals.loadWithoutStoring(session.user(), call);
-      if (digest.isPresent()) {
-        answer(call, digest.get());
-        return;
-      }
       Refusals.requireData(session.user(), call);
       OutputBufferAccount.requireRoomFor(call, edge.shared().answers());
       session.memory().reserveCopy(call.request().bytes());

@@ -5,7 +5,6 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
-import io.raftwood.raft.failure.LevelTooLowException;
 import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.GenericCommand;
 import io.raftwood.redis.RedisCommand;
@@ -17,7 +16,6 @@ import io.raftwood.redis.syntax.LockScript;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
@@ -25,7 +23,7 @@ import java.util.function.LongSupplier;
 
 /**
  * A store that pauses scripts which have hit a limit, since every replica of the group has spent
- * its time on them, and that falls back to {@link LockScriptFallback} below their feature level.
+ * its time on them.
  */
 final class ScriptGuard implements RedisStore {
   private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -41,7 +39,6 @@ final class ScriptGuard implements RedisStore {
           RedisErrors.TOO_MUCH_WORK, "size");
 
   private final RedisStore store;
-  private final LockScriptFallback fallback;
   private final LongSupplier nanos;
   private final Counter aborted;
 
@@ -50,7 +47,6 @@ final class ScriptGuard implements RedisStore {
 
   ScriptGuard(RedisStore store, LongSupplier nanos, PrometheusRegistry registry) {
     this.store = store;
-    this.fallback = new LockScriptFallback(store);
     this.nanos = nanos;
     this.aborted =
         Counter.builder()
@@ -65,21 +61,12 @@ final class ScriptGuard implements RedisStore {
   @Override
   public CompletableFuture<Replicated<RedisReply>> execute(
       RedisCommand command, RequestOptions options) {
-    if (!(command instanceof GenericCommand generic)) {
+    if (!(command instanceof GenericCommand script) || !script.has(CommandFlag.SCRIPT)) {
       return store.execute(command, options);
     }
-    boolean script = generic.has(CommandFlag.SCRIPT);
-    if (script && isPaused(generic)) {
-      return CompletableFuture.completedFuture(local(PAUSED));
-    }
-    CompletableFuture<Replicated<RedisReply>> reply = store.execute(command, options);
-    if (script) {
-      reply = reply.thenApply(done -> noteLimit(generic, done));
-    }
-    // What fails in a bundle is sent again alone, in its order.
-    return options.bundle().isPresent()
-        ? reply
-        : reply.exceptionallyCompose(failure -> fallBack(generic, options, failure));
+    return isPaused(script)
+        ? CompletableFuture.completedFuture(new Replicated<>(PAUSED, -1, false))
+        : store.execute(script, options).thenApply(done -> noteLimit(script, done));
   }
 
   private boolean isPaused(GenericCommand script) {
@@ -109,22 +96,6 @@ final class ScriptGuard implements RedisStore {
     return LocalCommand.lower(arguments.get(0)).startsWith("evalsha")
         ? LocalCommand.lower(arguments.get(1))
         : LockScript.digest(arguments.get(1));
-  }
-
-  private CompletableFuture<Replicated<RedisReply>> fallBack(
-      GenericCommand command, RequestOptions options, Throwable thrown) {
-    Throwable failure = thrown instanceof CompletionException ? thrown.getCause() : thrown;
-    if (!(failure instanceof LevelTooLowException)) {
-      return CompletableFuture.failedFuture(failure);
-    }
-    return fallback
-        .execute(command.invocation().arguments(), options)
-        .orElseGet(() -> CompletableFuture.failedFuture(failure))
-        .thenApply(ScriptGuard::local);
-  }
-
-  private static Replicated<RedisReply> local(RedisReply reply) {
-    return new Replicated<>(reply, -1, false);
   }
 
   @Override

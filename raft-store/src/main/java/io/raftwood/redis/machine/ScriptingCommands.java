@@ -29,10 +29,11 @@ final class ScriptingCommands {
           evaluating("evalsha", true, true),
           evaluating("eval_ro", false, false),
           evaluating("evalsha_ro", false, true),
-          inAllGroups("script|exists", -3, false, ScriptingCommands::exists),
+          inAllGroups("script|exists", -3, false, ScriptingCommands::exists)
+              .with(CommandFlag.PREPARES_SCRIPT),
           // Texts are bounded, and a client may need its script to release a lock.
           inAllGroups("script|load", 3, true, ScriptingCommands::load)
-              .with(CommandFlag.ALLOWED_WHEN_FULL)
+              .with(CommandFlag.ALLOWED_WHEN_FULL, CommandFlag.PREPARES_SCRIPT)
               .withKeys(ScriptingCommands::checkLoad),
           inAllGroups("script|flush", -2, true, ScriptingCommands::flush)
               .with(CommandFlag.ALLOWED_WHEN_FULL, CommandFlag.ADMIN));
