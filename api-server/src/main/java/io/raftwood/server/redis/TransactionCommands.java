@@ -4,6 +4,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.user.Role;
 import io.raftwood.raft.transaction.Transaction;
 import io.raftwood.redis.RedisCommand;
+import io.raftwood.redis.RedisLimits;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisSyntaxException;
 import io.raftwood.redis.RedisTransaction;
@@ -135,8 +136,17 @@ final class TransactionCommands {
     OutputBufferAccount.requireRoom(unrefusable, caller.shared().answers());
     long bytes = calls.stream().mapToLong(call -> call.request().bytes()).sum();
     // As for /txn: its steps and the transaction are encoded, and at apply both are decoded again.
-    session.memory().reserveCopy(bytes > ByteBudget.SHORT_BYTES ? 3 * bytes : bytes);
+    // Only the decoded form has the overhead of an object for each argument.
+    long encoded = bytes > ByteBudget.SHORT_BYTES ? argumentBytes(calls) : 0;
+    session.memory().reserveCopy(bytes + 2 * encoded);
     session.memory().reserveCopy(own);
+  }
+
+  private static long argumentBytes(List<ParsedRequest> calls) {
+    return calls.stream()
+        .flatMap(call -> call.request().words().stream())
+        .mapToLong(word -> word.length() + RedisLimits.WORD_BYTES)
+        .sum();
   }
 
   /** A few bytes can ask for long replies, and only trying them tells how long. */

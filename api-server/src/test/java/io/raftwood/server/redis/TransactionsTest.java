@@ -157,6 +157,17 @@ class TransactionsTest {
     }
   }
 
+  @Test
+  void aTenthOfTheLargestFitsIntoATenthOfTheDefaultMemory() throws IOException {
+    int calls = 10_000;
+    ByteBudget account = server.http.shared().budget().account();
+    account.acquire(account.limit() - ByteBudget.ofHeap(512 << 20).limit() / 10);
+    String set = RespClient.request("SET", "k00000", "v".repeat(303));
+    client.send("MULTI\r\n" + set.repeat(calls) + "EXEC\r\n");
+    client.bytes(OK.length() + calls * QUEUED.length());
+    assertThat(client.reply()).isEqualTo("*" + calls + "\r\n" + OK.repeat(calls));
+  }
+
   private static void assertMemoryIsFree(TestRedis server) {
     Await.until(
         Duration.ofSeconds(60),
