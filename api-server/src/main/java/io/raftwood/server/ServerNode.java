@@ -6,9 +6,7 @@ import io.raftwood.backup.BackupViews;
 import io.raftwood.backup.Backups;
 import io.raftwood.backup.ReplicatedRestoreStore;
 import io.raftwood.cache.ReplicatedCacheStore;
-import io.raftwood.kv.KvCommand;
 import io.raftwood.kv.KvGroups;
-import io.raftwood.kv.KvQueryCodec;
 import io.raftwood.kv.ReplicatedKvGroups;
 import io.raftwood.kv.ReplicatedKvStore;
 import io.raftwood.kv.compare.ReplicatedCompareStore;
@@ -24,7 +22,6 @@ import io.raftwood.membership.report.VoterLag;
 import io.raftwood.peer.PeerMessageKind;
 import io.raftwood.raft.AdmissionBudget;
 import io.raftwood.raft.Deadline;
-import io.raftwood.raft.Query;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.ReplicaDiskSpace;
 import io.raftwood.raft.Replicated;
@@ -34,10 +31,6 @@ import io.raftwood.raft.entry.KernelCommand;
 import io.raftwood.raft.failure.OverloadedException;
 import io.raftwood.raft.jraft.JRaftGroup;
 import io.raftwood.raft.jraft.JRaftRuntime;
-import io.raftwood.raft.transaction.Transaction;
-import io.raftwood.raft.transaction.TransactionCodec;
-import io.raftwood.redis.RedisCommand;
-import io.raftwood.redis.codec.RedisReadCodec;
 import io.raftwood.redis.store.RedisStore;
 import io.raftwood.redis.store.ReplicatedRedisStore;
 import io.raftwood.routing.ForwardService;
@@ -72,8 +65,6 @@ import io.raftwood.server.warmup.WarmUpStatus;
 import io.raftwood.storage.rocksdb.RocksDbTabletStore;
 import io.raftwood.tls.TlsIdentity;
 import io.raftwood.tree.ReplicatedTreeStore;
-import io.raftwood.tree.TreeMachine;
-import io.raftwood.tree.TreeQueryCodec;
 import io.raftwood.watch.ChangeService;
 import io.raftwood.watch.NodeChanges;
 import java.io.IOException;
@@ -254,7 +245,7 @@ public final class ServerNode implements AutoCloseable {
     LocalReplicas here = group -> replicas.find(group).or(() -> warmUp.replica(group));
     runtime.serve(
         PeerMessageKind.FORWARD,
-        new ForwardService(here, ServerNode::isLong, longQueries, runtime.peerThreads()));
+        new ForwardService(here, QueryCost::isLong, longQueries, runtime.peerThreads()));
     return new RequestRouter(
         new DirectoryLocator(config.node().name(), cluster, board),
         replicas,
@@ -262,7 +253,7 @@ public final class ServerNode implements AutoCloseable {
         runtime.ticker(),
         ConfigTranslation.staleAfter(config),
         ConfigTranslation.leaderSilence(config),
-        levels.rules(query -> !isLong(query)));
+        levels.rules(query -> !QueryCost.isLong(query)));
   }
 
   private NodeChanges changes(ServerConfig config, ClusterDirectory cluster) {
@@ -379,14 +370,6 @@ public final class ServerNode implements AutoCloseable {
             });
     threads.allowCoreThreadTimeOut(true);
     return threads;
-  }
-
-  private static boolean isLong(Query query) {
-    return query.family() == KvCommand.FAMILY && KvQueryCodec.isLong(query.payload())
-        || query.family() == Transaction.FAMILY
-            && TransactionCodec.isLong(query.payload(), ServerNode::isLong)
-        || query.family() == RedisCommand.FAMILY && RedisReadCodec.isLong(query.payload())
-        || query.family() == TreeMachine.FAMILY && TreeQueryCodec.isLong(query.payload());
   }
 
   private HashCheck hashCheck(ClusterDirectory cluster, RequestRouter router) {

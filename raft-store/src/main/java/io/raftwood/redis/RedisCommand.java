@@ -23,6 +23,13 @@ public sealed interface RedisCommand
     return false;
   }
 
+  /** Whether a long value gives a short reply, so that no limit on replies bounds its work. */
+  default boolean readsMoreThanItReplies() {
+    return this instanceof RedisRead.GetRange
+        || this instanceof ObjectRead.FieldLength
+        || this instanceof ObjectRead.HasElements;
+  }
+
   /** Whether it is a generic command whose entry in the table has {@code flag}. */
   default boolean has(CommandFlag flag) {
     return false;

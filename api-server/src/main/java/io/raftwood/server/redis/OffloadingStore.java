@@ -7,7 +7,6 @@ import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.failure.OverloadedException;
 import io.raftwood.redis.GenericCommand;
 import io.raftwood.redis.Invocation;
-import io.raftwood.redis.ObjectRead;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisErrors;
 import io.raftwood.redis.RedisLimits;
@@ -84,14 +83,7 @@ record OffloadingStore(RedisStore store, LongReads threads, AdmissionBudget hand
     return !calls.writes()
         && (calls.watched().size() + calls.calls().size() > RedisLimits.FEW_KEYS
             || calls.calls().stream().anyMatch(call -> hasManyKeys(call) || isOfAnySize(call))
-            || calls.calls().stream().filter(OffloadingStore::readsMoreThanItReplies).count() > 1);
-  }
-
-  /** The limit on a transaction's replies does not bound these: a long value gives a short one. */
-  private static boolean readsMoreThanItReplies(RedisCommand call) {
-    return call instanceof RedisRead.GetRange
-        || call instanceof ObjectRead.FieldLength
-        || call instanceof ObjectRead.HasElements;
+            || calls.calls().stream().filter(RedisCommand::readsMoreThanItReplies).count() > 1);
   }
 
   private CompletableFuture<Replicated<RedisReply>> answerOf(

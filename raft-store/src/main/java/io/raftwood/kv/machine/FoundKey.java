@@ -32,6 +32,11 @@ public final class FoundKey {
     return row.value();
   }
 
+  /** Its value from {@code from} (inclusive) to {@code to} (exclusive). */
+  public Bytes value(int from, int to) {
+    return row.value(from, to);
+  }
+
   /** How long the value is. */
   public int length() {
     return row.valueLength();

@@ -100,10 +100,15 @@ record RecordRow(Bytes encoded, int valueLength) {
 
   /** The record's value: a copy. */
   Bytes value() {
+    return value(0, valueLength);
+  }
+
+  /** A copy of the value from {@code from} (inclusive) to {@code to} (exclusive). */
+  Bytes value(int from, int to) {
     if (encoded.length() != VALUE_AT + valueLength) {
       throw new IllegalStateException("the record was read without its value");
     }
-    return encoded.slice(VALUE_AT);
+    return encoded.slice(VALUE_AT + from, VALUE_AT + to);
   }
 
   /** Tells {@code changes} that this is written. */

@@ -139,14 +139,14 @@ public final class TransactionCodec {
   /**
    * Whether the transaction {@code payload}, which only reads, takes its time.
    *
-   * @param part tells it of one of its queries
+   * @param queries tells it of all its queries together
    */
-  public static boolean isLong(Bytes payload, Predicate<Query> part) {
+  public static boolean isLong(Bytes payload, Predicate<List<Query>> queries) {
     if (payload.length() > SHORT_BYTES_MAX) {
       return true;
     }
     try {
-      return decode(payload).queries().anyMatch(part);
+      return queries.test(decode(payload).queries().toList());
     } catch (CorruptEntryException e) {
       return false;
     }

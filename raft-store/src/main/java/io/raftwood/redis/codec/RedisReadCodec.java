@@ -88,6 +88,15 @@ public final class RedisReadCodec {
     }
   }
 
+  /** {@link RedisCommand#readsMoreThanItReplies} of the query {@code bytes}. */
+  public static boolean readsMoreThanItReplies(Bytes bytes) {
+    try {
+      return !InvocationCodec.isInvocation(bytes) && decode(bytes).readsMoreThanItReplies();
+    } catch (MalformedBytesException e) {
+      return false;
+    }
+  }
+
   /** The {@link io.raftwood.raft.FeatureLevel} of groups that read {@code bytes}. */
   public static int level(Bytes bytes) {
     if (isOfObjects(bytes)) {

@@ -65,15 +65,15 @@ record KeyReader(QueryContext context) implements RedisRead.Handler<RedisReply> 
 
   @Override
   public RedisReply getRange(RedisRead.GetRange query) {
-    Bytes value = find(query.key()).map(FoundKey::value).orElse(Bytes.EMPTY);
-    long length = value.length();
+    Optional<FoundKey> found = find(query.key());
+    long length = found.map(FoundKey::length).orElse(0);
     if (query.first() < 0 && query.last() < 0 && query.first() > query.last()) {
       return new RedisReply.Bulk(Bytes.EMPTY);
     }
     long first = fromStart(query.first(), length);
     long last = Math.min(fromStart(query.last(), length), length - 1);
     return new RedisReply.Bulk(
-        first > last ? Bytes.EMPTY : value.slice((int) first, (int) last + 1));
+        first > last ? Bytes.EMPTY : found.orElseThrow().value((int) first, (int) last + 1));
   }
 
   private static long fromStart(long position, long length) {

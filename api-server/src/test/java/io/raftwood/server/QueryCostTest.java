@@ -1,0 +1,42 @@
+package io.raftwood.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.raft.Query;
+import io.raftwood.raft.transaction.Transaction;
+import io.raftwood.raft.transaction.Transaction.Step;
+import io.raftwood.raft.transaction.TransactionCodec;
+import io.raftwood.redis.ObjectRead;
+import io.raftwood.redis.RedisCommand;
+import io.raftwood.redis.RedisRead;
+import io.raftwood.redis.codec.RedisReadCodec;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class QueryCostTest {
+  private static final Bytes KEY = Bytes.utf8("k");
+  private static final RedisRead GET = new RedisRead.Get(KEY);
+  private static final RedisRead RANGE = new RedisRead.GetRange(KEY, 0, 0);
+
+  @Test
+  void aTransactionThatMayReadManyLongValuesForShortRepliesIsLong() {
+    assertThat(isLong(RANGE, RANGE)).isTrue();
+    assertThat(isLong(RANGE, new ObjectRead.FieldLength(KEY, KEY))).isTrue();
+  }
+
+  @Test
+  void oneWhoseRepliesBoundItsWorkIsShort() {
+    assertThat(isLong(GET, GET, RANGE)).isFalse();
+  }
+
+  private static boolean isLong(RedisRead... reads) {
+    List<Step> steps =
+        Stream.of(reads)
+            .map(read -> new Step(false, RedisCommand.FAMILY, RedisReadCodec.encode(read)))
+            .toList();
+    Bytes payload = TransactionCodec.encode(Transaction.large(List.of(), steps));
+    return QueryCost.isLong(new Query(Transaction.FAMILY, payload));
+  }
+}
