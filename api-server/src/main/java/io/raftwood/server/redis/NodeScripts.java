@@ -34,10 +34,10 @@ final class NodeScripts {
     if (LockScript.of(text).isEmpty()) {
       return Optional.empty();
     }
-    if (texts.size() >= LOADED_MAX) {
+    String sha = LockScript.digest(text);
+    if (texts.size() >= LOADED_MAX && !texts.containsKey(sha)) {
       texts.clear();
     }
-    String sha = LockScript.digest(text);
     texts.put(sha, text);
     return Optional.of(sha);
   }

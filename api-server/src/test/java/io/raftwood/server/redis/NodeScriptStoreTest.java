@@ -125,6 +125,30 @@ class NodeScriptStoreTest {
     }
   }
 
+  @Test
+  void runningOneOfAThousandEvictsNoOther() throws IOException {
+    level = 5;
+    try (RespClient client = connect("all")) {
+      for (int i = 1; i < 1_000; i++) {
+        client.ask("SCRIPT", "LOAD", LOCK + " -- " + i);
+      }
+      client.ask("SCRIPT", "LOAD", LOCK);
+      String other = LockScript.digest(Bytes.utf8(LOCK + " -- 1"));
+      assertThat(client.ask("EVALSHA", other, "1", "lock", "me")).isEqualTo(":0\r\n");
+      assertThat(client.ask("EVALSHA", SHA, "1", "lock", "me")).isEqualTo(":0\r\n");
+    }
+  }
+
+  /** Lua rejects it, and searching for the end of each of many would take quadratic time. */
+  @Test
+  void aTextWithAnUnfinishedCommentIsNoLockScript() throws IOException {
+    try (RespClient reader = connect("reader")) {
+      assertThat(reader.ask("SCRIPT", "LOAD", "--[[\n".repeat(780) + LOCK)).startsWith("-NOPERM");
+      assertThat(reader.ask("SCRIPT", "LOAD", LOCK + " --[[")).startsWith("-NOPERM");
+      assertThat(reader.ask("SCRIPT", "LOAD", "--[[\n]]" + LOCK + "--[[]]")).startsWith("$40");
+    }
+  }
+
   private RespClient connect(String user) throws IOException {
     RespClient client = server.connect();
     assertThat(client.ask("AUTH", user, "p")).isEqualTo("+OK\r\n");

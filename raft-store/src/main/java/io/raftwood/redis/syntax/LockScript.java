@@ -31,7 +31,10 @@ public enum LockScript {
   /** No lock's script is longer. */
   private static final int BYTES_MAX = 4096;
 
-  private static final Pattern COMMENT = Pattern.compile("--\\[\\[(?s:.*?)\\]\\]|--[^\\n]*");
+  /** An unfinished comment takes the rest of the text, so that the rest is searched only once. */
+  private static final Pattern COMMENT =
+      Pattern.compile("--\\[\\[(?s:.*?)(?:\\]\\]|(\\z))|--[^\\n]*");
+
   private static final Pattern TOKEN = Pattern.compile("\\w+|\"[^\"]*\"|[~=]=|[^\\s;]");
   private static final Bytes ADD = Bytes.utf8("0");
   private static final Map<String, LockScript> BY_DIGEST = known();
@@ -49,7 +52,9 @@ public enum LockScript {
   }
 
   private static String plain(String text) {
-    String uncommented = COMMENT.matcher(text).replaceAll(" ").replace('\'', '"');
+    // An unfinished comment is a syntax error: it leaves a token that no known script has.
+    String uncommented =
+        COMMENT.matcher(text).replaceAll(c -> c.group(1) == null ? " " : "?").replace('\'', '"');
     return TOKEN
         .matcher(uncommented)
         .results()
