@@ -1,6 +1,8 @@
 package io.raftwood.redis;
 
+import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.KvLimits;
+import java.util.List;
 
 /** Bounds of commands; checked when they are read and again at apply. */
 public final class RedisLimits {
@@ -18,7 +20,7 @@ public final class RedisLimits {
   public static final int FEW_KEYS = 64;
 
   /** What a word has beside its bytes, at most. */
-  public static final int WORD_BYTES = 8;
+  private static final int WORD_BYTES = 8;
 
   /** Most bytes of the values or names that one reply holds, but for that of a single key. */
   public static final int REPLY_BYTES_MAX = KvLimits.FIRST_VALUE_BYTES_MAX;
@@ -33,4 +35,13 @@ public final class RedisLimits {
   public static final int REPLY_DEPTH_MAX = 100;
 
   private RedisLimits() {}
+
+  /** The length of {@code arguments} as {@link #CALL_BYTES_MAX} counts it. */
+  public static long callBytes(List<Bytes> arguments) {
+    long bytes = 0;
+    for (Bytes argument : arguments) {
+      bytes += argument.length() + WORD_BYTES;
+    }
+    return bytes;
+  }
 }

@@ -36,11 +36,11 @@ record LockScriptFallback(RedisStore store, NodeScripts scripts) {
    */
   Optional<CompletableFuture<RedisReply>> execute(List<Bytes> arguments, RequestOptions options) {
     return switch (Arguments.lower(arguments.get(0))) {
-      case "eval" ->
-          scripts
-              .load(arguments.get(1))
-              .flatMap(sha -> LockScript.of(arguments.get(1)))
-              .map(script -> run(script, arguments, options));
+      case "eval" -> {
+        Optional<LockScript> script = LockScript.of(arguments.get(1));
+        script.ifPresent(known -> scripts.keep(arguments.get(1)));
+        yield script.map(known -> run(known, arguments, options));
+      }
       // That of a script which this node has arrives as EVAL.
       case "evalsha" -> Optional.of(done(RedisErrors.NO_SCRIPT));
       case "script" -> script(arguments).map(LockScriptFallback::done);

@@ -1,15 +1,14 @@
 package io.raftwood.server.redis;
 
-import io.raftwood.bytes.Bytes;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.failure.LevelTooLowException;
 import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.GenericCommand;
 import io.raftwood.redis.RedisCommand;
-import io.raftwood.redis.RedisListing;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisTransaction;
+import io.raftwood.redis.store.DelegatingRedisStore;
 import io.raftwood.redis.store.RedisStore;
 import io.raftwood.server.http.call.ErrorMapper;
 import java.util.ArrayList;
@@ -17,14 +16,13 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 
 /**
  * A store in which the scripts of locks work where the groups cannot take them: below the feature
  * level of Lua, and in a transaction when there are several groups.
  */
-record NodeScriptStore(RedisStore store, NodeScripts scripts) implements RedisStore {
+record NodeScriptStore(RedisStore store, NodeScripts scripts) implements DelegatingRedisStore {
   @Override
   public CompletableFuture<Replicated<RedisReply>> execute(
       RedisCommand command, RequestOptions options) {
@@ -141,16 +139,5 @@ record NodeScriptStore(RedisStore store, NodeScripts scripts) implements RedisSt
 
   private static Replicated<RedisReply> local(RedisReply reply) {
     return new Replicated<>(reply, -1, false);
-  }
-
-  @Override
-  public CompletableFuture<Replicated<RedisReply>> list(
-      RedisListing listing, RequestOptions options, LongConsumer memory) {
-    return store.list(listing, options, memory);
-  }
-
-  @Override
-  public List<RedisReply> getByLease(List<Bytes> keys) {
-    return store.getByLease(keys);
   }
 }

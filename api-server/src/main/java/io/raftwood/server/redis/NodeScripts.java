@@ -31,15 +31,17 @@ final class NodeScripts {
 
   /** Keeps {@code text} and returns its SHA-1; empty if it is not the script of a lock. */
   Optional<String> load(Bytes text) {
-    if (LockScript.of(text).isEmpty()) {
-      return Optional.empty();
-    }
+    return LockScript.of(text).map(script -> keep(text));
+  }
+
+  /** The same for a text that is known to be the script of a lock. */
+  String keep(Bytes text) {
     String sha = LockScript.digest(text);
     if (texts.size() >= LOADED_MAX && !texts.containsKey(sha)) {
       texts.clear();
     }
     texts.put(sha, text);
-    return Optional.of(sha);
+    return sha;
   }
 
   /** {@code SCRIPT LOAD} of a user who may not write. */

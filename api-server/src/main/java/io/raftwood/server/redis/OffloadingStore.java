@@ -1,6 +1,5 @@
 package io.raftwood.server.redis;
 
-import io.raftwood.bytes.Bytes;
 import io.raftwood.raft.AdmissionBudget;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
@@ -10,16 +9,14 @@ import io.raftwood.redis.Invocation;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisErrors;
 import io.raftwood.redis.RedisLimits;
-import io.raftwood.redis.RedisListing;
 import io.raftwood.redis.RedisRead;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisTransaction;
+import io.raftwood.redis.store.DelegatingRedisStore;
 import io.raftwood.redis.store.RedisStore;
 import io.raftwood.server.http.call.LongReads;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.function.LongConsumer;
 
 /**
  * A store that reads much where nobody waits for the thread. Each connection has one such read at
@@ -30,7 +27,7 @@ import java.util.function.LongConsumer;
  *     slowly than they are read
  */
 record OffloadingStore(RedisStore store, LongReads threads, AdmissionBudget handedOver)
-    implements RedisStore {
+    implements DelegatingRedisStore {
   private static final int COUNTED_BYTES_MIN = 256 << 10;
 
   OffloadingStore(RedisStore store, LongReads threads) {
@@ -48,17 +45,6 @@ record OffloadingStore(RedisStore store, LongReads threads, AdmissionBudget hand
             .execute(brief(command), options)
             .thenCompose(answer -> answerOf(command, answer, options))
         : store.execute(command, options);
-  }
-
-  @Override
-  public CompletableFuture<Replicated<RedisReply>> list(
-      RedisListing listing, RequestOptions options, LongConsumer memory) {
-    return store.list(listing, options, memory);
-  }
-
-  @Override
-  public List<RedisReply> getByLease(List<Bytes> keys) {
-    return store.getByLease(keys);
   }
 
   /** Whether {@code command} reads so many keys that others would wait. */

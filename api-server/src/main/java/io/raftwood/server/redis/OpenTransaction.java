@@ -128,10 +128,7 @@ final class OpenTransaction {
     if (calls.size() + watched.size() >= RedisTransaction.PARTS_MAX) {
       return tooMuch(RedisTransaction.PARTS_MAX, "calls and watched keys");
     }
-    long longer = length;
-    for (Bytes word : words) {
-      longer += word.length() + RedisLimits.WORD_BYTES;
-    }
+    long longer = length + RedisLimits.callBytes(words);
     if (longer > RedisLimits.CALL_BYTES_MAX) {
       return tooMuch(RedisLimits.CALL_BYTES_MAX, "bytes");
     }

@@ -9,8 +9,8 @@ import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.GenericCommand;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisErrors;
-import io.raftwood.redis.RedisListing;
 import io.raftwood.redis.RedisReply;
+import io.raftwood.redis.store.DelegatingRedisStore;
 import io.raftwood.redis.store.RedisStore;
 import io.raftwood.redis.syntax.LockScript;
 import java.util.List;
@@ -18,14 +18,13 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
 /**
  * A store that pauses scripts which have hit a limit, since every replica of the group has spent
  * its time on them.
  */
-final class ScriptGuard implements RedisStore {
+final class ScriptGuard implements DelegatingRedisStore {
   private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
   private static final RedisReply PAUSED =
       new RedisReply.Error(
@@ -56,6 +55,11 @@ final class ScriptGuard implements RedisStore {
             .withoutExemplars()
             .register(registry);
     LIMITS.values().forEach(aborted::initLabelValues);
+  }
+
+  @Override
+  public RedisStore store() {
+    return store;
   }
 
   @Override
@@ -96,16 +100,5 @@ final class ScriptGuard implements RedisStore {
     return LocalCommand.lower(arguments.get(0)).startsWith("evalsha")
         ? LocalCommand.lower(arguments.get(1))
         : LockScript.digest(arguments.get(1));
-  }
-
-  @Override
-  public CompletableFuture<Replicated<RedisReply>> list(
-      RedisListing listing, RequestOptions options, LongConsumer memory) {
-    return store.list(listing, options, memory);
-  }
-
-  @Override
-  public List<RedisReply> getByLease(List<Bytes> keys) {
-    return store.getByLease(keys);
   }
 }

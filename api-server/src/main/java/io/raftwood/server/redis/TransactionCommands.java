@@ -143,10 +143,7 @@ final class TransactionCommands {
   }
 
   private static long argumentBytes(List<ParsedRequest> calls) {
-    return calls.stream()
-        .flatMap(call -> call.request().words().stream())
-        .mapToLong(word -> word.length() + RedisLimits.WORD_BYTES)
-        .sum();
+    return calls.stream().mapToLong(call -> RedisLimits.callBytes(call.request().words())).sum();
   }
 
   /** A few bytes can ask for long replies, and only trying them tells how long. */

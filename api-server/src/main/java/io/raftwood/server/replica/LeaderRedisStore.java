@@ -3,41 +3,24 @@ package io.raftwood.server.replica;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.GroupRecord;
 import io.raftwood.membership.meta.ClusterDirectory;
-import io.raftwood.raft.Replicated;
-import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.Slot;
-import io.raftwood.redis.RedisCommand;
-import io.raftwood.redis.RedisListing;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.machine.RedisMachine;
+import io.raftwood.redis.store.DelegatingRedisStore;
 import io.raftwood.redis.store.RedisStore;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.LongConsumer;
 
 /**
  * Reads strings straight from the replicas that lead on this node. A pipeline of {@code GET} then
  * looks at the lease once, and neither its calls nor their answers are encoded.
  *
- * @param routed carries out everything else
+ * @param store carries out everything else
  */
-public record LeaderRedisStore(RedisStore routed, ClusterDirectory cluster, ReplicaHost replicas)
-    implements RedisStore {
+public record LeaderRedisStore(RedisStore store, ClusterDirectory cluster, ReplicaHost replicas)
+    implements DelegatingRedisStore {
   /** Behind values of this size the client must have had a chance to take them. */
   private static final int BYTES_AT_ONCE = 16 << 10;
-
-  @Override
-  public CompletableFuture<Replicated<RedisReply>> execute(
-      RedisCommand command, RequestOptions options) {
-    return routed.execute(command, options);
-  }
-
-  @Override
-  public CompletableFuture<Replicated<RedisReply>> list(
-      RedisListing listing, RequestOptions options, LongConsumer memory) {
-    return routed.list(listing, options, memory);
-  }
 
   @Override
   public List<RedisReply> getByLease(List<Bytes> keys) {

@@ -76,10 +76,7 @@ public final class RedisSyntax {
     if (!form.takes(words.size())) {
       throw Arguments.wrongNumber(form.name());
     }
-    long bytes = 0;
-    for (Bytes word : words) {
-      bytes += word.length() + RedisLimits.WORD_BYTES;
-    }
+    long bytes = RedisLimits.callBytes(words);
     if (bytes > RedisLimits.CALL_BYTES_MAX) {
       throw RedisSyntaxException.of(
           "a command has at most %d bytes, not %d".formatted(RedisLimits.CALL_BYTES_MAX, bytes));

@@ -1,0 +1,37 @@
+package io.raftwood.redis.store;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.raft.Replicated;
+import io.raftwood.raft.RequestOptions;
+import io.raftwood.redis.RedisCommand;
+import io.raftwood.redis.RedisListing;
+import io.raftwood.redis.RedisReply;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongConsumer;
+
+/**
+ * A store that leaves to another whatever it does not override. The defaults of {@link RedisStore}
+ * would lose that one's lease reads, and the memory budget of its listings.
+ */
+public interface DelegatingRedisStore extends RedisStore {
+  /** The delegate. */
+  RedisStore store();
+
+  @Override
+  default CompletableFuture<Replicated<RedisReply>> execute(
+      RedisCommand command, RequestOptions options) {
+    return store().execute(command, options);
+  }
+
+  @Override
+  default CompletableFuture<Replicated<RedisReply>> list(
+      RedisListing listing, RequestOptions options, LongConsumer memory) {
+    return store().list(listing, options, memory);
+  }
+
+  @Override
+  default List<RedisReply> getByLease(List<Bytes> keys) {
+    return store().getByLease(keys);
+  }
+}
