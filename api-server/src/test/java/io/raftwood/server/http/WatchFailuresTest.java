@@ -83,7 +83,9 @@ class WatchFailuresTest {
       server.changes.put("a", Bytes.wrap(new byte[15 << 20]));
       try (WatchClient stopped = new WatchClient(server, "/watch?from=start");
           WatchClient small = new WatchClient(server, "/watch?key=b")) {
-        TestServer.await("the value is on its way", () -> server.changes.queries.get() > 0);
+        assertThat(server.metricsWith("raftwood_watch_changes_total 1.0").text())
+            .as("the stopped client holds the memory before another one asks for it")
+            .contains("raftwood_watch_changes_total 1.0");
         server.changes.put("b", Bytes.of(1));
         assertThat(change(small).getString("val")).isEqualTo("AQ==");
 

@@ -22,7 +22,7 @@ import java.util.function.Function;
  * Those who watch at this node: as many as may, in all and of each user, and what they are sent.
  * Thread-safe.
  */
-final class Watchers implements WatchMemory.Budget {
+final class Watchers {
   /** For each other one who has much to look at: so they never take a whole thread together. */
   private static final long PAUSE_MILLIS = 10;
 
@@ -49,8 +49,8 @@ final class Watchers implements WatchMemory.Budget {
   private final ByteBudget names = new ByteBudget(NAMES_BYTES_MAX);
   private final Semaphore pageReads = new Semaphore(PAGE_READS_MAX);
 
-  /** When there was no room for a value; whoever wants it asks again after a pause. */
-  private volatile long crowdedNanos = System.nanoTime() - CROWDED_NANOS;
+  /** The last time that there was no room for a value; its watcher asks again after a pause. */
+  private volatile Optional<Refusal> refusal = Optional.empty();
 
   private final AtomicInteger pausing = new AtomicInteger();
   private final Counter changes;
@@ -115,26 +115,14 @@ final class Watchers implements WatchMemory.Budget {
     return seat;
   }
 
-  @Override
-  public boolean tryTake(long wanted) {
-    boolean there = values.tryAcquireLarge(wanted);
-    if (!there) {
-      crowdedNanos = System.nanoTime();
-    }
-    return there;
-  }
-
-  @Override
-  public void adjust(long difference) {
-    values.acquire(difference);
-  }
+  private record Refusal(Registration watcher, long nanos) {}
 
   /** The place of one watcher. */
-  final class Registration {
+  final class Registration implements WatchMemory.Budget {
     private final Optional<String> user;
     private final long nameBytes;
     private final Function<List<String>, QuorumProbes.Contact> contact;
-    private final WatchMemory memory = new WatchMemory(Watchers.this);
+    private final WatchMemory memory = new WatchMemory(this);
     private final AtomicBoolean left = new AtomicBoolean();
 
     private Registration(
@@ -144,6 +132,20 @@ final class Watchers implements WatchMemory.Budget {
       this.user = user;
       this.nameBytes = nameBytes;
       this.contact = contact;
+    }
+
+    @Override
+    public boolean tryTake(long wanted) {
+      boolean there = values.tryAcquireLarge(wanted);
+      if (!there) {
+        refusal = Optional.of(new Refusal(this, System.nanoTime()));
+      }
+      return there;
+    }
+
+    @Override
+    public void adjust(long difference) {
+      values.acquire(difference);
     }
 
     WatchMemory memory() {
@@ -189,7 +191,10 @@ final class Watchers implements WatchMemory.Budget {
 
     /** Whether others wait for memory. */
     boolean isCrowded() {
-      return System.nanoTime() - crowdedNanos < CROWDED_NANOS;
+      return refusal
+          .filter(
+              last -> !equals(last.watcher()) && System.nanoTime() - last.nanos() < CROWDED_NANOS)
+          .isPresent();
     }
 
     /** Leaves; once or several times comes to the same. */
