@@ -47,9 +47,11 @@ public final class TlsFailure {
   }
 
   private static String words(Encryption encryption, IOException failure, String message) {
-    if (message.startsWith(REFUSED)) {
+    // Newer JDKs put the alert's name in front.
+    int refused = message.indexOf(REFUSED);
+    if (refused >= 0) {
       return "the node rejected the TLS handshake ("
-          + message.substring(REFUSED.length())
+          + message.substring(refused + REFUSED.length())
           + "); its log says why, see --cert and --key";
     }
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {

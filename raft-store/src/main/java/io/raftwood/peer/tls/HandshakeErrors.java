@@ -53,7 +53,7 @@ final class HandshakeErrors {
         || cause instanceof SSLPeerUnverifiedException) {
       return Optional.of(HUNG_UP);
     }
-    if (message.startsWith("Empty client certificate chain")) {
+    if (message.contains("Empty client certificate chain")) {
       // Who has another cluster's shows none: only this authority's was asked for.
       return Optional.of("it has no certificate from this cluster's CA");
     }
@@ -71,10 +71,13 @@ final class HandshakeErrors {
 
   private static String refusedThere(String alert) {
     return switch (alert) {
-      case "bad_certificate", "certificate_expired", "certificate_unknown", "unknown_ca" ->
+      case "bad_certificate",
+          "certificate_required",
+          "certificate_expired",
+          "certificate_unknown",
+          "unknown_ca" ->
           OWN_CERTIFICATE;
       case "protocol_version" -> "it does not accept TLS: see tls.between-nodes there";
-      case "certificate_required" -> "it requires a certificate";
       default -> "it ended the TLS handshake: " + alert;
     };
   }
