@@ -59,7 +59,9 @@ public final class ReplicaSnapshots {
   void tick() {
     if (!retention.isIdle()) {
       boolean diskShort = spec.room().here().get().atMost(DiskSpace.SHORT);
-      retention.update(followers(), handle.durableIndex(), diskShort);
+      List<String> learners =
+          handle.node().knownConfiguration().getLearners().stream().map(String::valueOf).toList();
+      retention.update(followers(), learners, handle.durableIndex(), diskShort);
     }
     if (log.isCompactionDue() && compacting.compareAndSet(false, true)) {
       background.execute(

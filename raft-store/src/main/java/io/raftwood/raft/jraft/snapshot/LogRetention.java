@@ -17,8 +17,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Decides which log a leader retains for followers that were sent a snapshot: all after that
- * snapshot, until the follower has caught up, while it advances and the leader's disk has space.
- * Followers are named by their peer ids. Thread-safe; no method blocks.
+ * snapshot, until the follower has caught up and votes, while it advances and the leader's disk has
+ * space. Followers are named by their peer ids. Thread-safe; no method blocks.
  */
 public final class LogRetention {
   private static final Logger LOG = LoggerFactory.getLogger(LogRetention.class);
@@ -35,7 +35,7 @@ public final class LogRetention {
   private long roundNanos;
   private long roundIndex = Long.MAX_VALUE;
 
-  /** One follower, from its first snapshot until it has caught up. */
+  /** One follower, from its first snapshot until it has caught up and votes. */
   private static final class Copy {
     long snapshotIndex;
     long acknowledged;
@@ -43,6 +43,7 @@ public final class LogRetention {
     long requestsSeen;
     long advancedNanos;
     boolean begun;
+    boolean caughtUp;
     boolean retained = true;
     String alarm;
   }
@@ -88,6 +89,7 @@ public final class LogRetention {
       copies.put(follower, copy);
     }
     copy.snapshotIndex = index;
+    copy.caughtUp = false;
     copy.requests = requests;
     copy.requestsSeen = 0;
     publish();
@@ -111,10 +113,16 @@ public final class LogRetention {
    * Decides anew; called several times a second.
    *
    * @param followers of this leader; none if it does not lead
+   * @param learners those of them that have no vote: a pause before its promotion must not cost one
+   *     a second copy
    * @param lastIndex of its log
    * @param diskShort whether its free disk space is below the alarm threshold
    */
-  public synchronized void update(Collection<String> followers, long lastIndex, boolean diskShort) {
+  public synchronized void update(
+      Collection<String> followers,
+      Collection<String> learners,
+      long lastIndex,
+      boolean diskShort) {
     long now = nanoClock.getAsLong();
     long caughtUp = Math.min(roundIndex, lastIndex);
     if (now - roundNanos >= ROUND_NANOS) {
@@ -122,8 +130,20 @@ public final class LogRetention {
       roundIndex = lastIndex;
     }
     copies.keySet().retainAll(followers);
-    copies.values().removeIf(copy -> copy.acknowledged >= Math.max(caughtUp, copy.snapshotIndex));
+    for (Copy copy : copies.values()) {
+      if (copy.acknowledged >= Math.max(caughtUp, copy.snapshotIndex)) {
+        copy.caughtUp = true;
+        copy.advancedNanos = now;
+        copy.alarm = null;
+      }
+    }
     copies.forEach((follower, copy) -> update(follower, copy, now, diskShort));
+    copies
+        .entrySet()
+        .removeIf(
+            entry ->
+                entry.getValue().caughtUp
+                    && !(entry.getValue().retained && learners.contains(entry.getKey())));
     publish();
   }
 
@@ -137,7 +157,7 @@ public final class LogRetention {
     Duration timeout = stallTimeout.orElseThrow();
     boolean retained = !diskShort && now - copy.advancedNanos < timeout.toNanos();
     // A snapshot is also offered to the former peer id of an emptied node, where nobody takes it.
-    if (!retained && copy.begun && (copy.retained || copy.alarm == null)) {
+    if (!retained && copy.begun && !copy.caughtUp && (copy.retained || copy.alarm == null)) {
       String node = nodeName.apply(follower);
       copy.alarm =
           "the leader gave up retaining its log for "
@@ -160,9 +180,9 @@ public final class LogRetention {
             .orElse(RetainedLog.NOTHING));
   }
 
-  /** For how many followers the log is retained. */
+  /** For how many followers that have not caught up yet the log is retained. */
   public synchronized long followers() {
-    return copies.values().stream().filter(copy -> copy.retained).count();
+    return copies.values().stream().filter(copy -> copy.retained && !copy.caughtUp).count();
   }
 
   /**

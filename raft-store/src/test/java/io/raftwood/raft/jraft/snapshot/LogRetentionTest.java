@@ -13,6 +13,7 @@ class LogRetentionTest {
   private long retained = NOTHING;
   private long requests;
   private List<String> followers = List.of("a", "b");
+  private List<String> learners = List.of();
   private boolean diskShort;
   private LogRetention retention = retention(Optional.of(Duration.ofSeconds(300)));
 
@@ -34,6 +35,36 @@ class LogRetentionTest {
     after(1, 700);
     assertThat(retained).isEqualTo(NOTHING);
     assertThat(retention.isIdle()).isTrue();
+  }
+
+  @Test
+  void aLearnerThatHasCaughtUpMayPauseBeforeItsPromotion() {
+    catchUpAsLearner();
+    after(4, 520);
+    assertThat(retained).isEqualTo(500);
+    learners = List.of();
+    after(1, 520);
+    assertThat(retained).isEqualTo(NOTHING);
+    assertThat(retention.isIdle()).isTrue();
+  }
+
+  @Test
+  void aLearnerThatHasCaughtUpAndThenStopsIsGivenUpWithoutAnAlarm() {
+    catchUpAsLearner();
+    after(1, 520);
+    after(300, 600);
+    assertThat(retained).isEqualTo(NOTHING);
+    assertThat(retention.alarm()).isEmpty();
+    assertThat(retention.isIdle()).isTrue();
+  }
+
+  private void catchUpAsLearner() {
+    learners = List.of("a");
+    retention.offered("a", 100, () -> 1);
+    retention.acknowledged("a", 500);
+    after(1, 500);
+    assertThat(retention.followers()).isZero();
+    assertThat(retention.postponesSnapshots()).isFalse();
   }
 
   @Test
@@ -114,6 +145,6 @@ class LogRetentionTest {
 
   private void after(int seconds, long lastIndex) {
     nanos += Duration.ofSeconds(seconds).toNanos();
-    retention.update(followers, lastIndex, diskShort);
+    retention.update(followers, learners, lastIndex, diskShort);
   }
 }
