@@ -420,6 +420,10 @@
               <!-- Gives each fork its own range of ports. -->
               <raftwood.it.fork>${surefire.forkNumber}</raftwood.it.fork>
             </systemPropertyVariables>
+            <environmentVariables>
+              <!-- The launcher does this for the program: in the C locale a JVM cannot name a file "Früchte". -->
+              <LC_ALL>C.UTF-8</LC_ALL>
+            </environmentVariables>
             <trimStackTrace>false</trimStackTrace>
             <!-- So that "-am test -Dtest=X" works: X is in one of the modules only. -->
             <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
@@ -440,6 +444,9 @@
               <include>**/*IT.java</include>
             </includes>
             <argLine>${raftwood.jvm.args} ${raftwood.it.jvm.args}</argLine>
+            <environmentVariables>
+              <LC_ALL>C.UTF-8</LC_ALL>
+            </environmentVariables>
             <trimStackTrace>false</trimStackTrace>
             <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
             <forkedProcessTimeoutInSeconds>3600</forkedProcessTimeoutInSeconds>
