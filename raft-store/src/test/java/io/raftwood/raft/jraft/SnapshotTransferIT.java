@@ -145,7 +145,7 @@ class SnapshotTransferIT {
           client.invokeWithFuture(
               address, install(cluster, leader, follower, source.port()), patience);
       source.awaitAsked();
-      cluster.stop(follower);
+      cluster.stopReplica(follower);
       assertThat(((ErrorResponse) install.get(patience)).getErrorCode())
           .isEqualTo(RaftError.ECANCELED.getNumber());
       assertThat(cluster.faults).isEmpty();
