@@ -30,16 +30,20 @@ public final class GlobPattern {
    * @throws RedisSyntaxException when it is longer than a key can be
    */
   public GlobPattern(Bytes text) {
+    this.text = checked(text);
+  }
+
+  private static Bytes checked(Bytes text) {
     if (text.length() > BYTES_MAX) {
       throw RedisSyntaxException.of(
           "a pattern has at most %d bytes, not %d".formatted(BYTES_MAX, text.length()));
     }
-    this.text = text;
+    return text;
   }
 
   /** For names in lower case, such as those of commands, whatever the case of {@code text}. */
   public static GlobPattern ignoringCase(Bytes text) {
-    String lower = new String(text.unsafeArray(), ISO_8859_1).toLowerCase(Locale.ROOT);
+    String lower = new String(checked(text).unsafeArray(), ISO_8859_1).toLowerCase(Locale.ROOT);
     return new GlobPattern(Bytes.wrap(lower.getBytes(ISO_8859_1)));
   }
 

@@ -3,11 +3,10 @@ package io.raftwood.server.redis;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisSyntaxException;
+import io.raftwood.redis.syntax.Arguments;
 import io.raftwood.redis.syntax.CommandSignature;
 import io.raftwood.server.redis.resp.Reply;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -95,9 +94,9 @@ record LocalCommand(CommandSignature form, boolean open, Within within, Body bod
     return RedisReply.Error.of("wrong number of arguments for '" + form.name() + "' command");
   }
 
-  /** {@code word} in lower case. */
+  /** See {@link Arguments#lower}. */
   static String lower(Bytes word) {
-    return new String(word.unsafeArray(), StandardCharsets.ISO_8859_1).toLowerCase(Locale.ROOT);
+    return Arguments.lower(word);
   }
 
   /** A refusal of the code {@code ERR}. */

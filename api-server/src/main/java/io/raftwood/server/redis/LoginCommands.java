@@ -48,7 +48,12 @@ final class LoginCommands {
    */
   private record HelloArguments(int version, Optional<Login> login, Optional<String> name) {}
 
-  private record Login(String user, Bytes password) {}
+  private record Login(String user, Bytes password) {
+    /** A name that is cut or changed here is no user's, before or after. */
+    static Login of(Bytes user, Bytes password) {
+      return new Login(UnknownCommand.shown(user), password);
+    }
+  }
 
   static List<LocalCommand> all() {
     return List.of(
@@ -66,8 +71,8 @@ final class LoginCommands {
     if (!named && !session.user().isAsked()) {
       throw new RedisSyntaxException(NO_PASSWORD);
     }
-    String user = named ? words.get(1).toUtf8() : DEFAULT_USER;
-    Login login = new Login(user, words.get(words.size() - 1));
+    Bytes user = named ? words.get(1) : Bytes.utf8(DEFAULT_USER);
+    Login login = Login.of(user, words.get(words.size() - 1));
     return logIn(session, login, done -> out -> out.status("OK"));
   }
 
@@ -87,7 +92,7 @@ final class LoginCommands {
       String option = LocalCommand.lower(words.get(next));
       int left = words.size() - next - 1;
       if (option.equals("auth") && left >= 2) {
-        login = Optional.of(new Login(words.get(next + 1).toUtf8(), words.get(next + 2)));
+        login = Optional.of(Login.of(words.get(next + 1), words.get(next + 2)));
         next += 3;
       } else if (option.equals("setname") && left >= 1) {
         name = Optional.of(ClientCommands.checkedName(words.get(next + 1)));

@@ -68,7 +68,7 @@ final class SentinelCommands {
     }
     return out -> {
       out.array(1);
-      write(session, MASTER, out);
+      write(session, Bytes.utf8(MASTER), out);
     };
   }
 
@@ -76,12 +76,11 @@ final class SentinelCommands {
     if (!ready.getAsBoolean()) {
       return out -> out.reply(RedisReply.Error.of("the node is not ready: ask the next one"));
     }
-    return out -> write(session, words.get(2).toUtf8(), out);
+    return out -> write(session, words.get(2), out);
   }
 
-  private static void write(Session session, String name, ReplyWriter out) {
+  private static void write(Session session, Bytes name, ReplyWriter out) {
     Map<String, String> fields = new LinkedHashMap<>();
-    fields.put("name", name);
     fields.put("ip", host(session));
     fields.put("port", port(session));
     fields.put("runid", "");
@@ -89,7 +88,9 @@ final class SentinelCommands {
     fields.put("num-slaves", "0");
     fields.put("num-other-sentinels", "0");
     fields.put("quorum", "1");
-    out.map(fields.size());
+    out.map(1 + fields.size());
+    out.bulk("name");
+    out.bulk(name);
     fields.forEach(
         (field, value) -> {
           out.bulk(field);

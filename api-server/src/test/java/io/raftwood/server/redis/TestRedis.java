@@ -52,6 +52,10 @@ final class TestRedis implements AutoCloseable {
     endpoint.start();
   }
 
+  RedisContext edge() {
+    return endpoint.edge();
+  }
+
   int port() {
     return endpoint.port().orElseThrow();
   }

@@ -48,9 +48,14 @@ public final class Arguments {
     return seeds.getAsLong();
   }
 
-  /** {@code word} in lower case; only letters of ASCII matter. */
+  /**
+   * {@code word} in lower case, to be compared with keywords; only letters of ASCII matter. A long
+   * one is cut, still longer than any keyword, since no budget counts its copies.
+   */
   public static String lower(Bytes word) {
-    return new String(word.unsafeArray(), StandardCharsets.ISO_8859_1).toLowerCase(Locale.ROOT);
+    int length = Math.min(word.length(), SHOWN_BYTES_MAX);
+    return new String(word.unsafeArray(), 0, length, StandardCharsets.ISO_8859_1)
+        .toLowerCase(Locale.ROOT);
   }
 
   /** {@code word} as a message shows it: its beginning, on one line. */

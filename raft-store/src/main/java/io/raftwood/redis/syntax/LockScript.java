@@ -4,8 +4,10 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisSyntaxException;
 import io.raftwood.redis.script.Script;
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.MatchResult;
@@ -41,9 +43,12 @@ public enum LockScript {
 
   /** What the script {@code text} does; empty if it is not known. */
   public static Optional<LockScript> of(Bytes text) {
-    return text.length() > BYTES_MAX
-        ? Optional.empty()
-        : Optional.ofNullable(BY_DIGEST.get(digest(Bytes.utf8(plain(Arguments.lower(text))))));
+    if (text.length() > BYTES_MAX) {
+      return Optional.empty();
+    }
+    String lower =
+        new String(text.unsafeArray(), StandardCharsets.ISO_8859_1).toLowerCase(Locale.ROOT);
+    return Optional.ofNullable(BY_DIGEST.get(digest(Bytes.utf8(plain(lower)))));
   }
 
   /** The name by which clients call the script {@code text} again: its SHA-1. */

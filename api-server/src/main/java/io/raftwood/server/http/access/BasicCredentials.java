@@ -18,7 +18,9 @@ record BasicCredentials(String name, Bytes password) {
 
   /** The header that says so; {@code name} has no colon. */
   static String header(String name, Bytes password) {
-    Bytes pair = Bytes.utf8(name + ":").concat(password);
+    // A longer password is not copied: this much already makes a header that parse rejects.
+    Bytes kept = password.slice(0, Math.min(password.length(), LENGTH_MAX));
+    Bytes pair = Bytes.utf8(name + ":").concat(kept);
     return SCHEME + Base64.getEncoder().encodeToString(pair.unsafeArray());
   }
 
