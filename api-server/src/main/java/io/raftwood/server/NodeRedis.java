@@ -11,6 +11,7 @@ import io.raftwood.server.http.HttpEndpoint;
 import io.raftwood.server.redis.NodeView;
 import io.raftwood.server.redis.RedisEndpoint;
 import io.raftwood.server.redis.RedisSettings;
+import io.raftwood.server.replica.GroupMachines;
 import io.raftwood.server.settings.ConfigTranslation;
 import io.raftwood.tls.TlsIdentity;
 import java.io.IOException;
@@ -45,15 +46,16 @@ final class NodeRedis {
         Optional.of(new RedisEndpoint(settings, http.shared(), store, bundles, view, registry));
   }
 
-  /** What the node says as a Sentinel. */
-  static NodeView view(NodeAdmin admin, StatusBoard board) {
+  /** What the node tells of itself. */
+  static NodeView view(NodeAdmin admin, StatusBoard board, GroupMachines machines) {
     return new NodeView(
         () -> admin.readiness().stream().allMatch(HealthCheck::passed),
         () ->
             board.vitals().stream()
                 .filter(NodeHealth::up)
                 .map(NodeHealth::node)
-                .collect(Collectors.toSet()));
+                .collect(Collectors.toSet()),
+        machines.expiredKeys()::sum);
   }
 
   /** Opens the ports, once HTTP has started. */

@@ -142,7 +142,7 @@ public final class ServerNode implements AutoCloseable {
             ConfigTranslation.address(config.raft().endpoint()),
             NodeTls.of(config, identity, cluster));
     PrometheusRegistry registry = new PrometheusRegistry();
-    TreeMetrics trees = new TreeMetrics(registry);
+    GroupMachines machines = new GroupMachines(new TreeMetrics(registry));
     StatusBoard board = new StatusBoard(System::nanoTime);
     GroupDiskSpace rooms = new GroupDiskSpace(config.node().name(), cluster, board);
     disk = guard(config, rooms);
@@ -155,7 +155,7 @@ public final class ServerNode implements AutoCloseable {
                 tablets,
                 group -> new ReplicaDiskSpace(disk::room, () -> rooms.of(group)),
                 config.watch().memory()),
-            new GroupMachines(trees),
+            machines,
             cluster,
             new AdmissionBudget(config.raft().queueBytesMax()),
             (what, cause) -> endings.fault(what + disk.remark(), cause));
@@ -180,9 +180,8 @@ public final class ServerNode implements AutoCloseable {
     handover = new LeadershipHandover(replicas, board.warming()::contains);
     RequestRouter router = router(config, cluster, board);
     changes = changes(config, cluster);
-    show(registry, trees, lag);
+    show(registry, machines.trees(), lag, cluster);
     DivergenceAlarms alarms = new DivergenceAlarms(cluster, System::nanoTime, registry);
-    new CacheMetrics(replicas, cluster, cache.activity()).register(registry);
     backups = NodeBackups.views(replicas, membership, registry);
     var operations = operations(cluster, new ProcessControls(loaded, identity), registry);
     Supplier<List<HealthCheck>> readiness = readiness(config, cluster, board, registry);
@@ -196,7 +195,8 @@ public final class ServerNode implements AutoCloseable {
             stores(router, cluster, alarms, cacheService(router, cluster, board)),
             admin,
             registry);
-    redis = redis(config, identity, router, cluster, NodeRedis.view(admin, board), registry);
+    redis =
+        redis(config, identity, router, cluster, NodeRedis.view(admin, board, machines), registry);
   }
 
   private NodeRedis redis(
@@ -212,8 +212,10 @@ public final class ServerNode implements AutoCloseable {
     return new NodeRedis(config, identity, http, store, router::bundle, view, registry);
   }
 
-  private void show(PrometheusRegistry registry, TreeMetrics trees, VoterLag lag) {
+  private void show(
+      PrometheusRegistry registry, TreeMetrics trees, VoterLag lag, ClusterDirectory cluster) {
     new ReplicaMetrics(replicas).register(registry);
+    new CacheMetrics(replicas, cluster, cache.activity()).register(registry);
     new DurationMetrics(replicas).register(registry);
     DiskMetrics.register(disk, replicas, registry);
     trees.register(registry, replicas);

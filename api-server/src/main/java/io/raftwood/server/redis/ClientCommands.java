@@ -1,11 +1,11 @@
 package io.raftwood.server.redis;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.cluster.user.Role;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.server.redis.resp.Reply;
 import java.util.Collection;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -22,8 +22,8 @@ final class ClientCommands {
     this.sessions = sessions;
   }
 
-  /** The command; {@code sessions} are all connections of this node. */
-  static LocalCommand command(Supplier<Collection<Session>> sessions) {
+  /** The command; {@code sessions} are all connections of this node, {@code close} ends one. */
+  static LocalCommand command(Supplier<Collection<Session>> sessions, Consumer<Session> close) {
     ClientCommands commands = new ClientCommands(sessions);
     return Subcommands.of(
         "client",
@@ -33,7 +33,8 @@ final class ClientCommands {
         LocalCommand.of("client|setname", 3, ClientCommands::setName),
         LocalCommand.of("client|setinfo", 4, ClientCommands::setInfo),
         LocalCommand.of("client|info", 2, ClientCommands::info),
-        LocalCommand.of("client|list", -2, commands::list),
+        LocalCommand.admin("client|list", -2, commands::list),
+        LocalCommand.admin("client|kill", -3, new ClientKill(sessions, close)),
         LocalCommand.of("client|getredir", 2, (session, words) -> out -> out.number(-1)),
         // There is nothing that would be thrown out, and no order of use.
         LocalCommand.of("client|no-evict", 3, (session, words) -> OK),
@@ -86,9 +87,6 @@ final class ClientCommands {
   }
 
   private Reply list(Session session, List<Bytes> words) {
-    if (!session.user().may(Role.ADMIN)) {
-      throw Refusals.forbidden(session.user(), "client|list");
-    }
     if (words.size() > 2) {
       throw LocalCommand.refused("CLIENT LIST takes no options here");
     }

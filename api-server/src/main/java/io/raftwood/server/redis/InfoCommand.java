@@ -12,41 +12,49 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * {@code INFO}: what clients look up before they begin, and a few figures of this node. Raftwood's
- * own metrics are elsewhere.
+ * {@code INFO}: what clients look up before they begin, and the figures of this node. What is not
+ * measured is absent.
  */
 final class InfoCommand {
   private static final Set<String> ALL = Set.of("all", "default", "everything");
 
   private final String version;
   private final Supplier<Collection<Session>> sessions;
+  private final Statistics statistics;
 
-  private InfoCommand(String version, Supplier<Collection<Session>> sessions) {
+  private InfoCommand(
+      String version, Supplier<Collection<Session>> sessions, Statistics statistics) {
     this.version = version;
     this.sessions = sessions;
+    this.statistics = statistics;
   }
 
   /** The command of a build of {@code version}; {@code sessions} are all connections. */
-  static LocalCommand command(String version, Supplier<Collection<Session>> sessions) {
-    InfoCommand command = new InfoCommand(version, sessions);
+  static LocalCommand command(
+      String version, Supplier<Collection<Session>> sessions, Statistics statistics) {
+    InfoCommand command = new InfoCommand(version, sessions, statistics);
     return LocalCommand.of("info", -1, command::run);
   }
 
   private Reply run(Session session, List<Bytes> words) {
     Set<String> wanted =
         words.stream().skip(1).map(LocalCommand::lower).collect(Collectors.toSet());
-    boolean all = wanted.isEmpty() || wanted.stream().anyMatch(ALL::contains);
     String text =
-        sections(session).entrySet().stream()
-            .filter(section -> all || wanted.contains(section.getKey().toLowerCase(Locale.ROOT)))
+        sections(session, wanted).entrySet().stream()
+            .filter(section -> asksFor(wanted, section.getKey().toLowerCase(Locale.ROOT)))
             .map(section -> "# " + section.getKey() + "\r\n" + section.getValue())
             .collect(Collectors.joining("\r\n"));
     return out -> out.text(text);
   }
 
-  private Map<String, String> sections(Session session) {
+  private static boolean asksFor(Set<String> wanted, String section) {
+    return wanted.isEmpty() || wanted.contains(section) || ALL.stream().anyMatch(wanted::contains);
+  }
+
+  private Map<String, String> sections(Session session, Set<String> wanted) {
     Runtime runtime = Runtime.getRuntime();
     long upMillis = ManagementFactory.getRuntimeMXBean().getUptime();
     Map<String, String> sections = new LinkedHashMap<>();
@@ -59,7 +67,8 @@ final class InfoCommand {
             "process_id:" + ProcessHandle.current().pid(),
             "tcp_port:" + session.node().address().getPort(),
             "uptime_in_seconds:" + TimeUnit.MILLISECONDS.toSeconds(upMillis)));
-    sections.put("Clients", lines("connected_clients:" + sessions.get().size()));
+    sections.put(
+        "Clients", lines("connected_clients:" + sessions.get().size(), "blocked_clients:0"));
     sections.put(
         "Memory",
         lines(
@@ -67,12 +76,23 @@ final class InfoCommand {
             "maxmemory:0",
             "maxmemory_policy:noeviction"));
     sections.put("Persistence", lines("loading:0", "aof_enabled:1"));
+    sections.put("Stats", lines(statistics.stats()));
     sections.put("Replication", lines("role:master", "connected_slaves:0"));
+    if (Stream.of("commandstats", "all", "everything").anyMatch(wanted::contains)) {
+      sections.put("Commandstats", lines(statistics.commandStats()));
+    }
+    if (asksFor(wanted, "errorstats")) {
+      sections.put("Errorstats", lines(statistics.errorStats()));
+    }
     sections.put("Cluster", lines("cluster_enabled:0"));
     return sections;
   }
 
   private static String lines(String... lines) {
-    return String.join("\r\n", lines) + "\r\n";
+    return lines(List.of(lines));
+  }
+
+  private static String lines(List<String> lines) {
+    return lines.stream().map(line -> line + "\r\n").collect(Collectors.joining());
   }
 }

@@ -1,6 +1,7 @@
 package io.raftwood.server.redis;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.cluster.user.Role;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisSyntaxException;
 import io.raftwood.redis.syntax.Arguments;
@@ -56,6 +57,19 @@ record LocalCommand(CommandSignature form, boolean open, Within within, Body bod
   /** A command for users who are known. */
   static LocalCommand of(String name, int arity, DirectBody body) {
     return new LocalCommand(form(name, arity), false, waiting(body));
+  }
+
+  /** A command that shows or touches other clients. */
+  static LocalCommand admin(String name, int arity, DirectBody body) {
+    return of(
+        name,
+        arity,
+        (session, words) -> {
+          if (!session.user().may(Role.ADMIN)) {
+            throw Refusals.forbidden(session.user(), name);
+          }
+          return body.run(session, words);
+        });
   }
 
   /** A command for everybody, also in the middle of a transaction. */

@@ -18,13 +18,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 
-/** {@code HELLO AUTH}: which protocol, and who. */
+/** {@code HELLO AUTH ACL}: which protocol, and who. */
 final class LoginCommands {
   /** What the commands are called. */
   static final Set<String> NAMES = Set.of("hello", "auth");
 
   /** Whom a password without a name is for. */
-  private static final String DEFAULT_USER = "default";
+  static final String DEFAULT_USER = "default";
 
   private static final RedisReply.Error WRONG =
       new RedisReply.Error("WRONGPASS", "invalid username-password pair or user is disabled.");
@@ -60,7 +60,13 @@ final class LoginCommands {
         new LocalCommand(LocalCommand.form("hello", -1), true, LoginCommands::hello)
             .within(Within.REFUSED),
         new LocalCommand(LocalCommand.form("auth", -2), true, LoginCommands::auth)
-            .within(Within.REFUSED));
+            .within(Within.REFUSED),
+        Subcommands.of("acl", false, LocalCommand.of("acl|whoami", 2, LoginCommands::whoAmI)));
+  }
+
+  private static Reply whoAmI(Session session, List<Bytes> words) {
+    session.noteUser();
+    return out -> out.bulk(session.userName());
   }
 
   private static CompletableFuture<Reply> auth(Session session, List<Bytes> words) {

@@ -34,7 +34,7 @@ final class RedisConnection {
   private final NodeView view;
   private final Session session;
   private final RequestReader requests;
-  private final ReplyWriter replies = new ReplyWriter();
+  private final ReplyWriter replies;
   private final RequestQueue calls;
   private long lastMoveNanos = System.nanoTime();
 
@@ -66,6 +66,7 @@ final class RedisConnection {
     this.view = view;
     this.session = session;
     this.requests = new RequestReader(session.memory());
+    this.replies = new ReplyWriter(edge.metrics().statistics()::error);
     this.calls = new RequestQueue(edge, session, replies, this::proceed);
   }
 
@@ -126,6 +127,8 @@ final class RedisConnection {
       return false;
     }
     inputEnded = count < 0;
+    edge.metrics().statistics().received(input.position());
+    session.noteCertificate();
     take(input.flip());
     if (input.hasRemaining()) {
       unparsed = ByteBuffer.allocate(input.remaining()).put(input).flip();
@@ -190,6 +193,7 @@ final class RedisConnection {
     long before = replies.length();
     boolean taken = replies.writeTo(sink) && sink.flush();
     if (replies.length() < before) {
+      edge.metrics().statistics().sent(before - replies.length());
       lastMoveNanos = System.nanoTime();
     }
     if (!taken) {

@@ -49,6 +49,7 @@ record RedisContext(
     metrics.answered(call.name(), outcome, nanos);
     if (shared.slow().isSlow(nanos)) {
       shared.slow().add(slow(session, call, outcome, nanos));
+      metrics.slow().add(session, call, nanos);
     }
   }
 

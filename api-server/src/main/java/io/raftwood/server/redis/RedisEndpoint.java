@@ -62,24 +62,31 @@ public final class RedisEndpoint {
       PrometheusRegistry registry) {
     this.settings = settings;
     this.view =
-        new NodeView(() -> node.ready().getAsBoolean() && !shared.isDraining(), node.heard());
-    RedisMetrics metrics = new RedisMetrics(registry, connections::size);
+        new NodeView(
+            () -> node.ready().getAsBoolean() && !shared.isDraining(),
+            node.heard(),
+            node.expiredKeys());
+    RedisMetrics metrics = new RedisMetrics(registry, connections::size, node.expiredKeys());
     RedisStore patient =
         new OffloadingStore(
             new ScriptGuard(new NodeScriptStore(store, scripts), System::nanoTime, registry),
             shared.longReads());
-    this.edge = new RedisContext(shared, patient, bundles, commands(patient, shared), metrics);
+    this.edge =
+        new RedisContext(shared, patient, bundles, commands(patient, shared, metrics), metrics);
   }
 
-  private Map<String, LocalCommand> commands(RedisStore store, SharedServerContext shared) {
+  private Map<String, LocalCommand> commands(
+      RedisStore store, SharedServerContext shared, RedisMetrics metrics) {
     List<LocalCommand> own = new ArrayList<>(ServerCommands.all(view));
     own.addAll(LoginCommands.all());
-    own.add(ClientCommands.command(this::sessions));
-    own.add(InfoCommand.command(settings.version(), this::sessions));
+    own.add(ClientCommands.command(this::sessions, this::kill));
+    own.add(InfoCommand.command(settings.version(), this::sessions, metrics.statistics()));
+    own.addAll(metrics.slow().commands());
+    own.add(Subcommands.of("memory", false));
     own.add(SentinelCommands.command(view.ready()));
     own.addAll(SubscribeCommands.all(view));
     TransactionRunner caller = new TransactionRunner(store, shared);
-    own.addAll(TransactionCommands.all(caller));
+    own.addAll(TransactionCommands.all(caller, metrics.statistics()));
     own.add(
         Subcommands.of(
             "script",
@@ -107,6 +114,14 @@ public final class RedisEndpoint {
 
   private Collection<Session> sessions() {
     return connections.values().stream().map(RedisConnection::session).toList();
+  }
+
+  /** It is off the list at once, and closed by its own thread. */
+  private void kill(Session session) {
+    RedisConnection connection = connections.remove(session.id());
+    if (connection != null) {
+      session.executor().execute(connection::close);
+    }
   }
 
   /**
@@ -150,6 +165,7 @@ public final class RedisEndpoint {
             edge.shared().executor(connection.getIoThread()));
     RedisConnection opened = new RedisConnection(connection, edge, view, session);
     connections.put(session.id(), opened);
+    edge.metrics().statistics().connected();
     connection.setCloseListener(
         closed -> {
           connections.remove(session.id());

@@ -13,12 +13,17 @@ import java.util.function.LongSupplier;
 
 /** Counters of the port. Labels are bounded: commands that there are, outcomes, never keys. */
 final class RedisMetrics {
+  /** The label of requests that name no command. */
+  static final String UNKNOWN = "unknown";
+
   private static final double NANOS_PER_SECOND = 1e9;
 
   private final Counter calls;
   private final Histogram durations;
   private final Counter refused;
   private final LongSupplier connections;
+  private final Statistics statistics;
+  private final SlowCommands slow = new SlowCommands();
 
   /** By command: each call would else look them up twice, by lists of labels. */
   private final Map<String, Points> succeeded = new ConcurrentHashMap<>();
@@ -29,8 +34,9 @@ final class RedisMetrics {
    * Registers in {@code registry}.
    *
    * @param connections that are open
+   * @param expiredKeys that this node has purged
    */
-  RedisMetrics(PrometheusRegistry registry, LongSupplier connections) {
+  RedisMetrics(PrometheusRegistry registry, LongSupplier connections, LongSupplier expiredKeys) {
     this.connections = connections;
     calls =
         Counter.builder()
@@ -60,6 +66,17 @@ final class RedisMetrics {
         .help("Open connections of Redis' clients.")
         .callback(callback -> callback.call(connections.getAsLong()))
         .register(registry);
+    statistics = new Statistics(durations, expiredKeys);
+  }
+
+  /** For {@code INFO}. */
+  Statistics statistics() {
+    return statistics;
+  }
+
+  /** For {@code SLOWLOG}. */
+  SlowCommands slow() {
+    return slow;
   }
 
   /** Open connections. */
@@ -74,16 +91,20 @@ final class RedisMetrics {
             ? succeeded.computeIfAbsent(command, name -> points(name, outcome))
             : points(command, outcome);
     points.calls().inc();
+    if (!command.isEmpty()) {
+      statistics.answered();
+    }
     points.durations().observe(nanos / NANOS_PER_SECOND);
   }
 
   private Points points(String command, String outcome) {
-    String label = command.isEmpty() ? "unknown" : command;
+    String label = command.isEmpty() ? UNKNOWN : command;
     return new Points(calls.labelValues(label, outcome), durations.labelValues(label));
   }
 
   /** Counts a connection that was closed because there are too many, in all or of an address. */
   void connectionRefused(String reason) {
     refused.labelValues(reason).inc();
+    statistics.rejected();
   }
 }

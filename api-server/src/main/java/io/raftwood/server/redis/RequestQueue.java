@@ -444,6 +444,9 @@ final class RequestQueue {
     RedisReply said =
         call.writes() ? reply : OutputBufferAccount.admitted(reply, edge.shared().answers());
     out.reply(said);
+    if (call.data().isPresent()) {
+      edge.metrics().statistics().lookedUp(call.data().get(), said);
+    }
     answered(call, said instanceof RedisReply.Error ? "error" : Outcome.OK.token());
   }
 

@@ -8,9 +8,12 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * A connection as its client knows it: who uses it, what it is called. Confined to the connection's
- * I/O thread, but for {@link #line}.
+ * I/O thread, but for {@link #line} and what it tells.
  */
 final class Session {
+  /** A scratch session has no thread: nothing that is tried on it may wait. */
+  private static final Executor NO_THREAD = Runnable::run;
+
   private final long id;
   private final InetSocketAddress client;
   private final LocalEndpoint node;
@@ -53,12 +56,17 @@ final class Session {
 
   /** One like this, on which commands can be tried without effect. */
   Session scratch() {
-    Session copy = new Session(id, client, node, user, memory, executor);
+    Session copy = new Session(id, client, node, user, memory, NO_THREAD);
     copy.call(name);
     copy.library(library, libraryVersion);
     copy.speak(protocol);
     copy.noteUser();
     return copy;
+  }
+
+  /** Whether commands are only tried on it, and must change nothing outside it. */
+  boolean isScratch() {
+    return executor.equals(NO_THREAD);
   }
 
   long id() {
@@ -141,7 +149,7 @@ final class Session {
     transaction.end();
     subscriptions.clear();
     user.forget();
-    userName = "";
+    noteUser();
     name = "";
     protocol = ReplyWriter.FIRST_VERSION;
   }
@@ -157,7 +165,20 @@ final class Session {
 
   /** For {@link #line}, which other threads ask for. */
   void noteUser() {
-    userName = user.name().orElse("");
+    userName = user.isAsked() ? user.name().orElse("") : "";
+  }
+
+  /** A certificate stands for a user without a login; it is known once the client has sent. */
+  void noteCertificate() {
+    if (userName.isEmpty() && user.isAsked()) {
+      noteUser();
+    }
+  }
+
+  /** The user that was noted last. */
+  String userName() {
+    String noted = userName;
+    return noted.isEmpty() ? LoginCommands.DEFAULT_USER : noted;
   }
 
   /** What {@code CLIENT LIST} tells; from any thread. */
@@ -175,7 +196,7 @@ final class Session {
         + seconds
         + (listens() ? " flags=P" : " flags=N")
         + " db=0 user="
-        + (userName.isEmpty() ? "default" : userName)
+        + userName()
         + " resp="
         + protocol
         + " lib-name="
@@ -184,7 +205,8 @@ final class Session {
         + libraryVersion;
   }
 
-  private static String text(InetSocketAddress address) {
+  /** An address as clients are told it. */
+  static String text(InetSocketAddress address) {
     return address.getAddress().getHostAddress() + ":" + address.getPort();
   }
 }

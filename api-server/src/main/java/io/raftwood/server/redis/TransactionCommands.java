@@ -27,14 +27,16 @@ final class TransactionCommands {
   private static final int OWN_REPLIES_BYTES_MAX = 33 << 20;
 
   private final TransactionRunner caller;
+  private final Statistics statistics;
 
-  private TransactionCommands(TransactionRunner caller) {
+  private TransactionCommands(TransactionRunner caller, Statistics statistics) {
     this.caller = caller;
+    this.statistics = statistics;
   }
 
   /** The commands; {@code caller} has carried out what they put off. */
-  static List<LocalCommand> all(TransactionRunner caller) {
-    TransactionCommands commands = new TransactionCommands(caller);
+  static List<LocalCommand> all(TransactionRunner caller, Statistics statistics) {
+    TransactionCommands commands = new TransactionCommands(caller, statistics);
     return List.of(
         LocalCommand.of("multi", 1, TransactionCommands::begin).within(Within.AT_ONCE),
         new LocalCommand(LocalCommand.form("exec", 1), false, commands::carryOut)
@@ -168,16 +170,19 @@ final class TransactionCommands {
    * The replies to all calls. Those about the connection are carried out only here, on its thread:
    * they have nothing to do with the data.
    */
-  private static Reply replies(
-      Session session, OpenTransaction.Ended ended, List<RedisReply> ofData) {
+  private Reply replies(Session session, OpenTransaction.Ended ended, List<RedisReply> ofData) {
     return out -> {
       Iterator<RedisReply> next = ofData.iterator();
       out.array(ended.calls().size());
       for (ParsedRequest call : ended.calls()) {
         if (call.own().isPresent()) {
           answerOwn(session, call, out);
+        } else if (call.refusal().isPresent()) {
+          out.reply(call.refusal().get());
         } else {
-          out.reply(call.refusal().isPresent() ? call.refusal().get() : next.next());
+          RedisReply reply = next.next();
+          out.reply(reply);
+          statistics.lookedUp(call.data().orElseThrow(), reply);
         }
       }
     };

@@ -15,22 +15,29 @@ import io.raftwood.tree.TreeArchive;
 import io.raftwood.tree.TreeMachine;
 import io.raftwood.tree.TreePurger;
 import java.util.List;
+import java.util.concurrent.atomic.LongAdder;
 
 /**
  * What applies the entries of a group, and what its leader does by itself.
  *
  * @param trees is told what happens to trees
+ * @param expiredKeys counts the expired keys that are purged
  */
-public record GroupMachines(TreeMetrics trees) {
+public record GroupMachines(TreeMetrics trees, LongAdder expiredKeys) {
   /** What data groups hold. */
   public static final List<Archive> ARCHIVES = List.of(new RecordArchive(), new TreeArchive());
+
+  /** With a new count of expired keys. */
+  public GroupMachines(TreeMetrics trees) {
+    this(trees, new LongAdder());
+  }
 
   /** The machines of {@code group}. */
   List<Machine> machines(String group) {
     return group.equals(ClusterMap.META_GROUP)
         ? List.of(new ClusterMachine())
         : List.of(
-            new KvMachine(),
+            new KvMachine(expiredKeys::increment),
             new RedisMachine(),
             new TreeMachine(trees.observer(group)),
             new RestoreMachine(ARCHIVES));

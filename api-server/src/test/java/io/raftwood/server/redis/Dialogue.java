@@ -21,6 +21,7 @@ public record Dialogue(String name, String sent, String replies, boolean closed)
           "transactions.txt",
           "scripts.txt",
           "lua-scripts.txt",
+          "tools.txt",
           "hashes-and-sets.txt",
           "sorted-sets.txt",
           "bitmaps.txt");

@@ -58,7 +58,7 @@ public final class RedisFuzzTarget implements AutoCloseable {
                 http.shared(),
                 (command, options) -> store.execute(command, options),
                 new FakeRedisStore()::bundle,
-                new NodeView(() -> true, Set::of),
+                new NodeView(() -> true, Set::of, () -> 0),
                 new PrometheusRegistry())
             .edge();
     inputs = new FuzzInput(forms());

@@ -86,7 +86,7 @@ class RequestQueueTest {
       CompletableFuture<Reply> late = new CompletableFuture<>();
       LocalCommand command =
           new LocalCommand(LocalCommand.form("late", 1), true, (any, words) -> late);
-      RedisMetrics metrics = new RedisMetrics(new PrometheusRegistry(), () -> 1);
+      RedisMetrics metrics = new RedisMetrics(new PrometheusRegistry(), () -> 1, () -> 0);
       RedisContext edge =
           new RedisContext(http.shared(), store, store::bundle, Map.of("late", command), metrics);
       Session session = session(http);
@@ -268,7 +268,7 @@ class RequestQueueTest {
   }
 
   private RequestQueue queue(TestServer http, RedisStore asked, Session session) {
-    RedisMetrics metrics = new RedisMetrics(new PrometheusRegistry(), () -> 1);
+    RedisMetrics metrics = new RedisMetrics(new PrometheusRegistry(), () -> 1, () -> 0);
     RedisContext edge = new RedisContext(http.shared(), asked, store::bundle, Map.of(), metrics);
     return new RequestQueue(edge, session, replies, () -> {});
   }

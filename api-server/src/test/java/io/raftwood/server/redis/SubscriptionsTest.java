@@ -76,7 +76,7 @@ class SubscriptionsTest {
   private boolean announces(boolean ready, String... heard) {
     ReplyWriter out = new ReplyWriter();
     subscriptions.channels().add(SWITCH);
-    subscriptions.announce(new NodeView(() -> ready, () -> Set.of(heard)), "host 1", out);
+    subscriptions.announce(new NodeView(() -> ready, () -> Set.of(heard), () -> 0), "host 1", out);
     return out.length() > 0;
   }
 }

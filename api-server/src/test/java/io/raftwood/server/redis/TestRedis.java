@@ -12,12 +12,14 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.concurrent.atomic.LongAdder;
 
 /** A port for clients of Redis on the loopback address, over a store in memory. */
 final class TestRedis implements AutoCloseable {
   final FakeRedisStore store = new FakeRedisStore();
   final TestServer http;
   final PrometheusRegistry registry = new PrometheusRegistry();
+  final LongAdder expiredKeys = new LongAdder();
   private final RedisEndpoint endpoint;
   private volatile boolean ready = true;
   private volatile Set<String> heard = Set.of();
@@ -47,7 +49,7 @@ final class TestRedis implements AutoCloseable {
             http.shared(),
             real.orElse(store),
             store::bundle,
-            new NodeView(() -> ready, () -> heard),
+            new NodeView(() -> ready, () -> heard, expiredKeys::sum),
             registry);
     endpoint.start();
   }

@@ -23,6 +23,18 @@ import java.util.Optional;
  * exactly one row in the expiry index, and no other rows are there.
  */
 public final class KvMachine implements TransactionalMachine {
+  private final Runnable expired;
+
+  /** A machine whose purges nobody counts. */
+  public KvMachine() {
+    this(() -> {});
+  }
+
+  /** A machine that runs {@code expired} for each expired key or object that it purges. */
+  public KvMachine(Runnable expired) {
+    this.expired = expired;
+  }
+
   @Override
   public int family() {
     return KvCommand.FAMILY;
@@ -30,7 +42,8 @@ public final class KvMachine implements TransactionalMachine {
 
   @Override
   public Bytes apply(ApplyContext context, Bytes command) {
-    return KvResultCodec.encode(KvCommandCodec.decode(command).dispatch(new RecordWriter(context)));
+    return KvResultCodec.encode(
+        KvCommandCodec.decode(command).dispatch(new RecordWriter(context, expired)));
   }
 
   @Override

@@ -14,8 +14,12 @@ import io.raftwood.storage.StorageCursor;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Carries out one command. */
-record RecordWriter(ApplyContext context) implements KvCommand.Handler<KvResult> {
+/**
+ * Carries out one command.
+ *
+ * @param expired is run for each expired key or object that is purged
+ */
+record RecordWriter(ApplyContext context, Runnable expired) implements KvCommand.Handler<KvResult> {
   /** Once the removed records had so many bytes, the others are left to the next purge. */
   private static final long PURGED_BYTES_MAX = 8 << 20;
 
@@ -142,11 +146,15 @@ record RecordWriter(ApplyContext context) implements KvCommand.Handler<KvResult>
   private long removeExpired(Bytes rowKey) {
     if (ObjectKeys.isHead(rowKey)) {
       new StoredObject(context, ObjectKeys.name(rowKey)).drop();
+      expired.run();
       return 0;
     }
     RecordId id = RowKeys.recordId(rowKey);
     StoredRecord record = new StoredRecord(context, id);
     record.remove();
+    if (id.kind() == RecordKind.KEY) {
+      expired.run();
+    }
     return id.name().length() + record.row().map(RecordRow::valueLength).orElse(0).longValue();
   }
 

@@ -23,7 +23,8 @@ public final class CommandTable {
       Stream.of(
               RedisSyntax.parsers().stream().map(CommandSpec::ofRecord).toList(),
               BitmapCommands.ALL,
-              ScriptingCommands.ALL)
+              ScriptingCommands.ALL,
+              MemoryCommands.ALL)
           .flatMap(List::stream)
           .collect(Collectors.toUnmodifiableMap(spec -> spec.form().name(), Function.identity()));
 

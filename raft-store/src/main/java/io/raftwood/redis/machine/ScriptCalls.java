@@ -34,8 +34,9 @@ record ScriptCalls(CommandContext context, boolean mayWrite) implements ScriptRu
   /** Other commands of the port, whose replies would differ between replicas or mean nothing. */
   private static final Set<String> FORBIDDEN =
       Set.of(
-          ("auth client command config discard exec hello info multi psubscribe punsubscribe quit"
-                  + " reset role script subscribe unsubscribe unwatch wait watch")
+          ("acl auth client command config discard exec hello info latency multi psubscribe"
+                  + " punsubscribe quit reset role script slowlog subscribe unsubscribe unwatch"
+                  + " wait watch")
               .split(" ", 0));
 
   private static final RedisReply NOT_ALLOWED =

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.channels.GatheringByteChannel;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * Replies in the version of the protocol that the client has chosen, until it takes them. For one
@@ -30,7 +31,18 @@ public final class ReplyWriter {
 
   private final ReplyBytes bytes = new ReplyBytes();
   private final RedisReply.Handler<Void> forms = new StoreReplies();
+  private final Consumer<String> errors;
   private int version = FIRST_VERSION;
+
+  /** A writer whose errors nobody counts. */
+  public ReplyWriter() {
+    this(code -> {});
+  }
+
+  /** A writer that tells {@code errors} the code of each error. */
+  public ReplyWriter(Consumer<String> errors) {
+    this.errors = errors;
+  }
 
   /** {@code reply}, which is always the same, encoded once for all who ask for it. */
   public static Reply constant(Reply reply) {
@@ -87,6 +99,7 @@ public final class ReplyWriter {
 
   /** A refusal; what would break the line is replaced. */
   public void error(String code, String message) {
+    errors.accept(code);
     line('-', new RedisReply.Error(code, message).line().replaceAll("[\\r\\n]", " "));
   }
 

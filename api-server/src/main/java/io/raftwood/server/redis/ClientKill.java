@@ -1,0 +1,98 @@
+package io.raftwood.server.redis;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.redis.RedisNumbers;
+import io.raftwood.redis.RedisReply;
+import io.raftwood.server.redis.resp.Reply;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/**
+ * {@code CLIENT KILL}, by address or by filters.
+ *
+ * @param sessions all connections of this node
+ * @param close closes one of them, from any thread
+ */
+record ClientKill(Supplier<Collection<Session>> sessions, Consumer<Session> close)
+    implements LocalCommand.DirectBody {
+  @Override
+  public Reply run(Session caller, List<Bytes> words) {
+    if (words.size() == 3) {
+      if (kill(caller, List.of(filter("addr", words.get(2), caller))) == 0) {
+        throw LocalCommand.refused("No such client");
+      }
+      return out -> out.reply(RedisReply.OK);
+    }
+    // Of a filter that is given twice the last counts.
+    Map<String, Predicate<Session>> filters = new HashMap<>();
+    filters.put("skipme", other -> other.id() != caller.id());
+    for (int at = 2; at < words.size(); at += 2) {
+      if (at + 1 == words.size()) {
+        throw LocalCommand.refused("syntax error");
+      }
+      String name = LocalCommand.lower(words.get(at));
+      filters.put(name, filter(name, words.get(at + 1), caller));
+    }
+    int killed = kill(caller, filters.values());
+    return out -> out.number(killed);
+  }
+
+  private int kill(Session caller, Collection<Predicate<Session>> filters) {
+    List<Session> found =
+        sessions.get().stream()
+            .filter(each -> filters.stream().allMatch(filter -> filter.test(each)))
+            .toList();
+    for (Session each : found) {
+      if (each.id() == caller.id()) {
+        // It gets its reply first.
+        caller.end();
+      } else if (!caller.isScratch()) {
+        close.accept(each);
+      }
+    }
+    return found.size();
+  }
+
+  private static Predicate<Session> filter(String name, Bytes value, Session caller) {
+    String text = value.toUtf8();
+    return switch (name) {
+      case "addr" -> each -> Session.text(each.client()).equals(text);
+      case "laddr" -> each -> Session.text(each.node().address()).equals(text);
+      case "user" -> each -> each.userName().equals(text);
+      case "id" -> ofId(RedisNumbers.whole(value).orElse(0));
+      case "type" -> ofType(value);
+      case "skipme" -> skipping(LocalCommand.lower(value), caller);
+      default -> throw LocalCommand.refused("syntax error");
+    };
+  }
+
+  private static Predicate<Session> ofId(long id) {
+    if (id < 1) {
+      throw LocalCommand.refused("client-id should be greater than 0");
+    }
+    return each -> each.id() == id;
+  }
+
+  private static Predicate<Session> ofType(Bytes type) {
+    return switch (LocalCommand.lower(type)) {
+      case "normal" -> each -> !each.listens();
+      case "pubsub" -> Session::listens;
+      case "master", "replica", "slave" -> each -> false;
+      default ->
+          throw LocalCommand.refused("Unknown client type '" + UnknownCommand.shown(type) + "'");
+    };
+  }
+
+  private static Predicate<Session> skipping(String answer, Session caller) {
+    return switch (answer) {
+      case "yes" -> each -> each.id() != caller.id();
+      case "no" -> each -> true;
+      default -> throw LocalCommand.refused("syntax error");
+    };
+  }
+}
