@@ -169,17 +169,20 @@ class TortureIT {
 
   /**
    * Through the death and the silence of leaders nobody who watches misses a change, and no
-   * transaction goes wrong.
+   * transaction or script goes wrong.
    */
   @Test
   void whoWatchesSeesEveryChangeOnce() throws Exception {
     String[] options =
-        "--workload watch,txn --fault kill-leader,pause-leader --duration 10".split(" ");
+        "--workload watch,txn,scripts --fault kill-leader,pause-leader --duration 10".split(" ");
     TortureProcess.Ending ending = judged(() -> TortureProcess.run(directory, options));
     TestSettings.say(NAME, ending.text());
     assertThat(ending.exitCode()).as(ending.text()).isZero();
     assertThat(ending.text())
-        .contains("PASSED watch: every change once, in order", "PASSED txn: every response");
+        .contains(
+            "PASSED watch: every change once, in order",
+            "PASSED txn: every response",
+            "PASSED scripts: locks linearizable");
   }
 
   @Test
@@ -196,6 +199,14 @@ class TortureIT {
     TortureProcess.Ending ending =
         defective("drop-change", "--workload watch --fault none --duration 5".split(" "));
     assertThat(ending.text()).contains("FAILED watch: every change once, in order");
+  }
+
+  /** Negative control: without it a green run says nothing about the writes of scripts. */
+  @Test
+  void aWriteThatAScriptLosesIsNoticed() throws Exception {
+    TortureProcess.Ending ending =
+        defective("drop-script-write", "--workload scripts --fault none --duration 5".split(" "));
+    assertThat(ending.text()).contains("FAILED scripts: ");
   }
 
   /** Negative control: without it a green run says nothing about who can be elected. */

@@ -37,6 +37,8 @@ public enum TestFault {
   HEARTBEATS_QUEUED,
   /** Now and then those who watch are not told of a change. */
   DROP_CHANGE,
+  /** Now and then a write of a script is skipped, on all replicas alike. */
+  DROP_SCRIPT_WRITE,
   /**
    * A command that holds the text {@code planted-exception} throws once it has made its changes.
    */

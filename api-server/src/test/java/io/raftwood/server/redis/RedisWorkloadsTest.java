@@ -8,8 +8,12 @@ import io.raftwood.bench.torture.workload.Endpoints;
 import io.raftwood.bench.torture.workload.Workload;
 import io.raftwood.bench.torture.workload.Workloads;
 import io.raftwood.fixtures.InMemoryRedis;
+import io.raftwood.raft.TestFault;
+import io.raftwood.raft.TestFaultSwitch;
 import io.raftwood.redis.store.RedisStore;
 import io.raftwood.server.http.TestServer;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -19,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -29,7 +34,29 @@ class RedisWorkloadsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {Workloads.REDIS, Workloads.OBJECTS, Workloads.SCRIPTS})
-  void nothingIsWrongWithoutFaults(String name) throws Exception {
+  void nothingIsWrongWithoutFaults(String name) throws IOException {
+    assertThat(run(name))
+        .hasSize(Map.of(Workloads.REDIS, 4, Workloads.OBJECTS, 2, Workloads.SCRIPTS, 3).get(name))
+        .allMatch(result -> result.status() == CheckResult.Status.PASSED);
+  }
+
+  /** Negative control. */
+  @Test
+  void everyCheckOfScriptsNoticesLostWrites() {
+    TestFaultSwitch.with(
+        TestFault.DROP_SCRIPT_WRITE,
+        () -> {
+          try {
+            assertThat(run(Workloads.SCRIPTS))
+                .hasSize(3)
+                .allMatch(result -> result.status() == CheckResult.Status.FAILED);
+          } catch (IOException e) {
+            throw new UncheckedIOException(e);
+          }
+        });
+  }
+
+  private static List<CheckResult> run(String name) throws IOException {
     try (TestRedis server = new TestRedis(TestServer.settings(), inTime())) {
       InetSocketAddress port =
           new InetSocketAddress(InetAddress.getLoopbackAddress(), server.port());
@@ -44,9 +71,7 @@ class RedisWorkloadsTest {
       }
       clients.forEach(CompletableFuture::join);
       workload.finish(endpoints);
-      assertThat(workload.check())
-          .hasSize(Map.of(Workloads.REDIS, 4, Workloads.OBJECTS, 2, Workloads.SCRIPTS, 3).get(name))
-          .allMatch(result -> result.status() == CheckResult.Status.PASSED);
+      return workload.check();
     }
   }
 

@@ -81,7 +81,7 @@ public final class TortureCommand implements Callable<Integer> {
       paramLabel = "NAME",
       description =
           "register, counter, set, sorted-set, tree, bank (default: all these); range; transfer;"
-              + " txn; level; redis; objects; watch; append; large;"
+              + " txn; level; redis; objects; scripts; watch; append; large;"
               + " writes (default with --power-cuts)")
   private List<String> workloads = new ArrayList<>();
 

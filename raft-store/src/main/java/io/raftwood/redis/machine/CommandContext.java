@@ -2,6 +2,7 @@ package io.raftwood.redis.machine;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.raft.Slot;
+import io.raftwood.raft.TestFault;
 import io.raftwood.raft.WorkAccount;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.machine.MeteredView;
@@ -83,6 +84,9 @@ final class CommandContext {
           spec.keyFinder().apply(arguments).forEach(this::requireInGroup);
           if (spec.form().writes()) {
             beginWrite(spec, arguments);
+            if (TestFault.DROP_SCRIPT_WRITE.active() && writes.orElseThrow().revision() % 7 == 0) {
+              return new RedisReply.Number(1);
+            }
           }
           return implement(spec, arguments);
         });
