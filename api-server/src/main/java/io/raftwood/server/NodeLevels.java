@@ -126,6 +126,11 @@ final class NodeLevels {
     return new LevelRules(gate, isShort, this::level, this::expectedLevel);
   }
 
+  /** The cluster's level, or the higher one that a node which has just started expects. */
+  int likelyLevel() {
+    return beginning() ? FeatureLevel.NEWEST : Math.max(level(), expectedLevel());
+  }
+
   /** Not for ever: the raise that was noted may have been given up. */
   private int expectedLevel() {
     return begun.filter(Deadline::passed).isPresent() ? FeatureLevel.FIRST : notedAtStart;

@@ -46,8 +46,9 @@ final class NodeRedis {
         Optional.of(new RedisEndpoint(settings, http.shared(), store, bundles, view, registry));
   }
 
-  /** What the node tells of itself. */
-  static NodeView view(NodeAdmin admin, StatusBoard board, GroupMachines machines) {
+  /** What the ports have to know of the node. */
+  static NodeView view(
+      NodeAdmin admin, StatusBoard board, GroupMachines machines, NodeLevels levels) {
     return new NodeView(
         () -> admin.readiness().stream().allMatch(HealthCheck::passed),
         () ->
@@ -55,7 +56,8 @@ final class NodeRedis {
                 .filter(NodeHealth::up)
                 .map(NodeHealth::node)
                 .collect(Collectors.toSet()),
-        machines.expiredKeys()::sum);
+        machines.expiredKeys()::sum,
+        levels::likelyLevel);
   }
 
   /** Opens the ports, once HTTP has started. */

@@ -6,7 +6,7 @@ import io.raftwood.raft.Query;
 import io.raftwood.raft.transaction.Transaction;
 import io.raftwood.raft.transaction.TransactionCodec;
 import io.raftwood.redis.RedisCommand;
-import io.raftwood.redis.codec.RedisReadCodec;
+import io.raftwood.redis.codec.DatabaseCodec;
 import io.raftwood.tree.TreeMachine;
 import io.raftwood.tree.TreeQueryCodec;
 import java.util.List;
@@ -20,7 +20,7 @@ final class QueryCost {
     return query.family() == KvCommand.FAMILY && KvQueryCodec.isLong(query.payload())
         || query.family() == Transaction.FAMILY
             && TransactionCodec.isLong(query.payload(), QueryCost::areLong)
-        || query.family() == RedisCommand.FAMILY && RedisReadCodec.isLong(query.payload())
+        || query.family() == RedisCommand.FAMILY && DatabaseCodec.isLong(query.payload())
         || query.family() == TreeMachine.FAMILY && TreeQueryCodec.isLong(query.payload());
   }
 
@@ -31,6 +31,6 @@ final class QueryCost {
 
   private static boolean readsMoreThanItReplies(Query query) {
     return query.family() == RedisCommand.FAMILY
-        && RedisReadCodec.readsMoreThanItReplies(query.payload());
+        && DatabaseCodec.readsMoreThanItReplies(query.payload());
   }
 }

@@ -195,8 +195,8 @@ public final class ServerNode implements AutoCloseable {
             stores(router, cluster, alarms, cacheService(router, cluster, board)),
             admin,
             registry);
-    redis =
-        redis(config, identity, router, cluster, NodeRedis.view(admin, board, machines), registry);
+    NodeView view = NodeRedis.view(admin, board, machines, levels);
+    redis = redis(config, identity, router, cluster, view, registry);
   }
 
   private NodeRedis redis(
@@ -207,7 +207,7 @@ public final class ServerNode implements AutoCloseable {
       NodeView view,
       PrometheusRegistry registry) {
     KvGroups groups = new ReplicatedKvGroups(new DataGroupClient(router, cluster));
-    RedisStore routed = new ReplicatedRedisStore(router, groups, config.redis().allowFlush());
+    RedisStore routed = new ReplicatedRedisStore(router, groups, config.redis()::mayFlush);
     RedisStore store = new LeaderRedisStore(routed, cluster, replicas);
     return new NodeRedis(config, identity, http, store, router::bundle, view, registry);
   }
@@ -350,7 +350,7 @@ public final class ServerNode implements AutoCloseable {
         router::bundle,
         router,
         changes,
-        new ReplicatedRedisStore(router, groups, false));
+        new ReplicatedRedisStore(router, groups, database -> false));
   }
 
   /** Threads for what takes long and other nodes have asked for. */

@@ -1,5 +1,7 @@
 package io.raftwood.it;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.raftwood.bytes.Bytes;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.syntax.RespCodec;
@@ -20,8 +22,15 @@ final class RedisContent {
 
   /** By name: type, expiry, and the value or the elements. */
   static Map<RedisReply, List<Object>> of(int port) throws IOException {
+    return of(port, 0);
+  }
+
+  /** The same in {@code database}. */
+  static Map<RedisReply, List<Object>> of(int port, int database) throws IOException {
     try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
       RespCodec server = new RespCodec(socket.getInputStream(), socket.getOutputStream());
+      assertThat(server.call(List.of(List.of(Bytes.utf8("SELECT"), Bytes.utf8("" + database)))))
+          .containsExactly(RedisReply.OK);
       List<RedisReply> names =
           parts(server.call(List.of(List.of(Bytes.utf8("KEYS"), Bytes.utf8("*")))).get(0));
       List<RedisReply> types =

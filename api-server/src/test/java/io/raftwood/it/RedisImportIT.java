@@ -113,6 +113,39 @@ class RedisImportIT {
   }
 
   @Test
+  void oneDatabaseGoesWhereItIsSent() throws IOException {
+    source("SELECT 3", "HSET h new v", "SET s new");
+    target("HSET h old 0", "SELECT 5", "HSET h old 5");
+    String address = relay.address() + "/3";
+    assertThat(from(address, 0, "--to-database", "5")).contains("1 key written, 1 kept");
+    assertThat(from(address, 0, "--to-database", "5", "--overwrite")).contains("2 keys written");
+    assertThat(RedisContent.of(targetPort, 5)).isEqualTo(RedisContent.of(port, 3));
+    assertThat(target("HGET h old")).endsWith("\n0");
+    assertThat(from(address, 0)).contains("1 key written, 1 kept");
+    assertThat(target("GET s")).endsWith("\nnew");
+  }
+
+  @Test
+  void allDatabasesKeepTheirNumbersAcrossAnInterruption() throws IOException {
+    restart("--databases", "20");
+    source("SET k 0", "HSET set f 0", "SELECT 1", "SET k 1", "SELECT 16", "SET k 16");
+    source("SELECT 15", "SET k 15 EX 9000", "RPUSH list a");
+    source("SELECT 2", "EVAL 'for i = 1, 2500 do redis.call(\"SADD\", \"set\", i) end' 0");
+    interruptAtSecond("SSCAN", "--all-databases");
+    assertThat(target("SELECT 2", "SCARD set")).isNotIn(":0", ":2500");
+    source("SELECT 2", "SPOP set 1000");
+    assertThat(run(1, "--all-databases"))
+        .contains("resuming after 3 keys", "5 keys written, 0 kept", "1 key of database 16")
+        .doesNotContain("of database 15");
+    assertThat(Files.readAllLines(directory.resolve("state.left-out")))
+        .containsExactly("{\"db\":15,\"key\":\"list\",\"why\":\"Raftwood has no type list\"}");
+    source("SELECT 15", "DEL list");
+    for (int database = 0; database < KvLimits.DATABASES; database++) {
+      assertThat(RedisContent.of(targetPort, database)).isEqualTo(RedisContent.of(port, database));
+    }
+  }
+
+  @Test
   void aKeyOfTheTargetStaysOrIsReplacedButIsNeverMixed() throws IOException {
     source("HSET h new v", "SET s new", "SADD string m", "SET set v", "SET fresh v");
     fill("'SADD', 'large', i");

@@ -10,16 +10,22 @@ public final class PageBuilder {
   private final int bytesMax;
   private final List<Bytes> items = new ArrayList<>();
   private long bytes;
+  private Bytes header = Bytes.EMPTY;
 
   /** A page that ends behind the item that reaches {@code bytesMax}. */
   public PageBuilder(int bytesMax) {
     this.bytesMax = bytesMax;
   }
 
+  /** The items that are added from now on get {@code next} before them. */
+  public void useHeader(Bytes next) {
+    header = next;
+  }
+
   /** Adds an item; there must be room. */
   public void add(Bytes item) {
-    items.add(item);
-    bytes += item.length();
+    items.add(header.isEmpty() ? item : header.concat(item));
+    bytes += header.length() + item.length();
   }
 
   /** Whether no further item belongs on the page. */

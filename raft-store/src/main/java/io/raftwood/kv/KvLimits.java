@@ -80,6 +80,12 @@ public final class KvLimits {
   private static final String TABLE_CHARACTERS =
       "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz_:.";
 
+  /** The number of Redis databases. HTTP has the keys of database 0. */
+  public static final int DATABASES = 16;
+
+  /** The feature level from which there are databases other than 0. */
+  public static final int DATABASE_LEVEL = 6;
+
   private KvLimits() {}
 
   /**

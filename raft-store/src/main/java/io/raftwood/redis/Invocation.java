@@ -1,6 +1,7 @@
 package io.raftwood.redis;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.SlotRange;
 import java.util.List;
 
@@ -15,8 +16,6 @@ import java.util.List;
  */
 public record Invocation(
     List<Bytes> arguments, int database, SlotRange slots, long seed, Mode mode) {
-  /** The number of databases. */
-  public static final int DATABASES = 16;
 
   /** A restriction under which the command runs. Ordinals are part of the format. */
   public enum Mode {
@@ -31,9 +30,14 @@ public record Invocation(
   /** Copies the list. */
   public Invocation {
     arguments = List.copyOf(arguments);
-    if (arguments.isEmpty() || database < 0 || database >= DATABASES) {
+    if (arguments.isEmpty() || database < 0 || database >= KvLimits.DATABASES) {
       throw new IllegalArgumentException(arguments.size() + " arguments, database " + database);
     }
+  }
+
+  /** The same for a connection that has selected {@code other}. */
+  Invocation in(int other) {
+    return new Invocation(arguments, other, slots, seed, mode);
   }
 
   /** The same as it is sent to the group that owns {@code owned}. */

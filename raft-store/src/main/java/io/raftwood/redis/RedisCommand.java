@@ -2,7 +2,7 @@ package io.raftwood.redis;
 
 /** What a client of Redis asks for. Immutable; made by {@code CommandTable}. */
 public sealed interface RedisCommand
-    permits RedisWrite, RedisRead, RedisListing, RedisTransaction, GenericCommand {
+    permits RedisWrite, RedisRead, RedisListing, RedisTransaction, GenericCommand, InDatabase {
   /** The family of these commands and queries ({@link io.raftwood.raft.machine.Machine#family}). */
   int FAMILY = 6;
 

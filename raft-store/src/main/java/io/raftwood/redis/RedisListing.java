@@ -30,11 +30,29 @@ public sealed interface RedisListing extends RedisCommand {
   /** Any key; nil if there is none: {@code RANDOMKEY}. */
   record AnyKey() implements RedisListing {}
 
-  /** Deletes all keys, those that were written by HTTP too: {@code FLUSHDB FLUSHALL}. */
-  record Clear() implements RedisListing {
+  /**
+   * For each database two numbers: its {@link Size}, and how many keys have an expiry, or -1 if
+   * there are too many to count: {@code INFO keyspace}.
+   */
+  record Sizes() implements RedisListing {}
+
+  /**
+   * Deletes all keys; in database 0 those that were written by HTTP too.
+   *
+   * @param allDatabases {@code FLUSHALL} rather than {@code FLUSHDB}
+   */
+  record Clear(boolean allDatabases) implements RedisListing {
     @Override
     public boolean writes() {
       return true;
+    }
+  }
+
+  /** One of the others for a database other than 0. */
+  record Of(int database, RedisListing listing) implements RedisListing {
+    @Override
+    public boolean writes() {
+      return listing.writes();
     }
   }
 }

@@ -12,11 +12,20 @@ import java.util.stream.Stream;
  * {@link RedisReply#NO_ARRAY} if a watched key has changed; an error says why nothing was done.
  *
  * @param watched keys with the revision that they had ({@link RedisRead.Trait#REVISION})
- * @param calls each a {@link RedisWrite}, {@link RedisRead} or {@link GenericCommand}; none, if
- *     only the keys matter
+ * @param calls each a {@link RedisWrite}, {@link RedisRead}, {@link InDatabase} or {@link
+ *     GenericCommand}; none, if only the keys matter
  */
-public record RedisTransaction(Map<Bytes, Long> watched, List<RedisCommand> calls)
+public record RedisTransaction(Map<Watched, Long> watched, List<RedisCommand> calls)
     implements RedisCommand {
+
+  /** A key of a database. */
+  public record Watched(int database, Bytes key) {
+    /** Asks for its revision. */
+    public RedisCommand revision() {
+      return InDatabase.of(database, new RedisRead.Inspect(key, RedisRead.Trait.REVISION));
+    }
+  }
+
   /** Most calls and watched keys, together. */
   public static final int PARTS_MAX = Transaction.LARGE_PARTS_MAX;
 
@@ -26,12 +35,8 @@ public record RedisTransaction(Map<Bytes, Long> watched, List<RedisCommand> call
   }
 
   /** Asks for the revisions of {@code keys}; the reply has them in order. */
-  public static RedisTransaction revisions(List<Bytes> keys) {
-    return new RedisTransaction(
-        Map.of(),
-        keys.stream()
-            .<RedisCommand>map(key -> new RedisRead.Inspect(key, RedisRead.Trait.REVISION))
-            .toList());
+  public static RedisTransaction revisions(List<Watched> keys) {
+    return new RedisTransaction(Map.of(), keys.stream().map(Watched::revision).toList());
   }
 
   @Override
@@ -42,7 +47,8 @@ public record RedisTransaction(Map<Bytes, Long> watched, List<RedisCommand> call
   /** The keys that it looks at or changes. */
   List<Bytes> keys() {
     return Stream.concat(
-            watched.keySet().stream(), calls.stream().flatMap(call -> keys(call).stream()))
+            watched.keySet().stream().map(Watched::key),
+            calls.stream().flatMap(call -> keys(call).stream()))
         .toList();
   }
 
@@ -50,6 +56,9 @@ public record RedisTransaction(Map<Bytes, Long> watched, List<RedisCommand> call
   public static List<Bytes> keys(RedisCommand command) {
     if (command instanceof RedisWrite write) {
       return write.keys();
+    }
+    if (command instanceof InDatabase wrapper) {
+      return keys(wrapper.command());
     }
     if (command instanceof GenericCommand generic) {
       return generic.keys();

@@ -40,7 +40,9 @@ public enum Keyspace {
   /** Elements of objects: number of the object, place. */
   ELEMENT(15),
   /** Texts of Lua scripts by SHA-1, and their order. */
-  SCRIPT(16);
+  SCRIPT(16),
+  /** Redis databases from 1: the number, then the key that the row has in database 0. */
+  DATABASE(17);
 
   private final int tag;
 

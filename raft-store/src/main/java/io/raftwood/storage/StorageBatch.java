@@ -30,4 +30,9 @@ public interface StorageBatch extends StorageView {
    * @return takes back all changes made since; no cursor may be open then
    */
   Runnable savepoint();
+
+  @Override
+  default StorageBatch within(Bytes prefix) {
+    return new PrefixedView.Batch(this, prefix);
+  }
 }

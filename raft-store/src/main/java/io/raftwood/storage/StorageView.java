@@ -50,4 +50,9 @@ public interface StorageView {
   default StorageSnapshot moment() {
     return new StableView(this);
   }
+
+  /** The rows whose keys begin with {@code prefix}, shown without it. */
+  default StorageView within(Bytes prefix) {
+    return new PrefixedView(this, prefix);
+  }
 }

@@ -19,8 +19,8 @@ final class ElementLines {
 
   private ElementLines() {}
 
-  static String of(ElementItem item) {
-    JsonWriter line = new JsonWriter().put("kind", ELEMENT).put("type", item.type().word());
+  static String of(int database, ElementItem item) {
+    JsonWriter line = ItemLines.begin(ELEMENT, database).put("type", item.type().word());
     line.put("key", item.object()).put("element", item.element());
     line.put("revision", item.modRevision());
     if (item.expiryMillis() != 0) {

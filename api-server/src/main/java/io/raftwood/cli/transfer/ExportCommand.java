@@ -13,8 +13,6 @@ import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.command.RateOption;
 import io.raftwood.cli.command.StandardStreams;
-import io.raftwood.kv.ElementItem;
-import io.raftwood.kv.RecordItem;
 import io.raftwood.tree.structure.TreeItem;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -158,16 +156,12 @@ public final class ExportCommand implements Callable<Integer> {
       throw last;
     }
 
-    private static String record(Bytes item) {
-      return ElementItem.isOne(item)
-          ? ElementLines.of(ElementItem.decode(item))
-          : ItemLines.of(RecordItem.decode(item));
-    }
-
     private void write(String group, int family, ArchivePage page) {
       for (Bytes item : page.items()) {
         Optional<String> line =
-            family == RECORDS ? Optional.of(record(item)) : lines.of(TreeItem.decode(item));
+            family == RECORDS
+                ? Optional.of(ItemLines.ofRecords(item))
+                : lines.of(TreeItem.decode(item));
         line.ifPresent(out::line);
       }
       pace.passed(group, page.items().stream().mapToLong(Bytes::length).sum(), page.items().size());

@@ -31,7 +31,8 @@ final class ExportedLine {
   /** The members that a line of each kind may have; of others nothing is read. */
   private static final Map<String, Set<String>> MEMBERS =
       Map.of(
-          ItemLines.KEY, Set.of("key", "version", "revision", "expires", "value"),
+          ItemLines.KEY,
+              Set.of("key", "version", "revision", "expires", "value", ItemLines.DATABASE),
           ItemLines.FIELD, Set.of("table", "field", "version", "revision", "expires", "value"),
           ItemLines.MEMBER, Set.of("table", "member", "version", "revision", "expires"),
           ItemLines.SCORED, Set.of("table", "member", "version", "revision", "expires", "score"),
@@ -48,7 +49,15 @@ final class ExportedLine {
                   "nextNode"),
           ItemLines.ENTRY, Set.of("tree", "key", "version", "value"),
           ElementLines.ELEMENT,
-              Set.of("type", "key", "element", "revision", "expires", "value", "score"));
+              Set.of(
+                  "type",
+                  "key",
+                  "element",
+                  "revision",
+                  "expires",
+                  "value",
+                  "score",
+                  ItemLines.DATABASE));
 
   private static final Set<String> PASSED_OVER = Set.of("leaf", "inner", "property");
 
@@ -94,12 +103,13 @@ final class ExportedLine {
       Bytes value = text("value", 0, TreeLimits.VALUE_BYTES_MAX);
       return sink -> sink.entry(tree, key, value);
     }
+    int database = database();
     if (kind.equals(ElementLines.ELEMENT)) {
       ElementItem element = element();
-      return sink -> sink.element(element);
+      return sink -> sink.element(database, element);
     }
     RecordItem item = record();
-    return sink -> sink.record(item);
+    return sink -> sink.record(database, item);
   }
 
   /** A member that nobody reads may be one that was misspelled. */
@@ -118,6 +128,11 @@ final class ExportedLine {
             "a line of kind " + kind + " has no member '" + PrintableBytes.escaped(name) + "'");
       }
     }
+  }
+
+  /** The Redis database that it belongs to. */
+  int database() {
+    return whole(ItemLines.DATABASE, 0, KvLimits.DATABASES - 1).orElse(0L).intValue();
   }
 
   private Bytes tree() {

@@ -132,7 +132,7 @@ final class HustdbImport {
         continue;
       }
       List<RecordItem> items = listing.items.apply(elements);
-      items.forEach(sink::record);
+      items.forEach(item -> sink.record(0, item));
       sink.flush();
       pace.passed(listing.name.substring(2), bytes(items), items.size());
       keys += listing.name.startsWith("1") ? items.size() : 0;

@@ -148,7 +148,8 @@ public final class ImportCommand implements Callable<Integer> {
     try (RedisSource redis = new RedisSource(address);
         LeftOutKeys leftOut = new LeftOutKeys(kept)) {
       redis.connect(from, options.timeoutSeconds());
-      RedisPosition position = new RedisPosition(session, new TransferState(kept), leftOut);
+      RedisPosition position =
+          new RedisPosition(session, new TransferState(kept), leftOut, from.databases(address));
       List<String> gaps = new RedisImport(redis, session, position, pace, overwrite, from).run();
       pace.end();
       say(position.counts(), pace);

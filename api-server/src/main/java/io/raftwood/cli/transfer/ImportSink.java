@@ -8,6 +8,7 @@ import io.raftwood.cli.backup.ClusterSummary;
 import io.raftwood.cli.client.ApiRequest;
 import io.raftwood.cli.client.CommandSession;
 import io.raftwood.cli.client.WriteOptions;
+import io.raftwood.kv.DatabaseItem;
 import io.raftwood.kv.ElementItem;
 import io.raftwood.kv.RecordItem;
 import java.io.ByteArrayOutputStream;
@@ -47,17 +48,17 @@ final class ImportSink {
     this.rule = overwrite ? "overwrite" : "newer";
   }
 
-  /** Takes a record. */
-  void record(RecordItem item) {
-    if (item.expiryMillis() == 0) {
+  /** Takes a record; outside database 0 a key. HTTP cannot ask for a witness there. */
+  void record(int database, RecordItem item) {
+    if (item.expiryMillis() == 0 && database == 0) {
       witness = ImportProbe.of(item.id()).or(() -> witness);
     }
-    add(item.encode());
+    add(new DatabaseItem(database, item.encode()).encode());
   }
 
   /** Takes an element of an object. */
-  void element(ElementItem item) {
-    add(item.encode());
+  void element(int database, ElementItem item) {
+    add(new DatabaseItem(database, item.encode()).encode());
   }
 
   private void add(Bytes encoded) {

@@ -3,6 +3,8 @@ package io.raftwood.cli.transfer;
 import io.raftwood.bytes.ByteReader;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.json.JsonWriter;
+import io.raftwood.kv.DatabaseItem;
+import io.raftwood.kv.ElementItem;
 import io.raftwood.kv.RecordId;
 import io.raftwood.kv.RecordItem;
 import io.raftwood.kv.RecordKind;
@@ -36,6 +38,9 @@ final class ItemLines {
   /** {@code kind} of a tree's entry. */
   static final String ENTRY = "entry";
 
+  /** The member with the Redis database of a key or an element, unless that is 0. */
+  static final String DATABASE = "db";
+
   private final boolean structure;
   private final Map<Long, Bytes> names = new HashMap<>();
 
@@ -55,10 +60,25 @@ final class ItemLines {
     return names.entrySet().stream().findFirst();
   }
 
+  /** A record or an element, of any database. */
+  static String ofRecords(Bytes bytes) {
+    DatabaseItem whole = DatabaseItem.decode(bytes);
+    Bytes item = whole.item();
+    return ElementItem.isOne(item)
+        ? ElementLines.of(whole.database(), ElementItem.decode(item))
+        : of(whole.database(), RecordItem.decode(item));
+  }
+
+  /** The beginning of a line of {@code kind}. */
+  static JsonWriter begin(String kind, int database) {
+    JsonWriter line = new JsonWriter().put("kind", kind);
+    return database == 0 ? line : line.put(DATABASE, database);
+  }
+
   /** A record. */
-  static String of(RecordItem item) {
+  static String of(int database, RecordItem item) {
     RecordId id = item.id();
-    JsonWriter line = new JsonWriter().put("kind", kind(id.kind()));
+    JsonWriter line = begin(kind(id.kind()), database);
     if (id.kind().inTable()) {
       line.put("table", id.table());
     }

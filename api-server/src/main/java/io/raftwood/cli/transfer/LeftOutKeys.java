@@ -59,8 +59,12 @@ final class LeftOutKeys implements AutoCloseable {
     }
   }
 
-  void add(Bytes name, String why) {
-    unwritten.append(new JsonWriter().put("key", name).put("why", why)).append('\n');
+  void add(int database, Bytes name, String why) {
+    JsonWriter line = new JsonWriter();
+    if (database != 0) {
+      line.put(ItemLines.DATABASE, database);
+    }
+    unwritten.append(line.put("key", name).put("why", why)).append('\n');
     if (!reasons.containsKey(why)) {
       String first = PrintableBytes.escaped(name.slice(0, Math.min(name.length(), SHOWN_BYTES)));
       reasons.put(why, JSONObject.of("first", name.length() > SHOWN_BYTES ? first + "..." : first));

@@ -82,12 +82,19 @@ final class RedisImport {
           "raftwood: warning: the clocks of Redis and this machine differ: keys may expire"
               + " earlier or later than in Redis");
     }
-    position.begin(
-        source.address() + (overwrite ? " overwrite " : " keep ") + pattern, before, target);
-    if (pattern.equals("*")) {
-      pace.expectItems(before.keys() - position.done());
+    DatabaseChoice choice = position.choice();
+    List<Integer> databases = choice.targets(before);
+    if (!databases.equals(List.of(0))) {
+      target.requireDatabases();
     }
-    RedisInfo after = copyAll();
+    position.begin(
+        source.address() + choice.description() + (overwrite ? " overwrite " : " keep ") + pattern,
+        before,
+        target);
+    if (pattern.equals("*")) {
+      pace.expectItems(before.keys(choice) - position.done());
+    }
+    RedisInfo after = copyAll(databases);
     position.end();
     if (position.sawWrites(after)) {
       pace.end();
@@ -96,7 +103,7 @@ final class RedisImport {
               + " changes");
     }
     List<String> gaps = new ArrayList<>(position.gaps());
-    gaps.addAll(after.gaps());
+    gaps.addAll(after.gaps(choice));
     if (position.evicted(after) > 0) {
       String lost =
           "up to " + LeftOutKeys.counted(position.evicted(after)) + " that Redis evicted meanwhile";
@@ -110,12 +117,14 @@ final class RedisImport {
     return gaps;
   }
 
-  private RedisInfo copyAll() {
+  private RedisInfo copyAll(List<Integer> databases) {
     try {
-      copyWaiting();
-      while (position.cursor().isPresent()) {
-        scan(position.cursor().get());
-        copyWaiting();
+      copyDatabase();
+      for (int database : databases) {
+        if (database > position.database()) {
+          position.advanceTo(database);
+          copyDatabase();
+        }
       }
       return new RedisInfo(source);
     } catch (CommandFailedException e) {
@@ -123,6 +132,16 @@ final class RedisImport {
       String why = e.exitCode() == ExitCode.UNKNOWN ? e.reason() : e.getMessage();
       throw new CommandFailedException(
           e.exitCode(), e.token(), why + "\nThe import is not complete. Run it again to resume.");
+    }
+  }
+
+  private void copyDatabase() {
+    source.select(position.choice().sourceOf(position.database()));
+    lastStep = Set.of();
+    copyWaiting();
+    while (position.cursor().isPresent()) {
+      scan(position.cursor().get());
+      copyWaiting();
     }
   }
 
@@ -151,7 +170,7 @@ final class RedisImport {
   private void copyWaiting() {
     int keys = position.waiting().size();
     if (!overwrite) {
-      target.present(position.unsent()).forEach(position::present);
+      target.present(position.database(), position.unsent()).forEach(position::present);
     }
     for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
       copy(reads.look(position.waiting()));
@@ -215,7 +234,7 @@ final class RedisImport {
       send(List.of(piece.get()));
       position.written(List.of(piece.get()));
     } else {
-      target.remove(List.of(key.name()));
+      target.remove(position.database(), List.of(key.name()));
       position.underWay(List.of());
     }
   }
@@ -225,13 +244,14 @@ final class RedisImport {
     if (overwrite) {
       // A string takes the place of what is there; elements would be added to it.
       target.remove(
+          position.database(),
           keys.stream().filter(key -> key.type().isPresent()).map(RedisKey::name).toList());
     }
   }
 
   private void send(List<Piece> pieces) {
     long refused = sink.refused();
-    pieces.forEach(piece -> piece.giveTo(sink));
+    pieces.forEach(piece -> piece.giveTo(sink, position.database()));
     sink.flush();
     position.refused(sink.refused() - refused);
     pace.passed("importing", pieces.stream().mapToLong(Piece::bytes).sum(), 0);

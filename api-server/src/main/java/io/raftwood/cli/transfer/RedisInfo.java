@@ -5,17 +5,19 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** What a Redis says of itself in {@code INFO}, at one moment. */
 final class RedisInfo {
-  private static final Pattern KEYS = Pattern.compile("keys=(\\d+)");
+  private static final Pattern KEYS = Pattern.compile("keys=([1-9]\\d{0,17})");
   private static final Pattern EXPIRING = Pattern.compile("keys=\\d+,expires=[1-9]");
   private static final long CLOCKS_APART_MILLIS = 2000;
 
   private final Map<String, String> fields = new LinkedHashMap<>();
-  private final String database;
+
   private final long askedMillis = System.currentTimeMillis();
   private final long answeredMillis;
 
@@ -25,7 +27,7 @@ final class RedisInfo {
    * @throws CommandFailedException when it does not say, or is nothing to import from
    */
   RedisInfo(RedisSource source) {
-    database = "db" + source.address().database();
+
     take(source.text(source.ask("INFO")));
     answeredMillis = System.currentTimeMillis();
     if (fields.containsKey("raftwood_version")) {
@@ -101,28 +103,41 @@ final class RedisInfo {
     return Math.max(askedMillis - millis, millis - answeredMillis) > CLOCKS_APART_MILLIS;
   }
 
-  /** Keys of the database that is imported. */
-  long keys() {
-    return keys(database);
+  /** The databases that have keys, with their number of keys. */
+  SortedMap<Integer, Long> databases() {
+    SortedMap<Integer, Long> databases = new TreeMap<>();
+    fields.forEach(
+        (name, value) -> {
+          Matcher count = KEYS.matcher(value);
+          if (name.matches("db\\d{1,9}") && count.lookingAt()) {
+            databases.put(Integer.valueOf(name.substring(2)), Long.valueOf(count.group(1)));
+          }
+        });
+    return databases;
   }
 
-  private long keys(String ofDatabase) {
-    Matcher count = KEYS.matcher(field(ofDatabase));
-    return count.lookingAt() ? Long.parseLong(count.group(1)) : 0;
+  /** Keys of the databases that are imported. */
+  long keys(DatabaseChoice choice) {
+    return databases().entrySet().stream()
+        .filter(database -> choice.includes(database.getKey()))
+        .mapToLong(Map.Entry::getValue)
+        .sum();
   }
 
-  /** What an import of this database does not see, for people. */
-  List<String> gaps() {
+  /** What an import of {@code choice} does not see, for people. */
+  List<String> gaps(DatabaseChoice choice) {
     List<String> gaps = new ArrayList<>();
-    for (String name : fields.keySet()) {
-      if (name.matches("db\\d+") && !name.equals(database) && keys(name) > 0) {
-        gaps.add(
-            LeftOutKeys.counted(keys(name))
-                + " of database "
-                + name.substring(2)
-                + ": import each database separately");
-      }
-    }
+    String advice =
+        choice.all()
+            ? "Raftwood has databases 0 to 15; import it separately, with --to-database"
+            : "import each database separately, or give --all-databases";
+    databases()
+        .forEach(
+            (database, keys) -> {
+              if (!choice.includes(database)) {
+                gaps.add(LeftOutKeys.counted(keys) + " of database " + database + ": " + advice);
+              }
+            });
     // A node that has just started counts one master, however many there are.
     boolean alone = field("cluster_state").equals("ok") && field("cluster_size").equals("1");
     if (isInCluster() && !alone) {

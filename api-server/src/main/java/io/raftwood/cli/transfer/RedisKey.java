@@ -65,15 +65,17 @@ record RedisKey(Bytes name, Optional<ObjectType> type, long elements, long bytes
           .sum();
     }
 
-    void giveTo(ImportSink sink) {
+    void giveTo(ImportSink sink, int database) {
       if (key.type.isEmpty()) {
         sink.record(
+            database,
             new RecordItem(RecordId.key(key.name), 1, 0, expiryMillis, values.get(Bytes.EMPTY)));
         return;
       }
       values.forEach(
           (element, value) ->
               sink.element(
+                  database,
                   new ElementItem(key.type.get(), key.name, 0, 0, expiryMillis, element, value)));
     }
   }

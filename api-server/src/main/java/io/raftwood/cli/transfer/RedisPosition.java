@@ -15,13 +15,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * How far an import from Redis is: the cursor of {@code SCAN}, the keys before it that still wait,
- * and what became of the others. An object is noted on disk before its first element is sent, so
- * the next run can tell a half of its own from a whole one of somebody else. Methods throw {@link
- * CommandFailedException}. For one thread.
+ * How far an import from Redis is: the database, the cursor of {@code SCAN}, the keys before it
+ * that still wait, and what became of the others. An object is noted on disk before its first
+ * element is sent, so the next run can tell a half of its own from a whole one of somebody else.
+ * Methods throw {@link CommandFailedException}. For one thread.
  */
 final class RedisPosition {
   private static final String INTO = "into";
@@ -29,6 +30,7 @@ final class RedisPosition {
   private static final String RUN = "run";
   private static final String WRITES = "writes";
   private static final String EVICTED = "evicted";
+  private static final String DATABASE = "database";
   private static final String CURSOR = "cursor";
   private static final String WAITING = "waiting";
   private static final String STRINGS = "stringsUnderWay";
@@ -46,10 +48,13 @@ final class RedisPosition {
   private final CommandSession session;
   private final TransferState state;
   private final LeftOutKeys leftOut;
+  private final DatabaseChoice choice;
   private final Set<Bytes> waiting = new LinkedHashSet<>();
   private JSONObject kept = new JSONObject();
 
-  RedisPosition(CommandSession session, TransferState state, LeftOutKeys leftOut) {
+  RedisPosition(
+      CommandSession session, TransferState state, LeftOutKeys leftOut, DatabaseChoice choice) {
+    this.choice = choice;
     this.session = session;
     this.state = state;
     this.leftOut = leftOut;
@@ -71,7 +76,7 @@ final class RedisPosition {
                 + " belongs to an import into another cluster, or not from Redis: finish that"
                 + " import, delete the file, or give another --state");
       }
-      target.remove(names(OBJECTS));
+      target.remove(database(), names(OBJECTS));
       kept.remove(OBJECTS);
       Optional<String> obstacle = obstacle(what, source, target);
       session.warn(
@@ -88,6 +93,7 @@ final class RedisPosition {
     leftOut.goOn(kept);
     waiting.addAll(names(WAITING));
     kept.putAll(Map.of(INTO, cluster, WHAT, what, RUN, source.runId()));
+    kept.putIfAbsent(DATABASE, choice.target());
     kept.putIfAbsent(WRITES, source.writes());
     kept.putIfAbsent(EVICTED, source.evictedKeys());
     kept.putIfAbsent(WITNESSES, new JSONObject());
@@ -96,20 +102,30 @@ final class RedisPosition {
 
   private Optional<String> obstacle(String what, RedisInfo source, TargetKeys target) {
     if (!what.equals(kept.getString(WHAT))) {
-      return Optional.of(state.file() + " belongs to another source, pattern or import mode");
+      return Optional.of(
+          state.file() + " belongs to another source, pattern, database or import mode");
     }
     // Each process of Redis has its keys in another order.
     if (source.runId().isEmpty() || !source.runId().equals(kept.getString(RUN))) {
       return Optional.of("Redis may have restarted, so its cursor is no longer valid");
     }
     JSONObject witnesses = kept.getJSONObject(WITNESSES);
-    List<Bytes> living =
+    Map<Integer, List<Bytes>> living =
         witnesses.keySet().stream()
             .filter(
                 name -> witnesses.getLongValue(name) > System.currentTimeMillis() + WITNESS_MILLIS)
-            .map(Bytes::fromHex)
-            .toList();
-    return target.present(living).size() < living.size()
+            .collect(
+                Collectors.groupingBy(
+                    name ->
+                        name.contains(":")
+                            ? Integer.parseInt(name.substring(0, name.indexOf(':')))
+                            : 0,
+                    Collectors.mapping(
+                        name -> Bytes.fromHex(name.substring(name.indexOf(':') + 1)),
+                        Collectors.toList())));
+    return living.entrySet().stream()
+            .anyMatch(
+                in -> target.present(in.getKey(), in.getValue()).size() < in.getValue().size())
         ? Optional.of("keys that were imported are not in the cluster any more")
         : Optional.empty();
   }
@@ -122,6 +138,23 @@ final class RedisPosition {
 
   private void put(String field, Stream<Bytes> names) {
     kept.put(field, new JSONArray(names.map(Bytes::toHex).toList()));
+  }
+
+  DatabaseChoice choice() {
+    return choice;
+  }
+
+  /** The target's database that is being filled. */
+  int database() {
+    return kept.getIntValue(DATABASE);
+  }
+
+  /** No key of the present database is left, and {@code next} begins. */
+  void advanceTo(int next) {
+    kept.put(DATABASE, next);
+    kept.remove(CURSOR);
+    kept.remove(STRINGS);
+    save();
   }
 
   /** Where {@code SCAN} goes on; empty at its end. */
@@ -158,9 +191,10 @@ final class RedisPosition {
   void written(List<Piece> pieces) {
     pieces.forEach(piece -> settle(piece.key().name(), WRITTEN));
     JSONObject witnesses = kept.getJSONObject(WITNESSES);
+    String prefix = database() == 0 ? "" : database() + ":";
     pieces.stream()
         .max(Comparator.comparingLong(RedisPosition::end))
-        .ifPresent(piece -> witnesses.put(piece.key().name().toHex(), end(piece)));
+        .ifPresent(piece -> witnesses.put(prefix + piece.key().name().toHex(), end(piece)));
     if (witnesses.size() > WITNESSES_MAX) {
       // The first ones and the latest stay.
       witnesses.remove(List.copyOf(witnesses.keySet()).get(WITNESSES_MAX / 2));
@@ -184,7 +218,7 @@ final class RedisPosition {
 
   void leftOut(Bytes name, String why) {
     waiting.remove(name);
-    leftOut.add(name, why);
+    leftOut.add(choice.all() ? database() : 0, name, why);
   }
 
   /** The target has refused so many more items. */

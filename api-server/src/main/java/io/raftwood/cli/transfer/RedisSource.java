@@ -27,6 +27,7 @@ final class RedisSource implements AutoCloseable {
   private final RedisAddress address;
   private final Socket socket = new Socket();
   private RespCodec connection;
+  private int selected;
 
   /** Not connected yet. */
   RedisSource(RedisAddress address) {
@@ -59,8 +60,14 @@ final class RedisSource implements AutoCloseable {
               + (socket.isConnected() ? "; does it need " + hint + "?" : ""));
     }
     logIn(login);
-    if (address.database() != 0) {
-      text(ask("SELECT", address.database()));
+    select(address.database());
+  }
+
+  /** Sends nothing if {@code database} is selected already: not every server has the command. */
+  void select(int database) {
+    if (database != selected) {
+      text(ask("SELECT", database));
+      selected = database;
     }
   }
 

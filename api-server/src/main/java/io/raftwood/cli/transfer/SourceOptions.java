@@ -4,6 +4,7 @@ import io.raftwood.cli.client.CredentialOptions;
 import io.raftwood.cli.client.Encryption;
 import io.raftwood.cli.client.Identity;
 import io.raftwood.cli.command.CommandFailedException;
+import io.raftwood.kv.KvLimits;
 import io.raftwood.tls.BadCertificateException;
 import io.raftwood.tls.ClientContext;
 import java.nio.file.Path;
@@ -62,6 +63,17 @@ final class SourceOptions {
       description = "Continue even if Redis evicts keys; those may then be in neither store.")
   private boolean evictionAllowed;
 
+  @Option(
+      names = "--all-databases",
+      description = "Import Redis databases 0 to 15, each into the one of the same number.")
+  private boolean allDatabases;
+
+  @Option(
+      names = "--to-database",
+      paramLabel = "N",
+      description = "The database, 0 to 15, that gets the Redis keys (default: 0).")
+  private Optional<Integer> toDatabase = Optional.empty();
+
   SourceOptions(Map<String, String> environment) {
     this.environment = environment;
   }
@@ -74,6 +86,7 @@ final class SourceOptions {
     if (evictionAllowed && redis.isEmpty()) {
       throw CommandFailedException.usage("--allow-eviction is for an import from redis://");
     }
+    requireDatabasesFit(redis);
     if (pattern().isEmpty()) {
       throw CommandFailedException.usage("--match: the pattern is empty");
     }
@@ -85,6 +98,26 @@ final class SourceOptions {
     if (user.isPresent() && redis.flatMap(RedisAddress::user).isPresent()) {
       throw CommandFailedException.usage("give the user either in the address or with --from-user");
     }
+  }
+
+  private void requireDatabasesFit(Optional<RedisAddress> redis) {
+    if ((allDatabases || toDatabase.isPresent()) && redis.isEmpty()) {
+      throw CommandFailedException.usage(
+          "--all-databases and --to-database are for an import from redis://");
+    }
+    if (allDatabases && (toDatabase.isPresent() || redis.orElseThrow().database() != 0)) {
+      throw CommandFailedException.usage(
+          "--all-databases keeps the numbers: give no --to-database, and no database in the address");
+    }
+    if (toDatabase.filter(number -> number < 0 || number >= KvLimits.DATABASES).isPresent()) {
+      throw CommandFailedException.usage("--to-database must be 0 to " + (KvLimits.DATABASES - 1));
+    }
+  }
+
+  DatabaseChoice databases(RedisAddress redis) {
+    return allDatabases
+        ? DatabaseChoice.ALL
+        : new DatabaseChoice(redis.database(), toDatabase.orElse(0), false);
   }
 
   String pattern() {

@@ -1,5 +1,6 @@
 package io.raftwood.cli.transfer;
 
+import com.alibaba.fastjson2.JSON;
 import io.raftwood.backup.ArchivePage;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.backup.ClusterSummary;
@@ -7,6 +8,8 @@ import io.raftwood.cli.client.ApiRequest;
 import io.raftwood.cli.client.CommandSession;
 import io.raftwood.cli.client.WriteOptions;
 import io.raftwood.cli.command.CommandFailedException;
+import io.raftwood.cli.command.ExitCode;
+import io.raftwood.kv.KvLimits;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -25,10 +28,25 @@ final class TargetKeys {
     this.session = session;
   }
 
-  /** Those of {@code names} that exist. */
-  List<Bytes> present(List<Bytes> names) {
+  /** Older builds ignore the parameter {@code db}, and would remove keys of database 0. */
+  void requireDatabases() {
+    ApiRequest request = ApiRequest.read("/admin/status", ClusterSummary.CLUSTER);
+    int level =
+        JSON.parseObject(session.status(request).body().toUtf8()).getIntValue("featureLevel", 1);
+    if (level < KvLimits.DATABASE_LEVEL) {
+      throw new CommandFailedException(
+          ExitCode.FAILED,
+          ("nothing was imported: databases other than 0 need feature level %d, the cluster has %d;"
+                  + " 'raftwood admin level' says what is missing")
+              .formatted(KvLimits.DATABASE_LEVEL, level));
+    }
+  }
+
+  /** Those of {@code names} that exist in {@code database}. */
+  List<Bytes> present(int database, List<Bytes> names) {
     List<Bytes> found = new ArrayList<>();
-    ApiRequest request = ApiRequest.read("/admin/import/present", ClusterSummary.CLUSTER);
+    ApiRequest request =
+        ApiRequest.read("/admin/import/present", ClusterSummary.CLUSTER).with("db", database);
     inParts(
         names,
         body -> found.addAll(ArchivePage.decodeItems(session.send(request.withBody(body)).body())));
@@ -36,13 +54,14 @@ final class TargetKeys {
   }
 
   /** Once only: an attempt that arrives late must not remove what was imported since. */
-  void remove(List<Bytes> names) {
+  void remove(int database, List<Bytes> names) {
     inParts(
         names,
         body ->
             session.send(
                 ApiRequest.write(
                         "/admin/import/remove", ClusterSummary.CLUSTER, WriteOptions.randomKey())
+                    .with("db", database)
                     .withBody(body)));
   }
 

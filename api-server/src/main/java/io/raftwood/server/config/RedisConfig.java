@@ -1,5 +1,7 @@
 package io.raftwood.server.config;
 
+import java.util.Optional;
+
 /** The ports for clients of Redis, on the address of the HTTP port. */
 public record RedisConfig(SettingValues values) {
   static final SettingSection SECTION = new SettingSection();
@@ -27,14 +29,16 @@ public record RedisConfig(SettingValues values) {
     return values.get(TLS_PORT);
   }
 
-  public static final Setting<Boolean> ALLOW_FLUSH =
+  public static final Setting<Optional<Boolean>> ALLOW_FLUSH =
       SECTION.add(
           "redis.allow-flush",
-          SettingTypes.flag(),
-          "false",
-          "Whether FLUSHDB and FLUSHALL may delete all keys, also those written over HTTP.");
+          SettingTypes.optionalFlag(),
+          "",
+          "Whether FLUSHDB and FLUSHALL may delete keys. If unset, only FLUSHDB of databases 1 to 15"
+              + " may: database 0 has the keys written over HTTP, too.");
 
-  public boolean allowFlush() {
-    return values.get(ALLOW_FLUSH);
+  /** Whether clients may delete all keys of {@code database}. */
+  public boolean mayFlush(int database) {
+    return values.get(ALLOW_FLUSH).orElse(database != 0);
   }
 }

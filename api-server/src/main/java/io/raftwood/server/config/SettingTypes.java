@@ -52,6 +52,15 @@ final class SettingTypes {
     return new Plain<>("true or false", SettingTypes::parseFlag, String::valueOf, value -> true);
   }
 
+  /** The same, or nothing. */
+  static SettingType<Optional<Boolean>> optionalFlag() {
+    return new Plain<>(
+        "true or false, or empty",
+        text -> text.isEmpty() ? Optional.empty() : Optional.of(parseFlag(text)),
+        value -> value.map(String::valueOf).orElse(""),
+        value -> true);
+  }
+
   /** A whole number. */
   static SettingType<Integer> integer(int min, int max) {
     return new Plain<>(

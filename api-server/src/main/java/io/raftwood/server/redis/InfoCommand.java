@@ -33,17 +33,17 @@ final class InfoCommand {
   }
 
   /** The command of a build of {@code version}; {@code sessions} are all connections. */
-  static LocalCommand command(
+  static KeyspaceInfo.Sections command(
       String version, Supplier<Collection<Session>> sessions, Statistics statistics) {
     InfoCommand command = new InfoCommand(version, sessions, statistics);
-    return LocalCommand.of("info", -1, command::run);
+    return command::run;
   }
 
-  private Reply run(Session session, List<Bytes> words) {
+  private Reply run(Session session, List<Bytes> words, Map<String, String> more) {
     Set<String> wanted =
         words.stream().skip(1).map(LocalCommand::lower).collect(Collectors.toSet());
     String text =
-        sections(session, wanted).entrySet().stream()
+        Stream.concat(sections(session, wanted).entrySet().stream(), more.entrySet().stream())
             .filter(section -> asksFor(wanted, section.getKey().toLowerCase(Locale.ROOT)))
             .map(section -> "# " + section.getKey() + "\r\n" + section.getValue())
             .collect(Collectors.joining("\r\n"));

@@ -9,6 +9,7 @@ import io.raftwood.redis.RedisRead;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisSyntaxException;
 import io.raftwood.redis.RedisTransaction;
+import io.raftwood.redis.RedisTransaction.Watched;
 import io.raftwood.redis.store.RedisStore;
 import io.raftwood.redis.syntax.Arguments;
 import io.raftwood.redis.syntax.LockScript;
@@ -107,7 +108,7 @@ record LockScriptFallback(RedisStore store, NodeScripts scripts) {
     if (change.isEmpty()) {
       return done(NOT_THE_OWNER);
     }
-    Map<Bytes, Long> unchanged = Map.of(run.key(), number(found.get(2)));
+    Map<Watched, Long> unchanged = Map.of(new Watched(0, run.key()), number(found.get(2)));
     return store
         .execute(new RedisTransaction(unchanged, List.of(change.get())), run.options())
         .thenCompose(

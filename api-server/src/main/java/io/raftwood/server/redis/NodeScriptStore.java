@@ -45,8 +45,8 @@ record NodeScriptStore(RedisStore store, NodeScripts scripts) implements Delegat
   private CompletableFuture<Replicated<RedisReply>> single(
       GenericCommand command, RequestOptions options) {
     CompletableFuture<Replicated<RedisReply>> reply = store.execute(command, options);
-    // What fails in a bundle is sent again alone, in its order.
-    if (options.bundle().isPresent()) {
+    // What fails in a bundle is sent again alone, in its order. The fallback has database 0 only.
+    if (options.bundle().isPresent() || command.invocation().database() != 0) {
       return reply;
     }
     return belowLevel(

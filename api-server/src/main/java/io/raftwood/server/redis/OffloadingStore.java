@@ -5,6 +5,7 @@ import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.failure.OverloadedException;
 import io.raftwood.redis.GenericCommand;
+import io.raftwood.redis.InDatabase;
 import io.raftwood.redis.Invocation;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisErrors;
@@ -49,16 +50,20 @@ record OffloadingStore(RedisStore store, LongReads threads, AdmissionBudget hand
 
   /** Whether {@code command} reads so many keys that others would wait. */
   static boolean hasManyKeys(RedisCommand command) {
-    return command instanceof RedisRead read && read.keys().size() > RedisLimits.FEW_KEYS;
+    return InDatabase.unwrap(command) instanceof RedisRead read
+        && read.keys().size() > RedisLimits.FEW_KEYS;
   }
 
   /** Whether it is a read whose work shows only when it runs. */
   private static boolean isOfAnySize(RedisCommand command) {
-    return command instanceof RedisRead.OfObjects read && !read.isShort()
+    return InDatabase.unwrap(command) instanceof RedisRead.OfObjects read && !read.isShort()
         || command instanceof GenericCommand && !command.writes();
   }
 
   private static RedisCommand brief(RedisCommand read) {
+    if (read instanceof InDatabase wrapper) {
+      return new InDatabase(wrapper.database(), brief(wrapper.command()));
+    }
     return read instanceof GenericCommand generic
         ? generic.inMode(Invocation.Mode.BRIEF)
         : new RedisRead.IfShort((RedisRead.OfObjects) read);

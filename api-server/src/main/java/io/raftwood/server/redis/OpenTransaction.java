@@ -5,6 +5,7 @@ import io.raftwood.redis.RedisLimits;
 import io.raftwood.redis.RedisListing;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisTransaction;
+import io.raftwood.redis.RedisTransaction.Watched;
 import io.raftwood.redis.machine.CommandTable;
 import io.raftwood.server.http.access.ConnectionUser;
 import io.raftwood.server.redis.LocalCommand.Within;
@@ -27,7 +28,7 @@ final class OpenTransaction {
   private static final int FREE_BYTES = 16 << 10;
 
   private final ConnectionMemory memory;
-  private final Map<Bytes, Long> watched = new HashMap<>();
+  private final Map<Watched, Long> watched = new HashMap<>();
   private List<ParsedRequest> calls = new ArrayList<>();
   private boolean open;
   private boolean refused;
@@ -53,7 +54,7 @@ final class OpenTransaction {
    * @param changed whether a watched key is known to have changed
    */
   record Ended(
-      List<ParsedRequest> calls, Map<Bytes, Long> watched, boolean refused, boolean changed) {}
+      List<ParsedRequest> calls, Map<Watched, Long> watched, boolean refused, boolean changed) {}
 
   /** Whether {@code MULTI} was called, and nothing yet that ends it. */
   boolean isOpen() {
@@ -153,11 +154,11 @@ final class OpenTransaction {
    *
    * @param revision that it has now
    */
-  Optional<RedisReply.Error> watch(Bytes key, long revision) {
+  Optional<RedisReply.Error> watch(Watched key, long revision) {
     if (watched.containsKey(key)) {
       return Optional.empty();
     }
-    Optional<RedisReply.Error> error = take(List.of(key), key.length(), 0);
+    Optional<RedisReply.Error> error = take(List.of(key.key()), key.key().length(), 0);
     if (error.isEmpty()) {
       watched.put(key, revision);
     }
@@ -165,7 +166,7 @@ final class OpenTransaction {
   }
 
   /** The watched keys with their revisions. */
-  Map<Bytes, Long> watched() {
+  Map<Watched, Long> watched() {
     return watched;
   }
 

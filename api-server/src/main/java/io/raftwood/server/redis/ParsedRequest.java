@@ -18,6 +18,7 @@ import java.util.Optional;
  *
  * @param name the command's; empty if there is no such command
  * @param begunNanos when it was there, in the scale of {@link System#nanoTime}
+ * @param database the one that it was parsed for
  * @param data what the store is asked
  * @param own a command about the connection or the node
  * @param refusal why it is not carried out
@@ -26,40 +27,62 @@ record ParsedRequest(
     String name,
     Request request,
     long begunNanos,
+    int database,
     Optional<RedisCommand> data,
     Optional<LocalCommand> own,
     Optional<RedisReply.Error> refusal) {
   /** Understands {@code request}; {@code commands} are those about connection and node. */
-  static ParsedRequest of(Request request, Map<String, LocalCommand> commands, long begunNanos) {
+  static ParsedRequest of(
+      Request request, Map<String, LocalCommand> commands, long begunNanos, int database) {
     if (request.refusal().isPresent()) {
-      return refused("", request, begunNanos, request.refusal().get());
+      return refused("", request, begunNanos, database, request.refusal().get());
     }
     String name = LocalCommand.lower(request.words().get(0));
     try {
-      Optional<RedisCommand> data = CommandTable.parse(name, request.words());
+      Optional<RedisCommand> data = CommandTable.parse(name, request.words(), database);
       if (data.isPresent()) {
         return new ParsedRequest(
-            name, request, begunNanos, data, Optional.empty(), Optional.empty());
+            name, request, begunNanos, database, data, Optional.empty(), Optional.empty());
       }
     } catch (RedisSyntaxException e) {
-      return refused(name, request, begunNanos, e.reply());
+      return refused(name, request, begunNanos, database, e.reply());
     }
     Optional<LocalCommand> own = Optional.ofNullable(commands.get(name));
     return own.isPresent()
-        ? new ParsedRequest(name, request, begunNanos, Optional.empty(), own, Optional.empty())
-        : refused("", request, begunNanos, UnknownCommand.reply(request.words()));
+        ? new ParsedRequest(
+            name, request, begunNanos, database, Optional.empty(), own, Optional.empty())
+        : refused("", request, begunNanos, database, UnknownCommand.reply(request.words()));
   }
 
   private static ParsedRequest refused(
-      String name, Request request, long begunNanos, RedisReply.Error refusal) {
+      String name, Request request, long begunNanos, int database, RedisReply.Error refusal) {
     return new ParsedRequest(
-        name, request, begunNanos, Optional.empty(), Optional.empty(), Optional.of(refusal));
+        name,
+        request,
+        begunNanos,
+        database,
+        Optional.empty(),
+        Optional.empty(),
+        Optional.of(refusal));
   }
 
-  /** This request for the one of {@code commands} that has its name, instead of the store. */
-  ParsedRequest asLocal(Map<String, LocalCommand> commands) {
+  /** The same in {@code selected}: a {@code SELECT} before it may have run since it was parsed. */
+  ParsedRequest in(int selected) {
+    return selected == database || own.isPresent()
+        ? this
+        : of(request, Map.of(), begunNanos, selected);
+  }
+
+  /** The same request, which has {@code command} run for it. */
+  ParsedRequest with(LocalCommand command) {
     return new ParsedRequest(
-        name, request, begunNanos, Optional.empty(), Optional.of(commands.get(name)), refusal);
+        name,
+        request,
+        begunNanos,
+        database,
+        Optional.empty(),
+        Optional.of(command),
+        Optional.empty());
   }
 
   /** Whether it may change data. */

@@ -65,7 +65,8 @@ public final class RedisEndpoint {
         new NodeView(
             () -> node.ready().getAsBoolean() && !shared.isDraining(),
             node.heard(),
-            node.expiredKeys());
+            node.expiredKeys(),
+            node.level());
     RedisMetrics metrics = new RedisMetrics(registry, connections::size, node.expiredKeys());
     RedisStore patient =
         new OffloadingStore(
@@ -80,7 +81,11 @@ public final class RedisEndpoint {
     List<LocalCommand> own = new ArrayList<>(ServerCommands.all(view));
     own.addAll(LoginCommands.all());
     own.add(ClientCommands.command(this::sessions, this::kill));
-    own.add(InfoCommand.command(settings.version(), this::sessions, metrics.statistics()));
+    KeyspaceInfo.Sections info =
+        InfoCommand.command(settings.version(), this::sessions, metrics.statistics());
+    own.add(
+        new LocalCommand(
+            LocalCommand.form("info", -1), false, new KeyspaceInfo(store, shared, view, info)));
     own.addAll(metrics.slow().commands());
     own.add(Subcommands.of("memory", false));
     own.add(SentinelCommands.command(view.ready()));

@@ -76,7 +76,7 @@ final class RequestQueue {
 
   /** Takes a request. */
   void add(Request request, long nanos) {
-    waiting.add(ParsedRequest.of(request, edge.commands(), nanos));
+    waiting.add(ParsedRequest.of(request, edge.commands(), nanos, session.database()));
     waitingBytes += request.bytes() + CALL_OVERHEAD;
   }
 
@@ -93,7 +93,7 @@ final class RequestQueue {
     Request nothing = new Request(List.of(), Optional.empty(), 0, 0);
     waiting.add(
         new ParsedRequest(
-            "", nothing, nanos, Optional.empty(), Optional.of(end), Optional.empty()));
+            "", nothing, nanos, 0, Optional.empty(), Optional.of(end), Optional.empty()));
     waitingBytes += CALL_OVERHEAD;
   }
 
@@ -131,7 +131,7 @@ final class RequestQueue {
       SubscribeCommands.requireAllowed(session, call);
       begin(
           Refusals.loadsWithoutStoring(session.user(), call)
-              ? call.asLocal(edge.commands())
+              ? call.with(edge.commands().get(call.name()))
               : call);
     } catch (RedisSyntaxException e) {
       answer(call, e.reply());
@@ -189,7 +189,7 @@ final class RequestQueue {
   private ParsedRequest take() {
     ParsedRequest call = waiting.remove();
     waitingBytes -= call.request().bytes() + CALL_OVERHEAD;
-    return call;
+    return call.in(session.database());
   }
 
   private void runOwn(ParsedRequest call) {
@@ -275,7 +275,8 @@ final class RequestQueue {
   }
 
   /** What the user may not do is refused when its turn comes. */
-  private boolean joins(ParsedRequest next, ParsedRequest first) {
+  private boolean joins(ParsedRequest queued, ParsedRequest first) {
+    ParsedRequest next = queued.in(session.database());
     return next.joins(first)
         && Refusals.isAllowed(session.user(), next)
         && OutputBufferAccount.hasRoomFor(next, edge.shared().answers());

@@ -1,9 +1,11 @@
 package io.raftwood.server.redis;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.kv.KvLimits;
 import io.raftwood.redis.GlobPattern;
 import io.raftwood.redis.RedisNumbers;
 import io.raftwood.redis.RedisReply;
+import io.raftwood.redis.syntax.Arguments;
 import io.raftwood.server.redis.resp.Reply;
 import java.time.Instant;
 import java.util.List;
@@ -29,7 +31,6 @@ final class ServerCommands {
           Map.of(
               "appendfsync", "always",
               "appendonly", "yes",
-              "databases", "1",
               "maxmemory", "0",
               "maxmemory-policy", "noeviction",
               "notify-keyspace-events", "",
@@ -45,7 +46,7 @@ final class ServerCommands {
         LocalCommand.of("echo", 2, (session, words) -> out -> out.bulk(words.get(1))),
         LocalCommand.open("quit", -1, ServerCommands::quit),
         LocalCommand.open("reset", 1, ServerCommands::reset),
-        LocalCommand.of("select", 2, ServerCommands::select),
+        LocalCommand.of("select", 2, (session, words) -> select(node, session, words)),
         LocalCommand.of("time", 1, ServerCommands::time),
         LocalCommand.of("role", 1, ServerCommands::role),
         // Any node answers everything, so there is nothing to change.
@@ -54,7 +55,7 @@ final class ServerCommands {
         Subcommands.of(
             "config",
             false,
-            LocalCommand.of("config|get", -3, ServerCommands::setting),
+            LocalCommand.of("config|get", -3, (session, words) -> setting(node, words)),
             LocalCommand.of("config|set", -4, ServerCommands::refuseSetting)));
   }
 
@@ -100,14 +101,18 @@ final class ServerCommands {
     };
   }
 
-  private static Reply select(Session session, List<Bytes> words) {
-    OptionalLong database = RedisNumbers.whole(words.get(1));
-    if (database.isEmpty()) {
-      throw LocalCommand.refused("value is not an integer or out of range");
+  private static Reply select(NodeView node, Session session, List<Bytes> words) {
+    int database = Arguments.database(words.get(1));
+    int level = node.level().getAsInt();
+    if (database != 0 && level < KvLimits.DATABASE_LEVEL) {
+      String why =
+          ": database %d needs feature level %d, the cluster has %d; 'raftwood admin level' says what is missing"
+              .formatted(database, KvLimits.DATABASE_LEVEL, level);
+      // A node that is not ready may not have learned the level yet, so it names none.
+      throw LocalCommand.refused(
+          "DB index is out of range" + (node.ready().getAsBoolean() ? why : ""));
     }
-    if (database.getAsLong() != 0) {
-      throw LocalCommand.refused("DB index is out of range");
-    }
+    session.select(database);
     return OK;
   }
 
@@ -149,13 +154,16 @@ final class ServerCommands {
     };
   }
 
-  private static Reply setting(Session session, List<Bytes> words) {
+  private static Reply setting(NodeView node, List<Bytes> words) {
     if (words.stream().mapToLong(word -> Math.max(1, word.length())).sum() > PATTERNS_BYTES_MAX) {
       throw LocalCommand.refused("CONFIG GET takes patterns of " + PATTERNS_BYTES_MAX + " bytes");
     }
     List<GlobPattern> patterns = words.stream().skip(2).map(GlobPattern::ignoringCase).toList();
+    SortedMap<String, String> settings = new TreeMap<>(SETTINGS);
+    boolean hasDatabases = node.level().getAsInt() >= KvLimits.DATABASE_LEVEL;
+    settings.put("databases", String.valueOf(hasDatabases ? KvLimits.DATABASES : 1));
     List<Map.Entry<String, String>> found =
-        SETTINGS.entrySet().stream()
+        settings.entrySet().stream()
             .filter(
                 each ->
                     patterns.stream()

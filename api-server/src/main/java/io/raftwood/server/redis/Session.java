@@ -24,11 +24,13 @@ final class Session {
   private final Subscriptions subscriptions = new Subscriptions();
   private final long openedNanos = System.nanoTime();
   private volatile String name = "";
-  private volatile String library = "";
-  private volatile String libraryVersion = "";
+  private volatile Library library = new Library("", "");
+  private volatile int database;
   private volatile String userName = "";
   private volatile int protocol = ReplyWriter.FIRST_VERSION;
   private boolean ended;
+
+  private record Library(String name, String version) {}
 
   /**
    * The connection number {@code id}.
@@ -58,7 +60,8 @@ final class Session {
   Session scratch() {
     Session copy = new Session(id, client, node, user, memory, NO_THREAD);
     copy.call(name);
-    copy.library(library, libraryVersion);
+    copy.library = library;
+    copy.database = database;
     copy.speak(protocol);
     copy.noteUser();
     return copy;
@@ -105,16 +108,24 @@ final class Session {
 
   /** What the client's library says about itself. */
   void library(String newName, String newVersion) {
-    library = newName;
-    libraryVersion = newVersion;
+    library = new Library(newName, newVersion);
   }
 
   String library() {
-    return library;
+    return library.name();
   }
 
   String libraryVersion() {
-    return libraryVersion;
+    return library.version();
+  }
+
+  /** The database that its commands are for. */
+  int database() {
+    return database;
+  }
+
+  void select(int other) {
+    database = other;
   }
 
   void speak(int version) {
@@ -151,6 +162,7 @@ final class Session {
     user.forget();
     noteUser();
     name = "";
+    database = 0;
     protocol = ReplyWriter.FIRST_VERSION;
   }
 
@@ -195,14 +207,16 @@ final class Session {
         + " age="
         + seconds
         + (listens() ? " flags=P" : " flags=N")
-        + " db=0 user="
+        + " db="
+        + database
+        + " user="
         + userName()
         + " resp="
         + protocol
         + " lib-name="
-        + library
+        + library()
         + " lib-ver="
-        + libraryVersion;
+        + libraryVersion();
   }
 
   /** An address as clients are told it. */

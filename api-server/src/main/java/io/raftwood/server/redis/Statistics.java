@@ -2,6 +2,7 @@ package io.raftwood.server.redis;
 
 import io.prometheus.metrics.core.metrics.Histogram;
 import io.prometheus.metrics.model.snapshots.HistogramSnapshot.HistogramDataPointSnapshot;
+import io.raftwood.redis.InDatabase;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisRead;
 import io.raftwood.redis.RedisReply;
@@ -75,7 +76,8 @@ final class Statistics {
   }
 
   /** Counts hits and misses. Only the replies of GET and MGET tell them for each key. */
-  void lookedUp(RedisCommand command, RedisReply reply) {
+  void lookedUp(RedisCommand call, RedisReply reply) {
+    RedisCommand command = InDatabase.unwrap(call);
     if (command instanceof RedisRead.Get) {
       lookedUp(reply);
     } else if (command instanceof RedisRead.GetMany && reply instanceof RedisReply.Array all) {

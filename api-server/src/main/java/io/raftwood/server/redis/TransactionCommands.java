@@ -8,12 +8,14 @@ import io.raftwood.redis.RedisLimits;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisSyntaxException;
 import io.raftwood.redis.RedisTransaction;
+import io.raftwood.redis.RedisTransaction.Watched;
 import io.raftwood.redis.syntax.CommandSignature;
 import io.raftwood.redis.syntax.RedisSyntax;
 import io.raftwood.server.http.call.ByteBudget;
 import io.raftwood.server.redis.LocalCommand.Within;
 import io.raftwood.server.redis.resp.Reply;
 import io.raftwood.server.redis.resp.ReplyWriter;
+import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
@@ -81,7 +83,8 @@ final class TransactionCommands {
     if (!session.user().may(Role.READ)) {
       throw Refusals.forbidden(session.user(), "watch");
     }
-    List<Bytes> keys = RedisSyntax.keys(words);
+    List<Watched> keys =
+        RedisSyntax.keys(words).stream().map(key -> new Watched(session.database(), key)).toList();
     if (transaction.hasChanged()) {
       return CompletableFuture.completedFuture(OK);
     }
@@ -90,9 +93,10 @@ final class TransactionCommands {
         .thenApply(found -> out -> out.reply(watch(transaction, keys, found)));
   }
 
-  private static RedisReply watch(OpenTransaction transaction, List<Bytes> keys, RedisReply found) {
+  private static RedisReply watch(
+      OpenTransaction transaction, List<Watched> keys, RedisReply found) {
     Iterator<RedisReply> revisions = ((RedisReply.Array) found).replies().iterator();
-    for (Bytes key : keys) {
+    for (Watched key : keys) {
       long revision = ((RedisReply.Number) revisions.next()).number();
       Optional<RedisReply.Error> error = transaction.watch(key, revision);
       if (error.isPresent()) {
@@ -110,13 +114,13 @@ final class TransactionCommands {
     if (ended.changed()) {
       return CompletableFuture.completedFuture(ReplyWriter::noArray);
     }
-    reserve(session, ended.calls());
-    List<ParsedRequest> ofData =
-        ended.calls().stream().filter(call -> call.data().isPresent()).toList();
+    List<ParsedRequest> calls = resolve(session.scratch(), ended.calls());
+    reserve(session, calls);
+    List<ParsedRequest> ofData = calls.stream().filter(call -> call.data().isPresent()).toList();
     // The user may have lost a role since.
     ofData.forEach(call -> Refusals.requireData(session.user(), call));
     if (ofData.isEmpty() && ended.watched().isEmpty()) {
-      return CompletableFuture.completedFuture(replies(session, ended, List.of()));
+      return CompletableFuture.completedFuture(replies(session, calls, List.of()));
     }
     List<RedisCommand> data = ofData.stream().map(call -> call.data().orElseThrow()).toList();
     return caller
@@ -124,8 +128,41 @@ final class TransactionCommands {
         .thenApply(
             done ->
                 done instanceof RedisReply.Array all
-                    ? replies(session, ended, all.replies())
+                    ? replies(session, calls, all.replies())
                     : out -> out.reply(done));
+  }
+
+  /**
+   * Each call as it is run: for the database that is selected at its place, and without waiting.
+   */
+  private static List<ParsedRequest> resolve(Session scratch, List<ParsedRequest> calls) {
+    List<ParsedRequest> resolved = new ArrayList<>(calls.size());
+    for (ParsedRequest call : calls) {
+      resolved.add(
+          switch (call.name()) {
+            case "select" -> call.with(decideSelect(scratch, call));
+            case "info" -> call.with(KeyspaceInfo.without(call.own().orElseThrow()));
+            default -> call.in(scratch.database());
+          });
+    }
+    return resolved;
+  }
+
+  /** Decided once: should the feature level rise meanwhile, the reply still says what was done. */
+  private static LocalCommand decideSelect(Session scratch, ParsedRequest call) {
+    try {
+      Reply reply = call.own().orElseThrow().run(scratch, call.request().words()).join();
+      int database = scratch.database();
+      return LocalCommand.of(
+          call.name(),
+          2,
+          (session, words) -> {
+            session.select(database);
+            return reply;
+          });
+    } catch (RedisSyntaxException e) {
+      return LocalCommand.of(call.name(), 2, (session, words) -> out -> out.reply(e.reply()));
+    }
   }
 
   /** Finds the memory for a transaction and its replies, or refuses it before anything is done. */
@@ -170,11 +207,11 @@ final class TransactionCommands {
    * The replies to all calls. Those about the connection are carried out only here, on its thread:
    * they have nothing to do with the data.
    */
-  private Reply replies(Session session, OpenTransaction.Ended ended, List<RedisReply> ofData) {
+  private Reply replies(Session session, List<ParsedRequest> calls, List<RedisReply> ofData) {
     return out -> {
       Iterator<RedisReply> next = ofData.iterator();
-      out.array(ended.calls().size());
-      for (ParsedRequest call : ended.calls()) {
+      out.array(calls.size());
+      for (ParsedRequest call : calls) {
         if (call.own().isPresent()) {
           answerOwn(session, call, out);
         } else if (call.refusal().isPresent()) {

@@ -8,6 +8,7 @@ import io.raftwood.cache.machine.CacheKeeper;
 import io.raftwood.cluster.CacheRoster;
 import io.raftwood.cluster.ClusterFields;
 import io.raftwood.cluster.ClusterMap;
+import io.raftwood.kv.machine.Databases;
 import io.raftwood.kv.machine.ExpiryPurger;
 import io.raftwood.membership.meta.ClusterDirectory;
 import io.raftwood.peer.PeerService;
@@ -90,10 +91,12 @@ record GroupTimeService(ClusterDirectory cluster, ReplicaHost replicas, Executor
     KeyRange ending =
         CacheRoster.names(group) ? CacheKeeper.ending(from, to) : ExpiryPurger.ending(from, to);
     long count = 0;
-    try (StorageCursor cursor = view.scan(ending)) {
-      while (cursor.next()) {
-        if (++count % COUNT_MIN == 0 && deadline.passed()) {
-          return reply(lag, count, false);
+    for (int database : Databases.used(view)) {
+      try (StorageCursor cursor = Databases.in(database, view).scan(ending)) {
+        while (cursor.next()) {
+          if (++count % COUNT_MIN == 0 && deadline.passed()) {
+            return reply(lag, count, false);
+          }
         }
       }
     }

@@ -6,12 +6,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.json.MalformedJsonException;
+import io.raftwood.kv.DatabaseItem;
 import io.raftwood.kv.ElementItem;
 import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.ObjectType;
 import io.raftwood.kv.RecordId;
 import io.raftwood.kv.RecordItem;
 import io.raftwood.kv.ScoreValue;
+import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
@@ -21,9 +23,35 @@ class ExportedLineTest {
     Random random = new Random(29);
     for (int i = 0; i < 3000; i++) {
       RecordItem item = item(random, i % 4);
-      assertThat(ExportedLine.of(ItemLines.of(item)).record())
+      assertThat(ExportedLine.of(ItemLines.of(0, item)).record())
           .isEqualTo(
               new RecordItem(item.id(), item.version(), 0, item.expiryMillis(), item.value()));
+    }
+  }
+
+  @Test
+  void keysAndElementsKeepTheirDatabase() {
+    Bytes key = new RecordItem(RecordId.key(Bytes.utf8("k")), 1, 2, 0, Bytes.utf8("v")).encode();
+    Bytes member =
+        new ElementItem(ObjectType.SET, Bytes.utf8("s"), 1, 2, 0, Bytes.utf8("m"), Bytes.EMPTY)
+            .encode();
+    assertThat(ItemLines.ofRecords(new DatabaseItem(15, key).encode()))
+        .isEqualTo(
+            "{\"kind\":\"key\",\"db\":15,\"key\":\"k\",\"version\":1,\"revision\":2,\"value\":\"v\"}");
+    for (int database : new int[] {0, 1, 15}) {
+      for (Bytes item : List.of(key, member)) {
+        String line = ItemLines.ofRecords(new DatabaseItem(database, item).encode());
+        assertThat(ExportedLine.of(line).database()).isEqualTo(database);
+      }
+    }
+    for (String members :
+        List.of(
+            "'kind':'key','key':'k','value':'v','db':16",
+            "'kind':'key','key':'k','value':'v','db':-1",
+            "'kind':'member','table':'t','member':'m','db':1")) {
+      assertThatThrownBy(() -> ExportedLine.read("{" + members.replace('\'', '"') + "}"))
+          .isInstanceOf(MalformedJsonException.class)
+          .hasMessageContaining("db");
     }
   }
 
@@ -61,7 +89,7 @@ class ExportedLineTest {
           };
       ElementItem item =
           new ElementItem(type, bytes(random), 0, 0, i % 2 * i, bytes(random), value);
-      assertThat(ExportedLine.of(ElementLines.of(item)).element()).isEqualTo(item);
+      assertThat(ExportedLine.of(ElementLines.of(0, item)).element()).isEqualTo(item);
     }
   }
 

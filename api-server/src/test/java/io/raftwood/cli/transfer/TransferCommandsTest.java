@@ -79,6 +79,16 @@ class TransferCommandsTest {
   @Test
   void optionsThatWouldHaveNoEffectAreRefused() {
     assertThat(run("import", file.toString(), "--match", "a*").err()).contains("--match is for");
+    assertThat(run("import", file.toString(), "--all-databases").err())
+        .contains("are for an import from redis://");
+    assertThat(run("import", "redis://" + node.address() + "/1", "--all-databases").err())
+        .contains("keeps the numbers");
+    assertThat(
+            run("import", "redis://" + node.address(), "--all-databases", "--to-database", "1")
+                .err())
+        .contains("keeps the numbers");
+    assertThat(run("import", "redis://" + node.address(), "--to-database", "16").err())
+        .contains("must be 0 to 15");
     assertThat(run("import", "redis://" + node.address(), "--from-ca", "ca.crt").err())
         .contains("are for an import from rediss://");
   }

@@ -40,21 +40,21 @@ class TransferLinesTest {
     Bytes table = Bytes.utf8("t");
     assertThat(
             ItemLines.of(
-                new RecordItem(RecordId.key(Bytes.utf8("k\n")), 3, 7, 0, Bytes.of(0xff, 0))))
+                0, new RecordItem(RecordId.key(Bytes.utf8("k\n")), 3, 7, 0, Bytes.of(0xff, 0))))
         .isEqualTo(
             "{\"kind\":\"key\",\"key\":\"k\\n\",\"version\":3,\"revision\":7,"
                 + "\"valueBase64\":\"/wA=\"}");
     RecordId field = RecordId.field(table, Bytes.of(0xff));
-    assertThat(ItemLines.of(new RecordItem(field, 1, 2, 99, Bytes.utf8("v"))))
+    assertThat(ItemLines.of(0, new RecordItem(field, 1, 2, 99, Bytes.utf8("v"))))
         .isEqualTo(
             "{\"kind\":\"field\",\"table\":\"t\",\"fieldBase64\":\"/w==\",\"version\":1,"
                 + "\"revision\":2,\"expires\":99,\"value\":\"v\"}");
     RecordId member = RecordId.member(table, Bytes.utf8("m"));
-    assertThat(ItemLines.of(new RecordItem(member, 1, 2, 0, Bytes.EMPTY)))
+    assertThat(ItemLines.of(0, new RecordItem(member, 1, 2, 0, Bytes.EMPTY)))
         .isEqualTo(
             "{\"kind\":\"member\",\"table\":\"t\",\"member\":\"m\",\"version\":1,\"revision\":2}");
     RecordId scored = RecordId.scored(table, Bytes.utf8("m"));
-    assertThat(ItemLines.of(new RecordItem(scored, 1, 2, 0, score))).endsWith(",\"score\":-5}");
+    assertThat(ItemLines.of(0, new RecordItem(scored, 1, 2, 0, score))).endsWith(",\"score\":-5}");
   }
 
   @Test
@@ -63,12 +63,13 @@ class TransferLinesTest {
     Bytes element = Bytes.utf8("name");
     assertThat(
             ElementLines.of(
-                new ElementItem(ObjectType.HASH, name, 1, 2, 99, element, Bytes.utf8("Ada"))))
+                0, new ElementItem(ObjectType.HASH, name, 1, 2, 99, element, Bytes.utf8("Ada"))))
         .isEqualTo(
             "{\"kind\":\"element\",\"type\":\"hash\",\"key\":\"user:1\",\"element\":\"name\","
                 + "\"revision\":2,\"expires\":99,\"value\":\"Ada\"}");
     assertThat(
             ElementLines.of(
+                0,
                 new ElementItem(ObjectType.SORTED_SET, name, 1, 2, 0, element, ScoreValue.of(3.5))))
         .endsWith("\"revision\":2,\"score\":3.5}");
   }

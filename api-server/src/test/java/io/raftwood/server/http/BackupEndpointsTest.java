@@ -145,6 +145,8 @@ class BackupEndpointsTest {
         NOTHING);
     refused(400, "malformed-parameter:body", "/admin/import/present", new byte[] {2, 1, 9});
     refused(400, "malformed-parameter:key", "/admin/import/remove", new byte[] {1, 0});
+    refused(400, "malformed-parameter:db", "/admin/import/present?db=16", new byte[] {1, 1, 9});
+    refused(400, "malformed-parameter:db", "/admin/import/remove?db=-1", new byte[] {1, 1, 9});
     refused(400, "malformed-parameter:rule", "/admin/import?family=1&rule=x", items(1));
     refused(400, "malformed-parameter:body", "/admin/import?family=1", new byte[] {1, 1, 9});
     refused(400, "malformed-parameter:body", "/admin/import?family=4", items(1));

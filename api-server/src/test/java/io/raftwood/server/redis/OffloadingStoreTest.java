@@ -14,6 +14,7 @@ import io.raftwood.redis.RedisErrors;
 import io.raftwood.redis.RedisRead;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisTransaction;
+import io.raftwood.redis.RedisTransaction.Watched;
 import io.raftwood.redis.store.RedisStore;
 import io.raftwood.redis.syntax.RedisSyntax;
 import io.raftwood.server.http.call.LongReads;
@@ -98,9 +99,9 @@ class OffloadingStoreTest {
   }
 
   private void look(int watched, String... calls) {
-    Map<Bytes, Long> keys = new HashMap<>();
+    Map<Watched, Long> keys = new HashMap<>();
     while (keys.size() < watched) {
-      keys.put(Bytes.utf8("k" + keys.size()), 0L);
+      keys.put(new Watched(0, Bytes.utf8("k" + keys.size())), 0L);
     }
     List<RedisCommand> commands = Stream.of(calls).map(OffloadingStoreTest::command).toList();
     store.execute(new RedisTransaction(keys, commands), OPTIONS).join();

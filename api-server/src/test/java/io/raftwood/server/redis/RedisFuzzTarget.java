@@ -7,6 +7,7 @@ import ch.qos.logback.classic.spi.ThrowableProxy;
 import ch.qos.logback.core.read.ListAppender;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.raftwood.fixtures.InMemoryRedis;
+import io.raftwood.raft.FeatureLevel;
 import io.raftwood.redis.machine.CommandTable;
 import io.raftwood.redis.syntax.CommandSignature;
 import io.raftwood.server.http.TestServer;
@@ -58,7 +59,7 @@ public final class RedisFuzzTarget implements AutoCloseable {
                 http.shared(),
                 (command, options) -> store.execute(command, options),
                 new FakeRedisStore()::bundle,
-                new NodeView(() -> true, Set::of, () -> 0),
+                new NodeView(() -> true, Set::of, () -> 0, () -> FeatureLevel.NEWEST),
                 new PrometheusRegistry())
             .edge();
     inputs = new FuzzInput(forms());

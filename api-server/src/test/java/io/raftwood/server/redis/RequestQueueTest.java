@@ -14,6 +14,7 @@ import io.raftwood.redis.RedisErrors;
 import io.raftwood.redis.RedisRead;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisTransaction;
+import io.raftwood.redis.RedisTransaction.Watched;
 import io.raftwood.redis.store.RedisStore;
 import io.raftwood.server.http.TestServer;
 import io.raftwood.server.http.access.ConnectionUser;
@@ -242,7 +243,7 @@ class RequestQueueTest {
                       false));
       Session session = session(http);
       RequestQueue queue = queue(http, crowded, session);
-      session.transaction().watch(Bytes.utf8("job"), 0);
+      session.transaction().watch(new Watched(0, Bytes.utf8("job")), 0);
       queue.add(request("SET", "job", "1"), 0);
       queue.run();
       assertThat(replies.length()).as("OK").isEqualTo(5);

@@ -2,6 +2,7 @@ package io.raftwood.server.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftwood.raft.FeatureLevel;
 import io.raftwood.server.http.TestServer;
 import io.raftwood.server.redis.resp.ReplyWriter;
 import java.io.IOException;
@@ -76,7 +77,10 @@ class SubscriptionsTest {
   private boolean announces(boolean ready, String... heard) {
     ReplyWriter out = new ReplyWriter();
     subscriptions.channels().add(SWITCH);
-    subscriptions.announce(new NodeView(() -> ready, () -> Set.of(heard), () -> 0), "host 1", out);
+    subscriptions.announce(
+        new NodeView(() -> ready, () -> Set.of(heard), () -> 0, () -> FeatureLevel.NEWEST),
+        "host 1",
+        out);
     return out.length() > 0;
   }
 }

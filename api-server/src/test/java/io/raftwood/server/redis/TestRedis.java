@@ -1,6 +1,7 @@
 package io.raftwood.server.redis;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import io.raftwood.raft.FeatureLevel;
 import io.raftwood.redis.store.RedisStore;
 import io.raftwood.server.http.TestServer;
 import io.raftwood.server.http.settings.HttpSettings;
@@ -22,6 +23,7 @@ final class TestRedis implements AutoCloseable {
   final LongAdder expiredKeys = new LongAdder();
   private final RedisEndpoint endpoint;
   private volatile boolean ready = true;
+  private volatile int level = FeatureLevel.NEWEST;
   private volatile Set<String> heard = Set.of();
 
   /** Under the rules of {@code settings}. */
@@ -49,7 +51,7 @@ final class TestRedis implements AutoCloseable {
             http.shared(),
             real.orElse(store),
             store::bundle,
-            new NodeView(() -> ready, () -> heard, expiredKeys::sum),
+            new NodeView(() -> ready, () -> heard, expiredKeys::sum, () -> level),
             registry);
     endpoint.start();
   }
@@ -69,6 +71,11 @@ final class TestRedis implements AutoCloseable {
   /** From now on the node cannot serve clients. */
   void isNotReady() {
     ready = false;
+  }
+
+  /** From now on the cluster has this feature level. */
+  void hasLevel(int other) {
+    level = other;
   }
 
   /** From now on the node hears from {@code nodes}. */

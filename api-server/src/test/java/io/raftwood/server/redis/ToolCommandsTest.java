@@ -153,7 +153,7 @@ class ToolCommandsTest {
     List<Bytes> words = Stream.of(request.split(" ")).map(Bytes::utf8).toList();
     long arrival = System.nanoTime() - TimeUnit.MINUTES.toNanos(minutes);
     Request read = new Request(words, Optional.empty(), 0, 0);
-    edge.answered(session, ParsedRequest.of(read, edge.commands(), arrival), "ok");
+    edge.answered(session, ParsedRequest.of(read, edge.commands(), arrival, 0), "ok");
   }
 
   @Test

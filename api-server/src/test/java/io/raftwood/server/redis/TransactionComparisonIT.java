@@ -34,7 +34,15 @@ class TransactionComparisonIT {
       List.of(
           "MULTI", "MULTI", "EXEC", "EXEC", "EXEC", "DISCARD", "WATCH k", "WATCH k k", "UNWATCH");
   private static final List<String> WRITES =
-      List.of("SET k 1", "SET k a", "INCR k", "APPEND k 1", "SETNX k 1", "HSET k f 1", "SADD k 1");
+      List.of(
+          "SET k 1",
+          "SET k a",
+          "INCR k",
+          "APPEND k 1",
+          "SETNX k 1",
+          "HSET k f 1",
+          "SADD k 1",
+          "SELECT d");
   private static final List<String> OTHERS =
       List.of(
           "GET k",
@@ -44,6 +52,11 @@ class TransactionComparisonIT {
           "GETDEL k",
           "RENAME k k",
           "COPY k k",
+          "COPY k k DB d",
+          "MOVE k d",
+          "SELECT 16",
+          "SELECT 4294967296",
+          "EVAL redis.call('select',ARGV[1]);return(redis.call('exists',KEYS[1])) 1 k d",
           "EXPIRE k 0",
           "EXPIRE k 1000",
           "PERSIST k",
@@ -131,7 +144,8 @@ class TransactionComparisonIT {
       String call = choices.get(random.nextInt(choices.size()));
       StringBuilder named = new StringBuilder();
       for (String word : call.split(" ")) {
-        named.append(word.equals("k") ? "k" + random.nextInt(3) : word).append(' ');
+        String chosen = word.equals("d") ? "" + random.nextInt(2) : word;
+        named.append(word.equals("k") ? "k" + random.nextInt(3) : chosen).append(' ');
       }
       calls.add(new Said(byOther, named.toString().strip(), ""));
     }

@@ -56,6 +56,11 @@ final class Catalogue {
     return decodeTable(key.slice(2), row);
   }
 
+  /** Whether a key, a hash field or an object was ever stored. */
+  static boolean exists(StorageView view) {
+    return view.get(TOTALS_KEY).isPresent();
+  }
+
   /** The figures of the whole group. */
   static KvResult.Totals totals(StorageView view) {
     Optional<Bytes> row = view.get(TOTALS_KEY);

@@ -33,7 +33,8 @@ public final class ExpiryPurger implements Housekeeper {
   }
 
   /**
-   * One row for each record or object that ends after {@code fromMillis}, up to {@code toMillis}.
+   * In the view of a database, one row for each record or object that ends after {@code
+   * fromMillis}, up to {@code toMillis}.
    */
   public static KeyRange ending(long fromMillis, long toMillis) {
     return KeyRange.of(
@@ -42,6 +43,13 @@ public final class ExpiryPurger implements Housekeeper {
 
   @Override
   public Optional<Command> next(StorageView view, long clockMillis) {
+    return Databases.used(view).stream()
+        .flatMap(database -> due(Databases.in(database, view), clockMillis).stream())
+        .findFirst();
+  }
+
+  /** The purge that one database needs, if any. */
+  static Optional<Command> due(StorageView view, long clockMillis) {
     if (ObjectPurge.isDue(view)) {
       return Optional.of(ELEMENTS_PURGE);
     }

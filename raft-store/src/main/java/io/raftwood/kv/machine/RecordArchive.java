@@ -6,6 +6,7 @@ import io.raftwood.backup.PageBuilder;
 import io.raftwood.backup.RestoreRule;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
+import io.raftwood.kv.DatabaseItem;
 import io.raftwood.kv.ElementItem;
 import io.raftwood.kv.KvCommand;
 import io.raftwood.kv.KvLimits;
@@ -23,10 +24,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The records of a group as items, by slot, then kind, then row, and behind those of a slot the
+ * The records of a group as items, by slot, then database, kind and row, and behind them the
  * elements of its objects: the same order however many groups there are. A place is the key of the
- * last record's row, or one of {@link ObjectArchive}. Records that have expired are passed on like
- * others: whoever puts them judges by his own time.
+ * last record's row, or one of {@link ObjectArchive}, behind the prefix of its database. Records
+ * that have expired are passed on like others: whoever puts them judges by his own time.
  */
 public final class RecordArchive implements Archive {
   private static final KeyRange BY_NAME =
@@ -45,7 +46,10 @@ public final class RecordArchive implements Archive {
     return bySlot(view, after, List.of(RecordKind.values()), new PageBuilder(bytesMax));
   }
 
-  /** First the records that are stored by name, then sorted sets and objects by slot. */
+  /**
+   * First the records that are stored by name, then sorted sets, objects and other databases by
+   * slot.
+   */
   @Override
   public ArchivePage pageAsStored(StorageView view, Bytes after, int bytesMax) {
     PageBuilder page = new PageBuilder(bytesMax);
@@ -71,32 +75,59 @@ public final class RecordArchive implements Archive {
     }
   }
 
+  /** {@code kinds} are those that are wanted of database 0; the others are taken whole. */
   private static ArchivePage bySlot(
       StorageView view, Bytes after, List<RecordKind> kinds, PageBuilder page) {
-    boolean objects = Catalogue.objects(view).count() > 0;
-    int first = after.isEmpty() ? 0 : slotOfPlace(after);
+    int resumed = databaseOfPlace(after);
+    Bytes place = after.slice(Databases.prefix(resumed).length());
+    int first = after.isEmpty() ? 0 : slotOfPlace(place);
+    List<Integer> databases = Databases.used(view);
     for (int slot = first; slot < Slot.COUNT; slot++) {
-      for (RecordKind kind : kinds) {
-        KeyRange range = RowKeys.slot(kind, slot);
-        Optional<Bytes> end = take(view, slot == first ? behind(range, after) : range, page);
-        if (end.isPresent()) {
-          return page.page(end);
+      for (int database : databases) {
+        if (slot == first && database < resumed) {
+          continue;
         }
-      }
-      Optional<Bytes> end =
-          objects
-              ? ObjectArchive.take(view, slot, slot == first ? after : Bytes.EMPTY, page)
-              : Optional.empty();
-      if (end.isPresent()) {
-        return page.page(end);
+        page.useHeader(DatabaseItem.header(database));
+        Optional<Bytes> end =
+            takeSlot(
+                Databases.in(database, view),
+                slot,
+                slot == first && database == resumed ? place : Bytes.EMPTY,
+                database == 0 ? kinds : List.of(RecordKind.KEY),
+                page);
+        if (end.isPresent()) {
+          return page.page(end.map(Databases.prefix(database)::concat));
+        }
       }
     }
     return page.page(Optional.empty());
   }
 
+  /** Takes one slot of one database until it ends, or the page does: then where. */
+  private static Optional<Bytes> takeSlot(
+      StorageView view, int slot, Bytes after, List<RecordKind> kinds, PageBuilder page) {
+    for (RecordKind kind : kinds) {
+      Optional<Bytes> end = take(view, behind(RowKeys.slot(kind, slot), after), page);
+      if (end.isPresent()) {
+        return end;
+      }
+    }
+    return Catalogue.objects(view).count() > 0
+        ? ObjectArchive.take(view, slot, after, page)
+        : Optional.empty();
+  }
+
   @Override
   public long count(StorageView view) {
-    return Catalogue.records(view);
+    return Databases.used(view).stream()
+        .mapToLong(database -> Catalogue.records(Databases.in(database, view)))
+        .sum();
+  }
+
+  /** 0 for what is no place in another database. */
+  private static int databaseOfPlace(Bytes place) {
+    boolean other = place.length() > 1 && place.at(0) == Keyspace.DATABASE.tag();
+    return other && place.at(1) < KvLimits.DATABASES ? place.at(1) : 0;
   }
 
   private static int slotOfPlace(Bytes place) {
@@ -138,7 +169,8 @@ public final class RecordArchive implements Archive {
   }
 
   @Override
-  public int slotOf(Bytes item) {
+  public int slotOf(Bytes bytes) {
+    Bytes item = DatabaseItem.decode(bytes).item();
     return ElementItem.isOne(item)
         ? Slot.of(ElementItem.decode(item).object())
         : RecordItem.decode(item).id().slot();
@@ -146,6 +178,9 @@ public final class RecordArchive implements Archive {
 
   @Override
   public int level(Bytes item) {
+    if (DatabaseItem.decode(item).database() != 0) {
+      return KvLimits.DATABASE_LEVEL;
+    }
     return ElementItem.isOne(item) ? KvLimits.OBJECT_LEVEL : RecordItem.decode(item).level();
   }
 
@@ -156,6 +191,11 @@ public final class RecordArchive implements Archive {
 
   @Override
   public Landing put(ApplyContext context, RestoreRule rule, Bytes bytes) {
+    DatabaseItem item = DatabaseItem.decode(bytes);
+    return putInto(Databases.in(item.database(), context), rule, item.item());
+  }
+
+  private static Landing putInto(ApplyContext context, RestoreRule rule, Bytes bytes) {
     if (ElementItem.isOne(bytes)) {
       return ObjectArchive.put(context, rule, ElementItem.decode(bytes));
     }

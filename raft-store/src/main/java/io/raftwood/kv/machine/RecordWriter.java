@@ -11,6 +11,8 @@ import io.raftwood.kv.RecordKind;
 import io.raftwood.kv.Ttl;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.storage.StorageCursor;
+import io.raftwood.storage.StorageView;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -22,6 +24,9 @@ import java.util.OptionalLong;
 record RecordWriter(ApplyContext context, Runnable expired) implements KvCommand.Handler<KvResult> {
   /** Once the removed records had so many bytes, the others are left to the next purge. */
   private static final long PURGED_BYTES_MAX = 8 << 20;
+
+  /** Scatters revisions (Fibonacci hashing): a steady load adds the same number between purges. */
+  private static final long TURN_FACTOR = 0x9e3779b97f4a7c15L;
 
   @Override
   public KvResult put(KvCommand.Put command) {
@@ -126,19 +131,48 @@ record RecordWriter(ApplyContext context, Runnable expired) implements KvCommand
 
   @Override
   public KvResult purgeExpired(KvCommand.PurgeExpired command) {
+    List<Integer> due = dueDatabases();
+    if (due.isEmpty()) {
+      return purge(command.limit());
+    }
+    // Database 0 and one other share the limit. The others take turns, so that none starves.
+    int turn = due.get((int) ((context.revision() * TURN_FACTOR >>> Integer.SIZE) % due.size()));
+    KvResult.Purged first = purge(command.limit() / 2);
+    KvResult.Purged other =
+        new RecordWriter(Databases.in(turn, context), expired)
+            .purge(command.limit() - first.removed());
+    return new KvResult.Purged(
+        first.removed() + other.removed(), first.more() || other.more() || due.size() > 1);
+  }
+
+  /** Those other than 0 that have something to purge. */
+  private List<Integer> dueDatabases() {
+    if (context.level() < KvLimits.DATABASE_LEVEL) {
+      return List.of();
+    }
+    return Databases.used(context.batch()).stream()
+        .filter(database -> database != 0 && isDue(Databases.in(database, context.batch())))
+        .toList();
+  }
+
+  private boolean isDue(StorageView database) {
+    return ExpiryPurger.due(database, context.clockMillis()).isPresent();
+  }
+
+  private KvResult.Purged purge(int limit) {
     int removed = 0;
     long bytesLeft =
         context.level() < KvLimits.SHORT_PURGE_LEVEL ? Long.MAX_VALUE : PURGED_BYTES_MAX;
     try (StorageCursor cursor = context.batch().scan(RowKeys.expiredAt(context.clockMillis()))) {
       while (cursor.next()) {
-        if (removed == command.limit() || bytesLeft <= 0) {
+        if (removed == limit || bytesLeft <= 0) {
           return new KvResult.Purged(removed, true);
         }
         bytesLeft -= removeExpired(RowKeys.expiringRow(cursor.key()));
         removed++;
       }
     }
-    KvResult.Purged elements = ObjectPurge.run(context.batch(), command.limit() - removed);
+    KvResult.Purged elements = ObjectPurge.run(context.batch(), limit - removed);
     return new KvResult.Purged(removed + elements.removed(), elements.more());
   }
 

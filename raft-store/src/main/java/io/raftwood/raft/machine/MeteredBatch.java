@@ -12,8 +12,9 @@ import java.util.function.LongSupplier;
  */
 public final class MeteredBatch extends MeteredView implements StorageBatch {
   private final StorageBatch batch;
+
+  /** The removed rows that were stepped over since it was last asked. */
   private final LongSupplier removedPassed;
-  private long removedCharged;
 
   private MeteredBatch(StorageBatch batch, WorkAccount account, LongSupplier removedPassed) {
     super(batch, account);
@@ -28,14 +29,25 @@ public final class MeteredBatch extends MeteredView implements StorageBatch {
 
   /** For a transaction, which also pays for stepping over rows that it has removed itself. */
   public static MeteredBatch ofTransaction(OverlayBatch own, WorkAccount account) {
-    return new MeteredBatch(own, account, own::removedPassed);
+    long[] charged = {0};
+    return new MeteredBatch(
+        own,
+        account,
+        () -> {
+          long before = charged[0];
+          charged[0] = own.removedPassed();
+          return charged[0] - before;
+        });
+  }
+
+  @Override
+  public StorageBatch within(Bytes prefix) {
+    return new MeteredBatch(batch.within(prefix), account(), removedPassed);
   }
 
   @Override
   void charge(int keyBytes, int valueBytes) {
-    long passed = removedPassed.getAsLong();
-    account().removedRows(passed - removedCharged);
-    removedCharged = passed;
+    account().removedRows(removedPassed.getAsLong());
     super.charge(keyBytes, valueBytes);
   }
 

@@ -27,6 +27,11 @@ public sealed class MeteredView implements StorageView permits MeteredBatch {
     return account;
   }
 
+  @Override
+  public StorageView within(Bytes prefix) {
+    return new MeteredView(view.within(prefix), account);
+  }
+
   void charge(int keyBytes, int valueBytes) {
     account.row(keyBytes, valueBytes);
   }

@@ -1,6 +1,7 @@
 package io.raftwood.redis.machine;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.kv.machine.Databases;
 import io.raftwood.raft.Slot;
 import io.raftwood.raft.TestFault;
 import io.raftwood.raft.WorkAccount;
@@ -42,6 +43,9 @@ final class CommandContext {
   private final SeededNumbers random;
   private Optional<ApplyContext> writes;
 
+  /** The selected one. {@link #reads} and {@link #writes} are of the whole group. */
+  private int database;
+
   /** For a query. */
   CommandContext(Invocation invocation, QueryContext context) {
     this(invocation, context, Optional.empty(), Optional.<ApplyContext>empty()::orElseThrow);
@@ -62,6 +66,7 @@ final class CommandContext {
     this.invocation = invocation;
     this.reads = reads;
     this.writes = writes;
+    this.database = invocation.database();
     this.random = new SeededNumbers(invocation.seed());
   }
 
@@ -129,8 +134,8 @@ final class CommandContext {
   RedisReply execute(RedisCommand command) {
     RedisTransaction.keys(command).forEach(this::requireInGroup);
     return command instanceof RedisWrite write
-        ? write.dispatch(new KeyWriter(writes.orElseThrow()))
-        : ((RedisRead) command).dispatch(new KeyReader(reads));
+        ? write.dispatch(new KeyWriter(stored().context()))
+        : ((RedisRead) command).dispatch(new KeyReader(found().context()));
   }
 
   /** Aborts the command unless this group owns {@code key}: for keys that routing has not seen. */
@@ -142,12 +147,32 @@ final class CommandContext {
 
   /** Keys and objects for reading, with what the command has changed so far. */
   FoundNames found() {
-    return new FoundNames(reads);
+    return found(database);
+  }
+
+  /** The same in any database. The view of database 0 has the scripts, too. */
+  FoundNames found(int other) {
+    return new FoundNames(Databases.in(other, reads));
   }
 
   /** Keys and objects for changing; only a write has them. */
   StoredNames stored() {
-    return new StoredNames(writes.orElseThrow());
+    return stored(database);
+  }
+
+  /** The same in any database. */
+  StoredNames stored(int other) {
+    return new StoredNames(Databases.in(other, writes.orElseThrow()));
+  }
+
+  /** The database that is selected. */
+  int database() {
+    return database;
+  }
+
+  /** Selects a database for the rest of the script. */
+  void select(int other) {
+    database = other;
   }
 
   /** Rows are charged by the view; a command charges what else takes its time. */

@@ -1,6 +1,7 @@
 package io.raftwood.redis.machine;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.redis.InDatabase;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.syntax.Arguments;
 import io.raftwood.redis.syntax.CommandSignature;
@@ -23,6 +24,7 @@ public final class CommandTable {
       Stream.of(
               RedisSyntax.parsers().stream().map(CommandSpec::ofRecord).toList(),
               BitmapCommands.ALL,
+              DatabaseCommands.ALL,
               ScriptingCommands.ALL,
               MemoryCommands.ALL)
           .flatMap(List::stream)
@@ -48,18 +50,24 @@ public final class CommandTable {
   }
 
   /**
-   * The command that {@code arguments} ask for; empty if the table does not have it.
+   * The command that {@code arguments} ask for in database 0; empty if the table does not have it.
    *
    * @param arguments the name first, in any case
    * @throws io.raftwood.redis.RedisSyntaxException when they do not fit; it has the reply
    */
   public static Optional<RedisCommand> parse(List<Bytes> arguments) {
-    return parse(Arguments.lower(arguments.get(0)), arguments);
+    return parse(Arguments.lower(arguments.get(0)), arguments, 0);
   }
 
-  /** The same for a caller that has the name in lower case already. */
-  public static Optional<RedisCommand> parse(String name, List<Bytes> arguments) {
-    return find(name, arguments).map(spec -> spec.parse(arguments));
+  /** The same in {@code database}, for a caller that has the name in lower case already. */
+  public static Optional<RedisCommand> parse(String name, List<Bytes> arguments, int database) {
+    return find(name, arguments)
+        .map(
+            spec ->
+                name.equals("copy")
+                    ? DatabaseCommands.parseCopy(arguments, database)
+                    : spec.parse(arguments))
+        .map(command -> InDatabase.of(database, command));
   }
 
   /** Whether the table has the command, and the number of {@code arguments} fits its arity. */

@@ -246,7 +246,7 @@ record KeyWriter(ApplyContext context) implements RedisWrite.Handler<RedisReply>
     if (!from.exists() || !command.replace() && exists(command.to())) {
       return NO;
     }
-    from.copy(command.to());
+    from.copy(context, command.to());
     return YES;
   }
 

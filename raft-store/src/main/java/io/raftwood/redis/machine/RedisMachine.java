@@ -3,6 +3,8 @@ package io.raftwood.redis.machine;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.kv.KvLimits;
+import io.raftwood.kv.machine.Databases;
+import io.raftwood.kv.machine.KvMachine;
 import io.raftwood.kv.machine.StoredKey;
 import io.raftwood.kv.machine.StoredObject;
 import io.raftwood.raft.CorruptEntryException;
@@ -22,6 +24,8 @@ import io.raftwood.redis.RedisLimits;
 import io.raftwood.redis.RedisRead;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisWrite;
+import io.raftwood.redis.codec.DatabaseCodec;
+import io.raftwood.redis.codec.DatabaseCodec.Wrapped;
 import io.raftwood.redis.codec.InvocationCodec;
 import io.raftwood.redis.codec.RedisReadCodec;
 import io.raftwood.redis.codec.RedisReplyCodec;
@@ -36,6 +40,9 @@ import java.util.function.Supplier;
 /** Applies the commands of Redis' clients and answers their queries. Stateless. */
 public final class RedisMachine implements TransactionalMachine {
   private static final Bytes CROWDED = RedisReplyCodec.encode(RedisErrors.CROWDED);
+
+  /** Lists the keys of the other databases as it does those of database 0. */
+  private static final KvMachine RECORDS = new KvMachine();
 
   @Override
   public int family() {
@@ -89,8 +96,10 @@ public final class RedisMachine implements TransactionalMachine {
   private static Function<ApplyContext, RedisReply> decode(
       Bytes command, Supplier<ApplyContext> nextRevision) {
     if (!InvocationCodec.isInvocation(command)) {
-      RedisWrite write = RedisWriteCodec.decode(command);
-      return context -> reply(() -> write.dispatch(new KeyWriter(context)));
+      Wrapped inner = unwrap(command);
+      RedisWrite write = RedisWriteCodec.decode(inner.payload());
+      return context ->
+          reply(() -> write.dispatch(new KeyWriter(Databases.in(inner.database(), context))));
     }
     try {
       Invocation invocation = InvocationCodec.decode(command);
@@ -99,6 +108,13 @@ public final class RedisMachine implements TransactionalMachine {
     } catch (MalformedBytesException e) {
       throw new CorruptEntryException("redis command: " + e.getMessage(), e);
     }
+  }
+
+  /** What is no command for another database is taken as one for database 0. */
+  private static Wrapped unwrap(Bytes command) {
+    return DatabaseCodec.unwrap(command)
+        .filter(inner -> inner.family() == RedisCommand.FAMILY)
+        .orElseGet(() -> new Wrapped(0, RedisCommand.FAMILY, command));
   }
 
   private static CommandSpec spec(Invocation invocation) {
@@ -132,9 +148,11 @@ public final class RedisMachine implements TransactionalMachine {
     if (InvocationCodec.isInvocation(command)) {
       return Optional.empty();
     }
-    boolean ofObject = RedisWriteCodec.isOfObjects(command);
-    return RedisWriteCodec.firstKey(command)
-        .map(key -> ofObject ? StoredObject.row(key) : StoredKey.row(key, level));
+    Wrapped inner = unwrap(command);
+    boolean ofObject = RedisWriteCodec.isOfObjects(inner.payload());
+    return RedisWriteCodec.firstKey(inner.payload())
+        .map(key -> ofObject ? StoredObject.row(key) : StoredKey.row(key, level))
+        .map(row -> inner.database() == 0 ? row : Databases.prefix(inner.database()).concat(row));
   }
 
   @Override
@@ -145,7 +163,7 @@ public final class RedisMachine implements TransactionalMachine {
               .filter(spec -> spec.flags().contains(CommandFlag.ALLOWED_WHEN_FULL))
               .isEmpty();
     }
-    return !RedisWriteCodec.removes(command);
+    return !RedisWriteCodec.removes(unwrap(command).payload());
   }
 
   @Override
@@ -153,20 +171,41 @@ public final class RedisMachine implements TransactionalMachine {
     if (InvocationCodec.isInvocation(command)) {
       return genericLevel(command);
     }
+    if (DatabaseCodec.isWrapped(command)) {
+      return KvLimits.DATABASE_LEVEL;
+    }
     return RedisWriteCodec.isOfObjects(command) ? KvLimits.OBJECT_LEVEL : RedisCommand.LEVEL;
   }
 
   @Override
   public int queryLevel(Bytes query) {
+    if (DatabaseCodec.isWrapped(query) || query.equals(DatabaseCodec.SIZES)) {
+      return KvLimits.DATABASE_LEVEL;
+    }
     return InvocationCodec.isInvocation(query) ? genericLevel(query) : RedisReadCodec.level(query);
   }
 
   @Override
   public Bytes query(QueryContext context, Bytes query) {
+    Optional<Wrapped> wrapped = DatabaseCodec.unwrap(query);
+    if (wrapped.isPresent()) {
+      QueryContext database = Databases.in(wrapped.get().database(), context);
+      Bytes inner = wrapped.get().payload();
+      return wrapped.get().family() == RECORDS.family()
+          ? RECORDS.query(database, inner)
+          : read(database, inner);
+    }
+    if (query.equals(DatabaseCodec.SIZES)) {
+      return RedisReplyCodec.encode(answerMetered(context, false, false, DatabaseCommands::sizes));
+    }
+    return InvocationCodec.isInvocation(query)
+        ? RedisReplyCodec.encode(query(context, InvocationCodec.decode(query)))
+        : read(context, query);
+  }
+
+  private static Bytes read(QueryContext context, Bytes query) {
     return RedisReplyCodec.encode(
-        InvocationCodec.isInvocation(query)
-            ? query(context, InvocationCodec.decode(query))
-            : query(context, RedisReadCodec.decode(query), RedisReadCodec.isOfOneKey(query)));
+        query(context, RedisReadCodec.decode(query), RedisReadCodec.isOfOneKey(query)));
   }
 
   private static RedisReply query(QueryContext context, Invocation invocation) {

@@ -99,8 +99,7 @@ record ScriptCalls(CommandContext context, boolean mayWrite) implements ScriptRu
   }
 
   private static RedisReply select(CommandContext context, Arguments arguments) {
-    return arguments.number() == 0
-        ? RedisReply.OK
-        : RedisReply.Error.of("DB index is out of range");
+    context.select(Arguments.database(arguments.any()));
+    return RedisReply.OK;
   }
 }

@@ -156,7 +156,7 @@ final class ScriptingCommands {
     requireShort(text);
     Script script = compile(context, Script.sha1(text), text);
     if (keep && find(context, script.sha()).isEmpty()) {
-      new StoredScripts(context.stored().context()).add(script.sha(), text);
+      new StoredScripts(context.stored(0).context()).add(script.sha(), text);
     }
     return script;
   }
@@ -168,7 +168,7 @@ final class ScriptingCommands {
   }
 
   private static Optional<Bytes> find(CommandContext context, Bytes sha) {
-    return StoredScripts.find(context.found().context().view(), sha);
+    return StoredScripts.find(context.found(0).context().view(), sha);
   }
 
   private static Optional<Bytes> sha(Bytes name) {
@@ -197,7 +197,7 @@ final class ScriptingCommands {
         || arguments.hasNext() && !Set.of("sync", "async").contains(arguments.option())) {
       return RedisReply.Error.of("SCRIPT FLUSH only support SYNC|ASYNC option");
     }
-    new StoredScripts(context.stored().context()).clear();
+    new StoredScripts(context.stored(0).context()).clear();
     return RedisReply.OK;
   }
 }

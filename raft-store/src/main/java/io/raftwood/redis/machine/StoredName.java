@@ -82,23 +82,25 @@ final class StoredName {
     if (object.isPresent()) {
       object.get().rename(to);
     } else {
-      copy(to);
+      copy(context, to);
       key.remove();
     }
   }
 
-  /** Gives what it is, with its expiry, a second name. It exists. */
-  void copy(Bytes to) {
+  /**
+   * Gives what it is, with its expiry, a second name in the database of {@code into}. It exists.
+   */
+  void copy(ApplyContext into, Bytes to) {
     if (object.isPresent()) {
-      copy(object.get().found().orElseThrow(), to);
+      copy(object.get().found().orElseThrow(), into, to);
     } else {
       FoundKey from = key.found().orElseThrow();
-      new StoredKey(context, to).write(from.value(), from.expiryMillis());
+      new StoredKey(into, to).write(from.value(), from.expiryMillis());
     }
   }
 
   /** All elements are written again, so there is a bound. */
-  private void copy(FoundObject from, Bytes to) {
+  private void copy(FoundObject from, ApplyContext into, Bytes to) {
     List<RandomElements.Element> copied = new ArrayList<>();
     WorkLimit effort = WorkLimit.of(context);
     try (Elements elements = from.all()) {
@@ -111,7 +113,7 @@ final class StoredName {
         copied.add(new RandomElements.Element(elements.name(), elements.value()));
       }
     }
-    StoredObject target = new StoredObject(context, to);
+    StoredObject target = new StoredObject(into, to);
     target.begin(from.type());
     target.expireAt(from.expiryMillis());
     copied.forEach(element -> target.put(element.name(), element.value()));

@@ -8,13 +8,17 @@ import io.raftwood.kv.SlotRange;
 import io.raftwood.kv.scan.ClusterScan;
 import io.raftwood.kv.scan.ScanCursor;
 import io.raftwood.raft.GroupClient;
+import io.raftwood.raft.Query;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.Slot;
 import io.raftwood.raft.WorkAccount;
+import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisErrors;
 import io.raftwood.redis.RedisListing;
 import io.raftwood.redis.RedisReply;
+import io.raftwood.redis.codec.DatabaseCodec;
+import io.raftwood.redis.codec.RedisReplyCodec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -37,7 +41,34 @@ record KeyListing(
     if (listing instanceof RedisListing.Scan scan) {
       return bounded(SlotScan.scan(client, groups, scan, options, memory));
     }
+    if (listing instanceof RedisListing.Sizes) {
+      return sizes();
+    }
     return listing instanceof RedisListing.Size ? size() : anyKey();
+  }
+
+  private CompletableFuture<Replicated<RedisReply>> sizes() {
+    Query query = new Query(RedisCommand.FAMILY, DatabaseCodec.SIZES);
+    return groups.groups().stream()
+        .map(
+            group ->
+                client
+                    .read(group.slots().from(), query, options)
+                    .thenApply(done -> RedisReplyCodec.decode(done.value())))
+        .reduce((one, other) -> one.thenCombine(other, KeyListing::sums))
+        .orElseThrow()
+        .thenApply(sums -> new Replicated<>(sums, -1, false));
+  }
+
+  /** Adds two arrays of numbers; a sum is -1 if a part is. */
+  private static RedisReply sums(RedisReply one, RedisReply other) {
+    List<RedisReply> sums = new ArrayList<>(((RedisReply.Array) one).replies());
+    for (int i = 0; i < sums.size(); i++) {
+      long first = ((RedisReply.Number) sums.get(i)).number();
+      long second = ((RedisReply.Number) ((RedisReply.Array) other).replies().get(i)).number();
+      sums.set(i, new RedisReply.Number(first < 0 || second < 0 ? -1 : first + second));
+    }
+    return new RedisReply.Array(sums);
   }
 
   /** A pattern that takes too many steps is a refusal, not a failure. */

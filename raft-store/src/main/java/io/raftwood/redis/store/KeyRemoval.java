@@ -11,6 +11,7 @@ import io.raftwood.raft.GroupClient;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.Slot;
+import io.raftwood.raft.failure.LevelTooLowException;
 import io.raftwood.raft.failure.ReplicationException;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisErrors;
@@ -29,40 +30,52 @@ import java.util.concurrent.CompletionException;
  * meanwhile. What is written before the end may stay. For one command.
  */
 final class KeyRemoval {
-  private final GroupClient client;
-  private final KvGroups groups;
   private final RequestOptions options;
-  private final Iterator<KvGroups.Group> rest;
+  private DatabaseClient database;
+  private Iterator<KvGroups.Group> rest;
   private KvGroups.Group group;
   private Optional<Bytes> place = Optional.empty();
 
   /** Whether some keys are gone. */
   private boolean begun;
 
-  private KeyRemoval(GroupClient client, KvGroups groups, RequestOptions options) {
-    this.client = client;
-    this.groups = groups;
+  /** Whether a database is done. */
+  private boolean cleared;
+
+  private KeyRemoval(RequestOptions options) {
     this.options = options;
-    this.rest = groups.groups().iterator();
-    this.group = rest.next();
   }
 
   /** Fails as {@link KvGroups#query} and {@link GroupClient#write} if no key is gone then. */
   static CompletableFuture<Replicated<RedisReply>> run(
-      GroupClient client, KvGroups groups, RequestOptions options) {
-    KeyRemoval removal = new KeyRemoval(client, groups, options);
-    ObjectScan objects = new ObjectScan(client, groups, options, SlotRange.ALL, Optional.empty());
-    return StepLoop.run(removal::step)
-        .thenCompose(done -> StepLoop.run(() -> removal.objects(objects)))
+      List<DatabaseClient> databases, RequestOptions options) {
+    KeyRemoval removal = new KeyRemoval(options);
+    Iterator<DatabaseClient> left = databases.iterator();
+    return StepLoop.run(() -> removal.clear(left.next()).thenApply(done -> left.hasNext()))
         .handle(
             (done, failure) ->
                 new Replicated<>(
                     failure == null ? RedisReply.OK : removal.unfinished(failure), -1, false));
   }
 
+  private CompletableFuture<Void> clear(DatabaseClient next) {
+    database = next;
+    rest = next.groups().iterator();
+    group = rest.next();
+    place = Optional.empty();
+    ObjectScan objects = new ObjectScan(next, next, options, SlotRange.ALL, Optional.empty());
+    return StepLoop.run(this::step)
+        .thenCompose(done -> StepLoop.run(() -> objects(objects)))
+        .thenRun(() -> cleared = true);
+  }
+
   /** Failures mostly say that nothing was done. */
   private RedisReply unfinished(Throwable thrown) {
     Throwable failure = thrown instanceof CompletionException ? thrown.getCause() : thrown;
+    if (failure instanceof LevelTooLowException && cleared) {
+      // Database 0 is done, and at that level there are no others.
+      return RedisReply.OK;
+    }
     if (!begun || !(failure instanceof ReplicationException)) {
       throw new CompletionException(failure);
     }
@@ -73,7 +86,7 @@ final class KeyRemoval {
   private CompletableFuture<Boolean> step() {
     KvQuery next =
         new KvQuery.Scan(Bytes.EMPTY, Bytes.EMPTY, place, KvLimits.PAGE_RECORDS_MAX, false);
-    return groups
+    return database
         .query(group.name(), next, options)
         .thenCompose(answer -> remove((KvResult.Page) answer.value()));
   }
@@ -95,7 +108,7 @@ final class KeyRemoval {
       return CompletableFuture.completedFuture(true);
     }
     Bytes delete = RedisWriteCodec.encode(new RedisWrite.Delete(names));
-    return client
+    return database
         .write(Slot.of(names.get(0)), RedisCommand.FAMILY, delete, options)
         .thenCompose(done -> removed(names, RedisReplyCodec.decode(done.value())));
   }

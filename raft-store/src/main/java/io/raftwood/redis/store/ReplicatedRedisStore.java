@@ -2,6 +2,7 @@ package io.raftwood.redis.store;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.KvGroups;
+import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.SlotRange;
 import io.raftwood.raft.GroupClient;
 import io.raftwood.raft.Query;
@@ -15,6 +16,7 @@ import io.raftwood.raft.transaction.Transaction.Step;
 import io.raftwood.raft.transaction.TransactionCodec;
 import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.GenericCommand;
+import io.raftwood.redis.InDatabase;
 import io.raftwood.redis.Invocation.Mode;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisErrors;
@@ -28,28 +30,32 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.IntPredicate;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /** The store of Redis' clients over replicated groups: encodes, sends by slot, decodes. */
 public final class ReplicatedRedisStore implements RedisStore {
   private static final RedisReply NOT_CLEARED =
       RedisReply.Error.of("this would delete all keys, those of HTTP too, and is not allowed here");
+  private static final RedisReply NO_FLUSH =
+      RedisReply.Error.of("flushing a database is not allowed here: redis.allow-flush is false");
 
   /** How often a write is sent if others leave it no room. */
   private static final int ATTEMPTS = 10;
 
   private final GroupClient client;
   private final KvGroups groups;
-  private final boolean mayClear;
+  private final IntPredicate mayClear;
 
   /**
    * A store that reaches groups through {@code client}.
    *
    * @param groups which slots belong together, and listings
-   * @param mayClear whether {@link RedisListing.Clear} is carried out
+   * @param mayClear the databases in which {@link RedisListing.Clear} is carried out
    */
-  public ReplicatedRedisStore(GroupClient client, KvGroups groups, boolean mayClear) {
+  public ReplicatedRedisStore(GroupClient client, KvGroups groups, IntPredicate mayClear) {
     this.client = client;
     this.groups = groups;
     this.mayClear = mayClear;
@@ -63,7 +69,8 @@ public final class ReplicatedRedisStore implements RedisStore {
     }
     List<Bytes> keys = RedisTransaction.keys(command);
     int slot = keys.isEmpty() ? 0 : Slot.of(keys.get(0));
-    if (keys.size() == 1 && (command instanceof RedisWrite || command instanceof RedisRead)) {
+    RedisCommand plain = InDatabase.unwrap(command);
+    if (keys.size() == 1 && (plain instanceof RedisWrite || plain instanceof RedisRead)) {
       // One key has a slot, whatever the groups are, and a record does not carry their bounds.
       return send(command, slot, SlotRange.ALL, options);
     }
@@ -173,10 +180,25 @@ public final class ReplicatedRedisStore implements RedisStore {
     if (groups.groups().isEmpty()) {
       return withoutMap();
     }
-    if (!(listing instanceof RedisListing.Clear)) {
-      return new KeyListing(client, groups, options.alone(), memory).answer(listing);
+    int selected = listing instanceof RedisListing.Of of ? of.database() : 0;
+    RedisListing plain = listing instanceof RedisListing.Of of ? of.listing() : listing;
+    if (plain instanceof RedisListing.Clear clear) {
+      return clear(
+          clear.allDatabases() ? IntStream.range(0, KvLimits.DATABASES) : IntStream.of(selected),
+          options);
     }
-    return mayClear ? KeyRemoval.run(client, groups, options.alone()) : answered(NOT_CLEARED);
+    DatabaseClient database = new DatabaseClient(selected, client, groups);
+    return new KeyListing(database, database, options.alone(), memory).answer(plain);
+  }
+
+  private CompletableFuture<Replicated<RedisReply>> clear(
+      IntStream numbers, RequestOptions options) {
+    List<DatabaseClient> databases =
+        numbers.mapToObj(number -> new DatabaseClient(number, client, groups)).toList();
+    if (databases.stream().allMatch(one -> mayClear.test(one.database()))) {
+      return KeyRemoval.run(databases, options.alone());
+    }
+    return answered(databases.get(0).database() == 0 ? NOT_CLEARED : NO_FLUSH);
   }
 
   private static CompletableFuture<Replicated<RedisReply>> withoutMap() {

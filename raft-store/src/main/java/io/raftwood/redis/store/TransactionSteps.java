@@ -9,12 +9,14 @@ import io.raftwood.raft.transaction.Transaction.Condition;
 import io.raftwood.raft.transaction.Transaction.Step;
 import io.raftwood.raft.transaction.TransactionResult;
 import io.raftwood.redis.GenericCommand;
+import io.raftwood.redis.InDatabase;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisErrors;
 import io.raftwood.redis.RedisRead;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisTransaction;
 import io.raftwood.redis.RedisWrite;
+import io.raftwood.redis.codec.DatabaseCodec;
 import io.raftwood.redis.codec.InvocationCodec;
 import io.raftwood.redis.codec.RedisReadCodec;
 import io.raftwood.redis.codec.RedisReplyCodec;
@@ -68,15 +70,15 @@ final class TransactionSteps {
         calls.calls().stream().map(call -> step(call, slots)).toList());
   }
 
-  private static Condition unchanged(Bytes key, long revision) {
-    RedisRead query = new RedisRead.Inspect(key, RedisRead.Trait.REVISION);
+  private static Condition unchanged(RedisTransaction.Watched key, long revision) {
     Expectation same =
         new Expectation(
             OptionalLong.of(revision),
             Optional.empty(),
             OptionalLong.empty(),
             OptionalLong.empty());
-    return new Condition(true, new Query(RedisCommand.FAMILY, RedisReadCodec.encode(query)), same);
+    return new Condition(
+        true, new Query(RedisCommand.FAMILY, payload(key.revision(), SlotRange.ALL)), same);
   }
 
   /** {@code command} encoded for the group that owns {@code slots}. */
@@ -85,6 +87,10 @@ final class TransactionSteps {
   }
 
   private static Bytes payload(RedisCommand command, SlotRange slots) {
+    if (command instanceof InDatabase wrapper) {
+      return DatabaseCodec.wrap(
+          wrapper.database(), RedisCommand.FAMILY, payload(wrapper.command(), slots));
+    }
     if (command instanceof GenericCommand generic) {
       long seed = ThreadLocalRandom.current().nextLong();
       return InvocationCodec.encode(generic.invocation().routed(slots, seed));

@@ -198,6 +198,20 @@ public final class Arguments {
     return number.orElseThrow(() -> new RedisSyntaxException(RedisErrors.NOT_AN_INTEGER));
   }
 
+  /** The database that {@code word} names. */
+  public static int database(Bytes word) {
+    long database = number(word);
+    if (database != (int) database) {
+      throw RedisSyntaxException.of(
+          "value is out of range, value must between %d and %d"
+              .formatted(Integer.MIN_VALUE, Integer.MAX_VALUE));
+    }
+    if (database < 0 || database >= KvLimits.DATABASES) {
+      throw RedisSyntaxException.of("DB index is out of range");
+    }
+    return (int) database;
+  }
+
   /** The error for an unknown or misplaced option. */
   public RedisSyntaxException syntaxError() {
     return RedisSyntaxException.of("syntax error");

@@ -35,7 +35,6 @@ final class KeyCommands {
               .keysTo(2, 1),
           write("renamenx", 3, words -> new RedisWrite.Rename(words.key(), words.key(), true))
               .keysTo(2, 1),
-          write("copy", -3, KeyCommands::copy).keysTo(2, 1),
           read("exists", -2, words -> new RedisRead.Exists(words.keys())).keysTo(-1, 1),
           read("touch", -2, words -> new RedisRead.Exists(words.keys())).keysTo(-1, 1),
           read("type", 2, words -> new RedisRead.Inspect(words.key(), Trait.TYPE)),
@@ -61,34 +60,6 @@ final class KeyCommands {
     ExpireWhen when = ExpireOptions.read(words);
     return new RedisWrite.Expire(
         key, ExpiryArguments.expiry(rule, Arguments.number(number), seconds, words.name()), when);
-  }
-
-  private static RedisCommand copy(Arguments words) {
-    Bytes from = words.key();
-    Bytes to = words.key();
-    boolean replace = false;
-    while (words.hasNext()) {
-      switch (words.option()) {
-        case "replace" -> replace = true;
-        case "db" -> requireFirstDatabase(words.number());
-        default -> throw words.syntaxError();
-      }
-    }
-    if (from.equals(to)) {
-      throw RedisSyntaxException.of("source and destination objects are the same");
-    }
-    return new RedisWrite.Copy(from, to, replace);
-  }
-
-  private static void requireFirstDatabase(long database) {
-    if (database != (int) database) {
-      throw RedisSyntaxException.of(
-          "value is out of range, value must between %d and %d"
-              .formatted(Integer.MIN_VALUE, Integer.MAX_VALUE));
-    }
-    if (database != 0) {
-      throw RedisSyntaxException.of("DB index is out of range");
-    }
   }
 
   private static RedisCommand object(Arguments words) {
@@ -140,6 +111,6 @@ final class KeyCommands {
     if (words.hasNext() && !Set.of("sync", "async").contains(words.option()) || words.hasNext()) {
       throw words.syntaxError();
     }
-    return new RedisListing.Clear();
+    return new RedisListing.Clear(words.name().equals("flushall"));
   }
 }

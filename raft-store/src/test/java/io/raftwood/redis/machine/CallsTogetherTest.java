@@ -10,7 +10,6 @@ import io.raftwood.redis.RedisListing;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisSyntaxException;
 import io.raftwood.redis.RedisTransaction;
-import io.raftwood.redis.syntax.RedisSyntax;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -67,7 +66,7 @@ class CallsTogetherTest {
     while (true) {
       List<Bytes> words = random.nextInt(3) == 0 ? sortedSetCalls.next() : calls.next();
       try {
-        Optional<RedisCommand> command = RedisSyntax.read(words);
+        Optional<RedisCommand> command = CommandTable.parse(words);
         if (command.isPresent()
             && !(command.get() instanceof RedisListing)
             && !CHOOSING.contains(words.get(0).toUtf8())) {

@@ -36,7 +36,14 @@ record ExtremeArguments(SplittableRandom random) {
 
   /** Their results depend on chance or on the width of a float, or fill the memory of Redis. */
   private static final Set<String> INCOMPARABLE =
-      Set.of("spop", "srandmember", "hrandfield", "zrandmember", "incrbyfloat", "hincrbyfloat");
+      Set.of(
+          "spop",
+          "srandmember",
+          "hrandfield",
+          "zrandmember",
+          "incrbyfloat",
+          "hincrbyfloat",
+          "setbit");
 
   private static boolean isComparable(List<Bytes> call) {
     String name = call.get(0).toUtf8();

@@ -8,6 +8,7 @@ import io.raftwood.bytes.StrictNumbers;
 import io.raftwood.fixtures.InMemoryRedis;
 import io.raftwood.redis.RedisErrors;
 import io.raftwood.redis.RedisReply;
+import io.raftwood.redis.syntax.Arguments;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Path;
@@ -99,6 +100,15 @@ class RedisComparisonIT {
     }
   }
 
+  @Test
+  void answersInSeveralDatabasesAsRedisDoes() throws IOException {
+    compare(new DatabaseCalls(new SplittableRandom(SEED))::next, CALLS / 2);
+  }
+
+  private static List<Bytes> words(String call) {
+    return Stream.of(call.split(" ")).map(Bytes::utf8).toList();
+  }
+
   /** {@code call} as it is sent. */
   private List<Bytes> sent(List<Bytes> call) {
     return inScripts && !NOT_IN_SCRIPTS.contains(call.get(0).toUtf8())
@@ -119,7 +129,7 @@ class RedisComparisonIT {
     Optional<Path> program = RedisServer.program();
     assumeTrue(program.isPresent(), "Redis is not installed");
     List<Difference> differences = new ArrayList<>();
-    try (RedisServer redis = RedisServer.start(program.get(), directory, "--databases", "1")) {
+    try (RedisServer redis = RedisServer.start(program.get(), directory)) {
       for (int done = 0; done < count && differences.size() < SHOWN; done += CALLS_PER_ROUND) {
         List<List<Bytes>> calls = Stream.generate(random).limit(CALLS_PER_ROUND).toList();
         Optional<Difference> found = difference(redis, calls);
@@ -146,13 +156,19 @@ class RedisComparisonIT {
 
   private Optional<Difference> difference(RedisServer redis, List<List<Bytes>> calls)
       throws IOException {
-    redis.call(List.of(List.of(Bytes.utf8("flushall"))));
+    redis.call(List.of(words("flushall"), words("select 0")));
     List<RedisReply> theirs = redis.call(calls.stream().map(this::sent).toList());
     InMemoryRedis ours = new InMemoryRedis();
     ours.pass(System.currentTimeMillis() - ours.clockMillis());
+    int database = 0;
     for (int i = 0; i < calls.size(); i++) {
       List<Bytes> call = calls.get(i);
-      RedisReply here = comparable(call, ours.call(sent(call)));
+      if (call.get(0).toUtf8().equals("select")) {
+        // The port's business, and what this test does for it.
+        database = theirs.get(i).equals(RedisReply.OK) ? Arguments.database(call.get(1)) : database;
+        continue;
+      }
+      RedisReply here = comparable(call, ours.callIn(database, sent(call)));
       RedisReply there = comparable(call, theirs.get(i));
       boolean same = isSameOrSum(call, here, there) || isSameTime(here, there);
       if (!same && !isEarlier(call, here, there)) {

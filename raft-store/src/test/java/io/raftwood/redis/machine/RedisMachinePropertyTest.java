@@ -132,7 +132,7 @@ class RedisMachinePropertyTest {
     while (true) {
       List<Bytes> words = extreme.any(ordinary.get(random.nextInt(ordinary.size())).get());
       try {
-        RedisCommand command = RedisSyntax.read(words).orElseThrow();
+        RedisCommand command = CommandTable.parse(words).orElseThrow();
         drawn.add(words.get(0).toUtf8());
         history.add(shown(words));
         return seeded(command);

@@ -15,7 +15,6 @@ import io.raftwood.redis.RedisRead;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisSyntaxException;
 import io.raftwood.redis.RedisWrite;
-import io.raftwood.redis.syntax.RedisSyntax;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -97,7 +96,7 @@ class RedisModelTest {
 
   private static Optional<RedisCommand> command(List<Bytes> words) {
     try {
-      return RedisSyntax.read(words);
+      return CommandTable.parse(words);
     } catch (RedisSyntaxException e) {
       return Optional.empty();
     }

@@ -20,6 +20,7 @@ import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisErrors;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisTransaction;
+import io.raftwood.redis.RedisTransaction.Watched;
 import io.raftwood.redis.RedisWrite;
 import io.raftwood.redis.machine.RedisMachine;
 import io.raftwood.redis.syntax.RedisSyntax;
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.Test;
 @Tag("long")
 class RedisTransactionTest {
   private static final Bytes K = Bytes.utf8("k");
+  private static final Watched WATCHED = new Watched(0, K);
   private static final int LONG = 10 << 20;
 
   private InMemoryRedis redis = new InMemoryRedis();
@@ -51,7 +53,7 @@ class RedisTransactionTest {
     return Stream.of(words).map(Bytes::utf8).toList();
   }
 
-  private RedisReply run(Map<Bytes, Long> watched, List<RedisCommand> calls) {
+  private RedisReply run(Map<Watched, Long> watched, List<RedisCommand> calls) {
     return redis.execute(new RedisTransaction(watched, calls), TestOptions.INLINE).join().value();
   }
 
@@ -69,7 +71,10 @@ class RedisTransactionTest {
 
   private long revision(Bytes key) {
     RedisReply found =
-        redis.execute(RedisTransaction.revisions(List.of(key)), TestOptions.INLINE).join().value();
+        redis
+            .execute(RedisTransaction.revisions(List.of(new Watched(0, key))), TestOptions.INLINE)
+            .join()
+            .value();
     return ((RedisReply.Number) ((RedisReply.Array) found).replies().get(0)).number();
   }
 
@@ -99,28 +104,28 @@ class RedisTransactionTest {
   @Test
   void nothingIsDoneOnceAWatchedKeyHasChanged() {
     assertThat(revision(K)).isZero();
-    assertThat(run(Map.of(K, 0L), calls("set k 1"))).isEqualTo(array(RedisReply.OK));
-    assertThat(run(Map.of(K, 0L), calls("set k 2"))).isEqualTo(RedisReply.NO_ARRAY);
+    assertThat(run(Map.of(WATCHED, 0L), calls("set k 1"))).isEqualTo(array(RedisReply.OK));
+    assertThat(run(Map.of(WATCHED, 0L), calls("set k 2"))).isEqualTo(RedisReply.NO_ARRAY);
     long written = revision(K);
-    assertThat(run(Map.of(K, written), calls("get k")))
+    assertThat(run(Map.of(WATCHED, written), calls("get k")))
         .isEqualTo(array(new RedisReply.Bulk(Bytes.utf8("1"))));
     redis.apply(new KvCommand.Put(RecordId.key(K), Bytes.utf8("by HTTP"), 0, 0));
-    assertThat(run(Map.of(K, written), calls("incr n"))).isEqualTo(RedisReply.NO_ARRAY);
-    assertThat(run(Map.of(K, written), calls("get k"))).isEqualTo(RedisReply.NO_ARRAY);
-    assertThat(run(Map.of(K, written), List.of())).isEqualTo(RedisReply.NO_ARRAY);
-    assertThat(run(Map.of(K, revision(K)), List.of())).isEqualTo(array());
+    assertThat(run(Map.of(WATCHED, written), calls("incr n"))).isEqualTo(RedisReply.NO_ARRAY);
+    assertThat(run(Map.of(WATCHED, written), calls("get k"))).isEqualTo(RedisReply.NO_ARRAY);
+    assertThat(run(Map.of(WATCHED, written), List.of())).isEqualTo(RedisReply.NO_ARRAY);
+    assertThat(run(Map.of(WATCHED, revision(K)), List.of())).isEqualTo(array());
     assertThat(redis.call("exists", "n")).isEqualTo(number(0));
   }
 
   @Test
   void aWatchedKeyThatExpiresHasChanged() {
     redis.call("set", "k", "1", "px", "100");
-    Map<Bytes, Long> watched = Map.of(K, revision(K));
+    Map<Watched, Long> watched = Map.of(WATCHED, revision(K));
     redis.pass(99);
     assertThat(run(watched, calls("set n 1"))).isEqualTo(array(RedisReply.OK));
     redis.pass(1);
     assertThat(run(watched, calls("set n 2"))).isEqualTo(RedisReply.NO_ARRAY);
-    assertThat(run(Map.of(K, 0L), calls("set n 3"))).isEqualTo(array(RedisReply.OK));
+    assertThat(run(Map.of(WATCHED, 0L), calls("set n 3"))).isEqualTo(array(RedisReply.OK));
   }
 
   @Test
@@ -209,13 +214,13 @@ class RedisTransactionTest {
   @Test
   void keysOfSeveralGroupsAreRefused() {
     InMemoryKvGroups groups = new InMemoryKvGroups(4, List.of("n1"));
-    ReplicatedRedisStore store = new ReplicatedRedisStore(redis, groups, false);
+    ReplicatedRedisStore store = new ReplicatedRedisStore(redis, groups, database -> false);
     RedisTransaction apart = new RedisTransaction(Map.of(), calls("set a 1", "set zzz 1"));
     assertThat(store.execute(apart, TestOptions.INLINE).join().value())
         .isInstanceOfSatisfying(
             RedisReply.Error.class, error -> assertThat(error.code()).isEqualTo("CROSSSLOT"));
     RedisTransaction watching =
-        new RedisTransaction(Map.of(Bytes.utf8("zzz"), 0L), calls("set a 1"));
+        new RedisTransaction(Map.of(new Watched(0, Bytes.utf8("zzz")), 0L), calls("set a 1"));
     assertThat(store.execute(watching, TestOptions.INLINE).join().value())
         .isInstanceOf(RedisReply.Error.class);
     assertThat(redis.call("exists", "a")).isEqualTo(number(0));
@@ -223,7 +228,7 @@ class RedisTransactionTest {
 
   @Test
   void itsBytesAreThoseOfTheManual() {
-    RedisTransaction calls = new RedisTransaction(Map.of(K, 7L), calls("persist k", "get k"));
+    RedisTransaction calls = new RedisTransaction(Map.of(WATCHED, 7L), calls("persist k", "get k"));
     Bytes encoded = TransactionCodec.encode(TransactionSteps.together(calls, SlotRange.ALL));
     String expected =
         "02" // format
@@ -257,7 +262,7 @@ class RedisTransactionTest {
         List.of(
             new RedisTransaction(Map.of(), calls("get k")),
             new RedisTransaction(Map.of(), calls("set k 1")),
-            RedisTransaction.revisions(List.of(K)))) {
+            RedisTransaction.revisions(List.of(WATCHED)))) {
       Bytes encoded = TransactionCodec.encode(TransactionSteps.together(calls, SlotRange.ALL));
       int before = RedisCommand.TRANSACTION_LEVEL - 1;
       assertThat(gate.refusal(Command.of(Transaction.FAMILY, encoded), before)).isPresent();

@@ -95,7 +95,7 @@ class ReplicatedRedisStoreTest {
   @Test
   void keysOfSeveralGroupsAreRefused() {
     InMemoryKvGroups groups = new InMemoryKvGroups(4, List.of("n1"));
-    ReplicatedRedisStore store = new ReplicatedRedisStore(redis, groups, false);
+    ReplicatedRedisStore store = new ReplicatedRedisStore(redis, groups, database -> false);
     // The slots of single letters are their codes, so these are neighbours.
     RedisCommand together = RedisSyntax.read(words("del", "a", "b")).orElseThrow();
     assertThat(store.execute(together, TestOptions.INLINE).join().value())
@@ -118,8 +118,8 @@ class ReplicatedRedisStoreTest {
     for (int i = 0; i < 2500; i++) {
       redis.call("set", "k" + i, "v");
     }
-    ReplicatedRedisStore careful = new ReplicatedRedisStore(redis, redis, false);
-    assertThat(careful.execute(new RedisListing.Clear(), TestOptions.INLINE).join().value())
+    ReplicatedRedisStore careful = new ReplicatedRedisStore(redis, redis, database -> false);
+    assertThat(careful.execute(new RedisListing.Clear(false), TestOptions.INLINE).join().value())
         .isInstanceOf(RedisReply.Error.class);
     assertThat(redis.call("dbsize")).isEqualTo(new RedisReply.Number(2500));
     assertThat(redis.call("flushdb", "async")).isEqualTo(RedisReply.OK);
@@ -154,12 +154,12 @@ class ReplicatedRedisStoreTest {
             return redis.read(slot, query, options);
           }
         };
-    ReplicatedRedisStore store = new ReplicatedRedisStore(client, redis, true);
-    assertThat(store.execute(new RedisListing.Clear(), TestOptions.INLINE).join().value())
+    ReplicatedRedisStore store = new ReplicatedRedisStore(client, redis, database -> true);
+    assertThat(store.execute(new RedisListing.Clear(false), TestOptions.INLINE).join().value())
         .isEqualTo(
             RedisReply.Error.of("some keys are deleted, others are not, repeat it: no leader"));
     assertThat(redis.call("dbsize")).isEqualTo(new RedisReply.Number(1500));
-    assertThat(store.execute(new RedisListing.Clear(), TestOptions.INLINE).join().value())
+    assertThat(store.execute(new RedisListing.Clear(false), TestOptions.INLINE).join().value())
         .isEqualTo(RedisReply.OK);
     assertThat(redis.call("dbsize")).isEqualTo(new RedisReply.Number(0));
   }
@@ -185,7 +185,7 @@ class ReplicatedRedisStoreTest {
             throw new AssertionError("nobody reads");
           }
         };
-    ReplicatedRedisStore store = new ReplicatedRedisStore(client, redis, true);
+    ReplicatedRedisStore store = new ReplicatedRedisStore(client, redis, database -> true);
     RedisCommand increment = RedisSyntax.read(words("incr", "n")).orElseThrow();
     crowded.addAll(List.of(alone, alone));
     assertThat(store.execute(increment, TestOptions.INLINE).join().value())
@@ -212,7 +212,7 @@ class ReplicatedRedisStoreTest {
       staying.add("key:" + i);
       put(groups, "key:" + i);
     }
-    ReplicatedRedisStore store = new ReplicatedRedisStore(redis, groups, false);
+    ReplicatedRedisStore store = new ReplicatedRedisStore(redis, groups, database -> false);
     List<String> met = new ArrayList<>();
     String cursor = "0";
     int steps = 0;

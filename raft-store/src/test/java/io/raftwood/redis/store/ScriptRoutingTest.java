@@ -36,7 +36,8 @@ class ScriptRoutingTest {
 
   private final List<InMemoryRedis> groups = List.of(new InMemoryRedis(), new InMemoryRedis());
   private final RedisStore store =
-      new ReplicatedRedisStore(new Client(), new InMemoryKvGroups(2, List.of("n1")), false);
+      new ReplicatedRedisStore(
+          new Client(), new InMemoryKvGroups(2, List.of("n1")), database -> false);
   private DiskSpace room = DiskSpace.AMPLE;
 
   @Test

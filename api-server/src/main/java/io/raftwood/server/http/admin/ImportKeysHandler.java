@@ -9,6 +9,7 @@ import io.raftwood.kv.RecordId;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.failure.GroupUnavailableException;
+import io.raftwood.redis.InDatabase;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisRead;
 import io.raftwood.redis.RedisReply;
@@ -33,7 +34,7 @@ import java.util.stream.IntStream;
 /**
  * {@code admin/import/present} and {@code admin/import/remove}: what an import needs to take or
  * leave a key of Redis as a whole, since {@code admin/import} adds to an object that is there. The
- * body has the names, as items. Answered by {@link LongReads}.
+ * body has the names, as items, and {@code db} their database. Answered by {@link LongReads}.
  */
 public final class ImportKeysHandler {
   private final RedisStore store;
@@ -58,13 +59,22 @@ public final class ImportKeysHandler {
   private record Part(List<Bytes> names, RedisReply reply) {}
 
   private void present(ApiExchange call) {
-    answer(call, Optional.empty(), ImportKeysHandler::eachExists, ImportKeysHandler::found);
+    int database = database(call);
+    answer(call, Optional.empty(), names -> eachExists(database, names), ImportKeysHandler::found);
   }
 
-  private static RedisCommand eachExists(List<Bytes> names) {
+  private static int database(ApiExchange call) {
+    return call.query().first("db").isEmpty()
+        ? 0
+        : (int) AdminParameters.number(call, "db", KvLimits.DATABASES - 1);
+  }
+
+  private static RedisCommand eachExists(int database, List<Bytes> names) {
     return new RedisTransaction(
         Map.of(),
-        names.stream().<RedisCommand>map(name -> new RedisRead.Exists(List.of(name))).toList());
+        names.stream()
+            .map(name -> InDatabase.of(database, new RedisRead.Exists(List.of(name))))
+            .toList());
   }
 
   private static Reply found(List<Part> parts) {
@@ -79,7 +89,12 @@ public final class ImportKeysHandler {
   }
 
   private void remove(ApiExchange call) {
-    answer(call, IdempotencyKey.of(call), RedisWrite.Delete::new, parts -> Reply.of(Outcome.OK));
+    int database = database(call);
+    answer(
+        call,
+        IdempotencyKey.of(call),
+        names -> InDatabase.of(database, new RedisWrite.Delete(names)),
+        parts -> Reply.of(Outcome.OK));
   }
 
   private void answer(

@@ -8,6 +8,7 @@ import io.raftwood.backup.RestoreRule;
 import io.raftwood.backup.RestoreStore;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
+import io.raftwood.kv.DatabaseItem;
 import io.raftwood.kv.ElementItem;
 import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.RecordId;
@@ -88,7 +89,8 @@ public final class RestoreHandler {
   /** A restore brings back what was there; but an import makes no table that nobody can read. */
   private static void requireNamedTables(Bytes items) {
     try {
-      for (Bytes item : ArchivePage.decodeItems(items)) {
+      for (Bytes whole : ArchivePage.decodeItems(items)) {
+        Bytes item = DatabaseItem.decode(whole).item();
         if (ElementItem.isOne(item)) {
           // An object may have any name.
           continue;

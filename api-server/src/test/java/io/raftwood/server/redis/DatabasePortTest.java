@@ -1,0 +1,100 @@
+package io.raftwood.server.redis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.raftwood.fixtures.InMemoryRedis;
+import io.raftwood.server.http.TestServer;
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** What the port itself does about databases. */
+class DatabasePortTest {
+
+  private TestRedis server;
+  private RespClient client;
+
+  @BeforeEach
+  void start() throws IOException {
+    server = new TestRedis(TestServer.settings(), new InMemoryRedis());
+    client = server.connect();
+  }
+
+  @AfterEach
+  void stop() throws IOException {
+    client.close();
+    server.close();
+  }
+
+  /** The last reply. */
+  private String ask(String... calls) throws IOException {
+    String reply = "";
+    for (String call : calls) {
+      reply = client.ask(call.split(" "));
+    }
+    return reply;
+  }
+
+  @Test
+  void belowLevelSixThereIsDatabaseZeroOnly() throws IOException {
+    server.hasLevel(5);
+    assertThat(ask("SELECT 0")).isEqualTo("+OK\r\n");
+    assertThat(ask("SELECT 1"))
+        .startsWith("-ERR DB index is out of range")
+        .contains("needs feature level 6, the cluster has 5");
+    assertThat(ask("CONFIG GET databases")).endsWith("\r\n$1\r\n1\r\n");
+    assertThat(ask("MULTI", "SELECT 1", "SET k v", "EXEC"))
+        .startsWith("*2\r\n-ERR ")
+        .endsWith("+OK\r\n");
+    assertThat(ask("CLIENT INFO")).contains(" db=0 ");
+    server.isNotReady();
+    assertThat(ask("SELECT 1")).isEqualTo("-ERR DB index is out of range\r\n");
+    server.hasLevel(6);
+    assertThat(ask("SELECT 1", "CLIENT INFO")).contains(" db=1 ");
+    assertThat(ask("EXISTS k")).isEqualTo(":0\r\n");
+  }
+
+  @Test
+  void aPipelinedSelectAppliesToTheCommandsAfterIt() throws IOException {
+    ask("SET k 0", "SELECT 1", "SET k 1", "SELECT 0");
+    client.send("GET k\r\nSELECT 1\r\nGET k\r\nGET k\r\nSELECT 0\r\nGET k\r\nGET k\r\n");
+    for (String reply : List.of("0", "OK", "1", "1", "OK", "0", "0")) {
+      assertThat(client.reply()).endsWith(reply + "\r\n");
+    }
+  }
+
+  @Test
+  void aWatchedKeyStaysInItsDatabase() throws IOException {
+    assertThat(ask("SELECT 1", "WATCH k", "SELECT 2", "SET k v", "MULTI", "EXEC"))
+        .isEqualTo("*0\r\n");
+    assertThat(ask("SELECT 1", "WATCH k", "SELECT 2", "MOVE k 1", "MULTI", "EXEC"))
+        .isEqualTo("*-1\r\n");
+  }
+
+  @Test
+  void infoCountsTheKeysOfEachDatabase() throws IOException {
+    assertThat(ask("INFO keyspace")).endsWith("\r\n# Keyspace\r\n\r\n");
+    ask("MSET a 1 b 2", "SELECT 15", "SET a 1 EX 1000", "SADD s m", "EXPIRE s 1000", "SET b 1");
+    String section = "# Keyspace\r\ndb0:keys=2,expires=0\r\ndb15:keys=3,expires=2\r\n";
+    assertThat(ask("INFO")).contains("# Server", section);
+    assertThat(ask("INFO server")).doesNotContain("Keyspace");
+
+    client.ask("EVAL", "for i = 1, 9999 do redis.call('setex', i, 1000, '') end", "0");
+    assertThat(ask("INFO keyspace")).contains("db15:keys=10002,expires=unknown\r\n");
+  }
+
+  @Test
+  void hitsAndMissesCountInEveryDatabase() throws IOException {
+    assertThat(ask("SELECT 1", "SET k v", "GET k", "MGET k absent", "INFO stats"))
+        .contains("keyspace_hits:2\r\n", "keyspace_misses:1\r\n");
+  }
+
+  @Test
+  void infoDoesWithoutWhatItCannotWaitFor() throws IOException {
+    assertThat(ask("MULTI", "INFO", "EXEC")).contains("# Server").doesNotContain("Keyspace");
+    server.isNotReady();
+    assertThat(ask("INFO")).contains("# Server").doesNotContain("Keyspace");
+  }
+}

@@ -1,0 +1,49 @@
+package io.raftwood.kv;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.bytes.MalformedBytesException;
+
+/**
+ * An item of a backup, export or import with its Redis database; byte by byte in {@code
+ * docs/formats.md}. Items of database 0 have no header.
+ *
+ * @param item a {@link RecordItem} or an {@link ElementItem}; outside database 0 none of a table
+ */
+public record DatabaseItem(int database, Bytes item) {
+
+  private static final int FORMAT = 1;
+
+  /** Stands where an item of a record has its kind. */
+  private static final int KIND = 5;
+
+  private static final int HEADER_BYTES = 3;
+
+  /** What stands before the items of {@code database}. */
+  public static Bytes header(int database) {
+    return database == 0 ? Bytes.EMPTY : Bytes.of(FORMAT, KIND, database);
+  }
+
+  /** The item's bytes. */
+  public Bytes encode() {
+    return database == 0 ? item : header(database).concat(item);
+  }
+
+  /**
+   * Takes off the header, if there is one.
+   *
+   * @throws MalformedBytesException when no such database exists, or it cannot hold the item
+   */
+  public static DatabaseItem decode(Bytes bytes) {
+    if (bytes.length() <= HEADER_BYTES + 1 || bytes.at(0) != FORMAT || bytes.at(1) != KIND) {
+      return new DatabaseItem(0, bytes);
+    }
+    int database = bytes.at(2);
+    Bytes item = bytes.slice(HEADER_BYTES);
+    boolean named = ElementItem.isOne(item) || item.at(1) == RecordKind.KEY.number();
+    if (database == 0 || database >= KvLimits.DATABASES || !named) {
+      throw new MalformedBytesException(
+          "an item of kind " + item.at(1) + " in database " + database);
+    }
+    return new DatabaseItem(database, item);
+  }
+}

@@ -1,0 +1,70 @@
+package io.raftwood.redis.codec;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.kv.KvCommand;
+import io.raftwood.kv.KvLimits;
+import io.raftwood.kv.KvQueryCodec;
+import io.raftwood.redis.RedisCommand;
+import java.util.Optional;
+
+/**
+ * Commands and queries for a database other than 0; see {@code docs/formats.md}. Pure functions.
+ */
+public final class DatabaseCodec {
+
+  private static final int WRAPPED = 129;
+  private static final int HEADER_BYTES = 4;
+
+  /** The query for {@link io.raftwood.redis.RedisListing.Sizes} of one group. */
+  public static final Bytes SIZES = Bytes.of(RedisFields.FORMAT, 130);
+
+  private DatabaseCodec() {}
+
+  /**
+   * A payload as it is for database 0, and the database that it is meant for.
+   *
+   * @param family that of Redis; for a query also that of records
+   */
+  public record Wrapped(int database, int family, Bytes payload) {}
+
+  /** Whether {@code payload} has the tag of {@link #wrap}. */
+  public static boolean isWrapped(Bytes payload) {
+    return RedisFields.tagOf(payload) == WRAPPED;
+  }
+
+  /** A payload of the family of Redis that has {@code payload} run in {@code database}. */
+  public static Bytes wrap(int database, int family, Bytes payload) {
+    RedisFields.require(isValid(database, family), "database or family");
+    return Bytes.of(RedisFields.FORMAT, WRAPPED, database, family).concat(payload);
+  }
+
+  /** What {@link #wrap} was given; empty if {@code bytes} did not come from there. */
+  public static Optional<Wrapped> unwrap(Bytes bytes) {
+    return isWrapped(bytes) && bytes.length() > HEADER_BYTES && isValid(bytes.at(2), bytes.at(3))
+        ? Optional.of(new Wrapped(bytes.at(2), bytes.at(3), bytes.slice(HEADER_BYTES)))
+        : Optional.empty();
+  }
+
+  /** As {@link RedisReadCodec#isLong}, for a query of any database. */
+  public static boolean isLong(Bytes query) {
+    return unwrap(query)
+        .map(
+            inner ->
+                inner.family() == KvCommand.FAMILY
+                    ? KvQueryCodec.isLong(inner.payload())
+                    : RedisReadCodec.isLong(inner.payload()))
+        .orElseGet(() -> query.equals(SIZES) || RedisReadCodec.isLong(query));
+  }
+
+  /** As {@link RedisReadCodec#readsMoreThanItReplies}, for a query of any database. */
+  public static boolean readsMoreThanItReplies(Bytes query) {
+    return unwrap(query)
+        .map(inner -> inner.family() == RedisCommand.FAMILY && RedisReadCodec.readsMoreThanItReplies(inner.payload()))
+        .orElseGet(() -> RedisReadCodec.readsMoreThanItReplies(query));
+  }
+
+  private static boolean isValid(int database, int family) {
+    boolean known = family == RedisCommand.FAMILY || family == KvCommand.FAMILY;
+    return known && database > 0 && database < KvLimits.DATABASES;
+  }
+}

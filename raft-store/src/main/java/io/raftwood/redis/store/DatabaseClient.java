@@ -1,0 +1,72 @@
+package io.raftwood.redis.store;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.kv.KvCommand;
+import io.raftwood.kv.KvGroups;
+import io.raftwood.kv.KvQuery;
+import io.raftwood.kv.KvQueryCodec;
+import io.raftwood.kv.KvResult;
+import io.raftwood.kv.KvResultCodec;
+import io.raftwood.raft.GroupClient;
+import io.raftwood.raft.Query;
+import io.raftwood.raft.Replicated;
+import io.raftwood.raft.RequestOptions;
+import io.raftwood.redis.RedisCommand;
+import io.raftwood.redis.codec.DatabaseCodec;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** The groups as they are for the listings of one database. */
+record DatabaseClient(int database, GroupClient client, KvGroups all)
+    implements GroupClient, KvGroups {
+
+  @Override
+  public CompletableFuture<Replicated<Bytes>> write(
+      int slot, int family, Bytes command, RequestOptions options) {
+    return database == 0
+        ? client.write(slot, family, command, options)
+        : client.write(
+            slot, RedisCommand.FAMILY, DatabaseCodec.wrap(database, family, command), options);
+  }
+
+  @Override
+  public CompletableFuture<Replicated<Bytes>> read(int slot, Query query, RequestOptions options) {
+    if (database == 0) {
+      return client.read(slot, query, options);
+    }
+    Bytes wrapped = DatabaseCodec.wrap(database, query.family(), query.payload());
+    return client.read(slot, new Query(RedisCommand.FAMILY, wrapped), options);
+  }
+
+  @Override
+  public List<Group> groups() {
+    return all.groups();
+  }
+
+  @Override
+  public List<String> nodes() {
+    return all.nodes();
+  }
+
+  @Override
+  public CompletableFuture<Replicated<KvResult>> query(
+      String group, KvQuery query, RequestOptions options) {
+    if (database == 0) {
+      return all.query(group, query, options);
+    }
+    Group named =
+        groups().stream().filter(one -> one.name().equals(group)).findFirst().orElseThrow();
+    return read(
+            named.slots().from(), new Query(KvCommand.FAMILY, KvQueryCodec.encode(query)), options)
+        .thenApply(
+            done ->
+                new Replicated<>(
+                    KvResultCodec.decode(done.value()), done.appliedIndex(), done.stale()));
+  }
+
+  @Override
+  public CompletableFuture<Replicated<KvResult>> queryReplica(
+      String node, String group, KvQuery query, RequestOptions options) {
+    throw new UnsupportedOperationException("listings of Redis ask no particular replica");
+  }
+}
