@@ -11,6 +11,8 @@ public enum CommandFlag {
    * have 1 MiB instead of 64 KiB.
    */
   RETURNS_DATA,
+  /** A write that is sent as a read if it has only one key, and so no destination. */
+  OPTIONAL_DESTINATION,
   /** Scripts cannot call it. */
   NO_SCRIPT,
   /**

@@ -133,8 +133,8 @@ public sealed interface RedisReply {
   }
 
   /**
-   * A value of a type that only RESP3 has, as a script may return it. Clients of RESP2 get a number
-   * for a boolean, else a string.
+   * A value of a type that only RESP3 has, as scripts and geo commands return it. Clients of RESP2
+   * get a number for a boolean, else a string.
    *
    * @param text as RESP3 writes it: {@code t}, {@code 1.5}, {@code txt:hello}
    */

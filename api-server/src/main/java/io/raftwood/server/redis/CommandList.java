@@ -127,6 +127,17 @@ final class CommandList {
     if (!form.hasKeys()) {
       throw LocalCommand.refused("The command has no key arguments");
     }
+    List<Bytes> keys =
+        CommandTable.hasOptionalDestination(form)
+            ? CommandTable.sourceAndDestination(call)
+            : positioned(form, call);
+    return out -> {
+      out.array(keys.size());
+      keys.forEach(out::bulk);
+    };
+  }
+
+  private static List<Bytes> positioned(CommandSignature form, List<Bytes> call) {
     int last = form.lastKey() < 0 ? call.size() + form.lastKey() : form.lastKey();
     if (last >= call.size()) {
       throw LocalCommand.refused("Invalid number of arguments specified for command");
@@ -138,10 +149,7 @@ final class CommandList {
     if (form.keyCount() > 0) {
       keys.addAll(counted(call.subList(form.keyCount(), call.size())));
     }
-    return out -> {
-      out.array(keys.size());
-      keys.forEach(out::bulk);
-    };
+    return keys;
   }
 
   /** The keys behind their number, which {@code words} begin with. */
@@ -158,12 +166,12 @@ final class CommandList {
     out.array(10);
     out.bulk(form.name());
     out.number(form.arity());
-    boolean counted = form.keyCount() > 0;
-    out.array(counted ? 2 : form.hasKeys() ? 1 : 0);
+    boolean movable = form.keyCount() > 0 || CommandTable.hasOptionalDestination(form);
+    out.array(movable ? 2 : form.hasKeys() ? 1 : 0);
     if (form.hasKeys()) {
       out.status(form.writes() ? "write" : "readonly");
     }
-    if (counted) {
+    if (movable) {
       // Then clients ask COMMAND GETKEYS.
       out.status("movablekeys");
     }

@@ -24,7 +24,8 @@ public record Dialogue(String name, String sent, String replies, boolean closed)
           "tools.txt",
           "hashes-and-sets.txt",
           "sorted-sets.txt",
-          "bitmaps.txt");
+          "bitmaps.txt",
+          "generic-commands.txt");
 
   private static final Pattern ESCAPE = Pattern.compile("\\\\(x[0-9a-f]{2}|.)");
 

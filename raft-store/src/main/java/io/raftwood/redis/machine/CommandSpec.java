@@ -103,13 +103,19 @@ record CommandSpec(
     }
     RedisSyntax.check(form, arguments);
     Invocation invocation = new Invocation(arguments, 0, SlotRange.ALL, 0, Invocation.Mode.NORMAL);
-    return new GenericCommand(invocation, keyFinder.apply(arguments), flags);
+    return new GenericCommand(
+        invocation, keyFinder.apply(arguments), onlyReads(arguments) ? Set.of() : flags);
+  }
+
+  private boolean onlyReads(List<Bytes> arguments) {
+    return flags.contains(CommandFlag.OPTIONAL_DESTINATION)
+        && keyFinder.apply(arguments).size() == 1;
   }
 
   /** Whether this write, with {@code arguments}, is accepted while disks are full. */
   boolean isAllowedWhenFull(List<Bytes> arguments) {
     if (parser.isEmpty()) {
-      return flags.contains(CommandFlag.ALLOWED_WHEN_FULL);
+      return flags.contains(CommandFlag.ALLOWED_WHEN_FULL) || onlyReads(arguments);
     }
     // GETEX without options is parsed to a read.
     return !(parser.get().parse(arguments) instanceof RedisWrite write)

@@ -1,6 +1,7 @@
 package io.raftwood.redis.machine;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.InDatabase;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.syntax.Arguments;
@@ -24,6 +25,10 @@ public final class CommandTable {
       Stream.of(
               RedisSyntax.parsers().stream().map(CommandSpec::ofRecord).toList(),
               BitmapCommands.ALL,
+              HyperLogLogCommands.ALL,
+              GeoCommands.ALL,
+              SortCommand.ALL,
+              LcsCommand.ALL,
               DatabaseCommands.ALL,
               ScriptingCommands.ALL,
               MemoryCommands.ALL)
@@ -73,6 +78,17 @@ public final class CommandTable {
   /** Whether the table has the command, and the number of {@code arguments} fits its arity. */
   public static boolean accepts(List<Bytes> arguments) {
     return find(arguments).filter(spec -> spec.form().takes(arguments.size())).isPresent();
+  }
+
+  /** Whether an option of that command may name a key beyond those of its form. */
+  public static boolean hasOptionalDestination(CommandSignature form) {
+    return BY_NAME.containsKey(form.name())
+        && BY_NAME.get(form.name()).flags().contains(CommandFlag.OPTIONAL_DESTINATION);
+  }
+
+  /** The source of such a command, and its destination if {@code arguments} have one. */
+  public static List<Bytes> sourceAndDestination(List<Bytes> arguments) {
+    return find(arguments).orElseThrow().keyFinder().apply(arguments);
   }
 
   static Optional<CommandSpec> find(List<Bytes> arguments) {

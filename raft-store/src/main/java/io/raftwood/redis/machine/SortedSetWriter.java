@@ -195,7 +195,7 @@ record SortedSetWriter(StoredNames names) implements SortedSetWrite.Handler<Redi
   }
 
   /** Makes them a sorted set in the place of whatever is called {@code to}. */
-  private RedisReply store(Bytes to, List<Scored> members) {
+  RedisReply store(Bytes to, List<Scored> members) {
     if (members.size() > RedisLimits.KEYS_MAX) {
       return TOO_MANY;
     }

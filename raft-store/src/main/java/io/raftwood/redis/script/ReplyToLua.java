@@ -56,7 +56,12 @@ record ReplyToLua(Budget budget, boolean resp3) implements RedisReply.Handler<Ob
 
   @Override
   public Object resp3(RedisReply.Resp3 reply) {
-    throw new IllegalArgumentException("only scripts give such replies, and none calls another");
+    if (reply.type() != RedisReply.Resp3.Type.DOUBLE) {
+      throw new IllegalArgumentException("only scripts give such replies, and none calls another");
+    }
+    return resp3
+        ? table(budget, "double", Double.parseDouble(reply.text().toUtf8()))
+        : string(reply.text());
   }
 
   @Override

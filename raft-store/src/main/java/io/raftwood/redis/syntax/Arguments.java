@@ -70,6 +70,11 @@ public final class Arguments {
     return name;
   }
 
+  /** The command's name as the client wrote it. */
+  public String nameAsSent() {
+    return shown(all.get(0));
+  }
+
   /** Whether an argument is left. */
   public boolean hasNext() {
     return next < all.size();

@@ -189,6 +189,21 @@ class DatabasesTest {
     assertThat(redis.tablet().openReaders()).isZero();
   }
 
+  @Test
+  void aGenericCallHasTheReplyAndTheRowsThatItHasInDatabaseZero() {
+    InMemoryRedis plain = new InMemoryRedis();
+    for (String template : GenericCalls.ALL) {
+      GenericCalls calls = new GenericCalls(new SplittableRandom(SEED), template);
+      for (int i = 0; i < 300; i++) {
+        List<Bytes> words = calls.next();
+        assertThat(redis.callIn(15, words))
+            .as("seed %d, call %d", SEED, i)
+            .isEqualTo(plain.call(words));
+      }
+    }
+    assertThat(rows(Databases.in(15, redis.tablet()))).isNotEmpty().isEqualTo(rows(plain.tablet()));
+  }
+
   /** None if the syntax refuses it, or it may name another database. */
   private static List<RedisCommand> accepted(List<Bytes> words) {
     try {

@@ -15,6 +15,9 @@ final class FirstProtocol {
     if (reply instanceof RedisReply.Decimal decimal) {
       return new RedisReply.Bulk(Bytes.utf8(RedisDoubles.text(decimal.number())));
     }
+    if (reply instanceof RedisReply.Resp3 coordinate) {
+      return new RedisReply.Bulk(coordinate.text());
+    }
     if (reply instanceof RedisReply.Array array) {
       return of(array.replies());
     }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.StrictNumbers;
 import io.raftwood.fixtures.InMemoryRedis;
+import io.raftwood.redis.RedisDoubles;
 import io.raftwood.redis.RedisErrors;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.syntax.Arguments;
@@ -19,10 +20,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Random calls, answered as Redis 7.0 answers them. {@code -Draftwood.redis.calls=1000000} makes
@@ -62,6 +66,7 @@ class RedisComparisonIT {
   private static final Set<String> UNORDERED =
       Set.of("keys", "hgetall", "hkeys", "hvals", "smembers", "sinter", "sunion", "sdiff", "spop");
 
+  private static final Pattern SEARCH = Pattern.compile("(?i)geo(radius|search).*");
   private static final RedisReply NONE = new RedisReply.Array(List.of());
 
   /** They span groups; and Redis has other errors in scripts for subcommands of OBJECT. */
@@ -70,6 +75,9 @@ class RedisComparisonIT {
 
   @TempDir Path directory;
   private boolean inScripts;
+
+  /** Whether the calls bring their own extreme arguments, and have neither sums nor times. */
+  private boolean exact;
 
   @Test
   void answersAboutStringsAsRedisDoes() throws IOException {
@@ -100,6 +108,18 @@ class RedisComparisonIT {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void answersGenericCommandsAsRedisDoes(boolean throughScripts) throws IOException {
+    inScripts = throughScripts;
+    exact = true;
+    for (String template : GenericCalls.ALL) {
+      compare(
+          new GenericCalls(new SplittableRandom(SEED), template)::next,
+          CALLS / (throughScripts ? 30 : 5));
+    }
+  }
+
   @Test
   void answersInSeveralDatabasesAsRedisDoes() throws IOException {
     compare(new DatabaseCalls(new SplittableRandom(SEED))::next, CALLS / 2);
@@ -125,7 +145,7 @@ class RedisComparisonIT {
 
   private void compare(Supplier<List<Bytes>> ordinary, int count) throws IOException {
     ExtremeArguments extreme = new ExtremeArguments(new SplittableRandom(SEED));
-    Supplier<List<Bytes>> random = () -> extreme.comparable(ordinary.get());
+    Supplier<List<Bytes>> random = exact ? ordinary : () -> extreme.comparable(ordinary.get());
     Optional<Path> program = RedisServer.program();
     assumeTrue(program.isPresent(), "Redis is not installed");
     List<Difference> differences = new ArrayList<>();
@@ -170,7 +190,10 @@ class RedisComparisonIT {
       }
       RedisReply here = comparable(call, ours.callIn(database, sent(call)));
       RedisReply there = comparable(call, theirs.get(i));
-      boolean same = isSameOrSum(call, here, there) || isSameTime(here, there);
+      boolean same =
+          exact
+              ? isSameOrDistance(call, here, there)
+              : isSameOrSum(call, here, there) || isSameTime(here, there);
       if (!same && !isEarlier(call, here, there)) {
         return Optional.of(new Difference(List.copyOf(calls.subList(0, i + 1)), here, there));
       }
@@ -221,6 +244,21 @@ class RedisComparisonIT {
     return here.equals(there) || isSameSum(call, here, there);
   }
 
+  /** The last digits of a stored distance depend on the C library's trigonometry. */
+  private static boolean isSameOrDistance(List<Bytes> call, RedisReply here, RedisReply there) {
+    if (here instanceof RedisReply.Array ours && there instanceof RedisReply.Array theirs) {
+      List<RedisReply> parts = theirs.replies();
+      return ours.replies().size() == parts.size()
+          && IntStream.range(0, parts.size())
+              .allMatch(i -> isSameOrDistance(call, ours.replies().get(i), parts.get(i)));
+    }
+    double ours = RedisDoubles.number(value(here)).orElse(Double.NaN);
+    double theirs = RedisDoubles.number(value(there)).orElse(Double.NaN);
+    return here.equals(there)
+        || (call.get(0).toUtf8().equals("zrange")
+            && Math.abs(ours - theirs) < Math.min(0.5, ours * 1e-12));
+  }
+
   private static Bytes value(RedisReply reply) {
     return reply instanceof RedisReply.Bulk bulk ? bulk.value() : Bytes.EMPTY;
   }
@@ -258,7 +296,19 @@ class RedisComparisonIT {
           ? new RedisReply.Number(chosen.replies().size())
           : reply instanceof RedisReply.Bulk ? RedisReply.OK : reply;
     }
+    if (SEARCH.matcher(name).matches()) {
+      return comparableMatches(call, reply);
+    }
     return UNORDERED.contains(name) ? ordered(name, reply) : reply;
+  }
+
+  /** Without sorting the order is open, and with ANY also which members are found. */
+  private static RedisReply comparableMatches(List<Bytes> call, RedisReply reply) {
+    List<String> words = call.stream().map(Arguments::lower).toList();
+    if (words.contains("any") && reply instanceof RedisReply.Array found) {
+      return new RedisReply.Number(found.replies().size());
+    }
+    return Stream.of("asc", "desc", "count").anyMatch(words::contains) ? reply : sorted(reply);
   }
 
   /** The parts in a known order, a name together with its value. */

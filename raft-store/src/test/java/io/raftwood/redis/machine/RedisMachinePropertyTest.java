@@ -1,6 +1,8 @@
 package io.raftwood.redis.machine;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Named.named;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.InMemoryRedis;
@@ -18,6 +20,7 @@ import io.raftwood.redis.RedisRead;
 import io.raftwood.redis.RedisSyntaxException;
 import io.raftwood.redis.RedisTransaction;
 import io.raftwood.redis.RedisWrite;
+import io.raftwood.redis.codec.InvocationCodec;
 import io.raftwood.redis.codec.RedisReadCodec;
 import io.raftwood.redis.codec.RedisWriteCodec;
 import io.raftwood.redis.syntax.CommandSignature;
@@ -32,6 +35,8 @@ import java.util.SplittableRandom;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -50,17 +55,42 @@ class RedisMachinePropertyTest {
   private final SplittableRandom random = new SplittableRandom(SEED);
   private final ExtremeArguments extreme = new ExtremeArguments(random);
   private final List<Supplier<List<Bytes>>> ordinary =
-      List.of(
-          new RandomCalls(random, RandomCalls.OF_KEYS)::next,
-          new RandomCalls(random, RandomCalls.OF_OBJECTS)::next,
-          new SortedSetCalls(random)::next);
+      new ArrayList<>(
+          List.of(
+              new RandomCalls(random, RandomCalls.OF_KEYS)::next,
+              new RandomCalls(random, RandomCalls.OF_OBJECTS)::next,
+              new SortedSetCalls(random)::next));
   private final Set<String> drawn = new HashSet<>(NOT_DRAWN);
   private final List<String> history = new ArrayList<>();
 
   @ParameterizedTest
   @ValueSource(ints = {5, 6})
   void noCallThrowsOrWorksUnpaid(int level) {
-    for (int round = 0; round < ROUNDS; round++) {
+    playRounds(level, ROUNDS);
+    assertThat(drawn)
+        .containsAll(RedisSyntax.forms().stream().map(CommandSignature::name).toList());
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @MethodSource("genericCommands")
+  void noGenericCallThrowsOrWorksUnpaid(List<CommandSpec> commands, String template) {
+    ordinary.clear();
+    ordinary.add(new GenericCalls(random, template)::next);
+    playRounds(GenericCommand.FIRST_LEVEL, ROUNDS / 5 + 1);
+    assertThat(drawn).containsAll(commands.stream().map(spec -> spec.form().name()).toList());
+  }
+
+  static List<Arguments> genericCommands() {
+    return List.of(
+        arguments(named("bitmaps", BitmapCommands.ALL), GenericCalls.OF_BITS),
+        arguments(named("HyperLogLogs", HyperLogLogCommands.ALL), GenericCalls.OF_HYPERLOGLOGS),
+        arguments(named("geo", GeoCommands.ALL), GenericCalls.OF_GEO),
+        arguments(named("SORT", SortCommand.ALL), GenericCalls.OF_SORT),
+        arguments(named("LCS", LcsCommand.ALL), GenericCalls.OF_LCS));
+  }
+
+  private void playRounds(int level, int rounds) {
+    for (int round = 0; round < rounds; round++) {
       history.clear();
       try {
         play(level);
@@ -68,8 +98,6 @@ class RedisMachinePropertyTest {
         throw new AssertionError("seed %d, round %d: %s".formatted(SEED, round, history), e);
       }
     }
-    assertThat(drawn)
-        .containsAll(RedisSyntax.forms().stream().map(CommandSignature::name).toList());
   }
 
   private void play(int level) {
@@ -167,13 +195,17 @@ class RedisMachinePropertyTest {
     MeteredBatch batch = MeteredBatch.ofCommand(redis.tablet().newBatch(), account);
     long before = redis.tablet().bytesRead();
     boolean stopped = false;
+    ApplyContext writes = new ApplyContext(batch, 1, redis.clockMillis(), level);
+    QueryContext reads = new QueryContext(batch, redis.clockMillis(), level);
     try {
       if (command instanceof RedisWrite write) {
-        ApplyContext context = new ApplyContext(batch, 1, redis.clockMillis(), level);
-        new RedisMachine().apply(context, RedisWriteCodec.encode(write));
+        new RedisMachine().apply(writes, RedisWriteCodec.encode(write));
       } else if (command instanceof RedisRead read) {
-        QueryContext context = new QueryContext(batch, redis.clockMillis(), level);
-        new RedisMachine().queryWithin(context, RedisReadCodec.encode(read));
+        new RedisMachine().queryWithin(reads, RedisReadCodec.encode(read));
+      } else if (command instanceof GenericCommand generic && generic.writes()) {
+        new RedisMachine().apply(writes, InvocationCodec.encode(generic.invocation()));
+      } else if (command instanceof GenericCommand generic) {
+        new RedisMachine().queryWithin(reads, InvocationCodec.encode(generic.invocation()));
       }
     } catch (WorkAccount.ExceededException e) {
       stopped = true;

@@ -53,8 +53,11 @@ public final class RedisServer implements AutoCloseable {
     List<String> command = new ArrayList<>(List.of(server.toString(), "--bind", "127.0.0.1"));
     command.addAll(List.of("--port", "0", "--unixsocket", socket.toString(), "--save", ""));
     command.addAll(List.of(settings));
+    ProcessBuilder builder = new ProcessBuilder(command);
+    // SORT ALPHA follows the locale.
+    builder.environment().put("LC_ALL", "C");
     Process process =
-        new ProcessBuilder(command)
+        builder
             .redirectErrorStream(true)
             .redirectOutput(directory.resolve("log").toFile())
             .directory(directory.toFile())
