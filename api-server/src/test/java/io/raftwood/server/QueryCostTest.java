@@ -10,6 +10,7 @@ import io.raftwood.raft.transaction.TransactionCodec;
 import io.raftwood.redis.ObjectRead;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisRead;
+import io.raftwood.redis.codec.DatabaseCodec;
 import io.raftwood.redis.codec.RedisReadCodec;
 import java.util.List;
 import java.util.stream.Stream;
@@ -31,11 +32,19 @@ class QueryCostTest {
     assertThat(isLong(GET, GET, RANGE)).isFalse();
   }
 
+  @Test
+  void theDatabaseMakesNoDifference() {
+    Bytes range = DatabaseCodec.wrap(1, RedisCommand.FAMILY, RedisReadCodec.encode(RANGE));
+    assertThat(isLong(Stream.of(range, range))).isTrue();
+    assertThat(isLong(Stream.of(range))).isFalse();
+  }
+
   private static boolean isLong(RedisRead... reads) {
-    List<Step> steps =
-        Stream.of(reads)
-            .map(read -> new Step(false, RedisCommand.FAMILY, RedisReadCodec.encode(read)))
-            .toList();
+    return isLong(Stream.of(reads).map(RedisReadCodec::encode));
+  }
+
+  private static boolean isLong(Stream<Bytes> reads) {
+    List<Step> steps = reads.map(read -> new Step(false, RedisCommand.FAMILY, read)).toList();
     Bytes payload = TransactionCodec.encode(Transaction.large(List.of(), steps));
     return QueryCost.isLong(new Query(Transaction.FAMILY, payload));
   }

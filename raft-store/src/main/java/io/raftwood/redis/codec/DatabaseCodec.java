@@ -59,7 +59,10 @@ public final class DatabaseCodec {
   /** As {@link RedisReadCodec#readsMoreThanItReplies}, for a query of any database. */
   public static boolean readsMoreThanItReplies(Bytes query) {
     return unwrap(query)
-        .map(inner -> inner.family() == RedisCommand.FAMILY && RedisReadCodec.readsMoreThanItReplies(inner.payload()))
+        .map(
+            inner ->
+                inner.family() == RedisCommand.FAMILY
+                    && RedisReadCodec.readsMoreThanItReplies(inner.payload()))
         .orElseGet(() -> RedisReadCodec.readsMoreThanItReplies(query));
   }
 
