@@ -59,7 +59,8 @@ record ClientKill(Supplier<Collection<Session>> sessions, Consumer<Session> clos
   }
 
   private static Predicate<Session> filter(String name, Bytes value, Session caller) {
-    String text = value.toUtf8();
+    // What this cuts or replaces is no address and no user's name, before or after.
+    String text = UnknownCommand.shown(value);
     return switch (name) {
       case "addr" -> each -> Session.text(each.client()).equals(text);
       case "laddr" -> each -> Session.text(each.node().address()).equals(text);

@@ -31,8 +31,18 @@ class LongArgumentsTest {
       List.of(
           "%",
           "CLIENT %",
+          "MEMORY %",
           "OBJECT % k",
           "SET k v %",
+          "LATENCY RESET %",
+          "CLIENT KILL %",
+          "CLIENT KILL % x",
+          "CLIENT KILL ID %",
+          "CLIENT KILL ADDR %",
+          "CLIENT KILL LADDR %",
+          "CLIENT KILL USER %",
+          "CLIENT KILL TYPE %",
+          "CLIENT KILL SKIPME %",
           "CLIENT SETINFO % é",
           "COMMAND INFO %",
           "COMMAND LIST FILTERBY PATTERN %",
@@ -93,7 +103,7 @@ class LongArgumentsTest {
             .map(word -> word.equals("%") ? argument : Bytes.utf8(word))
             .toList();
     ParsedRequest call =
-        ParsedRequest.of(new Request(words, Optional.empty(), 0, 0), edge.commands(), 0);
+        ParsedRequest.of(new Request(words, Optional.empty(), 0, 0), edge.commands(), 0, 0);
     Reply reply;
     try {
       reply =
