@@ -148,7 +148,8 @@ final class SlowCommands {
   }
 
   private synchronized Reply resetLatest(Session session, List<Bytes> words) {
-    boolean named = words.size() == 2 || words.contains(Bytes.utf8(EVENT));
+    boolean named =
+        words.size() == 2 || words.stream().map(LocalCommand::lower).anyMatch(EVENT::equals);
     int events = named && latest.isPresent() ? 1 : 0;
     if (named && !session.isScratch()) {
       latest = Optional.empty();

@@ -138,6 +138,9 @@ class ToolCommandsTest {
           .matches("\\*1\r\n\\*4\r\n\\$7\r\ncommand\r\n:\\d{10}\r\n:1\\d{6}\r\n:3\\d{6}\r\n");
       assertThat(exec(client, "LATENCY RESET other", "LATENCY RESET", "LATENCY LATEST"))
           .isEqualTo("*3\r\n:0\r\n:1\r\n*0\r\n");
+      answerSlowly(server, "GET k", 20);
+      assertThat(ask(client, "LATENCY RESET other COMMAND")).isEqualTo(":1\r\n");
+      assertThat(ask(client, "LATENCY LATEST")).isEqualTo("*0\r\n");
     }
   }
 
