@@ -225,12 +225,7 @@ class ToolCommandsTest {
             new TestRedis(TestServer.settings().with(USERS), Optional.of(TestServer.https(true)));
         RespClient admin = server.connect();
         RespClient byPassword = server.connect();
-        RespClient byCertificate =
-            new RespClient(
-                TlsIdentity.load(TestCertificates.client("anna"))
-                    .context()
-                    .getSocketFactory()
-                    .createSocket(InetAddress.getLoopbackAddress(), server.encryptedPort()))) {
+        RespClient byCertificate = connectAsAnna(server)) {
       server.http.user("default", "p", Role.ADMIN);
       server.http.user("anna", "p", Role.READ);
       ask(admin, "AUTH p");
@@ -241,6 +236,31 @@ class ToolCommandsTest {
       assertThat(byPassword.rest()).isEmpty();
       assertThat(byCertificate.rest()).isEmpty();
     }
+  }
+
+  @Test
+  void clientInfoNamesTheUserOfTheLoginElseOfTheCertificate() throws IOException {
+    try (TestRedis server =
+            new TestRedis(TestServer.settings().with(USERS), Optional.of(TestServer.https(true)));
+        RespClient client = connectAsAnna(server)) {
+      server.http.user("anna", "p", Role.ADMIN);
+      server.http.user("carl", "p", Role.READ);
+      assertThat(field(client, "user")).isEqualTo("anna");
+      assertThat(ask(client, "AUTH carl p")).isEqualTo(OK);
+      assertThat(ask(client, "AUTH anna wrong")).startsWith("-WRONGPASS ");
+      assertThat(field(client, "user")).isEqualTo("carl");
+      assertThat(exec(client, "CLIENT INFO")).contains(" user=carl ");
+      ask(client, "RESET");
+      assertThat(field(client, "user")).isEqualTo("anna");
+    }
+  }
+
+  private static RespClient connectAsAnna(TestRedis server) throws IOException {
+    return new RespClient(
+        TlsIdentity.load(TestCertificates.client("anna"))
+            .context()
+            .getSocketFactory()
+            .createSocket(InetAddress.getLoopbackAddress(), server.encryptedPort()));
   }
 
   private static String ask(RespClient client, String request) throws IOException {
