@@ -22,4 +22,14 @@ class ExpiredKeysTest {
     redis.apply(new KvCommand.PurgeExpired(100));
     assertThat(redis.expiredKeys()).isEqualTo(2);
   }
+
+  @Test
+  void aKeyThatIsOverwrittenBeforeThePurgeDoesNotCount() {
+    InMemoryRedis redis = new InMemoryRedis();
+    redis.call("SET", "k", "v", "PX", "10");
+    redis.pass(1000);
+    redis.call("SET", "k", "w");
+    redis.apply(new KvCommand.PurgeExpired(100));
+    assertThat(redis.expiredKeys()).isZero();
+  }
 }
