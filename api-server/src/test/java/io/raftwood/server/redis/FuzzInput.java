@@ -17,9 +17,10 @@ final class FuzzInput {
   /** Gives {@link #KEYS} their types. */
   private static final String PRELUDE =
       "MSET s text n 10\r\nHSET h a 1 b 2.5 c x\r\nSADD t a b c 1\r\nSADD u c d\r\n"
-          + "ZADD z 1 a 2 b 2 c inf d -inf e\r\nZADD y 0 a 0 b 0 x\r\nPEXPIRE y 20\r\n";
+          + "ZADD z 1 a 2 b 2 c inf d -inf e\r\nZADD y 0 a 0 b 0 x\r\nPEXPIRE y 20\r\n"
+          + "PFADD p a b\r\nGEOADD g 13.4 52.5 a 2.3 48.9 b\r\n";
 
-  private static final List<String> KEYS = words("s n h t u z y absent");
+  private static final List<String> KEYS = words("s n h t u z y p g absent");
 
   private static final List<String> NUMBERS =
       words(
@@ -34,6 +35,13 @@ final class FuzzInput {
           "aggregate bylex byscore ch count ex exat get gt incr keepttl limit lt match max min"
               + " novalues nx persist px pxat rev sum type weights withscores withvalues xx");
 
+  /** Of bitmaps, geo, {@code SORT}, {@code LCS} and databases. */
+  private static final List<String> RARER_OPTIONS =
+      words(
+          "alpha and any asc bit by bybox byradius byte db desc fail fromlonlat frommember h*->a"
+              + " i64 idx incrby km len minmatchlen not overflow replace sat set store storedist"
+              + " u63 u8 withcoord withdist withhash withmatchlen xor # #1");
+
   private static final List<String> OTHERS =
       Stream.concat(
               words("a b c x - + (1 (inf [a (b [ ( * *a* [^a-]?\\ zset").stream(),
@@ -43,12 +51,15 @@ final class FuzzInput {
                   "\u00ff",
                   "\r\n",
                   "k".repeat(KvLimits.KEY_BYTES_MAX),
+                  "return redis.pcall(ARGV[1], KEYS[1], unpack(ARGV, 2))",
                   "if redis.call('get',KEYS[1]) == ARGV[1] then"
                       + " return redis.call('pexpire',KEYS[1],ARGV[2]) else return 0 end"))
           .toList();
 
   private static final List<String> ARGUMENTS =
-      Stream.of(NUMBERS, KEYS, OPTIONS, OPTIONS, OTHERS).flatMap(List::stream).toList();
+      Stream.of(NUMBERS, KEYS, OPTIONS, OPTIONS, RARER_OPTIONS, OTHERS)
+          .flatMap(List::stream)
+          .toList();
 
   /** From here on a byte announces an argument that is spelled out. */
   private static final int LITERAL = 232;
