@@ -13,6 +13,7 @@ import io.raftwood.redis.GenericCommand;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.codec.InvocationCodec;
 import io.raftwood.storage.KeyRange;
+import io.raftwood.storage.StorageBatch;
 import io.raftwood.storage.StorageCursor;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -55,6 +56,21 @@ class GenericWorkTest {
       931 lcs a b idx
       """;
 
+  /** Each stores something that could depend on the JVM: digits, an order, or chance. */
+  private static final String SCRIPTS =
+      """
+      12517 redis.call('set', 'digits', tostring(1766792345.123) .. 2e23 .. 10 ^ -5 .. math.exp(1))
+      14328 redis.call('zadd', 'scores', 2e23, 'a', 2 ^ 53 + 2, 'b', math.sin(1e22), 'c')
+      27899 redis.call('set', 'format', string.format('%d %.20g %5.2e', 1766792345123, 0.1, 1e-310))
+      16362 for k, v in pairs({[{}] = 1, z = 2, [0.5] = 3, a = 4}) do redis.call('append', 'o', v) end
+      9163 redis.call('set', 'address', tostring({}) .. tostring(function() end))
+      10817 redis.call('hset', 'chance', 'number', math.random(), 'time', redis.call('time')[1])
+      13762 redis.call('sadd', 's', 'a', 'b', 'c', 'd', 'e') redis.call('spop', 's', 2)
+      12991 redis.call('set', 'json', cjson.encode(cjson.decode('{"z":[1e15,0.1],"a":{"b":null}}')))
+      10047 redis.call('set', 'packed', cmsgpack.pack({z = 0.1, a = -1}) .. struct.pack('>d', 1 / 3))
+      9995 local t = {'b', 'A', 'a'} table.sort(t) redis.call('set', 'sorted', table.concat(t):upper())
+      """;
+
   private final InMemoryRedis redis = new InMemoryRedis();
 
   private RedisReply call(String call) {
@@ -63,15 +79,20 @@ class GenericWorkTest {
 
   /** What {@code call} would be charged; it changes nothing. */
   private long work(String call) {
+    return work(redis.tablet().newBatch(), call.split(" "));
+  }
+
+  /** Applies a call to {@code rows}, always with the same seed. */
+  private long work(StorageBatch rows, String... words) {
     GenericCommand command =
         (GenericCommand)
-            CommandTable.parse(Stream.of(call.split(" ")).map(Bytes::utf8).toList()).orElseThrow();
+            CommandTable.parse(Stream.of(words).map(Bytes::utf8).toList()).orElseThrow();
     WorkAccount account = WorkAccount.of(WorkAccount.COMMAND_MAX);
-    MeteredBatch batch = MeteredBatch.ofCommand(redis.tablet().newBatch(), account);
+    MeteredBatch batch = MeteredBatch.ofCommand(rows, account);
+    ApplyContext context =
+        new ApplyContext(batch, 1, redis.clockMillis(), GenericCommand.FIRST_LEVEL);
     new RedisMachine()
-        .apply(
-            new ApplyContext(batch, 1, redis.clockMillis(), GenericCommand.FIRST_LEVEL),
-            InvocationCodec.encode(command.invocation()));
+        .applyWithin(context, InvocationCodec.encode(command.invocation()), () -> context);
     return account.spent();
   }
 
@@ -102,6 +123,20 @@ class GenericWorkTest {
     assertThat(value("bits")).isEqualTo(GOLDEN.get("bits"));
     assertThat(value("union")).isEqualTo(GOLDEN.get("sparse"));
     assertThat(rowsDigest().toHex()).isEqualTo(GOLDEN.get("rows").toHex());
+  }
+
+  @Test
+  void rowsAndWorkOfScriptsAreFixed() throws NoSuchAlgorithmException {
+    StringBuilder work = new StringBuilder();
+    for (String script : SCRIPTS.lines().map(line -> line.split(" ", 2)[1]).toList()) {
+      StorageBatch rows = redis.tablet().newBatch();
+      work.append(work(rows, "eval", script, "0")).append(' ').append(script).append('\n');
+      redis.tablet().commit(rows);
+    }
+    assertThat(call("exists digits scores format o address chance s json packed sorted"))
+        .isEqualTo(new RedisReply.Number(10));
+    assertThat(work).hasToString(SCRIPTS);
+    assertThat(rowsDigest().toHex()).isEqualTo(GOLDEN.get("script-rows").toHex());
   }
 
   @Test
