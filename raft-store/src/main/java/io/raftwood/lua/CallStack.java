@@ -200,7 +200,11 @@ final class CallStack {
   }
 
   private LuaTable argTable(int from, int to) {
-    LuaTable table = LuaTable.of(budget, Arrays.asList(copy(from, to)));
+    // With a slot for n the array is not resized, so that its length counts a leading nil.
+    LuaTable table = new LuaTable(budget, to - from, 1);
+    for (int i = from; i < to; i++) {
+      table.put(i - from + 1, slots[i]);
+    }
     table.put("n", (double) (to - from));
     return table;
   }

@@ -29,7 +29,7 @@ class GoldenProgramsTest {
   /** The checksum also changes with {@code grammar.txt} and {@code show.lua}. */
   @Test
   void randomProgramsKeepTheirOutcomesAndCounts() {
-    assertThat(checksum()).isEqualTo(3620513464L);
+    assertThat(checksum()).isEqualTo(2727460901L);
   }
 
   static long checksum() {

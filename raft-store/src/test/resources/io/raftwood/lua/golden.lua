@@ -42,6 +42,10 @@ local function f(...) return arg.n, arg[2] end return f('a', 'b')
 --> 2, "b"
 --# 5 1264
 
+local function f(...) return #arg end return f(nil, 'b')
+--> 2
+--# 5 1264
+
 local fs = {} for i = 1, 3 do fs[i] = function() i = i + 10 return i end end return fs[1](), fs[1](), fs[3]()
 --> 11, 21, 13
 --# 21 1472
