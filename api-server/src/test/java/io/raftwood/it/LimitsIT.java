@@ -126,6 +126,7 @@ class LimitsIT {
   private void tryBelow(StatedLimit limit, int leader) throws Exception {
     int follower = (leader + 1) % nodes;
     Probe below = prepared(limit.probe().apply(limit.below()), leader);
+    awaitApplied(leader);
     assertThat(ask(below, follower)).as("%s, below, alone", limit.name()).isEqualTo(Probe.OK);
     crowd(limit.name() + ", at the leader", below, i -> leader, Probe.OK);
     if (follower != leader) {
@@ -140,7 +141,24 @@ class LimitsIT {
   }
 
   private long term(int node) throws IOException {
-    return cluster.status(node).replica(GROUP, cluster.node(node).name()).orElseThrow().term();
+    return replica(node).term();
+  }
+
+  private ClusterStatus.Replica replica(int node) throws IOException {
+    return cluster.status(node).replica(GROUP, cluster.node(node).name()).orElseThrow();
+  }
+
+  /** A request is not alone while followers still apply the entries of the last limit. */
+  private void awaitApplied(int leader) throws IOException {
+    long applied = replica(leader).indexes().applied();
+    for (int i = 0; i < nodes; i++) {
+      int node = i;
+      Await.until(
+          "node " + node + " has applied entry " + applied,
+          Cluster.READY_LIMIT,
+          () -> replica(node).indexes().applied() >= applied,
+          cluster::logs);
+    }
   }
 
   private List<String> log(int node) {
