@@ -90,9 +90,14 @@ class RollingUpgradeIT {
         RunningClients running = new RunningClients(CLIENTS + 1 + ports.size())) {
       startClients(cluster, running);
       upgradeBySnapshots(cluster, running);
-      awaitScriptReply(cluster, ports, "-ERR nothing was done: needs feature level 6");
+      String tooLow = "-ERR nothing was done: needs feature level 6";
+      awaitReply(cluster, ports, tooLow, "EVAL", "return 1 + 1", "0");
+      awaitReply(cluster, ports, tooLow, "BITCOUNT", "absent");
+      awaitReply(cluster, ports, "-ERR DB index is out of range: database 1 needs", "SELECT", "1");
       raiseLevel(cluster);
-      awaitScriptReply(cluster, ports, ":2\r\n");
+      awaitReply(cluster, ports, ":2\r\n", "EVAL", "return 1 + 1", "0");
+      awaitReply(cluster, ports, ":0\r\n", "BITCOUNT", "absent");
+      awaitReply(cluster, ports, "+OK\r\n", "SELECT", "1");
       awaitWhole(cluster, running);
       running.stop(LIMIT);
       for (RedisLoad client : redisClients) {
@@ -138,12 +143,13 @@ class RollingUpgradeIT {
     }
   }
 
-  private static void awaitScriptReply(ProcessCluster cluster, List<Integer> ports, String start) {
+  private static void awaitReply(
+      ProcessCluster cluster, List<Integer> ports, String start, String... call) {
     for (int port : ports) {
       Await.until(
-          "a script's reply " + start,
+          "the reply " + start + " to " + call[0],
           LIMIT,
-          () -> RedisIT.ask(port, "EVAL", "return 1 + 1", "0").startsWith(start),
+          () -> RedisIT.ask(port, call).startsWith(start),
           cluster::logs);
     }
   }
