@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
@@ -36,7 +37,7 @@ public final class CredentialCheck {
   private final PasswordWork work;
   private final Supplier<PasswordHash> decoy;
   private final Mac mac;
-  private final WrongPasswords wrong = new WrongPasswords(System::nanoTime);
+  private final WrongPasswords wrong;
   private final PendingLogins tries = new PendingLogins();
   private final Map<Bytes, Verified> remembered = new ConcurrentHashMap<>();
   private final Map<Bytes, CompletableFuture<Optional<UserRecord>>> underWay =
@@ -55,6 +56,11 @@ public final class CredentialCheck {
    * @param iterations what the check of an unknown user's password costs
    */
   public CredentialCheck(Supplier<Users> users, PasswordWork work, int iterations) {
+    this(users, work, iterations, System::nanoTime);
+  }
+
+  CredentialCheck(Supplier<Users> users, PasswordWork work, int iterations, LongSupplier nanos) {
+    this.wrong = new WrongPasswords(nanos);
     this.users = users;
     this.work = work;
     SecureRandom random = new SecureRandom();

@@ -28,7 +28,7 @@ public class CredentialCheckTest {
 
   private final PasswordWork work = new PasswordWork();
   private volatile Users users = new Users(3, List.of(AL));
-  private final CredentialCheck check = new CredentialCheck(() -> users, work, 1_000);
+  private final CredentialCheck check = new CredentialCheck(() -> users, work, 1_000, () -> 0);
 
   @AfterEach
   void stop() {
