@@ -30,6 +30,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /** The cluster's feature level as this node knows it, and what the node does to have it raised. */
@@ -42,19 +43,25 @@ final class NodeLevels {
   private final JoinLevelGuard newcomers;
   private final LevelRaiser raiser;
   private final LevelControl control;
-  private final int notedAtStart;
+  private final BooleanSupplier current;
   private volatile int known = FeatureLevel.FIRST;
   private volatile Optional<Deadline> begun = Optional.empty();
 
+  /**
+   * Serves the messages about levels.
+   *
+   * @param current whether this node's replica of the meta group has caught up since the start
+   */
   NodeLevels(
       JRaftRuntime runtime,
       DataDirectory data,
       ClusterDirectory cluster,
       ReplicaHost replicas,
-      NodeExits endings) {
+      NodeExits endings,
+      BooleanSupplier current) {
     this.data = data;
     this.replicas = replicas;
-    this.notedAtStart = data.level();
+    this.current = current;
     MemberLevels members = new MemberLevels(runtime.transport());
     newcomers = new JoinLevelGuard(cluster::map, members, this::highest);
     raiser = new LevelRaiser(cluster::map, replicas::replicas, members, newcomers);
@@ -131,9 +138,12 @@ final class NodeLevels {
     return beginning() ? FeatureLevel.NEWEST : Math.max(level(), expectedLevel());
   }
 
-  /** Not for ever: the raise that was noted may have been given up. */
+  /** The level that the meta group may turn out to have. An empty disk says nothing about it. */
   private int expectedLevel() {
-    return begun.filter(Deadline::passed).isPresent() ? FeatureLevel.FIRST : notedAtStart;
+    if (current.getAsBoolean()) {
+      return level();
+    }
+    return data.current().starts() == 1 ? FeatureLevel.NEWEST : data.level();
   }
 
   /** What operators ask and do. */

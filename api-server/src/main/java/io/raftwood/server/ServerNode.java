@@ -230,7 +230,9 @@ public final class ServerNode implements AutoCloseable {
   }
 
   private NodeLevels levels(ClusterDirectory cluster, NodeExits endings) {
-    NodeLevels made = new NodeLevels(runtime, data, cluster, replicas, endings);
+    NodeLevels made =
+        new NodeLevels(
+            runtime, data, cluster, replicas, endings, () -> membership.meta().users().confirmed());
     membership.serve(made.newcomers());
     membership.alsoTick(made::tick);
     return made;

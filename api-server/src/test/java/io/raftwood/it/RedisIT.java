@@ -56,7 +56,21 @@ class RedisIT {
       assertThat(ask(other, "EVALSHA", LockScript.digest(Bytes.utf8(COUNT)), "1", "runs"))
           .isEqualTo(":10\r\n");
       assertThat(ask(other, "GET", "n")).isEqualTo("$1\r\n6\r\n");
+      assertWipedNodeDeniesNothing(cluster, leader, ports.get(leader));
     }
+  }
+
+  /** With the others gone, it cannot learn the feature level, and must not assume the first. */
+  private static void assertWipedNodeDeniesNothing(ProcessCluster cluster, int node, int port)
+      throws Exception {
+    cluster.kill((node + 1) % cluster.size());
+    cluster.kill((node + 2) % cluster.size());
+    cluster.wipe(node);
+    cluster.launch(node);
+    Await.until("the port is open", LIMIT, () -> !ask(port, "PING").isEmpty(), cluster::logs);
+    assertThat(ask(port, "EVALSHA", LockScript.digest(Bytes.utf8(COUNT)), "1", "runs"))
+        .startsWith("-CLUSTERDOWN");
+    assertThat(ask(port, "SELECT", "1")).isEqualTo("+OK\r\n");
   }
 
   /** Real clients work before and after: at another node, and by Sentinel at the one that dies. */

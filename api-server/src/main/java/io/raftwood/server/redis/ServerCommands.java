@@ -105,12 +105,10 @@ final class ServerCommands {
     int database = Arguments.database(words.get(1));
     int level = node.level().getAsInt();
     if (database != 0 && level < KvLimits.DATABASE_LEVEL) {
-      String why =
-          ": database %d needs feature level %d, the cluster has %d; 'raftwood admin level' says what is missing"
-              .formatted(database, KvLimits.DATABASE_LEVEL, level);
-      // A node that is not ready may not have learned the level yet, so it names none.
       throw LocalCommand.refused(
-          "DB index is out of range" + (node.ready().getAsBoolean() ? why : ""));
+          "DB index is out of range: "
+              + "database %d needs feature level %d, the cluster has %d; 'raftwood admin level' says what is missing"
+                  .formatted(database, KvLimits.DATABASE_LEVEL, level));
     }
     session.select(database);
     return OK;

@@ -49,8 +49,6 @@ class DatabasePortTest {
         .startsWith("*2\r\n-ERR ")
         .endsWith("+OK\r\n");
     assertThat(ask("CLIENT INFO")).contains(" db=0 ");
-    server.isNotReady();
-    assertThat(ask("SELECT 1")).isEqualTo("-ERR DB index is out of range\r\n");
     server.hasLevel(6);
     assertThat(ask("SELECT 1", "CLIENT INFO")).contains(" db=1 ");
     assertThat(ask("EXISTS k")).isEqualTo(":0\r\n");
