@@ -96,6 +96,7 @@ public record ElementItem(
       case HASH -> value.length() <= KvLimits.FIRST_VALUE_BYTES_MAX;
       case SET -> value.isEmpty();
       case SORTED_SET -> value.length() == Double.BYTES && isScore(value);
+      case LIST, STREAM -> false;
     };
   }
 

@@ -65,6 +65,9 @@ public final class KvLimits {
   /** The {@link io.raftwood.raft.FeatureLevel} from which on there are objects. */
   public static final int OBJECT_LEVEL = 4;
 
+  /** The feature level from which an object may be a list or a stream. */
+  public static final int SEQUENCE_LEVEL = 6;
+
   /**
    * The {@link io.raftwood.raft.FeatureLevel} from which on a purge removes fewer records if they
    * are long.

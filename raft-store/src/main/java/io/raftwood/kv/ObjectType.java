@@ -13,7 +13,11 @@ public enum ObjectType {
   /** Members. */
   SET(2, "set"),
   /** Members with their scores. */
-  SORTED_SET(3, "zset");
+  SORTED_SET(3, "zset"),
+  /** Values by position. */
+  LIST(4, "list"),
+  /** Entries by ID, and further rows for their consumers. It may be empty. */
+  STREAM(5, "stream");
 
   private final int number;
   private final String word;
@@ -31,6 +35,16 @@ public enum ObjectType {
   /** What clients of Redis call it. */
   public String word() {
     return word;
+  }
+
+  /** Whether its elements stand in the order of their positions or IDs, and not of hashes. */
+  public boolean isSequence() {
+    return this == LIST || this == STREAM;
+  }
+
+  /** The feature level of groups that may have such objects. */
+  public int level() {
+    return isSequence() ? KvLimits.SEQUENCE_LEVEL : KvLimits.OBJECT_LEVEL;
   }
 
   /** The type of {@code number}, if there is one. */

@@ -164,6 +164,7 @@ final class ExportedLine {
           case HASH -> bytes("value", 0, KvLimits.FIRST_VALUE_BYTES_MAX);
           case SET -> Bytes.EMPTY;
           case SORTED_SET -> ElementLines.score(said("score").orElseThrow(() -> missing("score")));
+          case LIST, STREAM -> throw new MalformedJsonException("type " + word + " is unknown");
         };
     return new ElementItem(type, key, 0, 0, expires, element, value);
   }

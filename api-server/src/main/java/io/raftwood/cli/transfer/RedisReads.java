@@ -97,7 +97,7 @@ final class RedisReads {
         continue;
       }
       String word = source.text(reply);
-      Optional<ObjectType> type = ObjectType.of(word);
+      Optional<ObjectType> type = ObjectType.of(word).filter(one -> !one.isSequence());
       if (type.isPresent() || word.equals("string")) {
         types.put(name, type);
       } else if (word.equals("none")) {
@@ -114,6 +114,8 @@ final class RedisReads {
       case HASH -> "HLEN";
       case SET -> "SCARD";
       case SORTED_SET -> "ZCARD";
+      case LIST -> "LLEN";
+      case STREAM -> "XLEN";
     };
   }
 
@@ -126,6 +128,7 @@ final class RedisReads {
           case HASH -> "HSCAN";
           case SET -> "SSCAN";
           case SORTED_SET -> "ZSCAN";
+          case LIST, STREAM -> throw new IllegalArgumentException("has no cursor: " + key);
         };
     return call(command, key.name(), cursor, "COUNT", key.pieceElements());
   }
@@ -271,7 +274,7 @@ final class RedisReads {
       values.put(
           element,
           switch (key.type().orElseThrow()) {
-            case HASH -> source.bytes(rest.next());
+            case HASH, LIST, STREAM -> source.bytes(rest.next());
             case SET -> Bytes.EMPTY;
             case SORTED_SET -> score(source.bytes(rest.next()));
           });

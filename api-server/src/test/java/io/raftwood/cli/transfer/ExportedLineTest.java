@@ -83,7 +83,7 @@ class ExportedLineTest {
       double score = i % 10 == 0 ? Double.NEGATIVE_INFINITY : random.nextGaussian() * 1e9;
       Bytes value =
           switch (type) {
-            case HASH -> bytes(random);
+            case HASH, LIST, STREAM -> bytes(random);
             case SET -> Bytes.EMPTY;
             case SORTED_SET -> ScoreValue.of(score);
           };

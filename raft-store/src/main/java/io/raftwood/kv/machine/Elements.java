@@ -6,9 +6,11 @@ import io.raftwood.storage.StorageCursor;
 /** A walk over elements of an object in the order of their places. Begins before the first one. */
 public final class Elements implements AutoCloseable {
   private final StorageCursor rows;
+  private final boolean ofSequence;
 
-  Elements(StorageCursor rows) {
+  Elements(StorageCursor rows, boolean ofSequence) {
     this.rows = rows;
+    this.ofSequence = ofSequence;
   }
 
   /** Goes to the next element; false if there is none. */
@@ -21,9 +23,9 @@ public final class Elements implements AutoCloseable {
     return ObjectKeys.placeOf(rows.key());
   }
 
-  /** The present element: a field, a member. */
+  /** The present element: a field, a member, a position, an ID. */
   public Bytes name() {
-    return ObjectKeys.elementOf(rows.key());
+    return ofSequence ? ObjectKeys.suffixOf(rows.key()) : ObjectKeys.elementOf(rows.key());
   }
 
   /** What the present element has with it; empty in sets. */

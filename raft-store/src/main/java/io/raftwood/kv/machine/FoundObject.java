@@ -4,6 +4,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.ObjectType;
 import io.raftwood.raft.machine.QueryContext;
+import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.StorageView;
 import java.util.Optional;
 
@@ -35,7 +36,7 @@ public final class FoundObject {
     return row.type();
   }
 
-  /** How many elements it has, from 1. */
+  /** How many elements it has, from 1; a stream may have none. */
   public long size() {
     return row.size();
   }
@@ -54,8 +55,24 @@ public final class FoundObject {
     return row;
   }
 
-  StorageView view() {
+  /** Where its rows are read. */
+  public StorageView view() {
     return view;
+  }
+
+  /** The suffix of the row at which the elements of a list or stream begin, or of one before. */
+  public Bytes floor() {
+    return row.tombstones().floor();
+  }
+
+  /** What only its type knows of in its head. */
+  public Bytes detail() {
+    return row.detail();
+  }
+
+  /** The key of a row of a list or stream; elements are of {@code kind} 0. */
+  public Bytes rowKey(int kind, Bytes suffix) {
+    return ObjectKeys.row(row.number(), kind, suffix);
   }
 
   /** What {@code element} has with it, nothing in sets; absent if it is none of the object's. */
@@ -70,7 +87,7 @@ public final class FoundObject {
 
   /** The elements from {@code place} on, 0..2^48. */
   public Elements from(long place) {
-    return new Elements(view.scan(ObjectKeys.elements(row.number(), place)));
+    return new Elements(view.scan(range(place)), type().isSequence());
   }
 
   /**
@@ -78,7 +95,12 @@ public final class FoundObject {
    * follows may be missing.
    */
   public Elements first(long place, int least) {
-    return new Elements(view.first(ObjectKeys.elements(row.number(), place), false, least));
+    return new Elements(view.first(range(place), false, least), type().isSequence());
+  }
+
+  /** Lists and streams have only the place 0. */
+  private KeyRange range(long place) {
+    return type().isSequence() ? row.sequence() : ObjectKeys.elements(row.number(), place);
   }
 
   /** All elements. */

@@ -21,9 +21,11 @@ final class ObjectKeys {
   /** Behind an element's place there is none. */
   static final long PLACES = 1L << 48;
 
+  /** The kind of the rows that hold the elements. */
+  static final int ELEMENTS = 0;
+
   private static final int HEAD = 1;
   private static final int DROPPED = 2;
-  private static final int BY_PLACE = 0;
 
   private static final int NAME_AT = 2 + Short.BYTES;
   private static final int PLACE_AT = 2 + Long.BYTES;
@@ -86,6 +88,21 @@ final class ObjectKeys {
     return start(number, 1).u8(order).toBytes();
   }
 
+  /** The key of a row of a list or stream. */
+  static Bytes row(long number, int kind, Bytes suffix) {
+    return start(number, 1 + suffix.length()).u8(kind).raw(suffix).toBytes();
+  }
+
+  /** What follows the kind in such a key. */
+  static Bytes suffixOf(Bytes key) {
+    return key.slice(PLACE_AT);
+  }
+
+  /** The key of a list's element. */
+  static Bytes position(long number, long position) {
+    return start(number, 1 + Long.BYTES).u8(ELEMENTS).u64(position).toBytes();
+  }
+
   private static ByteWriter start(long number, int moreBytes) {
     return new ByteWriter(1 + Long.BYTES + moreBytes).u8(Keyspace.ELEMENT.tag()).u64(number);
   }
@@ -105,14 +122,14 @@ final class ObjectKeys {
 
   private static ByteWriter place(long number, long place, int moreBytes) {
     return start(number, 1 + PLACE_BYTES + moreBytes)
-        .u8(BY_PLACE)
+        .u8(ELEMENTS)
         .u16((int) (place >>> Integer.SIZE))
         .u32((int) place);
   }
 
   /** The elements from {@code place} on, at most {@link #PLACES}. */
   static KeyRange elements(long number, long place) {
-    Bytes end = start(number, 1).u8(BY_PLACE + 1).toBytes();
+    Bytes end = start(number, 1).u8(ELEMENTS + 1).toBytes();
     return KeyRange.of(place == PLACES ? end : place(number, place, 0).toBytes(), end);
   }
 

@@ -1,5 +1,7 @@
 package io.raftwood.kv.machine;
 
+import io.raftwood.bytes.ByteReader;
+import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.KvResult;
 import io.raftwood.storage.KeyRange;
@@ -14,6 +16,9 @@ import io.raftwood.storage.StorageView;
 final class ObjectPurge {
   private static final Bytes FORMAT = Bytes.of(1);
 
+  /** The format of a row that has both ends of what is left. */
+  private static final int WITHIN = 2;
+
   /** Once the removed rows held so much, the others are left to the next command. */
   private static final long BYTES_MAX = 8 << 20;
 
@@ -27,9 +32,23 @@ final class ObjectPurge {
     this.limit = limit;
   }
 
-  /** The rows of the object {@code number} have to go. */
-  static void ask(StorageBatch batch, long number) {
-    batch.put(ObjectKeys.dropped(number), FORMAT);
+  /** The rows of the object have to go. A queue has left many removed rows around them. */
+  static void ask(StorageBatch batch, ObjectRow row) {
+    batch.put(
+        ObjectKeys.dropped(row.number()), row.type().isSequence() ? within(row.rows()) : FORMAT);
+  }
+
+  private static Bytes within(KeyRange rows) {
+    return new ByteWriter(64).u8(WITHIN).sized(rows.from()).raw(rows.to().orElseThrow()).toBytes();
+  }
+
+  /** The rows that are left of the object in a row of {@link ObjectKeys#dropped}. */
+  private static KeyRange left(Bytes dropped, Bytes row) {
+    if (row.at(0) == WITHIN) {
+      ByteReader reader = new ByteReader(row.slice(1));
+      return KeyRange.of(reader.sized(), reader.rest());
+    }
+    return behind(ObjectKeys.rows(ObjectKeys.number(dropped)), row.slice(1));
   }
 
   /** Whether there is something to remove. Costs a seek. */
@@ -50,7 +69,7 @@ final class ObjectPurge {
   private boolean removeAll() {
     try (StorageCursor dropped = batch.scan(ObjectKeys.dropped())) {
       while (dropped.next()) {
-        if (!removeRows(dropped.key(), dropped.value().slice(1))) {
+        if (!removeRows(dropped.key(), dropped.value())) {
           return false;
         }
       }
@@ -59,17 +78,17 @@ final class ObjectPurge {
   }
 
   /**
-   * Removes the rows of one object behind {@code done}; whether nothing is left. It remembers how
-   * far it has come: rows that were removed are still in the way of whoever looks for the first
-   * one.
+   * Removes the rows of one object; whether nothing is left. It remembers how far it has come: rows
+   * that were removed are still in the way of whoever looks for the first one.
    */
-  private boolean removeRows(Bytes dropped, Bytes done) {
-    Bytes last = done;
-    try (StorageCursor rows =
-        batch.scan(behind(ObjectKeys.rows(ObjectKeys.number(dropped)), done))) {
+  private boolean removeRows(Bytes dropped, Bytes row) {
+    KeyRange left = left(dropped, row);
+    boolean bounded = row.at(0) == WITHIN;
+    Bytes last = bounded ? Bytes.EMPTY : row.slice(1);
+    try (StorageCursor rows = batch.scan(left)) {
       while (rows.next()) {
         if (removed == limit || bytes >= BYTES_MAX) {
-          batch.put(dropped, FORMAT.concat(last));
+          batch.put(dropped, bounded ? within(behind(left, last)) : FORMAT.concat(last));
           return false;
         }
         last = rows.key();

@@ -10,14 +10,18 @@ import io.raftwood.raft.WorkAccount;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.storage.StorageBatch;
 import io.raftwood.storage.StorageCursor;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 
 /**
  * One object within a command, together with everything that must go with its rows: the expiry
  * index, the totals, the number that it gets. A name is a key or an object, never both.
  *
  * <p>Changes of elements are complete with {@link #save}. An object without elements does not
- * exist.
+ * exist, unless it is a stream.
  */
 public final class StoredObject {
   private static final int FORMAT = 1;
@@ -97,7 +101,8 @@ public final class StoredObject {
   void begin(ObjectType type, long created) {
     clearName();
     present =
-        Optional.of(new ObjectRow(type, nextNumber(batch), created, 0, 0, 0, Tombstones.NONE));
+        Optional.of(
+            new ObjectRow(type, nextNumber(batch), created, 0, 0, 0, Tombstones.NONE, Bytes.EMPTY));
   }
 
   /** A number that no object of the group has had. */
@@ -166,6 +171,16 @@ public final class StoredObject {
     }
   }
 
+  /**
+   * Notes what the rows of a list or stream, which exists, are like now.
+   *
+   * @param floor see {@link FoundObject#floor}
+   * @param detail see {@link FoundObject#detail}
+   */
+  public void reshape(long size, Bytes floor, Bytes detail) {
+    present = Optional.of(present.orElseThrow().reshaped(size, floor, detail));
+  }
+
   /** Sets from when on the object, which exists, counts as absent; 0 = never. */
   public void expireAt(long expiryMillis) {
     present = Optional.of(present.orElseThrow().until(expiryMillis));
@@ -178,7 +193,7 @@ public final class StoredObject {
 
   void save(long modRevision) {
     branches.flush(batch);
-    if (present.isEmpty() || present.get().size() == 0) {
+    if (present.filter(row -> row.size() > 0 || row.type() == ObjectType.STREAM).isEmpty()) {
       forget();
       return;
     }
@@ -202,7 +217,7 @@ public final class StoredObject {
   public void drop() {
     Optional<ObjectRow> old = stored;
     forget();
-    old.ifPresent(row -> removeElements(row.number(), row.size()));
+    old.ifPresent(this::removeElements);
   }
 
   /** Removes the head; the elements have their own fate. */
@@ -222,16 +237,17 @@ public final class StoredObject {
     }
   }
 
-  private void removeElements(long number, long size) {
-    boolean atOnce = size <= REMOVED_AT_ONCE && context.room().takeRemoved(size);
-    if (!atOnce || !removeRows(number)) {
-      ObjectPurge.ask(batch, number);
+  /** How many rows a stream has does not follow from its size. */
+  private void removeElements(ObjectRow row) {
+    boolean few = row.size() <= REMOVED_AT_ONCE && row.type() != ObjectType.STREAM;
+    if (!few || !context.room().takeRemoved(row.size()) || !removeRows(row)) {
+      ObjectPurge.ask(batch, row);
     }
   }
 
   /** Removes the rows of an object as long as there is room; whether that are all. */
-  private boolean removeRows(long number) {
-    try (StorageCursor rows = batch.scan(ObjectKeys.rows(number))) {
+  private boolean removeRows(ObjectRow row) {
+    try (StorageCursor rows = batch.scan(row.rows())) {
       while (rows.next()) {
         if (!context.room().takeRemovedBytes(rows.key().length() + (long) rows.value().length())) {
           return false;
@@ -240,6 +256,27 @@ public final class StoredObject {
       }
     }
     return true;
+  }
+
+  /**
+   * Makes it a copy of the list or stream {@code from}, which may be of another database.
+   *
+   * @param copied is given the key and the value of each row before anything is changed
+   */
+  public void copy(FoundObject from, BiConsumer<Bytes, Bytes> copied) {
+    List<Map.Entry<Bytes, Bytes>> rows = new ArrayList<>();
+    try (StorageCursor cursor = from.view().scan(from.row().rows())) {
+      while (cursor.next()) {
+        copied.accept(cursor.key(), cursor.value());
+        rows.add(Map.entry(cursor.key(), cursor.value()));
+      }
+    }
+    begin(from.type());
+    long number = present.orElseThrow().number();
+    rows.forEach(row -> batch.put(ObjectKeys.renumbered(row.getKey(), number), row.getValue()));
+    reshape(from.size(), from.floor(), from.detail());
+    expireAt(from.expiryMillis());
+    save();
   }
 
   /** Gives the object, which exists, the name {@code to}, in the place of whatever has that. */

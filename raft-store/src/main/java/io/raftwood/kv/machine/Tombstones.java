@@ -10,7 +10,8 @@ import io.raftwood.bytes.Bytes;
  * replicas; what stands here follows from the log alone.
  *
  * @param removals how many elements were removed, or got another score, under the object's number
- * @param floor no member of a sorted set stands before this place in the order of scores
+ * @param floor no member of a sorted set stands before this place in the order of scores, and no
+ *     element of a list or stream before this position or ID
  * @param ceiling nor here or behind it; empty = unknown
  */
 record Tombstones(long removals, Bytes floor, Bytes ceiling) {

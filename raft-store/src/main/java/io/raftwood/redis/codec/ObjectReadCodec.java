@@ -63,6 +63,19 @@ final class ObjectReadCodec {
     };
   }
 
+  /** The feature level of groups that read {@code query}, which is about objects. */
+  static int level(Bytes query) {
+    if (RedisFields.tagOf(query) != LIST_NAMES) {
+      return KvLimits.OBJECT_LEVEL;
+    }
+    try {
+      ObjectRead.ListNames names = (ObjectRead.ListNames) RedisReadCodec.decode(query);
+      return names.type().map(ObjectType::level).orElse(KvLimits.OBJECT_LEVEL);
+    } catch (MalformedBytesException e) {
+      return KvLimits.OBJECT_LEVEL;
+    }
+  }
+
   private static ObjectRead readOfOne(ByteReader reader, int tag, Bytes key) {
     switch (tag) {
       case GET_FIELDS:
@@ -114,7 +127,8 @@ final class ObjectReadCodec {
       throw new MalformedBytesException("slots " + from + ".." + to);
     }
     Bytes after = reader.sized();
-    Optional<ObjectType> type = readFlag(reader) ? Optional.of(readType(reader)) : Optional.empty();
+    Optional<ObjectType> type =
+        readFlag(reader) ? Optional.of(RedisFields.readAnyType(reader)) : Optional.empty();
     int limit = reader.count(KvLimits.PAGE_RECORDS_MAX);
     return new ObjectRead.ListNames(new SlotRange(from, to), after, type, (int) least(1, limit));
   }

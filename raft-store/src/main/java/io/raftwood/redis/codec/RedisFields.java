@@ -127,7 +127,16 @@ final class RedisFields {
     return elements;
   }
 
+  /** Commands on lists and streams have no records. */
   static ObjectType readType(ByteReader reader) {
+    ObjectType type = readAnyType(reader);
+    if (type.isSequence()) {
+      throw new MalformedBytesException("an object of type " + type.number());
+    }
+    return type;
+  }
+
+  static ObjectType readAnyType(ByteReader reader) {
     int number = reader.u8();
     return ObjectType.of(number)
         .orElseThrow(() -> new MalformedBytesException("an object of type " + number));

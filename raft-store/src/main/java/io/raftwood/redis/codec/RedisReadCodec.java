@@ -7,7 +7,6 @@ import io.raftwood.bytes.ByteReader;
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
-import io.raftwood.kv.KvLimits;
 import io.raftwood.redis.Invocation;
 import io.raftwood.redis.ObjectRead;
 import io.raftwood.redis.RedisCommand;
@@ -100,7 +99,7 @@ public final class RedisReadCodec {
   /** The {@link io.raftwood.raft.FeatureLevel} of groups that read {@code bytes}. */
   public static int level(Bytes bytes) {
     if (isOfObjects(bytes)) {
-      return KvLimits.OBJECT_LEVEL;
+      return ObjectReadCodec.level(bytes);
     }
     boolean ofWatch =
         RedisFields.tagOf(bytes) == INSPECT

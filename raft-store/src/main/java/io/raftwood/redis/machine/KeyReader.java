@@ -144,6 +144,8 @@ record KeyReader(QueryContext context) implements RedisRead.Handler<RedisReply> 
       case HASH -> object.size() <= SMALL_HASH ? "listpack" : "hashtable";
       case SET -> "hashtable";
       case SORTED_SET -> object.size() <= SMALL_SORTED_SET ? "listpack" : "skiplist";
+      case LIST -> "quicklist";
+      case STREAM -> "stream";
     };
   }
 

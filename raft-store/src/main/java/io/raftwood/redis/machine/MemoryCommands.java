@@ -47,9 +47,12 @@ final class MemoryCommands {
     return (int) Math.min(samples == 0 ? Long.MAX_VALUE : samples, RedisLimits.LOOKS_MAX);
   }
 
-  /** Extrapolates from the first elements, which their hashes have chosen. */
+  /** Extrapolates from the first elements. */
   private static long bytes(FoundObject object, int samples) {
     int count = (int) Math.min(samples, object.size());
+    if (count == 0) {
+      return 0;
+    }
     long bytes = 0;
     try (Elements elements = count == object.size() ? object.all() : object.first(0, count)) {
       for (int i = 0; i < count && elements.next(); i++) {

@@ -91,12 +91,29 @@ final class StoredName {
    * Gives what it is, with its expiry, a second name in the database of {@code into}. It exists.
    */
   void copy(ApplyContext into, Bytes to) {
-    if (object.isPresent()) {
-      copy(object.get().found().orElseThrow(), into, to);
+    Optional<FoundObject> found = object.flatMap(StoredObject::found);
+    if (found.isPresent() && found.get().type().isSequence()) {
+      copyRows(found.get(), new StoredObject(into, to));
+    } else if (found.isPresent()) {
+      copy(found.get(), into, to);
     } else {
       FoundKey from = key.found().orElseThrow();
       new StoredKey(into, to).write(from.value(), from.expiryMillis());
     }
+  }
+
+  private void copyRows(FoundObject from, StoredObject target) {
+    WorkLimit effort = WorkLimit.of(context);
+    int[] rows = {0};
+    target.copy(
+        from,
+        (rowKey, value) -> {
+          if (++rows[0] > RedisLimits.KEYS_MAX) {
+            throw new RefusedException(TOO_LARGE);
+          }
+          effort.take(rowKey);
+          effort.take(value);
+        });
   }
 
   /** All elements are written again, so there is a bound. */

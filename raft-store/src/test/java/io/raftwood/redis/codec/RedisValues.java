@@ -26,6 +26,10 @@ import java.util.function.Supplier;
 
 /** Random commands, queries and replies, the same in each run. */
 record RedisValues(SplittableRandom random) {
+  private static final ObjectType[] WITH_RECORDS = {
+    ObjectType.HASH, ObjectType.SET, ObjectType.SORTED_SET
+  };
+
   private <T> T one(T[] values) {
     return values[random.nextInt(values.length)];
   }
@@ -64,8 +68,7 @@ record RedisValues(SplittableRandom random) {
               key(), several(() -> new Pair(bytes(0), bytes(0))), one(FieldReply.values()));
       case 1 -> new ObjectWrite.IncrementField(key(), bytes(0), random.nextLong());
       case 2 -> new ObjectWrite.IncrementFieldDecimal(key(), bytes(0), Bytes.utf8("-1e3"));
-      case 3 ->
-          new ObjectWrite.RemoveElements(one(ObjectType.values()), key(), several(() -> bytes(0)));
+      case 3 -> new ObjectWrite.RemoveElements(one(WITH_RECORDS), key(), several(() -> bytes(0)));
       case 4 -> new ObjectWrite.AddMembers(key(), several(() -> bytes(0)));
       case 5 -> new ObjectWrite.PopMembers(key(), random.nextInt(5) - 1, random.nextLong());
       case 6 -> new ObjectWrite.MoveMember(key(), key(), bytes(0));
@@ -99,7 +102,7 @@ record RedisValues(SplittableRandom random) {
   }
 
   private RedisRead.OfObjects readOfObject() {
-    ObjectType type = one(ObjectType.values());
+    ObjectType type = one(WITH_RECORDS);
     return switch (random.nextInt(8)) {
       case 0 -> new ObjectRead.GetFields(key(), several(() -> bytes(0)), random.nextBoolean());
       case 1 ->
