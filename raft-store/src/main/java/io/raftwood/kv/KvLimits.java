@@ -80,6 +80,9 @@ public final class KvLimits {
   /** Longest field or member of an object, in bytes; it may be empty. */
   public static final int ELEMENT_BYTES_MAX = MEMBER_BYTES_MAX;
 
+  /** Longest element of a list: with the longest key, it fits into the reply to a pop. */
+  public static final int LIST_ELEMENT_BYTES_MAX = 8_000_000;
+
   private static final String TABLE_CHARACTERS =
       "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz_:.";
 

@@ -11,6 +11,8 @@ public enum CommandFlag {
    * have 1 MiB instead of 64 KiB.
    */
   RETURNS_DATA,
+  /** With {@link #RETURNS_DATA}: the reply may have 8 MiB, as that of a large transaction. */
+  LONG_REPLY,
   /** A write that is sent as a read if it has only one key, and so no destination. */
   OPTIONAL_DESTINATION,
   /** Scripts cannot call it. */

@@ -55,7 +55,7 @@ final class OutputBufferAccount {
     return !call.writes()
         || !call.reads()
         || answers.hasRoom(
-            call.has(CommandFlag.SCRIPT)
+            call.has(CommandFlag.SCRIPT) || call.has(CommandFlag.LONG_REPLY)
                 ? Transaction.LARGE_RESULTS_BYTES_MAX
                 : Transaction.RESULTS_BYTES_MAX);
   }

@@ -88,7 +88,11 @@ public final class StoredObject {
     return present.map(row -> new FoundObject(batch, row));
   }
 
-  /** The same as a row. */
+  StorageBatch batch() {
+    return batch;
+  }
+
+  /** {@link #found} as a row. */
   Optional<ObjectRow> row() {
     return present;
   }

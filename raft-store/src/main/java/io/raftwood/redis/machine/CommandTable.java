@@ -24,6 +24,9 @@ public final class CommandTable {
   private static final Map<String, CommandSpec> BY_NAME =
       Stream.of(
               RedisSyntax.parsers().stream().map(CommandSpec::ofRecord).toList(),
+              QueueCommands.ALL,
+              ListReads.ALL,
+              ListEdits.ALL,
               BitmapCommands.ALL,
               HyperLogLogCommands.ALL,
               GeoCommands.ALL,

@@ -1,13 +1,19 @@
 package io.raftwood.redis.machine;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.kv.ListEnd;
 import io.raftwood.kv.ObjectType;
 import io.raftwood.kv.machine.Elements;
+import io.raftwood.kv.machine.FoundList;
 import io.raftwood.kv.machine.FoundObject;
+import io.raftwood.kv.machine.StoredList;
+import io.raftwood.kv.machine.StoredObject;
+import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.MemberRange;
 import io.raftwood.redis.MemberSelection;
 import io.raftwood.redis.RedisDoubles;
 import io.raftwood.redis.RedisReply;
+import io.raftwood.redis.RedisWrite;
 import io.raftwood.redis.SortedSetWrite.Scored;
 import io.raftwood.redis.syntax.Arguments;
 import java.util.ArrayList;
@@ -16,18 +22,20 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** One {@code SORT} of a set or a sorted set. It is a read, since there are no lists to store. */
+/** One {@code SORT} of a list, a set or a sorted set. Without {@code STORE} it is a read. */
 final class SortCommand {
   static final List<CommandSpec> ALL =
       List.of(
-          CommandSpec.read(
-              "sort", -2, (context, arguments) -> new SortCommand(context).run(arguments)),
+          CommandSpec.write(
+                  "sort", -2, (context, arguments) -> new SortCommand(context).run(arguments))
+              .with(CommandFlag.OPTIONAL_DESTINATION)
+              .withKeys(SortCommand::keys),
           CommandSpec.read(
               "sort_ro", -2, (context, arguments) -> new SortCommand(context).run(arguments)));
 
-  private static final RedisReply.Error NO_STORE =
-      RedisReply.Error.of(
-          "SORT with STORE is not supported: it would create a list, and there are no lists");
+  private static final Set<ObjectType> SORTABLE =
+      Set.of(ObjectType.LIST, ObjectType.SET, ObjectType.SORTED_SET);
+
   private static final RedisReply.Error NOT_NUMERIC =
       RedisReply.Error.of("One or more scores can't be converted into double");
 
@@ -49,7 +57,7 @@ final class SortCommand {
   private boolean unsorted;
   private boolean descending;
   private boolean alpha;
-  private boolean stores;
+  private Optional<Bytes> destination = Optional.empty();
   private long offset;
   private long count = Long.MAX_VALUE;
 
@@ -61,17 +69,28 @@ final class SortCommand {
     this.limit = WorkLimit.whole(context.found().context());
   }
 
+  /** The source, and the last destination if there is one. */
+  private static List<Bytes> keys(List<Bytes> arguments) {
+    Bytes source = Arguments.key(arguments.get(1));
+    List<Bytes> keys = List.of(source);
+    for (int at = 2; at < arguments.size() - 1; at++) {
+      switch (Arguments.lower(arguments.get(at))) {
+        case "limit" -> at += 2;
+        case "get", "by" -> at++;
+        case "store" -> keys = List.of(source, Arguments.key(arguments.get(++at)));
+        default -> {}
+      }
+    }
+    return keys;
+  }
+
   private RedisReply run(Arguments arguments) {
     Bytes key = arguments.key();
     while (arguments.hasNext()) {
       parseOption(arguments);
     }
-    if (stores) {
-      return NO_STORE;
-    }
     List<RedisReply> replies = new ArrayList<>();
-    Optional<FoundObject> set =
-        context.found().object(key, Set.of(ObjectType.SET, ObjectType.SORTED_SET));
+    Optional<FoundObject> set = context.found().object(key, SORTABLE);
     for (Bytes member : set.map(this::members).orElse(List.of())) {
       if (gets.isEmpty()) {
         replies.add(new RedisReply.Bulk(member));
@@ -82,7 +101,27 @@ final class SortCommand {
         replies.add(value.<RedisReply>map(RedisReply.Bulk::new).orElse(RedisReply.NIL));
       }
     }
-    return new RedisReply.Array(replies);
+    return destination.isPresent() ? store(replies) : new RedisReply.Array(replies);
+  }
+
+  /** A value that {@code GET} has not found is stored as an empty one. */
+  private RedisReply store(List<RedisReply> replies) {
+    List<Bytes> values =
+        ListArguments.elements(
+            replies.stream()
+                .map(reply -> reply instanceof RedisReply.Bulk bulk ? bulk.value() : Bytes.EMPTY)
+                .toList());
+    values.forEach(context.stored().effort()::take);
+    Bytes key = destination.orElseThrow();
+    if (values.isEmpty()) {
+      context.execute(new RedisWrite.Delete(List.of(key)));
+    } else {
+      StoredList list = new StoredList(new StoredObject(context.stored().context(), key));
+      list.object().begin(ObjectType.LIST);
+      list.push(ListEnd.RIGHT, values);
+      list.object().save();
+    }
+    return new RedisReply.Number(values.size());
   }
 
   private void parseOption(Arguments arguments) {
@@ -100,11 +139,10 @@ final class SortCommand {
         unsorted |= !by.get().namesKeys();
       }
       case "store" -> {
-        arguments.any();
         if (arguments.name().equals("sort_ro")) {
           throw arguments.syntaxError();
         }
-        stores = true;
+        destination = Optional.of(arguments.key());
       }
       default -> throw arguments.syntaxError();
     }
@@ -123,6 +161,10 @@ final class SortCommand {
   private List<Bytes> members(FoundObject set) {
     long first = Math.min(offset, set.size());
     long length = Math.min(count, set.size() - first);
+    if (unsorted && set.type() == ObjectType.LIST) {
+      ListEnd from = descending ? ListEnd.RIGHT : ListEnd.LEFT;
+      return ListReads.values(new FoundList(set).walk(from, first, length), limit);
+    }
     if (unsorted && set.type() == ObjectType.SORTED_SET) {
       MemberRange ranks = new MemberRange.ByRank(first, first + length - 1);
       MemberSelection selection = new MemberSelection(Bytes.EMPTY, ranks, descending, 0, -1);
@@ -141,7 +183,7 @@ final class SortCommand {
     List<Item> items = new ArrayList<>();
     try (Elements elements = set.all()) {
       while (elements.next()) {
-        Bytes member = elements.name();
+        Bytes member = set.type() == ObjectType.LIST ? elements.value() : elements.name();
         limit.take(member);
         Item item = item(member);
         long bytes = member.length() + (long) item.text().map(Bytes::length).orElse(0);

@@ -4,6 +4,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.ObjectType;
 import io.raftwood.kv.machine.FoundObject;
 import io.raftwood.kv.machine.StoredKey;
+import io.raftwood.kv.machine.StoredList;
 import io.raftwood.kv.machine.StoredObject;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.machine.QueryContext;
@@ -42,6 +43,11 @@ record StoredNames(ApplyContext context) {
       object.begin(type);
     }
     return object;
+  }
+
+  /** The list {@code name}, there or not; refuses what is no list. */
+  StoredList list(Bytes name) {
+    return new StoredList(object(name, ObjectType.LIST));
   }
 
   /** How much the command may look at and write of what it did not bring along. */

@@ -44,6 +44,7 @@ final class WorkLimit {
   private final boolean brief;
   private final EntryBudget room;
   private final WorkAccount account;
+  private RedisReply.Error tooLong = TOO_LONG;
   private long looksLeft;
   private long bytesLeft;
 
@@ -71,6 +72,12 @@ final class WorkLimit {
   /** Short work; else the refusal is {@link RedisErrors#LONG}. */
   static WorkLimit brief(QueryContext context) {
     return new WorkLimit(true, new EntryBudget(), context.view());
+  }
+
+  /** Has {@code error} be the reply if too much is taken. */
+  WorkLimit refusing(RedisReply.Error error) {
+    tooLong = error;
+    return this;
   }
 
   /** See {@link WorkAccount#isLegacy}. */
@@ -102,7 +109,7 @@ final class WorkLimit {
     room.take(ELEMENT_ROOM + value.length());
     bytesLeft -= value.length() + RedisLimits.REPLY_OVERHEAD;
     if (bytesLeft < 0) {
-      throw new RefusedException(brief ? RedisErrors.LONG : TOO_LONG);
+      throw new RefusedException(brief ? RedisErrors.LONG : tooLong);
     }
   }
 }

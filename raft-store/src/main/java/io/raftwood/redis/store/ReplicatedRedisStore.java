@@ -133,7 +133,7 @@ public final class ReplicatedRedisStore implements RedisStore {
     // What travels with others is sent again by whoever knows their order.
     int attempts = options.bundle().isPresent() ? 1 : ATTEMPTS;
     if (!command.has(CommandFlag.SCRIPT)) {
-      return attempt(attempts, () -> write(slot, step, command.answersWithValue(), options));
+      return attempt(attempts, () -> write(slot, step, command, options));
     }
     GenericCommand script = (GenericCommand) command;
     CompletableFuture<Replicated<RedisReply>> reply =
@@ -225,18 +225,19 @@ public final class ReplicatedRedisStore implements RedisStore {
   }
 
   private CompletableFuture<Replicated<RedisReply>> write(
-      int slot, Step step, boolean answersWithValue, RequestOptions options) {
-    if (!answersWithValue) {
+      int slot, Step step, RedisCommand command, RequestOptions options) {
+    if (!command.answersWithValue()) {
       return client
           .write(slot, RedisCommand.FAMILY, step.payload(), options)
           .thenApply(done -> answer(done, RedisReplyCodec.decode(done.value())));
     }
     // A value may be longer than the result of a command; a transaction is undone if it is.
-    Transaction alone = TransactionSteps.alone(step);
+    Transaction alone = TransactionSteps.alone(step, command.has(CommandFlag.LONG_REPLY));
     return client
         .write(slot, Transaction.FAMILY, TransactionCodec.encode(alone), options)
         .thenApply(
-            done -> answer(done, TransactionSteps.reply(TransactionCodec.result(done.value()))));
+            done ->
+                answer(done, TransactionSteps.reply(alone, TransactionCodec.result(done.value()))));
   }
 
   /** What only reads needs no place in the log. */

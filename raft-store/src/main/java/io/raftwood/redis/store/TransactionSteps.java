@@ -34,6 +34,11 @@ final class TransactionSteps {
                   + " first, or take fewer members")
               .formatted(Transaction.RESULTS_BYTES_MAX));
 
+  private static final RedisReply TOO_MANY =
+      RedisReply.Error.of(
+          "the reply would have more than %d bytes, nothing was changed: take fewer elements"
+              .formatted(Transaction.LARGE_RESULTS_BYTES_MAX));
+
   private static final RedisReply TOO_MUCH =
       RedisReply.Error.of(
           "nothing was done: the replies are too long together, or there is too much to read or"
@@ -42,23 +47,27 @@ final class TransactionSteps {
   private TransactionSteps() {}
 
   /** One command that answers with a value, which may be longer than a plain result. */
-  static Transaction alone(Step step) {
-    return new Transaction(List.of(), List.of(step), List.of());
+  static Transaction alone(Step step, boolean longReply) {
+    return longReply
+        ? Transaction.large(List.of(), List.of(step))
+        : new Transaction(List.of(), List.of(step), List.of());
   }
 
   /** The reply to {@link #alone}. */
-  static RedisReply reply(TransactionResult result) {
+  static RedisReply reply(Transaction alone, TransactionResult result) {
+    return reply(result, alone.size() == Transaction.Size.LARGE ? TOO_MANY : TOO_LONG);
+  }
+
+  private static RedisReply reply(TransactionResult result, RedisReply tooLong) {
     if (result instanceof TransactionResult.Done done) {
       return RedisReplyCodec.decode(done.results().get(0));
     }
-    return result instanceof TransactionResult.TooLong ? TOO_LONG : RedisErrors.CROWDED;
+    return result instanceof TransactionResult.TooLong ? tooLong : RedisErrors.CROWDED;
   }
 
   /** The reply to a large transaction whose one step is a script. */
   static RedisReply scriptReply(TransactionResult result) {
-    return result instanceof TransactionResult.TooLong
-        ? RedisErrors.SCRIPT_TOO_LARGE
-        : reply(result);
+    return reply(result, RedisErrors.SCRIPT_TOO_LARGE);
   }
 
   /** Many commands, for the group that owns {@code slots}. */

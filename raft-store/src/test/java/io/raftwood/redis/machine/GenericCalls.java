@@ -61,13 +61,26 @@ record GenericCalls(SplittableRandom random, String template) {
           + "|set w$digit $weight|hset h$digit f $weight|sort $sortkey $sortoption*3"
           + "|sort_ro $sortkey $sortoption*3|sort $sortkey by $pattern $order*1 $get*2 $limit*1"
           + "|sort zset by constant $sortoption*3|sort $sortkey by w* alpha $order*1 get w* $limit*1"
-          + "|sort_ro $sortkey store out";
+          + "|sort_ro $sortkey store out|rpush list $numeric $numeric*4|lrange out 0 -1|type out"
+          + "|sort $sortkey $sortoption*2 store $sortinto $get*1|sort list by constant $sortoption*3"
+          + "|sort $sortkey by constant $sortoption*2 store out";
+
+  static final String OF_LISTS =
+      "lpush $list $item $item*3|rpush $list $item $item*3|rpush $list $item $item*30"
+          + "|lpushx $list $item*2|rpushx $list $item*2|lpop $list $many*1|rpop $list $many*1"
+          + "|lmpop 1 $list $end $popcount*1|lmpop 2 $list $list $end $popcount*2"
+          + "|lmpop $many $list $end|lmove $list $list $end $end|rpoplpush $list $list"
+          + "|llen $list|lindex $list $index|lrange $list $index $index|lrange $list 0 -1"
+          + "|lrange $list 0 -1|lpos $list $item $posoption*3|lset $list $index $item"
+          + "|linsert $list $side $item $item|lrem $list $index $item|lrem $list -$digit $item"
+          + "|ltrim $list $index $index|ltrim $list $digit -$digit|$listother";
 
   static final String OF_LCS =
       "set $key $text|append $key $text|append $key $text|$seldom|lcs $key $key"
           + "|lcs $key $key $lcsoption*3|lcs $key $key idx $lcsoption*2";
 
-  static final List<String> ALL = List.of(OF_BITS, OF_HYPERLOGLOGS, OF_GEO, OF_SORT, OF_LCS);
+  static final List<String> ALL =
+      List.of(OF_BITS, OF_HYPERLOGLOGS, OF_GEO, OF_SORT, OF_LCS, OF_LISTS);
 
   private static final String ENDS =
       "9223372036854775807|-9223372036854775808|-9223372036854775807|9223372036854775808"
@@ -119,8 +132,9 @@ record GenericCalls(SplittableRandom random, String template) {
               "from=frommember $member|fromlonlat $place",
               "shape=byradius $radius $length|bybox $radius $radius $length",
               "searchpart=$from|$shape|$from|$shape|$geooption|store out",
-              "sortkey=set|set|zset|zset|zset|absent|w1",
-              "sortother=del set|del zset|del set zset|sadd set $weight|sadd w$digit a|set h$digit 1",
+              "sortkey=set|set|zset|zset|zset|list|list|absent|w1",
+              "sortinto=out|out|out|list|w1",
+              "sortother=del set|del zset|del set zset list|sadd set $weight|sadd w$digit a|set h$digit 1",
               "numeric=$digit|$digit|$digit|$digit|-$digit|$digit.0|1e$digit",
               "weight=$numeric|$numeric|$numeric|$numeric|$numeric|$numeric|$numeric|$odd",
               "odd=''|inf|-inf|nan|0x1f|\t1|1\t|\t|abc|+.5",
@@ -129,6 +143,15 @@ record GenericCalls(SplittableRandom random, String template) {
               "get=get #|get $pattern|get constant",
               "limit=limit $digit $digit|limit 1 2|limit $index $index",
               "sortoption=$order|alpha|$get|$limit",
+              "list=a|a|a|b|b|c",
+              "item=x|y|z|x|y|''|$digit",
+              "many=0|1|2|3|1$digit|-1|$ends",
+              "end=left|right|LEFT|right|left|right|middle",
+              "side=before|after|BEFORE|after|beside",
+              "popcount=count 2|COUNT $many|count|what 1",
+              "posoption=rank $index|rank -$digit|count $many|count 0|maxlen $many|rank",
+              "listother=del $list|set c v|sadd c m|type $list|rename $list $list|get $list"
+                  + "|copy $list $list replace|expire $list 1000|persist $list|hlen $list|dbsize",
               "text=''|$letter$letter$letter|$letter$letter$letter$letter$letter$letter$letter",
               "letter=a|c|g|t",
               "lcsoption=len|IDX|withmatchlen|withmatchlen|minmatchlen 2|minmatchlen $index")
@@ -143,7 +166,7 @@ record GenericCalls(SplittableRandom random, String template) {
   };
 
   /** A missing word makes other errors in these, and no call whose reply is open. */
-  private static final Pattern DAMAGED = Pattern.compile("(bit|geo|lcs).*");
+  private static final Pattern DAMAGED = Pattern.compile("(bit|geo|lcs|lpos|lm|.pop|linsert).*");
 
   List<Bytes> next() {
     List<String> words = new ArrayList<>(List.of(expand(template).split(" +", 0)));

@@ -15,6 +15,7 @@ import io.raftwood.redis.GenericCommand;
 import io.raftwood.redis.ObjectRead;
 import io.raftwood.redis.ObjectWrite;
 import io.raftwood.redis.RedisCommand;
+import io.raftwood.redis.RedisLimits;
 import io.raftwood.redis.RedisListing;
 import io.raftwood.redis.RedisRead;
 import io.raftwood.redis.RedisSyntaxException;
@@ -34,6 +35,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -86,7 +88,14 @@ class RedisMachinePropertyTest {
         arguments(named("HyperLogLogs", HyperLogLogCommands.ALL), GenericCalls.OF_HYPERLOGLOGS),
         arguments(named("geo", GeoCommands.ALL), GenericCalls.OF_GEO),
         arguments(named("SORT", SortCommand.ALL), GenericCalls.OF_SORT),
+        arguments(named("lists", listCommands()), GenericCalls.OF_LISTS),
         arguments(named("LCS", LcsCommand.ALL), GenericCalls.OF_LCS));
+  }
+
+  private static List<CommandSpec> listCommands() {
+    return Stream.of(QueueCommands.ALL, ListReads.ALL, ListEdits.ALL)
+        .flatMap(List::stream)
+        .toList();
   }
 
   private void playRounds(int level, int rounds) {
@@ -152,7 +161,9 @@ class RedisMachinePropertyTest {
       arguments.add(Bytes.utf8(Integer.toString(words.size())));
       arguments.addAll(words);
     }
-    return CommandTable.parse(arguments).orElseThrow();
+    return RedisLimits.callBytes(arguments) > RedisLimits.CALL_BYTES_MAX
+        ? script()
+        : CommandTable.parse(arguments).orElseThrow();
   }
 
   /** The next call that the syntax accepts. */
