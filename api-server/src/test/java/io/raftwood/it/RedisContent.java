@@ -57,6 +57,7 @@ final class RedisContent {
       case "hash" -> "HGETALL ?";
       case "set" -> "SMEMBERS ?";
       case "zset" -> "ZRANGE ? 0 -1 WITHSCORES";
+      case "list" -> "LRANGE ? 0 -1";
       default -> "GET ?";
     };
   }

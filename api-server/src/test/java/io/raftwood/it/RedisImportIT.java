@@ -72,7 +72,7 @@ class RedisImportIT {
   }
 
   @Test
-  void allFourTypesArriveExactly() throws IOException {
+  void allTypesArriveExactly() throws IOException {
     String binary = "\0\r\n\u00ff $";
     ask(port, "MSET", binary, binary, "empty", "", "k".repeat(KvLimits.KEY_BYTES_MAX), "v");
     ask(port, "HSET", "h" + binary, binary, "", "", binary);
@@ -83,32 +83,35 @@ class RedisImportIT {
       source("ZADD " + key + " inf a -inf b 0.1 c 4.9e-324 d 1.7976931348623157e308 e -3 f");
       source("PEXPIRE " + key + " 9876543");
     }
-    assertAllArrives("12 keys written, 0 kept as they were, 0 gone meanwhile, 0 left out");
+    ask(port, "RPUSH", "l", binary, "", binary);
+    fill("'RPUSH', 'list', i % 7", "'LPUSH', 'thousands', i");
+    source("LTRIM thousands 0 1999", "PEXPIRE list 9876543");
+    assertAllArrives("15 keys written, 0 kept as they were, 0 gone meanwhile, 0 left out");
     assertThat(directory).isDirectoryNotContaining("glob:**/state*");
   }
 
   @Test
   void whatCannotBeTakenIsNamedAndNoPartOfItStays() throws IOException {
-    source("SET good v", "RPUSH l1 a", "RPUSH l2 a", "XADD x * f v", "SELECT 3", "SET other v");
+    source("SET good v", "XADD x * f v", "SELECT 3", "SET other v");
     source("SETRANGE long " + KvLimits.FIRST_VALUE_BYTES_MAX + " v");
     ask(port, "MSET", "", "v", "k".repeat(KvLimits.KEY_BYTES_MAX + 1), "v");
     ask(port, "HSET", "hash", "a", "v", "b", "v".repeat(KvLimits.FIRST_VALUE_BYTES_MAX + 1));
-    fill("'SADD', 'set', i");
+    fill("'SADD', 'set', i", "'RPUSH', 'list', i");
+    ask(port, "RPUSH", "list", "v".repeat(KvLimits.LIST_ELEMENT_BYTES_MAX + 1));
     ask(port, "SADD", "set", "m".repeat(KvLimits.ELEMENT_BYTES_MAX + 1));
     assertThat(run(1))
         .contains(
             "1 key written",
-            "8 left out",
+            "7 left out",
             "1 key ('x'): Raftwood has no type stream",
             "1 key of database 3")
-        .containsPattern("2 keys .*no type list")
         .containsPattern("2 keys .*name is empty or too long")
-        .containsPattern("3 keys .*value or element is too long");
+        .containsPattern("4 keys .*value or element is too long");
     assertThat(Files.readAllLines(directory.resolve("state.left-out")))
-        .hasSize(8)
-        .contains("{\"key\":\"l2\",\"why\":\"Raftwood has no type list\"}");
+        .hasSize(7)
+        .contains("{\"key\":\"list\",\"why\":\"a value or element is too long\"}");
     assertThat(target("DBSIZE")).isEqualTo(":1");
-    assertThat(from(relay.address() + "/3", 1)).contains("1 key written", "9 keys of database 0");
+    assertThat(from(relay.address() + "/3", 1)).contains("1 key written", "8 keys of database 0");
     assertThat(from(relay.address() + "/99", 1)).contains("DB index is out of range");
   }
 
@@ -129,7 +132,8 @@ class RedisImportIT {
   void allDatabasesKeepTheirNumbersAcrossAnInterruption() throws IOException {
     restart("--databases", "20");
     source("SET k 0", "HSET set f 0", "SELECT 1", "SET k 1", "SELECT 16", "SET k 16");
-    source("SELECT 15", "SET k 15 EX 9000", "RPUSH list a");
+    source(
+        "SELECT 15", "SET k 15 EX 9000", "SETRANGE long " + KvLimits.FIRST_VALUE_BYTES_MAX + " v");
     source("SELECT 2", "EVAL 'for i = 1, 2500 do redis.call(\"SADD\", \"set\", i) end' 0");
     interruptAtSecond("SSCAN", "--all-databases");
     assertThat(target("SELECT 2", "SCARD set")).isNotIn(":0", ":2500");
@@ -138,8 +142,8 @@ class RedisImportIT {
         .contains("resuming after 3 keys", "5 keys written, 0 kept", "1 key of database 16")
         .doesNotContain("of database 15");
     assertThat(Files.readAllLines(directory.resolve("state.left-out")))
-        .containsExactly("{\"db\":15,\"key\":\"list\",\"why\":\"Raftwood has no type list\"}");
-    source("SELECT 15", "DEL list");
+        .containsExactly("{\"db\":15,\"key\":\"long\",\"why\":\"a value or element is too long\"}");
+    source("SELECT 15", "DEL long");
     for (int database = 0; database < KvLimits.DATABASES; database++) {
       assertThat(RedisContent.of(targetPort, database)).isEqualTo(RedisContent.of(port, database));
     }
@@ -225,7 +229,7 @@ class RedisImportIT {
 
   @Test
   void whatAnEarlierRunLeftOutIsNotForgotten() throws IOException {
-    fill("'RPUSH', i, i");
+    fill("'SET', string.rep('k', 65536) .. i, i");
     interruptAtSecond("SCAN");
     assertThat(run(1)).contains("resuming", "2500 left out");
     assertThat(Files.readAllLines(directory.resolve("state.left-out"))).hasSize(2500);

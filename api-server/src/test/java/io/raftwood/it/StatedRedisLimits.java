@@ -25,7 +25,7 @@ final class StatedRedisLimits {
   private StatedRedisLimits() {}
 
   static List<StatedLimit> all() {
-    return Stream.of(strings(), objects(), transactions(), scripts(), listings())
+    return Stream.of(strings(), objects(), lists(), transactions(), scripts(), listings())
         .flatMap(List::stream)
         .toList();
   }
@@ -105,6 +105,15 @@ final class StatedRedisLimits {
             MIB + 1,
             TOO_LONG,
             n -> redis("ZPOPMIN", "queue").after(redis("ZADD", "queue", "1", text(n)))));
+  }
+
+  private static List<StatedLimit> lists() {
+    int element = 8_000_000;
+    return List.of(
+        exact("redis element of a list", element, "at most", n -> redis("RPUSH", "l", text(n))),
+        exact("redis elements of RPUSH", MANY, "at most", n -> many("RPUSH many", n, i -> "" + i)),
+        largest(
+            "redis LPOP", () -> redis("LPOP", "job").after(redis("RPUSH", "job", text(element)))));
   }
 
   private static List<StatedLimit> transactions() {

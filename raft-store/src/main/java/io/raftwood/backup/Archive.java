@@ -74,7 +74,7 @@ public interface Archive {
     KEPT,
     /** Its time was over; nothing changed. */
     EXPIRED,
-    /** Its table holds records of another kind; nothing changed. */
+    /** Its name is of another kind, or its list lacks the elements before it; nothing changed. */
     REFUSED
   }
 }

@@ -14,6 +14,7 @@ import io.raftwood.bytes.MalformedBytesException;
  * @param created its group's revision when it was made: tells it from others that had its name
  * @param modRevision its group's revision at the last write
  * @param expiryMillis replicated time from which on it counts as absent; 0 = never
+ * @param element of a list a {@link ListIndex}
  * @param value of a set's member empty, of a sorted set's member a {@link ScoreValue}
  */
 public record ElementItem(
@@ -96,7 +97,8 @@ public record ElementItem(
       case HASH -> value.length() <= KvLimits.FIRST_VALUE_BYTES_MAX;
       case SET -> value.isEmpty();
       case SORTED_SET -> value.length() == Double.BYTES && isScore(value);
-      case LIST, STREAM -> false;
+      case LIST -> ListIndex.isOne(element) && value.length() <= KvLimits.LIST_ELEMENT_BYTES_MAX;
+      case STREAM -> false;
     };
   }
 

@@ -5,6 +5,7 @@ import io.raftwood.cli.text.PrintableBytes;
 import io.raftwood.json.JsonWriter;
 import io.raftwood.json.MalformedJsonException;
 import io.raftwood.kv.ElementItem;
+import io.raftwood.kv.ListIndex;
 import io.raftwood.kv.ObjectType;
 import io.raftwood.kv.ScoreValue;
 import java.util.regex.Pattern;
@@ -21,12 +22,17 @@ final class ElementLines {
 
   static String of(int database, ElementItem item) {
     JsonWriter line = ItemLines.begin(ELEMENT, database).put("type", item.type().word());
-    line.put("key", item.object()).put("element", item.element());
+    line.put("key", item.object());
+    if (item.type() == ObjectType.LIST) {
+      line.put("index", ListIndex.index(item.element()));
+    } else {
+      line.put("element", item.element());
+    }
     line.put("revision", item.modRevision());
     if (item.expiryMillis() != 0) {
       line.put("expires", item.expiryMillis());
     }
-    if (item.type() == ObjectType.HASH) {
+    if (item.type() == ObjectType.HASH || item.type() == ObjectType.LIST) {
       line.put("value", item.value());
     } else if (item.type() == ObjectType.SORTED_SET) {
       line.literal("score", text(ScoreValue.score(item.value())));

@@ -8,6 +8,7 @@ import io.raftwood.json.JsonObjectText;
 import io.raftwood.json.MalformedJsonException;
 import io.raftwood.kv.ElementItem;
 import io.raftwood.kv.KvLimits;
+import io.raftwood.kv.ListIndex;
 import io.raftwood.kv.ObjectType;
 import io.raftwood.kv.RecordId;
 import io.raftwood.kv.RecordItem;
@@ -53,6 +54,7 @@ final class ExportedLine {
                   "type",
                   "key",
                   "element",
+                  "index",
                   "revision",
                   "expires",
                   "value",
@@ -157,14 +159,18 @@ final class ExportedLine {
                     new MalformedJsonException(
                         "type " + PrintableBytes.escaped(word) + " is unknown"));
     Bytes key = bytes("key", 1, KvLimits.KEY_BYTES_MAX);
-    Bytes element = bytes("element", 0, KvLimits.ELEMENT_BYTES_MAX);
+    Bytes element =
+        type == ObjectType.LIST
+            ? ListIndex.of(whole("index", 0, ListIndex.MAX).orElseThrow(() -> missing("index")))
+            : bytes("element", 0, KvLimits.ELEMENT_BYTES_MAX);
     long expires = whole("expires", 0, Long.MAX_VALUE).orElse(0L);
     Bytes value =
         switch (type) {
           case HASH -> bytes("value", 0, KvLimits.FIRST_VALUE_BYTES_MAX);
           case SET -> Bytes.EMPTY;
           case SORTED_SET -> ElementLines.score(said("score").orElseThrow(() -> missing("score")));
-          case LIST, STREAM -> throw new MalformedJsonException("type " + word + " is unknown");
+          case LIST -> bytes("value", 0, KvLimits.LIST_ELEMENT_BYTES_MAX);
+          case STREAM -> throw new MalformedJsonException("type " + word + " is unknown");
         };
     return new ElementItem(type, key, 0, 0, expires, element, value);
   }

@@ -203,7 +203,7 @@ public final class ImportCommand implements Callable<Integer> {
           ExitCode.FAILED,
           "rejected "
               + Plural.of(sink.refused(), "record")
-              + ": a table of the same name is of another kind here");
+              + ": a table of the same name is of another kind here, or a list lacks the elements before");
     }
     return ExitCode.OK;
   }

@@ -66,8 +66,8 @@ final class RedisImport {
     this.evictionAllowed = from.allowsEviction();
     this.before = new RedisInfo(source);
     this.headroom = new RedisHeadroom(source, before, evictionAllowed);
-    this.reads = new RedisReads(source, headroom, position);
     this.target = new TargetKeys(session);
+    this.reads = new RedisReads(source, headroom, position, target::has);
     this.sink = new ImportSink(session, overwrite);
   }
 

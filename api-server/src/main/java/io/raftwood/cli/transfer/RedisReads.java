@@ -7,6 +7,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.cli.text.PrintableBytes;
 import io.raftwood.cli.transfer.RedisKey.Piece;
 import io.raftwood.kv.KvLimits;
+import io.raftwood.kv.ListIndex;
 import io.raftwood.kv.ObjectType;
 import io.raftwood.kv.ScoreValue;
 import io.raftwood.redis.RedisDoubles;
@@ -18,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Reads keys of a Redis, many in each pipeline. A key that is missing from a result was reported to
@@ -42,14 +44,20 @@ final class RedisReads {
   private final RedisSource source;
   private final RedisHeadroom headroom;
   private final RedisPosition position;
+  private final Predicate<ObjectType> wanted;
   private final boolean saysMoments;
   private final boolean fieldsExpire;
   private boolean refusesMulti;
 
-  RedisReads(RedisSource source, RedisHeadroom headroom, RedisPosition position) {
+  RedisReads(
+      RedisSource source,
+      RedisHeadroom headroom,
+      RedisPosition position,
+      Predicate<ObjectType> wanted) {
     this.source = source;
     this.headroom = headroom;
     this.position = position;
+    this.wanted = wanted;
     this.saysMoments = source.knows("PEXPIRETIME");
     this.fieldsExpire = source.knows("HPTTL");
   }
@@ -97,7 +105,8 @@ final class RedisReads {
         continue;
       }
       String word = source.text(reply);
-      Optional<ObjectType> type = ObjectType.of(word).filter(one -> !one.isSequence());
+      Optional<ObjectType> type =
+          ObjectType.of(word).filter(one -> one != ObjectType.STREAM).filter(wanted);
       if (type.isPresent() || word.equals("string")) {
         types.put(name, type);
       } else if (word.equals("none")) {
@@ -122,6 +131,9 @@ final class RedisReads {
   private static List<Bytes> reading(RedisKey key, String cursor) {
     if (key.type().isEmpty()) {
       return call("GET", key.name());
+    }
+    if (key.type().get() == ObjectType.LIST) {
+      return call("LRANGE", key.name(), cursor, Long.parseLong(cursor) + key.pieceElements() - 1);
     }
     String command =
         switch (key.type().get()) {
@@ -166,7 +178,7 @@ final class RedisReads {
       List<RedisReply> four = replies.subList(4 * i, 4 * i + 4);
       if (four.stream().noneMatch(reply -> isRefused(key.name(), reply))) {
         four.subList(0, 3).forEach(source::text);
-        piece(key, source.parts(four.get(3)).iterator()).ifPresent(pieces::add);
+        piece(key, FIRST_CURSOR, source.parts(four.get(3)).iterator()).ifPresent(pieces::add);
       }
     }
     return Optional.of(pieces);
@@ -187,7 +199,7 @@ final class RedisReads {
       List<RedisReply> three = List.of(replies.next(), replies.next(), replies.next());
       if (three.stream().noneMatch(reply -> isRefused(key.name(), reply))
           && isSameExpiry(source.number(three.get(0)), source.number(three.get(2)))) {
-        piece(key, three.iterator()).ifPresent(pieces::add);
+        piece(key, FIRST_CURSOR, three.iterator()).ifPresent(pieces::add);
       }
     }
     return pieces;
@@ -214,7 +226,7 @@ final class RedisReads {
       value.raw(whole ? source.bytes(range) : Bytes.EMPTY);
     }
     return endWatch() && whole
-        ? piece(key, List.of(expiry, new RedisReply.Bulk(value.toBytes())).iterator())
+        ? piece(key, FIRST_CURSOR, List.of(expiry, new RedisReply.Bulk(value.toBytes())).iterator())
         : Optional.empty();
   }
 
@@ -227,7 +239,7 @@ final class RedisReads {
   /** A piece of the key that is watched. */
   Optional<Piece> at(RedisKey key, String cursor) {
     Optional<Piece> piece =
-        piece(key, headroom.pipeline(List.of(expiry(key), reading(key, cursor))));
+        piece(key, cursor, headroom.pipeline(List.of(expiry(key), reading(key, cursor))));
     return withLastingFields(piece.stream().toList()).stream().findFirst();
   }
 
@@ -238,7 +250,7 @@ final class RedisReads {
     return !done.equals(RedisReply.NO_ARRAY) && source.parts(done).isEmpty();
   }
 
-  private Optional<Piece> piece(RedisKey key, Iterator<RedisReply> replies) {
+  private Optional<Piece> piece(RedisKey key, String cursor, Iterator<RedisReply> replies) {
     RedisReply expiry = replies.next();
     RedisReply content = replies.next();
     // Whether a key is gone, or just being made anew, is seen when it is looked at again.
@@ -256,8 +268,31 @@ final class RedisReads {
           new Piece(key, expiryMillis, FIRST_CURSOR, Map.of(Bytes.EMPTY, source.bytes(content))));
     }
     List<RedisReply> page = source.parts(content);
+    if (key.type().get() == ObjectType.LIST) {
+      return pieceOfList(key, expiryMillis, Long.parseLong(cursor), page);
+    }
     return values(key, source.parts(page.get(1)))
         .map(values -> new Piece(key, expiryMillis, source.text(page.get(0)), values));
+  }
+
+  /** The cursor of a list is the index of its next element. */
+  private Optional<Piece> pieceOfList(
+      RedisKey key, long expiryMillis, long first, List<RedisReply> elements) {
+    Map<Bytes, Bytes> values = new LinkedHashMap<>();
+    for (RedisReply element : elements) {
+      if (isRefused(key.name(), element)) {
+        return Optional.empty();
+      }
+      Bytes value = source.bytes(element);
+      if (value.length() > KvLimits.LIST_ELEMENT_BYTES_MAX) {
+        position.leftOut(key.name(), LONG_VALUE);
+        return Optional.empty();
+      }
+      values.put(ListIndex.of(first + values.size()), value);
+    }
+    boolean last = values.size() < key.pieceElements();
+    String next = last ? FIRST_CURSOR : Long.toString(first + values.size());
+    return Optional.of(new Piece(key, expiryMillis, next, values));
   }
 
   private Optional<Map<Bytes, Bytes>> values(RedisKey key, List<RedisReply> words) {

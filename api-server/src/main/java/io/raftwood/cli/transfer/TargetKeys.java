@@ -10,6 +10,7 @@ import io.raftwood.cli.client.WriteOptions;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.kv.KvLimits;
+import io.raftwood.kv.ObjectType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -24,15 +25,30 @@ final class TargetKeys {
 
   private final CommandSession session;
 
+  /** The cluster's feature level; 0 until it is needed. */
+  private int knownLevel;
+
   TargetKeys(CommandSession session) {
     this.session = session;
   }
 
+  /** Whether the cluster's feature level has objects of {@code type}. */
+  boolean has(ObjectType type) {
+    return !type.isSequence() || level() >= type.level();
+  }
+
+  private int level() {
+    if (knownLevel == 0) {
+      ApiRequest request = ApiRequest.read("/admin/status", ClusterSummary.CLUSTER);
+      knownLevel =
+          JSON.parseObject(session.status(request).body().toUtf8()).getIntValue("featureLevel", 1);
+    }
+    return knownLevel;
+  }
+
   /** Older builds ignore the parameter {@code db}, and would remove keys of database 0. */
   void requireDatabases() {
-    ApiRequest request = ApiRequest.read("/admin/status", ClusterSummary.CLUSTER);
-    int level =
-        JSON.parseObject(session.status(request).body().toUtf8()).getIntValue("featureLevel", 1);
+    int level = level();
     if (level < KvLimits.DATABASE_LEVEL) {
       throw new CommandFailedException(
           ExitCode.FAILED,

@@ -18,9 +18,9 @@ final class FuzzInput {
   private static final String PRELUDE =
       "MSET s text n 10\r\nHSET h a 1 b 2.5 c x\r\nSADD t a b c 1\r\nSADD u c d\r\n"
           + "ZADD z 1 a 2 b 2 c inf d -inf e\r\nZADD y 0 a 0 b 0 x\r\nPEXPIRE y 20\r\n"
-          + "PFADD p a b\r\nGEOADD g 13.4 52.5 a 2.3 48.9 b\r\n";
+          + "PFADD p a b\r\nGEOADD g 13.4 52.5 a 2.3 48.9 b\r\nRPUSH l a b 1 a\r\n";
 
-  private static final List<String> KEYS = words("s n h t u z y p g absent");
+  private static final List<String> KEYS = words("s n h t u z y p g l absent");
 
   private static final List<String> NUMBERS =
       words(

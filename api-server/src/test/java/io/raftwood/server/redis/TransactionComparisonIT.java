@@ -42,6 +42,7 @@ class TransactionComparisonIT {
           "SETNX k 1",
           "HSET k f 1",
           "SADD k 1",
+          "RPUSH k 1 2",
           "SELECT d");
   private static final List<String> OTHERS =
       List.of(
@@ -67,6 +68,14 @@ class TransactionComparisonIT {
           "SREM k 1",
           "HGET k f",
           "SCARD k",
+          "LPOP k",
+          "RPOP k 3",
+          "LMPOP 2 k k LEFT",
+          "LMOVE k k LEFT RIGHT",
+          "LREM k -1 1",
+          "LTRIM k 0 1",
+          "LINSERT k AFTER 2 1",
+          "LRANGE k 0 -1",
           "EVAL return(redis.pcall('incr',KEYS[1])) 1 k",
           "EVAL_RO return(redis.call('get',KEYS[1])) 1 k",
           "PING",

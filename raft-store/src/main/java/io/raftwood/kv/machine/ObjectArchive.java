@@ -59,12 +59,9 @@ final class ObjectArchive {
   /** Takes what stands behind {@code last} in an object, which may be gone. */
   private static Optional<Bytes> takeRest(
       StorageView view, int slot, Bytes object, Bytes last, PageBuilder page) {
-    Optional<ObjectRow> row = ObjectRow.find(view, object);
-    if (row.isEmpty()) {
-      return Optional.empty();
-    }
-    Bytes next = ObjectKeys.element(row.get().number(), last).concat(Bytes.of(0));
-    return takeElements(view, slot, object, row.get(), next, page);
+    return ObjectRow.find(view, object)
+        .flatMap(row -> takeObject(new FoundObject(view, row), object, Optional.of(last), page))
+        .map(element -> place(slot, object, element));
   }
 
   private static Optional<Bytes> takeObjects(
@@ -73,20 +70,33 @@ final class ObjectArchive {
       while (cursor.next()) {
         ObjectRow row = ObjectRow.decode(cursor.value());
         Bytes object = ObjectKeys.name(cursor.key());
-        Bytes first = ObjectKeys.elements(row.number(), 0).from();
-        Optional<Bytes> end = takeElements(view, slot, object, row, first, page);
+        Optional<Bytes> end =
+            takeObject(new FoundObject(view, row), object, Optional.empty(), page);
         if (end.isPresent()) {
-          return end;
+          return Optional.of(place(slot, object, end.get()));
         }
       }
     }
     return Optional.empty();
   }
 
+  /** Takes the elements behind {@code last} until they end, or the page does: then the last one. */
+  private static Optional<Bytes> takeObject(
+      FoundObject found, Bytes object, Optional<Bytes> last, PageBuilder page) {
+    return switch (found.type()) {
+      case LIST -> ListArchive.take(new FoundList(found), object, last, page);
+      default -> takeElements(found, object, last, page);
+    };
+  }
+
   private static Optional<Bytes> takeElements(
-      StorageView view, int slot, Bytes object, ObjectRow row, Bytes from, PageBuilder page) {
-    KeyRange elements = new KeyRange(from, ObjectKeys.elements(row.number(), 0).to());
-    try (StorageCursor cursor = view.scan(elements)) {
+      FoundObject found, Bytes object, Optional<Bytes> last, PageBuilder page) {
+    ObjectRow row = found.row();
+    KeyRange all = ObjectKeys.elements(row.number(), 0);
+    Bytes from =
+        last.map(element -> ObjectKeys.element(row.number(), element).concat(Bytes.of(0)))
+            .orElse(all.from());
+    try (StorageCursor cursor = found.view().scan(new KeyRange(from, all.to()))) {
       while (cursor.next()) {
         Bytes element = ObjectKeys.elementOf(cursor.key());
         page.add(
@@ -100,7 +110,7 @@ final class ObjectArchive {
                     FoundObject.value(cursor.value()))
                 .encode());
         if (page.isFull()) {
-          return Optional.of(place(slot, object, element));
+          return Optional.of(element);
         }
       }
     }
@@ -121,7 +131,13 @@ final class ObjectArchive {
             ? beside(rule, object, item)
             : begin(context, rule, object, item);
     if (landing == Landing.WRITTEN) {
-      object.put(item.element(), item.value());
+      landing =
+          switch (item.type()) {
+            case LIST -> ListArchive.put(new StoredList(object), rule, item);
+            default -> putElement(object, rule, item);
+          };
+    }
+    if (landing == Landing.WRITTEN) {
       boolean restores = rule == RestoreRule.RESTORE;
       object.save(restores ? Math.max(last, item.modRevision()) : context.revision());
     }
@@ -140,18 +156,21 @@ final class ObjectArchive {
     return Landing.WRITTEN;
   }
 
-  /** What becomes of an item beside the object that has its name. */
+  /** Whether an item may be written into the object that has its name. */
   private static Landing beside(RestoreRule rule, StoredObject object, ElementItem item) {
     ObjectRow there = object.row().orElseThrow();
     if (rule == RestoreRule.RESTORE && there.created() != item.created()) {
       // Somebody has made another one of that name meanwhile.
       return Landing.KEPT;
     }
-    if (there.type() != item.type()) {
-      return Landing.REFUSED;
+    return there.type() == item.type() ? Landing.WRITTEN : Landing.REFUSED;
+  }
+
+  private static Landing putElement(StoredObject object, RestoreRule rule, ElementItem item) {
+    if (rule != RestoreRule.OVERWRITE && object.found().orElseThrow().has(item.element())) {
+      return Landing.KEPT;
     }
-    boolean stays =
-        rule != RestoreRule.OVERWRITE && object.found().orElseThrow().has(item.element());
-    return stays ? Landing.KEPT : Landing.WRITTEN;
+    object.put(item.element(), item.value());
+    return Landing.WRITTEN;
   }
 }

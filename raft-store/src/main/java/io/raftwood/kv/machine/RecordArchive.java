@@ -181,7 +181,9 @@ public final class RecordArchive implements Archive {
     if (DatabaseItem.decode(item).database() != 0) {
       return KvLimits.DATABASE_LEVEL;
     }
-    return ElementItem.isOne(item) ? KvLimits.OBJECT_LEVEL : RecordItem.decode(item).level();
+    return ElementItem.isOne(item)
+        ? ElementItem.decode(item).type().level()
+        : RecordItem.decode(item).level();
   }
 
   @Override

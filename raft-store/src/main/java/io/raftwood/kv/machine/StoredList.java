@@ -68,6 +68,7 @@ public record StoredList(StoredObject object) {
     ObjectRow old = object.row().orElseThrow();
     object.begin(ObjectType.LIST, old.created());
     object.expireAt(old.expiryMillis());
+    object.reshape(0, Bytes.EMPTY, old.detail());
     push(ListEnd.RIGHT, values);
   }
 
@@ -80,6 +81,7 @@ public record StoredList(StoredObject object) {
   }
 
   private void reshape(long first, long size) {
-    object.reshape(size, new ByteWriter(Long.BYTES).u64(first).toBytes(), Bytes.EMPTY);
+    Bytes floor = new ByteWriter(Long.BYTES).u64(first).toBytes();
+    object.reshape(size, floor, object.row().orElseThrow().detail());
   }
 }
