@@ -6,6 +6,7 @@ import io.raftwood.backup.BackupViews;
 import io.raftwood.backup.Backups;
 import io.raftwood.backup.ReplicatedRestoreStore;
 import io.raftwood.cache.ReplicatedCacheStore;
+import io.raftwood.change.SharedRoom;
 import io.raftwood.kv.KvGroups;
 import io.raftwood.kv.ReplicatedKvGroups;
 import io.raftwood.kv.ReplicatedKvStore;
@@ -26,7 +27,6 @@ import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.ReplicaDiskSpace;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
-import io.raftwood.raft.apply.ChangeSource;
 import io.raftwood.raft.entry.KernelCommand;
 import io.raftwood.raft.failure.OverloadedException;
 import io.raftwood.raft.jraft.JRaftGroup;
@@ -65,8 +65,6 @@ import io.raftwood.server.warmup.WarmUpStatus;
 import io.raftwood.storage.rocksdb.RocksDbTabletStore;
 import io.raftwood.tls.TlsIdentity;
 import io.raftwood.tree.ReplicatedTreeStore;
-import io.raftwood.watch.ChangeService;
-import io.raftwood.watch.NodeChanges;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -77,7 +75,6 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -113,7 +110,7 @@ public final class ServerNode implements AutoCloseable {
   private final NodeLevels levels;
   private final CacheMembership cache;
   private final BackupViews backups;
-  private final NodeChanges changes;
+  private final NodeFeeds feeds;
   private final ThreadPoolExecutor longQueries = longQueries();
   private final DiskGuard disk;
   private final HttpEndpoint http;
@@ -150,11 +147,7 @@ public final class ServerNode implements AutoCloseable {
         new ReplicaHost(
             runtime,
             ConfigTranslation.groups(config.raft(), config.storage()),
-            new ReplicaHost.Disk(
-                directory.resolve(RAFT),
-                tablets,
-                group -> new ReplicaDiskSpace(disk::room, () -> rooms.of(group)),
-                config.watch().memory()),
+            replicaDisk(config, directory, rooms),
             machines,
             cluster,
             new AdmissionBudget(config.raft().queueBytesMax()),
@@ -179,7 +172,7 @@ public final class ServerNode implements AutoCloseable {
     warmUp = new WarmUp(directory, config.node().warmUp(), runtime);
     handover = new LeadershipHandover(replicas, board.warming()::contains);
     RequestRouter router = router(config, cluster, board);
-    changes = changes(config, cluster);
+    feeds = NodeFeeds.start(config, cluster, runtime, replicas, longQueries);
     show(registry, machines.trees(), lag, cluster);
     DivergenceAlarms alarms = new DivergenceAlarms(cluster, System::nanoTime, registry);
     backups = NodeBackups.views(replicas, membership, registry);
@@ -220,7 +213,16 @@ public final class ServerNode implements AutoCloseable {
     DiskMetrics.register(disk, replicas, registry);
     trees.register(registry, replicas);
     SyncMetrics.register(lag, registry);
-    ChangeMetrics.register(changes, replicas, registry);
+    ChangeMetrics.register(feeds.records(), replicas, registry);
+  }
+
+  private ReplicaHost.Disk replicaDisk(ServerConfig config, Path directory, GroupDiskSpace rooms) {
+    return new ReplicaHost.Disk(
+        directory.resolve(RAFT),
+        tablets,
+        group -> new ReplicaDiskSpace(disk::room, () -> rooms.of(group)),
+        config.watch().memory(),
+        new SharedRoom(config.watch().eventMemory()));
   }
 
   private void serveCli(ServerConfig config) {
@@ -258,14 +260,6 @@ public final class ServerNode implements AutoCloseable {
         ConfigTranslation.staleAfter(config),
         ConfigTranslation.leaderSilence(config),
         levels.rules(query -> !QueryCost.isLong(query)));
-  }
-
-  private NodeChanges changes(ServerConfig config, ClusterDirectory cluster) {
-    Function<String, Optional<ChangeSource>> sources =
-        group -> replicas.replica(group).map(ChangeSource.class::cast);
-    runtime.serve(PeerMessageKind.CHANGES, new ChangeService(sources, longQueries));
-    return new NodeChanges(
-        config.node().name(), cluster::map, sources, runtime.transport(), config.watch().memory());
   }
 
   private static CacheService cacheService(
@@ -351,7 +345,7 @@ public final class ServerNode implements AutoCloseable {
         new Backups(backups, new ReplicatedRestoreStore(restored, GroupMachines.ARCHIVES)),
         router::bundle,
         router,
-        changes,
+        feeds.records(),
         new ReplicatedRedisStore(router, groups, database -> false));
   }
 
@@ -435,7 +429,7 @@ public final class ServerNode implements AutoCloseable {
     membership.close();
     disk.close();
     cache.close();
-    changes.close();
+    feeds.close();
     longQueries.shutdown();
     backups.close();
     replicas.close();

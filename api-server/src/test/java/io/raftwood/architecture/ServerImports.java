@@ -336,6 +336,7 @@ final class ServerImports {
           row(
               "server.recovery",
               "bytes",
+              "change",
               "cluster",
               "cluster.command",
               "cluster.formation",

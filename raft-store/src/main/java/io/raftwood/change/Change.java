@@ -53,7 +53,7 @@ public record Change(
 
   /** Whether the value is too long to be here: it is to be read where the record is. */
   public boolean valueApart() {
-    return valueBytes > VALUE_BYTES_MAX;
+    return ChangeLayout.kept(kind, valueBytes) < valueBytes;
   }
 
   /** Whether all of {@link #table} has changed. */

@@ -16,15 +16,22 @@ import java.util.Set;
  */
 public record ChangeFilter(
     Set<ChangeKind> kinds, Optional<Bytes> table, Bytes name, boolean exact) {
-  /** All changes. */
-  public static final ChangeFilter ALL =
-      new ChangeFilter(EnumSet.allOf(ChangeKind.class), Optional.empty(), Bytes.EMPTY, false);
+  /** All changes of records. */
+  public static final ChangeFilter ALL = of(EnumSet.range(ChangeKind.KEY, ChangeKind.CACHE));
+
+  /** All {@link Event}s. */
+  public static final ChangeFilter EVENTS = of(EnumSet.of(ChangeKind.OBJECT, ChangeKind.MESSAGE));
 
   public ChangeFilter {
     if (kinds.isEmpty()) {
       throw new IllegalArgumentException("no kind of change");
     }
     kinds = Set.copyOf(kinds);
+  }
+
+  /** All of {@code kinds}. */
+  public static ChangeFilter of(Set<ChangeKind> kinds) {
+    return prefix(kinds, Optional.empty(), Bytes.EMPTY);
   }
 
   /** What begins with {@code prefix}. */

@@ -13,7 +13,11 @@ public enum ChangeKind {
   /** An entry of a tree, or a whole tree. */
   TREE(4),
   /** A key of the cache, a field of a hash there, or a whole hash. */
-  CACHE(5);
+  CACHE(5),
+  /** A Redis key of any type and database: a {@link KeyEvent}. */
+  OBJECT(6),
+  /** A {@link Message}. */
+  MESSAGE(7);
 
   private static final ChangeKind[] BY_NUMBER = values();
 
@@ -26,6 +30,11 @@ public enum ChangeKind {
   /** The number in messages. */
   public int number() {
     return number;
+  }
+
+  /** Whether changes of this kind are {@link Event}s. */
+  public boolean isEvent() {
+    return this == OBJECT || this == MESSAGE;
   }
 
   /** Whether there is one of {@code number}. */

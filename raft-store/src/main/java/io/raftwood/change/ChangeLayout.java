@@ -30,9 +30,9 @@ final class ChangeLayout {
 
   private ChangeLayout() {}
 
-  /** Longer values are read where the record is. */
-  private static int kept(int valueBytes) {
-    return valueBytes > Change.VALUE_BYTES_MAX ? 0 : valueBytes;
+  /** Longer values are read where the record is; a message is nowhere else. */
+  static int kept(ChangeKind kind, int valueBytes) {
+    return valueBytes > Change.VALUE_BYTES_MAX && kind != ChangeKind.MESSAGE ? 0 : valueBytes;
   }
 
   /**
@@ -61,7 +61,7 @@ final class ChangeLayout {
     out.putInt(at + TABLE_BYTES, what.table().length());
     out.putInt(at + NAME_BYTES, what.name().length());
     int end = put(out, put(out, at + HEAD_BYTES, what.table()), what.name());
-    out.put(end, content.row.unsafeArray(), content.valueAt, kept(valueBytes));
+    out.put(end, content.row.unsafeArray(), content.valueAt, kept(what.kind(), valueBytes));
   }
 
   /** What a machine has reported: see {@link ChangeSink#put}. */
@@ -72,7 +72,10 @@ final class ChangeLayout {
 
     /** How many bytes {@link #write} needs. */
     int length() {
-      return HEAD_BYTES + what.table().length() + what.name().length() + kept(valueBytes());
+      return HEAD_BYTES
+          + what.table().length()
+          + what.name().length()
+          + kept(what.kind(), valueBytes());
     }
   }
 
@@ -98,17 +101,27 @@ final class ChangeLayout {
     int table = in.getInt(at + TABLE_BYTES);
     int name = in.getInt(at + NAME_BYTES);
     int value = in.getInt(at + VALUE_BYTES);
-    boolean known = ChangeKind.isKnown(in.get(at + KIND)) && ChangeType.isKnown(type(in, at));
     boolean positive = table >= 0 && name >= 0 && value >= 0;
-    long content = HEAD_BYTES + (long) table + name + kept(value);
-    if (!known
+    if (!isKnown(in, at)
         || !positive
         || in.getLong(at + REVISION) < 0
         || in.getInt(at + NUMBER) < 0
-        || content != length(in, at)) {
+        || HEAD_BYTES + (long) table + name + kept(kind(in, at), value) != length(in, at)) {
       throw new MalformedBytesException("not a change that this version knows");
     }
     return length(in, at);
+  }
+
+  private static boolean isKnown(ByteBuffer in, int at) {
+    if (!ChangeKind.isKnown(in.get(at + KIND)) || !ChangeType.isKnown(type(in, at))) {
+      return false;
+    }
+    long version = in.getLong(at + VERSION);
+    return switch (kind(in, at)) {
+      case OBJECT -> KeyEvent.isKnown(in.getInt(at + TABLE_BYTES), version);
+      case MESSAGE -> Message.isKnown(version) && ChangeType.of(type(in, at)).isPut();
+      default -> true;
+    };
   }
 
   /** The place before the change. */
@@ -166,6 +179,9 @@ final class ChangeLayout {
   }
 
   private static boolean hasValue(ByteBuffer in, int at, ChangeKind kind, int valueBytes) {
+    if (kind.isEvent()) {
+      return kind == ChangeKind.MESSAGE;
+    }
     return kind != ChangeKind.SET_MEMBER
         && in.getInt(at + NAME_BYTES) > 0
         && valueBytes <= Change.VALUE_BYTES_MAX;

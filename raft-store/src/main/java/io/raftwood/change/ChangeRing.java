@@ -17,6 +17,7 @@ public final class ChangeRing {
   private static final int PIECES_LEAST = 8;
 
   private final LongSupplier room;
+  private final Optional<SharedRoom> shared;
   private final ConcurrentNavigableMap<ChangePosition, Piece> pieces =
       new ConcurrentSkipListMap<>();
   private Optional<Piece> last = Optional.empty();
@@ -34,6 +35,12 @@ public final class ChangeRing {
    */
   public ChangeRing(LongSupplier room) {
     this.room = room;
+    this.shared = Optional.empty();
+  }
+
+  ChangeRing(SharedRoom shared) {
+    this.room = () -> Long.MAX_VALUE;
+    this.shared = Optional.of(shared);
   }
 
   /** Some changes one behind the other, so that none is an object of its own. */
@@ -45,6 +52,9 @@ public final class ChangeRing {
     private ChangePosition behind = ChangePosition.FIRST;
 
     private int count;
+
+    /** When it was last added to, by the clock of the {@link SharedRoom}. */
+    private volatile long written;
 
     /** Up to here it may be read. */
     volatile int length;
@@ -111,10 +121,19 @@ public final class ChangeRing {
 
   /** Adds what the commands up to {@code revision} have changed. */
   public void add(PendingChanges changes, long revision) {
+    add(changes.recordBuffer(), revision);
+  }
+
+  /** Adds the events of the commands up to {@code revision}. */
+  public void addEvents(PendingChanges changes, long revision) {
+    add(changes.eventBuffer(), revision);
+  }
+
+  private void add(ChangeBuffer changes, long revision) {
     if (changes.tooMany()) {
       restart(ChangePosition.behind(revision));
     } else {
-      add(changes.buffer(), changes.mark(), ChangePosition.behind(revision));
+      add(changes.buffer(), changes.length(), ChangePosition.behind(revision));
     }
   }
 
@@ -127,15 +146,26 @@ public final class ChangeRing {
     add(changes.buffer(), changes.encoded().length(), next);
   }
 
-  private synchronized void add(ByteBuffer changes, int length, ChangePosition next) {
+  private void add(ByteBuffer changes, int length, ChangePosition next) {
+    if (append(changes, length, next)) {
+      shared.ifPresent(all -> all.grown(this));
+    }
+  }
+
+  /** Whether it has taken more memory. */
+  private synchronized boolean append(ByteBuffer changes, int length, ChangePosition next) {
+    long before = bytes;
     for (int at = 0; at < length; ) {
-      at = pieceFor(changes, at).fill(changes, at, length);
+      Piece piece = pieceFor(changes, at);
+      piece.written = shared.isPresent() ? shared.get().now() : 0;
+      at = piece.fill(changes, at, length);
     }
     end = next;
     if (length > 0) {
       trim();
       listener.run();
     }
+    return bytes > before;
   }
 
   /** A ring for changes from {@code place} on, for {@link #prepend}; it takes no more room. */
@@ -183,15 +213,31 @@ public final class ChangeRing {
   }
 
   private void trim() {
-    while (bytes > room.getAsLong()) {
-      Map.Entry<ChangePosition, Piece> oldest = pieces.firstEntry();
-      if (oldest.getValue() == last.orElseThrow()) {
-        return;
-      }
+    while (bytes > room.getAsLong() && pieces.firstEntry().getValue() != last.orElseThrow()) {
+      dropOldest();
+    }
+  }
+
+  /** Forgets its oldest piece, if it has one. */
+  synchronized void dropOldest() {
+    Map.Entry<ChangePosition, Piece> oldest = pieces.firstEntry();
+    if (oldest != null) {
       begin = oldest.getValue().behind;
       pieces.remove(oldest.getKey());
       bytes -= oldest.getValue().changes.capacity();
+      last = last.filter(piece -> piece != oldest.getValue());
     }
+  }
+
+  /** When its oldest piece was last added to; never if it has none. */
+  long oldestWritten() {
+    Map.Entry<ChangePosition, Piece> oldest = pieces.firstEntry();
+    return oldest == null ? Long.MAX_VALUE : oldest.getValue().written;
+  }
+
+  /** How much memory it takes. */
+  synchronized long bytes() {
+    return bytes;
   }
 
   /** The changes from {@code from} on; empty if the ring does not reach back so far. */

@@ -22,6 +22,16 @@ public interface ChangeSink {
         }
 
         @Override
+        public void event(int database, EventName name, int type, Bytes key) {
+          // nothing to do
+        }
+
+        @Override
+        public void message(Message.Scope scope, Bytes channel, Bytes payload) {
+          // nothing to do
+        }
+
+        @Override
         public Runnable savepoint() {
           return () -> {};
         }
@@ -49,6 +59,30 @@ public interface ChangeSink {
    * @param version the last one; 0 if there are none
    */
   void removed(ChangeTarget what, ChangeType how, long version);
+
+  /**
+   * A command has done {@code name} to a Redis key of this sink's database.
+   *
+   * @param type as {@link KeyEvent#type}
+   */
+  default void event(EventName name, int type, Bytes key) {
+    event(0, name, type, key);
+  }
+
+  /** The same in any database. */
+  void event(int database, EventName name, int type, Bytes key);
+
+  /**
+   * A command publishes a message.
+   *
+   * @param payload up to {@link Message#PAYLOAD_BYTES_MAX}
+   */
+  void message(Message.Scope scope, Bytes channel, Bytes payload);
+
+  /** The sink of a Redis database other than 0. It has events, but no records to watch. */
+  default ChangeSink inDatabase(int database) {
+    return new DatabaseSink(database, this);
+  }
 
   /**
    * Marks what has been reported so far, before a command's first change.

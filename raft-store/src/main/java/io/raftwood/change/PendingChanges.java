@@ -1,35 +1,24 @@
 package io.raftwood.change;
 
 import io.raftwood.bytes.Bytes;
-import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.List;
 
 /**
- * What the commands since the last commit have changed. It is shown when their rows are. Not
- * thread-safe: the group's apply thread has it.
+ * What the commands since the last commit have reported. It is shown when their rows are. Changes
+ * of records and events are kept and numbered apart. Not thread-safe: the group's apply thread has
+ * it.
  */
 public final class PendingChanges implements ChangeSink {
-  private static final int ROOM = 16 << 10;
-
-  /** More than a commit has, unless thousands of very long names go at once: they are not kept. */
-  private static final int BYTES_MAX = 32 << 20;
-
-  /** A buffer that a restore has made larger is not kept. */
-  private static final int KEPT_ROOM_MAX = 1 << 20;
-
-  /** The {@link #mark} when there are too many already. */
-  private static final int TOO_MANY = -1;
-
+  private final ChangeBuffer records = new ChangeBuffer();
+  private final ChangeBuffer events = new ChangeBuffer();
   private final boolean wanted;
-  private ByteBuffer buffer;
-  private int length;
-  private long revision;
-  private int number;
-  private long timeMillis;
-  private boolean tooMany;
+  private boolean eventsWanted;
+  private boolean published;
 
   private PendingChanges(boolean wanted) {
     this.wanted = wanted;
-    this.buffer = ByteBuffer.allocate(wanted ? ROOM : 0);
+    this.eventsWanted = wanted;
   }
 
   /** Nothing has changed yet. */
@@ -42,59 +31,60 @@ public final class PendingChanges implements ChangeSink {
     return new PendingChanges(false);
   }
 
+  /** The next commands are applied at this feature level. */
+  public void atLevel(int level) {
+    eventsWanted = wanted && level >= Event.LEVEL;
+  }
+
   /**
    * The next changes are those of the command that makes {@code revision}.
    *
    * @param clockMillis the group's time
    */
-  public void begin(long commandRevision, long clockMillis) {
-    revision = commandRevision;
-    number = 0;
-    timeMillis = clockMillis;
+  public void begin(long revision, long clockMillis) {
+    records.begin(revision, clockMillis);
+    events.begin(revision, clockMillis);
   }
 
   @Override
   public void put(ChangeTarget what, long version, long expiryMillis, Bytes row, int valueAt) {
-    add(ChangeType.PUT, new ChangeLayout.Content(what, version, expiryMillis, row, valueAt));
+    if (wanted) {
+      records.add(
+          ChangeType.PUT, new ChangeLayout.Content(what, version, expiryMillis, row, valueAt));
+    }
   }
 
   @Override
   public void removed(ChangeTarget what, ChangeType how, long version) {
-    add(how, new ChangeLayout.Content(what, version, 0, Bytes.EMPTY, 0));
+    if (wanted) {
+      records.add(how, new ChangeLayout.Content(what, version, 0, Bytes.EMPTY, 0));
+    }
   }
 
-  private void add(ChangeType type, ChangeLayout.Content content) {
-    if (!wanted || tooMany) {
-      return;
+  @Override
+  public void event(int database, EventName name, int type, Bytes key) {
+    if (eventsWanted) {
+      events.add(ChangeType.PUT, KeyEvent.content(database, name, type, key));
     }
-    int more = content.length();
-    if (length > BYTES_MAX - more) {
-      tooMany = true;
-      return;
-    }
-    if (buffer.capacity() - length < more) {
-      int doubled = Math.min(BYTES_MAX, 2 * buffer.capacity());
-      ByteBuffer larger = ByteBuffer.allocate(Math.max(doubled, length + more));
-      larger.put(0, buffer, 0, length);
-      buffer = larger;
-    }
-    ChangeLayout.write(
-        buffer, length, new ChangePosition(revision, number), timeMillis, type, content);
-    length += more;
-    number++;
   }
 
-  /** How much there is; for {@link #dropBehind}. */
-  public int mark() {
-    return tooMany ? TOO_MANY : length;
+  @Override
+  public void message(Message.Scope scope, Bytes channel, Bytes payload) {
+    if (eventsWanted) {
+      events.add(ChangeType.PUT, Message.content(scope, channel, payload));
+      published = true;
+    }
+  }
+
+  /** How much there is, 0 if nothing; for {@link #dropBehind}. */
+  public long mark() {
+    return (long) events.mark() << Integer.SIZE | Integer.toUnsignedLong(records.mark());
   }
 
   /** Forgets what was reported since {@code mark}: it is not going to be. */
-  public void dropBehind(int mark) {
-    if (mark != TOO_MANY) {
-      length = mark;
-      tooMany = false;
-    }
+  public void dropBehind(long mark) {
+    records.dropBehind((int) mark);
+    events.dropBehind((int) (mark >> Integer.SIZE));
   }
 
   /**
@@ -102,39 +92,47 @@ public final class PendingChanges implements ChangeSink {
    *
    * @param level the group's feature level: nodes below {@link Change#MORE_LEVEL} refuse such marks
    */
-  public void join(int mark, int level) {
-    if (tooMany || level < Change.MORE_LEVEL) {
-      return;
-    }
-    for (int at = mark; at < length; ) {
-      int next = at + ChangeLayout.length(buffer, at);
-      ChangeLayout.setMore(buffer, at, next < length);
-      at = next;
+  public void join(long mark, int level) {
+    if (level >= Change.MORE_LEVEL) {
+      records.join((int) mark);
+      events.join((int) (mark >> Integer.SIZE));
     }
   }
 
   @Override
   public Runnable savepoint() {
-    int mark = mark();
+    long mark = mark();
     return () -> dropBehind(mark);
   }
 
   /** Forgets all. */
   public void clear() {
-    length = 0;
-    tooMany = false;
-    if (buffer.capacity() > KEPT_ROOM_MAX) {
-      buffer = ByteBuffer.allocate(ROOM);
-    }
+    records.clear();
+    events.clear();
+    published = false;
   }
 
-  /** Whether there were more than can be kept: then there is a gap. */
-  boolean tooMany() {
-    return tooMany;
+  /** The events, in their order. */
+  public List<Event> events() {
+    Bytes encoded = Bytes.wrap(Arrays.copyOf(events.buffer().array(), events.length()));
+    return new EncodedChanges(encoded).decode().stream().map(Event::of).toList();
   }
 
-  /** One change behind the other, up to {@link #mark}. */
-  ByteBuffer buffer() {
-    return buffer;
+  /** How many bytes the events take. */
+  public int eventBytes() {
+    return events.length();
+  }
+
+  /** Whether a message was reported, even if it was taken back. */
+  public boolean hasPublished() {
+    return published;
+  }
+
+  ChangeBuffer recordBuffer() {
+    return records;
+  }
+
+  ChangeBuffer eventBuffer() {
+    return events;
   }
 }

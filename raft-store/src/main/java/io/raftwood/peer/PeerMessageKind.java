@@ -26,6 +26,8 @@ public enum PeerMessageKind {
   FEATURE_LEVEL(15),
   /** Changes of a group that the receiver hosts, for those who watch at another node. */
   CHANGES(16),
+  /** The same for its events. */
+  EVENTS(26),
   /** The sender is still warming up. */
   WARMING(17),
   /** How far the sender's copies of snapshots are, and for which it has given up its log. */

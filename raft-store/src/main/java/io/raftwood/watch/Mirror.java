@@ -1,11 +1,9 @@
 package io.raftwood.watch;
 
-import io.raftwood.change.ChangeFilter;
 import io.raftwood.change.ChangePosition;
 import io.raftwood.change.ChangeRing;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
 
 /**
  * The newest changes of a group that has no replica here: fetched again and again from a node that
@@ -33,13 +31,13 @@ final class Mirror {
   /**
    * An empty one.
    *
-   * @param room how many bytes it may take now
+   * @param ring for what it fetches
    * @param thread where it asks
    */
-  Mirror(String group, RemoteChanges others, LongSupplier room, ScheduledExecutorService thread) {
+  Mirror(String group, RemoteChanges others, ChangeRing ring, ScheduledExecutorService thread) {
     this.group = group;
     this.others = others;
-    this.ring = new ChangeRing(room);
+    this.ring = ring;
     this.thread = thread;
   }
 
@@ -56,7 +54,7 @@ final class Mirror {
   void follow() {
     ChangeRequest question =
         begun
-            ? new ChangeRequest.Read(group, fetched, ChangeFilter.ALL, PAGE_BYTES)
+            ? new ChangeRequest.Read(group, fetched, others.history().all(), PAGE_BYTES)
             : new ChangeRequest.End(group);
     boolean anyWillDo = quiet < QUIET_ANSWERS;
     others

@@ -6,23 +6,28 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.Function;
+import java.util.function.IntSupplier;
 
 /** The groups that are followed from afar. Thread-safe. */
 final class Mirrors {
   private final Map<String, Mirror> running = new ConcurrentHashMap<>();
   private final RemoteChanges others;
   private final ScheduledExecutorService thread;
-  private final long bytes;
+  private final Function<IntSupplier, ChangeRing> newRing;
 
   /**
    * None yet.
    *
-   * @param bytes memory for all together
+   * @param newRing makes the ring of a mirror, given how many there are at any time
    * @param thread where they ask
    */
-  Mirrors(RemoteChanges others, long bytes, ScheduledExecutorService thread) {
+  Mirrors(
+      RemoteChanges others,
+      Function<IntSupplier, ChangeRing> newRing,
+      ScheduledExecutorService thread) {
     this.others = others;
-    this.bytes = bytes;
+    this.newRing = newRing;
     this.thread = thread;
   }
 
@@ -37,8 +42,7 @@ final class Mirrors {
         });
     for (String group : groups) {
       if (!running.containsKey(group)) {
-        Mirror mirror =
-            new Mirror(group, others, () -> bytes / Math.max(1, running.size()), thread);
+        Mirror mirror = new Mirror(group, others, newRing.apply(running::size), thread);
         running.put(group, mirror);
         mirror.follow();
       }

@@ -5,6 +5,7 @@ import io.raftwood.change.ChangeFilter;
 import io.raftwood.change.ChangePosition;
 import io.raftwood.change.ChangeRing;
 import io.raftwood.change.ChangeScan;
+import io.raftwood.change.SharedRoom;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.peer.PeerTransport;
 import io.raftwood.raft.Query;
@@ -17,12 +18,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,6 +44,7 @@ public final class NodeChanges implements ChangeFeed, AutoCloseable {
   /** Pages on their way from other nodes; one can have a name of 2 MiB. */
   private static final int FETCHES_MAX = 16;
 
+  private final History history;
   private final Supplier<Optional<ClusterMap>> cluster;
   private final Function<String, Optional<ChangeSource>> replicas;
   private final RemoteChanges others;
@@ -67,25 +71,63 @@ public final class NodeChanges implements ChangeFeed, AutoCloseable {
       Function<String, Optional<ChangeSource>> replicas,
       PeerTransport transport,
       long bytes) {
+    this(
+        History.RECORDS,
+        self,
+        cluster,
+        replicas,
+        transport,
+        mirrors -> new ChangeRing(() -> bytes / Math.max(1, mirrors.getAsInt())));
+  }
+
+  /**
+   * The same for events.
+   *
+   * @param replicas with their rings of events
+   * @param room for the events of groups that have no replica here
+   */
+  public static NodeChanges ofEvents(
+      String self,
+      Supplier<Optional<ClusterMap>> cluster,
+      Function<String, Optional<ChangeSource>> replicas,
+      PeerTransport transport,
+      SharedRoom room) {
+    return new NodeChanges(
+        History.EVENTS, self, cluster, replicas, transport, any -> room.newRing());
+  }
+
+  private NodeChanges(
+      History history,
+      String self,
+      Supplier<Optional<ClusterMap>> cluster,
+      Function<String, Optional<ChangeSource>> replicas,
+      PeerTransport transport,
+      Function<IntSupplier, ChangeRing> newMirrorRing) {
+    this.history = history;
     this.cluster = cluster;
     this.replicas = replicas;
     // While the node stops, entries are still applied, and whoever applies them says so here.
     this.thread =
-        new ScheduledThreadPoolExecutor(
-            1, NodeChanges::thread, new ThreadPoolExecutor.DiscardPolicy());
+        new ScheduledThreadPoolExecutor(1, this::newThread, new ThreadPoolExecutor.DiscardPolicy());
     this.others =
         new RemoteChanges(
+            history,
             transport,
             group -> map().map(groups -> groups.othersWith(group, self)).orElse(List.of()));
-    this.mirrors = new Mirrors(others, bytes, thread);
+    this.mirrors = new Mirrors(others, newMirrorRing, thread);
     this.refill = new Refill(others);
-    this.waker = new WatchNotifier(() -> rings(this::ring), thread);
+    this.waker = new WatchNotifier(() -> rings(this::ring), thread, history.pause());
     thread.scheduleWithFixedDelay(this::look, LOOK_MILLIS, LOOK_MILLIS, TimeUnit.MILLISECONDS);
   }
 
-  private static Thread thread(Runnable task) {
-    Thread thread = new Thread(task, "watch");
-    thread.setDaemon(true);
+  private Thread newThread(Runnable task) {
+    Thread made = new Thread(task, history.thread());
+    made.setDaemon(true);
+    return made;
+  }
+
+  /** Where watchers are woken. */
+  ScheduledExecutorService thread() {
     return thread;
   }
 
@@ -95,7 +137,7 @@ public final class NodeChanges implements ChangeFeed, AutoCloseable {
 
   private Map<String, ChangeRing> rings(Function<String, Optional<ChangeRing>> find) {
     Map<String, ChangeRing> rings = new HashMap<>();
-    groups(ChangeFilter.ALL)
+    groups(history.all())
         .forEach(group -> find.apply(group).ifPresent(ring -> rings.put(group, ring)));
     return rings;
   }
@@ -115,12 +157,15 @@ public final class NodeChanges implements ChangeFeed, AutoCloseable {
   }
 
   private void lookAtGroups() {
-    refill.look(rings(group -> replicas.apply(group).map(ChangeSource::changes)));
+    if (history == History.RECORDS) {
+      // Old events would push new ones of other groups out of the room that they share.
+      refill.look(rings(group -> replicas.apply(group).map(ChangeSource::changes)));
+    }
     if (!waker.isWatched()) {
       mirrors.follow(List.of());
       return;
     }
-    List<String> groups = groups(ChangeFilter.ALL);
+    List<String> groups = groups(history.all());
     mirrors.follow(groups.stream().filter(group -> replicas.apply(group).isEmpty()).toList());
     waker.round();
     if (!groups.equals(known)) {
@@ -214,7 +259,7 @@ public final class NodeChanges implements ChangeFeed, AutoCloseable {
   public Watcher watch(ChangeFilter filter, Runnable wake) {
     boolean first = !waker.isWatched();
     if (first) {
-      known = groups(ChangeFilter.ALL);
+      known = groups(history.all());
     }
     Subscription subscription = new Subscription(filter, wake);
     waker.add(subscription);

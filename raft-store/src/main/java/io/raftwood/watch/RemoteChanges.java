@@ -1,7 +1,6 @@
 package io.raftwood.watch;
 
 import io.raftwood.peer.NodeAddress;
-import io.raftwood.peer.PeerMessageKind;
 import io.raftwood.peer.PeerTransport;
 import io.raftwood.raft.failure.GroupUnavailableException;
 import java.time.Duration;
@@ -18,13 +17,21 @@ import java.util.function.Predicate;
 final class RemoteChanges {
   private static final Duration PATIENCE = Duration.ofSeconds(3);
 
+  private final History history;
   private final PeerTransport transport;
   private final Function<String, List<NodeAddress>> hosts;
 
   /** Asks the nodes that {@code hosts} names for a group. */
-  RemoteChanges(PeerTransport transport, Function<String, List<NodeAddress>> hosts) {
+  RemoteChanges(
+      History history, PeerTransport transport, Function<String, List<NodeAddress>> hosts) {
+    this.history = history;
     this.transport = transport;
     this.hosts = hosts;
+  }
+
+  /** What it asks for. */
+  History history() {
+    return history;
   }
 
   /** Whether there is another node to ask. */
@@ -58,7 +65,7 @@ final class RemoteChanges {
             .orElseGet(() -> CompletableFuture.failedFuture(unavailable()));
       }
       return transport
-          .call(left.get(0), PeerMessageKind.CHANGES, question.encode(), PATIENCE)
+          .call(left.get(0), history.message(), question.encode(), PATIENCE)
           .thenApply(ChangeReply::decode)
           .exceptionally(failure -> new ChangeReply.NotHere())
           .thenCompose(reply -> take(reply, left));

@@ -4,6 +4,7 @@ import io.raftwood.change.ChangePosition;
 import io.raftwood.change.ChangeRing;
 import io.raftwood.change.ChangeScan;
 import io.raftwood.change.ChangeTarget;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -17,25 +18,27 @@ import java.util.function.Supplier;
 /**
  * Wakes those who watch when there is something for them. It walks over new changes in rounds, on a
  * thread of its own: whoever applies entries only says that there are some, and not even that while
- * nobody watches. Between two rounds is a pause, so that many changes make one wake.
+ * nobody watches. Between two rounds may be a pause, so that many changes make one wake.
  */
 final class WatchNotifier {
-  private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
-
+  private final long pauseNanos;
   private final Supplier<Map<String, ChangeRing>> rings;
   private final ScheduledExecutorService thread;
   private final WatchIndex interests = new WatchIndex();
   private final Map<String, Seen> seen = new ConcurrentHashMap<>();
   private final AtomicBoolean due = new AtomicBoolean();
   private volatile boolean watched;
-  private volatile long lastNanos = System.nanoTime() - PAUSE_NANOS;
+  private volatile long lastNanos;
 
   /**
    * Looks at {@code rings}, by the names of their groups.
    *
    * @param thread where the rounds run, and what is woken begins
    */
-  WatchNotifier(Supplier<Map<String, ChangeRing>> rings, ScheduledExecutorService thread) {
+  WatchNotifier(
+      Supplier<Map<String, ChangeRing>> rings, ScheduledExecutorService thread, Duration pause) {
+    this.pauseNanos = pause.toNanos();
+    this.lastNanos = System.nanoTime() - pauseNanos;
     this.rings = rings;
     this.thread = thread;
   }
@@ -85,7 +88,7 @@ final class WatchNotifier {
   /** There are new changes; called by whoever adds them. */
   private void changed() {
     if (watched && due.compareAndSet(false, true)) {
-      long pause = Math.max(0, lastNanos + PAUSE_NANOS - System.nanoTime());
+      long pause = Math.max(0, lastNanos + pauseNanos - System.nanoTime());
       thread.schedule(this::round, pause, TimeUnit.NANOSECONDS);
     }
   }

@@ -28,6 +28,9 @@ record WatchedGroups(ClusterMap map) {
     if (CacheRoster.names(group.name()) || kind == ChangeKind.CACHE) {
       return CacheRoster.names(group.name()) && kind == ChangeKind.CACHE;
     }
+    if (kind.isEvent()) {
+      return true;
+    }
     boolean byTable = kind == ChangeKind.SORTED_SET_MEMBER || kind == ChangeKind.TREE;
     Optional<Bytes> owner = byTable ? filter.table() : Optional.of(filter.name());
     boolean known = byTable || filter.exact();

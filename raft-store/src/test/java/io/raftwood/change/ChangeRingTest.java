@@ -82,7 +82,7 @@ class ChangeRingTest {
     revision++;
     pending.begin(revision, 0);
     pending.put(subject(1), 1, 0, Bytes.EMPTY);
-    int mark = pending.mark();
+    long mark = pending.mark();
     pending.put(subject(2), 1, 0, Bytes.EMPTY);
     pending.dropBehind(mark);
     show();
@@ -94,7 +94,7 @@ class ChangeRingTest {
     put(3, 10);
     revision++;
     pending.begin(revision, 0);
-    int before = pending.mark();
+    long before = pending.mark();
     removeMoreThanIsKept();
     pending.dropBehind(before);
     ring.add(pending, 3);

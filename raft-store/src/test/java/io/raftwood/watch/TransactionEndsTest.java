@@ -54,7 +54,9 @@ class TransactionEndsTest {
     transact(Change.MORE_LEVEL, "a2", "a3");
     RemoteChanges others =
         new RemoteChanges(
-            nodes, group -> new WatchedGroups(FakeNodes.map()).othersWith(group, "n4"));
+            History.RECORDS,
+            nodes,
+            group -> new WatchedGroups(FakeNodes.map()).othersWith(group, "n4"));
     ChangeRing copy = new ChangeRing(() -> 1 << 20);
     List<ChangePosition> ends = new ArrayList<>();
     ChangePosition from = ChangePosition.FIRST;

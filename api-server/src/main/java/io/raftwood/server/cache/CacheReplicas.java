@@ -117,6 +117,7 @@ final class CacheReplicas {
             host.budget(),
             ReplicaDiskSpace.AMPLE,
             host.newRing(),
+            host.eventRoom().newRing(),
             host::nodeName,
             host.faults()),
         ConfigTranslation.cacheGroups(host.settings()));

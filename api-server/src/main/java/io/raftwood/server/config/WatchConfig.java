@@ -20,6 +20,18 @@ public record WatchConfig(SettingValues values) {
     return values.get(MEMORY);
   }
 
+  public static final Setting<Long> EVENT_MEMORY =
+      SECTION.add(
+          "watch.event-memory",
+          SettingTypes.bytes(16 * MIB, 64 * GIB),
+          "16MiB",
+          "Java heap for the newest published messages and events of Redis keys, of all groups"
+              + " together: about 200,000 events with keys of 30 bytes.");
+
+  public long eventMemory() {
+    return values.get(EVENT_MEMORY);
+  }
+
   public static final Setting<Integer> WATCHERS_MAX =
       SECTION.add(
           "watch.watchers-max",

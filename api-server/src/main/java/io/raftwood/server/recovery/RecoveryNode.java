@@ -1,6 +1,7 @@
 package io.raftwood.server.recovery;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import io.raftwood.change.SharedRoom;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.command.ClusterCommand;
 import io.raftwood.cluster.command.ClusterResult;
@@ -82,7 +83,11 @@ final class RecoveryNode implements Survivor, AutoCloseable {
             runtime,
             quick(ConfigTranslation.groups(config.raft(), config.storage())),
             new ReplicaHost.Disk(
-                data.path().resolve(ServerNode.RAFT), tablets, group -> ReplicaDiskSpace.AMPLE, 0),
+                data.path().resolve(ServerNode.RAFT),
+                tablets,
+                group -> ReplicaDiskSpace.AMPLE,
+                0,
+                new SharedRoom(0)),
             new GroupMachines(new TreeMetrics(new PrometheusRegistry())),
             new ClusterDirectory(),
             new AdmissionBudget(config.raft().queueBytesMax()),

@@ -1,6 +1,7 @@
 package io.raftwood.server.replica;
 
 import io.raftwood.change.ChangeRing;
+import io.raftwood.change.SharedRoom;
 import io.raftwood.cluster.CacheRoster;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.GroupRecord;
@@ -79,9 +80,14 @@ public final class ReplicaHost implements LocalReplicas, LogPositions, AutoClose
    * @param tablets their tablets
    * @param room that the replica of a group has for more
    * @param changeBytes memory for the newest changes of all replicas
+   * @param eventRoom the same for their events
    */
   public record Disk(
-      Path raft, TabletStore tablets, Function<String, ReplicaDiskSpace> room, long changeBytes) {}
+      Path raft,
+      TabletStore tablets,
+      Function<String, ReplicaDiskSpace> room,
+      long changeBytes,
+      SharedRoom eventRoom) {}
 
   /** Replicas of the groups that {@code cluster} names. */
   public ReplicaHost(
@@ -172,6 +178,7 @@ public final class ReplicaHost implements LocalReplicas, LogPositions, AutoClose
             budget,
             group.equals(ClusterMap.META_GROUP) ? ReplicaDiskSpace.AMPLE : disk.room().apply(group),
             newRing(),
+            eventRoom().newRing(),
             this::nodeName,
             faults);
     run(spec, settings);
@@ -181,6 +188,11 @@ public final class ReplicaHost implements LocalReplicas, LogPositions, AutoClose
   public ChangeRing newRing() {
     // The meta group has none.
     return new ChangeRing(() -> disk.changeBytes() / Math.max(1, running.size() - 1));
+  }
+
+  /** The memory for events. */
+  public SharedRoom eventRoom() {
+    return disk.eventRoom();
   }
 
   /** Starts a replica, unless it is quarantined. */

@@ -1,6 +1,7 @@
 package io.raftwood.server.warmup;
 
 import io.raftwood.change.ChangeRing;
+import io.raftwood.change.SharedRoom;
 import io.raftwood.kv.KvStore;
 import io.raftwood.kv.ReplicatedKvStore;
 import io.raftwood.peer.NodeAddress;
@@ -105,6 +106,7 @@ final class ScratchGroup implements AutoCloseable {
             new AdmissionBudget(MIB),
             ReplicaDiskSpace.AMPLE,
             new ChangeRing(() -> MIB),
+            new SharedRoom(MIB).newRing(),
             peer -> Optional.of(peer.equals(peer(LEADER)) ? LEADER : LEARNER),
             faults);
     replicas.put(role, new JRaftGroup(runtime, spec, JRaftGroupSettings.DEFAULT));

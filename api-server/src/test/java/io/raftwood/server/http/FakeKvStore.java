@@ -231,7 +231,7 @@ final class FakeKvStore implements KvStore, ChangeSource {
   private KvResult applyUnseen(KvCommand command) {
     index++;
     commands.add(command);
-    int reported = pending.mark();
+    long reported = pending.mark();
     Optional<KvResult> other = apply(second, command, onSecond);
     pending.dropBehind(reported);
     pending.begin(index, clockMillis);

@@ -1,7 +1,6 @@
 package io.raftwood.kv.machine;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.change.ChangeSink;
 import io.raftwood.kv.KvLimits;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.machine.QueryContext;
@@ -39,7 +38,7 @@ public final class Databases {
     return database == 0 ? group : group.with(in(database, group.view()));
   }
 
-  /** For a command in {@code database}. Watchers are HTTP's, and hear of database 0 only. */
+  /** For a command in {@code database}. Only database 0 has records to watch. */
   public static ApplyContext in(int database, ApplyContext group) {
     if (database == 0) {
       return group;
@@ -49,7 +48,7 @@ public final class Databases {
         group.revision(),
         group.clockMillis(),
         group.level(),
-        ChangeSink.NONE,
+        group.changes().inDatabase(database),
         group.room());
   }
 

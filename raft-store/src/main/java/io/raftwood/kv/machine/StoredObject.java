@@ -3,6 +3,7 @@ package io.raftwood.kv.machine;
 import io.raftwood.bytes.ByteReader;
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
+import io.raftwood.change.EventName;
 import io.raftwood.kv.ObjectType;
 import io.raftwood.kv.RecordId;
 import io.raftwood.kv.ScoreValue;
@@ -193,6 +194,21 @@ public final class StoredObject {
   /** Completes the changes of this command. */
   public void save() {
     save(context.revision());
+  }
+
+  /** The same, and reports {@code event}; then {@code del} if nothing is left of the object. */
+  public void save(EventName event) {
+    int type = present.orElseThrow().type().number();
+    save();
+    context.changes().event(event, type, name);
+    if (present.isEmpty()) {
+      context.changes().event(EventName.DEL, type, name);
+    }
+  }
+
+  /** Reports {@code event} of the object, which exists. */
+  public void report(EventName event) {
+    context.changes().event(event, present.orElseThrow().type().number(), name);
   }
 
   void save(long modRevision) {

@@ -17,6 +17,21 @@ public interface ChangeSource {
    */
   Moment queryMoment(Query query);
 
+  /** The same replica with another of its rings. */
+  default ChangeSource showing(ChangeRing ring) {
+    return new ChangeSource() {
+      @Override
+      public ChangeRing changes() {
+        return ring;
+      }
+
+      @Override
+      public Moment queryMoment(Query query) {
+        return ChangeSource.this.queryMoment(query);
+      }
+    };
+  }
+
   /**
    * What a query found.
    *

@@ -138,6 +138,7 @@ public final class EntryApplier {
 
   private AppliedEntry applyAll(StorageBatch batch, List<Command> commands, Position start) {
     prefetch(batch, commands);
+    changes.atLevel(level);
     Round round = new Round(batch, start);
     List<Bytes> results = new ArrayList<>(commands.size());
     for (Command command : commands) {
@@ -208,7 +209,7 @@ public final class EntryApplier {
         return known.get();
       }
       Runnable rollBack = batch.savepoint();
-      int reported = changes.mark();
+      long reported = changes.mark();
       long before = revision;
       try {
         Bytes result =
@@ -269,7 +270,7 @@ public final class EntryApplier {
       ApplyContext context =
           new ApplyContext(batch, revision, start.clockMillis(), level, changes, room);
       TransactionRun run = new TransactionRun(machines, context, changes);
-      int reported = changes.mark();
+      long reported = changes.mark();
       int bytesMax = TRANSACTION_RESULTS_BYTES_MAX - transactionResultBytes;
       Transaction transaction = TransactionCodec.decode(command.payload());
       TransactionResult result = run.run(transaction, bytesMax);

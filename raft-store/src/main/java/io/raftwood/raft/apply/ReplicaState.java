@@ -37,6 +37,9 @@ public final class ReplicaState implements AutoCloseable {
   /** And of so many bytes: after a restart one round may have all that is in the log. */
   private static final long BYTES_PER_COMMIT = 16 << 20;
 
+  /** And of so many bytes of events: messages are in no row. */
+  private static final int EVENT_BYTES_PER_COMMIT = 1 << 20;
+
   /** The feature level from which tablets, and so snapshots, may have blob files. */
   private static final int BLOB_LEVEL = 6;
 
@@ -49,6 +52,7 @@ public final class ReplicaState implements AutoCloseable {
   private final OpenSnapshots held = new OpenSnapshots();
   private final PendingChanges changes = new PendingChanges();
   private final ChangeRing ring;
+  private final ChangeRing events;
 
   private volatile View view;
 
@@ -68,13 +72,14 @@ public final class ReplicaState implements AutoCloseable {
       List<Machine> machines,
       BarrierHashes hashes,
       ChangeRing ring) {
-    this(group, store, machines, hashes, ring, Containment.NONE);
+    this(group, store, machines, hashes, ring, new ChangeRing(() -> 0), Containment.NONE);
   }
 
   /**
    * Opens the group's tablet, or creates an empty one.
    *
    * @param ring gets what is changed from now on, once it is visible
+   * @param events gets the events likewise
    * @param containment is told of commands that were undone
    */
   public ReplicaState(
@@ -83,10 +88,12 @@ public final class ReplicaState implements AutoCloseable {
       List<Machine> machines,
       BarrierHashes hashes,
       ChangeRing ring,
+      ChangeRing events,
       Containment containment) {
     this.group = group;
     this.store = store;
     this.ring = ring;
+    this.events = events;
     this.applier = new EntryApplier(machines, changes, containment);
     this.queries = new QueryRunner(machines);
     this.levels = new LevelGate(group, machines);
@@ -94,7 +101,13 @@ public final class ReplicaState implements AutoCloseable {
     Tablet tablet = store.open(group);
     applier.load(tablet);
     publish(tablet);
-    ring.restart(ChangePosition.behind(applier.position().revision()));
+    restartRings();
+  }
+
+  private void restartRings() {
+    ChangePosition present = ChangePosition.behind(applier.position().revision());
+    ring.restart(present);
+    events.restart(present);
   }
 
   private void publish(Tablet tablet) {
@@ -242,6 +255,7 @@ public final class ReplicaState implements AutoCloseable {
       committed.clear();
     }
     ring.add(committed, applier.position().revision());
+    events.addEvents(committed, applier.position().revision());
     committed.clear();
   }
 
@@ -260,7 +274,7 @@ public final class ReplicaState implements AutoCloseable {
     Tablet installed = store.install(group, checkpoint);
     applier.load(installed);
     publish(installed);
-    ring.restart(ChangePosition.behind(applier.position().revision()));
+    restartRings();
     held.releaseAll();
     hashes.cancelAll();
     old.close();
@@ -291,6 +305,7 @@ public final class ReplicaState implements AutoCloseable {
         hashes.take(result.barrier().getAsLong(), tablet.snapshot());
       } else if (batch.changes() >= CHANGES_PER_COMMIT
           || batch.changedBytes() >= BYTES_PER_COMMIT
+          || changes.eventBytes() >= EVENT_BYTES_PER_COMMIT
           || applier.level() != view.level) {
         // Queries know of a new level before there is a row that needs it.
         commit();

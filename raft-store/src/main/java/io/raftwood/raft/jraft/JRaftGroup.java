@@ -84,7 +84,13 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
     ContainedExceptions contained = new ContainedExceptions(spec.group(), spec.directory());
     state =
         new ReplicaState(
-            spec.group(), spec.tablets(), spec.machines(), hashes, spec.changes(), contained);
+            spec.group(),
+            spec.tablets(),
+            spec.machines(),
+            hashes,
+            spec.changes(),
+            spec.events(),
+            contained);
     ClusterClock clock = new ClusterClock(System::nanoTime, System::currentTimeMillis);
     clock.observe(state.applied().clockMillis());
     BatchDelay.Alarm alarm =
@@ -355,6 +361,11 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
   @Override
   public ChangeRing changes() {
     return spec.changes();
+  }
+
+  /** This replica as those see it who follow its events. */
+  public ChangeSource events() {
+    return showing(spec.events());
   }
 
   @Override

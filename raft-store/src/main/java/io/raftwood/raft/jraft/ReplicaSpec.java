@@ -28,6 +28,7 @@ import java.util.function.Function;
  * @param budget the node's budget for proposals
  * @param room that it has for more
  * @param changes gets what is changed
+ * @param events gets the events
  * @param nodeName names the node behind a peer id, if known
  * @param faults is told when the replica must stop
  */
@@ -43,6 +44,7 @@ public record ReplicaSpec(
     AdmissionBudget budget,
     ReplicaDiskSpace room,
     ChangeRing changes,
+    ChangeRing events,
     Function<PeerId, Optional<String>> nodeName,
     FaultHandler faults) {
   /**

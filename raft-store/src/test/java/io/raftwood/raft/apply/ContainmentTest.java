@@ -218,6 +218,7 @@ class ContainmentTest {
         List.of(new Buggy()),
         new BarrierHashes(Runnable::run),
         new ChangeRing(() -> 0),
+        new ChangeRing(() -> 0),
         containment);
   }
 }

@@ -7,7 +7,6 @@ import io.raftwood.backup.ArchivePage;
 import io.raftwood.backup.RestoreRule;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
-import io.raftwood.change.ChangeSink;
 import io.raftwood.change.PendingChanges;
 import io.raftwood.fixtures.GoldenFile;
 import io.raftwood.fixtures.InMemoryRedis;
@@ -20,6 +19,7 @@ import io.raftwood.kv.RecordItem;
 import io.raftwood.kv.machine.Databases;
 import io.raftwood.kv.machine.ExpiryPurger;
 import io.raftwood.kv.machine.RecordArchive;
+import io.raftwood.kv.machine.StoredKey;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.GroupClient;
 import io.raftwood.raft.Query;
@@ -321,9 +321,10 @@ class DatabasesTest {
     assertThat(redis.query(new KvQuery.Get(RecordId.key(Bytes.utf8("k")))))
         .isEqualTo(new KvResult.Absent());
     assertThat(((KvResult.Totals) redis.query(new KvQuery.CountAll())).keys().count()).isZero();
-    ApplyContext watched =
-        new ApplyContext(redis.tablet().newBatch(), 1, 0, 6, new PendingChanges());
-    assertThat(Databases.in(1, watched).changes()).isSameAs(ChangeSink.NONE);
+    PendingChanges reported = new PendingChanges();
+    ApplyContext watched = new ApplyContext(redis.tablet().newBatch(), 1, 0, 6, reported);
+    new StoredKey(Databases.in(1, watched), Bytes.utf8("k")).write(Bytes.EMPTY, 0);
+    assertThat(reported.mark()).isZero();
   }
 
   @Test

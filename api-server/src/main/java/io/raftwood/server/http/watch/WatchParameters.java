@@ -15,7 +15,6 @@ import io.raftwood.server.http.settings.HttpLimits;
 import io.raftwood.server.http.settings.HustdbDialect;
 import io.raftwood.tree.model.TreeLimits;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
@@ -109,11 +108,11 @@ final class WatchParameters {
 
   /** What the cache holds comes and goes too often for who has not asked for it. */
   private static Set<ChangeKind> usual() {
-    return EnumSet.complementOf(EnumSet.of(ChangeKind.CACHE));
+    return EnumSet.range(ChangeKind.KEY, ChangeKind.TREE);
   }
 
   private static Set<ChangeKind> kind(String name) {
-    return Arrays.stream(ChangeKind.values())
+    return ChangeFilter.ALL.kinds().stream()
         .filter(kind -> ChangeJson.name(kind).equals(name))
         .findFirst()
         .map(EnumSet::of)

@@ -1,0 +1,52 @@
+package io.raftwood.server;
+
+import io.raftwood.membership.meta.ClusterDirectory;
+import io.raftwood.peer.PeerMessageKind;
+import io.raftwood.raft.apply.ChangeSource;
+import io.raftwood.raft.jraft.JRaftGroup;
+import io.raftwood.raft.jraft.JRaftRuntime;
+import io.raftwood.server.config.ServerConfig;
+import io.raftwood.server.replica.ReplicaHost;
+import io.raftwood.watch.ChangeService;
+import io.raftwood.watch.EventFeed;
+import io.raftwood.watch.NodeChanges;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+
+/**
+ * What this node shows of all groups, and serves to other nodes of its own.
+ *
+ * @param records changes of records
+ * @param objects messages and events of Redis keys
+ */
+record NodeFeeds(NodeChanges records, NodeChanges objects) implements AutoCloseable {
+  static NodeFeeds start(
+      ServerConfig config,
+      ClusterDirectory cluster,
+      JRaftRuntime runtime,
+      ReplicaHost replicas,
+      Executor longQueries) {
+    String self = config.node().name();
+    Function<String, Optional<ChangeSource>> records =
+        group -> replicas.replica(group).map(ChangeSource.class::cast);
+    Function<String, Optional<ChangeSource>> events =
+        group -> replicas.replica(group).map(JRaftGroup::events);
+    runtime.serve(PeerMessageKind.CHANGES, new ChangeService(records, longQueries));
+    runtime.serve(PeerMessageKind.EVENTS, new ChangeService(events, longQueries));
+    return new NodeFeeds(
+        new NodeChanges(self, cluster::map, records, runtime.transport(), config.watch().memory()),
+        NodeChanges.ofEvents(
+            self, cluster::map, events, runtime.transport(), replicas.eventRoom()));
+  }
+
+  EventFeed events() {
+    return EventFeed.of(objects);
+  }
+
+  @Override
+  public void close() {
+    records.close();
+    objects.close();
+  }
+}

@@ -1,0 +1,89 @@
+package io.raftwood.change;
+
+import java.nio.ByteBuffer;
+
+/** Changes on their way into one ring, one behind the other. Not thread-safe. */
+final class ChangeBuffer {
+  private static final int ROOM = 16 << 10;
+
+  /** More than a commit has, unless thousands of very long names go at once: they are not kept. */
+  private static final int BYTES_MAX = 32 << 20;
+
+  /** A buffer that a restore has made larger is not kept. */
+  private static final int KEPT_ROOM_MAX = 1 << 20;
+
+  /** The {@link #mark} when there are too many already. */
+  private static final int TOO_MANY = -1;
+
+  private ByteBuffer buffer = ByteBuffer.allocate(0);
+  private int length;
+  private long revision;
+  private int number;
+  private long timeMillis;
+  private boolean tooMany;
+
+  void begin(long commandRevision, long clockMillis) {
+    revision = commandRevision;
+    number = 0;
+    timeMillis = clockMillis;
+  }
+
+  void add(ChangeType type, ChangeLayout.Content content) {
+    int more = content.length();
+    tooMany |= length > BYTES_MAX - more;
+    if (tooMany) {
+      return;
+    }
+    if (buffer.capacity() - length < more) {
+      int doubled = Math.min(BYTES_MAX, Math.max(ROOM, 2 * buffer.capacity()));
+      ByteBuffer larger = ByteBuffer.allocate(Math.max(doubled, length + more + ROOM));
+      larger.put(0, buffer, 0, length);
+      buffer = larger;
+    }
+    ChangeLayout.write(
+        buffer, length, new ChangePosition(revision, number), timeMillis, type, content);
+    length += more;
+    number++;
+  }
+
+  int mark() {
+    return tooMany ? TOO_MANY : length;
+  }
+
+  void dropBehind(int mark) {
+    if (mark != TOO_MANY) {
+      length = mark;
+      tooMany = false;
+    }
+  }
+
+  void join(int mark) {
+    for (int at = mark; !tooMany && at < length; ) {
+      int next = at + ChangeLayout.length(buffer, at);
+      ChangeLayout.setMore(buffer, at, next < length);
+      at = next;
+    }
+  }
+
+  void clear() {
+    length = 0;
+    tooMany = false;
+    if (buffer.capacity() > KEPT_ROOM_MAX) {
+      buffer = ByteBuffer.allocate(ROOM);
+    }
+  }
+
+  /** Whether there were more than can be kept: then there is a gap. */
+  boolean tooMany() {
+    return tooMany;
+  }
+
+  /** The changes, up to {@link #length}. */
+  ByteBuffer buffer() {
+    return buffer;
+  }
+
+  int length() {
+    return length;
+  }
+}

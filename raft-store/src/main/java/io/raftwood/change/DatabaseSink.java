@@ -1,0 +1,36 @@
+package io.raftwood.change;
+
+import io.raftwood.bytes.Bytes;
+
+/** See {@link ChangeSink#inDatabase}. */
+record DatabaseSink(int database, ChangeSink group) implements ChangeSink {
+  @Override
+  public void put(ChangeTarget what, long version, long expiryMillis, Bytes row, int valueAt) {
+    // HTTP's records are those of database 0.
+  }
+
+  @Override
+  public void removed(ChangeTarget what, ChangeType how, long version) {
+    // as above
+  }
+
+  @Override
+  public void event(EventName name, int type, Bytes key) {
+    group.event(database, name, type, key);
+  }
+
+  @Override
+  public void event(int other, EventName name, int type, Bytes key) {
+    group.event(other, name, type, key);
+  }
+
+  @Override
+  public void message(Message.Scope scope, Bytes channel, Bytes payload) {
+    group.message(scope, channel, payload);
+  }
+
+  @Override
+  public Runnable savepoint() {
+    return group.savepoint();
+  }
+}

@@ -1,0 +1,20 @@
+package io.raftwood.change;
+
+/** What a command reports for Redis clients. Events have a ring and an order of their own. */
+public sealed interface Event permits KeyEvent, Message {
+  /** The feature level from which there are events. */
+  int LEVEL = 6;
+
+  /** The position behind this event. */
+  ChangePosition next();
+
+  /** The group's revision at the command that has reported it. */
+  default long revision() {
+    return next().revision();
+  }
+
+  /** The event that a change of the ring of events stands for. */
+  static Event of(Change change) {
+    return change.kind() == ChangeKind.MESSAGE ? Message.of(change) : KeyEvent.of(change);
+  }
+}

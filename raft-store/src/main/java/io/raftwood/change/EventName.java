@@ -1,0 +1,103 @@
+package io.raftwood.change;
+
+import java.util.Locale;
+
+/**
+ * What has happened to a Redis key, by the name of its keyspace notification. A name's position is
+ * its number in messages between nodes: new ones go to the end, and need a feature level.
+ */
+public enum EventName {
+  DEL('g'),
+  EXPIRE('g'),
+  PERSIST('g'),
+  RENAME_FROM('g'),
+  RENAME_TO('g'),
+  MOVE_FROM('g'),
+  MOVE_TO('g'),
+  COPY_TO('g'),
+  RESTORE('g'),
+  EXPIRED('x'),
+  /** {@code FLUSHDB} has removed the key. Redis has no such event. */
+  FLUSHED('-'),
+  SET('$'),
+  SETRANGE('$'),
+  INCRBY('$'),
+  INCRBYFLOAT('$'),
+  APPEND('$'),
+  SETBIT('$'),
+  PFADD('$'),
+  HSET('h'),
+  HINCRBY('h'),
+  HINCRBYFLOAT('h'),
+  HDEL('h'),
+  SADD('s'),
+  SREM('s'),
+  SPOP('s'),
+  SINTERSTORE('s'),
+  SUNIONSTORE('s'),
+  SDIFFSTORE('s'),
+  ZADD('z'),
+  ZINCR('z'),
+  ZREM('z'),
+  ZREMRANGEBYSCORE('z'),
+  ZREMRANGEBYRANK('z'),
+  ZREMRANGEBYLEX('z'),
+  ZPOPMIN('z'),
+  ZPOPMAX('z'),
+  ZINTERSTORE('z'),
+  ZUNIONSTORE('z'),
+  ZDIFFSTORE('z'),
+  ZRANGESTORE('z'),
+  GEORADIUSSTORE('z'),
+  GEOSEARCHSTORE('z'),
+  LPUSH('l'),
+  RPUSH('l'),
+  LPOP('l'),
+  RPOP('l'),
+  LINSERT('l'),
+  LSET('l'),
+  LREM('l'),
+  LTRIM('l'),
+  SORTSTORE('l'),
+  XADD('t'),
+  XTRIM('t'),
+  XDEL('t'),
+  XSETID('t'),
+  XGROUP_CREATE('t'),
+  XGROUP_CREATECONSUMER('t'),
+  XGROUP_DELCONSUMER('t'),
+  XGROUP_DESTROY('t'),
+  XGROUP_SETID('t');
+
+  private static final EventName[] BY_NUMBER = values();
+
+  private final char eventClass;
+  private final String text = name().toLowerCase(Locale.ROOT).replace("xgroup_", "xgroup-");
+
+  EventName(char eventClass) {
+    this.eventClass = eventClass;
+  }
+
+  /** As clients are told. */
+  public String text() {
+    return text;
+  }
+
+  /** The letter that selects it in {@code notify-keyspace-events}; {@code -} if none does. */
+  public char eventClass() {
+    return eventClass;
+  }
+
+  @SuppressWarnings("EnumOrdinal") // EventsTest pins the order.
+  int number() {
+    return ordinal();
+  }
+
+  static boolean isKnown(long number) {
+    return number >= 0 && number < BY_NUMBER.length;
+  }
+
+  static EventName of(int number) {
+    return BY_NUMBER[number];
+  }
+}

@@ -1,0 +1,38 @@
+package io.raftwood.change;
+
+import io.raftwood.bytes.Bytes;
+
+/**
+ * What a command, or expiry, has done to one Redis key of any type. It names no elements.
+ *
+ * @param type {@link #STRING}, or the number of the object's type
+ */
+public record KeyEvent(int database, Bytes key, int type, EventName name, ChangePosition next)
+    implements Event {
+  /** The {@link #type} of what is no object. */
+  public static final int STRING = 0;
+
+  /** The same from a change of the kind {@link ChangeKind#OBJECT}. */
+  public static KeyEvent of(Change change) {
+    return new KeyEvent(
+        change.table().at(0),
+        change.name(),
+        (int) (change.version() & 0xff),
+        EventName.of((int) (change.version() >> Byte.SIZE)),
+        change.next());
+  }
+
+  /** What stands for {@code database} in a change or a filter. */
+  public static Bytes table(int database) {
+    return Bytes.of(database);
+  }
+
+  static ChangeLayout.Content content(int database, EventName name, int type, Bytes key) {
+    ChangeTarget what = new ChangeTarget(ChangeKind.OBJECT, table(database), key);
+    return new ChangeLayout.Content(what, name.number() << Byte.SIZE | type, 0, Bytes.EMPTY, 0);
+  }
+
+  static boolean isKnown(int tableBytes, long version) {
+    return tableBytes == 1 && EventName.isKnown(version >> Byte.SIZE);
+  }
+}

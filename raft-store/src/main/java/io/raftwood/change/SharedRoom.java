@@ -1,0 +1,54 @@
+package io.raftwood.change;
+
+import java.util.HashSet;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * Memory that several rings share: what is oldest in any of them goes first. An equal share for
+ * each group would be smaller than a large message. Thread-safe.
+ */
+public final class SharedRoom {
+  private final long bytesMax;
+  private final AtomicLong clock = new AtomicLong();
+
+  /** Those that have changes. A ring that is no longer used leaves with its last one. */
+  private final Set<ChangeRing> rings = new HashSet<>();
+
+  /** Room for {@code bytesMax} in all. */
+  public SharedRoom(long bytesMax) {
+    this.bytesMax = bytesMax;
+  }
+
+  /** An empty ring in this room. */
+  public ChangeRing newRing() {
+    return new ChangeRing(this);
+  }
+
+  /** Later than all that was added so far. */
+  long now() {
+    return clock.incrementAndGet();
+  }
+
+  /** {@code ring} has taken more memory; its lock must not be held. */
+  synchronized void grown(ChangeRing ring) {
+    rings.add(ring);
+    while (bytes() > bytesMax) {
+      ChangeRing oldest = ring;
+      for (ChangeRing other : rings) {
+        oldest = other.oldestWritten() < oldest.oldestWritten() ? other : oldest;
+      }
+      oldest.dropOldest();
+    }
+    rings.removeIf(other -> other.bytes() == 0);
+  }
+
+  /** How much the rings take. */
+  public synchronized long bytes() {
+    long bytes = 0;
+    for (ChangeRing ring : rings) {
+      bytes += ring.bytes();
+    }
+    return bytes;
+  }
+}

@@ -1,0 +1,59 @@
+package io.raftwood.watch;
+
+import io.raftwood.change.ChangeKind;
+import io.raftwood.change.ChangePosition;
+import io.raftwood.change.Event;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * The committed events of all data groups, on any node, each group's in its order. A change of
+ * leader does not disturb it. Thread-safe; no method blocks.
+ */
+public interface EventFeed {
+  /** The feed of {@code events}, which {@link NodeChanges#ofEvents} has made. */
+  static EventFeed of(NodeChanges events) {
+    return (kinds, from, listener) -> EventPump.start(events, kinds, from, listener);
+  }
+
+  /**
+   * Gives {@code listener} the events from now on. The newest ones before may come, too.
+   *
+   * @param kinds {@link ChangeKind#OBJECT}, {@link ChangeKind#MESSAGE} or both
+   */
+  default Following follow(Set<ChangeKind> kinds, Listener listener) {
+    return follow(kinds, Map.of(), listener);
+  }
+
+  /** The same, but for the groups in {@code from}: their events come from that position on. */
+  Following follow(Set<ChangeKind> kinds, Map<String, ChangePosition> from, Listener listener);
+
+  /** Is called on one thread, which all listeners share: it must be short and not block. */
+  interface Listener {
+    /**
+     * The next events of {@code group}, at least one. A replica on this node has applied them.
+     *
+     * @param next from where to follow to get what comes behind them
+     */
+    void accept(String group, List<Event> events, ChangePosition next);
+
+    /** Events of {@code group} may be missing. Whatever is committed after this call comes. */
+    void lost(String group);
+  }
+
+  /** A listener's hold on the feed. */
+  interface Following extends AutoCloseable {
+    /**
+     * Completes once every group's position is known: whatever is committed later comes, or {@link
+     * Listener#lost} is called. It waits while a group has no replica that answers, and is
+     * cancelled by {@link #close}.
+     */
+    CompletableFuture<Void> begun();
+
+    /** Ends it. A call of the listener that has begun may still be under way. */
+    @Override
+    void close();
+  }
+}

@@ -1,0 +1,192 @@
+package io.raftwood.watch;
+
+import io.raftwood.change.ChangeFilter;
+import io.raftwood.change.ChangeKind;
+import io.raftwood.change.ChangePosition;
+import io.raftwood.change.Event;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Reads events for one listener whenever there are new ones, on the thread of their feed. */
+final class EventPump implements EventFeed.Following {
+  private static final Logger LOG = LoggerFactory.getLogger(EventPump.class);
+  private static final int PAGE_BYTES = 256 << 10;
+  private static final long RETRY_MILLIS = 100;
+
+  private final NodeChanges feed;
+  private final ChangeFilter filter;
+  private final EventFeed.Listener listener;
+  private final Map<String, ChangePosition> from;
+  private final Map<String, Reader> readers = new HashMap<>();
+  private final CompletableFuture<Void> begun = new CompletableFuture<>();
+  private final Watcher watcher;
+  private volatile boolean closed;
+
+  private EventPump(
+      NodeChanges feed,
+      Set<ChangeKind> kinds,
+      Map<String, ChangePosition> from,
+      EventFeed.Listener listener) {
+    this.feed = feed;
+    this.filter = ChangeFilter.of(kinds);
+    this.from = Map.copyOf(from);
+    this.listener = listener;
+    this.watcher = feed.watch(filter, this::wake);
+  }
+
+  static EventPump start(
+      NodeChanges feed,
+      Set<ChangeKind> kinds,
+      Map<String, ChangePosition> from,
+      EventFeed.Listener listener) {
+    EventPump pump = new EventPump(feed, kinds, from, listener);
+    feed.thread().execute(pump::begin);
+    return pump;
+  }
+
+  private void begin() {
+    List<String> groups = feed.groups(filter);
+    if (groups.isEmpty()) {
+      later(this::begin);
+      return;
+    }
+    groups.forEach(
+        group -> readers.put(group, new Reader(group, Optional.ofNullable(from.get(group)))));
+    checkBegun();
+    wake();
+  }
+
+  private void checkBegun() {
+    if (readers.values().stream().allMatch(reader -> reader.position.isPresent())) {
+      begun.complete(null);
+    }
+  }
+
+  /** The data groups of a cluster stay the same, so no reader is added. */
+  private void wake() {
+    readers.values().forEach(Reader::wake);
+  }
+
+  private void later(Runnable task) {
+    if (!closed) {
+      var unused = feed.thread().schedule(task, RETRY_MILLIS, TimeUnit.MILLISECONDS);
+    }
+  }
+
+  @Override
+  public CompletableFuture<Void> begun() {
+    return begun;
+  }
+
+  @Override
+  public void close() {
+    closed = true;
+    watcher.close();
+    begun.cancel(false);
+  }
+
+  /** The events of one group. */
+  private final class Reader {
+    private final String group;
+
+    /** Empty before the first one is known, and after a gap. */
+    private Optional<ChangePosition> position;
+
+    private boolean gap;
+    private boolean busy;
+
+    /** Whether there may be more than the read under way finds. */
+    private boolean again;
+
+    Reader(String group, Optional<ChangePosition> position) {
+      this.group = group;
+      this.position = position;
+    }
+
+    void wake() {
+      again = true;
+      if (!busy) {
+        step();
+      }
+    }
+
+    private void step() {
+      busy = again && !closed;
+      again = false;
+      if (busy && position.isEmpty()) {
+        await(feed.end(group), this::placed);
+      } else if (busy) {
+        await(watcher.read(group, position.get(), PAGE_BYTES), this::deliver);
+      }
+    }
+
+    /** Each step is a task of its own, so that groups and listeners take turns. */
+    private <T> void await(CompletableFuture<T> answer, Consumer<T> then) {
+      var unused =
+          answer.whenCompleteAsync(
+              (found, failure) -> {
+                if (failure != null) {
+                  again = true;
+                  later(this::step);
+                } else if (!closed) {
+                  take(found, then);
+                  step();
+                }
+              },
+              feed.thread());
+    }
+
+    private <T> void take(T found, Consumer<T> then) {
+      try {
+        then.accept(found);
+      } catch (RuntimeException e) {
+        LOG.warn("events of {} were not delivered", group, e);
+        lose();
+      }
+    }
+
+    private void placed(ChangePosition end) {
+      position = Optional.of(end);
+      again = true;
+      if (gap) {
+        gap = false;
+        tellLost();
+      }
+      checkBegun();
+    }
+
+    private void tellLost() {
+      try {
+        listener.lost(group);
+      } catch (RuntimeException e) {
+        LOG.warn("a gap in the events of {} was not handled", group, e);
+      }
+    }
+
+    private void deliver(ChangeRead read) {
+      if (!(read instanceof ChangeRead.Page page)) {
+        lose();
+        return;
+      }
+      position = Optional.of(page.next());
+      again |= !page.end();
+      if (!page.changes().isEmpty()) {
+        listener.accept(group, page.changes().stream().map(Event::of).toList(), page.next());
+      }
+    }
+
+    private void lose() {
+      position = Optional.empty();
+      gap = true;
+      again = true;
+    }
+  }
+}
