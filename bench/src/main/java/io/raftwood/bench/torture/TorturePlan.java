@@ -76,9 +76,7 @@ record TorturePlan(
 
   /** Whether any workload has clients of Redis. */
   boolean needsRedis() {
-    return workloads.contains(Workloads.REDIS)
-        || workloads.contains(Workloads.OBJECTS)
-        || workloads.contains(Workloads.SCRIPTS);
+    return workloads.stream().anyMatch(Workloads.OF_REDIS::contains);
   }
 
   /**

@@ -14,7 +14,7 @@ import io.raftwood.bench.json.JsonObject;
  */
 public record Append(String key, String piece, boolean change, long invokedAt, long returnedAt) {
   /** Whether an answer said that it happened. */
-  boolean known() {
+  public boolean known() {
     return returnedAt != Long.MAX_VALUE;
   }
 

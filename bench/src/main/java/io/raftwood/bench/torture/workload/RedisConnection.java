@@ -6,11 +6,13 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 
 /** A client of Redis at one node. It connects when it is asked, and again after a failure. */
 final class RedisConnection implements AutoCloseable {
@@ -48,8 +50,7 @@ final class RedisConnection implements AutoCloseable {
       return List.of(new Refusal("no connection, nothing was done: " + e));
     }
     try {
-      String lines = String.join("\r\n", calls) + "\r\n";
-      socket.getOutputStream().write(lines.getBytes(StandardCharsets.US_ASCII));
+      send(calls);
       List<Object> answers = new ArrayList<>();
       for (int i = 0; i < calls.length; i++) {
         answers.add(reply());
@@ -59,6 +60,42 @@ final class RedisConnection implements AutoCloseable {
       close();
       throw e;
     }
+  }
+
+  /** Sends {@code calls}, whose replies are for {@link #poll}. */
+  void send(String... calls) throws IOException {
+    connect();
+    String lines = String.join("\r\n", calls) + "\r\n";
+    socket.getOutputStream().write(lines.getBytes(StandardCharsets.US_ASCII));
+  }
+
+  /** The next reply or message, if it begins within {@code time}. */
+  Optional<Object> poll(Duration time) throws IOException {
+    socket.setSoTimeout((int) time.toMillis());
+    try {
+      replies.mark(1);
+      replies.readByte();
+      replies.reset();
+    } catch (SocketTimeoutException e) {
+      return Optional.empty();
+    } finally {
+      socket.setSoTimeout(timeoutMillis);
+    }
+    return Optional.of(reply());
+  }
+
+  /** Tells the node that nothing more will be sent. */
+  void endOutput() {
+    try {
+      socket.shutdownOutput();
+    } catch (IOException e) {
+      // It has ended already.
+    }
+  }
+
+  /** The parts of a reply that is a list of strings. */
+  static List<String> strings(Object reply) {
+    return ((List<?>) reply).stream().map(String.class::cast).toList();
   }
 
   private void connect() throws IOException {

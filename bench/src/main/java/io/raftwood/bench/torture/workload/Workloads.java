@@ -38,23 +38,37 @@ public final class Workloads {
   /** Lua scripts, which need feature level 6. */
   public static final String SCRIPTS = "scripts";
 
+  /** Lists with blocking pops, which need the same. */
+  public static final String QUEUES = "queues";
+
+  /** Channels and their subscribers, which need the same. */
+  public static final String PUBSUB = "pubsub";
+
+  /** A stream with a consumer group, which needs the same. */
+  public static final String GROUPS = "groups";
+
   /** The change feed, which builds of before it do not have. */
   public static final String WATCH = "watch";
 
   /** Values of up to 32 MiB, which leave no time for others either. */
   public static final String LARGE = "large";
 
+  /** Those whose clients speak the Redis protocol. */
+  public static final List<String> OF_REDIS =
+      List.of(REDIS, OBJECTS, SCRIPTS, QUEUES, PUBSUB, GROUPS);
+
   /** Those that cannot begin at the first feature level. */
   public static final List<String> OF_LATER_LEVELS =
-      List.of(RANGE, TRANSFER, TXN, REDIS, OBJECTS, SCRIPTS, LARGE);
+      Stream.concat(Stream.of(RANGE, TRANSFER, TXN, LARGE), OF_REDIS.stream()).toList();
 
   /** All names. */
   public static final List<String> NAMES =
-      Stream.concat(
-              USUAL.stream(),
-              Stream.of(
-                  RANGE, TRANSFER, TXN, LEVEL, REDIS, OBJECTS, SCRIPTS, WATCH, APPEND, LARGE,
-                  WRITES))
+      Stream.of(
+              USUAL,
+              List.of(RANGE, TRANSFER, TXN, LEVEL),
+              OF_REDIS,
+              List.of(WATCH, APPEND, LARGE, WRITES))
+          .flatMap(List::stream)
           .toList();
 
   private Workloads() {}
@@ -73,14 +87,23 @@ public final class Workloads {
       case TRANSFER -> new TransferWorkload();
       case TXN -> new TransactionWorkload();
       case LEVEL -> new LevelWorkload();
-      case REDIS -> new RedisWorkload();
-      case OBJECTS -> new ObjectsWorkload();
-      case SCRIPTS -> new ScriptsWorkload();
       case WATCH -> new WatchWorkload();
       case APPEND -> new AppendWorkload(cacheForgets);
       case LARGE -> new LargeWorkload();
       case WRITES -> new WritesWorkload();
-      default -> usual(name, settings);
+      default -> ofRedis(name).orElseGet(() -> usual(name, settings));
+    };
+  }
+
+  private static Optional<Workload> ofRedis(String name) {
+    return switch (name) {
+      case REDIS -> Optional.of(new RedisWorkload());
+      case OBJECTS -> Optional.of(new ObjectsWorkload());
+      case SCRIPTS -> Optional.of(new ScriptsWorkload());
+      case QUEUES -> Optional.of(new QueuesWorkload());
+      case PUBSUB -> Optional.of(new PubSubWorkload());
+      case GROUPS -> Optional.of(new GroupsWorkload());
+      default -> Optional.empty();
     };
   }
 
