@@ -23,7 +23,7 @@ public record Invocation(
     NORMAL,
     /** A query on an I/O thread: if it is much work, the reply is {@link RedisErrors#LONG}. */
     BRIEF,
-    /** A script while disks are full: it is undone if it calls a command that may add data. */
+    /** A script while disks are full: it is undone if it adds data, except as a worker does. */
     REMOVE_ONLY
   }
 

@@ -41,6 +41,7 @@ final class CommandContext {
   private final QueryContext reads;
   private final Supplier<ApplyContext> nextRevision;
   private final SeededNumbers random;
+  private final FullDiskScript onFullDisks = new FullDiskScript(this);
   private Optional<ApplyContext> writes;
 
   /** The selected one. {@link #reads} and {@link #writes} are of the whole group. */
@@ -93,7 +94,11 @@ final class CommandContext {
               return new RedisReply.Number(1);
             }
           }
-          return implement(spec, arguments);
+          RedisReply reply = implement(spec, arguments);
+          if (mode() == Invocation.Mode.REMOVE_ONLY) {
+            onFullDisks.note(spec, reply);
+          }
+          return reply;
         });
   }
 
@@ -106,7 +111,7 @@ final class CommandContext {
     if (!before.room().isLeft()) {
       throw new AbortedException(RedisErrors.CROWDED);
     }
-    if (mode() == Invocation.Mode.REMOVE_ONLY && !spec.isAllowedWhenFull(arguments)) {
+    if (mode() == Invocation.Mode.REMOVE_ONLY && !onFullDisks.admits(spec, arguments)) {
       throw new AbortedException(DISK_FULL);
     }
     for (Bytes argument : arguments) {

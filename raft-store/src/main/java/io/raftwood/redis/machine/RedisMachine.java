@@ -24,6 +24,7 @@ import io.raftwood.redis.RedisLimits;
 import io.raftwood.redis.RedisRead;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisWrite;
+import io.raftwood.redis.codec.AllowanceCodec;
 import io.raftwood.redis.codec.DatabaseCodec;
 import io.raftwood.redis.codec.DatabaseCodec.Wrapped;
 import io.raftwood.redis.codec.InvocationCodec;
@@ -70,7 +71,8 @@ public final class RedisMachine implements TransactionalMachine {
     if (!context.room().isLeft()) {
       return CROWDED;
     }
-    Function<ApplyContext, RedisReply> write = decode(command, nextRevision);
+    Function<ApplyContext, RedisReply> write =
+        decode(AllowanceCodec.unmarked(command), nextRevision);
     // The steps of a large transaction share its account, and are undone together.
     return RedisReplyCodec.encode(
         context.batch() instanceof MeteredBatch ? write.apply(context) : metered(context, write));
@@ -145,7 +147,7 @@ public final class RedisMachine implements TransactionalMachine {
 
   @Override
   public Optional<Bytes> replaces(Bytes command, int level) {
-    if (InvocationCodec.isInvocation(command)) {
+    if (InvocationCodec.isInvocation(command) || AllowanceCodec.isMarked(command)) {
       return Optional.empty();
     }
     Wrapped inner = unwrap(command);
@@ -163,11 +165,14 @@ public final class RedisMachine implements TransactionalMachine {
               .filter(spec -> spec.flags().contains(CommandFlag.ALLOWED_WHEN_FULL))
               .isEmpty();
     }
-    return !RedisWriteCodec.removes(unwrap(command).payload());
+    return !AllowanceCodec.isMarked(command) && !RedisWriteCodec.removes(unwrap(command).payload());
   }
 
   @Override
   public int commandLevel(Bytes command) {
+    if (AllowanceCodec.isMarked(command)) {
+      return Math.max(GenericCommand.FIRST_LEVEL, commandLevel(AllowanceCodec.unmarked(command)));
+    }
     if (InvocationCodec.isInvocation(command)) {
       return genericLevel(command);
     }

@@ -28,6 +28,7 @@ import io.raftwood.redis.RedisWrite;
 import io.raftwood.redis.codec.RedisReplyCodec;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntPredicate;
@@ -48,6 +49,7 @@ public final class ReplicatedRedisStore implements RedisStore {
   private final GroupClient client;
   private final KvGroups groups;
   private final IntPredicate mayClear;
+  private final WorkerAllowance allowance = new WorkerAllowance();
 
   /**
    * A store that reaches groups through {@code client}.
@@ -122,6 +124,58 @@ public final class ReplicatedRedisStore implements RedisStore {
   /** Sends {@code command} to the group that owns {@code slot}, as one of {@code slots}. */
   private CompletableFuture<Replicated<RedisReply>> send(
       RedisCommand command, int slot, SlotRange slots, RequestOptions options) {
+    CompletableFuture<Replicated<RedisReply>> reply = sendAsItIs(command, slot, slots, options);
+    if (WorkerAllowance.takesJobs(command)) {
+      return reply.thenApply(
+          done -> {
+            allowance.earn(command, done.value());
+            return done;
+          });
+    }
+    if (!command.writes() || options.bundle().isPresent()) {
+      return reply;
+    }
+    return reply.exceptionallyCompose(
+        failure ->
+            (failure.getCause() instanceof DiskFullException
+                    ? sendToFullDisks(command, slot, slots, options)
+                    : Optional.<CompletableFuture<Replicated<RedisReply>>>empty())
+                .orElse(reply));
+  }
+
+  /** A second attempt at a write that full disks have refused, if there is a way. */
+  private Optional<CompletableFuture<Replicated<RedisReply>>> sendToFullDisks(
+      RedisCommand command, int slot, SlotRange slots, RequestOptions options) {
+    if (command instanceof GenericCommand script && script.has(CommandFlag.SCRIPT)) {
+      // Only running it shows whether a script adds data.
+      return Optional.of(sendAsItIs(script.inMode(Mode.REMOVE_ONLY), slot, slots, options));
+    }
+    RedisTransaction calls =
+        command instanceof RedisTransaction transaction
+            ? transaction
+            : new RedisTransaction(Map.of(), List.of(command));
+    Transaction steps = TransactionSteps.marked(TransactionSteps.together(calls, slots));
+    long cost = steps.then().stream().mapToLong(step -> step.payload().length()).sum();
+    if (!allowance.spend(calls.calls(), cost)) {
+      return Optional.empty();
+    }
+    CompletableFuture<Replicated<RedisReply>> replies =
+        attempt(ATTEMPTS, () -> together(slot, steps, options.alone()));
+    return Optional.of(
+        command instanceof RedisTransaction
+            ? replies
+            : replies.thenApply(ReplicatedRedisStore::only));
+  }
+
+  /** Of a transaction of one command. */
+  private static Replicated<RedisReply> only(Replicated<RedisReply> done) {
+    return done.value() instanceof RedisReply.Array array
+        ? new Replicated<>(array.replies().get(0), done.appliedIndex(), done.stale())
+        : done;
+  }
+
+  private CompletableFuture<Replicated<RedisReply>> sendAsItIs(
+      RedisCommand command, int slot, SlotRange slots, RequestOptions options) {
     if (command instanceof RedisTransaction transaction) {
       Transaction steps = TransactionSteps.together(transaction, slots);
       return attempt(ATTEMPTS, () -> together(slot, steps, options.alone()));
@@ -135,18 +189,7 @@ public final class ReplicatedRedisStore implements RedisStore {
     if (!command.has(CommandFlag.SCRIPT)) {
       return attempt(attempts, () -> write(slot, step, command, options));
     }
-    GenericCommand script = (GenericCommand) command;
-    CompletableFuture<Replicated<RedisReply>> reply =
-        attempt(attempts, () -> script(slot, step, options));
-    if (options.bundle().isPresent() || script.invocation().mode() == Mode.REMOVE_ONLY) {
-      return reply;
-    }
-    // Only running it shows whether a script adds data.
-    return reply.exceptionallyCompose(
-        failure ->
-            failure.getCause() instanceof DiskFullException
-                ? send(script.inMode(Mode.REMOVE_ONLY), slot, slots, options)
-                : CompletableFuture.failedFuture(failure));
+    return attempt(attempts, () -> script(slot, step, options));
   }
 
   /** A script has the limits of a large transaction, and may share its log entry. */

@@ -16,6 +16,7 @@ import io.raftwood.redis.RedisRead;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisTransaction;
 import io.raftwood.redis.RedisWrite;
+import io.raftwood.redis.codec.AllowanceCodec;
 import io.raftwood.redis.codec.DatabaseCodec;
 import io.raftwood.redis.codec.InvocationCodec;
 import io.raftwood.redis.codec.RedisReadCodec;
@@ -77,6 +78,19 @@ final class TransactionSteps {
             .map(watched -> unchanged(watched.getKey(), watched.getValue()))
             .toList(),
         calls.calls().stream().map(call -> step(call, slots)).toList());
+  }
+
+  /** The same, paid for by the {@link WorkerAllowance}. */
+  static Transaction marked(Transaction together) {
+    return Transaction.large(
+        together.conditions(),
+        together.then().stream()
+            .map(
+                step ->
+                    step.writes()
+                        ? new Step(true, step.family(), AllowanceCodec.mark(step.payload()))
+                        : step)
+            .toList());
   }
 
   private static Condition unchanged(RedisTransaction.Watched key, long revision) {

@@ -1,0 +1,29 @@
+package io.raftwood.redis.codec;
+
+import io.raftwood.bytes.Bytes;
+
+/**
+ * Marks a command that a node has paid for from its workers' allowance, so that a leader with full
+ * disks accepts it; see {@code docs/formats.md}. Pure functions.
+ */
+public final class AllowanceCodec {
+  private static final int TAG = 131;
+  private static final Bytes MARK = Bytes.of(RedisFields.FORMAT, TAG);
+
+  private AllowanceCodec() {}
+
+  /** {@code command} with the mark. */
+  public static Bytes mark(Bytes command) {
+    return MARK.concat(command);
+  }
+
+  /** Whether {@code command} has the mark. */
+  public static boolean isMarked(Bytes command) {
+    return RedisFields.tagOf(command) == TAG;
+  }
+
+  /** {@code command} without the mark, if it has one. */
+  public static Bytes unmarked(Bytes command) {
+    return isMarked(command) ? command.slice(MARK.length()) : command;
+  }
+}

@@ -1,0 +1,187 @@
+package io.raftwood.redis.store;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.fixtures.InMemoryRedis;
+import io.raftwood.fixtures.TestOptions;
+import io.raftwood.raft.Command;
+import io.raftwood.raft.DiskSpace;
+import io.raftwood.raft.GroupClient;
+import io.raftwood.raft.Query;
+import io.raftwood.raft.Replicated;
+import io.raftwood.raft.RequestOptions;
+import io.raftwood.raft.apply.DiskSpaceGate;
+import io.raftwood.raft.failure.DiskFullException;
+import io.raftwood.redis.InDatabase;
+import io.raftwood.redis.RedisCommand;
+import io.raftwood.redis.RedisReply;
+import io.raftwood.redis.RedisTransaction;
+import io.raftwood.redis.codec.AllowanceCodec;
+import io.raftwood.redis.machine.CommandTable;
+import io.raftwood.redis.machine.RedisMachine;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** While disks are full, workers may write what draining takes, and nobody may write more. */
+class FullDiskWorkersTest {
+  private static final RedisReply ONE = new RedisReply.Number(1);
+  private static final RedisReply OOM = new RedisReply.Status("OOM");
+  private static final String JOB = "j".repeat(100_000);
+
+  private final InMemoryRedis redis = new InMemoryRedis();
+  private final RedisStore store = new ReplicatedRedisStore(new Gated(), redis, database -> false);
+  private DiskSpace room = DiskSpace.FULL;
+
+  @BeforeEach
+  void fillQueue() {
+    redis.call("rpush", "queue", JOB, JOB);
+  }
+
+  @Test
+  void aJobThatIsTakenPaysForItsCopyAndItsResultAndNoMore() {
+    assertThat(call(0, "lpop empty")).isEqualTo(RedisReply.NIL);
+    assertThat(call(0, "set result 1")).isEqualTo(OOM);
+
+    call(0, "rpop queue");
+
+    assertThat(multi(0, "zadd index 1 tag", "hset unacked tag " + JOB))
+        .isEqualTo(new RedisReply.Array(List.of(ONE, ONE)));
+    assertThat(call(0, "setex result 60 " + JOB)).isEqualTo(RedisReply.OK);
+    assertThat(call(0, "set more " + JOB)).isEqualTo(OOM);
+    assertThat(call(1, "set elsewhere " + JOB)).isEqualTo(OOM);
+    assertThat(redis.call("exists", "index", "unacked", "result", "more"))
+        .isEqualTo(new RedisReply.Number(3));
+  }
+
+  @Test
+  void aWorkerCanRegisterInADatabaseOfItsOwn() {
+    assertThat(call(3, "sadd bindings worker")).isEqualTo(ONE);
+    assertThat(call(3, "sismember bindings worker")).isEqualTo(ONE);
+    assertThat(call(3, "set long " + "v".repeat((int) WorkerAllowance.INITIAL_BYTES)))
+        .isEqualTo(OOM);
+  }
+
+  @Test
+  void theAllowanceDoesNotPileUp() {
+    for (int i = 0; i < 100; i++) {
+      call(0, "rpoplpush queue queue");
+    }
+    assertThat(call(0, "set long " + "v".repeat((int) WorkerAllowance.BYTES_MAX))).isEqualTo(OOM);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"lpush queue j", "setrange k 9999999 v", "setbit k 9999999 1", "copy queue k"})
+  void producersAndCommandsThatWriteMoreThanTheirArgumentsAreRefused(String call) {
+    call(0, "rpop queue");
+    assertThat(call(0, call)).isEqualTo(OOM);
+    assertThat(multi(0, "sadd queues queue", call)).isEqualTo(OOM);
+  }
+
+  @Test
+  void aJobMayGoBackToItsQueue() {
+    call(0, "rpop queue");
+    call(0, "hset unacked tag job");
+    assertThat(multi(0, "hdel unacked tag", "rpush queue job"))
+        .isEqualTo(new RedisReply.Array(List.of(ONE, new RedisReply.Number(2))));
+  }
+
+  @Test
+  void exhaustedDisksRefuseWorkersToo() {
+    call(0, "rpop queue");
+    room = DiskSpace.EXHAUSTED;
+    assertThat(call(0, "set result 1")).isEqualTo(OOM);
+  }
+
+  @Test
+  void theMarkIsPartOfTheLogFromLevelSix() {
+    Bytes marked = AllowanceCodec.mark(Bytes.of(1, 2));
+    assertThat(marked).isEqualTo(Bytes.of(1, 131, 1, 2));
+    assertThat(new RedisMachine().commandLevel(marked)).isEqualTo(6);
+  }
+
+  @Test
+  void aScriptThatHasTakenAJobMayRecordItWithinABound() {
+    String take = "redis.call('rpoplpush', 'queue', 'active') ";
+    String record = "redis.call('set', 'lock', 't') return redis.call('hset', 'job', 'f', 'v')";
+    assertThat(eval(record)).isEqualTo(OOM);
+    assertThat(eval("redis.call('rpop', 'empty') redis.call('zpopmin', 'empty') " + record))
+        .isEqualTo(OOM);
+    assertThat(eval(take + "redis.call('copy', 'active', 'copy')")).isEqualTo(OOM);
+    assertThat(eval(take + "for i = 1, 3 do redis.call('set', i, string.rep('v', 100000)) end"))
+        .isEqualTo(OOM);
+    assertThat(redis.call("dbsize")).isEqualTo(ONE);
+
+    assertThat(eval(take + record)).isEqualTo(ONE);
+    assertThat(redis.call("llen", "active")).isEqualTo(ONE);
+  }
+
+  @Test
+  void aScriptMayRenewALockButNotTakeOne() {
+    redis.call("set", "lock", "token");
+    assertThat(eval("return redis.call('set', 'lock', 'token', 'px', 30000)"))
+        .isEqualTo(RedisReply.OK);
+    assertThat(eval("redis.call('set', 'lock', 'longer token')")).isEqualTo(OOM);
+    assertThat(eval("redis.call('set', 'other', '')")).isEqualTo(OOM);
+    assertThat(eval("redis.call('set', 'queue', 'v')")).isEqualTo(OOM);
+  }
+
+  private RedisReply call(int database, String line) {
+    return execute(parse(database, line.split(" ")));
+  }
+
+  private RedisReply multi(int database, String... lines) {
+    List<RedisCommand> calls =
+        Stream.of(lines).map(one -> parse(database, one.split(" "))).toList();
+    return execute(new RedisTransaction(Map.of(), calls));
+  }
+
+  private RedisReply eval(String script) {
+    return execute(parse(0, "eval", script, "0"));
+  }
+
+  private RedisReply execute(RedisCommand command) {
+    return store
+        .execute(command, TestOptions.INLINE)
+        .thenApply(Replicated::value)
+        .thenApply(
+            reply -> reply instanceof RedisReply.Error e ? new RedisReply.Status(e.code()) : reply)
+        .exceptionally(
+            failure -> {
+              assertThat(failure).hasCauseInstanceOf(DiskFullException.class);
+              return OOM;
+            })
+        .join();
+  }
+
+  private static RedisCommand parse(int database, String... arguments) {
+    List<Bytes> words = Stream.of(arguments).map(Bytes::utf8).toList();
+    return InDatabase.of(database, CommandTable.parse(words).orElseThrow());
+  }
+
+  private final class Gated implements GroupClient {
+    private final DiskSpaceGate gate =
+        new DiskSpaceGate("data", List.of(new RedisMachine()), () -> room);
+
+    @Override
+    public CompletableFuture<Replicated<Bytes>> write(
+        int slot, int family, Bytes command, RequestOptions options) {
+      return gate.refusal(Command.of(family, command))
+          .map(CompletableFuture::<Replicated<Bytes>>failedFuture)
+          .orElseGet(() -> redis.write(slot, family, command, options));
+    }
+
+    @Override
+    public CompletableFuture<Replicated<Bytes>> read(
+        int slot, Query query, RequestOptions options) {
+      return redis.read(slot, query, options);
+    }
+  }
+}
