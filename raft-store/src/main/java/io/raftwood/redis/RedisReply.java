@@ -82,14 +82,16 @@ public sealed interface RedisReply {
     }
   }
 
-  /** What several replies are together. Clients of RESP2 see an array of them in any case. */
+  /** What several replies are together. Clients of RESP2 see an array. */
   enum Shape {
     /** Names, each followed by its value; no name comes twice. */
     MAP,
     /** Names, each followed by its value, in an order that matters. */
     PAIRS,
     /** Members of a set. */
-    SET
+    SET,
+    /** Keys, each followed by what it has: a map, but an array of pairs to clients of RESP2. */
+    KEYED
   }
 
   /**

@@ -5,6 +5,7 @@ import io.raftwood.redis.GlobPattern;
 import io.raftwood.redis.RedisNumbers;
 import io.raftwood.redis.machine.CommandTable;
 import io.raftwood.redis.syntax.CommandSignature;
+import io.raftwood.redis.syntax.StreamRead;
 import io.raftwood.server.redis.resp.Reply;
 import io.raftwood.server.redis.resp.ReplyWriter;
 import java.util.ArrayList;
@@ -149,7 +150,7 @@ final class CommandList {
     if (form.keyCount() > 0) {
       keys.addAll(counted(call.subList(form.keyCount(), call.size())));
     }
-    return keys;
+    return form.keyCount() == CommandSignature.AFTER_STREAMS ? StreamRead.parse(call).keys() : keys;
   }
 
   /** The keys behind their number, which {@code words} begin with. */
@@ -166,7 +167,7 @@ final class CommandList {
     out.array(10);
     out.bulk(form.name());
     out.number(form.arity());
-    boolean movable = form.keyCount() > 0 || CommandTable.hasOptionalDestination(form);
+    boolean movable = form.keyCount() != 0 || CommandTable.hasOptionalDestination(form);
     out.array(movable ? 2 : form.hasKeys() ? 1 : 0);
     if (form.hasKeys()) {
       out.status(form.writes() ? "write" : "readonly");

@@ -87,7 +87,7 @@ public final class RedisEndpoint {
         new LocalCommand(
             LocalCommand.form("info", -1), false, new KeyspaceInfo(store, shared, view, info)));
     own.addAll(metrics.slow().commands());
-    own.add(Subcommands.of("memory", false));
+    Stream.of("memory", "xgroup", "xinfo").forEach(name -> own.add(Subcommands.of(name, false)));
     own.add(SentinelCommands.command(view.ready()));
     own.addAll(SubscribeCommands.all(view));
     TransactionRunner caller = new TransactionRunner(store, shared);

@@ -25,6 +25,7 @@ public record Dialogue(String name, String sent, String replies, boolean closed)
           "hashes-and-sets.txt",
           "sorted-sets.txt",
           "bitmaps.txt",
+          "streams.txt",
           "generic-commands.txt");
 
   private static final Pattern ESCAPE = Pattern.compile("\\\\(x[0-9a-f]{2}|.)");

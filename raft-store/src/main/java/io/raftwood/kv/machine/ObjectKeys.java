@@ -63,6 +63,11 @@ final class ObjectKeys {
     return new ByteWriter(PLACE_AT).u8(Keyspace.OBJECT.tag()).u8(DROPPED).u64(number).toBytes();
   }
 
+  /** The same for only those of its rows that begin at the key {@code from}. */
+  static Bytes dropped(long number, Bytes from) {
+    return dropped(number).concat(from.slice(1 + Long.BYTES));
+  }
+
   /** All rows of {@link #dropped}. */
   static KeyRange dropped() {
     return KeyRange.prefix(Bytes.of(Keyspace.OBJECT.tag(), DROPPED));

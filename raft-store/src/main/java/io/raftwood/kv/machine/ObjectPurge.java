@@ -38,6 +38,18 @@ final class ObjectPurge {
         ObjectKeys.dropped(row.number()), row.type().isSequence() ? within(row.rows()) : FORMAT);
   }
 
+  /** Some rows of the object {@code number} have to go; it has already ceased to read them. */
+  static void askPart(StorageBatch batch, long number, KeyRange rows) {
+    batch.put(ObjectKeys.dropped(number, rows.from()), within(rows));
+  }
+
+  /** Whether such a part that begins with {@code prefix} is left. */
+  static boolean hasPart(StorageView view, long number, Bytes prefix) {
+    try (StorageCursor parts = view.scan(KeyRange.prefix(ObjectKeys.dropped(number, prefix)))) {
+      return parts.next();
+    }
+  }
+
   private static Bytes within(KeyRange rows) {
     return new ByteWriter(64).u8(WITHIN).sized(rows.from()).raw(rows.to().orElseThrow()).toBytes();
   }

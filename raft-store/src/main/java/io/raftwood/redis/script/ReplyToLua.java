@@ -72,23 +72,24 @@ record ReplyToLua(Budget budget, boolean resp3) implements RedisReply.Handler<Ob
   @Override
   public Object shaped(RedisReply.Shaped reply) {
     List<RedisReply> parts = reply.replies();
-    if (!resp3) {
+    if (!resp3 && reply.shape() != Shape.KEYED) {
       return sequence(parts);
     }
+    Shape shape = resp3 ? reply.shape() : Shape.PAIRS;
     LuaTable table = new LuaTable(budget);
-    int stride = reply.shape() == Shape.SET ? 1 : 2;
+    int stride = shape == Shape.SET ? 1 : 2;
     for (int i = 0; i < parts.size(); i += stride) {
       budget.step(stride);
-      switch (reply.shape()) {
+      switch (shape) {
         case SET -> table.put(parts.get(i).dispatch(this), true);
-        case MAP -> table.put(parts.get(i).dispatch(this), parts.get(i + 1).dispatch(this));
+        case MAP, KEYED -> table.put(parts.get(i).dispatch(this), parts.get(i + 1).dispatch(this));
         case PAIRS -> table.put(i / 2 + 1, sequence(parts.subList(i, i + 2)));
       }
     }
-    if (reply.shape() == Shape.PAIRS) {
+    if (shape == Shape.PAIRS) {
       return table;
     }
-    return table(budget, reply.shape() == Shape.SET ? "set" : "map", table);
+    return table(budget, shape == Shape.SET ? "set" : "map", table);
   }
 
   private LuaTable sequence(List<RedisReply> replies) {

@@ -75,6 +75,11 @@ public final class Arguments {
     return shown(all.get(0));
   }
 
+  /** The same for its subcommand. */
+  public String subcommandAsSent() {
+    return shown(all.get(1));
+  }
+
   /** Whether an argument is left. */
   public boolean hasNext() {
     return next < all.size();

@@ -10,10 +10,13 @@ package io.raftwood.redis.syntax;
  * @param lastKey the position of the last key; -1 = the last word
  * @param keyStep from one key to the next
  * @param keyCount the position of a word that says how many keys, or further keys, stand behind it;
- *     0 = there is none
+ *     0 = there is none; {@link #AFTER_STREAMS}
  */
 public record CommandSignature(
     String name, int arity, boolean writes, int firstKey, int lastKey, int keyStep, int keyCount) {
+
+  /** For {@code keyCount}: the keys are the first half of what follows {@code STREAMS}. */
+  public static final int AFTER_STREAMS = -1;
 
   /** A command whose keys are not counted. */
   public CommandSignature(
@@ -28,6 +31,6 @@ public record CommandSignature(
 
   /** Whether it may name keys. */
   public boolean hasKeys() {
-    return firstKey > 0 || keyCount > 0;
+    return firstKey > 0 || keyCount != 0;
   }
 }

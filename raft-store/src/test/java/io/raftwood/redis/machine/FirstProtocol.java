@@ -4,6 +4,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.redis.RedisDoubles;
 import io.raftwood.redis.RedisReply;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** Replies as clients of RESP2 see them. */
 final class FirstProtocol {
@@ -20,6 +21,13 @@ final class FirstProtocol {
     }
     if (reply instanceof RedisReply.Array array) {
       return of(array.replies());
+    }
+    if (reply instanceof RedisReply.Shaped shaped && shaped.shape() == RedisReply.Shape.KEYED) {
+      List<RedisReply> parts = shaped.replies();
+      return new RedisReply.Array(
+          IntStream.range(0, parts.size() / 2)
+              .mapToObj(i -> of(parts.subList(2 * i, 2 * i + 2)))
+              .toList());
     }
     if (reply instanceof RedisReply.Shaped shaped) {
       return of(shaped.replies());

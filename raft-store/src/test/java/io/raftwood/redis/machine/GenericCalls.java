@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -89,74 +90,72 @@ record GenericCalls(SplittableRandom random, String template) {
   private static final String STALE = "HYLL\1\0\0\0\0\0\0\0\0\0\0\u0080";
 
   private static final Map<String, String> PARTS =
-      Stream.of(
-              "key=a|b|c",
-              "digit=0|1|2|3|4|5|6|7|8|9",
-              "seldom=del $key|sadd $key a|set $key HYLL|expire $key 1000|persist $key|persist $key",
-              "ends=" + ENDS,
-              "bits=''|\0|\u00ff|\u00ff\u00ff\u00ff|\0\0\0\1|\u00ff\u00f0\0|foobar|12345|$id",
-              "bit=0|1|0|1|0|1|0|1|2|-1",
-              "index=$digit|$digit|-1|-2|-1$digit|-3$digit|1$digit|4$digit|$ends",
-              "unit=bit|BIT|bit|byte|nibble",
-              "near=$digit|$digit|1$digit|6$digit|1000|-1|4294967296",
-              "offset=$near|$near|#$digit|#|#-1|4294967295|#67108864|$ends",
-              "operator=and|AND|or|xor|not|nand",
-              "type=i$digit|u$digit|i1$digit|u3$digit|i8|u8|i63|i64|i64|u63|u63|u6$digit|I8|i",
-              "overflow=wrap|sat|SAT|fail|fail|never",
-              "operand=$index|$ends|127|128|-128|-129|255|256|-4611686018427387905",
-              "operation=get $type $offset|set $type $near $operand|set $type #$digit $operand"
-                  + "|incrby $type $near $operand|incrby $type 0 $operand|overflow $overflow",
-              "source=$key|$key|$key|sparse|dense|absent",
-              "sparse=" + STALE + "$runs",
-              "runs=\u007f\u00ff|\u007f\u00fb\u00ff|\u0083\u007f\u00fb|\u007f\u00fe|\u007f\u00ff\0"
-                  + "|\u007f\u00fd\u0083|\u007f\u00ff\u007f\u00ff|\u007f|\u0080",
-              "geokey=few|few|few|many|many|absent|other",
-              "anykey=$geokey|$geokey|rim",
-              "geoother=del few|del many|set other a|set out a ex 1000|persist out|type out",
-              "member=m0|m1|m2|m3|m4|m5",
-              "located=$point $id|$point $id|$point $id|$point $member",
-              "place=$point|$point|$point|$point|$point|$point|$point|$outside",
-              "edge=180 85.05112878|-180 -85.05112878|0 0|180 0|-180 0|13 85.05112878|1e-300 0x10",
-              "outside=180.0000001 0|0 -85.06|-1e-9 90|inf -inf|1e300 1|nan 1|1 x|1e999 0",
-              "score=0|1|-1|0.5|4503599627370496|1e17|1e19|1e30|-1e30|inf|-inf|3479099956230698",
-              "addoption=nx|XX|ch|ch",
-              "length=m|km|km|km|KM|mi|mi|ft|m|km|km|km|mi|mi|ft|yd",
-              "radius=$digit|1$digit.5|$digit00|$digit00|$digit$digit$digit|$far",
-              "far=0|-1|inf|1e308|1e-300|nan|x|20037|40075",
-              "geooption=asc|DESC|withdist|withhash|withcoord|count $digit|count 1$digit"
-                  + "|asc|desc|withdist|$geowrong",
-              "any=any|count $digit any|any count 1$digit asc",
-              "geowrong=count $ends|count|what",
-              "radiusoption=$geooption|$geooption|$geooption|$geooption|store out|storedist out",
-              "searchoption=$geooption|$geooption|$geooption|$geooption|$geooption|storedist",
-              "from=frommember $member|fromlonlat $place",
-              "shape=byradius $radius $length|bybox $radius $radius $length",
-              "searchpart=$from|$shape|$from|$shape|$geooption|store out",
-              "sortkey=set|set|zset|zset|zset|list|list|absent|w1",
-              "sortinto=out|out|out|list|w1",
-              "sortother=del set|del zset|del set zset list|sadd set $weight|sadd w$digit a|set h$digit 1",
-              "numeric=$digit|$digit|$digit|$digit|-$digit|$digit.0|1e$digit",
-              "weight=$numeric|$numeric|$numeric|$numeric|$numeric|$numeric|$numeric|$odd",
-              "odd=''|inf|-inf|nan|0x1f|\t1|1\t|\t|abc|+.5",
-              "pattern=w*|w*|h*->f|h*->g|h*->|w*->f|*|h*|w**",
-              "order=asc|desc|DESC",
-              "get=get #|get $pattern|get constant",
-              "limit=limit $digit $digit|limit 1 2|limit $index $index",
-              "sortoption=$order|alpha|$get|$limit",
-              "list=a|a|a|b|b|c",
-              "item=x|y|z|x|y|''|$digit",
-              "many=0|1|2|3|1$digit|-1|$ends",
-              "end=left|right|LEFT|right|left|right|middle",
-              "side=before|after|BEFORE|after|beside",
-              "popcount=count 2|COUNT $many|count|what 1",
-              "posoption=rank $index|rank -$digit|count $many|count 0|maxlen $many|rank",
-              "listother=del $list|set c v|sadd c m|type $list|rename $list $list|get $list"
-                  + "|copy $list $list replace|expire $list 1000|persist $list|hlen $list|dbsize",
-              "text=''|$letter$letter$letter|$letter$letter$letter$letter$letter$letter$letter",
-              "letter=a|c|g|t",
-              "lcsoption=len|IDX|withmatchlen|withmatchlen|minmatchlen 2|minmatchlen $index")
-          .map(part -> part.split("=", 2))
-          .collect(Collectors.toMap(part -> part[0], part -> part[1]));
+      parts(
+          "key=a|b|c",
+          "digit=0|1|2|3|4|5|6|7|8|9",
+          "seldom=del $key|sadd $key a|set $key HYLL|expire $key 1000|persist $key|persist $key",
+          "ends=" + ENDS,
+          "bits=''|\0|\u00ff|\u00ff\u00ff\u00ff|\0\0\0\1|\u00ff\u00f0\0|foobar|12345|$id",
+          "bit=0|1|0|1|0|1|0|1|2|-1",
+          "index=$digit|$digit|-1|-2|-1$digit|-3$digit|1$digit|4$digit|$ends",
+          "unit=bit|BIT|bit|byte|nibble",
+          "near=$digit|$digit|1$digit|6$digit|1000|-1|4294967296",
+          "offset=$near|$near|#$digit|#|#-1|4294967295|#67108864|$ends",
+          "operator=and|AND|or|xor|not|nand",
+          "type=i$digit|u$digit|i1$digit|u3$digit|i8|u8|i63|i64|i64|u63|u63|u6$digit|I8|i",
+          "overflow=wrap|sat|SAT|fail|fail|never",
+          "operand=$index|$ends|127|128|-128|-129|255|256|-4611686018427387905",
+          "operation=get $type $offset|set $type $near $operand|set $type #$digit $operand"
+              + "|incrby $type $near $operand|incrby $type 0 $operand|overflow $overflow",
+          "source=$key|$key|$key|sparse|dense|absent",
+          "sparse=" + STALE + "$runs",
+          "runs=\u007f\u00ff|\u007f\u00fb\u00ff|\u0083\u007f\u00fb|\u007f\u00fe|\u007f\u00ff\0"
+              + "|\u007f\u00fd\u0083|\u007f\u00ff\u007f\u00ff|\u007f|\u0080",
+          "geokey=few|few|few|many|many|absent|other",
+          "anykey=$geokey|$geokey|rim",
+          "geoother=del few|del many|set other a|set out a ex 1000|persist out|type out",
+          "member=m0|m1|m2|m3|m4|m5",
+          "located=$point $id|$point $id|$point $id|$point $member",
+          "place=$point|$point|$point|$point|$point|$point|$point|$outside",
+          "edge=180 85.05112878|-180 -85.05112878|0 0|180 0|-180 0|13 85.05112878|1e-300 0x10",
+          "outside=180.0000001 0|0 -85.06|-1e-9 90|inf -inf|1e300 1|nan 1|1 x|1e999 0",
+          "score=0|1|-1|0.5|4503599627370496|1e17|1e19|1e30|-1e30|inf|-inf|3479099956230698",
+          "addoption=nx|XX|ch|ch",
+          "length=m|km|km|km|KM|mi|mi|ft|m|km|km|km|mi|mi|ft|yd",
+          "radius=$digit|1$digit.5|$digit00|$digit00|$digit$digit$digit|$far",
+          "far=0|-1|inf|1e308|1e-300|nan|x|20037|40075",
+          "geooption=asc|DESC|withdist|withhash|withcoord|count $digit|count 1$digit"
+              + "|asc|desc|withdist|$geowrong",
+          "any=any|count $digit any|any count 1$digit asc",
+          "geowrong=count $ends|count|what",
+          "radiusoption=$geooption|$geooption|$geooption|$geooption|store out|storedist out",
+          "searchoption=$geooption|$geooption|$geooption|$geooption|$geooption|storedist",
+          "from=frommember $member|fromlonlat $place",
+          "shape=byradius $radius $length|bybox $radius $radius $length",
+          "searchpart=$from|$shape|$from|$shape|$geooption|store out",
+          "sortkey=set|set|zset|zset|zset|list|list|absent|w1",
+          "sortinto=out|out|out|list|w1",
+          "sortother=del set|del zset|del set zset list|sadd set $weight|sadd w$digit a|set h$digit 1",
+          "numeric=$digit|$digit|$digit|$digit|-$digit|$digit.0|1e$digit",
+          "weight=$numeric|$numeric|$numeric|$numeric|$numeric|$numeric|$numeric|$odd",
+          "odd=''|inf|-inf|nan|0x1f|\t1|1\t|\t|abc|+.5",
+          "pattern=w*|w*|h*->f|h*->g|h*->|w*->f|*|h*|w**",
+          "order=asc|desc|DESC",
+          "get=get #|get $pattern|get constant",
+          "limit=limit $digit $digit|limit 1 2|limit $index $index",
+          "sortoption=$order|alpha|$get|$limit",
+          "list=a|a|a|b|b|c",
+          "item=x|y|z|x|y|''|$digit",
+          "many=0|1|2|3|1$digit|-1|$ends",
+          "end=left|right|LEFT|right|left|right|middle",
+          "side=before|after|BEFORE|after|beside",
+          "popcount=count 2|COUNT $many|count|what 1",
+          "posoption=rank $index|rank -$digit|count $many|count 0|maxlen $many|rank",
+          "listother=del $list|set c v|sadd c m|type $list|rename $list $list|get $list"
+              + "|copy $list $list replace|expire $list 1000|persist $list|hlen $list|dbsize",
+          "text=''|$letter$letter$letter|$letter$letter$letter$letter$letter$letter$letter",
+          "letter=a|c|g|t",
+          "lcsoption=len|IDX|withmatchlen|withmatchlen|minmatchlen 2|minmatchlen $index");
 
   private static final Pattern PART = Pattern.compile("\\$([a-z]+)(?:\\*(\\d+))?");
 
@@ -167,6 +166,12 @@ record GenericCalls(SplittableRandom random, String template) {
 
   /** A missing word makes other errors in these, and no call whose reply is open. */
   private static final Pattern DAMAGED = Pattern.compile("(bit|geo|lcs|lpos|lm|.pop|linsert).*");
+
+  private static Map<String, String> parts(String... own) {
+    return Stream.concat(Stream.of(own), StreamCalls.PARTS.stream())
+        .map(part -> part.split("=", 2))
+        .collect(Collectors.toMap(part -> part[0], part -> part[1]));
+  }
 
   List<Bytes> next() {
     List<String> words = new ArrayList<>(List.of(expand(template).split(" +", 0)));
@@ -190,9 +195,10 @@ record GenericCalls(SplittableRandom random, String template) {
             found -> {
               int count =
                   found.group(2) == null ? 1 : random.nextInt(Integer.parseInt(found.group(2)) + 1);
-              return Stream.generate(() -> part(found.group(1)))
-                  .limit(count)
-                  .collect(Collectors.joining(" "));
+              return Matcher.quoteReplacement(
+                  Stream.generate(() -> part(found.group(1)))
+                      .limit(count)
+                      .collect(Collectors.joining(" ")));
             });
   }
 

@@ -120,6 +120,18 @@ class RedisComparisonIT {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void answersAboutStreamsAsRedisDoes(boolean throughScripts) throws IOException {
+    inScripts = throughScripts;
+    exact = true;
+    for (String template : List.of(StreamCalls.OF_STREAMS, StreamCalls.OF_GROUPS)) {
+      compare(
+          new GenericCalls(new SplittableRandom(SEED), template)::next,
+          CALLS / (throughScripts ? 20 : 2));
+    }
+  }
+
   @Test
   void answersInSeveralDatabasesAsRedisDoes() throws IOException {
     compare(new DatabaseCalls(new SplittableRandom(SEED))::next, CALLS / 2);
@@ -290,6 +302,9 @@ class RedisComparisonIT {
     if (name.equals("object") && reply instanceof RedisReply.Bulk) {
       // How a value lies in memory is nobody else's matter.
       return RedisReply.OK;
+    }
+    if (name.startsWith("x")) {
+      return StreamCalls.comparable(name, reply);
     }
     if (CHOOSING.contains(name)) {
       return reply instanceof RedisReply.Array chosen

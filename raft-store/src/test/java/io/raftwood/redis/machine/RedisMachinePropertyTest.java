@@ -54,6 +54,15 @@ class RedisMachinePropertyTest {
   /** They take no arguments that could be extreme. */
   private static final Set<String> NOT_DRAWN = Set.of("flushall", "flushdb", "randomkey");
 
+  private static final List<CommandSpec> OF_GROUPS =
+      Stream.of(
+              StreamGroupCommands.ALL,
+              StreamInfoCommands.ALL,
+              PendingCommands.ALL,
+              ClaimCommands.ALL)
+          .flatMap(List::stream)
+          .toList();
+
   private final SplittableRandom random = new SplittableRandom(SEED);
   private final ExtremeArguments extreme = new ExtremeArguments(random);
   private final List<Supplier<List<Bytes>>> ordinary =
@@ -86,6 +95,8 @@ class RedisMachinePropertyTest {
     return List.of(
         arguments(named("bitmaps", BitmapCommands.ALL), GenericCalls.OF_BITS),
         arguments(named("HyperLogLogs", HyperLogLogCommands.ALL), GenericCalls.OF_HYPERLOGLOGS),
+        arguments(named("streams", StreamCommands.ALL), StreamCalls.OF_STREAMS),
+        arguments(named("consumer groups", OF_GROUPS), StreamCalls.OF_GROUPS),
         arguments(named("geo", GeoCommands.ALL), GenericCalls.OF_GEO),
         arguments(named("SORT", SortCommand.ALL), GenericCalls.OF_SORT),
         arguments(named("lists", listCommands()), GenericCalls.OF_LISTS),
@@ -171,8 +182,12 @@ class RedisMachinePropertyTest {
     while (true) {
       List<Bytes> words = extreme.any(ordinary.get(random.nextInt(ordinary.size())).get());
       try {
+        if (CommandTable.find(words).isEmpty()) {
+          // An unknown subcommand.
+          continue;
+        }
         RedisCommand command = CommandTable.parse(words).orElseThrow();
-        drawn.add(words.get(0).toUtf8());
+        drawn.add(CommandTable.find(words).orElseThrow().form().name());
         history.add(shown(words));
         return seeded(command);
       } catch (RedisSyntaxException e) {

@@ -231,10 +231,17 @@ public final class ReplyWriter {
     @Override
     public Void shaped(RedisReply.Shaped reply) {
       List<RedisReply> parts = reply.replies();
-      boolean inPairs = reply.shape() == Shape.PAIRS && version >= NEWEST_VERSION;
+      boolean inPairs = reply.shape() == (version >= NEWEST_VERSION ? Shape.PAIRS : Shape.KEYED);
       switch (reply.shape()) {
         case MAP -> map(parts.size() / 2);
         case SET -> set(parts.size());
+        case KEYED -> {
+          if (inPairs) {
+            ReplyWriter.this.array(parts.size() / 2);
+          } else {
+            map(parts.size() / 2);
+          }
+        }
         case PAIRS -> ReplyWriter.this.array(inPairs ? parts.size() / 2 : parts.size());
       }
       for (int i = 0; i < parts.size(); i++) {
