@@ -4,16 +4,14 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.raftwood.admin.HealthCheck;
 import io.raftwood.admin.NodeHealth;
 import io.raftwood.membership.report.StatusBoard;
+import io.raftwood.pubsub.PubSub;
 import io.raftwood.raft.Bundle;
 import io.raftwood.redis.store.RedisStore;
-import io.raftwood.server.config.ServerConfig;
 import io.raftwood.server.http.HttpEndpoint;
 import io.raftwood.server.redis.NodeView;
 import io.raftwood.server.redis.RedisEndpoint;
 import io.raftwood.server.redis.RedisSettings;
 import io.raftwood.server.replica.GroupMachines;
-import io.raftwood.server.settings.ConfigTranslation;
-import io.raftwood.tls.TlsIdentity;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -28,22 +26,22 @@ final class NodeRedis {
 
   private final Optional<RedisEndpoint> endpoint;
 
-  /** Puts together what {@code config} asks for; {@code http} has its threads. */
+  /** Puts together what {@code settings} ask for; {@code http} has its threads. */
   NodeRedis(
-      ServerConfig config,
-      Optional<TlsIdentity> identity,
+      RedisSettings settings,
       HttpEndpoint http,
       RedisStore store,
+      PubSub pubSub,
       Supplier<Bundle> bundles,
       NodeView view,
       PrometheusRegistry registry) {
-    RedisSettings settings = ConfigTranslation.redis(config, identity);
     if (!settings.isOpen()) {
       endpoint = Optional.empty();
       return;
     }
     endpoint =
-        Optional.of(new RedisEndpoint(settings, http.shared(), store, bundles, view, registry));
+        Optional.of(
+            new RedisEndpoint(settings, http.shared(), store, pubSub, bundles, view, registry));
   }
 
   /** What the ports have to know of the node. */

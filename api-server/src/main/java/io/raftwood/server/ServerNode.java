@@ -21,6 +21,7 @@ import io.raftwood.membership.report.GroupDiskSpace;
 import io.raftwood.membership.report.StatusBoard;
 import io.raftwood.membership.report.VoterLag;
 import io.raftwood.peer.PeerMessageKind;
+import io.raftwood.pubsub.PubSub;
 import io.raftwood.raft.AdmissionBudget;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.ReadConsistency;
@@ -139,8 +140,9 @@ public final class ServerNode implements AutoCloseable {
             ConfigTranslation.address(config.raft().endpoint()),
             NodeTls.of(config, identity, cluster));
     PrometheusRegistry registry = new PrometheusRegistry();
-    GroupMachines machines = new GroupMachines(new TreeMetrics(registry));
     StatusBoard board = new StatusBoard(System::nanoTime);
+    NodeSubscriptions holders = new NodeSubscriptions(config.node().name(), cluster, board);
+    GroupMachines machines = new GroupMachines(new TreeMetrics(registry), holders::isGone);
     GroupDiskSpace rooms = new GroupDiskSpace(config.node().name(), cluster, board);
     disk = guard(config, rooms);
     replicas =
@@ -189,20 +191,38 @@ public final class ServerNode implements AutoCloseable {
             admin,
             registry);
     NodeView view = NodeRedis.view(admin, board, machines, levels);
-    redis = redis(config, identity, router, cluster, view, registry);
+    redis = redis(config, identity, router, holders, view, registry);
   }
 
   private NodeRedis redis(
       ServerConfig config,
       Optional<TlsIdentity> identity,
       RequestRouter router,
-      ClusterDirectory cluster,
+      NodeSubscriptions holders,
       NodeView view,
       PrometheusRegistry registry) {
+    ClusterDirectory cluster = holders.cluster();
     KvGroups groups = new ReplicatedKvGroups(new DataGroupClient(router, cluster));
     RedisStore routed = new ReplicatedRedisStore(router, groups, config.redis()::mayFlush);
     RedisStore store = new LeaderRedisStore(routed, cluster, replicas);
-    return new NodeRedis(config, identity, http, store, router::bundle, view, registry);
+    PubSub pubSub =
+        new PubSub(
+            new PubSub.Node(
+                holders.self(),
+                () -> NodeSubscriptions.life(data),
+                groups,
+                router,
+                feeds.events(),
+                runtime.ticker()));
+    membership.alsoTick(() -> holders.closeIfCutOff(pubSub));
+    return new NodeRedis(
+        ConfigTranslation.redis(config, identity),
+        http,
+        store,
+        pubSub,
+        router::bundle,
+        view,
+        registry);
   }
 
   private void show(

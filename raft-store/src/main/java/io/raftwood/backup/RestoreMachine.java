@@ -27,12 +27,13 @@ public final class RestoreMachine implements Machine {
   private static final int FORMAT = 1;
   private static final Bytes MARK = Bytes.of(Keyspace.RESTORE.tag(), 0);
 
-  /** Without the texts of scripts, which clients load as soon as they connect. */
+  /** Without scripts and subscriptions, which clients make as soon as they connect. */
   private static final List<KeyRange> CONTENT =
       List.of(
           new KeyRange(
               Bytes.of(Keyspace.META.tag() + 1), Optional.of(Bytes.of(Keyspace.SCRIPT.tag()))),
-          new KeyRange(Bytes.of(Keyspace.SCRIPT.tag() + 1), Optional.empty()));
+          KeyRange.of(Bytes.of(Keyspace.SCRIPT.tag() + 1), Bytes.of(Keyspace.SUBSCRIPTION.tag())),
+          new KeyRange(Bytes.of(Keyspace.SUBSCRIPTION.tag() + 1), Optional.empty()));
 
   private final List<Archive> archives;
 

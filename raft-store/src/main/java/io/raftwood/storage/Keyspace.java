@@ -42,7 +42,9 @@ public enum Keyspace {
   /** Texts of Lua scripts by SHA-1, and their order. */
   SCRIPT(16),
   /** Redis databases from 1: the number, then the key that the row has in database 0. */
-  DATABASE(17);
+  DATABASE(17),
+  /** Subscriptions of Redis' clients, by node. */
+  SUBSCRIPTION(19);
 
   private final int tag;
 

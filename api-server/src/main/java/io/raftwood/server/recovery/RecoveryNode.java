@@ -88,7 +88,7 @@ final class RecoveryNode implements Survivor, AutoCloseable {
                 group -> ReplicaDiskSpace.AMPLE,
                 0,
                 new SharedRoom(0)),
-            new GroupMachines(new TreeMetrics(new PrometheusRegistry())),
+            new GroupMachines(new TreeMetrics(new PrometheusRegistry()), holder -> false),
             new ClusterDirectory(),
             new AdmissionBudget(config.raft().queueBytesMax()),
             faults);

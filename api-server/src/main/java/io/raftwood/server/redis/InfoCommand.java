@@ -24,9 +24,14 @@ final class InfoCommand {
   private final String version;
   private final Supplier<Collection<Session>> sessions;
   private final Statistics statistics;
+  private final PubSubMetrics pubSub;
 
   private InfoCommand(
-      String version, Supplier<Collection<Session>> sessions, Statistics statistics) {
+      String version,
+      Supplier<Collection<Session>> sessions,
+      Statistics statistics,
+      PubSubMetrics pubSub) {
+    this.pubSub = pubSub;
     this.version = version;
     this.sessions = sessions;
     this.statistics = statistics;
@@ -34,8 +39,11 @@ final class InfoCommand {
 
   /** The command of a build of {@code version}; {@code sessions} are all connections. */
   static KeyspaceInfo.Sections command(
-      String version, Supplier<Collection<Session>> sessions, Statistics statistics) {
-    InfoCommand command = new InfoCommand(version, sessions, statistics);
+      String version,
+      Supplier<Collection<Session>> sessions,
+      Statistics statistics,
+      PubSubMetrics pubSub) {
+    InfoCommand command = new InfoCommand(version, sessions, statistics, pubSub);
     return command::run;
   }
 
@@ -76,7 +84,7 @@ final class InfoCommand {
             "maxmemory:0",
             "maxmemory_policy:noeviction"));
     sections.put("Persistence", lines("loading:0", "aof_enabled:1"));
-    sections.put("Stats", lines(statistics.stats()));
+    sections.put("Stats", lines(statistics.stats()) + lines(pubSub.stats()));
     sections.put("Replication", lines("role:master", "connected_slaves:0"));
     if (Stream.of("commandstats", "all", "everything").anyMatch(wanted::contains)) {
       sections.put("Commandstats", lines(statistics.commandStats()));

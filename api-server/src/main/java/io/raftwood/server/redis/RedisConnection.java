@@ -94,6 +94,7 @@ final class RedisConnection {
 
   /** Gives back what the connection held; once it is closed. */
   void closed() {
+    session.subscriptions().clear();
     session.memory().close();
     calls.untaken().close();
   }

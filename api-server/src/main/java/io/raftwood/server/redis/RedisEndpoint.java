@@ -2,12 +2,14 @@ package io.raftwood.server.redis;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.raftwood.bytes.Bytes;
+import io.raftwood.pubsub.PubSub;
 import io.raftwood.raft.Bundle;
 import io.raftwood.redis.machine.CommandTable;
 import io.raftwood.redis.store.RedisStore;
 import io.raftwood.redis.syntax.CommandSignature;
 import io.raftwood.server.http.SharedServerContext;
 import io.raftwood.server.http.access.ConnectionUser;
+import io.raftwood.server.http.call.ByteBudget;
 import io.raftwood.server.http.settings.HttpsSettings;
 import io.raftwood.server.redis.resp.Reply;
 import java.io.IOException;
@@ -40,6 +42,7 @@ public final class RedisEndpoint {
   private final RedisSettings settings;
   private final RedisContext edge;
   private final NodeView view;
+  private final PubSub pubSub;
   private final Map<Long, RedisConnection> connections = new ConcurrentHashMap<>();
   private final NodeScripts scripts = new NodeScripts();
   private final AtomicLong lastId = new AtomicLong();
@@ -57,10 +60,15 @@ public final class RedisEndpoint {
       RedisSettings settings,
       SharedServerContext shared,
       RedisStore store,
+      PubSub pubSub,
       Supplier<Bundle> bundles,
       NodeView node,
       PrometheusRegistry registry) {
     this.settings = settings;
+    this.pubSub = pubSub;
+    ByteBudget memory = shared.answers().account();
+    pubSub.accountIn(memory::acquire, memory::release);
+    new PubSubMetrics(pubSub).register(registry);
     this.view =
         new NodeView(
             () -> node.ready().getAsBoolean() && !shared.isDraining(),
@@ -82,14 +90,16 @@ public final class RedisEndpoint {
     own.addAll(LoginCommands.all());
     own.add(ClientCommands.command(this::sessions, this::kill));
     KeyspaceInfo.Sections info =
-        InfoCommand.command(settings.version(), this::sessions, metrics.statistics());
+        InfoCommand.command(
+            settings.version(), this::sessions, metrics.statistics(), new PubSubMetrics(pubSub));
     own.add(
         new LocalCommand(
             LocalCommand.form("info", -1), false, new KeyspaceInfo(store, shared, view, info)));
     own.addAll(metrics.slow().commands());
     Stream.of("memory", "xgroup", "xinfo").forEach(name -> own.add(Subcommands.of(name, false)));
     own.add(SentinelCommands.command(view.ready()));
-    own.addAll(SubscribeCommands.all(view));
+    own.addAll(new SubscribeCommands(view, pubSub, shared.settings().timeouts().request()).all());
+    own.add(Subcommands.of("pubsub", false));
     TransactionRunner caller = new TransactionRunner(store, shared);
     own.addAll(TransactionCommands.all(caller, metrics.statistics()));
     own.add(

@@ -72,6 +72,7 @@ final class RequestQueue {
     this.out = out;
     this.untaken = new OutputBufferAccount(out, edge.shared().answers());
     this.result = new PendingResult(session.executor(), goOn, session::end);
+    session.subscriptions().onMessage(goOn);
   }
 
   /** Takes a request. */
@@ -109,12 +110,17 @@ final class RequestQueue {
 
   /** Whether {@link #run} would go on. */
   boolean isReady() {
+    return hasCall() || session.subscriptions().hasMessage(edge.shared().answers());
+  }
+
+  private boolean hasCall() {
     return !result.isPending() && !isIdle();
   }
 
   /** Carries out calls until one has to be awaited, or the client has to take replies first. */
   void run() {
-    while (isReady() && untaken.leaveRoom(edge.share().replyBytes())) {
+    session.subscriptions().write(out, edge.shared().answers());
+    while (hasCall() && untaken.leaveRoom(edge.share().replyBytes())) {
       Optional<Runnable> next = rest;
       rest = Optional.empty();
       next.ifPresentOrElse(Runnable::run, () -> carryOut(take()));

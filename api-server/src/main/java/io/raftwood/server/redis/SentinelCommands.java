@@ -1,6 +1,7 @@
 package io.raftwood.server.redis;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.pubsub.Topic;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.server.redis.resp.Reply;
 import io.raftwood.server.redis.resp.ReplyWriter;
@@ -51,7 +52,7 @@ final class SentinelCommands {
       throw LocalCommand.refused("a master's name has " + NAME_BYTES_MAX + " bytes at most");
     }
     boolean inVain = !ready.getAsBoolean();
-    session.subscriptions().asked(words.get(2).toUtf8(), inVain);
+    session.subscriptions().sentinel().asked(words.get(2).toUtf8(), inVain);
     if (inVain) {
       return ReplyWriter::noArray;
     }
@@ -100,7 +101,13 @@ final class SentinelCommands {
 
   /** Tells a listener that this node is the master, if there is a reason to. */
   static void announce(Session session, NodeView view, ReplyWriter out) {
-    session.subscriptions().announce(view, host(session) + " " + port(session), out);
+    Subscriptions own = session.subscriptions();
+    List<Topic> topics = SentinelAnnouncements.TOPICS.stream().filter(own::has).toList();
+    if (!topics.isEmpty()) {
+      own.sentinel()
+          .announce(view, host(session) + " " + port(session), topics)
+          .forEach(message -> Subscriptions.push(message, out));
+    }
   }
 
   private static String host(Session session) {

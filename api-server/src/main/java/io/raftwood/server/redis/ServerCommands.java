@@ -2,17 +2,13 @@ package io.raftwood.server.redis;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.KvLimits;
-import io.raftwood.redis.GlobPattern;
 import io.raftwood.redis.RedisNumbers;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.syntax.Arguments;
 import io.raftwood.server.redis.resp.Reply;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.OptionalLong;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /** What clients ask and say when they connect, and what has one answer here. */
@@ -20,22 +16,7 @@ final class ServerCommands {
   /** The version whose commands and errors are followed. Some clients refuse older ones. */
   static final String REDIS_VERSION = "7.0.15";
 
-  /** A pattern takes a hundred times the memory of its text. */
-  private static final int PATTERNS_BYTES_MAX = 16 << 10;
-
   private static final Reply OK = out -> out.reply(RedisReply.OK);
-
-  /** What programs look up; everything else has no counterpart here. */
-  private static final SortedMap<String, String> SETTINGS =
-      new TreeMap<>(
-          Map.of(
-              "appendfsync", "always",
-              "appendonly", "yes",
-              "maxmemory", "0",
-              "maxmemory-policy", "noeviction",
-              "notify-keyspace-events", "",
-              "save", "",
-              "timeout", "0"));
 
   private ServerCommands() {}
 
@@ -45,18 +26,13 @@ final class ServerCommands {
         LocalCommand.of("ping", -1, ServerCommands::ping),
         LocalCommand.of("echo", 2, (session, words) -> out -> out.bulk(words.get(1))),
         LocalCommand.open("quit", -1, ServerCommands::quit),
-        LocalCommand.open("reset", 1, ServerCommands::reset),
         LocalCommand.of("select", 2, (session, words) -> select(node, session, words)),
         LocalCommand.of("time", 1, ServerCommands::time),
         LocalCommand.of("role", 1, ServerCommands::role),
         // Any node answers everything, so there is nothing to change.
         LocalCommand.of("readonly", 1, (session, words) -> OK),
         LocalCommand.of("readwrite", 1, (session, words) -> OK),
-        Subcommands.of(
-            "config",
-            false,
-            LocalCommand.of("config|get", -3, (session, words) -> setting(node, words)),
-            LocalCommand.of("config|set", -4, ServerCommands::refuseSetting)));
+        new ConfigCommands(node).command());
   }
 
   /**
@@ -91,14 +67,6 @@ final class ServerCommands {
   private static Reply quit(Session session, List<Bytes> words) {
     session.end();
     return OK;
-  }
-
-  private static Reply reset(Session session, List<Bytes> words) {
-    session.reset();
-    return out -> {
-      out.use(session.protocol());
-      out.status("RESET");
-    };
   }
 
   private static Reply select(NodeView node, Session session, List<Bytes> words) {
@@ -150,34 +118,5 @@ final class ServerCommands {
       out.number(0);
       out.array(0);
     };
-  }
-
-  private static Reply setting(NodeView node, List<Bytes> words) {
-    if (words.stream().mapToLong(word -> Math.max(1, word.length())).sum() > PATTERNS_BYTES_MAX) {
-      throw LocalCommand.refused("CONFIG GET takes patterns of " + PATTERNS_BYTES_MAX + " bytes");
-    }
-    List<GlobPattern> patterns = words.stream().skip(2).map(GlobPattern::ignoringCase).toList();
-    SortedMap<String, String> settings = new TreeMap<>(SETTINGS);
-    boolean hasDatabases = node.level().getAsInt() >= KvLimits.DATABASE_LEVEL;
-    settings.put("databases", String.valueOf(hasDatabases ? KvLimits.DATABASES : 1));
-    List<Map.Entry<String, String>> found =
-        settings.entrySet().stream()
-            .filter(
-                each ->
-                    patterns.stream()
-                        .anyMatch(pattern -> pattern.matches(Bytes.utf8(each.getKey()))))
-            .toList();
-    return out -> {
-      out.map(found.size());
-      for (Map.Entry<String, String> each : found) {
-        out.bulk(each.getKey());
-        out.bulk(each.getValue());
-      }
-    };
-  }
-
-  private static Reply refuseSetting(Session session, List<Bytes> words) {
-    throw LocalCommand.refused(
-        "CONFIG SET is not supported: settings stand in the node's configuration");
   }
 }

@@ -1,5 +1,6 @@
 package io.raftwood.server.redis;
 
+import io.raftwood.pubsub.Topic;
 import io.raftwood.server.http.access.ConnectionUser;
 import io.raftwood.server.redis.resp.ReplyWriter;
 import java.net.InetSocketAddress;
@@ -21,7 +22,7 @@ final class Session {
   private final ConnectionMemory memory;
   private final OpenTransaction transaction;
   private final Executor executor;
-  private final Subscriptions subscriptions = new Subscriptions();
+  private final Subscriptions subscriptions = new Subscriptions(this);
   private final long openedNanos = System.nanoTime();
   private volatile String name = "";
   private volatile Library library = new Library("", "");
@@ -209,6 +210,12 @@ final class Session {
         + (listens() ? " flags=P" : " flags=N")
         + " db="
         + database
+        + " sub="
+        + subscriptions.count(Topic.Kind.CHANNEL)
+        + " psub="
+        + subscriptions.count(Topic.Kind.PATTERN)
+        + " ssub="
+        + subscriptions.count(Topic.Kind.SHARD)
         + " user="
         + userName()
         + " resp="

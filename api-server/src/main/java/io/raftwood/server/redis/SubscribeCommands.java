@@ -1,58 +1,68 @@
 package io.raftwood.server.redis;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.cluster.user.Role;
+import io.raftwood.pubsub.PubSub;
+import io.raftwood.pubsub.Subscriber;
+import io.raftwood.pubsub.SubscriptionCommand;
+import io.raftwood.pubsub.Topic;
+import io.raftwood.pubsub.Topic.Kind;
+import io.raftwood.redis.RedisLimits;
 import io.raftwood.server.redis.LocalCommand.Within;
 import io.raftwood.server.redis.resp.Reply;
 import io.raftwood.server.redis.resp.ReplyWriter;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /**
- * {@code SUBSCRIBE PSUBSCRIBE UNSUBSCRIBE PUNSUBSCRIBE}, for the channels of Sentinel. Others are
- * refused: whoever listened there would wait for ever.
+ * {@code SUBSCRIBE PSUBSCRIBE SSUBSCRIBE}, their opposites, and {@code RESET}. The channels of
+ * Sentinel are the node's own: they need neither a user, nor a majority, nor a feature level.
+ *
+ * @param patience how long a command waits for the groups
  */
-final class SubscribeCommands {
-  /** What clients listen to. They are few, so a stranger cannot fill the memory with them. */
-  private static final Pattern OF_SENTINEL =
-      Pattern.compile(
-          "\\*|switch-master|fix-slave-config|failover-end(-for-timeout)?|([-+]|\\[-\\+])"
-              + "(switch-master|[so]down|sentinel|(slave|replica)(-reconf-done)?"
-              + "|elected-leader|reset-master|convert-to-slave|role-change)");
+record SubscribeCommands(NodeView view, PubSub pubSub, Duration patience) {
+  /** For Sentinel's channels: each name has a reply of its own, which is longer than the name. */
+  private static final int FEW_NAMES = 64;
 
-  /** Each name has a reply of its own, which is longer than the name. */
-  private static final int NAMES_MAX = 64;
+  /** How long {@code *} waits for the groups. */
+  private static final Duration SENTINEL_PATIENCE = Duration.ofSeconds(1);
 
   private static final Set<String> FOR_LISTENERS =
-      Set.of("subscribe", "psubscribe", "unsubscribe", "punsubscribe", "ping");
+      Set.of(
+          "subscribe",
+          "psubscribe",
+          "ssubscribe",
+          "unsubscribe",
+          "punsubscribe",
+          "sunsubscribe",
+          "ping");
 
-  private final NodeView view;
-  private final String subscribe;
-  private final String unsubscribe;
-  private final Function<Subscriptions, Set<String>> kind;
-
-  private SubscribeCommands(
-      NodeView view, String prefix, Function<Subscriptions, Set<String>> kind) {
-    this.view = view;
-    this.subscribe = prefix + "subscribe";
-    this.unsubscribe = prefix + "unsubscribe";
-    this.kind = kind;
+  /** The commands; they check the user themselves. */
+  List<LocalCommand> all() {
+    List<LocalCommand> all = new ArrayList<>();
+    for (Kind kind : Kind.values()) {
+      all.add(command(subscribe(kind), -2, (session, words) -> add(kind, session, words)));
+      all.add(command(unsubscribe(kind), -1, (session, words) -> remove(kind, session, words)));
+    }
+    all.add(command("reset", 1, this::reset).within(Within.AT_ONCE));
+    return all;
   }
 
-  /** The commands; for everybody, as {@code SENTINEL} is. */
-  static List<LocalCommand> all(NodeView view) {
-    return Stream.of(
-            new SubscribeCommands(view, "", Subscriptions::channels),
-            new SubscribeCommands(view, "p", Subscriptions::patterns))
-        .flatMap(
-            pair ->
-                Stream.of(
-                    LocalCommand.open(pair.subscribe, -2, pair::add),
-                    LocalCommand.open(pair.unsubscribe, -1, pair::remove)))
-        .map(command -> command.within(Within.REFUSED))
-        .toList();
+  private static LocalCommand command(String name, int arity, LocalCommand.Body body) {
+    return new LocalCommand(LocalCommand.form(name, arity), true, Within.REFUSED, body);
+  }
+
+  private static String subscribe(Kind kind) {
+    return Subscriptions.prefix(kind) + "subscribe";
+  }
+
+  private static String unsubscribe(Kind kind) {
+    return Subscriptions.prefix(kind) + "unsubscribe";
   }
 
   /** Throws if the client could not tell the reply to {@code call} from a message. */
@@ -70,52 +80,115 @@ final class SubscribeCommands {
     }
   }
 
-  private Reply add(Session session, List<Bytes> words) {
-    List<String> names = names(words).stream().map(SubscribeCommands::ofSentinel).toList();
-    Subscriptions all = session.subscriptions();
-    all.hear(view.heard().get());
-    return out -> {
-      for (String name : names) {
-        kind.apply(all).add(name);
-        confirm(subscribe, named -> named.bulk(name), session, out);
-      }
-    };
-  }
-
-  private Reply remove(Session session, List<Bytes> words) {
-    Set<String> own = kind.apply(session.subscriptions());
-    List<Bytes> names = words.size() > 1 ? names(words) : own.stream().map(Bytes::utf8).toList();
-    return out -> {
-      if (names.isEmpty()) {
-        confirm(unsubscribe, ReplyWriter::nil, session, out);
-      }
-      for (Bytes name : names) {
-        own.remove(UnknownCommand.shown(name));
-        confirm(unsubscribe, named -> named.bulk(name), session, out);
-      }
-    };
-  }
-
-  private static List<Bytes> names(List<Bytes> words) {
-    if (words.size() - 1 > NAMES_MAX) {
-      throw LocalCommand.refused("a call takes " + NAMES_MAX + " channels at most");
+  private CompletableFuture<Reply> add(Kind kind, Session session, List<Bytes> words) {
+    List<Topic> topics = topics(kind, session, words);
+    Optional<Topic> ordinary =
+        topics.stream().filter(topic -> !SentinelAnnouncements.isOfSentinel(topic)).findFirst();
+    ordinary.ifPresent(topic -> requireAccess(session, topic));
+    List<Topic> shared =
+        topics.stream().filter(topic -> isShared(topic) && hasAccess(session)).toList();
+    Subscriptions own = session.subscriptions();
+    if (SentinelAnnouncements.TOPICS.stream().anyMatch(topics::contains)) {
+      own.sentinel().hear(view.heard().get());
     }
-    return words.subList(1, words.size());
+    Reply confirmations =
+        out -> {
+          for (Topic topic : topics) {
+            own.add(topic);
+            confirm(subscribe(kind), kind, named -> named.bulk(topic.name()), own, out);
+          }
+        };
+    if (shared.isEmpty()) {
+      return CompletableFuture.completedFuture(confirmations);
+    }
+    return own.join(
+            pubSub,
+            subscriber ->
+                ordinary.isPresent()
+                    ? subscriber.subscribe(shared, patience)
+                    : subscribeEventually(subscriber, shared))
+        .thenApply(done -> confirmations);
   }
 
-  private static String ofSentinel(Bytes word) {
-    String name = UnknownCommand.shown(word);
-    if (!OF_SENTINEL.matcher(name).matches()) {
+  /** Whether {@code PUBLISH} reaches it. */
+  private static boolean isShared(Topic topic) {
+    return topic.name().equals(SentinelAnnouncements.EVERYTHING)
+        || !SentinelAnnouncements.isOfSentinel(topic);
+  }
+
+  /** A client of Sentinel is confirmed even without a majority; messages come once there is one. */
+  private CompletableFuture<Void> subscribeEventually(Subscriber subscriber, List<Topic> topics) {
+    long millis = view.ready().getAsBoolean() ? SENTINEL_PATIENCE.toMillis() : 0;
+    return subscriber
+        .subscribe(topics)
+        .copy()
+        .completeOnTimeout(null, millis, TimeUnit.MILLISECONDS);
+  }
+
+  private boolean hasAccess(Session session) {
+    return view.level().getAsInt() >= SubscriptionCommand.LEVEL && session.user().may(Role.READ);
+  }
+
+  private void requireAccess(Session session, Topic topic) {
+    if (view.level().getAsInt() < SubscriptionCommand.LEVEL) {
       throw LocalCommand.refused(
-          "nothing is published on '" + name + "': there are only the channels of Sentinel");
+          "nothing is published on '%s': there are only the channels of Sentinel below feature level %d"
+              .formatted(UnknownCommand.shown(topic.name()), SubscriptionCommand.LEVEL));
     }
-    return name;
+    Refusals.requireKnown(session.user());
+    if (!session.user().may(Role.READ)) {
+      throw Refusals.forbidden(session.user(), subscribe(topic.kind()));
+    }
   }
 
-  private static void confirm(String command, Reply name, Session session, ReplyWriter out) {
+  private CompletableFuture<Reply> remove(Kind kind, Session session, List<Bytes> words) {
+    Subscriptions own = session.subscriptions();
+    List<Topic> topics =
+        words.size() > 1
+            ? topics(kind, session, words)
+            : own.all().stream().filter(topic -> topic.kind() == kind).toList();
+    Reply confirmations =
+        out -> {
+          if (topics.isEmpty()) {
+            confirm(unsubscribe(kind), kind, ReplyWriter::nil, own, out);
+          }
+          for (Topic topic : topics) {
+            own.remove(topic);
+            confirm(unsubscribe(kind), kind, named -> named.bulk(topic.name()), own, out);
+          }
+        };
+    return leave(own, topics).thenApply(done -> confirmations);
+  }
+
+  private CompletableFuture<Reply> reset(Session session, List<Bytes> words) {
+    Reply reply =
+        out -> {
+          session.reset();
+          out.use(session.protocol());
+          out.status("RESET");
+        };
+    return leave(session.subscriptions(), session.subscriptions().all()).thenApply(done -> reply);
+  }
+
+  private CompletableFuture<Void> leave(Subscriptions own, List<Topic> topics) {
+    boolean ofSentinel = topics.stream().allMatch(SentinelAnnouncements::isOfSentinel);
+    return own.leave(topics, ofSentinel ? SENTINEL_PATIENCE : patience);
+  }
+
+  private List<Topic> topics(Kind kind, Session session, List<Bytes> words) {
+    int most = hasAccess(session) ? RedisLimits.KEYS_MAX : FEW_NAMES;
+    if (words.size() - 1 > most) {
+      throw LocalCommand.refused("a call takes " + most + " channels at most");
+    }
+    return words.stream().skip(1).map(name -> new Topic(kind, name)).toList();
+  }
+
+  private static void confirm(
+      String command, Kind kind, Reply name, Subscriptions own, ReplyWriter out) {
     out.push(3);
     out.bulk(command);
     name.writeTo(out);
-    out.number(session.subscriptions().count());
+    int shards = own.count(Kind.SHARD);
+    out.number(kind == Kind.SHARD ? shards : own.count() - shards);
   }
 }

@@ -1,79 +1,193 @@
 package io.raftwood.server.redis;
 
+import io.raftwood.cluster.user.Role;
+import io.raftwood.pubsub.Delivery;
+import io.raftwood.pubsub.PubSub;
+import io.raftwood.pubsub.Subscriber;
+import io.raftwood.pubsub.Topic;
+import io.raftwood.pubsub.Topic.Kind;
+import io.raftwood.server.http.call.ByteBudget;
 import io.raftwood.server.redis.resp.ReplyWriter;
+import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CopyOnWriteArraySet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicIntegerArray;
+import java.util.function.Function;
 
 /**
- * The channels of Sentinel that one connection listens to, and what it is told there. Jedis leaves
- * a dead master only when a new one is announced. Nobody knows here which node a client uses, so a
- * node announces itself whenever any other one falls silent. Confined to the connection's I/O
- * thread, but for {@link #count}.
+ * The subscriptions that one connection has had confirmed, and the way of messages into its output.
+ * Confined to the connection's I/O thread, but for {@link #count}.
  */
 final class Subscriptions {
-  private static final String SWITCH = "+switch-master";
-  private static final Set<String> SWITCH_PATTERNS = Set.of("*", SWITCH, "[-+]switch-master");
+  /** Beyond this messages stay where all their receivers share one copy. */
+  private static final int OUTPUT_BYTES_MAX = 16 << 10;
 
-  private final Set<String> channels = new CopyOnWriteArraySet<>();
-  private final Set<String> patterns = new CopyOnWriteArraySet<>();
-  private String master = SentinelCommands.MASTER;
-  private Set<String> heard = Set.of();
+  private final Session session;
+  private final SentinelAnnouncements sentinel = new SentinelAnnouncements();
+  private final Set<Topic> topics = new LinkedHashSet<>();
+  private final AtomicIntegerArray counts = new AtomicIntegerArray(Kind.values().length);
+  private Optional<Subscriber> subscriber = Optional.empty();
+  private Runnable resume = () -> {};
 
-  /** Whether this node is to be announced as soon as it is ready. */
-  private boolean due;
+  /** Whether a subscription waits for its confirmation, which its messages must not overtake. */
+  private boolean confirming;
 
-  /** The channels, to be changed in place. */
-  Set<String> channels() {
-    return channels;
+  /** How many messages have to leave before {@link #flushed} completes. */
+  private int toFlush;
+
+  private CompletableFuture<Void> flushed = CompletableFuture.completedFuture(null);
+
+  Subscriptions(Session session) {
+    this.session = session;
   }
 
-  /** The patterns, likewise. */
-  Set<String> patterns() {
-    return patterns;
+  /** Has {@code task} run on the I/O thread whenever there may be something to {@link #write}. */
+  void onMessage(Runnable task) {
+    resume = task;
+  }
+
+  SentinelAnnouncements sentinel() {
+    return sentinel;
+  }
+
+  int count(Kind kind) {
+    return counts.get(kind.ordinal());
   }
 
   int count() {
-    return channels.size() + patterns.size();
+    return count(Kind.CHANNEL) + count(Kind.PATTERN) + count(Kind.SHARD);
   }
 
+  boolean has(Topic topic) {
+    return topics.contains(topic);
+  }
+
+  List<Topic> all() {
+    return List.copyOf(topics);
+  }
+
+  /** The client is told now that it has subscribed. */
+  void add(Topic topic) {
+    confirming = false;
+    counts.addAndGet(topic.kind().ordinal(), topics.add(topic) ? 1 : 0);
+  }
+
+  /** The client is told now that it has unsubscribed. */
+  void remove(Topic topic) {
+    counts.addAndGet(topic.kind().ordinal(), topics.remove(topic) ? -1 : 0);
+  }
+
+  /** Ends all subscriptions at once. */
   void clear() {
-    channels.clear();
-    patterns.clear();
+    all().forEach(this::remove);
+    subscriber.ifPresent(Subscriber::close);
+    subscriber = Optional.empty();
+    toFlush = 0;
+    completeFlush();
   }
 
-  /** The client has asked for the master {@code name}; if in vain, it waits to be told. */
-  void asked(String name, boolean inVain) {
-    master = name;
-    due = inVain;
+  /** Subscribes at {@code node}. Unless that fails, {@link #add} has to follow. */
+  CompletableFuture<Void> join(PubSub node, Function<Subscriber, CompletableFuture<Void>> how) {
+    if (subscriber.isEmpty()) {
+      subscriber = Optional.of(node.subscriber(() -> later(resume), () -> later(this::end)));
+    }
+    CompletableFuture<Void> applied = how.apply(subscriber.get());
+    confirming = true;
+    return applied.exceptionallyComposeAsync(
+        failure -> {
+          // Some groups may have sent messages, which a later attempt must not be taken to have.
+          confirming = false;
+          return flush().thenCompose(done -> applied);
+        },
+        session.executor());
   }
 
-  /** Takes note of the nodes that are heard now. */
-  void hear(Set<String> nodes) {
-    due |= !nodes.containsAll(heard);
-    heard = nodes;
+  /** Unsubscribes. Completes when the last message of {@code ended} is in the output. */
+  CompletableFuture<Void> leave(List<Topic> ended, Duration patience) {
+    if (subscriber.isEmpty()) {
+      return CompletableFuture.completedFuture(null);
+    }
+    return subscriber
+        .get()
+        .unsubscribe(ended, patience)
+        .thenComposeAsync(done -> flush(), session.executor());
   }
 
-  /** Announces this node if that is due; {@code address} is its host, a space and its port. */
-  void announce(NodeView view, String address, ReplyWriter out) {
-    hear(view.heard().get());
-    if (!due || !view.ready().getAsBoolean()) {
+  private CompletableFuture<Void> flush() {
+    toFlush = subscriber.map(Subscriber::waiting).orElse(0);
+    if (toFlush > 0) {
+      flushed = new CompletableFuture<>();
+      later(resume);
+    }
+    return flushed;
+  }
+
+  private void completeFlush() {
+    CompletableFuture<Void> done = flushed;
+    if (!done.isDone()) {
+      later(() -> done.complete(null));
+    }
+  }
+
+  private void later(Runnable task) {
+    session.executor().execute(task);
+  }
+
+  /** A client notices that it misses messages only if its connection closes. */
+  private void end() {
+    session.end();
+    clear();
+    later(resume);
+  }
+
+  /** Whether {@link #write} would pass a message to an empty output. */
+  boolean hasMessage(ByteBudget answers) {
+    return subscriber
+        .flatMap(Subscriber::peek)
+        .filter(next -> !session.isEnded() && (!confirming || has(next.topic())))
+        .filter(next -> next.length() <= OUTPUT_BYTES_MAX || answers.isHalfFree())
+        .isPresent();
+  }
+
+  /** Passes messages to {@code out}; ends the connection if its user may read no longer. */
+  void write(ReplyWriter out, ByteBudget answers) {
+    if (subscriber.isEmpty()) {
       return;
     }
-    due = false;
-    // The old master's address comes first. It is not known, and clients go by the new one.
-    String message = master + " " + address + " " + address;
-    if (channels.contains(SWITCH)) {
-      push(out, "message", SWITCH, message);
+    if (!session.user().may(Role.READ) && (confirming || !topics.isEmpty())) {
+      end();
     }
-    patterns.stream()
-        .filter(SWITCH_PATTERNS::contains)
-        .forEach(pattern -> push(out, "pmessage", pattern, SWITCH, message));
+    while (out.held() < OUTPUT_BYTES_MAX && hasMessage(answers)) {
+      subscriber
+          .flatMap(Subscriber::poll)
+          .filter(next -> has(next.topic()))
+          .ifPresent(next -> push(next, out));
+      if (toFlush > 0 && --toFlush == 0) {
+        completeFlush();
+      }
+    }
   }
 
-  private static void push(ReplyWriter out, String... words) {
-    out.push(words.length);
-    for (String word : words) {
-      out.bulk(word);
+  static void push(Delivery message, ReplyWriter out) {
+    Topic topic = message.topic();
+    out.push(topic.isPattern() ? 4 : 3);
+    out.bulk(prefix(topic.kind()) + "message");
+    if (topic.isPattern()) {
+      out.bulk(topic.name());
     }
+    out.bulk(message.channel());
+    out.bulk(message.payload());
+  }
+
+  /** What the names of commands and messages of that kind begin with. */
+  static String prefix(Kind kind) {
+    return switch (kind) {
+      case CHANNEL -> "";
+      case PATTERN -> "p";
+      case SHARD -> "s";
+    };
   }
 }

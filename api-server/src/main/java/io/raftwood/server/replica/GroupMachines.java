@@ -8,6 +8,9 @@ import io.raftwood.kv.machine.ExpiryPurger;
 import io.raftwood.kv.machine.KvMachine;
 import io.raftwood.kv.machine.RecordArchive;
 import io.raftwood.kv.machine.RecordMover;
+import io.raftwood.pubsub.Holder;
+import io.raftwood.pubsub.machine.SubscriptionMachine;
+import io.raftwood.pubsub.machine.SubscriptionPurger;
 import io.raftwood.raft.machine.Housekeeper;
 import io.raftwood.raft.machine.Machine;
 import io.raftwood.redis.machine.RedisMachine;
@@ -16,20 +19,22 @@ import io.raftwood.tree.TreeMachine;
 import io.raftwood.tree.TreePurger;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Predicate;
 
 /**
  * What applies the entries of a group, and what its leader does by itself.
  *
  * @param trees is told what happens to trees
  * @param expiredKeys counts the expired keys that are purged
+ * @param isGone whether a node's subscriptions are to be dropped
  */
-public record GroupMachines(TreeMetrics trees, LongAdder expiredKeys) {
+public record GroupMachines(TreeMetrics trees, LongAdder expiredKeys, Predicate<Holder> isGone) {
   /** What data groups hold. */
   public static final List<Archive> ARCHIVES = List.of(new RecordArchive(), new TreeArchive());
 
   /** With a new count of expired keys. */
-  public GroupMachines(TreeMetrics trees) {
-    this(trees, new LongAdder());
+  public GroupMachines(TreeMetrics trees, Predicate<Holder> isGone) {
+    this(trees, new LongAdder(), isGone);
   }
 
   /** The machines of {@code group}. */
@@ -39,6 +44,7 @@ public record GroupMachines(TreeMetrics trees, LongAdder expiredKeys) {
         : List.of(
             new KvMachine(expiredKeys::increment),
             new RedisMachine(),
+            new SubscriptionMachine(),
             new TreeMachine(trees.observer(group)),
             new RestoreMachine(ARCHIVES));
   }
@@ -49,6 +55,7 @@ public record GroupMachines(TreeMetrics trees, LongAdder expiredKeys) {
         new ClusterMachine(),
         new KvMachine(),
         new RedisMachine(),
+        new SubscriptionMachine(),
         new TreeMachine(),
         new RestoreMachine(ARCHIVES));
   }
@@ -57,6 +64,11 @@ public record GroupMachines(TreeMetrics trees, LongAdder expiredKeys) {
   List<Housekeeper> housekeepers(String group) {
     return group.equals(ClusterMap.META_GROUP)
         ? List.of()
-        : List.of(new ExpiryPurger(), new TreePurger(), new RecordMover(), trees.heights(group));
+        : List.of(
+            new ExpiryPurger(),
+            new TreePurger(),
+            new RecordMover(),
+            new SubscriptionPurger(isGone),
+            trees.heights(group));
   }
 }

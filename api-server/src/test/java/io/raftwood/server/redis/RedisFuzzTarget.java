@@ -58,6 +58,7 @@ public final class RedisFuzzTarget implements AutoCloseable {
                 new RedisSettings("127.0.0.1", OptionalInt.empty(), Optional.empty(), "1.2.3"),
                 http.shared(),
                 (command, options) -> store.execute(command, options),
+                new InMemoryRedis().newPubSub("n1"),
                 new FakeRedisStore()::bundle,
                 new NodeView(() -> true, Set::of, () -> 0, () -> FeatureLevel.NEWEST),
                 new PrometheusRegistry())
@@ -118,6 +119,7 @@ public final class RedisFuzzTarget implements AutoCloseable {
         store.pass(1);
       }
     } finally {
+      session.subscriptions().clear();
       memory.close();
       calls.untaken().close();
     }

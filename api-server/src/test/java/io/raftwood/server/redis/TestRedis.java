@@ -1,6 +1,7 @@
 package io.raftwood.server.redis;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import io.raftwood.fixtures.InMemoryRedis;
 import io.raftwood.raft.FeatureLevel;
 import io.raftwood.redis.store.RedisStore;
 import io.raftwood.server.http.TestServer;
@@ -45,11 +46,16 @@ final class TestRedis implements AutoCloseable {
       HttpSettings settings, Optional<HttpsSettings> encrypted, Optional<RedisStore> real)
       throws IOException {
     http = new TestServer(settings);
+    InMemoryRedis data =
+        real.filter(InMemoryRedis.class::isInstance)
+            .map(InMemoryRedis.class::cast)
+            .orElseGet(InMemoryRedis::new);
     endpoint =
         new RedisEndpoint(
             new RedisSettings("127.0.0.1", OptionalInt.of(0), encrypted, "1.2.3"),
             http.shared(),
             real.orElse(store),
+            data.newPubSub("n1"),
             store::bundle,
             new NodeView(() -> ready, () -> heard, expiredKeys::sum, () -> level),
             registry);

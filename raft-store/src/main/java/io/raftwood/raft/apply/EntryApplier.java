@@ -78,7 +78,7 @@ public final class EntryApplier {
   /**
    * The same; {@code changes} is told what the commands change, also if that is never committed.
    */
-  EntryApplier(List<Machine> machines, PendingChanges changes, Containment containment) {
+  public EntryApplier(List<Machine> machines, PendingChanges changes, Containment containment) {
     this.containment = containment;
     this.machines = new MachineTable(machines);
     this.changes = changes;

@@ -39,6 +39,7 @@ public final class CommandTable {
               SortCommand.ALL,
               LcsCommand.ALL,
               DatabaseCommands.ALL,
+              PubSubCommands.ALL,
               ScriptingCommands.ALL,
               MemoryCommands.ALL)
           .flatMap(List::stream)

@@ -35,8 +35,8 @@ record ScriptCalls(CommandContext context, boolean mayWrite) implements ScriptRu
   private static final Set<String> FORBIDDEN =
       Set.of(
           ("acl auth client command config discard exec hello info latency multi psubscribe"
-                  + " punsubscribe quit reset role script slowlog subscribe unsubscribe unwatch"
-                  + " wait watch")
+                  + " punsubscribe quit reset role script slowlog ssubscribe subscribe sunsubscribe"
+                  + " unsubscribe unwatch wait watch")
               .split(" ", 0));
 
   private static final RedisReply NOT_ALLOWED =

@@ -4,16 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.raft.FeatureLevel;
 import io.raftwood.server.http.TestServer;
-import io.raftwood.server.redis.resp.ReplyWriter;
 import java.io.IOException;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** When a node announces itself as the master, and in which words. */
-class SubscriptionsTest {
+class SentinelAnnouncementsTest {
   private static final String SWITCH = "+switch-master";
 
-  private final Subscriptions subscriptions = new Subscriptions();
+  private final SentinelAnnouncements announcements = new SentinelAnnouncements();
 
   @Test
   void aSilentNodeIsAnnouncedOnceAndOnlyByOneThatIsReady() {
@@ -26,7 +25,7 @@ class SubscriptionsTest {
 
   @Test
   void whoAskedInVainIsToldLater() {
-    subscriptions.asked("shop", true);
+    announcements.asked("shop", true);
     assertThat(announces(false, "a")).isFalse();
     assertThat(announces(true, "a")).isTrue();
   }
@@ -35,6 +34,7 @@ class SubscriptionsTest {
   void listenersGetThisNodeUnderTheNameThatTheyAskedFor() throws IOException {
     try (TestRedis server = new TestRedis(TestServer.settings());
         RespClient client = server.connect()) {
+      server.hasLevel(5);
       server.hears("a", "b");
       client.ask("SENTINEL", "get-master-addr-by-name", "shop");
       assertThat(client.ask("SENTINEL", "get-master-addr-by-name", "x".repeat(257)))
@@ -48,6 +48,19 @@ class SubscriptionsTest {
       String message = "shop" + (" 127.0.0.1 " + server.port()).repeat(2);
       assertThat(client.reply()).isEqualTo(RespClient.request("message", SWITCH, message));
       assertThat(client.reply()).isEqualTo(RespClient.request("pmessage", "*", SWITCH, message));
+    }
+  }
+
+  @Test
+  void belowLevelSixThereAreNoOtherChannels() throws IOException {
+    try (TestRedis server = new TestRedis(TestServer.settings());
+        RespClient client = server.connect()) {
+      server.hasLevel(5);
+      assertThat(client.ask("SUBSCRIBE", "+sdown", "news"))
+          .startsWith(
+              "-ERR nothing is published on 'news': there are only the channels of Sentinel");
+      assertThat(client.ask("CONFIG", "GET", "notify-*")).endsWith("$0\r\n\r\n");
+      assertThat(client.ask("CONFIG", "SET", "notify-keyspace-events", "Ex")).startsWith("-ERR ");
     }
   }
 
@@ -75,12 +88,8 @@ class SubscriptionsTest {
   }
 
   private boolean announces(boolean ready, String... heard) {
-    ReplyWriter out = new ReplyWriter();
-    subscriptions.channels().add(SWITCH);
-    subscriptions.announce(
-        new NodeView(() -> ready, () -> Set.of(heard), () -> 0, () -> FeatureLevel.NEWEST),
-        "host 1",
-        out);
-    return out.length() > 0;
+    NodeView view =
+        new NodeView(() -> ready, () -> Set.of(heard), () -> 0, () -> FeatureLevel.NEWEST);
+    return !announcements.announce(view, "host 1", SentinelAnnouncements.TOPICS).isEmpty();
   }
 }

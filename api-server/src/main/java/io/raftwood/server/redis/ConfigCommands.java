@@ -1,0 +1,82 @@
+package io.raftwood.server.redis;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.kv.KvLimits;
+import io.raftwood.pubsub.KeyspaceNotifications;
+import io.raftwood.pubsub.SubscriptionCommand;
+import io.raftwood.redis.GlobPattern;
+import io.raftwood.redis.RedisReply;
+import io.raftwood.server.redis.resp.Reply;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** {@code CONFIG}: what programs look up. Nothing can be changed by it. */
+record ConfigCommands(NodeView node) {
+  /** A pattern takes a hundred times the memory of its text. */
+  private static final int PATTERNS_BYTES_MAX = 16 << 10;
+
+  private static final String NOTIFY = "notify-keyspace-events";
+
+  /** Everything else has no counterpart here. */
+  private static final Map<String, String> SETTINGS =
+      Map.of(
+          "appendfsync", "always",
+          "appendonly", "yes",
+          "maxmemory", "0",
+          "maxmemory-policy", "noeviction",
+          "save", "",
+          "timeout", "0");
+
+  LocalCommand command() {
+    return Subcommands.of(
+        "config",
+        false,
+        LocalCommand.of("config|get", -3, (session, words) -> get(words)),
+        LocalCommand.of("config|set", -4, (session, words) -> set(words)));
+  }
+
+  private boolean notifies() {
+    return node.level().getAsInt() >= SubscriptionCommand.LEVEL;
+  }
+
+  private Reply get(List<Bytes> words) {
+    if (words.stream().mapToLong(word -> Math.max(1, word.length())).sum() > PATTERNS_BYTES_MAX) {
+      throw LocalCommand.refused("CONFIG GET takes patterns of " + PATTERNS_BYTES_MAX + " bytes");
+    }
+    List<GlobPattern> patterns = words.stream().skip(2).map(GlobPattern::ignoringCase).toList();
+    SortedMap<String, String> found = new TreeMap<>(SETTINGS);
+    boolean hasDatabases = node.level().getAsInt() >= KvLimits.DATABASE_LEVEL;
+    found.put("databases", String.valueOf(hasDatabases ? KvLimits.DATABASES : 1));
+    found.put(NOTIFY, notifies() ? KeyspaceNotifications.SETTING : "");
+    found
+        .keySet()
+        .removeIf(name -> patterns.stream().noneMatch(each -> each.matches(Bytes.utf8(name))));
+    return out -> {
+      out.map(found.size());
+      found.forEach(
+          (name, value) -> {
+            out.bulk(name);
+            out.bulk(value);
+          });
+    };
+  }
+
+  /** Libraries turn on the notifications that they need, and do not start if that fails. */
+  private Reply set(List<Bytes> words) {
+    if (!notifies() || words.size() != 4 || !LocalCommand.lower(words.get(2)).equals(NOTIFY)) {
+      throw LocalCommand.refused(
+          "CONFIG SET is not supported: settings stand in the node's configuration");
+    }
+    String asked = new String(words.get(3).unsafeArray(), ISO_8859_1);
+    if (asked.chars().anyMatch(letter -> KeyspaceNotifications.LETTERS.indexOf(letter) < 0)) {
+      throw LocalCommand.refused(
+          "CONFIG SET failed (possibly related to argument '%s') - only '%s' are on, and always"
+              .formatted(NOTIFY, KeyspaceNotifications.LETTERS));
+    }
+    return out -> out.reply(RedisReply.OK);
+  }
+}
