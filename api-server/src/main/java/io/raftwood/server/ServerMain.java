@@ -114,7 +114,9 @@ public final class ServerMain {
       throw new StartFailedException(
           String.join("; ", problems) + "; install the release again, without other jars", null);
     }
-    HeapSize.warning(Runtime.getRuntime().maxMemory(), config.config().watch().memory())
+    HeapSize.warning(
+            Runtime.getRuntime().maxMemory(),
+            config.config().watch().memory() + config.config().watch().eventMemory())
         .ifPresent(LOG::warn);
     return new ServerNode(config, endings);
   }

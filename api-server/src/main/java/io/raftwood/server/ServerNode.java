@@ -366,6 +366,7 @@ public final class ServerNode implements AutoCloseable {
         router::bundle,
         router,
         feeds.records(),
+        feeds.objects(),
         new ReplicatedRedisStore(router, groups, database -> false));
   }
 

@@ -82,14 +82,14 @@ class LauncherTest {
   void aSmallHeapMayGrowToWhatTheLargestEntryNeeds() throws IOException {
     String calls =
         """
-        for heap in 256m 262144K 448m 1g; do
+        for heap in 256m 262144K 464m 1g; do
           RAFTWOOD_HEAP=$heap RAFTWOOD_JAVA_OPTS=-XX:+PrintCommandLineFlags bash raftwood server x |
             grep -o 'MaxHeapSize=[0-9]*'
         done
         """;
     assertThat(said(calls).lines().filter(line -> line.startsWith("MaxHeapSize=")))
         .map(line -> Long.parseLong(line.split("=", 2)[1]) >> 20)
-        .containsExactly(448L, 448L, 448L, 1024L);
+        .containsExactly(464L, 464L, 464L, 1024L);
   }
 
   @Test

@@ -1,10 +1,15 @@
 package io.raftwood.change;
 
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentNavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
@@ -15,6 +20,7 @@ public final class ChangeRing {
   private static final int PIECE_BYTES_MAX = 32 << 10;
   private static final int PIECE_BYTES_MIN = 1 << 10;
   private static final int PIECES_LEAST = 8;
+  private static final long AWAITED_NANOS = TimeUnit.SECONDS.toNanos(2);
 
   private final LongSupplier room;
   private final Optional<SharedRoom> shared;
@@ -27,6 +33,8 @@ public final class ChangeRing {
   private volatile ChangePosition begin = ChangePosition.FIRST;
   private volatile ChangePosition end = ChangePosition.FIRST;
   private volatile Runnable listener = () -> {};
+  private volatile long askedNanos = System.nanoTime() - AWAITED_NANOS;
+  private final Set<CompletableFuture<Void>> waiting = ConcurrentHashMap.newKeySet();
 
   /**
    * An empty ring.
@@ -91,6 +99,37 @@ public final class ChangeRing {
     listener = task;
   }
 
+  private void changed() {
+    listener.run();
+    if (!waiting.isEmpty()) {
+      waiting.forEach(news -> news.complete(null));
+    }
+  }
+
+  /**
+   * Completes when there is a change from {@code from} on, by the thread that adds; at the latest
+   * after {@code patience}.
+   */
+  public CompletableFuture<Void> news(ChangePosition from, Duration patience) {
+    CompletableFuture<Void> news = new CompletableFuture<>();
+    waiting.add(news);
+    if (walk(from).map(ChangeScan::next).orElse(true)) {
+      news.complete(null);
+    }
+    return news.completeOnTimeout(null, patience.toMillis(), TimeUnit.MILLISECONDS)
+        .thenRun(() -> waiting.remove(news));
+  }
+
+  /** Another node has asked for changes. */
+  public void asked() {
+    askedNanos = System.nanoTime();
+  }
+
+  /** Whether one has lately. */
+  public boolean isAwaited() {
+    return System.nanoTime() - askedNanos < AWAITED_NANOS;
+  }
+
   /** From here on it has all changes. */
   public ChangePosition begin() {
     return begin;
@@ -116,7 +155,7 @@ public final class ChangeRing {
     last = Optional.empty();
     bytes = 0;
     end = place;
-    listener.run();
+    changed();
   }
 
   /** Adds what the commands up to {@code revision} have changed. */
@@ -163,7 +202,7 @@ public final class ChangeRing {
     end = next;
     if (length > 0) {
       trim();
-      listener.run();
+      changed();
     }
     return bytes > before;
   }

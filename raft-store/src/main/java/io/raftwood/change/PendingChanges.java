@@ -3,6 +3,7 @@ package io.raftwood.change;
 import io.raftwood.bytes.Bytes;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * What the commands since the last commit have reported. It is shown when their rows are. Changes
@@ -15,6 +16,7 @@ public final class PendingChanges implements ChangeSink {
   private final boolean wanted;
   private boolean eventsWanted;
   private boolean published;
+  private Optional<ChangeTarget> restored = Optional.empty();
 
   private PendingChanges(boolean wanted) {
     this.wanted = wanted;
@@ -44,6 +46,7 @@ public final class PendingChanges implements ChangeSink {
   public void begin(long revision, long clockMillis) {
     records.begin(revision, clockMillis);
     events.begin(revision, clockMillis);
+    restored = Optional.empty();
   }
 
   @Override
@@ -64,8 +67,18 @@ public final class PendingChanges implements ChangeSink {
   @Override
   public void event(int database, EventName name, int type, Bytes key) {
     if (eventsWanted) {
-      events.add(ChangeType.PUT, KeyEvent.content(database, name, type, key));
+      ChangeLayout.Content content = KeyEvent.content(database, name, type, key);
+      if (name != EventName.RESTORE || isNewlyRestored(content.what())) {
+        events.add(ChangeType.PUT, content);
+      }
     }
+  }
+
+  /** A restore brings an object element by element, which is one event for each command. */
+  private boolean isNewlyRestored(ChangeTarget key) {
+    Optional<ChangeTarget> before = restored;
+    restored = Optional.of(key);
+    return !restored.equals(before);
   }
 
   @Override

@@ -179,8 +179,16 @@ public sealed interface RedisWrite extends RedisCommand {
     }
   }
 
-  /** Removes keys, and answers with how many there were: {@code DEL UNLINK}. */
-  record Delete(List<Bytes> keys) implements RedisWrite {
+  /**
+   * Removes keys, and answers with how many there were: {@code DEL UNLINK}.
+   *
+   * @param flush whether it is a step of {@code FLUSHDB}, which has another event
+   */
+  record Delete(List<Bytes> keys, boolean flush) implements RedisWrite {
+    public Delete(List<Bytes> keys) {
+      this(keys, false);
+    }
+
     public Delete {
       keys = List.copyOf(keys);
     }

@@ -14,13 +14,14 @@ import java.util.Set;
 
 /**
  * What one node asks another about the changes of a group, byte by byte in {@code docs/formats.md}.
- * Tags are never reused: 1 read, 2 end, 3 query.
+ * Tags are never reused: 1 read, 2 end, 3 query, 4 await.
  */
 sealed interface ChangeRequest {
   int FORMAT = 1;
   int READ = 1;
   int END = 2;
   int QUERY = 3;
+  int AWAIT = 4;
 
   /** The group's name. */
   String group();
@@ -48,6 +49,16 @@ sealed interface ChangeRequest {
     }
   }
 
+  /** The same, answered when there is a change from {@code from} on, or after a while. */
+  record Await(String group, ChangePosition from) implements ChangeRequest {
+    @Override
+    public Bytes encode() {
+      ByteWriter out = head(AWAIT, group);
+      writePlace(out, from);
+      return out.toBytes();
+    }
+  }
+
   /** The answer to a query, from one moment. */
   record Ask(String group, Query query) implements ChangeRequest {
     @Override
@@ -69,7 +80,7 @@ sealed interface ChangeRequest {
     ByteReader in = new ByteReader(bytes);
     int format = in.u8();
     int tag = in.u8();
-    if (format != FORMAT || tag < READ || tag > QUERY) {
+    if (format != FORMAT || tag < READ || tag > AWAIT) {
       throw new MalformedBytesException(
           "a question about changes of format " + format + ", tag " + tag);
     }
@@ -82,6 +93,10 @@ sealed interface ChangeRequest {
       case END:
         in.expectEnd();
         return new End(group);
+      case AWAIT:
+        Await await = new Await(group, readPlace(in));
+        in.expectEnd();
+        return await;
       default:
         return new Ask(group, new Query(in.u8(), in.rest()));
     }

@@ -4,11 +4,13 @@ import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.change.ChangePosition;
+import io.raftwood.change.ChangeRing;
 import io.raftwood.change.ChangeScan;
 import io.raftwood.change.EncodedChanges;
 import io.raftwood.peer.PeerService;
 import io.raftwood.raft.apply.ChangeSource;
 import io.raftwood.raft.failure.OverloadedException;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -16,6 +18,9 @@ import java.util.function.Function;
 
 /** Answers {@code CHANGES}: what replicas here have, for nodes that have none or not so much. */
 public final class ChangeService implements PeerService {
+  /** How long a question for news is held if there are none. */
+  private static final Duration HOLD = Duration.ofMillis(250);
+
   private final Function<String, Optional<ChangeSource>> replicas;
   private final Executor queries;
 
@@ -36,6 +41,12 @@ public final class ChangeService implements PeerService {
       Optional<ChangeSource> replica = replicas.apply(question.group());
       if (replica.isEmpty()) {
         return CompletableFuture.completedFuture(new ChangeReply.NotHere().encode());
+      }
+      ChangeRing ring = replica.get().changes();
+      ring.asked();
+      if (question instanceof ChangeRequest.Await await) {
+        return ring.news(await.from(), HOLD)
+            .thenApply(any -> answer(replica.get(), question).encode());
       }
       if (question instanceof ChangeRequest.Ask ask) {
         return CompletableFuture.supplyAsync(() -> answer(replica.get(), ask), queries);

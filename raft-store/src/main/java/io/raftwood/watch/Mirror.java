@@ -56,7 +56,7 @@ final class Mirror {
         begun
             ? new ChangeRequest.Read(group, fetched, others.history().all(), PAGE_BYTES)
             : new ChangeRequest.End(group);
-    boolean anyWillDo = quiet < QUIET_ANSWERS;
+    boolean anyWillDo = quiet < QUIET_ANSWERS && (quiet == 0 || !awaits());
     others
         .ask(question, reply -> isNew(reply) || anyWillDo && reply instanceof ChangeReply.Page)
         .handle((reply, failure) -> failure == null ? take(reply) : LATER_MILLIS)
@@ -64,9 +64,22 @@ final class Mirror {
   }
 
   private void followIn(long millis) {
-    if (!closed) {
+    if (closed) {
+      return;
+    }
+    if (millis == SOON_MILLIS && awaits()) {
+      others
+          .ask(new ChangeRequest.Await(group, fetched), ChangeReply.Page.class::isInstance)
+          .handle((reply, failure) -> failure == null ? 0 : LATER_MILLIS)
+          .thenAccept(this::followIn);
+    } else {
       thread.schedule(this::follow, millis, TimeUnit.MILLISECONDS);
     }
+  }
+
+  /** Whether it has the other node hold a question, instead of asking again soon. */
+  private boolean awaits() {
+    return others.history() == History.EVENTS;
   }
 
   /** Nobody needs it any more. */

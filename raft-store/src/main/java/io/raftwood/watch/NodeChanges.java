@@ -2,6 +2,7 @@ package io.raftwood.watch;
 
 import io.raftwood.change.Change;
 import io.raftwood.change.ChangeFilter;
+import io.raftwood.change.ChangeKind;
 import io.raftwood.change.ChangePosition;
 import io.raftwood.change.ChangeRing;
 import io.raftwood.change.ChangeScan;
@@ -114,10 +115,16 @@ public final class NodeChanges implements ChangeFeed, AutoCloseable {
             history,
             transport,
             group -> map().map(groups -> groups.othersWith(group, self)).orElse(List.of()));
-    this.mirrors = new Mirrors(others, newMirrorRing, thread);
+    this.mirrors = new Mirrors(others, count -> watched(newMirrorRing.apply(count)), thread);
     this.refill = new Refill(others);
     this.waker = new WatchNotifier(() -> rings(this::ring), thread, history.pause());
     thread.scheduleWithFixedDelay(this::look, LOOK_MILLIS, LOOK_MILLIS, TimeUnit.MILLISECONDS);
+  }
+
+  /** The first changes of a mirror need not wait for the next look. */
+  private ChangeRing watched(ChangeRing ring) {
+    ring.onChange(waker::changed);
+    return ring;
   }
 
   private Thread newThread(Runnable task) {
@@ -167,11 +174,19 @@ public final class NodeChanges implements ChangeFeed, AutoCloseable {
     }
     List<String> groups = groups(history.all());
     mirrors.follow(groups.stream().filter(group -> replicas.apply(group).isEmpty()).toList());
+    if (waker.wants(ChangeKind.OBJECT)) {
+      groups.forEach(this::showInterest);
+    }
     waker.round();
     if (!groups.equals(known)) {
       known = groups;
       waker.wakeAll();
     }
+  }
+
+  /** Asks every replica, and so the leader: it announces commits of events that are awaited. */
+  private void showInterest(String group) {
+    var unused = others.ask(new ChangeRequest.End(group), reply -> false);
   }
 
   @Override

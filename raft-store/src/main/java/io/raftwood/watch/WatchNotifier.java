@@ -1,5 +1,6 @@
 package io.raftwood.watch;
 
+import io.raftwood.change.ChangeKind;
 import io.raftwood.change.ChangePosition;
 import io.raftwood.change.ChangeRing;
 import io.raftwood.change.ChangeScan;
@@ -68,6 +69,11 @@ final class WatchNotifier {
     return watched;
   }
 
+  /** Whether anybody watches changes of {@code kind}. */
+  synchronized boolean wants(ChangeKind kind) {
+    return interests.all().stream().anyMatch(one -> one.filter().kinds().contains(kind));
+  }
+
   /** Who watches now. */
   synchronized List<Subscription> all() {
     return List.copyOf(interests.all());
@@ -86,7 +92,7 @@ final class WatchNotifier {
   }
 
   /** There are new changes; called by whoever adds them. */
-  private void changed() {
+  void changed() {
     if (watched && due.compareAndSet(false, true)) {
       long pause = Math.max(0, lastNanos + pauseNanos - System.nanoTime());
       thread.schedule(this::round, pause, TimeUnit.NANOSECONDS);

@@ -81,6 +81,12 @@ final class ChangeProgram {
         .ifPresent(value -> variables.put(VARIABLES + "VALUE", value));
     change.version().ifPresent(number -> variables.put(VARIABLES + "VERSION", "" + number));
     change.why().ifPresent(why -> variables.put(VARIABLES + "WHY", why));
+    if (change.event().isPresent()) {
+      WatchedLine.Event event = change.event().get();
+      variables.put(VARIABLES + "DB", "" + event.database());
+      variables.put(VARIABLES + "TYPE", event.type());
+      variables.put(VARIABLES + "EVENT", event.name());
+    }
     if (change.more()) {
       variables.put(VARIABLES + "MORE", "true");
     }

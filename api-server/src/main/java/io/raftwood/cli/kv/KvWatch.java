@@ -33,9 +33,11 @@ import picocli.CommandLine.Spec;
       "  raftwood kv watch --prefix config/ --from start     the current state first",
       "  raftwood kv watch config/nginx --exec 'systemctl reload nginx'",
       "  raftwood kv watch lock --limit 1                    waits for one change",
+      "  raftwood kv watch --kind object --db 1              what Redis clients change there",
       "",
       "CMD gets the change as JSON on its standard input, and in the variables"
-          + " RAFTWOOD_CHANGE_OP, _KIND, _TABLE, _KEY, _VALUE, _VERSION and _WHY; the next change"
+          + " RAFTWOOD_CHANGE_OP, _KIND, _TABLE, _KEY, _VALUE, _VERSION and _WHY, of an object"
+          + " also _DB, _TYPE and _EVENT; the next change"
           + " waits for it. _MORE is set if the next change belongs to the same transaction.",
       "Exit codes: 1 also if CMD fails, or if the changes after CURSOR are no longer kept; 3 if"
           + " no node with a quorum is reachable for --timeout."
@@ -63,8 +65,16 @@ final class KvWatch implements Callable<Integer> {
   @Option(
       names = "--kind",
       paramLabel = "KIND",
-      description = "One of: key, hash, set, zset, tree, cache (default: all but the cache).")
+      description =
+          "One of: key, hash, set, zset, tree, cache; or object, for Redis keys of any type"
+              + " (default: all but cache and object).")
   private Optional<String> kind = Optional.empty();
+
+  @Option(
+      names = "--db",
+      paramLabel = "N",
+      description = "With --kind object: only the Redis database N (default: all).")
+  private Optional<Integer> database = Optional.empty();
 
   @Option(
       names = "--from",
@@ -128,6 +138,12 @@ final class KvWatch implements Callable<Integer> {
     }
     if (table.isPresent()) {
       request = request.withField("tb", options.text("--table", table.get()));
+    }
+    if (database.isPresent()) {
+      if (!kind.equals(Optional.of("object"))) {
+        throw CommandFailedException.usage("--db needs --kind object");
+      }
+      request = request.withField("db", database.get().toString());
     }
     return kind.isPresent() ? request.withField("kind", kind.get()) : request;
   }

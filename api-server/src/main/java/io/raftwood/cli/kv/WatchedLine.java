@@ -19,6 +19,7 @@ import java.util.Optional;
  * @param key empty if all of the table has changed
  * @param value empty if it has none, or none was wanted
  * @param why why it went, or came
+ * @param event of a Redis key
  * @param more whether the next change belongs to the same transaction
  */
 record WatchedLine(
@@ -30,12 +31,16 @@ record WatchedLine(
     Optional<Long> version,
     Optional<Long> ttl,
     Optional<String> why,
+    Optional<Event> event,
     boolean more,
     Optional<String> cursor) {
   /** The score of a sorted set's member is a number already. */
   private static final String SCORED = "zset";
 
   private static final String DELETED = "deleted";
+
+  /** What has happened to a Redis key of {@code type} in {@code database}. */
+  record Event(String name, String type, long database) {}
 
   /**
    * Reads a line.
@@ -59,6 +64,11 @@ record WatchedLine(
         Optional.ofNullable(object.getLong("ttl")),
         Optional.ofNullable(object.getString("why"))
             .or(() -> Optional.ofNullable(object.getString("reason"))),
+        Optional.ofNullable(object.getString("event"))
+            .map(
+                name ->
+                    new Event(
+                        name, String.valueOf(object.getString("type")), object.getLongValue("db"))),
         object.getBooleanValue("more"),
         Optional.ofNullable(object.getString("cursor")));
   }
@@ -85,6 +95,11 @@ record WatchedLine(
     }
     table.ifPresent(name -> cells.add(Cell.of("table", Bytes.utf8(name))));
     key.ifPresent(name -> cells.add(Cell.of("key", name)));
+    if (event.isPresent()) {
+      cells.add(Cell.of("db", event.get().database()));
+      cells.add(Cell.word("type", event.get().type()));
+      cells.add(Cell.word("event", event.get().name()));
+    }
     version.ifPresent(number -> cells.add(Cell.of("version", number)));
     ttl.ifPresent(seconds -> cells.add(Cell.of("ttl", seconds)));
     value.ifPresent(bytes -> cells.add(Cell.of("value", bytes)));
@@ -96,8 +111,15 @@ record WatchedLine(
     return cells;
   }
 
-  /** A change as a row, whose columns are always the same. */
+  /** A change as a row, whose columns are always the same within a watch. */
   List<Cell> row() {
+    if (event.isPresent()) {
+      return List.of(
+          Cell.of("event", Bytes.utf8(event.get().name())),
+          Cell.of("type", Bytes.utf8(event.get().type())),
+          Cell.of("db", event.get().database()),
+          Cell.of("key", key.orElse(Bytes.EMPTY)));
+    }
     String what = why.filter(word -> !word.equals(DELETED)).orElse(operation);
     return List.of(
         Cell.of("change", Bytes.utf8(what)),

@@ -235,7 +235,13 @@ public final class HttpEndpoint {
   private static List<Route> ofChanges(
       HttpSettings settings, Stores stores, ByteBudget account, PrometheusRegistry registry) {
     return new WatchHandler(
-            stores.changes(), stores.groups(), stores.cache().store(), settings, account, registry)
+            stores.changes(),
+            stores.events(),
+            stores.groups(),
+            stores.cache().store(),
+            settings,
+            account,
+            registry)
         .routes();
   }
 

@@ -23,7 +23,8 @@ import java.util.function.Supplier;
  * @param backups what is read out of groups as a whole, and put into them
  * @param bundles makes what the commands of a batch travel with
  * @param transactions on keys, hashes, sets, sorted sets and trees
- * @param changes of everything
+ * @param changes of all records
+ * @param events of Redis keys
  * @param redis keys and objects as clients of Redis see them, for imports
  */
 public record Stores(
@@ -36,4 +37,5 @@ public record Stores(
     Supplier<Bundle> bundles,
     Transactions transactions,
     ChangeFeed changes,
+    ChangeFeed events,
     RedisStore redis) {}

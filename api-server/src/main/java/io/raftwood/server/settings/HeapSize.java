@@ -14,7 +14,7 @@ public final class HeapSize {
    * too small a heap it would end there, and again at every start. It is no refusal, because a node
    * that has only small values runs well, and must start after an upgrade.
    *
-   * @param watchBytes what the newest changes take
+   * @param watchBytes what the newest changes and events take
    */
   public static Optional<String> warning(long heapBytes, long watchBytes) {
     long least = BASE_BYTES + watchBytes;
@@ -23,7 +23,7 @@ public final class HeapSize {
         ? Optional.empty()
         : Optional.of(
             ("the heap has %d MiB, too little to apply the largest entry: raise it to %dm or more"
-                    + " (%d MiB and watch.memory)")
+                    + " (%d MiB, watch.memory and watch.event-memory)")
                 .formatted(heapBytes >> 20, ((least - 1) >> 20) + 1, BASE_BYTES >> 20));
   }
 }

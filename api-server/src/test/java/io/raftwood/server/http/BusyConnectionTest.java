@@ -84,6 +84,7 @@ class BusyConnectionTest {
           stores.bundles(),
           stores.transactions(),
           stores.changes(),
+          stores.events(),
           stores.redis());
     }
 

@@ -3,6 +3,7 @@ package io.raftwood.server.http;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.change.ChangeFilter;
 import io.raftwood.change.ChangePosition;
+import io.raftwood.change.SharedRoom;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.GroupRecord;
 import io.raftwood.cluster.NodeRecord;
@@ -10,6 +11,7 @@ import io.raftwood.kv.KvCommand;
 import io.raftwood.kv.KvResult;
 import io.raftwood.kv.RecordId;
 import io.raftwood.peer.NodeAddress;
+import io.raftwood.peer.PeerTransport;
 import io.raftwood.raft.Query;
 import io.raftwood.watch.ChangeFeed;
 import io.raftwood.watch.ChangeRead;
@@ -30,6 +32,7 @@ final class FakeChanges implements ChangeFeed, AutoCloseable {
 
   private final FakeKvStore store;
   private final NodeChanges real;
+  private final NodeChanges events;
   private final AtomicInteger watchers = new AtomicInteger();
 
   /** What the cluster is called. */
@@ -56,15 +59,24 @@ final class FakeChanges implements ChangeFeed, AutoCloseable {
             1,
             List.of(new NodeRecord("n1", address, address, "a".repeat(32), 0, 1)),
             List.of(new GroupRecord(GROUP, 0, 1024, List.of("n1"), List.of())));
-    this.real =
-        new NodeChanges(
+    PeerTransport alone =
+        (node, kind, request, timeout) -> {
+          throw new AssertionError("there is no other node");
+        };
+    this.events =
+        NodeChanges.ofEvents(
             "n1",
             () -> Optional.of(map),
-            group -> Optional.of(store),
-            (node, kind, request, timeout) -> {
-              throw new AssertionError("there is no other node");
-            },
-            1 << 20);
+            group -> Optional.of(store.events()),
+            alone,
+            new SharedRoom(0));
+    this.real =
+        new NodeChanges("n1", () -> Optional.of(map), group -> Optional.of(store), alone, 1 << 20);
+  }
+
+  /** The events of the same store. */
+  ChangeFeed events() {
+    return events;
   }
 
   /** Puts a key; returns its version. */
@@ -147,5 +159,6 @@ final class FakeChanges implements ChangeFeed, AutoCloseable {
   @Override
   public void close() {
     real.close();
+    events.close();
   }
 }

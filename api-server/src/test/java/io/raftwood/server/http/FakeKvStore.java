@@ -44,6 +44,7 @@ final class FakeKvStore implements KvStore, ChangeSource {
   private final InMemoryTablet second = new InMemoryTablet("data-0");
   private final PendingChanges pending = new PendingChanges();
   private final ChangeRing ring = new ChangeRing(() -> CHANGES_BYTES);
+  private final ChangeRing events = new ChangeRing(() -> CHANGES_BYTES);
   private final List<KvCommand> commands = new ArrayList<>();
   private final List<Runnable> held = new ArrayList<>();
   private Optional<RuntimeException> failure = Optional.empty();
@@ -126,6 +127,11 @@ final class FakeKvStore implements KvStore, ChangeSource {
     return ring;
   }
 
+  /** With its ring of events. */
+  ChangeSource events() {
+    return showing(events);
+  }
+
   @Override
   public synchronized Moment queryMoment(Query query) {
     QueryContext context = new QueryContext(tablet, clockMillis, FeatureLevel.NEWEST);
@@ -144,6 +150,7 @@ final class FakeKvStore implements KvStore, ChangeSource {
     all.forEach(this::applyUnseen);
     pending.join(0, FeatureLevel.NEWEST);
     ring.add(pending, index);
+    events.addEvents(pending, index);
   }
 
   /** How many requests are held back. */
@@ -225,6 +232,7 @@ final class FakeKvStore implements KvStore, ChangeSource {
     pending.clear();
     KvResult result = applyUnseen(command);
     ring.add(pending, index);
+    events.addEvents(pending, index);
     return result;
   }
 

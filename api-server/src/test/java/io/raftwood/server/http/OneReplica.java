@@ -73,6 +73,7 @@ final class OneReplica implements GroupClient, Transactions {
         stores.bundles(),
         this,
         stores.changes(),
+        stores.events(),
         new InMemoryRedis());
   }
 

@@ -70,6 +70,7 @@ public final class TestServer implements AutoCloseable {
                       throw new AssertionError("a store in memory has none");
                     },
                     changes,
+                    changes.events(),
                     new InMemoryRedis())),
             admin,
             registry);

@@ -238,6 +238,7 @@ class WatchGroupsTest {
         usual.bundles(),
         usual.transactions(),
         changes,
+        usual.events(),
         new InMemoryRedis());
   }
 

@@ -6,6 +6,7 @@ import io.raftwood.backup.PageBuilder;
 import io.raftwood.backup.RestoreRule;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
+import io.raftwood.change.EventName;
 import io.raftwood.kv.DatabaseItem;
 import io.raftwood.kv.ElementItem;
 import io.raftwood.kv.KvCommand;
@@ -199,7 +200,12 @@ public final class RecordArchive implements Archive {
 
   private static Landing putInto(ApplyContext context, RestoreRule rule, Bytes bytes) {
     if (ElementItem.isOne(bytes)) {
-      return ObjectArchive.put(context, rule, ElementItem.decode(bytes));
+      ElementItem element = ElementItem.decode(bytes);
+      Landing landing = ObjectArchive.put(context, rule, element);
+      if (landing == Landing.WRITTEN) {
+        context.changes().event(EventName.RESTORE, element.type().number(), element.object());
+      }
+      return landing;
     }
     RecordItem item = RecordItem.decode(bytes);
     StoredRecord stored = StoredRecord.withoutValue(context, item.id());
@@ -216,6 +222,7 @@ public final class RecordArchive implements Archive {
       return Landing.KEPT;
     }
     stored.write(row);
+    stored.report(EventName.RESTORE);
     return Landing.WRITTEN;
   }
 

@@ -2,6 +2,7 @@ package io.raftwood.kv.machine;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.DecimalText;
+import io.raftwood.change.EventName;
 import io.raftwood.kv.KvCommand;
 import io.raftwood.kv.KvCommand.ScoreChange;
 import io.raftwood.kv.KvLimits;
@@ -126,6 +127,7 @@ record RecordWriter(ApplyContext context, Runnable expired) implements KvCommand
       return new KvResult.VersionMismatch(current);
     }
     record.remove();
+    record.report(EventName.DEL);
     return new KvResult.Deleted(current);
   }
 
@@ -220,6 +222,7 @@ record RecordWriter(ApplyContext context, Runnable expired) implements KvCommand
     long now = context.clockMillis();
     long expiry = ttl.expiryMillis(now, record.liveAt(now).map(RecordRow::expiryMillis).orElse(0L));
     record.write(RecordRow.of(version, context.revision(), expiry, value));
+    record.report(EventName.SET);
     return version;
   }
 

@@ -1,6 +1,7 @@
 package io.raftwood.kv.machine;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.change.EventName;
 import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.RecordId;
 import io.raftwood.raft.machine.ApplyContext;
@@ -52,6 +53,22 @@ public final class StoredKey {
     context.room().take(value.length());
     long version = KvLimits.versionAfter(found.map(FoundKey::version).orElse(0L));
     record.write(RecordRow.of(version, context.revision(), expiryMillis, value));
+  }
+
+  /** The same, and reports {@code event}. */
+  public void write(Bytes value, long expiryMillis, EventName event) {
+    write(value, expiryMillis);
+    report(event);
+  }
+
+  /** Gives the key another value and the expiry that it has, and reports {@code event}. */
+  public void replace(Bytes value, EventName event) {
+    write(value, found.map(FoundKey::expiryMillis).orElse(0L), event);
+  }
+
+  /** Reports {@code event} of this key. */
+  public void report(EventName event) {
+    record.report(event);
   }
 
   /** Removes the key, if it was there. */

@@ -122,13 +122,14 @@ public final class StoredObject {
     return new ByteReader(row.slice(1)).u64();
   }
 
-  /** Removes whatever has its name, a key too. */
-  public void clearName() {
+  /** Removes whatever has its name, a key too; whether that was a key that has not expired. */
+  public boolean clearName() {
     drop();
     StoredRecord key = StoredRecord.withoutValue(context, RecordId.key(name));
     if (key.exists()) {
       key.remove();
     }
+    return key.liveAt(context.clockMillis()).isPresent();
   }
 
   /**
@@ -246,6 +247,9 @@ public final class StoredObject {
       Catalogue.changeObjects(batch, -1, -stored.get().size());
       forgetExpiry();
       batch.delete(head);
+      if (!stored.get().liveAt(context.clockMillis())) {
+        context.changes().event(EventName.EXPIRED, stored.get().type().number(), name);
+      }
     }
     stored = Optional.empty();
     present = Optional.empty();

@@ -7,6 +7,8 @@ import io.raftwood.bytes.DecimalText;
 import io.raftwood.change.ChangeKind;
 import io.raftwood.change.ChangeTarget;
 import io.raftwood.change.ChangeType;
+import io.raftwood.change.EventName;
+import io.raftwood.change.KeyEvent;
 import io.raftwood.kv.RecordId;
 import io.raftwood.kv.RecordKind;
 import io.raftwood.raft.machine.ApplyContext;
@@ -139,6 +141,16 @@ final class StoredRecord {
     boolean live = stored.liveAt(context.clockMillis());
     ChangeType how = live ? ChangeType.DELETED : ChangeType.EXPIRED;
     context.changes().removed(subject(), how, stored.version());
+    if (!live) {
+      report(EventName.EXPIRED);
+    }
+  }
+
+  /** Reports {@code event} if the record is a key: Redis clients see no others. */
+  void report(EventName event) {
+    if (id.kind() == RecordKind.KEY) {
+      context.changes().event(event, KeyEvent.STRING, id.name());
+    }
   }
 
   private ChangeTarget subject() {

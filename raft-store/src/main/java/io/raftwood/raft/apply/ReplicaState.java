@@ -55,6 +55,7 @@ public final class ReplicaState implements AutoCloseable {
   private final ChangeRing events;
 
   private volatile View view;
+  private long urgentIndex;
 
   /** The index of the last commit that has begun: it is set before any of its rows shows. */
   private volatile long committing;
@@ -256,7 +257,15 @@ public final class ReplicaState implements AutoCloseable {
     }
     ring.add(committed, applier.position().revision());
     events.addEvents(committed, applier.position().revision());
+    if (committed.hasPublished() || committed.eventBytes() > 0 && events.isAwaited()) {
+      urgentIndex = applier.position().index();
+    }
     committed.clear();
+  }
+
+  /** The last commit with a message, or an event that another node waits for; apply thread only. */
+  public long urgentIndex() {
+    return urgentIndex;
   }
 
   /** Begins a round of entries; apply thread only. */

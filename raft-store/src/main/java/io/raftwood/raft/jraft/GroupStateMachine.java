@@ -17,6 +17,7 @@ import io.raftwood.raft.jraft.snapshot.SnapshotFiles;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongConsumer;
 
 /**
  * What JRaft calls, on its apply thread: applies entries to the {@link ReplicaState} and reports
@@ -26,8 +27,12 @@ final class GroupStateMachine extends StateMachineAdapter {
   private final ReplicaState state;
   private final SnapshotFiles snapshots;
   private final ReplicaRole role;
+  private final LongConsumer announce;
 
-  GroupStateMachine(ReplicaState state, SnapshotFiles snapshots, ReplicaRole role) {
+  /** {@code announce} gets the index of a commit that followers are to learn of at once. */
+  GroupStateMachine(
+      ReplicaState state, SnapshotFiles snapshots, ReplicaRole role, LongConsumer announce) {
+    this.announce = announce;
     this.state = state;
     this.snapshots = snapshots;
     this.role = role;
@@ -56,6 +61,7 @@ final class GroupStateMachine extends StateMachineAdapter {
       role.faulted("cannot apply entry " + entries.getIndex(), e);
       return;
     }
+    announce.accept(state.urgentIndex());
     role.applied(bytes);
     answers.forEach(Runnable::run);
   }

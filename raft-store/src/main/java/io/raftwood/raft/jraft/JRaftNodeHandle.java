@@ -63,7 +63,10 @@ final class JRaftNodeHandle {
     NodeOptionsFactory factory = new NodeOptionsFactory(node, runtime.tls(), incoming);
     node.start(
         factory.options(
-            spec, settings, new GroupStateMachine(state, files, role), runtime.servesCli()),
+            spec,
+            settings,
+            new GroupStateMachine(state, files, role, node::announce),
+            runtime.servesCli()),
         guard);
     log = factory.log();
     snapshots = factory.snapshots();

@@ -27,6 +27,7 @@ final class ReplicaNode extends PatchedNode implements ReadIndexClock.Source {
   private volatile Configuration configuration = new Configuration();
   private volatile long applied;
   private volatile ReplicationClient client;
+  private volatile Optional<CommitNotices> notices = Optional.empty();
   private volatile ReadIndexClock.Source clock = OptionalLong::empty;
 
   ReplicaNode(String groupId, PeerId self, Supplier<CompletableFuture<Void>> settled) {
@@ -44,6 +45,14 @@ final class ReplicaNode extends PatchedNode implements ReadIndexClock.Source {
     }
     client = (ReplicationClient) ((AbstractClientService) getRpcService()).getRpcClient();
     client.stands(guard::mayStand);
+    CommitNotices made = new CommitNotices(this, client);
+    client.afterEntries(made::look);
+    notices = Optional.of(made);
+  }
+
+  /** See {@link CommitNotices#announce}. */
+  void announce(long index) {
+    notices.ifPresent(started -> started.announce(index));
   }
 
   /** Tells {@code retention} of the snapshots that this node offers, and of what follows them. */

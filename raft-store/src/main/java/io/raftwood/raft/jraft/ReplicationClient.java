@@ -53,6 +53,7 @@ final class ReplicationClient extends BoltRpcClient {
   private volatile ReplicatorGroup replicators;
   private volatile Predicate<RequestVoteRequest> mayStand = request -> false;
   private volatile LogRetention retention;
+  private volatile Runnable afterEntries = () -> {};
   private volatile AppendLimits limits = new AppendLimits();
 
   ReplicationClient() {
@@ -73,6 +74,11 @@ final class ReplicationClient extends BoltRpcClient {
   /** Who says whether the replica may stand for election; until then it may not. */
   void stands(Predicate<RequestVoteRequest> allowed) {
     mayStand = allowed;
+  }
+
+  /** Runs {@code task} whenever JRaft has taken a follower's answer to entries. */
+  void afterEntries(Runnable task) {
+    afterEntries = task;
   }
 
   void reportTo(LogRetention told) {
@@ -378,7 +384,7 @@ final class ReplicationClient extends BoltRpcClient {
     abstract void over();
 
     @Override
-    public final void complete(Object result, Throwable failure) {
+    public void complete(Object result, Throwable failure) {
       over();
       callback.complete(result, failure);
     }
@@ -414,6 +420,12 @@ final class ReplicationClient extends BoltRpcClient {
     @Override
     void over() {
       limits.sent(bytes);
+    }
+
+    @Override
+    public void complete(Object result, Throwable failure) {
+      super.complete(result, failure);
+      afterEntries.run();
     }
 
     /** On JRaft's thread for answers: whoever sends has locked the replicator. */

@@ -47,6 +47,7 @@ public final class RedisWriteCodec {
   private static final int PERSIST = 11;
   private static final int RENAME = 12;
   private static final int COPY = 13;
+  private static final int FLUSH = 14;
 
   private static final When[] WHEN = When.values();
   private static final SetReply[] ANSWERS = SetReply.values();
@@ -85,9 +86,15 @@ public final class RedisWriteCodec {
   public static boolean removes(Bytes bytes) {
     int tag = RedisFields.tagOf(bytes);
     return tag == DELETE
+        || tag == FLUSH
         || tag == GET_AND_DELETE
         || ObjectWriteCodec.removes(tag)
         || SortedSetWriteCodec.removes(tag);
+  }
+
+  /** Whether {@code bytes} are a step of {@code FLUSHDB}. */
+  public static boolean isFlush(Bytes bytes) {
+    return RedisFields.tagOf(bytes) == FLUSH;
   }
 
   /** Whether {@code bytes} are about the elements of an object. */
@@ -98,7 +105,11 @@ public final class RedisWriteCodec {
   /** The first key of {@code bytes}, if that is easily told. */
   public static Optional<Bytes> firstKey(Bytes bytes) {
     int tag = RedisFields.tagOf(bytes);
-    if (tag == 0 || tag == SET_MANY || tag == DELETE || !SortedSetWriteCodec.beginsWithKey(tag)) {
+    if (tag == 0
+        || tag == SET_MANY
+        || tag == DELETE
+        || tag == FLUSH
+        || !SortedSetWriteCodec.beginsWithKey(tag)) {
       return Optional.empty();
     }
     try {
@@ -115,7 +126,8 @@ public final class RedisWriteCodec {
       case SET_MANY:
         return new RedisWrite.SetMany(readPairs(reader), readFlag(reader));
       case DELETE:
-        return new RedisWrite.Delete(RedisFields.readKeys(reader));
+      case FLUSH:
+        return new RedisWrite.Delete(RedisFields.readKeys(reader), tag == FLUSH);
       case RENAME:
         return new RedisWrite.Rename(readKey(reader), readKey(reader), readFlag(reader));
       case COPY:
@@ -254,7 +266,7 @@ public final class RedisWriteCodec {
 
     @Override
     public ByteWriter delete(RedisWrite.Delete command) {
-      return writeKeys(DELETE, command.keys());
+      return writeKeys(command.flush() ? FLUSH : DELETE, command.keys());
     }
 
     @Override

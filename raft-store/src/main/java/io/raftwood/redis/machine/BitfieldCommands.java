@@ -1,6 +1,7 @@
 package io.raftwood.redis.machine;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.change.EventName;
 import io.raftwood.kv.machine.FoundKey;
 import io.raftwood.kv.machine.StoredKey;
 import io.raftwood.redis.RedisLimits;
@@ -122,7 +123,7 @@ final class BitfieldCommands {
     byte[] value = Arrays.copyOf(old, Math.max(old.length, length));
     RedisReply replies = run(operations, value);
     if (!Arrays.equals(old, value)) {
-      key.write(Bytes.wrap(value), key.found().map(FoundKey::expiryMillis).orElse(0L));
+      key.replace(Bytes.wrap(value), EventName.SETBIT);
     }
     return replies;
   }

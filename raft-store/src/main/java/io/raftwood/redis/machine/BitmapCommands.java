@@ -1,6 +1,7 @@
 package io.raftwood.redis.machine;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.change.EventName;
 import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.machine.FoundKey;
 import io.raftwood.kv.machine.StoredKey;
@@ -85,6 +86,9 @@ final class BitmapCommands {
     byte[] value = Arrays.copyOf(old.unsafeArray(), Math.max(old.length(), index + 1));
     value[index] = (byte) (bit == 1 ? value[index] | mask(offset) : value[index] & ~mask(offset));
     key.write(Bytes.wrap(value), key.found().map(FoundKey::expiryMillis).orElse(0L));
+    if (index >= old.length() || value[index] != old.unsafeArray()[index]) {
+      key.report(EventName.SETBIT);
+    }
     return bit(old, offset);
   }
 

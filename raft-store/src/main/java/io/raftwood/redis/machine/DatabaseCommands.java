@@ -1,6 +1,7 @@
 package io.raftwood.redis.machine;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.change.EventName;
 import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.machine.Databases;
 import io.raftwood.raft.machine.QueryContext;
@@ -67,7 +68,12 @@ final class DatabaseCommands {
       return context.execute(copy.command());
     }
     StoredName source = new StoredName(context.stored().context(), copy.command().from());
-    return copy(source, context.stored(copy.target()), copy.command()) ? YES : NO;
+    StoredNames target = context.stored(copy.target());
+    if (!copy(source, target, copy.command())) {
+      return NO;
+    }
+    source.report(EventName.COPY_TO, target.context(), copy.command().to());
+    return YES;
   }
 
   private static boolean copy(StoredName source, StoredNames target, RedisWrite.Copy command) {
@@ -90,7 +96,8 @@ final class DatabaseCommands {
     if (!copy(source, context.stored(target), new RedisWrite.Copy(key, key, false))) {
       return NO;
     }
-    source.remove();
+    source.remove(EventName.MOVE_FROM);
+    source.report(EventName.MOVE_TO, context.stored(target).context(), key);
     return YES;
   }
 

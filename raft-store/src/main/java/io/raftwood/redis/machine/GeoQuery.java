@@ -1,6 +1,7 @@
 package io.raftwood.redis.machine;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.change.EventName;
 import io.raftwood.kv.ObjectType;
 import io.raftwood.kv.machine.FoundObject;
 import io.raftwood.raft.WorkAccount;
@@ -185,5 +186,12 @@ final class GeoQuery {
   /** The most members that are wanted. */
   long count() {
     return count;
+  }
+
+  /** Of the destination. Only {@code GEORADIUS} names its center without an option. */
+  EventName event() {
+    return has("frommember") || has("fromlonlat")
+        ? EventName.GEOSEARCHSTORE
+        : EventName.GEORADIUSSTORE;
   }
 }

@@ -60,7 +60,7 @@ final class GeoSearch {
     Stream<Match> matches = kept.stream().sorted(order);
     if (query.destination().isPresent()) {
       return new SortedSetWriter(context.stored())
-          .store(query.destination().get(), matches.map(this::stored).toList());
+          .store(query.destination().get(), matches.map(this::stored).toList(), query.event());
     }
     return new RedisReply.Array(matches.map(this::reply).toList());
   }

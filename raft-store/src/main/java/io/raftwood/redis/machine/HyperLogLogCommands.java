@@ -1,6 +1,7 @@
 package io.raftwood.redis.machine;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.change.EventName;
 import io.raftwood.kv.machine.FoundKey;
 import io.raftwood.kv.machine.StoredKey;
 import io.raftwood.redis.RedisReply;
@@ -70,6 +71,6 @@ final class HyperLogLogCommands {
   }
 
   private static void write(StoredKey key, HyperLogLog sketch) {
-    key.write(sketch.encode(), key.found().map(FoundKey::expiryMillis).orElse(0L));
+    key.replace(sketch.encode(), EventName.PFADD);
   }
 }

@@ -4,6 +4,7 @@ import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.DecimalText;
 import io.raftwood.bytes.StrictNumbers;
+import io.raftwood.change.EventName;
 import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.machine.FoundKey;
 import io.raftwood.kv.machine.StoredKey;
@@ -49,18 +50,29 @@ record KeyWriter(ApplyContext context) implements RedisWrite.Handler<RedisReply>
     }
     boolean wanted = isWanted(command.when(), name.exists());
     if (wanted) {
-      long expiry = expiryMillis(command.expiry(), name.expiryMillis());
-      if (expiry == OVER) {
-        name.remove();
-      } else {
-        name.key().write(command.value(), expiry);
-      }
+      set(name, command.value(), command.expiry());
     }
     return switch (command.answer()) {
       case STATUS -> wanted ? RedisReply.OK : RedisReply.NIL;
       case NUMBER -> wanted ? YES : NO;
       case OLD_VALUE -> value(name.key());
     };
+  }
+
+  private void set(StoredName name, Bytes value, Expiry rule) {
+    long expiry = expiryMillis(rule, name.expiryMillis());
+    if (expiry == OVER) {
+      name.remove();
+    } else {
+      name.key().write(value, expiry);
+    }
+    name.key().report(EventName.SET);
+    if (expiry != 0 && rule.rule() != Expiry.Rule.KEPT) {
+      name.key().report(EventName.EXPIRE);
+    }
+    if (expiry == OVER) {
+      name.key().report(EventName.EXPIRED);
+    }
   }
 
   private static boolean isWanted(RedisWrite.When when, boolean exists) {
@@ -78,15 +90,24 @@ record KeyWriter(ApplyContext context) implements RedisWrite.Handler<RedisReply>
     }
     command
         .pairs()
-        .forEach(pair -> StoredKey.withoutValue(context, pair.key()).write(pair.value(), 0));
+        .forEach(
+            pair ->
+                StoredKey.withoutValue(context, pair.key()).write(pair.value(), 0, EventName.SET));
     return command.ifNoneExists() ? YES : RedisReply.OK;
   }
 
   @Override
   public RedisReply getAndDelete(RedisWrite.GetAndDelete command) {
     StoredKey key = key(command.key());
-    key.remove();
+    delete(key);
     return value(key);
+  }
+
+  private static void delete(StoredKey key) {
+    if (key.found().isPresent()) {
+      key.remove();
+      key.report(EventName.DEL);
+    }
   }
 
   @Override
@@ -96,9 +117,11 @@ record KeyWriter(ApplyContext context) implements RedisWrite.Handler<RedisReply>
     if (found.isPresent()) {
       long expiry = expiryMillis(command.expiry(), found.get().expiryMillis());
       if (expiry == OVER) {
-        key.remove();
+        delete(key);
       } else if (expiry != found.get().expiryMillis()) {
-        key.write(found.get().value(), expiry);
+        key.write(found.get().value(), expiry, expiry == 0 ? EventName.PERSIST : EventName.EXPIRE);
+      } else if (expiry != 0 && command.expiry().rule() != Expiry.Rule.KEPT) {
+        key.report(EventName.EXPIRE);
       }
     }
     return value(key);
@@ -112,7 +135,7 @@ record KeyWriter(ApplyContext context) implements RedisWrite.Handler<RedisReply>
       return RedisErrors.TOO_LONG;
     }
     Bytes head = key.found().map(FoundKey::value).orElse(Bytes.EMPTY);
-    return replace(key, head.concat(command.tail()));
+    return replace(key, head.concat(command.tail()), EventName.APPEND);
   }
 
   @Override
@@ -128,12 +151,12 @@ record KeyWriter(ApplyContext context) implements RedisWrite.Handler<RedisReply>
     changed.raw(old.slice(0, Math.min(offset, old.length())));
     changed.raw(new byte[Math.max(0, offset - old.length())]);
     changed.raw(command.part()).raw(old.slice(Math.min(end, old.length())));
-    return replace(key, changed.toBytes());
+    return replace(key, changed.toBytes(), EventName.SETRANGE);
   }
 
   /** Writes a value that keeps the expiry; answers with its length. */
-  private RedisReply replace(StoredKey key, Bytes value) {
-    write(key, value);
+  private RedisReply replace(StoredKey key, Bytes value, EventName event) {
+    key.replace(value, event);
     return new RedisReply.Number(value.length());
   }
 
@@ -148,7 +171,7 @@ record KeyWriter(ApplyContext context) implements RedisWrite.Handler<RedisReply>
     if (command.delta() < 0 ? sum > number.getAsLong() : sum < number.getAsLong()) {
       return RedisErrors.OVERFLOW;
     }
-    write(key, DecimalText.format(sum));
+    key.replace(DecimalText.format(sum), EventName.INCRBY);
     return new RedisReply.Number(sum);
   }
 
@@ -164,7 +187,7 @@ record KeyWriter(ApplyContext context) implements RedisWrite.Handler<RedisReply>
       return RedisErrors.INFINITE;
     }
     Bytes text = StrictNumbers.format(sum);
-    write(key, text);
+    key.replace(text, EventName.INCRBYFLOAT);
     return new RedisReply.Bulk(text);
   }
 
@@ -183,7 +206,7 @@ record KeyWriter(ApplyContext context) implements RedisWrite.Handler<RedisReply>
     for (Bytes key : command.keys()) {
       StoredName name = StoredName.withoutValue(context, key);
       removed += name.exists() ? 1 : 0;
-      name.remove();
+      name.remove(command.flush() ? EventName.FLUSHED : EventName.DEL);
     }
     return new RedisReply.Number(removed);
   }
@@ -196,7 +219,7 @@ record KeyWriter(ApplyContext context) implements RedisWrite.Handler<RedisReply>
       return NO;
     }
     if (expiry == OVER) {
-      name.remove();
+      name.remove(EventName.DEL);
     } else {
       name.expireAt(expiry);
     }
@@ -247,6 +270,7 @@ record KeyWriter(ApplyContext context) implements RedisWrite.Handler<RedisReply>
       return NO;
     }
     from.copy(context, command.to());
+    from.report(EventName.COPY_TO, context, command.to());
     return YES;
   }
 
@@ -259,11 +283,6 @@ record KeyWriter(ApplyContext context) implements RedisWrite.Handler<RedisReply>
       return write.dispatch(new SortedSetWriter(new StoredNames(context)));
     }
     throw new IllegalArgumentException("nobody carries out " + command);
-  }
-
-  /** Gives the key another value, and the expiry that it has. */
-  private static void write(StoredKey key, Bytes value) {
-    key.write(value, key.found().map(FoundKey::expiryMillis).orElse(0L));
   }
 
   /** When what expires at {@code present} is to: 0 = never, {@link #OVER} = it has already. */

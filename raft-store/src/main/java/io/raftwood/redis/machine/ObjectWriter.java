@@ -3,6 +3,7 @@ package io.raftwood.redis.machine;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.DecimalText;
 import io.raftwood.bytes.StrictNumbers;
+import io.raftwood.change.EventName;
 import io.raftwood.kv.ObjectType;
 import io.raftwood.kv.machine.FoundObject;
 import io.raftwood.kv.machine.StoredObject;
@@ -46,7 +47,7 @@ record ObjectWriter(StoredNames names) implements ObjectWrite.Handler<RedisReply
     for (Pair field : command.fields()) {
       added += hash.put(field.key(), field.value()) ? 1 : 0;
     }
-    hash.save();
+    hash.save(EventName.HSET);
     return command.answer() == FieldReply.STATUS ? RedisReply.OK : new RedisReply.Number(added);
   }
 
@@ -65,7 +66,7 @@ record ObjectWriter(StoredNames names) implements ObjectWrite.Handler<RedisReply
     if (command.delta() < 0 ? sum > number.getAsLong() : sum < number.getAsLong()) {
       return RedisErrors.OVERFLOW;
     }
-    putField(hash, command.field(), DecimalText.format(sum));
+    putField(hash, command.field(), DecimalText.format(sum), EventName.HINCRBY);
     return new RedisReply.Number(sum);
   }
 
@@ -81,7 +82,7 @@ record ObjectWriter(StoredNames names) implements ObjectWrite.Handler<RedisReply
       return RedisErrors.INFINITE;
     }
     Bytes text = StrictNumbers.format(sum);
-    putField(hash, command.field(), text);
+    putField(hash, command.field(), text, EventName.HINCRBYFLOAT);
     return new RedisReply.Bulk(text);
   }
 
@@ -90,20 +91,26 @@ record ObjectWriter(StoredNames names) implements ObjectWrite.Handler<RedisReply
     return hash.found().flatMap(found -> found.get(field)).orElse(ZERO);
   }
 
-  private static void putField(StoredObject hash, Bytes field, Bytes value) {
+  private static void putField(StoredObject hash, Bytes field, Bytes value, EventName event) {
     if (hash.found().isEmpty()) {
       hash.begin(ObjectType.HASH);
     }
     hash.put(field, value);
-    hash.save();
+    hash.save(event);
   }
 
   @Override
   public RedisReply removeElements(ObjectWrite.RemoveElements command) {
-    return remove(names.object(command.key(), command.type()), command.elements());
+    EventName event =
+        switch (command.type()) {
+          case HASH -> EventName.HDEL;
+          case SET -> EventName.SREM;
+          default -> EventName.ZREM;
+        };
+    return remove(names.object(command.key(), command.type()), command.elements(), event);
   }
 
-  private static RedisReply remove(StoredObject object, List<Bytes> elements) {
+  private static RedisReply remove(StoredObject object, List<Bytes> elements, EventName event) {
     long removed = 0;
     if (object.found().isPresent()) {
       for (Bytes element : elements) {
@@ -111,24 +118,24 @@ record ObjectWriter(StoredNames names) implements ObjectWrite.Handler<RedisReply
       }
     }
     if (removed > 0) {
-      object.save();
+      object.save(event);
     }
     return new RedisReply.Number(removed);
   }
 
   @Override
   public RedisReply addMembers(ObjectWrite.AddMembers command) {
-    long added = add(names.made(command.key(), ObjectType.SET), command.members());
+    long added = add(names.made(command.key(), ObjectType.SET), command.members(), EventName.SADD);
     return new RedisReply.Number(added);
   }
 
-  private static long add(StoredObject set, List<Bytes> members) {
+  private static long add(StoredObject set, List<Bytes> members, EventName event) {
     long added = 0;
     for (Bytes member : members) {
       added += set.put(member, Bytes.EMPTY) ? 1 : 0;
     }
     if (added > 0) {
-      set.save();
+      set.save(event);
     }
     return added;
   }
@@ -146,7 +153,7 @@ record ObjectWriter(StoredNames names) implements ObjectWrite.Handler<RedisReply
             .stream()
             .map(RandomElements.Element::name)
             .toList();
-    remove(set, members);
+    remove(set, members, EventName.SPOP);
     List<RedisReply> answers = new ArrayList<>(members.size());
     members.forEach(member -> answers.add(new RedisReply.Bulk(member)));
     if (one) {
@@ -167,8 +174,8 @@ record ObjectWriter(StoredNames names) implements ObjectWrite.Handler<RedisReply
     }
     if (!command.from().equals(command.to())) {
       List<Bytes> moved = List.of(command.member());
-      remove(from, moved);
-      add(names.made(command.to(), ObjectType.SET), moved);
+      remove(from, moved, EventName.SREM);
+      add(names.made(command.to(), ObjectType.SET), moved, EventName.SADD);
     }
     return YES;
   }
@@ -188,12 +195,18 @@ record ObjectWriter(StoredNames names) implements ObjectWrite.Handler<RedisReply
     if (members.size() > RedisLimits.KEYS_MAX) {
       return TOO_MANY;
     }
-    StoredObject to = new StoredObject(names.context(), command.to());
     if (members.isEmpty()) {
-      to.clearName();
+      names.clear(command.to());
       return NO;
     }
+    EventName event =
+        switch (command.operation()) {
+          case INTERSECTION -> EventName.SINTERSTORE;
+          case UNION -> EventName.SUNIONSTORE;
+          case DIFFERENCE -> EventName.SDIFFSTORE;
+        };
+    StoredObject to = new StoredObject(names.context(), command.to());
     to.begin(ObjectType.SET);
-    return new RedisReply.Number(add(to, members));
+    return new RedisReply.Number(add(to, members, event));
   }
 }

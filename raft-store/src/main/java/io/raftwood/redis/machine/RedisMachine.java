@@ -2,6 +2,7 @@ package io.raftwood.redis.machine;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
+import io.raftwood.change.Event;
 import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.machine.Databases;
 import io.raftwood.kv.machine.KvMachine;
@@ -178,6 +179,9 @@ public final class RedisMachine implements TransactionalMachine {
     }
     if (DatabaseCodec.isWrapped(command)) {
       return KvLimits.DATABASE_LEVEL;
+    }
+    if (RedisWriteCodec.isFlush(command)) {
+      return Event.LEVEL;
     }
     return RedisWriteCodec.isOfObjects(command) ? KvLimits.OBJECT_LEVEL : RedisCommand.LEVEL;
   }

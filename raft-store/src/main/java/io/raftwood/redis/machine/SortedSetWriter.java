@@ -1,6 +1,7 @@
 package io.raftwood.redis.machine;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.change.EventName;
 import io.raftwood.kv.ObjectType;
 import io.raftwood.kv.ScoreValue;
 import io.raftwood.kv.machine.FoundObject;
@@ -55,7 +56,7 @@ record SortedSetWriter(StoredNames names) implements SortedSetWrite.Handler<Redi
       }
     }
     if (changed > 0) {
-      set.save();
+      set.save(EventName.ZADD);
     }
     return new RedisReply.Number(command.answer() == AddReply.CHANGED ? changed : added);
   }
@@ -71,7 +72,7 @@ record SortedSetWriter(StoredNames names) implements SortedSetWrite.Handler<Redi
       return RedisReply.NIL;
     }
     if (write(set, one.member(), old, sum)) {
-      set.save();
+      set.save(EventName.ZINCR);
     }
     return new RedisReply.Decimal(sum);
   }
@@ -112,14 +113,25 @@ record SortedSetWriter(StoredNames names) implements SortedSetWrite.Handler<Redi
     SortedSet members = new SortedSet(found, names.effort());
     long count = members.count(range);
     if (count == found.size()) {
+      set.report(removal(range));
+      set.report(EventName.DEL);
       set.drop();
     } else if (count > RedisLimits.KEYS_MAX || seemsTooLarge(members, range)) {
       return TOO_MANY;
     } else if (count > 0) {
       MemberSelection all = new MemberSelection(Bytes.EMPTY, range, false, 0, -1);
-      remove(set, members.members(all));
+      remove(set, members.members(all), removal(range));
     }
     return new RedisReply.Number(count);
+  }
+
+  private static EventName removal(MemberRange range) {
+    if (range instanceof MemberRange.ByRank) {
+      return EventName.ZREMRANGEBYRANK;
+    }
+    return range instanceof MemberRange.ByScore
+        ? EventName.ZREMRANGEBYSCORE
+        : EventName.ZREMRANGEBYLEX;
   }
 
   /** Replicas of earlier builds refuse such an empty range, and all have to reply the same. */
@@ -129,9 +141,9 @@ record SortedSetWriter(StoredNames names) implements SortedSetWrite.Handler<Redi
         && members.wrappedCount(ranks) > RedisLimits.KEYS_MAX;
   }
 
-  private static void remove(StoredObject set, List<Scored> members) {
+  private static void remove(StoredObject set, List<Scored> members, EventName event) {
     members.forEach(one -> set.remove(one.member()));
-    set.save();
+    set.save(event);
   }
 
   @Override
@@ -154,7 +166,7 @@ record SortedSetWriter(StoredNames names) implements SortedSetWrite.Handler<Redi
     MemberRange range = new MemberRange.ByRank(0, command.count() - 1);
     MemberSelection first = new MemberSelection(Bytes.EMPTY, range, command.greatest(), 0, -1);
     List<Scored> members = new SortedSet(found, names.effort()).members(first);
-    remove(set, members);
+    remove(set, members, command.greatest() ? EventName.ZPOPMAX : EventName.ZPOPMIN);
     return members;
   }
 
@@ -184,29 +196,35 @@ record SortedSetWriter(StoredNames names) implements SortedSetWrite.Handler<Redi
             .object(selection.key(), TYPE)
             .found()
             .map(found -> new SortedSet(found, names.effort()).members(selection))
-            .orElse(List.of()));
+            .orElse(List.of()),
+        EventName.ZRANGESTORE);
   }
 
   @Override
   public RedisReply storeCombination(SortedSetWrite.StoreCombination command) {
     return store(
         command.to(),
-        new SortedSetAlgebra(names.found(), command.combination(), names.effort()).members());
+        new SortedSetAlgebra(names.found(), command.combination(), names.effort()).members(),
+        switch (command.combination().kind()) {
+          case UNION -> EventName.ZUNIONSTORE;
+          case INTERSECTION -> EventName.ZINTERSTORE;
+          case DIFFERENCE -> EventName.ZDIFFSTORE;
+        });
   }
 
   /** Makes them a sorted set in the place of whatever is called {@code to}. */
-  RedisReply store(Bytes to, List<Scored> members) {
+  RedisReply store(Bytes to, List<Scored> members, EventName event) {
     if (members.size() > RedisLimits.KEYS_MAX) {
       return TOO_MANY;
     }
-    StoredObject set = new StoredObject(names.context(), to);
     if (members.isEmpty()) {
-      set.clearName();
+      names.clear(to);
       return NONE;
     }
+    StoredObject set = new StoredObject(names.context(), to);
     set.begin(TYPE);
     members.forEach(one -> set.put(one.member(), ScoreValue.of(one.score())));
-    set.save();
+    set.save(event);
     return new RedisReply.Number(members.size());
   }
 }

@@ -1,6 +1,8 @@
 package io.raftwood.redis.machine;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.change.EventName;
+import io.raftwood.change.KeyEvent;
 import io.raftwood.kv.machine.Elements;
 import io.raftwood.kv.machine.FoundKey;
 import io.raftwood.kv.machine.FoundObject;
@@ -21,8 +23,12 @@ final class StoredName {
               .formatted(RedisLimits.KEYS_MAX));
 
   private final ApplyContext context;
+  private final Bytes name;
   private final StoredKey key;
   private final Optional<StoredObject> object;
+
+  /** As {@link KeyEvent#type}, of what was there at first. */
+  private final int type;
 
   /** What {@code name} stands for in the command of {@code context}. */
   StoredName(ApplyContext context, Bytes name) {
@@ -36,8 +42,14 @@ final class StoredName {
 
   private StoredName(ApplyContext context, Bytes name, StoredKey key) {
     this.context = context;
+    this.name = name;
     this.key = key;
     this.object = key.found().isEmpty() ? StoredObject.find(context, name) : Optional.empty();
+    this.type =
+        object
+            .flatMap(StoredObject::found)
+            .map(found -> found.type().number())
+            .orElse(KeyEvent.STRING);
   }
 
   boolean exists() {
@@ -69,12 +81,26 @@ final class StoredName {
     } else {
       key.write(key.found().orElseThrow().value(), expiryMillis);
     }
+    report(expiryMillis == 0 ? EventName.PERSIST : EventName.EXPIRE, context, name);
   }
 
-  /** Removes it, if there is something. */
+  /** Removes it and reports {@code event}, if there is something. */
+  void remove(EventName event) {
+    if (exists()) {
+      remove();
+      report(event, context, name);
+    }
+  }
+
+  /** The same without an event. */
   void remove() {
     key.remove();
     object.ifPresent(StoredObject::drop);
+  }
+
+  /** Reports {@code event} of {@code other}, which has the same type, in {@code database}. */
+  void report(EventName event, ApplyContext database, Bytes other) {
+    database.changes().event(event, type, other);
   }
 
   /** Gives it, which exists, another name, in the place of whatever has that. */
@@ -85,6 +111,8 @@ final class StoredName {
       copy(context, to);
       key.remove();
     }
+    report(EventName.RENAME_FROM, context, name);
+    report(EventName.RENAME_TO, context, to);
   }
 
   /**

@@ -1,6 +1,8 @@
 package io.raftwood.redis.machine;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.change.EventName;
+import io.raftwood.change.KeyEvent;
 import io.raftwood.kv.ObjectType;
 import io.raftwood.kv.machine.FoundObject;
 import io.raftwood.kv.machine.StoredKey;
@@ -48,6 +50,16 @@ record StoredNames(ApplyContext context) {
   /** The list {@code name}, there or not; refuses what is no list. */
   StoredList list(Bytes name) {
     return new StoredList(object(name, ObjectType.LIST));
+  }
+
+  /** A command has nothing to store as {@code name}: whatever has that name goes. */
+  void clear(Bytes name) {
+    StoredObject object = new StoredObject(context, name);
+    Optional<FoundObject> old = object.found();
+    if (object.clearName() || old.isPresent()) {
+      int type = old.map(found -> found.type().number()).orElse(KeyEvent.STRING);
+      context.changes().event(EventName.DEL, type, name);
+    }
   }
 
   /** How much the command may look at and write of what it did not bring along. */

@@ -39,6 +39,9 @@ final class KeyRemoval {
   /** Whether some keys are gone. */
   private boolean begun;
 
+  /** Whether the feature level may know the steps of a flush; else they are plain deletes. */
+  private boolean flush = true;
+
   /** Whether a database is done. */
   private boolean cleared;
 
@@ -107,10 +110,19 @@ final class KeyRemoval {
     if (names.isEmpty()) {
       return CompletableFuture.completedFuture(true);
     }
-    Bytes delete = RedisWriteCodec.encode(new RedisWrite.Delete(names));
+    Bytes delete = RedisWriteCodec.encode(new RedisWrite.Delete(names, flush));
     return database
         .write(Slot.of(names.get(0)), RedisCommand.FAMILY, delete, options)
-        .thenCompose(done -> removed(names, RedisReplyCodec.decode(done.value())));
+        .thenCompose(done -> removed(names, RedisReplyCodec.decode(done.value())))
+        .exceptionallyCompose(this::againAsDelete);
+  }
+
+  private CompletableFuture<Boolean> againAsDelete(Throwable thrown) {
+    if (!flush || !(thrown.getCause() instanceof LevelTooLowException)) {
+      return CompletableFuture.failedFuture(thrown);
+    }
+    flush = false;
+    return CompletableFuture.completedFuture(false);
   }
 
   private CompletableFuture<Boolean> removed(List<Bytes> names, RedisReply reply) {

@@ -369,8 +369,9 @@ class DatabasesTest {
           @Override
           public CompletableFuture<Replicated<Bytes>> write(
               int slot, int family, Bytes command, RequestOptions options) {
-            assertThat(gate.refusal(Command.of(family, command), 5)).isEmpty();
-            return redis.write(slot, family, command, options);
+            return gate.refusal(Command.of(family, command), 5)
+                .map(CompletableFuture::<Replicated<Bytes>>failedFuture)
+                .orElseGet(() -> redis.write(slot, family, command, options));
           }
 
           @Override

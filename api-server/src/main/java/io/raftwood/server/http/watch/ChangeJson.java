@@ -4,8 +4,12 @@ import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.change.Change;
 import io.raftwood.change.ChangeKind;
+import io.raftwood.change.EventName;
+import io.raftwood.change.KeyEvent;
+import io.raftwood.kv.ObjectType;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.Set;
 
 /**
  * A change as JSON, written straight to bytes. Fields have the names and encodings of {@code
@@ -21,6 +25,18 @@ final class ChangeJson {
   private static final byte[] VERSION = ascii(",\"ver\":");
   private static final byte[] TTL = ascii(",\"ttl\":");
   private static final byte[] MORE = ascii(",\"more\":true");
+  private static final byte[] TYPE = ascii("\",\"type\":\"");
+  private static final byte[] EVENT = ascii("\",\"event\":\"");
+  private static final byte[] DATABASE = ascii("\",\"db\":");
+
+  /** The events after which the key is not there. */
+  private static final Set<EventName> REMOVALS =
+      Set.of(
+          EventName.DEL,
+          EventName.EXPIRED,
+          EventName.FLUSHED,
+          EventName.RENAME_FROM,
+          EventName.MOVE_FROM);
 
   /** Field names, numbers and words of the longest line, rounded up. */
   private static final int FIXED_BYTES = 192;
@@ -35,6 +51,29 @@ final class ChangeJson {
 
   /** Writes {@code change} without the closing brace. */
   static void write(ByteWriter out, Change change, boolean withValue) {
+    if (change.kind() == ChangeKind.OBJECT) {
+      writeEvent(out, KeyEvent.of(change));
+    } else {
+      writeRecord(out, change, withValue);
+    }
+    if (change.more()) {
+      out.raw(MORE);
+    }
+  }
+
+  private static void writeEvent(ByteWriter out, KeyEvent event) {
+    boolean removes = REMOVALS.contains(event.name());
+    out.raw(removes ? DEL : PUT).raw(ascii(name(ChangeKind.OBJECT)));
+    out.raw(KEY).raw(base64(event.key()));
+    out.raw(TYPE).raw(ascii(ObjectType.of(event.type()).map(ObjectType::word).orElse("string")));
+    out.raw(EVENT).raw(ascii(event.name().text()));
+    if (removes) {
+      out.raw(WHY).raw(ascii(event.name() == EventName.EXPIRED ? "expired" : "deleted"));
+    }
+    out.raw(DATABASE).raw(ascii(Integer.toString(event.database())));
+  }
+
+  private static void writeRecord(ByteWriter out, Change change, boolean withValue) {
     boolean put = change.type().isPut();
     out.raw(put ? PUT : DEL).raw(ascii(name(change.kind())));
     if (!change.table().isEmpty()) {
@@ -52,9 +91,6 @@ final class ChangeJson {
       out.raw(WHY).raw(ascii(why(change)));
     }
     numbers(out.u8('"'), change);
-    if (change.more()) {
-      out.raw(MORE);
-    }
   }
 
   /** At most so long is what {@link #write} makes of {@code change}, with the rest of its line. */
@@ -93,6 +129,8 @@ final class ChangeJson {
         return "zset";
       case TREE:
         return "tree";
+      case OBJECT:
+        return "object";
       default:
         return "cache";
     }

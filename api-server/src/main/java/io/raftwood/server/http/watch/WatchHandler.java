@@ -37,33 +37,37 @@ public final class WatchHandler {
 
   private static final CacheQuery ANY_CACHED = new CacheQuery.TimeLeft(Bytes.of(0));
 
-  private final ChangeFeed feed;
+  private final Source records;
+  private final Source events;
   private final KvGroups groups;
   private final CacheStore cache;
-  private final QuorumProbes probes;
   private final WatchParameters parameters;
   private final WatchSettings settings;
   private final Watchers watchers;
   private final Duration request;
 
+  /** A feed, and who checks that it keeps up. */
+  private record Source(ChangeFeed feed, QuorumProbes probes) {}
+
   /**
-   * Shows the changes of {@code feed}; {@code groups} and {@code cache} tell how far they must
-   * reach.
+   * Shows {@code changes} and {@code events}; {@code groups} and {@code cache} tell how far they
+   * must reach.
    */
   public WatchHandler(
-      ChangeFeed feed,
+      ChangeFeed changes,
+      ChangeFeed events,
       KvGroups groups,
       CacheStore cache,
       HttpSettings settings,
       ByteBudget account,
       PrometheusRegistry registry) {
-    this.feed = feed;
     this.groups = groups;
     this.parameters = new WatchParameters(settings.limits());
     this.settings = settings.watch();
     this.request = settings.timeouts().request();
     this.cache = cache;
-    this.probes = new QuorumProbes(feed, request);
+    this.records = new Source(changes, new QuorumProbes(changes, request));
+    this.events = new Source(events, new QuorumProbes(events, request));
     this.watchers = new Watchers(settings.watch(), account, registry);
   }
 
@@ -73,7 +77,7 @@ public final class WatchHandler {
   }
 
   private void watch(ApiExchange call) {
-    String id = feed.cluster();
+    String id = records.feed().cluster();
     if (id.isEmpty()) {
       throw new GroupUnavailableException("this node does not know the cluster map yet");
     }
@@ -82,11 +86,14 @@ public final class WatchHandler {
     Bytes selection = WatchSpec.selection(order.filter());
     Function<WatchCursor, String> cursors = cursor -> cursor.text(cluster, selection);
     boolean cached = order.filter().kinds().contains(ChangeKind.CACHE);
+    Source source = order.filter().kinds().contains(ChangeKind.OBJECT) ? events : records;
+    ChangeFeed feed = source.feed();
     Executor executor = call.executor();
     QuorumProbes.Read read = group -> cached ? readCache(executor) : read(group, executor);
     long began = System.nanoTime();
     Watchers.Registration seat =
-        watchers.enter(call.user(), order.bytes(), watched -> probes.contact(watched, began, read));
+        watchers.enter(
+            call.user(), order.bytes(), watched -> source.probes().contact(watched, began, read));
     Watch watch = new Watch(call, order, cursors, seat, settings);
     call.hold(watch);
     Function<String, CompletableFuture<ChangePosition>> newest =

@@ -4,6 +4,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.change.ChangeFilter;
 import io.raftwood.change.ChangeKind;
+import io.raftwood.change.KeyEvent;
 import io.raftwood.kv.KvLimits;
 import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.FormBody;
@@ -48,8 +49,8 @@ final class WatchParameters {
     String from = resumed.or(() -> parameters.raw(query, "from")).orElse("now");
     boolean state = resumed.isEmpty() && from.equals("start");
     boolean now = resumed.isEmpty() && from.equals("now");
-    if (state && filter.kinds().contains(ChangeKind.CACHE)) {
-      // The cache has no listing.
+    if (state && !usual().containsAll(filter.kinds())) {
+      // The cache and objects have no listing.
       throw malformed("from");
     }
     WatchCursor cursor =
@@ -80,6 +81,9 @@ final class WatchParameters {
   private ChangeFilter filter(RawQuery query) {
     Optional<Bytes> table = parameters.decoded(query, "tb", TreeLimits.TREE_ID_BYTES_MAX);
     Set<ChangeKind> kinds = kinds(query, table);
+    if (kinds.contains(ChangeKind.OBJECT)) {
+      table = database(query).map(KeyEvent::table);
+    }
     Optional<Bytes> key = parameters.decoded(query, "key", KvLimits.MEMBER_BYTES_MAX);
     Optional<Bytes> prefix = parameters.decoded(query, "prefix", KvLimits.MEMBER_BYTES_MAX);
     if (key.isPresent() && prefix.isPresent()) {
@@ -90,11 +94,18 @@ final class WatchParameters {
         : ChangeFilter.prefix(kinds, table, prefix.orElse(Bytes.EMPTY));
   }
 
+  private Optional<Integer> database(RawQuery query) {
+    return parameters
+        .raw(query, "db")
+        .map(given -> (int) parameters.requiredUpTo(KvLimits.DATABASES - 1, query, "db"));
+  }
+
   private Set<ChangeKind> kinds(RawQuery query, Optional<Bytes> table) {
     Set<ChangeKind> kinds =
         parameters.raw(query, "kind").map(WatchParameters::kind).orElse(usual());
     if (table.isPresent()) {
       kinds.remove(ChangeKind.KEY);
+      kinds.remove(ChangeKind.OBJECT);
     }
     if (table.isPresent() && !KvLimits.isTable(table.get().toUtf8())) {
       // Only these have such names.
@@ -112,7 +123,7 @@ final class WatchParameters {
   }
 
   private static Set<ChangeKind> kind(String name) {
-    return ChangeFilter.ALL.kinds().stream()
+    return EnumSet.range(ChangeKind.KEY, ChangeKind.OBJECT).stream()
         .filter(kind -> ChangeJson.name(kind).equals(name))
         .findFirst()
         .map(EnumSet::of)

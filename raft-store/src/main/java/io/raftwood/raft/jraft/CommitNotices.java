@@ -1,0 +1,86 @@
+package io.raftwood.raft.jraft;
+
+import com.alipay.sofa.jraft.Status;
+import com.alipay.sofa.jraft.conf.Configuration;
+import com.alipay.sofa.jraft.entity.PeerId;
+import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesResponse;
+import com.alipay.sofa.jraft.rpc.RpcResponseClosureAdapter;
+import com.alipay.sofa.jraft.util.ThreadPoolsFactory;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/**
+ * Tells followers of a commit at once, by an extra heartbeat. JRaft would leave that to its next
+ * entry or regular heartbeat. A follower believes it only up to what the leader knows it to have,
+ * so one that was not needed for the commit is told when it has acknowledged the entry, too.
+ * Thread-safe; never waits.
+ */
+final class CommitNotices {
+  private final ReplicaNode node;
+  private final ReplicationClient client;
+  private final Map<PeerId, Follower> followers = new ConcurrentHashMap<>();
+  private volatile long wanted;
+
+  CommitNotices(ReplicaNode node, ReplicationClient client) {
+    this.node = node;
+    this.client = client;
+  }
+
+  /** If this node leads, followers are to learn that {@code index} is committed. Apply thread. */
+  void announce(long index) {
+    if (index <= wanted || !node.isLeader(false)) {
+      return;
+    }
+    wanted = index;
+    Configuration configuration = node.knownConfiguration();
+    List<PeerId> peers = new ArrayList<>(configuration.getPeers());
+    peers.addAll(configuration.getLearners());
+    peers.remove(node.getServerId());
+    followers.keySet().retainAll(peers);
+    peers.forEach(peer -> followers.computeIfAbsent(peer, Follower::new));
+    look();
+  }
+
+  /** Tells those who lack the news and can take it now; called when one has got entries. */
+  void look() {
+    if (!followers.isEmpty()) {
+      followers.values().forEach(Follower::look);
+    }
+  }
+
+  /** Has at most one task, since sending waits for its replicator. */
+  private final class Follower extends RpcResponseClosureAdapter<AppendEntriesResponse> {
+    private final PeerId peer;
+    private final AtomicBoolean sending = new AtomicBoolean();
+    private volatile long told;
+
+    Follower(PeerId peer) {
+      this.peer = peer;
+    }
+
+    void look() {
+      long index = wanted;
+      if (told < index && node.nextIndex(peer) > index && sending.compareAndSet(false, true)) {
+        told = index;
+        ThreadPoolsFactory.runInThread(node.getGroupId(), this::send);
+      }
+    }
+
+    private void send() {
+      try {
+        client.replicators().sendHeartbeat(peer, this);
+      } finally {
+        sending.set(false);
+      }
+      look();
+    }
+
+    @Override
+    public void run(Status status) {
+      // If it is lost, the regular heartbeat says the same.
+    }
+  }
+}
