@@ -109,7 +109,11 @@ record ObjectRow(
 
   ObjectRow renumbered(long next) {
     return new ObjectRow(
-        type, next, created, modRevision, expiryMillis, size, Tombstones.NONE, detail);
+        type, next, created, modRevision, expiryMillis, size, Tombstones.NONE, Bytes.EMPTY);
+  }
+
+  ObjectRow withDetail(Bytes next) {
+    return new ObjectRow(type, number, created, modRevision, expiryMillis, size, tombstones, next);
   }
 
   /** A list or stream whose elements begin at {@code floor}. */

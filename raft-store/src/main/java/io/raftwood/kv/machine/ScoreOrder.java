@@ -66,7 +66,8 @@ public final class ScoreOrder {
   public ScoredMembers behind(long skipped, boolean backward, long wanted) {
     KeyRange all = rows.rows(Bytes.EMPTY, Optional.empty());
     if (skipped <= NEAR) {
-      return skip(open(all, backward, wanted + skipped), skipped);
+      KeyRange near = backward ? all : rows.first(wanted + skipped);
+      return skip(open(near, backward, wanted + skipped), skipped);
     }
     RankTree.Start start = rows.ranks().find(view, backward ? size - 1 - skipped : skipped);
     KeyRange rest = rows.rows(start.place(), Optional.empty());

@@ -20,6 +20,7 @@ final class ScoreRows {
   private static final int BY_SCORE = 1;
   private static final int RANKS = 2;
 
+  private final ObjectRow head;
   private final Bytes prefix;
   private final Tombstones bounds;
   private final RankTree ranks;
@@ -31,6 +32,7 @@ final class ScoreRows {
 
   /** The same for a command whose changes of counts go through {@code buffer}. */
   ScoreRows(ObjectRow head, BranchBuffer buffer) {
+    this.head = head;
     this.prefix = ObjectKeys.order(head.number(), BY_SCORE);
     this.bounds = head.tombstones();
     this.ranks =
@@ -75,6 +77,11 @@ final class ScoreRows {
     return new KeyRange(prefix.concat(start), end.isPresent() ? end : prefix.behindPrefix());
   }
 
+  /** Rows among which are those of the first {@code count} members. */
+  KeyRange first(long count) {
+    return rows(Bytes.EMPTY, ScoreBands.behindFirst(head, count));
+  }
+
   /** The ceiling, if {@code place} is above it: the same members stand before both. */
   Bytes capped(Bytes place) {
     Bytes ceiling = bounds.ceiling();
@@ -84,7 +91,7 @@ final class ScoreRows {
   /** The closest bounds around the members, of which there is one at least. */
   Tombstones ends(StorageView view) {
     KeyRange all = rows(Bytes.EMPTY, Optional.empty());
-    try (StorageCursor first = view.first(all, false, 1);
+    try (StorageCursor first = view.first(first(1), false, 1);
         StorageCursor last = view.first(all, true, 1)) {
       if (!first.next() || !last.next()) {
         throw new StorageException("a sorted set without members at " + prefix);

@@ -148,11 +148,10 @@ public final class StoredObject {
             ? Bytes.EMPTY
             : new ByteWriter(1 + value.length()).u8(FORMAT).raw(value).toBytes());
     if (row.type() == ObjectType.SORTED_SET) {
-      row = row.with(row.tombstones().including(value.concat(element)));
+      row = ScoreBands.added(row, value.concat(element));
       removals += old.isPresent() ? 1 : 0;
     }
-    order(row, element, old, Optional.of(value));
-    present = Optional.of(row.plus(old.isEmpty() ? 1 : 0));
+    present = Optional.of(order(row, element, old, Optional.of(value)).plus(old.isEmpty() ? 1 : 0));
     return old.isEmpty();
   }
 
@@ -163,18 +162,20 @@ public final class StoredObject {
     Optional<Bytes> old = batch.get(key);
     if (old.isPresent()) {
       batch.delete(key);
-      present = Optional.of(row.plus(-1));
+      present = Optional.of(order(row, element, old, Optional.empty()).plus(-1));
       removals++;
     }
-    order(row, element, old, Optional.empty());
     return old.isPresent();
   }
 
-  /** Keeps the members of a sorted set in the order of their scores. */
-  private void order(ObjectRow row, Bytes element, Optional<Bytes> old, Optional<Bytes> value) {
-    if (row.type() == ObjectType.SORTED_SET) {
-      new ScoreRows(row, branches).move(batch, element, old.map(FoundObject::value), value);
+  /** Keeps the members of a sorted set in the order of their scores; the head after that. */
+  private ObjectRow order(ObjectRow row, Bytes element, Optional<Bytes> old, Optional<Bytes> value) {
+    if (row.type() != ObjectType.SORTED_SET) {
+      return row;
     }
+    Optional<Bytes> before = old.map(FoundObject::value);
+    new ScoreRows(row, branches).move(batch, element, before, value);
+    return before.map(score -> ScoreBands.removed(row, score.concat(element))).orElse(row);
   }
 
   /**

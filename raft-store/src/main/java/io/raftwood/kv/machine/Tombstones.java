@@ -59,6 +59,11 @@ record Tombstones(long removals, Bytes floor, Bytes ceiling) {
         above ? behind(place, BOUND_BYTES) : ceiling);
   }
 
+  /** With {@code place} as the floor, unless that is higher already. */
+  Tombstones raisedTo(Bytes place) {
+    return place.compareTo(floor) > 0 ? new Tombstones(removals, place, ceiling) : this;
+  }
+
   private static Bytes shortened(Bytes place, int bytes) {
     return place.slice(0, Math.min(place.length(), bytes));
   }

@@ -80,6 +80,27 @@ class TombstonesTest {
     assertThat(tombstonesPassedBy(call)).isZero();
   }
 
+  /** Urgent members stand before all that were popped, and so before their tombstones. */
+  @Test
+  void inAQueueWithPriorities() {
+    long priority = 1L << 32;
+    call("zadd z", 0, MEMBERS, i -> 3 * priority + i + " m" + i);
+    redis.call("zpopmin", "z", "2000");
+    SplittableRandom random = new SplittableRandom(20261228);
+    for (int i = 0; i < 2000; i += 20) {
+      call("zadd z", i, i + 20, n -> random.nextInt(3) * priority + n + " urgent" + n);
+      for (int pops = 0; pops < 21; pops++) {
+        assertThat(tombstonesPassedBy("zpopmin z")).isLessThan(200);
+      }
+    }
+    assertThat(redis.call("zpopmin", "z"))
+        .isEqualTo(
+            new RedisReply.Array(
+                List.of(
+                    new RedisReply.Bulk(Bytes.utf8("m2100")),
+                    new RedisReply.Decimal(3.0 * priority + 2100))));
+  }
+
   /** Level 5 has neither bounds nor compaction, so it shows what the replies have to be. */
   @Test
   void boundsAndCompactionChangeNoReply() {
@@ -96,17 +117,18 @@ class TombstonesTest {
     if (random.nextInt(filling ? 3 : 12) == 0) {
       List<String> pairs = new ArrayList<>();
       for (int i = 0; i < 12; i++) {
-        pairs.add(random.nextInt(-5, 6) + " " + member(random));
+        pairs.add(random.nextInt(-15, 16) + " " + member(random));
       }
       return "zadd z " + String.join(" ", pairs);
     }
     List<String> calls =
         List.of(
             "zpopmin z 7",
+            "zpopmin z",
             "zpopmax z 7",
             "zrem z " + member(random),
             "zrank z " + member(random),
-            "zcount z -inf " + random.nextInt(-6, 7),
+            "zcount z -inf " + random.nextInt(-16, 17),
             "zrevrange z 70 72",
             "zrange z -3 -1",
             "zrangebyscore z -inf +inf limit 0 2");
