@@ -169,7 +169,8 @@ public final class StoredObject {
   }
 
   /** Keeps the members of a sorted set in the order of their scores; the head after that. */
-  private ObjectRow order(ObjectRow row, Bytes element, Optional<Bytes> old, Optional<Bytes> value) {
+  private ObjectRow order(
+      ObjectRow row, Bytes element, Optional<Bytes> old, Optional<Bytes> value) {
     if (row.type() != ObjectType.SORTED_SET) {
       return row;
     }

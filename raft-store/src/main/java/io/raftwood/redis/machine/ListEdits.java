@@ -4,6 +4,7 @@ import static io.raftwood.kv.ListEnd.LEFT;
 import static io.raftwood.kv.ListEnd.RIGHT;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.change.EventName;
 import io.raftwood.kv.ListEnd;
 import io.raftwood.kv.machine.FoundList;
 import io.raftwood.kv.machine.StoredList;
@@ -70,7 +71,7 @@ final class ListEdits {
       return RedisReply.Error.of("index out of range");
     }
     list.set(index.getAsLong(), ListArguments.element(arguments.any()));
-    list.object().save();
+    list.object().save(EventName.LSET);
     return RedisReply.OK;
   }
 
@@ -102,7 +103,7 @@ final class ListEdits {
     List<Bytes> values = ListReads.values(found.walk(end, 0, moved), effort);
     values.add(value);
     replaceEnd(list, end, moved, values);
-    list.object().save();
+    list.object().save(EventName.LINSERT);
     return new RedisReply.Number(list.size());
   }
 
@@ -120,7 +121,7 @@ final class ListEdits {
     if (!matches.isEmpty()) {
       Collections.sort(matches);
       closeGaps(list, found, matches);
-      list.object().save();
+      list.object().save(EventName.LREM);
     }
     return new RedisReply.Number(matches.size());
   }
@@ -221,7 +222,7 @@ final class ListEdits {
     } else {
       return TOO_MUCH_TRIMMED;
     }
-    list.object().save();
+    list.object().save(EventName.LTRIM);
     return RedisReply.OK;
   }
 }

@@ -4,6 +4,7 @@ import static io.raftwood.kv.ListEnd.LEFT;
 import static io.raftwood.kv.ListEnd.RIGHT;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.change.EventName;
 import io.raftwood.kv.ListEnd;
 import io.raftwood.kv.machine.FoundList;
 import io.raftwood.kv.machine.StoredList;
@@ -76,7 +77,7 @@ final class QueueCommands {
 
   private static long push(StoredList list, ListEnd end, List<Bytes> values) {
     list.push(end, values);
-    list.object().save();
+    list.object().save(pushed(end));
     return list.size();
   }
 
@@ -97,7 +98,7 @@ final class QueueCommands {
     List<Bytes> values =
         ListReads.values(found.walk(end, 0, taken), names.effort().refusing(TOO_MANY));
     list.remove(end, taken);
-    list.object().save();
+    list.object().save(popped(end));
     return values;
   }
 
@@ -113,8 +114,16 @@ final class QueueCommands {
     names.effort().take(value);
     list.remove(from, 1);
     push(target, to, List.of(value));
-    list.object().save();
+    list.object().save(popped(from));
     return Optional.of(value);
+  }
+
+  private static EventName pushed(ListEnd end) {
+    return end == LEFT ? EventName.LPUSH : EventName.RPUSH;
+  }
+
+  private static EventName popped(ListEnd end) {
+    return end == LEFT ? EventName.LPOP : EventName.RPOP;
   }
 
   private static RedisReply pop(CommandContext context, Arguments arguments, ListEnd end) {

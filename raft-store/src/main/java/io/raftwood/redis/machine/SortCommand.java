@@ -1,6 +1,7 @@
 package io.raftwood.redis.machine;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.change.EventName;
 import io.raftwood.kv.ListEnd;
 import io.raftwood.kv.ObjectType;
 import io.raftwood.kv.machine.Elements;
@@ -119,7 +120,7 @@ final class SortCommand {
       StoredList list = new StoredList(new StoredObject(context.stored().context(), key));
       list.object().begin(ObjectType.LIST);
       list.push(ListEnd.RIGHT, values);
-      list.object().save();
+      list.object().save(EventName.SORTSTORE);
     }
     return new RedisReply.Number(values.size());
   }

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
+import io.raftwood.change.KeyEvent;
+import io.raftwood.change.PendingChanges;
 import io.raftwood.fixtures.GoldenFile;
 import io.raftwood.fixtures.InMemoryRedis;
 import io.raftwood.fixtures.TestOptions;
@@ -14,7 +16,10 @@ import io.raftwood.kv.ObjectType;
 import io.raftwood.kv.SlotRange;
 import io.raftwood.kv.machine.StoredObject;
 import io.raftwood.raft.FeatureLevel;
+import io.raftwood.raft.WorkAccount;
 import io.raftwood.raft.machine.ApplyContext;
+import io.raftwood.raft.machine.EntryBudget;
+import io.raftwood.raft.machine.MeteredBatch;
 import io.raftwood.redis.GenericCommand;
 import io.raftwood.redis.Invocation;
 import io.raftwood.redis.ObjectRead;
@@ -156,6 +161,51 @@ class ListsTest {
     }
     assertThat(redis.tablet().tombstonesPassed()).isEqualTo(before);
     assertThat(rowsAfterPurge()).isZero();
+  }
+
+  /** Scripts call these at apply, so another cost needs a feature level. */
+  @ParameterizedTest
+  @CsvSource({
+    "lpush new a b, 1996, lpush new",
+    "rpushx q a, 1272, rpush q",
+    "rpushx new a, 833, ''",
+    "lpop q 2, 1788, lpop q",
+    "lpop q 0, 630, ''",
+    "lmpop 2 new q right count 99, 7275, rpop q del q",
+    "lmove one new left right, 3526, rpush new lpop one del one",
+    "rpoplpush one one, 2172, lpush one rpop one",
+    "lset q 3 v, 1272, lset q",
+    "linsert q after 15 v, 6442, linsert q",
+    "linsert q after absent v, 5800, ''",
+    "lrem q -1 4, 6700, lrem q",
+    "lrem one 0 x, 1788, lrem one del one",
+    "ltrim q 2 -3, 2296, ltrim q",
+    "ltrim q 1 0, 7219, ltrim q del q",
+    "sort q store one, 20364, sortstore one",
+    "lrange q 1 12, 3408, ''",
+    "lpos q 17, 4961, ''"
+  })
+  void workAndEventsAreFixed(String call, long work, String events) {
+    fill(20);
+    call("rpush one x");
+    GenericCommand command = (GenericCommand) CommandTable.parse(words(call)).orElseThrow();
+    WorkAccount account = WorkAccount.of(WorkAccount.COMMAND_MAX);
+    StorageBatch batch = MeteredBatch.ofCommand(redis.tablet().newBatch(), account);
+    PendingChanges changes = new PendingChanges();
+    changes.begin(3, redis.clockMillis());
+
+    new RedisMachine()
+        .apply(
+            new ApplyContext(batch, 3, redis.clockMillis(), 6, changes, new EntryBudget()),
+            InvocationCodec.encode(command.invocation()));
+
+    assertThat(
+            changes.events().stream()
+                .map(KeyEvent.class::cast)
+                .map(event -> event.name().text() + " " + event.key().toUtf8())
+                .collect(Collectors.joining(" ")))
+        .isEqualTo(events);
+    assertThat(account.spent()).isEqualTo(work);
   }
 
   @Test
