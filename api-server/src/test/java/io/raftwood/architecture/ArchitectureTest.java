@@ -47,6 +47,7 @@ class ArchitectureTest {
       resideInAnyPackage(
               "io.raftwood.kv..",
               "io.raftwood.lua..",
+              "io.raftwood.pubsub.machine..",
               "io.raftwood.redis.machine..",
               "io.raftwood.redis.script..",
               "io.raftwood.cache..",

@@ -57,6 +57,7 @@ final class StatedRedisLimits {
             32,
             "at most",
             n -> many("MSET", n, i -> "c" + i + " " + text(MIB))),
+        exact("redis message", 8 * MIB, "a message has", n -> redis("PUBLISH", "c", text(n))),
         exact("redis client name", KIB, "longer than", n -> redis("CLIENT", "SETNAME", text(n))));
   }
 

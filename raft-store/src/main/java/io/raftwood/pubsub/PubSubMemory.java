@@ -12,13 +12,13 @@ final class PubSubMemory {
   /** For the messages that wait, whatever the number of subscribers that they wait for. */
   static final long BACKLOG_BYTES_MAX = 64 << 20;
 
-  /** What a message takes beside its channel and payload. */
+  /** What a message takes for each topic, beside its channel and payload. */
   static final int MESSAGE_OVERHEAD = 128;
 
   private static final int SUBSCRIPTION_OVERHEAD = 448;
 
   /** What a message takes in the queue of one subscriber. */
-  private static final int PLACE_BYTES = 32;
+  private static final int PLACE_BYTES = 8;
 
   private final AtomicLong subscriptions = new AtomicLong();
   private final AtomicLong backlog = new AtomicLong();
@@ -30,8 +30,8 @@ final class PubSubMemory {
     private long bytes;
 
     /** Held by its maker, who has yet to find the receivers. */
-    Share(long length) {
-      bytes = length + MESSAGE_OVERHEAD;
+    Share(long length, int topics) {
+      bytes = length + (long) topics * MESSAGE_OVERHEAD;
     }
 
     /** Another receiver holds it. */

@@ -4,9 +4,9 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -22,13 +22,14 @@ public final class Subscriber implements AutoCloseable {
   private final Runnable closed;
 
   /** Guarded by the lock of {@link #node}; all that follows, by this object's. */
-  private final Map<Topic, Membership> memberships = new HashMap<>();
+  private final Map<Topic, Membership> memberships = new TreeMap<>();
 
   private Deque<Waiting> backlog = new ArrayDeque<>(0);
   private long backlogBytes;
   private boolean ended;
 
-  private record Waiting(Delivery delivery, PubSubMemory.Share share) {
+  /** A message in the queues of all who have subscribed to its topic. */
+  record Waiting(Delivery delivery, PubSubMemory.Share share) {
     long bytes() {
       return delivery.length() + PubSubMemory.MESSAGE_OVERHEAD;
     }
@@ -110,15 +111,14 @@ public final class Subscriber implements AutoCloseable {
   }
 
   /** Adds a message; false if it is closed, or too much waits already. */
-  boolean offer(Delivery delivery, PubSubMemory.Share share) {
-    Waiting waiting = new Waiting(delivery, share);
+  boolean offer(Waiting waiting) {
     boolean first;
     synchronized (this) {
       if (ended || backlogBytes + waiting.bytes() > BACKLOG_BYTES_MAX) {
         return false;
       }
       first = backlog.isEmpty();
-      share.hold();
+      waiting.share().hold();
       backlog.add(waiting);
       backlogBytes += waiting.bytes();
     }

@@ -49,7 +49,6 @@ public record Topic(Kind kind, Bytes name) implements Comparable<Topic> {
     return channel.isEmpty() ? pattern.text().isEmpty() : pattern.matches(channel, meter);
   }
 
-  /** Keeps hash tables fast when clients choose names whose hashes collide. */
   @Override
   public int compareTo(Topic other) {
     return kind == other.kind ? name.compareTo(other.name) : kind.compareTo(other.kind);

@@ -160,16 +160,18 @@ final class TopicIndex {
 
   private int deliver(List<Entry> found, Dispatch message) {
     PubSubMemory.Share share =
-        memory.new Share((long) message.channel().length() + message.payload().length());
+        memory
+        .new Share((long) message.channel().length() + message.payload().length(), found.size());
     int delivered = 0;
     for (Entry entry : found) {
       Delivery delivery = new Delivery(entry.topic, message.channel(), message.payload());
+      Subscriber.Waiting waiting = new Subscriber.Waiting(delivery, share);
       for (Membership member : entry.members) {
         Subscriber subscriber = member.subscriber();
         if (!member.isActiveAfter(message.after()) || message.failed().containsKey(subscriber)) {
           continue;
         }
-        if (subscriber.offer(delivery, share)) {
+        if (subscriber.offer(waiting)) {
           delivered++;
         } else {
           message.failed().put(subscriber, Reason.SLOW);

@@ -9,10 +9,10 @@ import io.raftwood.pubsub.Topic.Kind;
 import io.raftwood.server.http.call.ByteBudget;
 import io.raftwood.server.redis.resp.ReplyWriter;
 import java.time.Duration;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.function.Function;
@@ -27,7 +27,10 @@ final class Subscriptions {
 
   private final Session session;
   private final SentinelAnnouncements sentinel = new SentinelAnnouncements();
-  private final Set<Topic> topics = new LinkedHashSet<>();
+
+  /** A hash table would keep its memory when they end. */
+  private final Set<Topic> topics = new TreeSet<>();
+
   private final AtomicIntegerArray counts = new AtomicIntegerArray(Kind.values().length);
   private Optional<Subscriber> subscriber = Optional.empty();
   private Runnable resume = () -> {};

@@ -18,6 +18,9 @@ public final class EntryBudget {
 
   private static final long BYTES_MAX = 32L << 20;
 
+  /** Less than the smallest ring of events, which has to hold them until a node has read them. */
+  private static final long MESSAGE_BYTES_MAX = 12L << 20;
+
   private static final int REMOVED_ROWS_MAX = 10_000;
   private static final long REMOVED_BYTES_MAX = 8 << 20;
 
@@ -26,6 +29,7 @@ public final class EntryBudget {
 
   private final Set<Bytes> lookedUp = new HashSet<>();
   private long left = BYTES_MAX;
+  private long messageBytesLeft = MESSAGE_BYTES_MAX;
   private long workLeft = WORK_MAX;
   private long removedRowsLeft = REMOVED_ROWS_MAX;
   private long removedBytesLeft = REMOVED_BYTES_MAX;
@@ -33,6 +37,13 @@ public final class EntryBudget {
   /** Notes that a value of {@code bytes} was written. */
   public void take(long bytes) {
     left -= bytes;
+  }
+
+  /** Whether a message of {@code bytes} may be published. If not, nothing is left. */
+  public boolean takeMessage(long bytes) {
+    messageBytesLeft -= bytes;
+    left = messageBytesLeft < 0 ? 0 : left - bytes;
+    return messageBytesLeft >= 0;
   }
 
   /**

@@ -5,10 +5,12 @@ import io.raftwood.change.Message;
 import io.raftwood.pubsub.Topic;
 import io.raftwood.pubsub.Topic.Kind;
 import io.raftwood.pubsub.machine.FoundSubscriptions;
+import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.machine.QueryContext;
 import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.GlobPattern;
 import io.raftwood.redis.Invocation;
+import io.raftwood.redis.RedisErrors;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisSyntaxException;
 import io.raftwood.redis.syntax.Arguments;
@@ -34,6 +36,8 @@ final class PubSubCommands {
           reading("numsub", -2, (context, all) -> subscribers(context, all, Kind.CHANNEL)),
           reading("shardnumsub", -2, (context, all) -> subscribers(context, all, Kind.SHARD)),
           reading("numpat", 2, (context, all) -> new RedisReply.Number(found(context).patterns())));
+
+  private static final long MESSAGE_OVERHEAD = 64;
 
   private PubSubCommands() {}
 
@@ -69,12 +73,16 @@ final class PubSubCommands {
 
   private static RedisReply publish(CommandContext context, Kind kind, Bytes name, Bytes payload) {
     Topic channel = check(new Topic(kind, name), payload);
+    ApplyContext group = context.stored(0).context();
+    if (!group.room().takeMessage(MESSAGE_OVERHEAD + name.length() + payload.length())) {
+      throw new AbortedException(RedisErrors.CROWDED);
+    }
     FoundSubscriptions found = found(context);
     long receivers =
         found.subscribers(channel)
             + (kind == Kind.SHARD ? 0 : found.patternSubscribers(name, context.account()));
     Message.Scope scope = kind == Kind.SHARD ? Message.Scope.SHARDED : Message.Scope.PLAIN;
-    context.stored(0).context().changes().message(scope, name, payload);
+    group.changes().message(scope, name, payload);
     return new RedisReply.Number(receivers);
   }
 
