@@ -20,11 +20,11 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A node's ports for clients of Redis; without such a port in the configuration nothing at all. */
+/** A node's Redis commands: over HTTP, and on the ports that the configuration has for them. */
 final class NodeRedis {
   private static final Logger LOG = LoggerFactory.getLogger(NodeRedis.class);
 
-  private final Optional<RedisEndpoint> endpoint;
+  private final RedisEndpoint endpoint;
 
   /** Puts together what {@code settings} ask for; {@code http} has its threads. */
   NodeRedis(
@@ -35,13 +35,7 @@ final class NodeRedis {
       Supplier<Bundle> bundles,
       NodeView view,
       PrometheusRegistry registry) {
-    if (!settings.isOpen()) {
-      endpoint = Optional.empty();
-      return;
-    }
-    endpoint =
-        Optional.of(
-            new RedisEndpoint(settings, http.shared(), store, pubSub, bundles, view, registry));
+    endpoint = new RedisEndpoint(settings, http.shared(), store, pubSub, bundles, view, registry);
   }
 
   /** What the ports have to know of the node. */
@@ -60,21 +54,15 @@ final class NodeRedis {
 
   /** Opens the ports, once HTTP has started. */
   void start() throws IOException {
-    if (endpoint.isEmpty()) {
-      return;
-    }
-    RedisEndpoint redis = endpoint.get();
-    redis.start();
-    redis.port().ifPresent(port -> LOG.info("port {} for Redis clients is open", port));
-    redis
+    endpoint.start();
+    endpoint.port().ifPresent(port -> LOG.info("port {} for Redis clients is open", port));
+    endpoint
         .encryptedPort()
         .ifPresent(port -> LOG.info("port {} for Redis clients over TLS is open", port));
   }
 
   /** Closes them, before HTTP stops. Blocks. */
   void stop(Duration grace) throws InterruptedException {
-    if (endpoint.isPresent()) {
-      endpoint.get().stop(grace);
-    }
+    endpoint.stop(grace);
   }
 }

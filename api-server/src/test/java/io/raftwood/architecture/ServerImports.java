@@ -72,6 +72,7 @@ final class ServerImports {
               "server.http.settings",
               "tree",
               "tree.model"),
+          row("server.http.redis", "bytes", "json", "kv", "kv.scan", "raft", "redis", "redis.machine", "redis.store", "server.http.call", "server.http.settings"),
           row("server.http.console", "bytes", "server.http.call"),
           row(
               "server.http.watch",
@@ -130,6 +131,7 @@ final class ServerImports {
               "server.http.console",
               "server.http.framing",
               "server.http.hustdb",
+              "server.http.redis",
               "server.http.settings",
               "server.http.slow",
               "server.http.tree",
@@ -161,6 +163,7 @@ final class ServerImports {
               "server.http.call",
               "server.http.settings",
               "server.http.slow",
+              "server.http.redis",
               "server.redis.resp",
               "tls",
               "io.prometheus.",

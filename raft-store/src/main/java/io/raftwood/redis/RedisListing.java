@@ -20,9 +20,15 @@ public sealed interface RedisListing extends RedisCommand {
    * @param pattern what the keys match
    * @param count how many keys to look at, from 1; then the last one's slot is finished
    * @param type the type to list; empty = all
+   * @param strings false to list objects only
    */
-  record Scan(ScanPosition from, GlobPattern pattern, long count, Optional<Bytes> type)
-      implements RedisListing {}
+  record Scan(ScanPosition from, GlobPattern pattern, long count, Optional<Bytes> type, boolean strings)
+      implements RedisListing {
+    /** As a client of Redis can ask for it. */
+    public Scan(ScanPosition from, GlobPattern pattern, long count, Optional<Bytes> type) {
+      this(from, pattern, count, type, true);
+    }
+  }
 
   /** How many keys there are, those that have just expired included: {@code DBSIZE}. */
   record Size() implements RedisListing {}

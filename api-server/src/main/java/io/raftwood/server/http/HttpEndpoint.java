@@ -1,5 +1,11 @@
 package io.raftwood.server.http;
 
+import java.util.function.Consumer;
+import io.raftwood.server.http.call.ApiExchange;
+import io.raftwood.server.http.call.Reply;
+import io.raftwood.server.http.call.Outcome;
+import io.raftwood.server.http.call.OutcomeGroup;
+import io.raftwood.server.http.redis.RedisKeysHandler;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.raftwood.admin.ClusterAdmin;
 import io.raftwood.admin.SyncStatus;
@@ -116,6 +122,7 @@ public final class HttpEndpoint {
   private final LongReads longReads = new LongReads();
   private final PasswordWork passwords = new PasswordWork();
   private final Map<XnioIoThread, IoContext> contexts = new ConcurrentHashMap<>();
+  private volatile Consumer<ApiExchange> redis = call -> call.answer(Reply.of(Outcome.NOT_READY));
   private XnioWorker worker;
   private final Optional<TlsLayer> tls;
   private AcceptingChannel<StreamConnection> acceptor;
@@ -164,6 +171,7 @@ public final class HttpEndpoint {
     routes.addAll(new BatchHandler(calls, stores.bundles(), table, metrics, crowded).routes());
     routes.addAll(
         new TransactionHandler(calls, stores.transactions(), table, metrics, crowded).routes());
+    routes.addAll(ofRedis(stores));
     routes.addAll(ofChanges(settings, stores, account, registry));
     CredentialCheck credentials = new CredentialCheck(admin::users, passwords, access.iterations());
     this.edge =
@@ -230,6 +238,16 @@ public final class HttpEndpoint {
     routes.addAll(new ScanHandler(stores.groups(), longReads, settings).routes());
     routes.addAll(new RangeHandler(stores.groups(), longReads, settings).routes());
     return routes;
+  }
+
+  private List<Route> ofRedis(Stores stores) {
+    List<Route> routes = new ArrayList<>(new RedisKeysHandler(stores.redis(), stores.bundles(), longReads).routes());
+    routes.add(new Route("/redis", "redis", OutcomeGroup.BATCH, true, "POST", call -> redis.accept(call)));
+    return routes;
+  }
+
+  void serveRedis(Consumer<ApiExchange> handler) {
+    redis = handler;
   }
 
   private static List<Route> ofChanges(

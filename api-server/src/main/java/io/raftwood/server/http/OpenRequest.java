@@ -1,5 +1,6 @@
 package io.raftwood.server.http;
 
+import org.xnio.channels.ConnectedChannel;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.raft.Bundle;
 import io.raftwood.raft.Deadline;
@@ -256,6 +257,11 @@ final class OpenRequest
   @Override
   public Optional<String> user() {
     return edge.access().user(exchange);
+  }
+
+  @Override
+  public ConnectedChannel connection() {
+    return exchange.getConnection();
   }
 
   @Override

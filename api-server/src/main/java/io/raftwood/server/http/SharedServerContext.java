@@ -1,5 +1,6 @@
 package io.raftwood.server.http;
 
+import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.server.http.access.AccessControl;
 import io.raftwood.server.http.call.ByteBudget;
@@ -110,6 +111,11 @@ public final class SharedServerContext {
       AcceptingChannel<StreamConnection> acceptor, ConnectionGate gate, Optional<TlsLayer> tls) {
     acceptor.resumeAccepts();
     return new Port(acceptor, gate, tls);
+  }
+
+  /** Has {@code handler} serve {@code POST /redis}. */
+  public void serveRedis(Consumer<ApiExchange> handler) {
+    endpoint.serveRedis(handler);
   }
 
   /** Hands tasks to {@code thread}, many at once. */

@@ -19,7 +19,7 @@ import org.xnio.conduits.ConduitStreamSourceChannel;
  * takes the replies. An idle connection may stay for ever: clients keep some for later. Confined to
  * the connection's I/O thread, but for {@link #leave} and {@link #close}.
  */
-final class RedisConnection {
+final class RedisConnection implements ClientConnection {
   private static final int INPUT_BYTES = 64 << 10;
 
   private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
@@ -70,7 +70,8 @@ final class RedisConnection {
     this.calls = new RequestQueue(edge, session, replies, this::proceed);
   }
 
-  Session session() {
+  @Override
+  public Session session() {
     return session;
   }
 
@@ -81,14 +82,14 @@ final class RedisConnection {
     connection.getSourceChannel().resumeReads();
   }
 
-  /** Closes the connection once its calls are answered; from any thread. */
-  void leave() {
+  @Override
+  public void leave() {
     leaving = true;
     session.executor().execute(this::proceed);
   }
 
-  /** Closes the connection; from any thread. */
-  void close() {
+  @Override
+  public void close() {
     IoUtils.safeClose(connection);
   }
 

@@ -1,5 +1,10 @@
 package io.raftwood.server.redis;
 
+import io.raftwood.server.http.call.ApiExchange;
+import io.raftwood.server.http.call.Outcome;
+import io.raftwood.server.http.call.RequestRefusedException;
+import org.xnio.XnioIoThread;
+import org.xnio.channels.ConnectedChannel;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.pubsub.PubSub;
@@ -32,7 +37,7 @@ import org.xnio.StreamConnection;
 import org.xnio.ssl.SslConnection;
 
 /**
- * The ports for clients of Redis, on the threads of HTTP. Life cycle: {@link #start} after HTTP has
+ * The ports for clients of Redis and {@code POST /redis}, on the threads of HTTP. Life cycle: {@link #start} after HTTP has
  * started, {@link #stop} before it stops; each from one thread, once.
  */
 public final class RedisEndpoint {
@@ -43,7 +48,7 @@ public final class RedisEndpoint {
   private final RedisContext edge;
   private final NodeView view;
   private final PubSub pubSub;
-  private final Map<Long, RedisConnection> connections = new ConcurrentHashMap<>();
+  private final Map<Long, ClientConnection> connections = new ConcurrentHashMap<>();
   private final NodeScripts scripts = new NodeScripts();
   private final AtomicLong lastId = new AtomicLong();
   private Optional<SharedServerContext.Port> plain = Optional.empty();
@@ -82,6 +87,7 @@ public final class RedisEndpoint {
             shared.longReads());
     this.edge =
         new RedisContext(shared, patient, bundles, commands(patient, shared, metrics), metrics);
+    shared.serveRedis(this::open);
   }
 
   private Map<String, LocalCommand> commands(
@@ -128,12 +134,12 @@ public final class RedisEndpoint {
   }
 
   private Collection<Session> sessions() {
-    return connections.values().stream().map(RedisConnection::session).toList();
+    return connections.values().stream().map(ClientConnection::session).toList();
   }
 
   /** It is off the list at once, and closed by its own thread. */
   private void kill(Session session) {
-    RedisConnection connection = connections.remove(session.id());
+    ClientConnection connection = connections.remove(session.id());
     if (connection != null) {
       session.executor().execute(connection::close);
     }
@@ -170,14 +176,7 @@ public final class RedisEndpoint {
     }
     ConnectionUser user = edge.shared().access().userOf(client, () -> handshake(connection));
     String bound = settings.encrypted().map(HttpsSettings::host).orElse(settings.host());
-    Session session =
-        new Session(
-            lastId.incrementAndGet(),
-            client,
-            new LocalEndpoint(node, bound, () -> handshake(connection)),
-            user,
-            new ConnectionMemory(edge.shared(), user),
-            edge.shared().executor(connection.getIoThread()));
+    Session session = session(connection.getIoThread(), client, new LocalEndpoint(node, bound, () -> handshake(connection)), user);
     RedisConnection opened = new RedisConnection(connection, edge, view, session);
     connections.put(session.id(), opened);
     edge.metrics().statistics().connected();
@@ -187,6 +186,26 @@ public final class RedisEndpoint {
           session.executor().execute(opened::closed);
         });
     opened.start();
+  }
+
+  private void open(ApiExchange call) {
+    HttpCommands commands = HttpCommands.of(call);
+    ConnectedChannel channel = call.connection();
+    InetSocketAddress client = channel.getPeerAddress(InetSocketAddress.class);
+    InetSocketAddress node = channel.getLocalAddress(InetSocketAddress.class);
+    if (client == null || node == null) {
+      throw new RequestRefusedException(Outcome.REQUEST_TIMEOUT, "");
+    }
+    ConnectionUser user = edge.shared().access().userOf(client, call.user(), commands.readOnly());
+    Session session = session(channel.getIoThread(), client, LocalEndpoint.plain(node), user);
+    session.noteUser();
+    HttpConnection opened = new HttpConnection(call, edge, session, () -> connections.remove(session.id()));
+    connections.put(session.id(), opened);
+    opened.start(commands);
+  }
+
+  private Session session(XnioIoThread thread, InetSocketAddress client, LocalEndpoint node, ConnectionUser user) {
+    return new Session(lastId.incrementAndGet(), client, node, user, new ConnectionMemory(edge.shared(), user), edge.shared().executor(thread));
   }
 
   private static Optional<SSLSession> handshake(StreamConnection connection) {
@@ -212,11 +231,11 @@ public final class RedisEndpoint {
   public void stop(Duration grace) throws InterruptedException {
     plain.ifPresent(SharedServerContext.Port::close);
     encrypted.ifPresent(SharedServerContext.Port::close);
-    connections.values().forEach(RedisConnection::leave);
+    connections.values().forEach(ClientConnection::leave);
     long end = System.nanoTime() + grace.toNanos();
     while (!connections.isEmpty() && System.nanoTime() < end) {
       Thread.sleep(STOP_POLL_MILLIS);
     }
-    connections.values().forEach(RedisConnection::close);
+    connections.values().forEach(ClientConnection::close);
   }
 }

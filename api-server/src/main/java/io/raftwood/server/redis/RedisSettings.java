@@ -13,9 +13,4 @@ import java.util.OptionalInt;
  * @param version of this build
  */
 public record RedisSettings(
-    String host, OptionalInt port, Optional<HttpsSettings> encrypted, String version) {
-  /** Whether there is any port. */
-  public boolean isOpen() {
-    return port.isPresent() || encrypted.isPresent();
-  }
-}
+    String host, OptionalInt port, Optional<HttpsSettings> encrypted, String version) {}

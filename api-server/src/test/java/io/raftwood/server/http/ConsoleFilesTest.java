@@ -16,8 +16,9 @@ import org.junit.jupiter.api.Test;
 /** What a browser loads to show the console. */
 class ConsoleFilesTest {
   private static final Pattern PART =
-      Pattern.compile("(?:src|href)=\"(/[^\"]+)\"|from '\\./([^']+)'");
+      Pattern.compile("(?:src|href)=\"(/[^\"]+)\"|(?:from |import\\()'\\./([^']+)'");
 
+  /** With the screens that are loaded on demand. */
   private static final int BYTES_MAX = 150_000;
 
   private final TestServer server;
@@ -49,7 +50,7 @@ class ConsoleFilesTest {
         }
       }
     }
-    assertThat(loaded.keySet()).contains("/console/console.css", "/console/record.js");
+    assertThat(loaded.keySet()).contains("/console/console.css", "/console/record.js", "/console/types.js");
     assertThat(loaded.values().stream().mapToInt(String::length).sum()).isLessThan(BYTES_MAX);
     loaded.forEach(
         (path, text) ->

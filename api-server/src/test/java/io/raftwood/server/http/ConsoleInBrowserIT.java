@@ -122,7 +122,7 @@ class ConsoleInBrowserIT {
       browser.run("document.querySelector('#session input').click()");
       saveNewKey("taken");
       assertThat(browser.await("document.querySelector('.detail [role=alert]')?.textContent"))
-          .contains("Redis hash, set or sorted set has this name");
+          .contains("Redis object, such as a hash, has this name");
       saveNewKey("free");
       browser.awaitText("Saved");
       assertThat(own.ask("GET", "/exist?key=taken").status()).isEqualTo(404);

@@ -67,7 +67,7 @@ final class SlotScan {
     Optional<String> type = scan.type().map(Bytes::toUtf8);
     Optional<ObjectType> objects = type.flatMap(ObjectType::of);
     CompletableFuture<Void> keys =
-        type.orElse(STRING).equals(STRING)
+        scan.strings() && type.orElse(STRING).equals(STRING)
             ? StepLoop.run(step::page)
             : CompletableFuture.completedFuture(null);
     return keys.thenCompose(

@@ -125,6 +125,21 @@ public final class AccessControl {
     return new ConnectionUser(on, users, check, ClientNetwork.of(client), session);
   }
 
+  /**
+   * The caller of a request that was just admitted, as the user of a connection.
+   *
+   * @param name as {@link #user} gave it
+   * @param readOnly whether all roles but {@link Role#READ} are given up
+   */
+  public ConnectionUser userOf(InetSocketAddress client, Optional<String> name, boolean readOnly) {
+    ConnectionUser user = userOf(client, Optional::empty);
+    name.flatMap(users.get()::find).ifPresent(user::become);
+    if (readOnly) {
+      user.restrictToReading();
+    }
+    return user;
+  }
+
   private static CompletableFuture<Reply> withoutPassword(
       Access needed, HttpServerExchange exchange, Users now) {
     Optional<ClientCertificate> shown = ClientCertificate.of(exchange);

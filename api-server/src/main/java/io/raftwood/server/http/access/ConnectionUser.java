@@ -30,6 +30,8 @@ public final class ConnectionUser {
   /** The version of the users among whom {@code user} was found last. */
   private long usersVersion = -1;
 
+  private boolean readOnly;
+
   ConnectionUser(
       boolean asked,
       Supplier<Users> users,
@@ -55,7 +57,12 @@ public final class ConnectionUser {
 
   /** Whether everything that is open to {@code role} is open here. */
   public boolean may(Role role) {
-    return !asked || current().filter(known -> known.may(role)).isPresent();
+    return (!readOnly || role == Role.READ) && (!asked || current().filter(known -> known.may(role)).isPresent());
+  }
+
+  /** From now on no role but {@link Role#READ} counts, whoever logs in. */
+  void restrictToReading() {
+    readOnly = true;
   }
 
   /** Whether the user is known, or need not be. */

@@ -1,5 +1,6 @@
 package io.raftwood.server.http.call;
 
+import org.xnio.channels.ConnectedChannel;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.raft.Bundle;
 import io.raftwood.raft.Deadline;
@@ -54,6 +55,11 @@ public interface ApiExchange {
   /** The name of the user who calls; empty if nobody was asked for one. */
   default Optional<String> user() {
     return Optional.empty();
+  }
+
+  /** The connection that the request came on. Only a request of its own has one. */
+  default ConnectedChannel connection() {
+    throw new IllegalStateException("a call within another one has no connection");
   }
 
   /** The refusal, if the caller has lost the right to this request since it was admitted. */

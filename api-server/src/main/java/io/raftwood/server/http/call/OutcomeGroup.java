@@ -28,7 +28,7 @@ public enum OutcomeGroup {
   CACHE_WRITE,
   /** {@code keys hkeys smembers stat stat_all file_count}. */
   PEER,
-  /** {@code scan range watch}. */
+  /** {@code scan range watch redis/...}. */
   SCAN,
   /** {@code version}, {@code status.html}, {@code peer_count}, {@code get_table}. */
   INFO,
@@ -46,7 +46,7 @@ public enum OutcomeGroup {
   TREE,
   /** {@code dt/...} that read trees. */
   TREE_READ,
-  /** {@code batch txn}. */
+  /** {@code batch txn redis}. */
   BATCH,
   /** A request that belongs to no endpoint. */
   NONE;

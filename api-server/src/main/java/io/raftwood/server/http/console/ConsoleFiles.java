@@ -28,16 +28,22 @@ public final class ConsoleFiles {
           "api.js",
           "bytes.js",
           "changes.js",
-          "dom.js",
+          "command.js",
+"dom.js",
+"groups.js",
+"hierarchy.js",
           "keys.js",
           "nodes.js",
+"object.js",
           "overview.js",
           "people.js",
           "record.js",
+"redis.js",
           "screen.js",
           "slow.js",
           "tables.js",
-          "trees.js");
+          "trees.js",
+"types.js");
 
   /** The endpoints. */
   public List<Route> routes() {

@@ -99,14 +99,22 @@ final class ReplyBytes {
     open = NONE;
   }
 
-  /** All of them, which are taken out. */
-  byte[] drain() {
+  /** Takes out the first ones, at most {@code most}. */
+  byte[] take(int most) {
     close();
-    ByteBuffer all = ByteBuffer.allocate(Math.toIntExact(length));
-    ready.forEach(all::put);
-    ready.clear();
-    length = 0;
-    return all.array();
+    byte[] taken = new byte[(int) Math.min(most, length)];
+    int filled = 0;
+    while (filled < taken.length) {
+      ByteBuffer chunk = ready.element();
+      int count = Math.min(chunk.remaining(), taken.length - filled);
+      chunk.get(taken, filled, count);
+      filled += count;
+      if (!chunk.hasRemaining()) {
+        ready.remove();
+      }
+    }
+    length -= filled;
+    return taken;
   }
 
   /** Writes what {@code channel} takes; true if nothing is left. */

@@ -55,7 +55,7 @@ public final class ReplyWriter {
     ReplyWriter out = new ReplyWriter();
     out.use(version);
     reply.writeTo(out);
-    return out.bytes.drain();
+    return out.bytes.take(Integer.MAX_VALUE);
   }
 
   /** From now on replies have the forms of {@code version}, 2 or 3. */
@@ -81,6 +81,11 @@ public final class ReplyWriter {
   /** Writes what {@code channel} takes; true if nothing is left. */
   public boolean writeTo(GatheringByteChannel channel) throws IOException {
     return bytes.writeTo(channel);
+  }
+
+  /** Takes out the next bytes, at most {@code most}. */
+  public Bytes take(int most) {
+    return Bytes.wrap(bytes.take(most));
   }
 
   /** Says what the store answered. */

@@ -95,6 +95,11 @@ public final class RequestReader {
     return Optional.empty();
   }
 
+  /** Whether no request has begun that is not complete. */
+  public boolean isBetweenRequests() {
+    return part == Part.BEGINNING;
+  }
+
   /** What the request that is not complete yet has of the memory. */
   public long granted() {
     return granted;

@@ -10,6 +10,7 @@ import { ofText, quoted } from './bytes.js';
  * @property {Uint8Array | string} [body]
  * @property {string} [type] of the body, if the call needs a certain one
  * @property {boolean} [reads] a POST that changes nothing
+ * @property {boolean} [unkeyed] a change whose endpoint takes no idempotency key
  * @property {AbortSignal} [signal]
  */
 
@@ -114,7 +115,7 @@ export async function ask(request) {
   if (type) {
     headers['Content-Type'] = type;
   }
-  if (changes) {
+  if (changes && !request.unkeyed) {
     headers['Idempotency-Key'] = Array.from(crypto.getRandomValues(new Uint32Array(4))).join('-');
   }
   /** @type {Response} */

@@ -84,6 +84,16 @@ export function beginning(bytes, length) {
 }
 
 /**
+ * The beginning of something long, to read.
+ *
+ * @param {string} bytes
+ * @param {number} length
+ */
+export function clipped(bytes, length) {
+  return shown(beginning(bytes, length)) + (bytes.length > length ? ' ...' : '');
+}
+
+/**
  * Sixteen bytes a line.
  *
  * @param {string} bytes

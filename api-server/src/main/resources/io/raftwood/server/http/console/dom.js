@@ -91,6 +91,15 @@ export function button(label, press, kind) {
 }
 
 /**
+ * @param {string} name
+ * @param {string[][]} options each a value and, if that is something else, its label
+ * @param {string} chosen
+ */
+export function choice(name, options, chosen) {
+  return el('select', { name }, options.map(([value, label]) => el('option', { value, selected: value === chosen }, label ?? value)));
+}
+
+/**
  * The commands that do the same from a shell.
  *
  * @param {...string} lines

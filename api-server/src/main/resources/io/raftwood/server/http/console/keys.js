@@ -1,68 +1,74 @@
-import { curl, json, mayChange, Refusal } from './api.js';
-import { ofText, shown, toText } from './bytes.js';
-import { button, commands, el, failure, fill } from './dom.js';
+import { curl, json, mayChange } from './api.js';
+import { ofText, toText } from './bytes.js';
+import { button, choice, commands, el, failure, fill } from './dom.js';
+import { label, level, listing } from './hierarchy.js';
+import { KEY_READ, ObjectView } from './object.js';
 import { NAMES_CHANGED, record } from './record.js';
+import { DATABASES, describe, TYPES } from './redis.js';
 import { address, place } from './screen.js';
-import { more } from './tables.js';
 
-/** Entries of a level that are shown at a time. */
-const STEP = 100;
+/** A scan pauses after it has found so many names, and looks at as many in one step. */
+const FOUND = 10_000;
+
+/** And after so many steps. */
+const STEPS = 100;
+
+/** So few results of a search are shown unfolded. */
+const FEW = 100;
+
+const TYPE_NAMES = Object.entries(TYPES).map(([type, { name }]) => [type, name]);
 
 /**
- * Keys as a tree, and one record beside it.
+ * Which keys are meant.
+ *
+ * @typedef {{db: string, prefix: string, match: string, type: string}} Filter
+ */
+
+/**
+ * Keys as a tree, and one of them beside it.
  *
  * @param {import('./screen.js').Screen} screen
  */
 export function keys(screen) {
-  const { prefix = '', by = ':', key } = screen.params;
+  const { prefix = '', match = '', type = '', db = '0', by = ':', key } = screen.params;
+  const filter = { db, prefix, match, type };
   const detail = el('section', { class: 'detail', 'aria-label': 'Record' });
   const tree = el('div', { class: 'tree' });
-  const list = (/** @type {string | undefined} */ chosen) => {
-    const parent = el('div');
-    fill(tree, parent);
-    void level({ parent, prefix, cut: 0, by, key: chosen, open, signal: screen.signal });
+  let chosen = new AbortController();
+  screen.signal.addEventListener('abort', () => chosen.abort());
+  const leave = () => {
+    chosen.abort();
+    chosen = new AbortController();
+    return chosen.signal;
   };
   /**
    * @param {string} name
-   * @param {boolean} [absent]
+   * @param {string} [made] its type, if it is to be made
    */
-  const open = (name, absent) => {
-    history.replaceState(null, '', address('keys', { prefix, by, key: name }));
-    return record(detail, { key: name }, screen.signal, absent);
+  const open = (name, made) => {
+    history.replaceState(null, '', address('keys', { ...screen.params, key: name }));
+    return show(detail, name, { db, signal: leave() }, made);
   };
-  const search = el('input', { name: 'prefix', value: toText(prefix) ?? '', autocomplete: 'off' });
-  const cut = el(
-    'select',
-    { name: 'by' },
-    [':', '/', '.', '-'].map((sign) => el('option', { selected: sign === by }, sign)),
-    el('option', { value: '', selected: by === '' }, 'none'),
-  );
-  const total = el('output');
-  const form = el(
-    'form',
-    {
-      class: 'bar',
-      role: 'search',
-      submit: (event) => {
-        event.preventDefault();
-        location.hash = address('keys', { prefix: ofText(search.value), by: cut.value });
-      },
-    },
-    el('label', {}, 'Prefix ', search),
-    el('label', {}, 'Separator ', cut),
-    el('button', {}, 'Show'),
-    button('Count', () => count(ofText(search.value), total, screen.signal)),
-    total,
-    button('Watch changes', () => (location.hash = address('changes', { prefix: ofText(search.value) }))),
-    mayChange('write') && button('New key', () => create(detail, prefix, open)),
-  );
+  const list = () => {
+    const parent = el('div');
+    fill(tree, parent);
+    void search(parent, filter, { by, open, signal: screen.signal });
+  };
+  const form = searchForm(filter, by, screen.signal);
+  if (mayChange('write')) {
+    form.append(button('New key', () => leave() && create(detail, prefix, open)));
+  }
   fill(screen.root, el('h1', {}, 'Keys'), form, el('div', { class: 'split' }, tree, detail));
-  list(key);
-  detail.addEventListener(NAMES_CHANGED, () => list(place(location.hash).params.key));
+  list();
+  detail.addEventListener(NAMES_CHANGED, list);
+  detail.addEventListener(KEY_READ, (event) => {
+    const facts = tree.querySelector('[aria-current] + .facts');
+    return facts && label(facts, /** @type {CustomEvent} */ (event).detail);
+  });
   fill(
     detail,
     el('p', { class: 'quiet' }, 'Choose a key to see its value.'),
-    commands(curl(listing(prefix, by))),
+    commands(curl({ path: '/redis/keys', query: { db, match: pattern(filter), type } }), curl(listing(prefix, by))),
   );
   if (key !== undefined) {
     void open(key);
@@ -70,126 +76,172 @@ export function keys(screen) {
 }
 
 /**
+ * @param {Filter} filter
+ * @param {string} by
+ * @param {AbortSignal} signal
+ */
+function searchForm(filter, by, signal) {
+  const text = el('input', { name: 'prefix', value: toText(filter.match || filter.prefix) ?? '', placeholder: 'user: or *:cart', autocomplete: 'off' });
+  const db = choice('db', DATABASES.map((number) => [number]), filter.db);
+  const type = choice('type', [['', 'all'], ...TYPE_NAMES], filter.type);
+  const cut = choice('by', [[':'], ['/'], ['.'], ['-'], ['', 'none']], by);
+  const total = el('output');
+  const typed = () => {
+    const bytes = ofText(text.value);
+    const glob = /[*?[]/.test(bytes) && bytes !== filter.prefix;
+    return { db: db.value, prefix: glob ? '' : bytes, match: glob ? bytes : '', type: type.value };
+  };
+  const go = (/** @type {Event} */ event) => {
+    event.preventDefault();
+    // Also if the address stays as it is: the keys may have changed.
+    history.pushState(null, '', address('keys', { ...typed(), by: cut.value }));
+    dispatchEvent(new HashChangeEvent('hashchange'));
+  };
+  [db, type, cut].forEach((select) => select.addEventListener('change', go));
+  return el(
+    'form',
+    { class: 'bar', role: 'search', submit: go },
+    el('label', {}, 'Prefix or pattern ', text),
+    el('button', {}, 'Show'),
+    el('label', {}, 'Database ', db),
+    el('label', {}, 'Type ', type),
+    el('label', {}, 'Separator ', cut),
+    button('Count', () => count(typed(), total, signal)),
+    total,
+    button('Watch changes', () => {
+      const { prefix } = typed();
+      location.hash = address('changes', isOrdered(typed()) ? { prefix } : { source: 'objects', db: db.value, prefix });
+    }),
+  );
+}
+
+/**
+ * @param {HTMLElement} detail
+ * @param {string} key
+ * @param {import('./redis.js').Options} options
+ * @param {string} [made] its type, if it is to be made
+ */
+async function show(detail, key, options, made) {
+  const { db, signal } = options;
+  fill(detail, el('p', { class: 'quiet' }, 'Loading ...'));
+  // Without a leader, a string of database 0 can still be read.
+  const [found] = made
+    ? [{ key, type: made, size: 0, revision: 0 }]
+    : await describe([key], options).catch((error) => (db === '0' ? [] : [error]));
+  if (signal.aborted) {
+    return;
+  }
+  if (db === '0' && (!found || found.type === 'string')) {
+    await record(detail, { key }, signal, made !== undefined);
+  } else if (!found || found instanceof Error) {
+    fill(detail, failure(found ?? 'There is no such key.'));
+  } else {
+    await new ObjectView(detail, found, options).show();
+    detail.querySelector('h2')?.scrollIntoView({ block: 'nearest' });
+  }
+}
+
+/**
  * @param {HTMLElement} detail
  * @param {string} prefix
- * @param {(name: string, absent: boolean) => unknown} open
+ * @param {(name: string, type: string) => unknown} open
  */
 function create(detail, prefix, open) {
   const name = el('input', { name: 'key', required: true, value: toText(prefix) ?? '' });
+  const type = choice('made', TYPE_NAMES, 'string');
+  const submit = (/** @type {Event} */ event) => {
+    event.preventDefault();
+    void open(ofText(name.value), type.value);
+  };
   fill(
     detail,
-    el(
-      'form',
-      {
-        class: 'bar',
-        submit: (event) => {
-          event.preventDefault();
-          void open(ofText(name.value), true);
-        },
-      },
-      el('label', {}, 'Name of the new key ', name),
-      el('button', {}, 'Continue'),
-    ),
+    el('form', { class: 'bar', submit }, el('label', {}, 'Name of the new key ', name), el('label', {}, 'Type ', type), el('button', {}, 'Continue')),
   );
   name.focus();
 }
 
 /**
- * One level of the tree.
+ * Whether the strings among these keys can be listed in order, so that only objects are scanned.
  *
- * @typedef {object} Level
- * @property {HTMLElement} parent
- * @property {string} prefix
- * @property {number} cut how many bytes of the names are not shown, for they stand above
- * @property {string} by where names are cut; empty: nowhere
- * @property {string} [key] the chosen one: what leads to it is unfolded
- * @property {(name: string) => unknown} open
- * @property {AbortSignal} signal
+ * @param {Filter} filter
  */
+function isOrdered({ db, match, type }) {
+  return db === '0' && !match && (!type || type === 'string');
+}
 
-/**
- * The one request for the next entries of a level.
- *
- * @param {string} prefix
- * @param {string} separator
- */
-function listing(prefix, separator, cursor = '') {
-  return { path: '/range', query: { prefix, separator, limit: STEP, values: false, cursor } };
+/** @param {Filter} filter */
+function pattern({ prefix, match }) {
+  return match || prefix.replace(/[*?[\]\\]/g, '\\$&') + '*';
 }
 
 /**
- * Shows the next entries of a level.
+ * One step of a scan for those keys that cannot be listed in order.
  *
- * @param {Level} at
+ * @param {Filter} filter
+ * @param {string} cursor
+ * @param {AbortSignal} signal
+ * @returns {Promise<{keys: {key: string}[], cursor: string | null}>}
  */
-async function level(at, cursor = '') {
-  const list = el('ul');
-  at.parent.append(list);
+async function scan(filter, cursor, signal) {
+  if (isOrdered(filter) && filter.type) {
+    return { keys: [], cursor: null };
+  }
+  const type = isOrdered(filter) ? 'object' : filter.type;
+  return json({ path: '/redis/keys', query: { db: filter.db, match: pattern(filter), type, count: FOUND, details: false, cursor }, signal });
+}
+
+/**
+ * Scans for keys, and shows the tree.
+ *
+ * @param {HTMLElement} root
+ * @param {Filter} filter
+ * @param {{by: string, open: (name: string) => unknown, signal: AbortSignal}} how
+ * @param {string[]} names those that were found before `cursor`
+ */
+async function search(root, filter, how, names = [], cursor = '') {
+  const state = el('p', { class: 'quiet', 'aria-live': 'polite' }, 'Scanning ...');
+  const enough = names.length + FOUND;
+  fill(root, state);
   try {
-    /** @type {{records: {key: string, folder?: boolean}[], cursor: string | null}} */
-    const page = await json({ ...listing(at.prefix, at.by, cursor), signal: at.signal });
-    const entries = page.records.map(({ key, folder = false }) => entry(at, atob(key), folder));
-    fill(list, entries, !cursor && entries.length === 0 && el('li', { class: 'quiet' }, 'No keys.'));
-    more(at.parent, page.cursor, () => level(at, page.cursor ?? ''));
-  } catch (error) {
-    const early = at.by && error instanceof Refusal && error.error.startsWith('level-too-low');
-    at.parent.append(early ? el('p', { class: 'quiet' }, 'Keys are not grouped until the feature level is raised.') : failure(error));
-    if (early) {
-      await level({ ...at, by: '' });
+    for (let step = 0; step === 0 || (cursor && step < STEPS && names.length < enough && root.isConnected); step++) {
+      const page = await scan(filter, cursor, how.signal);
+      page.keys.forEach(({ key }) => names.push(atob(key)));
+      cursor = page.cursor ?? '';
     }
+    const what = isOrdered(filter) ? 'Redis objects' : 'keys';
+    const more = button('Scan more', () => search(root, filter, how, names, cursor));
+    fill(root, cursor && el('p', { class: 'quiet' }, `${names.length.toLocaleString('en')} ${what} so far. `, more));
+  } catch (error) {
+    fill(root, failure(error));
   }
+  const unfolded = !isOrdered(filter) && Boolean(filter.match || filter.prefix) && names.length <= FEW;
+  const { key } = place(location.hash).params;
+  await level({ ...how, parent: root, db: filter.db, prefix: filter.prefix, cut: 0, ordered: isOrdered(filter), names, unfolded, key });
 }
 
 /**
- * @param {Level} at
- * @param {string} name
- * @param {boolean} inner whether names go on behind it
- */
-function entry(at, name, inner) {
-  const label = shown(name.slice(at.cut)) || '(the prefix itself)';
-  if (!inner) {
-    const choose = () => {
-      leaf.closest('.tree')?.querySelector('[aria-current]')?.removeAttribute('aria-current');
-      leaf.setAttribute('aria-current', 'true');
-      at.open(name);
-    };
-    const leaf = el('button', { class: 'name', 'aria-current': name === at.key && 'true', click: choose }, label);
-    return el('li', {}, leaf);
-  }
-  const below = el('div');
-  const folder = el(
-    'details',
-    {
-      open: at.key?.startsWith(name),
-      toggle: () => {
-        if (folder.open && !below.hasChildNodes()) {
-          void level({ ...at, parent: below, prefix: name, cut: name.length });
-        }
-      },
-    },
-    el('summary', {}, label),
-    below,
-  );
-  return el('li', {}, folder);
-}
-
-/**
- * Says how many keys begin with a prefix.
+ * Says how many keys there are.
  *
- * @param {string} prefix
+ * @param {Filter} filter
  * @param {HTMLElement} output
  * @param {AbortSignal} signal
  */
-async function count(prefix, output, signal) {
+async function count(filter, output, signal) {
+  const strings = (/** @type {string} */ cursor) => json({ path: '/range', query: { prefix: filter.prefix, count: true, cursor }, signal });
+  const others = (/** @type {string} */ cursor) => scan(filter, cursor, signal);
   let total = 0;
-  let cursor = '';
+  const say = (/** @type {string} */ end) => fill(output, `${total.toLocaleString('en')} ${end}`);
   try {
-    do {
-      const page = await json({ path: '/range', query: { prefix, count: true, cursor }, signal });
-      total += page.count;
-      cursor = page.cursor ?? '';
-      fill(output, `${total.toLocaleString('en')} ${total === 1 ? 'key' : 'keys'}${cursor ? ' ...' : ''}`);
-    } while (cursor);
+    for (const step of isOrdered(filter) ? [strings, others] : [others]) {
+      let cursor = '';
+      do {
+        const page = await step(cursor);
+        total += page.count ?? page.keys.length;
+        cursor = page.cursor ?? '';
+        say('...');
+      } while (cursor);
+    }
+    say(total === 1 ? 'key' : 'keys');
   } catch (error) {
     fill(output, failure(error));
   }

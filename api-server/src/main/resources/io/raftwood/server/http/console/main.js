@@ -1,8 +1,6 @@
 import { json, Refusal, session } from './api.js';
 import { ofText } from './bytes.js';
-import { changes } from './changes.js';
 import { button, el, failure, fill } from './dom.js';
-import { keys } from './keys.js';
 import { nodes } from './nodes.js';
 import { overview } from './overview.js';
 import { people } from './people.js';
@@ -17,10 +15,11 @@ import { trees } from './trees.js';
 const SCREENS = [
   { name: '', title: 'Overview', role: 'read', show: overview },
   { name: 'nodes', title: 'Nodes', role: 'read', show: nodes },
-  { name: 'keys', title: 'Keys', role: 'read', show: keys },
+  { name: 'keys', title: 'Keys', role: 'read', show: onDemand(async () => (await import('./keys.js')).keys) },
   { name: 'tables', title: 'Tables', role: 'read', show: tables },
   { name: 'trees', title: 'Trees', role: 'read', show: trees },
-  { name: 'changes', title: 'Watch', role: 'read', show: changes },
+  { name: 'command', title: 'Commands', role: 'read', show: onDemand(async () => (await import('./command.js')).command) },
+  { name: 'changes', title: 'Watch', role: 'read', show: onDemand(async () => (await import('./changes.js')).changes) },
   { name: 'requests', title: 'Requests', role: '', show: slow },
   { name: 'users', title: 'Users', role: 'admin', show: people },
 ];
@@ -30,6 +29,20 @@ const menu = /** @type {HTMLElement} */ (document.getElementById('screens'));
 const corner = /** @type {HTMLElement} */ (document.getElementById('session'));
 
 let open = new AbortController();
+
+/**
+ * A screen whose code is no part of the first page.
+ *
+ * @param {() => Promise<Entry['show']>} load
+ * @returns {Entry['show']}
+ */
+function onDemand(load) {
+  return (screen) =>
+    load().then(
+      (show) => screen.signal.aborted || show(screen),
+      () => screen.signal.aborted || fill(screen.root, failure('The node is not responding. Reload the page.')),
+    );
+}
 
 /** Shows the screen in the address. */
 function show() {

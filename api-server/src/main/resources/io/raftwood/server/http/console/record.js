@@ -223,7 +223,7 @@ async function create({ key, tb }, value, options) {
   if (branch !== 'then') {
     throw new Error(
       error === 'wrong-kind'
-        ? 'A Redis hash, set or sorted set has this name.'
+        ? 'A Redis object, such as a hash, has this name.'
         : 'It already exists. Open it to change it.',
     );
   }
@@ -233,7 +233,7 @@ async function create({ key, tb }, value, options) {
  * @param {Name} name
  * @param {string} value
  */
-function download({ key }, value) {
+export function download({ key }, value) {
   const link = el('a', { href: '#', download: shown(key).replace(/[^\w.-]+/g, '_') || 'value' }, 'Download');
   link.addEventListener('click', () => {
     // With a type, no browser takes the value for a page and runs it.
@@ -245,7 +245,7 @@ function download({ key }, value) {
 }
 
 /** A value in one of its forms. A form is offered only if it shows every byte. */
-class Editor {
+export class Editor {
   /**
    * @param {string} value
    * @param {boolean} writable

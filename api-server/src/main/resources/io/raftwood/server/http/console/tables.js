@@ -45,7 +45,7 @@ async function list(root, signal) {
   fill(
     root,
     table(['Table', 'Type'], rows, 'There are no hashes, sets or sorted sets.'),
-    el('p', { class: 'quiet' }, 'Redis hashes, sets and sorted sets are not shown.'),
+    el('p', { class: 'quiet' }, 'Redis hashes, sets and sorted sets are under ', el('a', { href: address('keys') }, 'Keys'), '.'),
     commands(curl({ path: '/stat_all', query: { peer: peers[0] ?? 0 } })),
   );
 }

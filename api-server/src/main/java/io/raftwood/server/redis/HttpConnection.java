@@ -1,0 +1,135 @@
+package io.raftwood.server.redis;
+
+import io.raftwood.server.http.call.ApiExchange;
+import io.raftwood.server.http.call.ByteBudget;
+import io.raftwood.server.http.call.ErrorMapper;
+import io.raftwood.server.http.call.LongRequestListener;
+import io.raftwood.server.http.call.StreamedResponse;
+import io.raftwood.server.redis.resp.ReplyWriter;
+import io.raftwood.server.redis.resp.Request;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * {@code POST /redis}: a connection that lasts for one HTTP request. The body has the commands and
+ * the response their replies. It ends after the last reply, unless the client has subscribed.
+ * Confined to the request's I/O thread, but for {@link #leave} and {@link #close}.
+ */
+final class HttpConnection implements ClientConnection, LongRequestListener {
+  private static final String TYPE = "application/octet-stream";
+  private static final int PIECE_BYTES = 64 << 10;
+
+  private final ApiExchange call;
+  private final RedisContext edge;
+  private final Session session;
+  private final Runnable ended;
+  private final ReplyWriter replies;
+  private final RequestQueue calls;
+  private StreamedResponse response;
+  private volatile boolean leaving;
+  private boolean over;
+
+  /** Serves {@code call} as {@code session}; {@code ended} is told when that is over. */
+  HttpConnection(ApiExchange call, RedisContext edge, Session session, Runnable ended) {
+    this.call = call;
+    this.edge = edge;
+    this.session = session;
+    this.ended = ended;
+    this.replies = new ReplyWriter(edge.metrics().statistics()::error);
+    this.calls = new RequestQueue(edge, session, replies, this::proceed);
+  }
+
+  @Override
+  public Session session() {
+    return session;
+  }
+
+  /** Runs {@code commands}. Others would wait while a long body is parsed on the I/O thread. */
+  void start(HttpCommands commands) {
+    boolean brief = commands.body().length() <= ByteBudget.SHORT_BYTES;
+    CompletableFuture.supplyAsync(
+            () -> commands.prepare(session),
+            brief ? Runnable::run : edge.shared().longReads().executor())
+        .whenCompleteAsync(this::begin, session.executor());
+  }
+
+  private void begin(List<Request> requests, Throwable refusal) {
+    if (refusal != null) {
+      over();
+      call.answer(ErrorMapper.reply(refusal));
+      return;
+    }
+    call.hold(this);
+    if (!over) {
+      response = call.stream(TYPE);
+      long now = System.nanoTime();
+      requests.forEach(request -> calls.add(request, now));
+      proceed();
+    }
+  }
+
+  /** Runs what can be run, and sends the replies. */
+  private void proceed() {
+    if (over || response == null) {
+      return;
+    }
+    do {
+      calls.run();
+      while (replies.length() > 0 && response.isReady()) {
+        response.write(replies.take(PIECE_BYTES));
+      }
+      calls.untaken().count();
+    } while (response.isReady() && calls.isReady());
+    if (calls.untaken().isTooMuch(edge.share().replyBytes())) {
+      response.abort();
+    } else if (replies.length() == 0 && calls.isIdle() && !staysOpen()) {
+      response.end();
+    }
+  }
+
+  private boolean staysOpen() {
+    return session.listens() && !session.isEnded() && !leaving;
+  }
+
+  @Override
+  public void tick(boolean draining) {
+    long patience = edge.shared().settings().timeouts().write().toNanos();
+    if (response.stalledNanos() > patience || call.revocation().isPresent()) {
+      response.abort();
+    } else if (draining && !leaving) {
+      leave();
+    }
+  }
+
+  @Override
+  public void taken() {
+    proceed();
+  }
+
+  @Override
+  public void over() {
+    over = true;
+    session.end();
+    session.memory().close();
+    calls.untaken().close();
+    ended.run();
+  }
+
+  @Override
+  public void leave() {
+    leaving = true;
+    session.executor().execute(this::proceed);
+  }
+
+  @Override
+  public void close() {
+    session
+        .executor()
+        .execute(
+            () -> {
+              if (response != null && !over) {
+                response.abort();
+              }
+            });
+  }
+}

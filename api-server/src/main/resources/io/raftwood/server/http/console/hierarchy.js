@@ -1,0 +1,143 @@
+import { json, Refusal } from './api.js';
+import { clipped } from './bytes.js';
+import { el, failure, fill } from './dom.js';
+import { describe, sizeOf, TYPES } from './redis.js';
+import { more } from './tables.js';
+
+/** Entries of a level that are shown at a time. */
+const STEP = 100;
+
+/**
+ * One level of the tree of keys.
+ *
+ * @typedef {object} Level
+ * @property {HTMLElement} parent
+ * @property {string} db
+ * @property {string} prefix
+ * @property {number} cut how many bytes of the names are not shown, for they stand above
+ * @property {string} by where names are cut; empty: nowhere
+ * @property {boolean} ordered whether the strings of `/range` belong to it
+ * @property {string[]} names the keys below it that a scan has found
+ * @property {boolean} unfolded whether all folders are
+ * @property {string} [key] the chosen one: what leads to it is unfolded
+ * @property {(name: string) => unknown} open
+ * @property {AbortSignal} signal
+ */
+
+/**
+ * The one request for the next strings of a level.
+ *
+ * @param {string} prefix
+ * @param {string} separator
+ */
+export function listing(prefix, separator, cursor = '') {
+  return { path: '/range', query: { prefix, separator, limit: STEP, values: false, cursor } };
+}
+
+/**
+ * Shows a level.
+ *
+ * @param {Level} at
+ */
+export function level(at) {
+  /** @type {Map<string, boolean>} */
+  const entries = new Map();
+  for (const name of at.names) {
+    const end = at.by ? name.indexOf(at.by, at.prefix.length) : -1;
+    entries.set(end < 0 ? name : name.slice(0, end + at.by.length), end >= 0);
+  }
+  return page(at, entries, at.ordered ? '' : null, '');
+}
+
+/**
+ * Shows the next entries of a level: those of the scan and of `/range`, merged.
+ *
+ * @param {Level} at
+ * @param {Map<string, boolean>} waiting entries that are not shown yet, and whether each is a folder
+ * @param {string | null} cursor of `/range`; null: it has no more
+ * @param {string} known the last name that `/range` has given
+ */
+async function page(at, waiting, cursor, known) {
+  const ready = () => [...waiting.keys()].filter((name) => cursor === null || name <= known).sort();
+  try {
+    if (cursor !== null && ready().length < STEP) {
+      const strings = await json({ ...listing(at.prefix, at.by, cursor), signal: at.signal });
+      for (const { key, folder = false } of strings.records) {
+        known = atob(key);
+        waiting.set(known, folder);
+      }
+      cursor = strings.cursor;
+    }
+  } catch (error) {
+    const early = at.by && error instanceof Refusal && error.error.startsWith('level-too-low');
+    at.parent.append(early ? el('p', { class: 'quiet' }, 'Keys are not grouped until the feature level is raised.') : failure(error));
+    if (early) {
+      await level({ ...at, by: '' });
+    }
+    return;
+  }
+  const names = ready().slice(0, STEP);
+  const facts = new Map(names.filter((name) => !waiting.get(name)).map((name) => [name, el('span', { class: 'facts quiet' })]));
+  const none = names.length === 0 && cursor === null && !known;
+  at.parent.append(el('ul', {}, names.map((name) => entry(at, name, facts.get(name))), none && el('li', { class: 'quiet' }, 'No keys.')));
+  names.forEach((name) => waiting.delete(name));
+  more(at.parent, cursor !== null || waiting.size > 0, () => page(at, waiting, cursor, known));
+  // The names are of use without this, as when there is no leader.
+  const described = facts.size > 0 ? await describe([...facts.keys()], at).catch(() => []) : [];
+  described.forEach((key) => label(/** @type {Element} */ (facts.get(key.key)), key));
+}
+
+/**
+ * Shows type, size and expiry.
+ *
+ * @param {Element} facts
+ * @param {import('./redis.js').Key} key
+ */
+export function label(facts, key) {
+  fill(
+    facts,
+    el('span', {}, sizeOf(key), key.ttl !== undefined && `, TTL ${brief(key.ttl)}`),
+    el('span', { class: 'type ' + key.type }, TYPES[key.type]?.name),
+  );
+}
+
+/** @param {number} seconds */
+function brief(seconds) {
+  /** @type {[string, number][]} */
+  const units = [['d', 86400], ['h', 3600], ['min', 60]];
+  const [unit, length] = units.find(([, length]) => seconds >= 2 * length) ?? ['s', 1];
+  return `${Math.round(seconds / length)} ${unit}`;
+}
+
+/**
+ * @param {Level} at
+ * @param {string} name
+ * @param {HTMLElement} [facts] absent: it is a folder
+ */
+function entry(at, name, facts) {
+  const text = clipped(name.slice(at.cut), 200) || '(the prefix itself)';
+  if (facts) {
+    const choose = () => {
+      leaf.closest('.tree')?.querySelector('[aria-current]')?.removeAttribute('aria-current');
+      leaf.setAttribute('aria-current', 'true');
+      at.open(name);
+    };
+    const leaf = el('button', { class: 'name', 'aria-current': name === at.key && 'true', click: choose }, text);
+    return el('li', { class: 'leaf' }, leaf, facts);
+  }
+  const below = el('div');
+  const folder = el(
+    'details',
+    {
+      open: at.unfolded || at.key?.startsWith(name),
+      toggle: () => {
+        if (folder.open && !below.hasChildNodes()) {
+          void level({ ...at, parent: below, prefix: name, cut: name.length, names: at.names.filter((one) => one.startsWith(name)) });
+        }
+      },
+    },
+    el('summary', {}, text),
+    below,
+  );
+  return el('li', {}, folder);
+}

@@ -1,0 +1,204 @@
+import { ask, json } from './api.js';
+import { ofArray, shown, size, toArray } from './bytes.js';
+
+/**
+ * A reply in RESP2. Strings are byte strings.
+ *
+ * @typedef {string | bigint | null | Status | Error | Replies} Reply
+ * @typedef {Array<Reply>} Replies
+ */
+
+/**
+ * A key as `/redis/describe` has it.
+ *
+ * @typedef {object} Key
+ * @property {string} key
+ * @property {string} type
+ * @property {number} size
+ * @property {number} revision
+ * @property {number} [ttl]
+ */
+
+/**
+ * @typedef {object} Options
+ * @property {string} db
+ * @property {AbortSignal} signal
+ * @property {boolean} [changes] absent: the node refuses whatever would change something
+ * @property {number} [revision]
+ */
+
+/** @type {Record<string, {name: string, unit: string, units: string}>} */
+export const TYPES = {
+  string: { name: 'string', unit: 'byte', units: 'bytes' },
+  hash: { name: 'hash', unit: 'field', units: 'fields' },
+  list: { name: 'list', unit: 'element', units: 'elements' },
+  set: { name: 'set', unit: 'member', units: 'members' },
+  zset: { name: 'sorted set', unit: 'member', units: 'members' },
+  stream: { name: 'stream', unit: 'entry', units: 'entries' },
+};
+
+export const DATABASES = Array.from({ length: 16 }, (_, db) => String(db));
+
+/** Well below what one request may describe. */
+const DESCRIBED_BYTES = 512 * 1024;
+
+/** A reply such as `OK`. */
+export class Status {
+  /** @param {string} text */
+  constructor(text) {
+    this.text = text;
+  }
+}
+
+/** The bytes of a response as they arrive. */
+class Input {
+  /** @param {Response} response */
+  constructor(response) {
+    this.reader = /** @type {ReadableStream<Uint8Array>} */ (response.body).getReader();
+    this.bytes = '';
+  }
+
+  async more() {
+    const { value } = await this.reader.read();
+    this.bytes += value ? ofArray(value) : '';
+    return value !== undefined;
+  }
+
+  /**
+   * The next bytes, without the line end behind them.
+   *
+   * @param {number} [count] absent: up to the line end
+   */
+  async take(count) {
+    while (count === undefined ? !this.bytes.includes('\r\n') : this.bytes.length < count + 2) {
+      if (!(await this.more())) {
+        throw new Error('The connection was closed.');
+      }
+    }
+    const taken = this.bytes.slice(0, count ?? this.bytes.indexOf('\r\n'));
+    this.bytes = this.bytes.slice(taken.length + 2);
+    return taken;
+  }
+
+  /** @returns {Promise<Reply>} */
+  async reply() {
+    const line = await this.take();
+    const rest = line.slice(1);
+    switch (line[0]) {
+      case '-':
+        return new Error(shown(rest));
+      case ':':
+        return BigInt(rest);
+      case '$':
+        return rest === '-1' ? null : this.take(Number(rest));
+      case '*': {
+        const parts = [];
+        while (parts.length < Number(rest)) {
+          parts.push(await this.reply());
+        }
+        return rest === '-1' ? null : parts;
+      }
+      default:
+        return new Status(rest);
+    }
+  }
+}
+
+/**
+ * The replies to `commands` as they arrive.
+ *
+ * @param {string | string[][]} commands lines as somebody typed them, or the arguments of each
+ * @param {Options} options
+ * @returns {AsyncGenerator<Reply>}
+ */
+export async function* replies(commands, { db, signal, changes, revision }) {
+  const encoded = (/** @type {string[]} */ words) =>
+    `*${words.length}\r\n` + words.map((word) => `$${word.length}\r\n${word}\r\n`).join('');
+  const body = toArray(typeof commands === 'string' ? commands : commands.map(encoded).join(''));
+  const query = { db, readonly: !changes, revision };
+  const input = new Input(await ask({ method: 'POST', path: '/redis', query, body, signal, reads: !changes, unkeyed: true }));
+  try {
+    while (input.bytes || (await input.more())) {
+      yield await input.reply();
+    }
+  } catch (error) {
+    const unknown = changes ? ' The outcome is unknown. Check whether the change took effect before you retry.' : '';
+    throw signal.aborted ? error : new Error('The connection was closed.' + unknown);
+  }
+}
+
+/**
+ * The replies to `commands`. The first error among them is thrown.
+ *
+ * @param {string[][]} commands
+ * @param {Options} options
+ * @returns {Promise<any[]>}
+ */
+export async function redis(commands, options) {
+  const all = [];
+  for await (const reply of replies(commands, options)) {
+    all.push(reply);
+  }
+  const error = all.flat().find((reply) => reply instanceof Error);
+  if (error || all.length < commands.length) {
+    throw error ?? new Error('The connection was closed.');
+  }
+  return all;
+}
+
+/**
+ * Runs `commands` as one transaction, if `key` still has `revision`.
+ *
+ * @param {string} key
+ * @param {number} revision 0: it does not exist
+ * @param {string[][]} commands
+ * @param {Options} options
+ * @returns {Promise<any[] | null>} their replies; null if the key has changed
+ */
+export async function unlessChanged(key, revision, commands, options) {
+  const all = await redis([['WATCH', key], ['MULTI'], ...commands, ['EXEC']], { ...options, changes: true, revision });
+  return all.pop();
+}
+
+/**
+ * Those of `names` that exist.
+ *
+ * @param {string[]} names
+ * @param {Options} options
+ * @returns {Promise<Key[]>}
+ */
+export async function describe(names, options) {
+  if (names.length > 1 && names.join('').length > DESCRIBED_BYTES) {
+    const half = names.length >> 1;
+    return [...(await describe(names.slice(0, half), options)), ...(await describe(names.slice(half), options))];
+  }
+  const { db, signal } = options;
+  const body = names.map((name) => btoa(name)).join('\n');
+  const { keys } = await json({ method: 'POST', path: '/redis/describe', query: { db }, body, signal, reads: true });
+  return keys.map((/** @type {Key} */ found) => ({ ...found, key: atob(found.key) }));
+}
+
+/** @param {Key} key */
+export function sizeOf({ type, size: count }) {
+  const unit = count === 1 ? TYPES[type]?.unit : TYPES[type]?.units;
+  return type === 'string' ? size(count) : `${count.toLocaleString('en')} ${unit}`;
+}
+
+/**
+ * Names and values, one after the other, as pairs.
+ *
+ * @param {any[]} flat
+ * @returns {[string, any][]}
+ */
+export function pairs(flat) {
+  return flat.flatMap((name, i) => (i % 2 === 0 ? [/** @type {[string, any]} */ ([name, flat[i + 1]])] : []));
+}
+
+/**
+ * A string as a command line has it.
+ *
+ * @param {string} bytes
+ */
+export function inQuotes(bytes) {
+  return `"${shown(bytes.replace(/["\\]/g, '\\$&'))}"`;
+}
