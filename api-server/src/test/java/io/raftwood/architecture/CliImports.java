@@ -86,6 +86,8 @@ final class CliImports {
               "server.http.call",
               "json",
               "bytes",
+              "redis",
+              "redis.syntax",
               "picocli.",
               "com.alibaba.fastjson2."),
           row(

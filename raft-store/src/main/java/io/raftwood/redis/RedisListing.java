@@ -22,7 +22,8 @@ public sealed interface RedisListing extends RedisCommand {
    * @param type the type to list; empty = all
    * @param strings false to list objects only
    */
-  record Scan(ScanPosition from, GlobPattern pattern, long count, Optional<Bytes> type, boolean strings)
+  record Scan(
+      ScanPosition from, GlobPattern pattern, long count, Optional<Bytes> type, boolean strings)
       implements RedisListing {
     /** As a client of Redis can ask for it. */
     public Scan(ScanPosition from, GlobPattern pattern, long count, Optional<Bytes> type) {

@@ -41,6 +41,7 @@ final class ApiClient {
 
   private final Duration limit;
   private final ApiRefusals refusals;
+  private String answeredLast;
 
   /**
    * Asks {@code endpoints}.
@@ -55,6 +56,7 @@ final class ApiClient {
     endpoints.forEach(NodeUrl::parse);
     identity.encryption().prepare(endpoints);
     this.endpoints = new ArrayList<>(endpoints);
+    this.answeredLast = endpoints.get(0);
     this.limit = limit;
     this.refusals = refusals;
   }
@@ -77,6 +79,17 @@ final class ApiClient {
       }
     }
     endpoints.sort(Comparator.comparing(tries.questions::awaits));
+    answeredLast = tries.reply.endpoint();
+    return tries.reply();
+  }
+
+  /** As {@link #send} with one attempt, at the node that answered last. */
+  ApiResponse sendOnce(ApiRequest request) {
+    Tries tries = new Tries(request, System.nanoTime() + limit.toNanos());
+    tries.ask(answeredLast);
+    if (!tries.settledWithin(least(ATTEMPT, limit))) {
+      throw tries.failure();
+    }
     return tries.reply();
   }
 

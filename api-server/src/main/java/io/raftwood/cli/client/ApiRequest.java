@@ -75,9 +75,12 @@ public record ApiRequest(
 
   /**
    * Whether another node may get it while the first one may still carry it out. What restores and
-   * imports put has no key: late, it would write over what came after it.
+   * imports put has no key, nor have Redis commands: late, it would write over what came after it.
    */
   boolean mayBeAskedTwice() {
+    if (path.equals("/redis")) {
+      return query.contains("readonly=true");
+    }
     return idempotencyKey.isPresent() || !path.startsWith("/admin/") || body.isEmpty();
   }
 

@@ -85,6 +85,14 @@ public final class CommandSession {
     return reply;
   }
 
+  /** As {@link #send} without retries, for a read that the command can do without. */
+  public ApiResponse sendOnce(ApiRequest request) {
+    if (warned) {
+      throw new CommandFailedException(ExitCode.UNAVAILABLE, "there is no leader");
+    }
+    return client.sendOnce(request);
+  }
+
   /**
    * The cluster's status, from the node that knows most of it: one that came back with an empty
    * disk, or is cut off, does not speak for the others.

@@ -20,7 +20,8 @@ record Deletion(KvSession session) {
       Bytes key = keys.get(at);
       try {
         session.request("/del", RecordRef.key(key)).printVersion();
-      } catch (CommandFailedException e) {
+      } catch (CommandFailedException failure) {
+        CommandFailedException e = new RedisRemarks(session).explained(failure, key);
         if (keys.size() == 1) {
           throw e;
         }

@@ -92,7 +92,7 @@ final class HashCommand extends RecordCommands {
       @Parameters(paramLabel = FIELD, arity = "0..1") Optional<String> field) {
     if (many.areGiven(options, field.isPresent())) {
       Selection all = many.records(options, "fields", TableName.checked(table));
-      return new PrefixDeletion(session(options), all, "hdel", "key").run(many.yes(), streams.in());
+      return new PrefixDeletion(session(options), all, "hdel", "key").run(many, streams.in());
     }
     return request(options, "/hdel", table, field.orElse("")).printVersion();
   }

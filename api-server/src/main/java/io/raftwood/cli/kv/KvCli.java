@@ -5,6 +5,7 @@ import io.raftwood.cli.client.ReadOptions;
 import io.raftwood.cli.client.RequestFlags;
 import io.raftwood.cli.client.ValueOptions;
 import io.raftwood.cli.command.CommandFailedException;
+import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.command.LazySubcommands;
 import io.raftwood.cli.command.StandardStreams;
 import io.raftwood.cli.text.Cell;
@@ -37,6 +38,7 @@ import picocli.CommandLine.Parameters;
       "  raftwood kv hash set user:1 name Ada",
       "  raftwood kv zset add board ann 60 && raftwood kv zset range board --rank 0:10",
       "  raftwood kv cache put session:7 ada --ttl 30m",
+      "  raftwood kv redis keys --type hash        what Redis clients have stored",
       "  raftwood kv COMMAND --help                help for one command",
       "",
       "Exit codes:",
@@ -64,6 +66,7 @@ public final class KvCli extends RecordCommands {
         .with("set", words -> new LazySubcommands(new SetCommand(streams)).line(words))
         .with("zset", words -> new SortedSetCommand(streams).line(words))
         .with("cache", words -> new KvCacheCommand(streams).line(words))
+        .with("redis", words -> new LazySubcommands(new KvRedisCommand(streams)).line(words))
         .with("batch", words -> new KvBatch(streams))
         .with("txn", words -> new KvTransaction(streams))
         .with("watch", words -> new KvWatch(streams));
@@ -82,7 +85,13 @@ public final class KvCli extends RecordCommands {
         "Exit code 7 if there is no such key."
       })
   int get(@Mixin ReadOptions options, @Parameters(paramLabel = KEY) String key) {
-    return request(options, "/get", key).printValue();
+    Bytes name = options.bytes(KEY, key);
+    KvSession session = session(options);
+    try {
+      return session.request("/get", RecordRef.key(name)).printValue();
+    } catch (CommandFailedException e) {
+      throw new RedisRemarks(session).explained(e, name);
+    }
   }
 
   @Command(
@@ -137,12 +146,19 @@ public final class KvCli extends RecordCommands {
   int del(
       @Mixin ChangeOptions options,
       @Mixin PrefixOptions many,
+      @Option(
+              names = "--objects",
+              description = "With --prefix: also delete Redis objects, such as hashes and lists.")
+          boolean objects,
       @Parameters(paramLabel = KEY, arity = "0..*") List<String> given) {
     // picocli has null where there is none.
     List<String> keys = given == null ? List.of() : given;
     if (many.areGiven(options, !keys.isEmpty())) {
-      Selection all = many.keys(options);
-      return new PrefixDeletion(session(options), all, "del", "key").run(many.yes(), streams.in());
+      return deleteAll(options, many, objects);
+    }
+    if (objects) {
+      throw CommandFailedException.usage(
+          "--objects needs --prefix; 'raftwood kv redis del KEY' deletes one object");
     }
     if (keys.isEmpty()) {
       throw CommandFailedException.usage("give a KEY, or --prefix P");
@@ -153,6 +169,23 @@ public final class KvCli extends RecordCommands {
     // All are validated before the first is deleted.
     List<Bytes> names = keys.stream().map(key -> options.bytes(KEY, key)).toList();
     return new Deletion(session(options)).of(names);
+  }
+
+  private int deleteAll(ChangeOptions options, PrefixOptions many, boolean objects) {
+    KvSession session = session(options);
+    PrefixDeletion records = new PrefixDeletion(session, many.keys(options), "del", "key");
+    if (objects) {
+      RedisKeys keys = new RedisKeys(session::send, 0);
+      Bytes pattern = RedisKeys.beginningWith(many.start(options));
+      return records.run(
+          many,
+          streams.in(),
+          keys.count(pattern, RedisKeys.OBJECT),
+          () -> keys.deleteAll(pattern, RedisKeys.OBJECT));
+    }
+    int exitCode = records.run(many, streams.in());
+    new RedisRemarks(session).notDeleted(many.start(options));
+    return exitCode;
   }
 
   @Command(
@@ -166,7 +199,13 @@ public final class KvCli extends RecordCommands {
         "Exit codes: 0 it exists, 7 it does not."
       })
   int exist(@Mixin ReadOptions options, @Parameters(paramLabel = KEY) String key) {
-    return request(options, "/exist", key).printExistence();
+    Bytes name = options.bytes(KEY, key);
+    KvSession session = session(options);
+    int exitCode = session.request("/exist", RecordRef.key(name)).printExistence();
+    if (exitCode == ExitCode.NOT_FOUND) {
+      new RedisRemarks(session).whatIs(name).ifPresent(text -> session.warn("raftwood: " + text));
+    }
+    return exitCode;
   }
 
   @Command(
@@ -203,12 +242,16 @@ public final class KvCli extends RecordCommands {
   }
 
   private int listed(ListOptions options, boolean values) {
-    return options.print(
-        session(options),
-        KvTarget.CLUSTER,
-        Optional.empty(),
-        values,
-        record -> keyed(record, "key", values));
+    KvSession session = session(options);
+    int exitCode =
+        options.print(
+            session,
+            KvTarget.CLUSTER,
+            Optional.empty(),
+            values,
+            record -> keyed(record, "key", values));
+    new RedisRemarks(session).notListed(options.prefix());
+    return exitCode;
   }
 
   /** A record as the lists of keys and fields show it. */

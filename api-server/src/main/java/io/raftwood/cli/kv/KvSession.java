@@ -37,13 +37,22 @@ final class KvSession {
     return call.send(request);
   }
 
+  /** As {@link CommandSession#sendOnce}. */
+  ApiResponse sendOnce(ApiRequest request) {
+    return call.sendOnce(request);
+  }
+
   void warn(String line) {
     call.warn(line);
   }
 
   /** Prints a number that stands for itself. */
   int total(String name, long number) {
-    Cell cell = Cell.of(name, number);
+    return one(Cell.of(name, number));
+  }
+
+  /** Prints the one result of a command. */
+  int one(Cell cell) {
     call.one(List.of(cell), cell);
     return ExitCode.OK;
   }

@@ -70,6 +70,11 @@ final class ListOptions extends ReadOptions {
     return ExitCode.OK;
   }
 
+  /** What all names begin with; may be empty. */
+  Bytes prefix() {
+    return bounds().getOrDefault("prefix", Bytes.EMPTY);
+  }
+
   private Map<String, Bytes> bounds() {
     Map<String, Bytes> bounds = new HashMap<>();
     prefix.ifPresent(text -> bounds.put("prefix", bytes("--prefix", text)));

@@ -8,14 +8,11 @@ import io.raftwood.cli.client.ApiResponse;
 import io.raftwood.cli.client.WriteOptions;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
+import io.raftwood.cli.command.Plural;
 import io.raftwood.json.JsonWriter;
-import java.io.BufferedReader;
-import java.io.IOException;
 import java.io.InputStream;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Locale;
+import java.util.function.LongSupplier;
 
 /**
  * Deletes all records whose names begin alike, a page at a time. What comes into being meanwhile
@@ -48,32 +45,22 @@ final class PrefixDeletion {
   /**
    * Says how many there are, asks for a yes on {@code in}, deletes them and prints their number.
    *
-   * @param yes whether not to ask
    * @throws CommandFailedException when the answer is no, or one could not be deleted
    */
-  int run(boolean yes, InputStream in) {
+  int run(PrefixOptions options, InputStream in) {
+    return run(options, in, 0, () -> 0);
+  }
+
+  /** The same, together with so many Redis {@code objects}, which {@code deletion} deletes. */
+  int run(PrefixOptions options, InputStream in, long objects, LongSupplier deletion) {
     long count = new SelectedPages(session::send, selection).count();
-    if (count > 0 && !yes && !confirmed(count, in)) {
-      throw new CommandFailedException(ExitCode.FAILED, "nothing was deleted");
-    }
+    String among = objects == 0 ? "" : ", among them " + Plural.of(objects, "Redis object");
+    options.confirm(session, count + objects, selection.target().text() + among, in);
     SelectedPages pages = new SelectedPages(session::send, selection);
     while (count > 0 && pages.hasNext()) {
       delete(pages.next(PAGE, false));
     }
-    return session.total("deleted", deleted);
-  }
-
-  private boolean confirmed(long count, InputStream in) {
-    session.warn(count + " " + selection.target().text() + ": delete them? Type yes:");
-    try {
-      BufferedReader lines = new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8));
-      String line = lines.readLine();
-      return line != null && List.of("y", "yes").contains(line.strip().toLowerCase(Locale.ROOT));
-    } catch (IOException e) {
-      throw new CommandFailedException(
-          ExitCode.FAILED,
-          "nothing was deleted: there is no terminal to ask for confirmation; use --yes");
-    }
+    return session.total("deleted", deleted + (objects == 0 ? 0 : deletion.getAsLong()));
   }
 
   private void delete(List<ListedRecord> records) {

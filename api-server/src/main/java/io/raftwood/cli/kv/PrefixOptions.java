@@ -1,7 +1,16 @@
 package io.raftwood.cli.kv;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.cli.client.RequestFlags;
 import io.raftwood.cli.command.CommandFailedException;
+import io.raftwood.cli.command.ExitCode;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
@@ -46,12 +55,34 @@ final class PrefixOptions {
     return Selection.prefix(KvTarget.recordsWith(what, table, start), Optional.of(table), start);
   }
 
-  private Bytes start(ChangeOptions options) {
+  boolean isGiven() {
+    return prefix.isPresent();
+  }
+
+  Bytes start(RequestFlags options) {
     return options.bytes("--prefix", prefix.orElse(""));
   }
 
-  /** Whether nobody is to be asked. */
-  boolean yes() {
-    return yes;
+  /**
+   * Asks on {@code in} whether to delete {@code count} of {@code what}, unless there is no need.
+   *
+   * @throws CommandFailedException when the answer is no
+   */
+  void confirm(KvSession session, long count, String what, InputStream in) {
+    if (yes || count == 0) {
+      return;
+    }
+    session.warn(count + " " + what + ": delete them? Type yes:");
+    try {
+      String line =
+          new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8)).readLine();
+      if (line == null || !List.of("y", "yes").contains(line.strip().toLowerCase(Locale.ROOT))) {
+        throw new CommandFailedException(ExitCode.FAILED, "nothing was deleted");
+      }
+    } catch (IOException e) {
+      throw new CommandFailedException(
+          ExitCode.FAILED,
+          "nothing was deleted: there is no terminal to ask for confirmation; use --yes");
+    }
   }
 }

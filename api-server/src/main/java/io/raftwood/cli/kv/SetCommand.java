@@ -61,8 +61,7 @@ final class SetCommand extends RecordCommands {
       @Mixin ValueOptions source) {
     if (many.areGiven(options, member.isPresent() || source.hasFile())) {
       Selection all = many.records(options, "members", TableName.checked(table));
-      return new PrefixDeletion(session(options), all, "srem", "body")
-          .run(many.yes(), streams.in());
+      return new PrefixDeletion(session(options), all, "srem", "body").run(many, streams.in());
     }
     return request(options, "/srem", table, member, source).printVersion();
   }

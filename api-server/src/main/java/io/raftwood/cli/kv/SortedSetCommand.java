@@ -100,8 +100,7 @@ final class SortedSetCommand extends RecordCommands {
       @Parameters(paramLabel = MEMBER, arity = "0..1") Optional<String> member) {
     if (many.areGiven(options, member.isPresent())) {
       Selection all = many.records(options, "members", TableName.checked(table));
-      return new PrefixDeletion(session(options), all, "zrem", "body")
-          .run(many.yes(), streams.in());
+      return new PrefixDeletion(session(options), all, "zrem", "body").run(many, streams.in());
     }
     return request(options, "/zrem", table, member.orElse("")).printVersion();
   }

@@ -1,11 +1,5 @@
 package io.raftwood.server.http;
 
-import java.util.function.Consumer;
-import io.raftwood.server.http.call.ApiExchange;
-import io.raftwood.server.http.call.Reply;
-import io.raftwood.server.http.call.Outcome;
-import io.raftwood.server.http.call.OutcomeGroup;
-import io.raftwood.server.http.redis.RedisKeysHandler;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.raftwood.admin.ClusterAdmin;
 import io.raftwood.admin.SyncStatus;
@@ -32,10 +26,14 @@ import io.raftwood.server.http.admin.UserHandler;
 import io.raftwood.server.http.admin.WhoAmIHandler;
 import io.raftwood.server.http.batch.BatchHandler;
 import io.raftwood.server.http.batch.TransactionHandler;
+import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.ByteBudget;
 import io.raftwood.server.http.call.HttpMetrics;
 import io.raftwood.server.http.call.LongReads;
+import io.raftwood.server.http.call.Outcome;
+import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.OutcomeTable;
+import io.raftwood.server.http.call.Reply;
 import io.raftwood.server.http.call.Route;
 import io.raftwood.server.http.call.Routes;
 import io.raftwood.server.http.console.ConsoleFiles;
@@ -54,6 +52,7 @@ import io.raftwood.server.http.hustdb.ScoreRangeHandler;
 import io.raftwood.server.http.hustdb.SetHandler;
 import io.raftwood.server.http.hustdb.SortedSetHandler;
 import io.raftwood.server.http.hustdb.SyncHandler;
+import io.raftwood.server.http.redis.RedisKeysHandler;
 import io.raftwood.server.http.settings.AccessSettings;
 import io.raftwood.server.http.settings.HttpLimits;
 import io.raftwood.server.http.settings.HttpSettings;
@@ -85,6 +84,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.xnio.ChannelListener;
@@ -241,8 +241,10 @@ public final class HttpEndpoint {
   }
 
   private List<Route> ofRedis(Stores stores) {
-    List<Route> routes = new ArrayList<>(new RedisKeysHandler(stores.redis(), stores.bundles(), longReads).routes());
-    routes.add(new Route("/redis", "redis", OutcomeGroup.BATCH, true, "POST", call -> redis.accept(call)));
+    List<Route> routes =
+        new ArrayList<>(new RedisKeysHandler(stores.redis(), stores.bundles(), longReads).routes());
+    routes.add(
+        new Route("/redis", "redis", OutcomeGroup.BATCH, true, "POST", call -> redis.accept(call)));
     return routes;
   }
 

@@ -1,6 +1,5 @@
 package io.raftwood.server.http;
 
-import org.xnio.channels.ConnectedChannel;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.raft.Bundle;
 import io.raftwood.raft.Deadline;
@@ -37,6 +36,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.xnio.IoUtils;
+import org.xnio.channels.ConnectedChannel;
 
 /**
  * One request from the end of its headers until its answer is taken. Confined to the I/O thread of

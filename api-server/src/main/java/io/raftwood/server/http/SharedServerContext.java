@@ -1,8 +1,8 @@
 package io.raftwood.server.http;
 
-import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.server.http.access.AccessControl;
+import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.ByteBudget;
 import io.raftwood.server.http.call.LongReads;
 import io.raftwood.server.http.settings.HttpSettings;

@@ -4,9 +4,9 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.user.Role;
 import io.raftwood.kv.KvLimits;
 import io.raftwood.redis.RedisReply;
-import io.raftwood.server.http.call.ByteBudget;
 import io.raftwood.redis.RedisTransaction.Watched;
 import io.raftwood.server.http.call.ApiExchange;
+import io.raftwood.server.http.call.ByteBudget;
 import io.raftwood.server.http.call.IdempotencyKey;
 import io.raftwood.server.http.call.Outcome;
 import io.raftwood.server.http.call.RequestParameters;
@@ -67,13 +67,17 @@ record HttpCommands(int database, boolean readOnly, OptionalLong revision, Bytes
         throw new RequestRefusedException(Outcome.FORBIDDEN, Role.READ.token());
       }
       // The WATCH itself then finds its key watched already.
-      require(session.transaction().watch(new Watched(database, first.get(1)), revision.getAsLong()));
+      require(
+          session.transaction().watch(new Watched(database, first.get(1)), revision.getAsLong()));
     }
     return requests;
   }
 
   private static boolean watchesOneKey(List<Bytes> words) {
-    return words.size() == 2 && LocalCommand.lower(words.get(0)).equals("watch") && !words.get(1).isEmpty() && words.get(1).length() <= KvLimits.KEY_BYTES_MAX;
+    return words.size() == 2
+        && LocalCommand.lower(words.get(0)).equals("watch")
+        && !words.get(1).isEmpty()
+        && words.get(1).length() <= KvLimits.KEY_BYTES_MAX;
   }
 
   private List<Request> parse(ConnectionMemory memory) {

@@ -1,10 +1,5 @@
 package io.raftwood.server.redis;
 
-import io.raftwood.server.http.call.ApiExchange;
-import io.raftwood.server.http.call.Outcome;
-import io.raftwood.server.http.call.RequestRefusedException;
-import org.xnio.XnioIoThread;
-import org.xnio.channels.ConnectedChannel;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.pubsub.PubSub;
@@ -14,7 +9,10 @@ import io.raftwood.redis.store.RedisStore;
 import io.raftwood.redis.syntax.CommandSignature;
 import io.raftwood.server.http.SharedServerContext;
 import io.raftwood.server.http.access.ConnectionUser;
+import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.ByteBudget;
+import io.raftwood.server.http.call.Outcome;
+import io.raftwood.server.http.call.RequestRefusedException;
 import io.raftwood.server.http.settings.HttpsSettings;
 import io.raftwood.server.redis.resp.Reply;
 import java.io.IOException;
@@ -34,11 +32,13 @@ import java.util.stream.Stream;
 import javax.net.ssl.SSLSession;
 import org.xnio.IoUtils;
 import org.xnio.StreamConnection;
+import org.xnio.XnioIoThread;
+import org.xnio.channels.ConnectedChannel;
 import org.xnio.ssl.SslConnection;
 
 /**
- * The ports for clients of Redis and {@code POST /redis}, on the threads of HTTP. Life cycle: {@link #start} after HTTP has
- * started, {@link #stop} before it stops; each from one thread, once.
+ * The ports for clients of Redis and {@code POST /redis}, on the threads of HTTP. Life cycle:
+ * {@link #start} after HTTP has started, {@link #stop} before it stops; each from one thread, once.
  */
 public final class RedisEndpoint {
   private static final long STOP_POLL_MILLIS = 10;
@@ -176,7 +176,12 @@ public final class RedisEndpoint {
     }
     ConnectionUser user = edge.shared().access().userOf(client, () -> handshake(connection));
     String bound = settings.encrypted().map(HttpsSettings::host).orElse(settings.host());
-    Session session = session(connection.getIoThread(), client, new LocalEndpoint(node, bound, () -> handshake(connection)), user);
+    Session session =
+        session(
+            connection.getIoThread(),
+            client,
+            new LocalEndpoint(node, bound, () -> handshake(connection)),
+            user);
     RedisConnection opened = new RedisConnection(connection, edge, view, session);
     connections.put(session.id(), opened);
     edge.metrics().statistics().connected();
@@ -199,13 +204,21 @@ public final class RedisEndpoint {
     ConnectionUser user = edge.shared().access().userOf(client, call.user(), commands.readOnly());
     Session session = session(channel.getIoThread(), client, LocalEndpoint.plain(node), user);
     session.noteUser();
-    HttpConnection opened = new HttpConnection(call, edge, session, () -> connections.remove(session.id()));
+    HttpConnection opened =
+        new HttpConnection(call, edge, session, () -> connections.remove(session.id()));
     connections.put(session.id(), opened);
     opened.start(commands);
   }
 
-  private Session session(XnioIoThread thread, InetSocketAddress client, LocalEndpoint node, ConnectionUser user) {
-    return new Session(lastId.incrementAndGet(), client, node, user, new ConnectionMemory(edge.shared(), user), edge.shared().executor(thread));
+  private Session session(
+      XnioIoThread thread, InetSocketAddress client, LocalEndpoint node, ConnectionUser user) {
+    return new Session(
+        lastId.incrementAndGet(),
+        client,
+        node,
+        user,
+        new ConnectionMemory(edge.shared(), user),
+        edge.shared().executor(thread));
   }
 
   private static Optional<SSLSession> handshake(StreamConnection connection) {

@@ -50,7 +50,8 @@ class ConsoleFilesTest {
         }
       }
     }
-    assertThat(loaded.keySet()).contains("/console/console.css", "/console/record.js", "/console/types.js");
+    assertThat(loaded.keySet())
+        .contains("/console/console.css", "/console/record.js", "/console/types.js");
     assertThat(loaded.values().stream().mapToInt(String::length).sum()).isLessThan(BYTES_MAX);
     loaded.forEach(
         (path, text) ->

@@ -34,6 +34,7 @@ public final class TestServer implements AutoCloseable {
   private static final Duration PATIENCE = Duration.ofSeconds(10);
 
   public final FakeKvStore store = new FakeKvStore();
+  public final InMemoryRedis redis = new InMemoryRedis();
   final FakeTreeStore trees = new FakeTreeStore();
   final FakeCacheStore cache = new FakeCacheStore();
   public final FakeAdmin admin = new FakeAdmin();
@@ -71,7 +72,7 @@ public final class TestServer implements AutoCloseable {
                     },
                     changes,
                     changes.events(),
-                    new InMemoryRedis())),
+                    redis)),
             admin,
             registry);
     endpoint.start();
@@ -173,7 +174,7 @@ public final class TestServer implements AutoCloseable {
   }
 
   /** Waits for {@code condition}, at most ten seconds. */
-  static void await(String what, BooleanSupplier condition) {
+  public static void await(String what, BooleanSupplier condition) {
     long end = System.nanoTime() + PATIENCE.toNanos();
     while (!condition.getAsBoolean()) {
       if (System.nanoTime() > end) {

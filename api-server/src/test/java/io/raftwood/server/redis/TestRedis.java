@@ -45,7 +45,18 @@ final class TestRedis implements AutoCloseable {
   private TestRedis(
       HttpSettings settings, Optional<HttpsSettings> encrypted, Optional<RedisStore> real)
       throws IOException {
-    http = new TestServer(settings);
+    this(new TestServer(settings), encrypted, real);
+  }
+
+  /** Over the real state machines, which {@link #http} serves too. */
+  static TestRedis inMemory(HttpSettings settings) throws IOException {
+    TestServer http = new TestServer(settings);
+    return new TestRedis(http, Optional.empty(), Optional.of(http.redis));
+  }
+
+  private TestRedis(TestServer http, Optional<HttpsSettings> encrypted, Optional<RedisStore> real)
+      throws IOException {
+    this.http = http;
     InMemoryRedis data =
         real.filter(InMemoryRedis.class::isInstance)
             .map(InMemoryRedis.class::cast)

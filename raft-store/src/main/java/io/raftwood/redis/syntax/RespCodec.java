@@ -33,6 +33,23 @@ public final class RespCodec {
 
   /** The replies to {@code calls}, which are all sent before the first reply is read. */
   public List<RedisReply> call(List<List<Bytes>> calls) throws IOException {
+    send(calls);
+    return replies(calls.size(), 0);
+  }
+
+  /** {@code calls} as they are sent. */
+  public static Bytes encode(List<List<Bytes>> calls) throws IOException {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    new RespCodec(InputStream.nullInputStream(), bytes).send(calls);
+    return Bytes.wrap(bytes.toByteArray());
+  }
+
+  /** The first {@code count} replies of {@code in}. */
+  public static List<RedisReply> decode(InputStream in, int count) throws IOException {
+    return new RespCodec(in, OutputStream.nullOutputStream()).replies(count, 0);
+  }
+
+  private void send(List<List<Bytes>> calls) throws IOException {
     for (List<Bytes> words : calls) {
       writeLine("*" + words.size());
       for (Bytes word : words) {
@@ -42,7 +59,6 @@ public final class RespCodec {
       }
     }
     out.flush();
-    return replies(calls.size(), 0);
   }
 
   private void writeLine(String text) throws IOException {

@@ -57,7 +57,8 @@ public final class ConnectionUser {
 
   /** Whether everything that is open to {@code role} is open here. */
   public boolean may(Role role) {
-    return (!readOnly || role == Role.READ) && (!asked || current().filter(known -> known.may(role)).isPresent());
+    return (!readOnly || role == Role.READ)
+        && (!asked || current().filter(known -> known.may(role)).isPresent());
   }
 
   /** From now on no role but {@link Role#READ} counts, whoever logs in. */

@@ -1,6 +1,5 @@
 package io.raftwood.server.http.call;
 
-import org.xnio.channels.ConnectedChannel;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.raft.Bundle;
 import io.raftwood.raft.Deadline;
@@ -10,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
+import org.xnio.channels.ConnectedChannel;
 
 /** A request as an endpoint sees it. Confined to the I/O thread. */
 public interface ApiExchange {

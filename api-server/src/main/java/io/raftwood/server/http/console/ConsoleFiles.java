@@ -29,21 +29,21 @@ public final class ConsoleFiles {
           "bytes.js",
           "changes.js",
           "command.js",
-"dom.js",
-"groups.js",
-"hierarchy.js",
+          "dom.js",
+          "groups.js",
+          "hierarchy.js",
           "keys.js",
           "nodes.js",
-"object.js",
+          "object.js",
           "overview.js",
           "people.js",
           "record.js",
-"redis.js",
+          "redis.js",
           "screen.js",
           "slow.js",
           "tables.js",
           "trees.js",
-"types.js");
+          "types.js");
 
   /** The endpoints. */
   public List<Route> routes() {

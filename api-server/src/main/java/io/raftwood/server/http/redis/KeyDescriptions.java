@@ -114,7 +114,9 @@ final class KeyDescriptions {
             .put("type", key.type())
             .put("size", size)
             .put("revision", key.revision());
-    return key.millisLeft() < 0 ? json : json.put("ttl", Math.floorDiv(key.millisLeft() - 1, 1000) + 1);
+    return key.millisLeft() < 0
+        ? json
+        : json.put("ttl", Math.floorDiv(key.millisLeft() - 1, 1000) + 1);
   }
 
   /** 0 for an error: the key has changed its type between two reads. */

@@ -105,10 +105,10 @@ public final class RedisKeysHandler {
   }
 
   private static GlobPattern pattern(RawQuery query) {
-      return PARAMETERS
-          .decoded(query, "match", KvLimits.KEY_BYTES_MAX)
-          .map(GlobPattern::new)
-          .orElse(GlobPattern.ALL);
+    return PARAMETERS
+        .decoded(query, "match", KvLimits.KEY_BYTES_MAX)
+        .map(GlobPattern::new)
+        .orElse(GlobPattern.ALL);
   }
 
   private CompletableFuture<Reply> page(

@@ -1,0 +1,185 @@
+package io.raftwood.cli.kv;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.cli.client.RequestFlags;
+import io.raftwood.cli.client.Target;
+import io.raftwood.cli.command.CommandFailedException;
+import io.raftwood.cli.command.ExitCode;
+import io.raftwood.cli.command.LimitOption;
+import io.raftwood.cli.command.StandardStreams;
+import io.raftwood.cli.text.Cell;
+import io.raftwood.redis.RedisReply;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code raftwood kv redis}. */
+@Command(
+    name = "redis",
+    mixinStandardHelpOptions = true,
+    addMethodSubcommands = false,
+    synopsisSubcommandLabel = "COMMAND",
+    description =
+        "Lists, shows and deletes keys as Redis clients see them: of every type, in any database.",
+    footerHeading = "%nExamples:%n",
+    footer = {
+      "  raftwood kv redis keys --match 'cart:*' --type hash",
+      "  raftwood kv redis get cart:1",
+      "  raftwood kv redis del --db 1 --prefix cache:",
+      "",
+      "Exit codes: see 'raftwood kv --help'."
+    })
+final class KvRedisCommand extends RecordCommands {
+  private static final int DATABASE_MAX = 15;
+
+  /** The types of Redis, as {@code TYPE} calls them. */
+  enum Type {
+    string,
+    hash,
+    list,
+    set,
+    zset,
+    stream
+  }
+
+  /** Options of these commands. */
+  static final class DatabaseOptions extends RequestFlags {
+    @Option(names = "--db", paramLabel = "N", description = "The database, 0..15 (default: 0).")
+    private int database;
+  }
+
+  KvRedisCommand(StandardStreams streams) {
+    super(streams, new KvRefusals());
+  }
+
+  @Command(
+      name = "keys",
+      mixinStandardHelpOptions = true,
+      description = "Lists keys in no particular order, with type, size and remaining seconds.",
+      footer = {"", "The size is the number of elements, or the bytes of a string."})
+  int keys(
+      @Mixin DatabaseOptions options,
+      @Option(names = "--prefix", paramLabel = "P", description = "Only keys that begin with P.")
+          Optional<String> prefix,
+      @Option(
+              names = "--match",
+              paramLabel = "PATTERN",
+              description = "Only keys that match this pattern of SCAN.")
+          Optional<String> match,
+      @Option(
+              names = "--type",
+              paramLabel = "TYPE",
+              description = "Only keys of this type: ${COMPLETION-CANDIDATES}.")
+          Optional<Type> type,
+      @Mixin LimitOption limit) {
+    if (prefix.isPresent() && match.isPresent()) {
+      throw CommandFailedException.usage("give either --prefix or --match, not both");
+    }
+    Bytes pattern =
+        match
+            .map(text -> options.bytes("--match", text))
+            .orElseGet(() -> RedisKeys.beginningWith(options.anyBytes(prefix.orElse(""))));
+    KvSession session = session(options);
+    long[] left = {limit.most()};
+    database(session, options)
+        .scan(
+            pattern,
+            type.map(Type::name).orElse(""),
+            true,
+            page -> {
+              left[0] -=
+                  print(session, page.keys().stream().map(KvRedisCommand::row).toList(), left[0]);
+              return left[0] > 0;
+            });
+    return ExitCode.OK;
+  }
+
+  private static List<Cell> row(RedisKeys.Key key) {
+    return List.of(
+        Cell.of("key", key.name()),
+        Cell.word("type", key.type()),
+        Cell.of("size", key.size()),
+        key.ttl().isPresent() ? Cell.of("ttl", key.ttl().getAsLong()) : Cell.none("ttl"));
+  }
+
+  private static int print(KvSession session, List<List<Cell>> rows, long most) {
+    rows.stream().limit(most).forEach(session::row);
+    session.end();
+    return rows.size();
+  }
+
+  @Command(
+      name = "get",
+      mixinStandardHelpOptions = true,
+      description = {
+        "Prints a string, or the elements of any other type, one on each line.",
+        "Elements are read page by page, so concurrent writes can cause some to be skipped or repeated."
+      },
+      footer = {"", "Exit code 7 if there is no such key."})
+  int get(
+      @Mixin DatabaseOptions options,
+      @Parameters(paramLabel = KEY) String key,
+      @Mixin LimitOption limit) {
+    Bytes name = options.bytes(KEY, key);
+    long left = limit.most();
+    KvSession session = session(options);
+    RedisKeys keys = database(session, options);
+    RedisKeys.Key found = keys.describe(name).orElseThrow(() -> missing(name, options));
+    if (found.type().equals(Type.string.name())) {
+      if (RedisKeys.checked(keys.read(List.of(Bytes.utf8("GET"), name)))
+          instanceof RedisReply.Bulk string) {
+        return session.one(Cell.of("value", string.value()));
+      }
+      throw missing(name, options);
+    }
+    RedisElements elements = new RedisElements(keys, found);
+    while (left > 0 && elements.hasNext()) {
+      left -= print(session, elements.next(), left);
+    }
+    return ExitCode.OK;
+  }
+
+  @Command(
+      name = "del",
+      mixinStandardHelpOptions = true,
+      description = "Deletes each KEY, whatever its type, and prints how many existed.",
+      footer = {"", "Exit code 7 if any of the keys did not exist."})
+  int del(
+      @Mixin DatabaseOptions options,
+      @Mixin PrefixOptions many,
+      @Parameters(paramLabel = KEY, arity = "0..*") List<String> given) {
+    if (many.isGiven() == (given != null)) {
+      throw CommandFailedException.usage("give either a KEY or --prefix P");
+    }
+    KvSession session = session(options);
+    RedisKeys keys = database(session, options);
+    if (many.isGiven()) {
+      Bytes pattern = RedisKeys.beginningWith(many.start(options));
+      long count = keys.count(pattern, "");
+      many.confirm(session, count, KvTarget.keysWith(many.start(options)).text(), streams.in());
+      return session.total("deleted", count == 0 ? 0 : keys.deleteAll(pattern, ""));
+    }
+    List<Bytes> names = given.stream().map(key -> options.bytes(KEY, key)).distinct().toList();
+    int deleted = keys.delete(names);
+    session.total("deleted", deleted);
+    return deleted == names.size() ? ExitCode.OK : ExitCode.NOT_FOUND;
+  }
+
+  private static RedisKeys database(KvSession session, DatabaseOptions options) {
+    if (options.database < 0 || options.database > DATABASE_MAX) {
+      throw CommandFailedException.usage("--db: " + options.database + " is not within 0..15");
+    }
+    return new RedisKeys(session::send, options.database);
+  }
+
+  private static CommandFailedException missing(Bytes name, DatabaseOptions options) {
+    return new CommandFailedException(
+        ExitCode.NOT_FOUND,
+        "not-found",
+        "key %1$s does not exist in database %2$d; 'raftwood kv redis keys --db %2$d' shows what exists"
+            .formatted(Target.quoted(name), options.database));
+  }
+}

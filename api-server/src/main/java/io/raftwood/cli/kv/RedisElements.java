@@ -1,0 +1,110 @@
+package io.raftwood.cli.kv;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.cli.text.Cell;
+import io.raftwood.redis.RedisReply;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Reads the elements of a Redis object page by page, as rows. For one thread. */
+final class RedisElements {
+  private static final int PAGE = 500;
+
+  private final RedisKeys keys;
+  private final RedisKeys.Key key;
+  private int count = PAGE;
+  private long index;
+  private String cursor = "0";
+  private String from = "-";
+  private boolean more = true;
+
+  RedisElements(RedisKeys keys, RedisKeys.Key key) {
+    this.keys = keys;
+    this.key = key;
+  }
+
+  boolean hasNext() {
+    return more;
+  }
+
+  /** The next rows, perhaps none. */
+  List<List<Cell>> next() {
+    RedisReply reply = keys.read(command());
+    while (count > 1 && reply instanceof RedisReply.Error error && error.code().equals("ERR")) {
+      // The elements may be too long together for one reply.
+      count = Math.max(1, count / 10);
+      reply = keys.read(command());
+    }
+    List<RedisReply> parts = parts(RedisKeys.checked(reply));
+    return switch (key.type()) {
+      case "hash" -> rows(scanned(parts), "field", "value");
+      case "set" -> rows(scanned(parts), "member");
+      case "zset" -> advanced(rows(parts, "member", "score"));
+      case "list" -> advanced(rows(parts, "value"));
+      default -> entries(parts);
+    };
+  }
+
+  private List<Bytes> command() {
+    String last = "" + (index + count - 1);
+    return switch (key.type()) {
+      case "hash" -> command("HSCAN", cursor, "COUNT", "" + count);
+      case "set" -> command("SSCAN", cursor, "COUNT", "" + count);
+      case "zset" -> command("ZRANGE", "" + index, last, "WITHSCORES");
+      case "list" -> command("LRANGE", "" + index, last);
+      default -> command("XRANGE", from, "+", "COUNT", "" + count);
+    };
+  }
+
+  private List<Bytes> command(String name, String... arguments) {
+    return Stream.concat(
+            Stream.of(Bytes.utf8(name), key.name()), Stream.of(arguments).map(Bytes::utf8))
+        .toList();
+  }
+
+  private List<RedisReply> scanned(List<RedisReply> parts) {
+    cursor = bytes(parts.get(0)).toUtf8();
+    more = !cursor.equals("0");
+    return parts(parts.get(1));
+  }
+
+  private List<List<Cell>> advanced(List<List<Cell>> rows) {
+    index += rows.size();
+    more = rows.size() == count;
+    return rows;
+  }
+
+  private List<List<Cell>> entries(List<RedisReply> entries) {
+    List<List<Cell>> rows = new ArrayList<>();
+    for (RedisReply entry : entries) {
+      Bytes id = bytes(parts(entry).get(0));
+      from = "(" + id.toUtf8();
+      for (List<Cell> pair : rows(parts(parts(entry).get(1)), "field", "value")) {
+        rows.add(List.of(Cell.of("id", id), pair.get(0), pair.get(1)));
+      }
+    }
+    more = entries.size() == count;
+    return rows;
+  }
+
+  private static List<List<Cell>> rows(List<RedisReply> flat, String... columns) {
+    List<List<Cell>> rows = new ArrayList<>();
+    for (int at = 0; at < flat.size(); at += columns.length) {
+      List<Cell> row = new ArrayList<>();
+      for (String column : columns) {
+        row.add(Cell.of(column, bytes(flat.get(at + row.size()))));
+      }
+      rows.add(row);
+    }
+    return rows;
+  }
+
+  private static List<RedisReply> parts(RedisReply array) {
+    return ((RedisReply.Array) array).replies();
+  }
+
+  private static Bytes bytes(RedisReply bulk) {
+    return ((RedisReply.Bulk) RedisKeys.checked(bulk)).value();
+  }
+}

@@ -1,0 +1,82 @@
+package io.raftwood.cli.kv;
+
+import com.alibaba.fastjson2.JSONException;
+import io.raftwood.bytes.Bytes;
+import io.raftwood.cli.client.Target;
+import io.raftwood.cli.command.CommandFailedException;
+import io.raftwood.cli.command.Plural;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/**
+ * Tells of the Redis objects that a command on records has passed over. If the node cannot say,
+ * because it is older or the user may not read, the command ends as it would without.
+ */
+record RedisRemarks(KvSession session) {
+  /** {@code failure}, with a message that says so if {@code key} is missing for being an object. */
+  CommandFailedException explained(CommandFailedException failure, Bytes key) {
+    return failure.token().equals("not-found")
+        ? whatIs(key)
+            .map(text -> new CommandFailedException(failure.exitCode(), failure.token(), text))
+            .orElse(failure)
+        : failure;
+  }
+
+  /** What {@code key} is, if it is an object. */
+  Optional<String> whatIs(Bytes key) {
+    return quietly(() -> keys().describe(key))
+        .filter(found -> !found.type().equals("string"))
+        .map(
+            found ->
+                ("key %1$s is a Redis %2$s; 'raftwood kv redis get %3$s' shows it," + " and 'raftwood kv redis del %3$s' deletes it")
+                    .formatted(
+                        Target.quoted(key),
+                        found.type().replace("zset", "sorted set"),
+                        Target.argument(key)));
+  }
+
+  /** After a listing. One step of a scan must do, however many objects there are. */
+  void notListed(Bytes prefix) {
+    String option = prefix.isEmpty() ? "" : " --prefix " + Target.argument(prefix);
+    Predicate<RedisKeys.Page> remark =
+        first -> {
+          if (!first.keys().isEmpty() || !first.last()) {
+            session.warn(
+                "raftwood: Redis objects, such as hashes, are not included; 'raftwood kv redis keys"
+                    + option
+                    + "' lists all types");
+          }
+          return false;
+        };
+    quietly(
+        () -> {
+          keys().scan(RedisKeys.beginningWith(prefix), RedisKeys.OBJECT, false, remark);
+          return Optional.empty();
+        });
+  }
+
+  /** After a deletion by prefix. */
+  void notDeleted(Bytes prefix) {
+    quietly(() -> Optional.of(keys().count(RedisKeys.beginningWith(prefix), RedisKeys.OBJECT)))
+        .filter(count -> count > 0)
+        .ifPresent(
+            count ->
+                session.warn(
+                    "raftwood: left "
+                        + Plural.of(count, "Redis object")
+                        + " with this prefix; --objects deletes those too"));
+  }
+
+  private RedisKeys keys() {
+    return new RedisKeys(session::sendOnce, 0);
+  }
+
+  private static <T> Optional<T> quietly(Supplier<Optional<T>> question) {
+    try {
+      return question.get();
+    } catch (CommandFailedException | JSONException e) {
+      return Optional.empty();
+    }
+  }
+}
