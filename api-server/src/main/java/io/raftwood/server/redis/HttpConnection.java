@@ -98,6 +98,8 @@ final class HttpConnection implements ClientConnection, LongRequestListener {
       response.abort();
     } else if (draining && !leaving) {
       leave();
+    } else if (session.listens()) {
+      proceed();
     }
   }
 
@@ -110,6 +112,7 @@ final class HttpConnection implements ClientConnection, LongRequestListener {
   public void over() {
     over = true;
     session.end();
+    session.subscriptions().clear();
     session.memory().close();
     calls.untaken().close();
     ended.run();
