@@ -14,7 +14,6 @@ import io.raftwood.server.redis.RedisSettings;
 import io.raftwood.server.replica.GroupMachines;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;

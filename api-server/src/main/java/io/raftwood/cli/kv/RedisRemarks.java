@@ -29,7 +29,8 @@ record RedisRemarks(KvSession session) {
         .filter(found -> !found.type().equals("string"))
         .map(
             found ->
-                ("key %1$s is a Redis %2$s; 'raftwood kv redis get %3$s' shows it," + " and 'raftwood kv redis del %3$s' deletes it")
+                ("key %1$s is a Redis %2$s; 'raftwood kv redis get %3$s' shows it,"
+                        + " and 'raftwood kv redis del %3$s' deletes it")
                     .formatted(
                         Target.quoted(key),
                         found.type().replace("zset", "sorted set"),

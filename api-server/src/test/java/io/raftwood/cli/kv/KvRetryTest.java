@@ -87,7 +87,9 @@ class KvRetryTest {
     String other = answering(200, "");
     CliRun run = CliRun.of("kv", "del", "k", "-e", no + "," + other);
     assertThat(run.exitCode()).isEqualTo(7);
-    assertThat(seen).hasSize(1);
+    assertThat(seen)
+        .extracting(line -> line.split(" ", -1)[1])
+        .containsExactly("/del?key=k", "/redis/describe?db=0");
   }
 
   @Test
