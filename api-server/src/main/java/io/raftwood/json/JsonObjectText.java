@@ -67,6 +67,26 @@ public final class JsonObjectText {
     return members;
   }
 
+  /**
+   * The members of each object in {@code array}, a member that this class has read.
+   *
+   * @throws MalformedJsonException when it is no array of objects
+   */
+  public static List<List<JsonMember>> objects(JsonMember array) {
+    JsonObjectText reader = new JsonObjectText(array.utf8(), 0, array.utf8().length());
+    if (array.kind() != Kind.NESTED || reader.next() != '[') {
+      throw new MalformedJsonException(array.name() + " is not an array");
+    }
+    List<List<JsonMember>> objects = new ArrayList<>();
+    for (char after = reader.ahead(); after != ']'; after = reader.next()) {
+      if (reader.next() != '{') {
+        throw new MalformedJsonException(array.name() + " is not an array of objects");
+      }
+      objects.add(reader.object(1));
+    }
+    return objects;
+  }
+
   private static MalformedJsonException notAnObject() {
     return new MalformedJsonException("not a JSON object");
   }

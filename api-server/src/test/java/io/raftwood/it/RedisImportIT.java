@@ -88,11 +88,20 @@ class RedisImportIT {
     source("LTRIM thousands 0 1999", "PEXPIRE list 9876543");
     assertAllArrives("15 keys written, 0 kept as they were, 0 gone meanwhile, 0 left out");
     assertThat(directory).isDirectoryNotContaining("glob:**/state*");
+
+    source("FLUSHALL");
+    fill("'XADD', 'x', '1-' .. i + 1, 'f', i, 'f', ''");
+    source(StreamSample.WRITES.toArray(String[]::new));
+    assertThat(run(0)).contains("2 keys written");
+    for (String call : StreamSample.PROBES) {
+      assertThat(target(call)).as(call).isEqualTo(send(port, call + "\r\n", 1));
+    }
   }
 
   @Test
   void whatCannotBeTakenIsNamedAndNoPartOfItStays() throws IOException {
-    source("SET good v", "XADD x * f v", "SELECT 3", "SET other v");
+    source("SET good v", "XADD x * f v", "XGROUP CREATE x " + "g".repeat(1025) + " 0");
+    source("SELECT 3", "SET other v");
     source("SETRANGE long " + KvLimits.FIRST_VALUE_BYTES_MAX + " v");
     ask(port, "MSET", "", "v", "k".repeat(KvLimits.KEY_BYTES_MAX + 1), "v");
     ask(port, "HSET", "hash", "a", "v", "b", "v".repeat(KvLimits.FIRST_VALUE_BYTES_MAX + 1));
@@ -103,7 +112,7 @@ class RedisImportIT {
         .contains(
             "1 key written",
             "7 left out",
-            "1 key ('x'): Raftwood has no type stream",
+            "1 key ('x'): the stream has a group or consumer with too long a name",
             "1 key of database 3")
         .containsPattern("2 keys .*name is empty or too long")
         .containsPattern("4 keys .*value or element is too long");

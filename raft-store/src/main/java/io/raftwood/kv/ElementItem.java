@@ -7,14 +7,14 @@ import io.raftwood.bytes.MalformedBytesException;
 
 /**
  * An element of an object, with all that is known of the object, as backups, exports and imports
- * carry it; byte by byte in {@code docs/formats.md}. An object has no item of its own, since none
- * is without elements.
+ * carry it; byte by byte in {@code docs/formats.md}. An object has no item of its own, since each
+ * has an element, or the counters of a stream.
  *
  * @param object its name
  * @param created its group's revision when it was made: tells it from others that had its name
  * @param modRevision its group's revision at the last write
  * @param expiryMillis replicated time from which on it counts as absent; 0 = never
- * @param element of a list a {@link ListIndex}
+ * @param element of a list a {@link ListIndex}; of a stream, with the value, a {@link StreamPart}
  * @param value of a set's member empty, of a sorted set's member a {@link ScoreValue}
  */
 public record ElementItem(
@@ -98,8 +98,17 @@ public record ElementItem(
       case SET -> value.isEmpty();
       case SORTED_SET -> value.length() == Double.BYTES && isScore(value);
       case LIST -> ListIndex.isOne(element) && value.length() <= KvLimits.LIST_ELEMENT_BYTES_MAX;
-      case STREAM -> false;
+      case STREAM -> isStreamPart();
     };
+  }
+
+  private boolean isStreamPart() {
+    try {
+      StreamPart.decode(element, value);
+      return true;
+    } catch (MalformedBytesException e) {
+      return false;
+    }
   }
 
   /** Whether it is a number as it is stored: there is one zero. */

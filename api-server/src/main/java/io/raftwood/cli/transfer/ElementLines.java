@@ -21,6 +21,9 @@ final class ElementLines {
   private ElementLines() {}
 
   static String of(int database, ElementItem item) {
+    if (item.type() == ObjectType.STREAM) {
+      return StreamLines.of(database, item);
+    }
     JsonWriter line = ItemLines.begin(ELEMENT, database).put("type", item.type().word());
     line.put("key", item.object());
     if (item.type() == ObjectType.LIST) {

@@ -13,9 +13,11 @@ import io.raftwood.kv.ObjectType;
 import io.raftwood.kv.RecordId;
 import io.raftwood.kv.RecordItem;
 import io.raftwood.kv.RecordKind;
+import io.raftwood.kv.StreamPart;
 import io.raftwood.tree.model.TreeLimits;
 import java.math.BigDecimal;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -106,7 +108,7 @@ final class ExportedLine {
       return sink -> sink.entry(tree, key, value);
     }
     int database = database();
-    if (kind.equals(ElementLines.ELEMENT)) {
+    if (kind.equals(ElementLines.ELEMENT) || StreamLines.MEMBERS.containsKey(kind)) {
       ElementItem element = element();
       return sink -> sink.element(database, element);
     }
@@ -116,10 +118,14 @@ final class ExportedLine {
 
   /** A member that nobody reads may be one that was misspelled. */
   private void requireKnown() {
-    Set<String> known = MEMBERS.get(kind);
+    Set<String> known = MEMBERS.getOrDefault(kind, StreamLines.MEMBERS.get(kind));
     if (known == null) {
       throw new MalformedJsonException("kind '" + PrintableBytes.escaped(kind) + "' is unknown");
     }
+    requireOnly(known);
+  }
+
+  private void requireOnly(Set<String> known) {
     for (String name : members.keySet()) {
       String plain =
           name.endsWith(BASE64_SUFFIX)
@@ -151,6 +157,9 @@ final class ExportedLine {
 
   /** The element of an object that it is. */
   ElementItem element() {
+    if (StreamLines.MEMBERS.containsKey(kind)) {
+      return partOfStream();
+    }
     String word = said("type").orElseThrow(() -> missing("type"));
     ObjectType type =
         ObjectType.of(word)
@@ -170,9 +179,28 @@ final class ExportedLine {
           case SET -> Bytes.EMPTY;
           case SORTED_SET -> ElementLines.score(said("score").orElseThrow(() -> missing("score")));
           case LIST -> bytes("value", 0, KvLimits.LIST_ELEMENT_BYTES_MAX);
-          case STREAM -> throw new MalformedJsonException("type " + word + " is unknown");
+          case STREAM -> throw new MalformedJsonException("a stream has lines of its own kinds");
         };
     return new ElementItem(type, key, 0, 0, expires, element, value);
+  }
+
+  private ElementItem partOfStream() {
+    Bytes key = bytes("key", 1, KvLimits.KEY_BYTES_MAX);
+    long expires = whole("expires", 0, Long.MAX_VALUE).orElse(0L);
+    StreamPart part = StreamLines.read(kind, this);
+    return new ElementItem(
+        ObjectType.STREAM, key, 0, 0, expires, part.place().encode(), part.value());
+  }
+
+  /** The objects in the array {@code name}, which have no other members than {@code known}. */
+  List<ExportedLine> objects(String name, Set<String> known) {
+    JsonMember array = Optional.ofNullable(members.get(name)).orElseThrow(() -> missing(name));
+    List<ExportedLine> objects =
+        JsonObjectText.objects(array).stream()
+            .map(object -> new ExportedLine(kind, JsonMember.byName(object)))
+            .toList();
+    objects.forEach(object -> object.requireOnly(known));
+    return objects;
   }
 
   private RecordId id() {
@@ -240,7 +268,7 @@ final class ExportedLine {
     return bytes;
   }
 
-  private Bytes bytes(String name, int least, int most) {
+  Bytes bytes(String name, int least, int most) {
     Optional<String> plain = said(name);
     Optional<String> base64 = said(name + BASE64_SUFFIX);
     if (plain.isPresent() && base64.isPresent()) {
@@ -269,7 +297,7 @@ final class ExportedLine {
   }
 
   /** A whole number, however it is written: some programs say 3.0, or "3" in quotes. */
-  private Optional<Long> whole(String name, long least, long most) {
+  Optional<Long> whole(String name, long least, long most) {
     return said(name)
         .map(
             text ->

@@ -203,7 +203,8 @@ public final class ImportCommand implements Callable<Integer> {
           ExitCode.FAILED,
           "rejected "
               + Plural.of(sink.refused(), "record")
-              + ": a table of the same name is of another kind here, or a list lacks the elements before");
+              + ": a table of the same name is of another kind here, a list lacks the elements before,"
+              + " or a stream lacks the group");
     }
     return ExitCode.OK;
   }

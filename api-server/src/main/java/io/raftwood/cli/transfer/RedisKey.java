@@ -38,7 +38,11 @@ record RedisKey(Bytes name, Optional<ObjectType> type, long elements, long bytes
 
   /** Whether it is read in several pieces. */
   boolean isLarge() {
-    return type.isPresent() ? elements >= pieceElements() : bytes > budget;
+    return type.isPresent() ? isStream() || elements >= pieceElements() : bytes > budget;
+  }
+
+  boolean isStream() {
+    return type.equals(Optional.of(ObjectType.STREAM));
   }
 
   long pieceElements() {

@@ -4,6 +4,7 @@ import static io.raftwood.cli.transfer.RedisSource.call;
 
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
+import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.cli.text.PrintableBytes;
 import io.raftwood.cli.transfer.RedisKey.Piece;
 import io.raftwood.kv.KvLimits;
@@ -48,6 +49,9 @@ final class RedisReads {
   private final boolean saysMoments;
   private final boolean fieldsExpire;
   private boolean refusesMulti;
+
+  /** How far the stream that is watched has been read. */
+  private Optional<RedisStreamReads> stream = Optional.empty();
 
   RedisReads(
       RedisSource source,
@@ -105,8 +109,7 @@ final class RedisReads {
         continue;
       }
       String word = source.text(reply);
-      Optional<ObjectType> type =
-          ObjectType.of(word).filter(one -> one != ObjectType.STREAM).filter(wanted);
+      Optional<ObjectType> type = ObjectType.of(word).filter(wanted);
       if (type.isPresent() || word.equals("string")) {
         types.put(name, type);
       } else if (word.equals("none")) {
@@ -238,6 +241,12 @@ final class RedisReads {
 
   /** A piece of the key that is watched. */
   Optional<Piece> at(RedisKey key, String cursor) {
+    if (key.isStream()) {
+      if (cursor.equals(FIRST_CURSOR)) {
+        stream = Optional.of(new RedisStreamReads(source, key));
+      }
+      return pieceOfStream(key, stream.orElseThrow());
+    }
     Optional<Piece> piece =
         piece(key, cursor, headroom.pipeline(List.of(expiry(key), reading(key, cursor))));
     return withLastingFields(piece.stream().toList()).stream().findFirst();
@@ -259,10 +268,7 @@ final class RedisReads {
         || source.number(expiry) == ABSENT) {
       return Optional.empty();
     }
-    long said = source.number(expiry);
-    long moment = said == NO_EXPIRY ? 0 : said + (saysMoments ? 0 : System.currentTimeMillis());
-    // The sum overflows for the last moments that there are.
-    long expiryMillis = moment < 0 ? Long.MAX_VALUE : moment;
+    long expiryMillis = expiryMillis(source.number(expiry));
     if (key.type().isEmpty()) {
       return Optional.of(
           new Piece(key, expiryMillis, FIRST_CURSOR, Map.of(Bytes.EMPTY, source.bytes(content))));
@@ -273,6 +279,35 @@ final class RedisReads {
     }
     return values(key, source.parts(page.get(1)))
         .map(values -> new Piece(key, expiryMillis, source.text(page.get(0)), values));
+  }
+
+  private long expiryMillis(long said) {
+    long moment = said == NO_EXPIRY ? 0 : said + (saysMoments ? 0 : System.currentTimeMillis());
+    // The sum overflows for the last moments that there are.
+    return moment < 0 ? Long.MAX_VALUE : moment;
+  }
+
+  private Optional<Piece> pieceOfStream(RedisKey key, RedisStreamReads reads) {
+    Iterator<RedisReply> replies = headroom.pipeline(List.of(expiry(key), reads.call()));
+    RedisReply expiry = replies.next();
+    RedisReply content = replies.next();
+    if (isRefused(key.name(), content) || source.number(expiry) == ABSENT) {
+      return Optional.empty();
+    }
+    try {
+      return reads
+          .take(content)
+          .map(
+              parts -> {
+                Map<Bytes, Bytes> values = new LinkedHashMap<>();
+                parts.forEach(part -> values.put(part.place().encode(), part.value()));
+                String next = reads.isDone() ? FIRST_CURSOR : "more";
+                return new Piece(key, expiryMillis(source.number(expiry)), next, values);
+              });
+    } catch (MalformedBytesException e) {
+      position.leftOut(key.name(), "the stream has " + e.getMessage());
+      return Optional.empty();
+    }
   }
 
   /** The cursor of a list is the index of its next element. */

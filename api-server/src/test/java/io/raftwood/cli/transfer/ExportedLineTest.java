@@ -13,6 +13,8 @@ import io.raftwood.kv.ObjectType;
 import io.raftwood.kv.RecordId;
 import io.raftwood.kv.RecordItem;
 import io.raftwood.kv.ScoreValue;
+import io.raftwood.kv.StreamId;
+import io.raftwood.kv.StreamPart;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -93,6 +95,44 @@ class ExportedLineTest {
     }
   }
 
+  @Test
+  void partsOfStreamsAreReadBackToo() {
+    Bytes binary = Bytes.of(0xff, 0);
+    StreamId id = new StreamId(-1, 7);
+    for (StreamPart part :
+        List.of(
+            new StreamPart.Counters(StreamId.MAX, id, Long.MAX_VALUE),
+            new StreamPart.Entry(id, List.of(binary, Bytes.EMPTY, binary, Bytes.utf8("\"]"))),
+            new StreamPart.Group(Bytes.EMPTY, StreamId.MIN, StreamPart.UNKNOWN),
+            new StreamPart.Group(binary, id, 3),
+            new StreamPart.Consumer(binary, binary, 5),
+            new StreamPart.Pending(binary, id, Bytes.EMPTY, 5, 0))) {
+      ElementItem item =
+          new ElementItem(ObjectType.STREAM, binary, 0, 0, 9, part.place().encode(), part.value());
+      assertThat(ExportedLine.of(ElementLines.of(0, item)).element()).isEqualTo(item);
+    }
+  }
+
+  @Test
+  void anEntryOfAStreamNeedsAnIdAndFields() {
+    String line = "{'kind':'stream-entry','key':'s','id':'%s','fields':%s}";
+    String one = "[ {'name':'f','value':'v'} ]";
+    assertThat(ExportedLine.of(line.formatted("1", one).replace('\'', '"')).element().value())
+        .isEqualTo(Bytes.fromHex("0201660176"));
+    for (String wrong :
+        List.of(
+            line.formatted("0-0", one),
+            line.formatted("*", one),
+            line.formatted("1", "[]"),
+            line.formatted("1", "'['"),
+            line.formatted("1", "['f','v']"),
+            line.formatted("1", "[{'name':'f'}]"),
+            line.formatted("1", "[{'name':'f','value':'v','ttl':1}]"))) {
+      assertThatThrownBy(() -> ExportedLine.read(wrong.replace('\'', '"')))
+          .isInstanceOf(MalformedJsonException.class);
+    }
+  }
+
   private static long i64(Random random) {
     return random.nextLong() & Long.MAX_VALUE;
   }
@@ -127,7 +167,7 @@ class ExportedLineTest {
         "expires 1e-999999999 is not an integer within 0..9223372036854775807"
       },
       {scored + "1.9}", "score 1.9 is not an integer within"},
-      {"{'kind':'element','type':'list','key':'l','element':'e'}", "type list is unknown"},
+      {"{'kind':'element','type':'list','key':'l','element':'e'}", "there is no index"},
       {"{'kind':'element','type':'hash','key':'h','element':'f'}", "there is no value"},
       {
         "{'kind':'element','type':'zset','key':'z','element':'m','score':'nan'}",

@@ -85,6 +85,7 @@ final class ObjectArchive {
       FoundObject found, Bytes object, Optional<Bytes> last, PageBuilder page) {
     return switch (found.type()) {
       case LIST -> ListArchive.take(new FoundList(found), object, last, page);
+      case STREAM -> StreamArchive.take(found, object, last, page);
       default -> takeElements(found, object, last, page);
     };
   }
@@ -134,6 +135,7 @@ final class ObjectArchive {
       landing =
           switch (item.type()) {
             case LIST -> ListArchive.put(new StoredList(object), rule, item);
+            case STREAM -> StreamArchive.put(new StoredStream(context, object), rule, item);
             default -> putElement(object, rule, item);
           };
     }

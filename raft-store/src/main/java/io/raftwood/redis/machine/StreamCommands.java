@@ -4,6 +4,7 @@ import static io.raftwood.redis.CommandFlag.ALLOWED_WHEN_FULL;
 import static io.raftwood.redis.machine.StreamReplies.number;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.change.EventName;
 import io.raftwood.kv.StreamId;
 import io.raftwood.kv.StreamPart;
 import io.raftwood.kv.StreamPart.Counters;
@@ -110,8 +111,11 @@ final class StreamCommands {
     StreamId id = wanted.get().after(last, Streams.nowMillis(context));
     StoredStream stream = found.orElseGet(() -> Streams.made(context, key));
     stream.append(new Entry(id, fields));
-    trim.apply(stream);
-    stream.head().save();
+    long trimmed = trim.apply(stream);
+    stream.head().save(EventName.XADD);
+    if (trimmed > 0) {
+      stream.head().report(EventName.XTRIM);
+    }
     return StreamReplies.text(id);
   }
 
@@ -138,7 +142,7 @@ final class StreamCommands {
     Optional<StoredStream> stream = Streams.stored(context, key);
     long trimmed = stream.map(trim::apply).orElse(0L);
     if (trimmed > 0) {
-      stream.get().head().save();
+      stream.get().head().save(EventName.XTRIM);
     }
     return number(trimmed);
   }
@@ -153,7 +157,7 @@ final class StreamCommands {
       deleted += stream.get().delete(id) ? 1 : 0;
     }
     if (deleted > 0) {
-      stream.get().head().save();
+      stream.get().head().save(EventName.XDEL);
     }
     return number(deleted);
   }
@@ -189,7 +193,7 @@ final class StreamCommands {
     stream.count(
         new Counters(
             id, deleted.equals(StreamId.MIN) ? old.maxDeletedId() : deleted, entriesAdded));
-    stream.head().save();
+    stream.head().save(EventName.XSETID);
     return RedisReply.OK;
   }
 

@@ -4,6 +4,7 @@ import static io.raftwood.redis.CommandFlag.ALLOWED_WHEN_FULL;
 import static io.raftwood.redis.machine.StreamReplies.number;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.change.EventName;
 import io.raftwood.kv.StreamId;
 import io.raftwood.kv.StreamPart;
 import io.raftwood.kv.machine.ConsumerGroup;
@@ -85,7 +86,7 @@ final class StreamGroupCommands {
       return new RedisReply.Error("BUSYGROUP", "Consumer Group name already exists");
     }
     stream.create(new StreamPart.Group(name, id, options.entriesRead()));
-    stream.head().save();
+    stream.head().save(EventName.XGROUP_CREATE);
     return RedisReply.OK;
   }
 
@@ -102,6 +103,7 @@ final class StreamGroupCommands {
     group.advance(
         StreamArguments.is(from, '$') ? stream.counters().lastId() : StreamArguments.bound(from, 0),
         options.entriesRead());
+    stream.head().report(EventName.XGROUP_SETID);
     return RedisReply.OK;
   }
 
@@ -110,7 +112,7 @@ final class StreamGroupCommands {
     Optional<ConsumerGroup> group = stream.group(arguments.any());
     if (group.isPresent()) {
       stream.destroy(group.get());
-      stream.head().save();
+      stream.head().save(EventName.XGROUP_DESTROY);
     }
     return number(group.isPresent() ? 1 : 0);
   }
@@ -141,6 +143,7 @@ final class StreamGroupCommands {
     }
     Streams.chargePending(context, pending, consumer.get().name());
     group.remove(consumer.get());
+    stream.head().report(EventName.XGROUP_DELCONSUMER);
     return number(pending);
   }
 

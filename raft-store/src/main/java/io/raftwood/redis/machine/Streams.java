@@ -1,6 +1,7 @@
 package io.raftwood.redis.machine;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.change.EventName;
 import io.raftwood.kv.ObjectType;
 import io.raftwood.kv.machine.FoundStream;
 import io.raftwood.kv.machine.StoredGroup;
@@ -42,7 +43,9 @@ final class Streams {
 
   /** Notes that {@code consumer} is there now, which creates it if it is new. */
   static void see(CommandContext context, StoredStream stream, StoredGroup group, Bytes consumer) {
-    group.see(consumer, nowMillis(context));
+    if (group.see(consumer, nowMillis(context))) {
+      stream.head().report(EventName.XGROUP_CREATECONSUMER);
+    }
   }
 
   /** Takes from the log entry's budget for {@code count} pending entries that are changed. */

@@ -2,21 +2,31 @@ package io.raftwood.redis.machine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftwood.backup.Archive.Landing;
+import io.raftwood.backup.ArchivePage;
+import io.raftwood.backup.RestoreRule;
 import io.raftwood.bytes.Bytes;
+import io.raftwood.change.KeyEvent;
+import io.raftwood.change.PendingChanges;
 import io.raftwood.fixtures.InMemoryRedis;
 import io.raftwood.kv.KvCommand;
 import io.raftwood.kv.KvResult;
 import io.raftwood.kv.StreamPart;
+import io.raftwood.kv.machine.RecordArchive;
+import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.redis.GenericCommand;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.codec.InvocationCodec;
 import io.raftwood.storage.Keyspace;
+import io.raftwood.storage.StorageBatch;
 import io.raftwood.storage.StorageCursor;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -303,8 +313,102 @@ class StreamsTest {
         .isEqualTo(refused);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "xadd s maxlen 3 * f v, xadd xtrim",
+    "xadd s maxlen 4 * f v, xadd",
+    "xtrim s maxlen 0, xtrim",
+    "xtrim s maxlen 3, ''",
+    "xdel s 1-1 1-2 1-3, xdel",
+    "xsetid s 9, xsetid",
+    "xgroup create t g 0 mkstream, xgroup-create",
+    "xgroup setid s g 0, xgroup-setid",
+    "xgroup destroy s g, xgroup-destroy",
+    "xgroup createconsumer s g bob, xgroup-createconsumer",
+    "xgroup delconsumer s g ann, xgroup-delconsumer",
+    "xreadgroup group g bob streams s >, xgroup-createconsumer",
+    "xreadgroup group g ann streams s >, ''",
+    "xautoclaim s g bob 0 0, xgroup-createconsumer",
+    "xack s g 1-1, ''"
+  })
+  void changesAreReportedByTheNamesOfRedis(String call, String events) {
+    add(3);
+    call("xreadgroup group g ann count 1 streams s >");
+    GenericCommand command = (GenericCommand) CommandTable.parse(arguments(call)).orElseThrow();
+    PendingChanges changes = new PendingChanges();
+    new RedisMachine()
+        .apply(
+            new ApplyContext(redis.tablet().newBatch(), 100, redis.clockMillis(), 6, changes),
+            InvocationCodec.encode(command.invocation()));
+
+    assertThat(
+            changes.events().stream()
+                .map(event -> ((KeyEvent) event).name().text())
+                .collect(Collectors.joining(" ")))
+        .isEqualTo(events);
+  }
+
+  private static List<Bytes> items(InMemoryRedis source, int pageBytes) {
+    List<Bytes> items = new ArrayList<>();
+    for (Optional<Bytes> place = Optional.of(Bytes.EMPTY); place.isPresent(); ) {
+      ArchivePage page = new RecordArchive().page(source.tablet(), place.get(), pageBytes);
+      items.addAll(page.items());
+      place = page.next();
+    }
+    return items;
+  }
+
+  private static Landing put(InMemoryRedis target, RestoreRule rule, Bytes item) {
+    StorageBatch batch = target.tablet().newBatch();
+    Landing landing =
+        new RecordArchive().put(new ApplyContext(batch, 1, target.clockMillis(), 6), rule, item);
+    target.tablet().commit(batch);
+    return landing;
+  }
+
   @Test
-  void theRowsAreFixed() throws IOException {
+  void whatIsRestoredIsEqualWhateverThePagesAndHoweverOften() {
+    add(1200);
+    call("xreadgroup group g ann count 20 streams s >");
+    call("xclaim s g bob 0 1-7 idle 500");
+    call("xgroup create s h 1-1190");
+    call("xreadgroup group h cy count 2 streams s >");
+    call("xtrim s maxlen 30");
+    call("xdel s 1-1180");
+    call("xgroup create empty g $ mkstream");
+    List<Bytes> all = items(redis, 1 << 20);
+    assertThat(all).hasSize(1 + 29 + (1 + 2 + 20) + (1 + 1 + 2) + 2).isEqualTo(items(redis, 1));
+    assertThat(all).allMatch(item -> new RecordArchive().level(item) == 6);
+
+    InMemoryRedis target = new InMemoryRedis();
+    for (Landing expected : List.of(Landing.WRITTEN, Landing.KEPT)) {
+      all.forEach(item -> assertThat(put(target, RestoreRule.RESTORE, item)).isEqualTo(expected));
+    }
+    assertThat(items(target, 100)).isEqualTo(all);
+    List<Bytes> whole = arguments("xinfo stream s full count 0");
+    assertThat(target.call(whole)).isEqualTo(redis.call(whole));
+  }
+
+  @Test
+  void anImportInAnyOrderMakesAValidStream() {
+    add(5);
+    call("xreadgroup group g ann count 3 streams s >");
+    List<Bytes> all = items(redis, 1 << 20);
+    Collections.reverse(all);
+    InMemoryRedis target = new InMemoryRedis();
+
+    assertThat(put(target, RestoreRule.IMPORT, all.get(0)))
+        .as("no group")
+        .isEqualTo(Landing.REFUSED);
+    assertThat(target.call("exists", "s")).isEqualTo(new RedisReply.Number(0));
+    all.forEach(item -> put(target, RestoreRule.IMPORT, item));
+    all.forEach(item -> put(target, RestoreRule.OVERWRITE, item));
+    List<Bytes> whole = arguments("xinfo stream s full");
+    assertThat(target.call(whole)).isEqualTo(redis.call(whole));
+  }
+
+  @Test
+  void theRowsAndItemsAreFixed() throws IOException {
     call("xadd s 1-1 f v");
     call("xadd s 1-2 a 1 b 2");
     call("xadd s 1-3 f v");
@@ -314,8 +418,9 @@ class StreamsTest {
 
     List<String> rows = rows(Keyspace.OBJECT);
     rows.addAll(rows(Keyspace.ELEMENT));
+    items(redis, 1 << 20).forEach(item -> rows.add(item.toHex()));
     assertThat(rows)
-        .isEqualTo(Files.readAllLines(Path.of("src/test/resources/golden/stream-rows-1.hex")));
+        .isEqualTo(Files.readAllLines(Path.of("src/test/resources/golden/streams-1.hex")));
   }
 
   private static List<Bytes> arguments(String call) {
