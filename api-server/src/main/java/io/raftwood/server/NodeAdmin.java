@@ -10,6 +10,7 @@ import io.raftwood.admin.NodeChange;
 import io.raftwood.admin.NodeChangeResult;
 import io.raftwood.admin.NodeControls;
 import io.raftwood.admin.NodeHealth;
+import io.raftwood.admin.NodeSample;
 import io.raftwood.admin.NodeStats;
 import io.raftwood.admin.ReplicaReport;
 import io.raftwood.admin.SnapshotReport;
@@ -31,6 +32,7 @@ import io.raftwood.membership.report.StatusBoard;
 import io.raftwood.membership.report.VoterLag;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.TestFault;
+import io.raftwood.server.history.NodeHistory;
 import io.raftwood.server.replica.ReplicaHost;
 import java.util.ArrayList;
 import java.util.List;
@@ -86,9 +88,14 @@ final class NodeAdmin implements ClusterAdmin {
    * @param snapshots of replicas anywhere
    * @param controls of this process
    * @param time of the groups
+   * @param history of the metrics
    */
   record Operations(
-      OperatorChanges changes, SnapshotRequests snapshots, NodeControls controls, TimeAdmin time) {}
+      OperatorChanges changes,
+      SnapshotRequests snapshots,
+      NodeControls controls,
+      TimeAdmin time,
+      NodeHistory history) {}
 
   /**
    * What watches over the node.
@@ -130,6 +137,11 @@ final class NodeAdmin implements ClusterAdmin {
   @Override
   public TimeAdmin time() {
     return operations.time();
+  }
+
+  @Override
+  public List<NodeSample> samples() {
+    return operations.history().samples();
   }
 
   @Override

@@ -46,6 +46,7 @@ import io.raftwood.server.config.ServerConfig;
 import io.raftwood.server.disk.DiskGuard;
 import io.raftwood.server.disk.DiskMeter;
 import io.raftwood.server.disk.DiskMetrics;
+import io.raftwood.server.history.NodeHistory;
 import io.raftwood.server.http.HttpEndpoint;
 import io.raftwood.server.http.Stores;
 import io.raftwood.server.http.hustdb.CacheService;
@@ -178,7 +179,7 @@ public final class ServerNode implements AutoCloseable {
     show(registry, machines.trees(), lag, cluster);
     DivergenceAlarms alarms = new DivergenceAlarms(cluster, System::nanoTime, registry);
     backups = NodeBackups.views(replicas, membership, registry);
-    var operations = operations(cluster, new ProcessControls(loaded, identity), registry);
+    var operations = operations(cluster, board, new ProcessControls(loaded, identity), registry);
     Supplier<List<HealthCheck>> readiness = readiness(config, cluster, board, registry);
     NodeAdmin admin =
         admin(operations, readiness, cluster, board, lag, alarms, hashCheck(cluster, router));
@@ -289,12 +290,18 @@ public final class ServerNode implements AutoCloseable {
   }
 
   private NodeAdmin.Operations operations(
-      ClusterDirectory cluster, ProcessControls controls, PrometheusRegistry registry) {
+      ClusterDirectory cluster,
+      StatusBoard board,
+      ProcessControls controls,
+      PrometheusRegistry registry) {
+    var history = new NodeHistory(controls.node(), runtime, cluster, board, replicas, registry);
+    membership.alsoTick(history::tick);
     return new NodeAdmin.Operations(
         membership.changes(),
         new SnapshotRequests(cluster, runtime.transport()),
         controls,
-        new NodeTime(runtime, cluster, replicas, longQueries, registry));
+        new NodeTime(runtime, cluster, replicas, longQueries, registry),
+        history);
   }
 
   private NodeAdmin admin(

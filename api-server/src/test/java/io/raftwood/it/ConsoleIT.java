@@ -2,11 +2,17 @@ package io.raftwood.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.alibaba.fastjson2.JSON;
+import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.bench.client.HttpReply;
+import io.raftwood.fixtures.FreePorts;
 import io.raftwood.server.http.Browser;
+import io.raftwood.server.redis.RespClient;
 import java.io.IOException;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -37,12 +43,15 @@ class ConsoleIT {
 
   private static Browser browser;
   private static ProcessCluster cluster;
+  private static int redisPort;
 
   @BeforeAll
   static void start() throws Exception {
     browser = Browser.start(directory.resolve("browser"));
     ClusterSpec spec =
         ClusterSpec.calm().with("log.slow-requests", "1ms").with("auth.iterations", "1000");
+    redisPort = FreePorts.take(1).get(0);
+    spec = spec.withEnvironment(HERE, Map.of("RAFTWOOD_REDIS_PORT", Integer.toString(redisPort)));
     cluster = ProcessCluster.start(spec, directory);
     Await.until("n1 leads", ProcessCluster.READY_LIMIT, () -> cluster.awaitLeader("data-0") == 0);
     Await.until(
@@ -63,9 +72,10 @@ class ConsoleIT {
 
   @Test
   @Order(1)
-  void theFirstPageIsSmallAndSaysThatOneNodeMayFail() {
+  void theFirstPageIsSmallAndSaysThatTheClusterIsHealthy() {
     browser.open(address() + "/console");
-    browser.awaitText("One node may fail.");
+    browser.awaitText("Healthy: tolerates the loss of 1 node");
+    browser.await(legend("Data size") + ".match(/^n1 \\d.*n2 \\d.*n3 \\d/)");
     browser.awaitText("\tleader");
     String loaded = "performance.getEntries().filter(e => 'transferSize' in e)";
     assertThat(browser.await(loaded + ".map(e => e.name).join(' ')").split(" "))
@@ -115,7 +125,7 @@ class ConsoleIT {
         .doesNotContain("elsewhere");
     nothingRan();
     browser.press("Overview");
-    browser.awaitText("No node may fail: n1");
+    browser.awaitText("Degraded: n1");
   }
 
   @Test
@@ -179,10 +189,68 @@ class ConsoleIT {
 
   @Test
   @Order(7)
+  void theChartsKeepADeadLeadersPastAndMarkTheElection() throws IOException {
+    browser.open(address() + "/console");
+    try (RespClient redis = new RespClient(new Socket("127.0.0.1", redisPort))) {
+      redis.ask("SET", "charted", "1");
+      browser.await(legend("Connections") + ".startsWith('Redis 1')");
+    }
+    browser.await(legend("Data size") + ".match(/^n1 –n2 \\d.*n3 \\d/)");
+    browser.await(chart("Data size") + ".querySelector('.line.series-0')");
+    browser.await(chart("Latency") + ".textContent.includes('n1 was down')");
+    browser.await(
+        "[...%s.querySelectorAll('.election')].some(mark => /n[23] became leader of data-0/"
+                .formatted(chart("Latency"))
+            + ".test(mark.textContent))");
+    browser.await("/^Keys[1-9]/.test(document.querySelector('.tiles').textContent)");
+    JSONObject history =
+        JSON.parseObject(
+            new PlainHttp(cluster).ask(HERE, "GET", "/metrics/history", "", "").text());
+    for (String series : List.of("httpPerSecond", "redisPerSecond", "p99Millis")) {
+      assertThat(history.getList(series, Double.class)).anyMatch(one -> one != null && one > 0);
+    }
+  }
+
+  @Test
+  @Order(7)
+  void tablesAndChartsFitOnAPhone() {
+    browser.width(390);
+    try {
+      for (String screen : List.of("Overview", "Nodes", "Requests")) {
+        open(screen);
+        browser.await(
+            "document.title.startsWith('%s') && document.querySelector('.wide td')"
+                .formatted(screen));
+        assertThat(
+                browser.await(
+                    "String([...document.querySelectorAll('html, .scroll')]"
+                        + ".filter(e => e.scrollWidth > e.clientWidth).length)"))
+            .as(screen)
+            .isEqualTo("0");
+      }
+    } finally {
+      browser.width(0);
+    }
+  }
+
+  private static String chart(String title) {
+    return "document.querySelector('.chart:has([aria-label=\"%s\"])')".formatted(title);
+  }
+
+  private static String legend(String title) {
+    return chart(title) + ".querySelector('.legend').textContent";
+  }
+
+  @Test
+  @Order(7)
   void requestsAreCountedAndSlowOnesNamed() throws IOException {
+    try (RespClient redis = new RespClient(new Socket("127.0.0.1", redisPort))) {
+      redis.ask("HSET", "counted", "field", "1");
+    }
     post("/get?key=odd:large", "");
     open("Requests");
     browser.awaitText("\nput\t");
+    browser.awaitText("\nHSET\tRedis\t");
     browser.awaitText("odd:large");
     browser.press("Hide values");
     assertThat(browser.awaitText("•••")).doesNotContain("odd:large");

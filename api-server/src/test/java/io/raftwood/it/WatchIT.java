@@ -69,7 +69,7 @@ class WatchIT {
     try (Browser browser = Browser.start(directory.resolve("browser" + node))) {
       lead(node);
       browser.open(address(node) + "/console");
-      browser.awaitText(node == GUARDED ? "Log in" : "may fail");
+      browser.awaitText(node == GUARDED ? "Log in" : "Leader election");
       String password = node == GUARDED ? ", 'Basic ' + btoa('" + USER + "')" : "";
       browser.run(
           example(words)

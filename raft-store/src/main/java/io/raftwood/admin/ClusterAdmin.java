@@ -37,6 +37,9 @@ public interface ClusterAdmin {
   /** The replicated time of the groups. */
   TimeAdmin time();
 
+  /** The last hour of the metrics of all nodes, oldest first. */
+  List<NodeSample> samples();
+
   /**
    * Groups whose records are being put where their new feature level wants them, as far as this
    * node has them, and how far each is, from 0 to 1. Cheap: answers at once.

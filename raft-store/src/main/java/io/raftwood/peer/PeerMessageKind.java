@@ -32,6 +32,8 @@ public enum PeerMessageKind {
   WARMING(17),
   /** How far the sender's copies of snapshots are, and for which it has given up its log. */
   COPY_REPORT(24),
+  /** The history of metrics that the receiver keeps. */
+  SAMPLES(30),
   /** What the receiver's wall clock says. */
   WALL_CLOCK(18),
   /** How far the time of a group that the receiver leads lags, or a step over that lag. */

@@ -12,9 +12,13 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** When the nodes' certificates end. Each node knows that of its own only, so all are asked. */
+/**
+ * When the nodes' certificates expire. A node that runs an older release, or has just started, has
+ * not told the others: it is asked itself.
+ */
 final class CertificateExpiries {
   private static final int OK = 200;
+  private static final String ANY_NODE = "certificateExpires";
   private static final int DATE_LENGTH = "2027-01-31".length();
 
   private CertificateExpiries() {}
@@ -27,10 +31,10 @@ final class CertificateExpiries {
     Map<String, String> ends = new HashMap<>();
     Map<String, String> addresses = new LinkedHashMap<>();
     take(status, ends, addresses);
-    if (ends.isEmpty()) {
+    addresses.keySet().removeAll(ends.keySet());
+    if (ends.isEmpty() || addresses.isEmpty()) {
       return ends;
     }
-    addresses.keySet().removeAll(ends.keySet());
     Identity identity = options.identity();
     Map<String, String> urls;
     try {
@@ -62,7 +66,7 @@ final class CertificateExpiries {
     for (JSONObject node : nodes.toList(JSONObject.class)) {
       String name = node.getString("name");
       addresses.put(name, node.getString("http"));
-      String end = node.getString("certificateEnds");
+      String end = node.getString(node.containsKey(ANY_NODE) ? ANY_NODE : "certificateEnds");
       if (end != null && end.length() >= DATE_LENGTH) {
         ends.put(name, end.substring(0, DATE_LENGTH));
       }

@@ -13,6 +13,7 @@ import io.raftwood.server.http.admin.BackupHandler;
 import io.raftwood.server.http.admin.CertificateHandler;
 import io.raftwood.server.http.admin.ChangeHandler;
 import io.raftwood.server.http.admin.HealthHandler;
+import io.raftwood.server.http.admin.HistoryHandler;
 import io.raftwood.server.http.admin.ImportKeysHandler;
 import io.raftwood.server.http.admin.LevelHandler;
 import io.raftwood.server.http.admin.NodeControlHandler;
@@ -146,6 +147,7 @@ public final class HttpEndpoint {
     routes.addAll(new InfoHandler(admin).routes());
     routes.addAll(new ServiceHandler(admin, registry, draining::get).routes());
     routes.addAll(new HealthHandler(admin).routes());
+    routes.addAll(new HistoryHandler(admin, longReads).routes());
     routes.addAll(new AdminHandler(admin).routes());
     routes.addAll(new LevelHandler(admin.levels()).routes());
     routes.addAll(new TimeHandler(admin.time()).routes());

@@ -96,6 +96,7 @@ class AccessEndpointsTest {
           {"/set_table", "403", "403", "405"},
           {"/admin/status", "403", "403", "200"},
           {"/metrics", "200", "200", "200"},
+          {"/metrics/history", "200", "403", "403"},
           {"/getx", "400", "400", "400"},
         }) {
       assertThat(

@@ -123,6 +123,13 @@ public final class Browser implements AutoCloseable {
     ask("Page.navigate", Map.of("url", address));
   }
 
+  /** Makes the page {@code pixels} wide; 0 restores the window's width. */
+  public void width(int pixels) {
+    ask(
+        "Emulation.setDeviceMetricsOverride",
+        Map.of("width", pixels, "height", 0, "deviceScaleFactor", 0, "mobile", false));
+  }
+
   /** Runs a statement in the page. */
   public void run(String script) {
     evaluate(script + "; true");

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The console as people use it, in Chromium; without one the test is skipped. */
@@ -63,7 +64,30 @@ class ConsoleInBrowserIT {
   void theFirstSentenceSaysWhetherANodeMayFail() {
     open("");
     assertThat(browser.await("document.querySelector('h1.verdict')?.textContent"))
-        .isEqualTo("No node may fail: data-0 is on n1 only.");
+        .isEqualTo("No redundancy: data-0 is on n1 only");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          2 | n1 | up   | Healthy: tolerates the loss of 2 nodes
+          1 | n1 | down | Degraded: n2 is down; still tolerates the loss of 1 node
+          0 | n1 | down | Degraded: n2 is down; cannot lose another node
+          0 | '' | down | Unavailable: data-0 has no leader
+          """)
+  void theHeadlineIsHealthyOnlyIfAllIsWell(int spare, String leader, String state, String text) {
+    open("");
+    String health =
+        """
+        {summary: 'data-0 has no leader.', mayFail: %d, nodes: [{name: 'n2', state: '%s'}],
+         groups: [{name: 'data-0', leader: '%s', lacking: {}}]}"""
+            .formatted(spare, state, leader);
+    browser.await("document.querySelector('h1.verdict')");
+    browser.run(
+        "import('/console/overview.js').then(m => window.said = m.headline(" + health + "))");
+    assertThat(browser.await("window.said[1]")).isEqualTo(text);
   }
 
   @Test

@@ -11,6 +11,7 @@ import io.raftwood.admin.NodeChange;
 import io.raftwood.admin.NodeChangeResult;
 import io.raftwood.admin.NodeControls;
 import io.raftwood.admin.NodeHealth;
+import io.raftwood.admin.NodeSample;
 import io.raftwood.admin.NodeStats;
 import io.raftwood.admin.ReplicaReport;
 import io.raftwood.admin.SnapshotReport;
@@ -49,6 +50,13 @@ final class FakeAdmin implements ClusterAdmin {
   private volatile String obstacle = "";
   private volatile NodeChangeResult answer = NodeChangeResult.made(7, List.of());
   private final List<String> changes = new CopyOnWriteArrayList<>();
+  private final List<NodeSample> samples = new CopyOnWriteArrayList<>();
+
+  /** Tests add to it. */
+  @Override
+  public List<NodeSample> samples() {
+    return samples;
+  }
 
   void ready(boolean value) {
     ready = value;

@@ -19,6 +19,8 @@ import io.raftwood.server.http.call.Outcome;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.Reply;
 import io.raftwood.server.http.call.Route;
+import java.time.Instant;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -85,23 +87,34 @@ public final class AdminHandler {
     fields.put("epoch", map.epoch());
     Map<String, NodeHealth> vitals =
         admin.vitals().stream().collect(Collectors.toMap(NodeHealth::node, Function.identity()));
+    Map<String, Long> expiries = new HashMap<>();
+    admin.samples().forEach(last -> expiries.put(last.node(), last.gauges().certificateExpires()));
     fields.put(
         "nodes",
         map.nodes().stream()
-            .map(
-                node -> withCertificate(fields(node, Optional.ofNullable(vitals.get(node.name())))))
+            .map(node -> fields(node, Optional.ofNullable(vitals.get(node.name()))))
+            .map(node -> withCertificate(node, expiries))
             .toList());
     fields.put("groups", map.groups().stream().map(AdminHandler::fields).toList());
     return fields;
   }
 
-  /** Each node tells of its own only. */
-  private Map<String, Object> withCertificate(Map<String, Object> node) {
+  /** Clients recognize the node that responds by {@code certificateEnds}: only it has that. */
+  private Map<String, Object> withCertificate(Map<String, Object> node, Map<String, Long> sampled) {
+    long expires = sampled.getOrDefault((String) node.get("name"), 0L);
+    if (expires > 0) {
+      node.put("certificateExpires", Instant.ofEpochSecond(expires).toString());
+    }
     if (admin.controls().node().equals(node.get("name"))) {
       admin
           .controls()
           .certificateEnds()
-          .ifPresent(end -> node.put("certificateEnds", end.toString()));
+          .map(Instant::toString)
+          .ifPresent(
+              end -> {
+                node.put("certificateExpires", end);
+                node.put("certificateEnds", end);
+              });
     }
     return node;
   }

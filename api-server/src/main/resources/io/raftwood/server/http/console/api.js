@@ -174,6 +174,7 @@ export function curl(request, body) {
   const { method = 'GET' } = request;
   return [
     'curl',
+    location.protocol === 'https:' ? '--cacert ca.crt' : '',
     session.user ? `-u ${session.user}` : '',
     method === 'GET' || (body && method === 'POST') ? '' : `-X ${method}`,
     body ? `--data-binary ${body}` : '',

@@ -48,7 +48,7 @@ export function renew(element, ...children) {
 }
 
 /**
- * A table that narrow screens can scroll.
+ * A table. On a phone, a row of more than four cells wraps, and each cell has its own label.
  *
  * @param {string[]} heads
  * @param {Child[][]} rows
@@ -63,9 +63,9 @@ export function table(heads, rows, empty = 'Nothing.') {
     { class: 'scroll' },
     el(
       'table',
-      {},
+      { class: heads.length > 4 && 'wide' },
       el('thead', {}, el('tr', {}, heads.map((head) => el('th', { scope: 'col' }, head)))),
-      el('tbody', {}, rows.map((row) => el('tr', {}, row.map((cell) => el('td', {}, cell))))),
+      el('tbody', {}, rows.map((row) => el('tr', {}, row.map((cell, i) => el('td', { 'data-label': heads[i] }, cell))))),
     ),
   );
 }

@@ -24,7 +24,7 @@ export function nodes(screen) {
   const choose = (/** @type {Change} */ change) => plan(panel, change);
   fill(
     screen.root,
-    el('h1', {}, 'Nodes and placement'),
+    el('h1', {}, 'Nodes and Raft groups'),
     howToChange('admin', 'drain a node or choose a leader'),
     panel,
     live,
@@ -64,7 +64,7 @@ function tables(health, placed, choose) {
   return [
     el('h2', {}, 'Nodes'),
     table(
-      ['Node', 'State', 'Address', 'Leads', ...(changes ? ['Actions'] : [])],
+      ['Node', 'State', 'Address', 'Leader of', ...(changes ? ['Actions'] : [])],
       health.nodes.map((node) => [
         nodeLink(node, health),
         state(node),
@@ -75,7 +75,7 @@ function tables(health, placed, choose) {
     ),
     el('h2', {}, 'Groups'),
     table(
-      ['Group', 'Leader', 'Voters', 'May fail', ...(placed.length ? ['Placement'] : []), ...(changes ? ['Actions'] : [])],
+      ['Group', 'Leader', 'Voters', 'Failures tolerated', ...(placed.length ? ['Placement'] : []), ...(changes ? ['Actions'] : [])],
       health.groups.map((group) => {
         const found = placed.find(({ name }) => name === group.name);
         const others = group.voters.filter((name) => name !== group.leader && !group.lacking[name]);

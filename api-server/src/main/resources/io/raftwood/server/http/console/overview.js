@@ -1,6 +1,7 @@
 import { command, curl, json } from './api.js';
 import { size } from './bytes.js';
 import { commands, el, failure, fill, mark, renew, table } from './dom.js';
+import { followHistory } from './history.js';
 import { repeatedly } from './screen.js';
 
 /**
@@ -43,43 +44,83 @@ export function health(signal) {
 }
 
 /**
- * Whether the cluster is well, in one sentence and one table.
+ * The cluster's health in one sentence, its last hour in charts, and its nodes.
  *
  * @param {import('./screen.js').Screen} screen
  */
 export function overview(screen) {
   const live = el('div');
+  const charts = el('section', { 'aria-label': 'Metrics' });
+  const nodes = el('section');
+  const elections = el('section');
   fill(
     screen.root,
     live,
-    commands(curl({ path: '/health' }), command('admin status')),
+    charts,
+    el('div', { class: 'columns' }, nodes, elections),
+    commands(curl({ path: '/health' }), curl({ path: '/metrics/history' }), command('admin status')),
   );
+  /** @type {string[]} */
+  let members = [];
+  followHistory(screen, charts, elections, (node) => members.length === 0 || members.includes(node));
   /** @type {HTMLElement[]} */
   let others = [];
   void repeatedly(screen, 2, live, async () => {
     try {
       const now = await health(screen.signal);
+      members = now.nodes.map(({ name }) => name);
       others = now.nodes.filter(({ name }) => name !== now.node).map((node) => nodeLink(node, now));
       renew(live, ...summary(now));
+      renew(nodes, ...nodeTable(now));
     } catch (error) {
+      fill(nodes);
       const links = others.map((link) => link.cloneNode(true));
       renew(live, failure(error), links.length > 0 && el('p', { class: 'bar' }, 'Open the console of another node:', links));
     }
   });
 }
 
+/**
+ * The colour and the text of the headline.
+ *
+ * @param {Health} health
+ * @returns {[string, string]}
+ */
+export function headline({ summary, mayFail, nodes, groups }) {
+  // The cache is volatile by design, and does not count in `mayFail` either.
+  const durable = groups.filter(({ name }) => !name.startsWith('cache-'));
+  const sentence = summary.replace(/^No node may fail: |\.$/g, '');
+  if (durable.length === 0 || durable.some(({ leader }) => !leader)) {
+    return ['bad', `Unavailable: ${sentence}`];
+  }
+  const down = nodes.filter((node) => node.state === 'down').map(({ name }) => `${name} is down`);
+  const lacking = durable.flatMap((group) => Object.entries(group.lacking).map((entry) => entry.join(' ')));
+  const faults = [...new Set([...down, ...lacking])].join(', ');
+  const tolerance = `tolerates the loss of ${mayFail} ${mayFail === 1 ? 'node' : 'nodes'}`;
+  if (faults) {
+    return ['warn', `Degraded: ${faults}; ${mayFail > 0 ? 'still ' + tolerance : 'cannot lose another node'}`];
+  }
+  return mayFail > 0 ? ['good', `Healthy: ${tolerance}`] : ['warn', `No redundancy: ${sentence}`];
+}
+
 /** @param {Health} health */
 function summary(health) {
-  const serves = health.groups.every((group) => group.leader);
-  const kind = health.mayFail > 0 ? 'good' : serves ? 'warn' : 'bad';
+  const [kind, text] = headline(health);
   return [
-    el('h1', { class: 'verdict ' + kind, 'aria-live': 'polite' }, health.summary),
+    el('h1', { class: 'verdict ' + kind, 'aria-live': 'polite' }, text),
     health.alarms.length > 0 &&
       el(
         'ul',
         { class: 'alarms', 'aria-label': 'Alarms' },
         health.alarms.map(({ name, detail }) => el('li', {}, el('b', {}, '! ' + name), ' ' + detail)),
       ),
+  ];
+}
+
+/** @param {Health} health */
+function nodeTable(health) {
+  return [
+    el('h2', {}, 'Nodes'),
     table(
       ['Node', 'State', ...health.groups.map((group) => group.name), 'Disk free', 'Version'],
       health.nodes.map((node) => [
@@ -90,8 +131,8 @@ function summary(health) {
         node.version ?? '',
       ]),
     ),
-    el('p', { class: 'quiet' }, `Cluster ${health.cluster}, as seen by ${health.node}.`),
-    el('p', { class: 'quiet' }, 'Each Raft group has its own leader. “data” stores your records, and “meta” the nodes and users.'),
+    el('p', { class: 'quiet note' }, 'Each Raft group has its own leader. “data” stores your records, and “meta” the nodes and users.'),
+    el('p', { class: 'quiet note' }, `Cluster ${health.cluster}, as seen by ${health.node}.`),
   ];
 }
 

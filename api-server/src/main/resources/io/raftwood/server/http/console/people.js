@@ -12,7 +12,7 @@ const DAY_MILLIS = 86_400_000;
  */
 export function people(screen) {
   const users = el('div');
-  const certificate = el('p');
+  const certificate = el('div');
   fill(
     screen.root,
     el('h1', {}, 'Users, certificates, backups'),
@@ -23,7 +23,7 @@ export function people(screen) {
       command('user add NAME --role read,write'),
       curl({ method: 'POST', path: '/admin/users/put', query: { name: 'NAME', roles: 'read,write' } }, '@password'),
     ),
-    el('h2', {}, "This node's certificate"),
+    el('h2', {}, 'Certificates'),
     certificate,
     commands('raftwood cluster show DIRECTORY', 'raftwood cluster renew DIRECTORY'),
     el('h2', {}, 'Backups'),
@@ -33,18 +33,22 @@ export function people(screen) {
   );
   void list(users);
   json({ path: '/admin/status', signal: screen.signal })
-    .then((status) => fill(certificate, ends(status)))
+    .then((status) => fill(certificate, certificates(status)))
     .catch((error) => fill(certificate, failure(error)));
 }
 
-/** @param {{cluster?: {nodes: {certificateEnds?: string}[]}}} status */
-function ends({ cluster }) {
-  const end = cluster?.nodes.find((node) => node.certificateEnds)?.certificateEnds;
-  if (!end) {
-    return 'No certificate: traffic is not encrypted.';
-  }
+/** @param {{cluster?: {nodes: {name: string, certificateExpires?: string}[]}}} status */
+function certificates({ cluster }) {
+  const nodes = cluster?.nodes ?? [];
+  const rows = nodes.map(({ name, certificateExpires: end }) => [name, end ? expiry(end) : mark('quiet', 'unknown')]);
+  const any = nodes.some((node) => node.certificateExpires);
+  return table(['Node', 'Expires'], any ? rows : [], 'No certificate: traffic is not encrypted.');
+}
+
+/** @param {string} end */
+function expiry(end) {
   const days = Math.floor((Date.parse(end) - Date.now()) / DAY_MILLIS);
-  return mark(days > 30 ? 'good' : 'bad', `expires on ${new Date(end).toLocaleDateString()}, in ${days} days`);
+  return mark(days > 30 ? 'good' : 'bad', `${end.slice(0, 10)}, ${days < 0 ? 'expired' : `in ${days} days`}`);
 }
 
 /**

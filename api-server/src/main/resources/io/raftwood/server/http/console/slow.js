@@ -6,6 +6,7 @@ import { repeatedly } from './screen.js';
  * What the node has counted of an operation.
  *
  * @typedef {object} Counted
+ * @property {string} protocol
  * @property {number} count
  * @property {Map<number, number>} below requests that took at most so many seconds
  */
@@ -22,6 +23,7 @@ export function slow(screen) {
   fill(
     screen.root,
     el('h1', {}, 'Requests on this node'),
+    el('p', { class: 'quiet' }, 'Counts and latencies since the node started.'),
     rates,
     admin && el('h2', {}, 'Slow requests'),
     requests,
@@ -45,19 +47,21 @@ export function slow(screen) {
 }
 
 /**
- * Reads the latencies in Prometheus' text.
+ * Reads the latencies in Prometheus' text. Redis commands are in upper case, which no HTTP operation is.
  *
  * @param {string} metrics
  */
 export function counted(metrics) {
   /** @type {Map<string, Counted>} */
   const found = new Map();
-  for (const [, labels = '', value] of metrics.matchAll(
-    /^raftwood_http_request_duration_seconds_bucket\{([^}]*)\} (\S+)/gm,
+  for (const [, protocol, labels = '', value] of metrics.matchAll(
+    /^raftwood_(http_request|redis_command)_duration_seconds_bucket\{([^}]*)\} (\S+)/gm,
   )) {
-    const op = /op="([^"]*)"/.exec(labels)?.[1] ?? '';
+    const name = /(?:op|command)="([^"]*)"/.exec(labels)?.[1] ?? '';
+    const redis = protocol === 'redis_command';
+    const op = redis ? name.toUpperCase() : name;
     const limit = /le="([^"]*)"/.exec(labels)?.[1] ?? '';
-    const of = found.get(op) ?? { count: 0, below: new Map() };
+    const of = found.get(op) ?? { protocol: redis ? 'Redis' : 'HTTP', count: 0, below: new Map() };
     const seconds = limit === '+Inf' ? Infinity : Number(limit);
     of.below.set(seconds, (of.below.get(seconds) ?? 0) + Number(value));
     of.count = of.below.get(Infinity) ?? 0;
@@ -75,7 +79,7 @@ export function counted(metrics) {
 function within({ count, below }, share) {
   const limits = [...below].sort(([one], [other]) => one - other);
   const [limit] = limits.find(([, requests]) => requests >= share * count) ?? [Infinity];
-  return limit === Infinity ? 'longer' : limit < 1 ? `${+(limit * 1000).toPrecision(3)} ms` : `${limit} s`;
+  return limit === Infinity ? `> ${limits.at(-2)?.[0]} s` : limit < 1 ? `≤ ${+(limit * 1000).toPrecision(3)} ms` : `≤ ${limit} s`;
 }
 
 /**
@@ -89,9 +93,9 @@ function latencies(now, before, seconds) {
     .sort(([, one], [, other]) => other.count - one.count)
     .map(([op, of]) => {
       const rate = before.size ? (of.count - (before.get(op)?.count ?? 0)) / seconds : 0;
-      return [op, of.count.toLocaleString('en'), rate.toFixed(rate < 10 ? 1 : 0), within(of, 0.5), within(of, 0.99)];
+      return [op, of.protocol, of.count.toLocaleString('en'), rate.toFixed(rate < 10 ? 1 : 0), within(of, 0.5), within(of, 0.99)];
     });
-  return table(['Operation', 'Requests', 'Per second', 'p50', 'p99'], rows, 'No requests yet.');
+  return table(['Operation', 'Protocol', 'Requests', 'Per second', 'p50', 'p99'], rows, 'No requests yet.');
 }
 
 /**
@@ -106,5 +110,5 @@ function slowlog({ thresholdMillis, requests }) {
     outcome,
     client,
   ]);
-  return table(['Started', 'Duration', 'Operation', 'URL', 'Outcome', 'Client'], rows, `None took ${thresholdMillis} ms or longer.`);
+  return table(['Started', 'Duration', 'Operation', 'Request', 'Outcome', 'Client'], rows, `None took ${thresholdMillis} ms or longer.`);
 }
