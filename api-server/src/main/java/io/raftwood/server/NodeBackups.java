@@ -5,8 +5,10 @@ import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.raftwood.backup.BackupViews;
 import io.raftwood.raft.Deadline;
+import io.raftwood.raft.apply.Position;
 import io.raftwood.raft.failure.GroupUnavailableException;
 import io.raftwood.raft.jraft.JRaftGroup;
+import io.raftwood.redis.machine.UndeliveredElements;
 import io.raftwood.server.replica.GroupMachines;
 import io.raftwood.server.replica.ReplicaHost;
 import io.raftwood.storage.StorageSnapshot;
@@ -50,9 +52,19 @@ final class NodeBackups {
       ReplicaHost replicas, String group, Deadline deadline, Executor executor) {
     Optional<JRaftGroup> replica = replicas.replica(group);
     return replica.isPresent()
-        ? replica.get().hold(deadline, executor)
+        ? replica.get().hold(deadline, executor).thenApplyAsync(NodeBackups::whole, executor)
         : CompletableFuture.failedFuture(
             new GroupUnavailableException("no replica of " + group + " runs here"));
+  }
+
+  private static StorageSnapshot whole(StorageSnapshot stored) {
+    try {
+      Position at = Position.read(stored);
+      return UndeliveredElements.putBack(stored, at.revision(), at.clockMillis());
+    } catch (RuntimeException e) {
+      stored.close();
+      throw e;
+    }
   }
 
   private static String id(SecureRandom random) {

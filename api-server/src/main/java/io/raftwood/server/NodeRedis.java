@@ -6,6 +6,7 @@ import io.raftwood.admin.NodeHealth;
 import io.raftwood.membership.report.StatusBoard;
 import io.raftwood.pubsub.PubSub;
 import io.raftwood.raft.Bundle;
+import io.raftwood.redis.blocking.Blocking;
 import io.raftwood.redis.store.RedisStore;
 import io.raftwood.server.http.HttpEndpoint;
 import io.raftwood.server.redis.NodeView;
@@ -14,6 +15,7 @@ import io.raftwood.server.redis.RedisSettings;
 import io.raftwood.server.replica.GroupMachines;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -23,7 +25,10 @@ import org.slf4j.LoggerFactory;
 final class NodeRedis {
   private static final Logger LOG = LoggerFactory.getLogger(NodeRedis.class);
 
+  private static final Duration LAST_SETTLEMENT = Duration.ofSeconds(3);
+
   private final RedisEndpoint endpoint;
+  private final Optional<Blocking> blocking;
 
   /** Puts together what {@code settings} ask for; {@code http} has its threads. */
   NodeRedis(
@@ -35,6 +40,7 @@ final class NodeRedis {
       NodeView view,
       PrometheusRegistry registry) {
     endpoint = new RedisEndpoint(settings, http.shared(), store, pubSub, bundles, view, registry);
+    blocking = store.blocking();
   }
 
   /** What the ports have to know of the node. */
@@ -63,5 +69,6 @@ final class NodeRedis {
   /** Closes them, before HTTP stops. Blocks. */
   void stop(Duration grace) throws InterruptedException {
     endpoint.stop(grace);
+    blocking.ifPresent(calls -> calls.close(LAST_SETTLEMENT));
   }
 }

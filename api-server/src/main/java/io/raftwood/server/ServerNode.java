@@ -53,7 +53,6 @@ import io.raftwood.server.http.hustdb.CacheService;
 import io.raftwood.server.redis.NodeView;
 import io.raftwood.server.replica.DurationMetrics;
 import io.raftwood.server.replica.GroupMachines;
-import io.raftwood.server.replica.LeaderRedisStore;
 import io.raftwood.server.replica.LeadershipHandover;
 import io.raftwood.server.replica.NodeExits;
 import io.raftwood.server.replica.ReplicaHost;
@@ -192,7 +191,7 @@ public final class ServerNode implements AutoCloseable {
             admin,
             registry);
     NodeView view = NodeRedis.view(admin, board, machines, levels);
-    redis = redis(config, identity, router, holders, view, registry);
+    redis = redis(config, identity, router, holders, board, view, registry);
   }
 
   private NodeRedis redis(
@@ -200,12 +199,14 @@ public final class ServerNode implements AutoCloseable {
       Optional<TlsIdentity> identity,
       RequestRouter router,
       NodeSubscriptions holders,
+      StatusBoard board,
       NodeView view,
       PrometheusRegistry registry) {
     ClusterDirectory cluster = holders.cluster();
     KvGroups groups = new ReplicatedKvGroups(new DataGroupClient(router, cluster));
-    RedisStore routed = new ReplicatedRedisStore(router, groups, config.redis()::mayFlush);
-    RedisStore store = new LeaderRedisStore(routed, cluster, replicas);
+    RedisStore store =
+        new NodeRedisStore(cluster, board, replicas, runtime, feeds.events())
+            .start(config, router, groups, registry);
     PubSub pubSub =
         new PubSub(
             new PubSub.Node(

@@ -157,6 +157,18 @@ final class PackageImports extends ArchCondition<JavaClass> {
           row("redis.syntax", "bytes", "kv", "raft", "redis", "redis.script"),
           row("redis.codec", "bytes", "kv", "raft", "redis"),
           row(
+              "redis.blocking",
+              "bytes",
+              "kv",
+              "peer",
+              "raft",
+              "raft.failure",
+              "redis",
+              "redis.codec",
+              "redis.syntax",
+              "routing",
+              "org.slf4j."),
+          row(
               "redis.store",
               "bytes",
               "kv",
@@ -165,6 +177,7 @@ final class PackageImports extends ArchCondition<JavaClass> {
               "raft.failure",
               "raft.transaction",
               "redis",
+              "redis.blocking",
               "redis.codec"),
           row(
               "redis.machine",

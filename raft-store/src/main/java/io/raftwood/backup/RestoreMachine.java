@@ -32,7 +32,7 @@ public final class RestoreMachine implements Machine {
       List.of(
           new KeyRange(
               Bytes.of(Keyspace.META.tag() + 1), Optional.of(Bytes.of(Keyspace.SCRIPT.tag()))),
-          KeyRange.of(Bytes.of(Keyspace.SCRIPT.tag() + 1), Bytes.of(Keyspace.SUBSCRIPTION.tag())),
+          KeyRange.of(Bytes.of(Keyspace.SCRIPT.tag() + 1), Bytes.of(Keyspace.RECEIPT.tag())),
           new KeyRange(Bytes.of(Keyspace.SUBSCRIPTION.tag() + 1), Optional.empty()));
 
   private final List<Archive> archives;

@@ -34,6 +34,8 @@ public enum PeerMessageKind {
   COPY_REPORT(24),
   /** The history of metrics that the receiver keeps. */
   SAMPLES(30),
+  /** The waits of blocked clients for a group's leader, and its wakes. */
+  WAITS(20),
   /** What the receiver's wall clock says. */
   WALL_CLOCK(18),
   /** How far the time of a group that the receiver leads lags, or a step over that lag. */

@@ -15,6 +15,8 @@ public enum CommandFlag {
   LONG_REPLY,
   /** A write that is sent as a read if it has only one key, and so no destination. */
   OPTIONAL_DESTINATION,
+  /** Outside of transactions and scripts it may wait for something to take. */
+  BLOCKING,
   /** Scripts cannot call it. */
   NO_SCRIPT,
   /**

@@ -43,6 +43,8 @@ public enum Keyspace {
   SCRIPT(16),
   /** Redis databases from 1: the number, then the key that the row has in database 0. */
   DATABASE(17),
+  /** What blocking calls have taken, until their clients have it. */
+  RECEIPT(18),
   /** Subscriptions of Redis' clients, by node. */
   SUBSCRIPTION(19);
 

@@ -37,6 +37,18 @@ public record RedisConfig(SettingValues values) {
           "Whether FLUSHDB and FLUSHALL may delete keys. If unset, only FLUSHDB of databases 1 to 15"
               + " may: database 0 has the keys written over HTTP, too.");
 
+  public static final Setting<Boolean> REDELIVER =
+      SECTION.add(
+          "redis.redeliver",
+          SettingTypes.flag(),
+          "true",
+          "Whether an element goes back to its key if a blocking call has popped it and the"
+              + " client's node has failed. It may then come twice; with false it may be lost.");
+
+  public boolean redeliver() {
+    return values.get(REDELIVER);
+  }
+
   /** Whether clients may delete all keys of {@code database}. */
   public boolean mayFlush(int database) {
     return values.get(ALLOW_FLUSH).orElse(database != 0);

@@ -35,6 +35,7 @@ final class ClientCommands {
         LocalCommand.of("client|info", 2, ClientCommands::info),
         LocalCommand.admin("client|list", -2, commands::list),
         LocalCommand.admin("client|kill", -3, new ClientKill(sessions, close)),
+        LocalCommand.of("client|unblock", -3, new ClientUnblock(sessions)),
         LocalCommand.of("client|getredir", 2, (session, words) -> out -> out.number(-1)),
         // There is nothing that would be thrown out, and no order of use.
         LocalCommand.of("client|no-evict", 3, (session, words) -> OK),

@@ -18,6 +18,7 @@ final class ConnectionMemory implements RequestMemory {
   private final ConnectionUser user;
   private final Reservation work;
   private long held;
+  private long input;
   private boolean closed;
 
   /** What the limits of {@code shared} leave to {@code user}'s connection. */
@@ -61,6 +62,22 @@ final class ConnectionMemory implements RequestMemory {
         : Optional.of(
             new RedisReply.Error(
                 "TRYAGAIN", "overloaded, nothing was done: too many long requests are under way"));
+  }
+
+  /** Holds {@code bytes} for input that was read ahead, unless memory is getting short. */
+  boolean holdInput(long bytes) {
+    long more = Math.max(0, bytes - input);
+    boolean there = more == 0 || budget.isMostlyFree() && acquire(more, Long.MAX_VALUE);
+    input += there ? more : 0;
+    return there;
+  }
+
+  /** Gives back what is held for such input beyond {@code keptBytes}. */
+  void releaseInput(long keptBytes) {
+    if (input > keptBytes) {
+      release(input - keptBytes);
+      input = keptBytes;
+    }
   }
 
   @Override

@@ -76,7 +76,10 @@ final class InfoCommand {
             "tcp_port:" + session.node().address().getPort(),
             "uptime_in_seconds:" + TimeUnit.MILLISECONDS.toSeconds(upMillis)));
     sections.put(
-        "Clients", lines("connected_clients:" + sessions.get().size(), "blocked_clients:0"));
+        "Clients",
+        lines(
+            "connected_clients:" + sessions.get().size(),
+            "blocked_clients:" + sessions.get().stream().filter(Session::isBlocked).count()));
     sections.put(
         "Memory",
         lines(

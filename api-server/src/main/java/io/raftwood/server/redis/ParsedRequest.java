@@ -7,6 +7,7 @@ import io.raftwood.redis.RedisListing;
 import io.raftwood.redis.RedisRead;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisSyntaxException;
+import io.raftwood.redis.blocking.BlockingCall;
 import io.raftwood.redis.machine.CommandTable;
 import io.raftwood.server.redis.LocalCommand.Within;
 import io.raftwood.server.redis.resp.Request;
@@ -85,6 +86,16 @@ record ParsedRequest(
         Optional.empty());
   }
 
+  /** The same, as if it had come at {@code nanos}. */
+  ParsedRequest begunAt(long nanos) {
+    return new ParsedRequest(name, request, nanos, database, data, own, refusal);
+  }
+
+  /** Whether it waits if there is nothing to take. */
+  boolean blocks() {
+    return data.flatMap(BlockingCall::of).isPresent();
+  }
+
   /** Whether it may change data. */
   boolean writes() {
     return data.filter(RedisCommand::writes).isPresent();
@@ -115,6 +126,7 @@ record ParsedRequest(
   /** Whether it is carried out without neighbours: others would wait for their answers. */
   boolean isAlone() {
     return lists()
+        || blocks()
         || has(CommandFlag.ALL_GROUPS)
         || data.filter(OffloadingStore::hasManyKeys).isPresent();
   }

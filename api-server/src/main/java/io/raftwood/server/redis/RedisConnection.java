@@ -26,6 +26,9 @@ final class RedisConnection implements ClientConnection {
 
   private static final long LOOK_MILLIS = 250;
 
+  /** So much is read behind a blocked call, to see whether the connection ends there. */
+  private static final int READ_AHEAD_BYTES = 1 << 20;
+
   private static final ThreadLocal<ByteBuffer> INPUT =
       ThreadLocal.withInitial(() -> ByteBuffer.allocateDirect(INPUT_BYTES));
 
@@ -68,6 +71,7 @@ final class RedisConnection implements ClientConnection {
     this.requests = new RequestReader(session.memory());
     this.replies = new ReplyWriter(edge.metrics().statistics()::error);
     this.calls = new RequestQueue(edge, session, replies, this::proceed);
+    calls.blocking().noticeClosingBy(() -> inputEnded || !connection.isOpen());
   }
 
   @Override
@@ -96,6 +100,7 @@ final class RedisConnection implements ClientConnection {
   /** Gives back what the connection held; once it is closed. */
   void closed() {
     session.subscriptions().clear();
+    calls.blocking().close();
     session.memory().close();
     calls.untaken().close();
   }
@@ -104,18 +109,24 @@ final class RedisConnection implements ClientConnection {
   private void read() {
     ConduitStreamSourceChannel source = connection.getSourceChannel();
     try {
+      if (full) {
+        readAhead(source);
+        return;
+      }
       do {
         if (unparsed.hasRemaining()) {
           take(unparsed);
           unparsed = unparsed.hasRemaining() ? unparsed : NOTHING;
+          session.memory().releaseInput(unparsed.capacity());
         } else if (!receive(source)) {
           source.resumeReads();
           return;
         }
         proceed();
         full = calls.isFull();
-      } while (!full && !inputEnded);
+      } while (!full && (!inputEnded || unparsed.hasRemaining()));
       source.suspendReads();
+      superviseBlocked();
     } catch (IOException e) {
       close();
     }
@@ -136,6 +147,28 @@ final class RedisConnection implements ClientConnection {
       unparsed = ByteBuffer.allocate(input.remaining()).put(input).flip();
     }
     return true;
+  }
+
+  /** Keeps what comes behind a blocked call and a full queue: a close shows only at its end. */
+  private void readAhead(ConduitStreamSourceChannel source) throws IOException {
+    while (calls.blocking().isWaiting() && !inputEnded && hasRoomAhead()) {
+      ByteBuffer input = INPUT.get();
+      int count = source.read(input.clear());
+      if (count == 0) {
+        return;
+      }
+      inputEnded = count < 0;
+      edge.metrics().statistics().received(input.position());
+      ByteBuffer joined = ByteBuffer.allocate(unparsed.remaining() + input.position());
+      unparsed = joined.put(unparsed).put(input.flip()).flip();
+    }
+    source.suspendReads();
+    superviseBlocked();
+  }
+
+  private boolean hasRoomAhead() {
+    return unparsed.remaining() < READ_AHEAD_BYTES
+        && session.memory().holdInput(unparsed.remaining() + INPUT_BYTES);
   }
 
   /** Of a long word every byte takes one, however many connections there are. */
@@ -173,6 +206,7 @@ final class RedisConnection implements ClientConnection {
       boolean taken;
       do {
         calls.run();
+        superviseBlocked();
         if (session.transaction().isAwaited() || session.listens()) {
           watch();
         }
@@ -190,12 +224,30 @@ final class RedisConnection implements ClientConnection {
     }
   }
 
+  /** A blocked call ends with its client, its node, or its user's role, of which nothing tells. */
+  private void superviseBlocked() {
+    if (!calls.blocking().isWaiting()) {
+      return;
+    }
+    if (inputEnded || leaving) {
+      calls.blocking().stop();
+      return;
+    }
+    if (full && hasRoomAhead()) {
+      connection.getSourceChannel().resumeReads();
+    }
+    if (session.user().isAsked()) {
+      watch();
+    }
+  }
+
   private boolean flush() throws IOException {
     ConduitStreamSinkChannel sink = connection.getSinkChannel();
     long before = replies.length();
     boolean taken = replies.writeTo(sink) && sink.flush();
     if (replies.length() < before) {
       edge.metrics().statistics().sent(before - replies.length());
+      calls.blocking().sent(before - replies.length());
       lastMoveNanos = System.nanoTime();
     }
     if (!taken) {
@@ -212,7 +264,7 @@ final class RedisConnection implements ClientConnection {
   }
 
   private void endIfDone() throws IOException {
-    if (inputEnded || leaving) {
+    if (inputEnded && !unparsed.hasRemaining() || leaving) {
       close();
     } else if (session.isEnded() && !finished) {
       // To close while something unread has arrived would take the last reply from the client.
@@ -237,12 +289,11 @@ final class RedisConnection implements ClientConnection {
       SentinelCommands.announce(session, view, replies);
       proceed();
     }
-    boolean awaited =
-        finished
-            || requests.granted() > 0
-            || session.transaction().isAwaited()
-            || connection.getSinkChannel().isWriteResumed();
-    if (!connection.isOpen() || !awaited) {
+    if (calls.blocking().isWaiting()) {
+      calls.blocking().checkRights();
+      superviseBlocked();
+    }
+    if (!connection.isOpen() || !isAwaited()) {
       return;
     }
     HttpTimeouts timeouts = edge.shared().settings().timeouts();
@@ -252,5 +303,14 @@ final class RedisConnection implements ClientConnection {
     } else {
       watch();
     }
+  }
+
+  /** Whether the client has to go on. Behind a blocked call it cannot, if nothing is read. */
+  private boolean isAwaited() {
+    boolean blocked = calls.blocking().isWaiting();
+    return finished
+        || requests.granted() > 0 && !(blocked && full)
+        || session.transaction().isAwaited() && !blocked
+        || connection.getSinkChannel().isWriteResumed();
   }
 }

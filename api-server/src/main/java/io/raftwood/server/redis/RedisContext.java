@@ -4,7 +4,10 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.raft.Bundle;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.ReadConsistency;
+import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
+import io.raftwood.redis.RedisCommand;
+import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.store.RedisStore;
 import io.raftwood.server.http.SharedServerContext;
 import io.raftwood.server.http.slow.SlowRequest;
@@ -13,6 +16,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -32,6 +36,14 @@ record RedisContext(
     Supplier<Bundle> bundles,
     Map<String, LocalCommand> commands,
     RedisMetrics metrics) {
+  /** As {@link RedisStore#execute}; a fault fails the future, so that the call has its reply. */
+  CompletableFuture<Replicated<RedisReply>> execute(RedisCommand command, RequestOptions options) {
+    try {
+      return store.execute(command, options);
+    } catch (RuntimeException e) {
+      return CompletableFuture.failedFuture(e);
+    }
+  }
 
   /**
    * What a call travels with. No client of Redis could be told that an answer is stale, so none is.

@@ -88,6 +88,8 @@ public final class RedisEndpoint {
     this.edge =
         new RedisContext(shared, patient, bundles, commands(patient, shared, metrics), metrics);
     shared.serveRedis(this::open);
+    RedisMetrics.registerBlocked(
+        registry, () -> sessions().stream().filter(Session::isBlocked).count());
   }
 
   private Map<String, LocalCommand> commands(

@@ -69,6 +69,15 @@ final class RedisMetrics {
     statistics = new Statistics(durations, expiredKeys);
   }
 
+  /** Registers the gauge of the {@code clients} that wait in a blocking call. */
+  static void registerBlocked(PrometheusRegistry registry, LongSupplier clients) {
+    GaugeWithCallback.builder()
+        .name("raftwood_redis_blocked_clients")
+        .help("Connections of Redis' clients that wait in a blocking call.")
+        .callback(callback -> callback.call(clients.getAsLong()))
+        .register(registry);
+  }
+
   /** For {@code INFO}. */
   Statistics statistics() {
     return statistics;

@@ -8,12 +8,12 @@ import io.raftwood.raft.entry.BundleCodec;
 import io.raftwood.raft.failure.DiskFullException;
 import io.raftwood.raft.failure.LevelTooLowException;
 import io.raftwood.raft.failure.OverloadedException;
-import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisErrors;
 import io.raftwood.redis.RedisListing;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisSyntaxException;
 import io.raftwood.redis.RedisTransaction;
+import io.raftwood.redis.blocking.Answer;
 import io.raftwood.server.http.call.ErrorMapper;
 import io.raftwood.server.http.call.LongReads;
 import io.raftwood.server.http.call.Outcome;
@@ -52,6 +52,7 @@ final class RequestQueue {
   private final ReplyWriter out;
   private final OutputBufferAccount untaken;
   private final PendingResult result;
+  private final BlockingRequests blocking;
   private final Deque<ParsedRequest> waiting = new ArrayDeque<>();
   private long waitingBytes;
 
@@ -73,6 +74,7 @@ final class RequestQueue {
     this.untaken = new OutputBufferAccount(out, edge.shared().answers());
     this.result = new PendingResult(session.executor(), goOn, session::end);
     session.subscriptions().onMessage(goOn);
+    this.blocking = new BlockingRequests(edge, session, out);
   }
 
   /** Takes a request. */
@@ -132,6 +134,10 @@ final class RequestQueue {
     return untaken;
   }
 
+  BlockingRequests blocking() {
+    return blocking;
+  }
+
   private void carryOut(ParsedRequest call) {
     try {
       SubscribeCommands.requireAllowed(session, call);
@@ -188,7 +194,7 @@ final class RequestQueue {
       answer(call, refusal.get());
     } else {
       out.status("QUEUED");
-      edge.answered(session, call, Outcome.OK.token());
+      edge.answered(session, blocking.withoutWait(call), Outcome.OK.token());
     }
   }
 
@@ -230,6 +236,11 @@ final class RequestQueue {
       result.await(listing, () -> answer(first, listing));
       return;
     }
+    if (first.blocks() && edge.store().blocking().isPresent()) {
+      CompletableFuture<Answer> answer = blocking.start(first);
+      result.await(answer, () -> answerBlocked(first, answer));
+      return;
+    }
     if (session.transaction().watchesAbsence()) {
       askWatching(first);
       return;
@@ -244,6 +255,14 @@ final class RequestQueue {
     } else {
       askTogether(calls);
     }
+  }
+
+  private void answerBlocked(ParsedRequest call, CompletableFuture<Answer> answer) {
+    Optional<Throwable> failure = failure(answer);
+    blocking.end(
+        failure.isPresent() ? Optional.empty() : Optional.of(answer.join()),
+        reply -> answer(call, reply));
+    failure.ifPresent(cause -> fail(call, cause));
   }
 
   /**
@@ -313,7 +332,7 @@ final class RequestQueue {
   private void askWatching(ParsedRequest call) {
     RedisTransaction looking =
         new RedisTransaction(session.transaction().watched(), List.of(call.data().orElseThrow()));
-    CompletableFuture<Replicated<RedisReply>> looked = execute(looking, alone());
+    CompletableFuture<Replicated<RedisReply>> looked = edge.execute(looking, alone());
     result.await(looked, () -> answerWatching(call, looked));
   }
 
@@ -410,17 +429,7 @@ final class RequestQueue {
 
   private CompletableFuture<Replicated<RedisReply>> execute(
       ParsedRequest call, RequestOptions options) {
-    return execute(call.data().orElseThrow(), options);
-  }
-
-  private CompletableFuture<Replicated<RedisReply>> execute(
-      RedisCommand command, RequestOptions options) {
-    try {
-      return edge.store().execute(command, options);
-    } catch (RuntimeException e) {
-      // A fault; but the calls beside it have to be answered, each in its place.
-      return CompletableFuture.failedFuture(e);
-    }
+    return edge.execute(call.data().orElseThrow(), options);
   }
 
   private RequestOptions alone() {
@@ -461,7 +470,7 @@ final class RequestQueue {
     session.memory().release(call.request().granted());
     session.memory().work().release();
     session.transaction().settle();
-    edge.answered(session, call, outcome);
+    edge.answered(session, blocking.withoutWait(call), outcome);
   }
 
   private static Optional<Throwable> failure(CompletableFuture<?> future) {

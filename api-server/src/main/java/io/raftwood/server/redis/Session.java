@@ -1,9 +1,11 @@
 package io.raftwood.server.redis;
 
 import io.raftwood.pubsub.Topic;
+import io.raftwood.redis.blocking.BlockedCall;
 import io.raftwood.server.http.access.ConnectionUser;
 import io.raftwood.server.redis.resp.ReplyWriter;
 import java.net.InetSocketAddress;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
@@ -29,6 +31,7 @@ final class Session {
   private volatile int database;
   private volatile String userName = "";
   private volatile int protocol = ReplyWriter.FIRST_VERSION;
+  private volatile Optional<BlockedCall> blockedCall = Optional.empty();
   private boolean ended;
 
   private record Library(String name, String version) {}
@@ -156,6 +159,20 @@ final class Session {
     return listens() && protocol == ReplyWriter.FIRST_VERSION;
   }
 
+  /** Its blocking call that is under way; from any thread. */
+  Optional<BlockedCall> blockedCall() {
+    return blockedCall;
+  }
+
+  void blockedIn(Optional<BlockedCall> call) {
+    blockedCall = call;
+  }
+
+  /** Whether it waits for its turn in such a call; from any thread. */
+  boolean isBlocked() {
+    return blockedCall.filter(BlockedCall::isBlocked).isPresent();
+  }
+
   /** As it was when it began. */
   void reset() {
     transaction.end();
@@ -207,7 +224,8 @@ final class Session {
         + name
         + " age="
         + seconds
-        + (listens() ? " flags=P" : " flags=N")
+        + " flags="
+        + flags()
         + " db="
         + database
         + " sub="
@@ -224,6 +242,11 @@ final class Session {
         + library()
         + " lib-ver="
         + libraryVersion();
+  }
+
+  private String flags() {
+    String flags = (listens() ? "P" : "") + (isBlocked() ? "b" : "");
+    return flags.isEmpty() ? "N" : flags;
   }
 
   /** An address as clients are told it. */

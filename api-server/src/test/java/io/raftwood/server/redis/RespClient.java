@@ -50,6 +50,11 @@ public final class RespClient implements AutoCloseable {
     return this;
   }
 
+  /** Whether something has come that was not read yet. */
+  public boolean hasInput() throws IOException {
+    return in.available() > 0;
+  }
+
   /** One reply with all that belongs to it. */
   public String reply() throws IOException {
     String line = line();

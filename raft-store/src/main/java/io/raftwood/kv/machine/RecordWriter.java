@@ -181,7 +181,7 @@ record RecordWriter(ApplyContext context, Runnable expired) implements KvCommand
   /** Removes a record or an object; how long a record's name and value were. */
   private long removeExpired(Bytes rowKey) {
     if (ObjectKeys.isHead(rowKey)) {
-      new StoredObject(context, ObjectKeys.name(rowKey)).drop();
+      new StoredObject(context, ObjectKeys.name(rowKey)).dropForGood();
       expired.run();
       return 0;
     }

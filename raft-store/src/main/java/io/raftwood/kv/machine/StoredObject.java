@@ -68,7 +68,7 @@ public final class StoredObject {
   /** A key called {@code name} comes into being: an object of that name is gone. */
   static void giveWay(ApplyContext context, Bytes name) {
     if (hasAny(context)) {
-      new StoredObject(context, name).drop();
+      new StoredObject(context, name).dropForGood();
     }
   }
 
@@ -103,8 +103,14 @@ public final class StoredObject {
     begin(type, context.revision());
   }
 
+  /** The same for a command that stores its result under the name, whatever was there. */
+  public void replace(ObjectType type) {
+    PoppedKeys.forget(context, name);
+    begin(type);
+  }
+
   void begin(ObjectType type, long created) {
-    clearName();
+    removeRowsOfName();
     present =
         Optional.of(
             new ObjectRow(type, nextNumber(batch), created, 0, 0, 0, Tombstones.NONE, Bytes.EMPTY));
@@ -124,6 +130,11 @@ public final class StoredObject {
 
   /** Removes whatever has its name, a key too; whether that was a key that has not expired. */
   public boolean clearName() {
+    PoppedKeys.forget(context, name);
+    return removeRowsOfName();
+  }
+
+  private boolean removeRowsOfName() {
     drop();
     StoredRecord key = StoredRecord.withoutValue(context, RecordId.key(name));
     if (key.exists()) {
@@ -243,6 +254,14 @@ public final class StoredObject {
     old.ifPresent(this::removeElements);
   }
 
+  /** The same, and what was popped from it does not go back. */
+  void dropForGood() {
+    if (stored.isPresent()) {
+      PoppedKeys.forget(context, name);
+    }
+    drop();
+  }
+
   /** Removes the head; the elements have their own fate. */
   private void forget() {
     if (stored.isPresent()) {
@@ -297,7 +316,7 @@ public final class StoredObject {
         rows.add(Map.entry(cursor.key(), cursor.value()));
       }
     }
-    begin(from.type());
+    replace(from.type());
     long number = present.orElseThrow().number();
     rows.forEach(row -> batch.put(ObjectKeys.renumbered(row.getKey(), number), row.getValue()));
     reshape(from.size(), from.floor(), from.detail());
@@ -309,6 +328,7 @@ public final class StoredObject {
   public void rename(Bytes to) {
     StoredObject target = new StoredObject(context, to);
     target.clearName();
+    PoppedKeys.forget(context, name);
     Optional<ObjectRow> moved = present;
     forget();
     target.present = moved;

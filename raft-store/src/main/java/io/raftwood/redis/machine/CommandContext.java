@@ -135,6 +135,11 @@ final class CommandContext {
     }
   }
 
+  /** Runs another command of the table as a part of this one; its refusal is the reply. */
+  RedisReply delegate(List<Bytes> arguments) {
+    return reply(() -> implement(CommandTable.find(arguments).orElseThrow(), arguments));
+  }
+
   /** Runs a command that has a record, as a part of this one. */
   RedisReply execute(RedisCommand command) {
     RedisTransaction.keys(command).forEach(this::requireInGroup);

@@ -4,6 +4,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.SlotRange;
 import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.GenericCommand;
+import io.raftwood.redis.InternalCommand;
 import io.raftwood.redis.Invocation;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisReply;
@@ -18,6 +19,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 
 /**
@@ -82,6 +84,15 @@ record CommandSpec(
         arguments -> List.of(),
         spec.implementation,
         Optional.of(parser));
+  }
+
+  /** A command that only nodes send. None makes the data grow for long. */
+  static <T> CommandSpec internal(
+      InternalCommand<T> command, boolean writes, BiFunction<CommandContext, T, RedisReply> code) {
+    return of(
+            new CommandSignature(command.name(), 2, writes, 0, 0, 0),
+            (context, arguments) -> code.apply(context, command.layout().decode(arguments.any())))
+        .with(CommandFlag.ALLOWED_WHEN_FULL);
   }
 
   /** This entry with further flags. */

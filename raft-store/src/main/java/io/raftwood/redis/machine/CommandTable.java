@@ -36,6 +36,7 @@ public final class CommandTable {
               BitmapCommands.ALL,
               HyperLogLogCommands.ALL,
               GeoCommands.ALL,
+              BlockingCommands.ALL,
               SortCommand.ALL,
               LcsCommand.ALL,
               DatabaseCommands.ALL,
@@ -43,6 +44,11 @@ public final class CommandTable {
               ScriptingCommands.ALL,
               MemoryCommands.ALL)
           .flatMap(List::stream)
+          .collect(Collectors.toUnmodifiableMap(spec -> spec.form().name(), Function.identity()));
+
+  /** Apart from the others, so that neither clients nor scripts find them. */
+  private static final Map<String, CommandSpec> INTERNAL =
+      Stream.concat(ReceiptCommands.ALL.stream(), WaitQueries.ALL.stream())
           .collect(Collectors.toUnmodifiableMap(spec -> spec.form().name(), Function.identity()));
 
   private static final Set<String> WITH_SUBCOMMANDS =
@@ -99,6 +105,12 @@ public final class CommandTable {
   /** The source of such a command, and its destination if {@code arguments} have one. */
   public static List<Bytes> sourceAndDestination(List<Bytes> arguments) {
     return find(arguments).orElseThrow().keyFinder().apply(arguments);
+  }
+
+  /** The entry for what a node has sent to a replica. */
+  static Optional<CommandSpec> findSent(List<Bytes> arguments) {
+    String name = Arguments.lower(arguments.get(0));
+    return find(name, arguments).or(() -> Optional.ofNullable(INTERNAL.get(name)));
   }
 
   static Optional<CommandSpec> find(List<Bytes> arguments) {

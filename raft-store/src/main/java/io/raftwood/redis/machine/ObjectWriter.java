@@ -206,7 +206,7 @@ record ObjectWriter(StoredNames names) implements ObjectWrite.Handler<RedisReply
           case DIFFERENCE -> EventName.SDIFFSTORE;
         };
     StoredObject to = new StoredObject(names.context(), command.to());
-    to.begin(ObjectType.SET);
+    to.replace(ObjectType.SET);
     return new RedisReply.Number(add(to, members, event));
   }
 }

@@ -121,14 +121,14 @@ public final class RedisMachine implements TransactionalMachine {
   }
 
   private static CommandSpec spec(Invocation invocation) {
-    return CommandTable.find(invocation.arguments())
+    return CommandTable.findSent(invocation.arguments())
         .orElseThrow(() -> new MalformedBytesException("the command's name is unknown"));
   }
 
   /** The entry of a generic command; empty if {@code payload} cannot be read. */
   private static Optional<CommandSpec> specOf(Bytes payload) {
     try {
-      return CommandTable.find(InvocationCodec.decodeName(payload).arguments());
+      return CommandTable.findSent(InvocationCodec.decodeName(payload).arguments());
     } catch (MalformedBytesException e) {
       return Optional.empty();
     }

@@ -118,7 +118,7 @@ final class SortCommand {
       context.execute(new RedisWrite.Delete(List.of(key)));
     } else {
       StoredList list = new StoredList(new StoredObject(context.stored().context(), key));
-      list.object().begin(ObjectType.LIST);
+      list.object().replace(ObjectType.LIST);
       list.push(ListEnd.RIGHT, values);
       list.object().save(EventName.SORTSTORE);
     }

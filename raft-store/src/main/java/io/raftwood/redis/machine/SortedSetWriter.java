@@ -222,7 +222,7 @@ record SortedSetWriter(StoredNames names) implements SortedSetWrite.Handler<Redi
       return NONE;
     }
     StoredObject set = new StoredObject(names.context(), to);
-    set.begin(TYPE);
+    set.replace(TYPE);
     members.forEach(one -> set.put(one.member(), ScoreValue.of(one.score())));
     set.save(event);
     return new RedisReply.Number(members.size());

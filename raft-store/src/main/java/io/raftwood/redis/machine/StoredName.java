@@ -6,6 +6,7 @@ import io.raftwood.change.KeyEvent;
 import io.raftwood.kv.machine.Elements;
 import io.raftwood.kv.machine.FoundKey;
 import io.raftwood.kv.machine.FoundObject;
+import io.raftwood.kv.machine.PoppedKeys;
 import io.raftwood.kv.machine.StoredKey;
 import io.raftwood.kv.machine.StoredObject;
 import io.raftwood.raft.machine.ApplyContext;
@@ -89,11 +90,14 @@ final class StoredName {
     if (exists()) {
       remove();
       report(event, context, name);
+    } else {
+      PoppedKeys.forget(context, name);
     }
   }
 
   /** The same without an event. */
   void remove() {
+    PoppedKeys.forget(context, name);
     key.remove();
     object.ifPresent(StoredObject::drop);
   }
@@ -159,7 +163,7 @@ final class StoredName {
       }
     }
     StoredObject target = new StoredObject(into, to);
-    target.begin(from.type());
+    target.replace(from.type());
     target.expireAt(from.expiryMillis());
     copied.forEach(element -> target.put(element.name(), element.value()));
     target.save();

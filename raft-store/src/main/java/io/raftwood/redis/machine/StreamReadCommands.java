@@ -13,6 +13,7 @@ import io.raftwood.kv.machine.ConsumerGroup;
 import io.raftwood.kv.machine.FoundStream;
 import io.raftwood.kv.machine.StoredGroup;
 import io.raftwood.kv.machine.StoredStream;
+import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisSyntaxException;
 import io.raftwood.redis.syntax.CommandSignature;
@@ -29,8 +30,9 @@ import java.util.Optional;
 final class StreamReadCommands {
   static final List<CommandSpec> ALL =
       List.of(
-          reading("xread", -4, false),
-          reading("xreadgroup", -7, true).with(RETURNS_DATA, LONG_REPLY, ALLOWED_WHEN_FULL));
+          reading("xread", -4, false).with(CommandFlag.BLOCKING),
+          reading("xreadgroup", -7, true)
+              .with(CommandFlag.BLOCKING, RETURNS_DATA, LONG_REPLY, ALLOWED_WHEN_FULL));
 
   private final CommandContext context;
   private final StreamRead read;

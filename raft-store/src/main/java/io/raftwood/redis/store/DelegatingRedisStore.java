@@ -6,7 +6,9 @@ import io.raftwood.raft.RequestOptions;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisListing;
 import io.raftwood.redis.RedisReply;
+import io.raftwood.redis.blocking.Blocking;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongConsumer;
 
@@ -33,5 +35,10 @@ public interface DelegatingRedisStore extends RedisStore {
   @Override
   default List<RedisReply> getByLease(List<Bytes> keys) {
     return store().getByLease(keys);
+  }
+
+  @Override
+  default Optional<Blocking> blocking() {
+    return store().blocking();
   }
 }

@@ -13,10 +13,12 @@ import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.Slot;
 import io.raftwood.raft.failure.LevelTooLowException;
 import io.raftwood.raft.failure.ReplicationException;
+import io.raftwood.redis.InternalCommand;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisErrors;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisWrite;
+import io.raftwood.redis.codec.InvocationCodec;
 import io.raftwood.redis.codec.RedisReplyCodec;
 import io.raftwood.redis.codec.RedisWriteCodec;
 import java.util.Iterator;
@@ -67,9 +69,36 @@ final class KeyRemoval {
     group = rest.next();
     place = Optional.empty();
     ObjectScan objects = new ObjectScan(next, next, options, SlotRange.ALL, Optional.empty());
-    return StepLoop.run(this::step)
+    return voidReceipts()
+        .thenCompose(done -> StepLoop.run(this::step))
         .thenCompose(done -> StepLoop.run(() -> objects(objects)))
+        .thenCompose(done -> voidReceipts())
         .thenRun(() -> cleared = true);
+  }
+
+  /**
+   * A key whose last element a blocked client has popped is in no listing, but the element may go
+   * back. That must happen neither behind the removal nor after it.
+   */
+  private CompletableFuture<Void> voidReceipts() {
+    Bytes flush = InvocationCodec.encode(InternalCommand.FLUSH.with(database.database(), 0));
+    return CompletableFuture.allOf(
+        database.groups().stream()
+            .map(each -> StepLoop.run(() -> voidReceipts(each, flush)))
+            .toArray(CompletableFuture[]::new));
+  }
+
+  /** Whether it has to be asked again. Below the level of receipts there are none. */
+  private CompletableFuture<Boolean> voidReceipts(KvGroups.Group each, Bytes flush) {
+    return database
+        .client()
+        .write(each.slots().from(), RedisCommand.FAMILY, flush, options)
+        .thenApply(done -> RedisReplyCodec.decode(done.value()).equals(RedisErrors.CROWDED))
+        .exceptionallyCompose(
+            failure ->
+                failure.getCause() instanceof LevelTooLowException
+                    ? CompletableFuture.completedFuture(false)
+                    : CompletableFuture.failedFuture(failure));
   }
 
   /** Failures mostly say that nothing was done. */

@@ -8,7 +8,9 @@ import io.raftwood.redis.RedisListing;
 import io.raftwood.redis.RedisRead;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisWrite;
+import io.raftwood.redis.blocking.Blocking;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongConsumer;
 
@@ -46,5 +48,10 @@ public interface RedisStore {
    */
   default List<RedisReply> getByLease(List<Bytes> keys) {
     return List.of();
+  }
+
+  /** Where blocking calls wait; without it they answer at once, as in a transaction. */
+  default Optional<Blocking> blocking() {
+    return Optional.empty();
   }
 }

@@ -138,7 +138,7 @@ final class SortedSetCommands {
     return new SortedSetWrite.Pop(keys, greatest, count, PopReply.NAMED);
   }
 
-  private static long fromOne(Bytes word, String what) {
+  static long fromOne(Bytes word, String what) {
     OptionalLong number = RedisNumbers.whole(word);
     if (number.isEmpty() || number.getAsLong() < 1) {
       throw RedisSyntaxException.of(what + " should be greater than 0");

@@ -98,6 +98,11 @@ public record StreamRead(
     }
   }
 
+  /** Whether {@code call}, with its name first, is one of the two commands. */
+  public static boolean isOne(List<Bytes> call) {
+    return Arguments.lower(call.get(0)).startsWith("xread");
+  }
+
   /** Whether it is an {@code XREAD} with a {@code $}, which must be fixed before a wait. */
   public boolean hasLatest() {
     return reader.isEmpty() && ids.stream().anyMatch(id -> StreamArguments.is(id, '$'));

@@ -1,0 +1,190 @@
+package io.raftwood.server.redis;
+
+import static io.raftwood.server.redis.RespClient.request;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.raftwood.cluster.user.Role;
+import io.raftwood.fixtures.Await;
+import io.raftwood.fixtures.InMemoryBlocking;
+import io.raftwood.redis.RedisReply;
+import io.raftwood.server.http.TestServer;
+import io.raftwood.server.http.settings.AccessSettings;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** What a connection is like while its call is blocked. */
+class BlockingPortTest {
+  private static final Duration LIMIT = Duration.ofMinutes(1);
+  private static final String NOTHING = "*-1\r\n";
+
+  private final InMemoryBlocking cluster = new InMemoryBlocking(true);
+  private TestRedis server;
+  private RespClient admin;
+
+  @BeforeEach
+  void start() throws IOException {
+    AccessSettings access = new AccessSettings(true, 1_000, Optional.empty());
+    server = new TestRedis(TestServer.settings().with(access), cluster.store("n2"));
+    server.http.user("root", "p", Role.READ, Role.WRITE, Role.ADMIN);
+    server.http.user("anna", "p", Role.READ, Role.WRITE);
+    server.http.user("bert", "p", Role.READ, Role.WRITE);
+    admin = connect("root");
+  }
+
+  @AfterEach
+  void stop() throws IOException {
+    admin.close();
+    server.close();
+    cluster.close();
+  }
+
+  private RespClient connect(String user) throws IOException {
+    RespClient client = server.connect();
+    client.ask("AUTH", user, "p");
+    return client;
+  }
+
+  private void await(String expected, String... command) {
+    Await.until(
+        LIMIT,
+        () -> expected,
+        () -> {
+          try {
+            return admin.ask(command).contains(expected);
+          } catch (IOException e) {
+            throw new UncheckedIOException(e);
+          }
+        });
+  }
+
+  private void awaitBlocked(int clients) {
+    await("blocked_clients:" + clients + "\r\n", "INFO", "clients");
+  }
+
+  @Test
+  void commandsBehindABlockedOneWaitAndThoseBeforeItDoNot() throws IOException {
+    try (RespClient client = connect("anna")) {
+      client.send(request("SET", "k", "1") + request("BLPOP", "q", "0") + request("INCR", "k"));
+      assertThat(client.reply()).isEqualTo("+OK\r\n");
+      awaitBlocked(1);
+      assertThat(admin.ask("CLIENT", "LIST")).containsOnlyOnce(" flags=b ");
+      assertThat(admin.ask("GET", "k")).isEqualTo("$1\r\n1\r\n");
+
+      admin.ask("RPUSH", "q", "a");
+
+      assertThat(client.reply()).isEqualTo(request("q", "a"));
+      assertThat(client.reply()).isEqualTo(":2\r\n");
+      Await.until(LIMIT, () -> "the receipt is gone", () -> cluster.receipts() == 0);
+      assertThat(admin.ask("LLEN", "q")).isEqualTo(":0\r\n");
+    }
+  }
+
+  @Test
+  void aCloseIsNoticedAlsoBehindMoreCommandsThanAreRead() throws IOException {
+    for (int pings : new int[] {0, 20_000}) {
+      try (RespClient client = connect("anna")) {
+        client.send(request("BLPOP", "q", "0") + request("PING").repeat(pings));
+        awaitBlocked(1);
+      }
+      awaitBlocked(0);
+    }
+    assertThat(cluster.takes()).isZero();
+  }
+
+  @Test
+  void whatWasReadAheadIsCarriedOutAfterTheWait() throws IOException {
+    try (RespClient client = connect("anna")) {
+      client.send(request("BLPOP", "q", "0.6") + request("PING").repeat(20_000));
+
+      assertThat(client.reply()).isEqualTo(NOTHING);
+      assertThat(client.bytes(7 * 20_000)).isEqualTo("+PONG\r\n".repeat(20_000));
+    }
+  }
+
+  @Test
+  void aReplyThatHasNotLeftGoesBack() throws IOException {
+    for (int i = 0; i < 8; i++) {
+      admin.ask("RPUSH", "q", "x".repeat(1_000_000));
+    }
+    Socket narrow = new Socket();
+    narrow.setReceiveBufferSize(4096);
+    narrow.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), server.port()));
+    try (RespClient client = new RespClient(narrow)) {
+      client.ask("AUTH", "anna", "p");
+      client.send(request("BLMPOP", "0", "1", "q", "LEFT", "COUNT", "8"));
+      assertThat(client.bytes(4)).isEqualTo("*2\r\n");
+    }
+    await(":8\r\n", "LLEN", "q");
+  }
+
+  @Test
+  void unblockingAnotherUsersClientTakesAnAdministrator() throws IOException {
+    try (RespClient client = connect("anna");
+        RespClient same = connect("anna");
+        RespClient other = connect("bert")) {
+      String id = client.ask("CLIENT", "ID").substring(1).strip();
+      assertThat(same.ask("CLIENT", "UNBLOCK", id)).isEqualTo(":0\r\n");
+      client.send(request("BZPOPMIN", "z", "0") + request("BLMOVE", "a", "b", "LEFT", "LEFT", "0"));
+      awaitBlocked(1);
+
+      assertThat(other.ask("CLIENT", "UNBLOCK", id)).startsWith("-NOPERM ");
+      assertThat(same.ask("CLIENT", "UNBLOCK", id)).isEqualTo(":1\r\n");
+      assertThat(client.reply()).isEqualTo(NOTHING);
+      awaitBlocked(1);
+      assertThat(admin.ask("CLIENT", "UNBLOCK", id, "ERROR")).isEqualTo(":1\r\n");
+      assertThat(client.reply()).isEqualTo("-UNBLOCKED client unblocked via CLIENT UNBLOCK\r\n");
+    }
+  }
+
+  @Test
+  void aUserWhoLosesARoleStopsWaiting() throws IOException {
+    try (RespClient client = connect("anna")) {
+      client.send(request("BRPOP", "q", "0"));
+      awaitBlocked(1);
+
+      server.http.user("anna", "p", Role.READ);
+
+      assertThat(client.reply()).startsWith("-NOAUTH ");
+      assertThat(client.ask("AUTH", "anna", "p")).isEqualTo("+OK\r\n");
+      assertThat(client.ask("BRPOP", "q", "0")).startsWith("-NOPERM ");
+    }
+  }
+
+  @Test
+  void aNodeThatStopsClosesTheConnectionWithoutAReply() throws Exception {
+    try (RespClient client = connect("anna")) {
+      client.send(request("BRPOP", "q", "0") + request("SET", "k", "1"));
+      awaitBlocked(1);
+
+      server.stop();
+
+      assertThat(client.rest()).isEmpty();
+      assertThat(cluster.call("get k")).isEqualTo(RedisReply.NIL);
+    }
+  }
+
+  @Test
+  void nothingBlocksInTransactionsAndScripts() throws IOException {
+    admin.ask("MULTI");
+    admin.ask("BLPOP", "q", "0");
+    admin.ask("BRPOPLPUSH", "q", "r", "0");
+    admin.ask("EVAL", "return redis.call('bzpopmin', 'z', 0)", "0");
+    assertThat(admin.ask("EXEC")).isEqualTo("*3\r\n*-1\r\n$-1\r\n$-1\r\n");
+  }
+
+  @Test
+  void aWaitForTooManyKeysIsRefused() throws IOException {
+    String[] call = IntStream.range(0, 20_000).mapToObj(i -> "" + i).toArray(String[]::new);
+    call[0] = "BLPOP";
+    assertThat(admin.ask(call)).startsWith("-ERR too many or too long keys to wait for");
+  }
+}

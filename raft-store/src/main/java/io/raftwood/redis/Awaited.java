@@ -1,0 +1,44 @@
+package io.raftwood.redis;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.bytes.Layout;
+import io.raftwood.kv.KvLimits;
+import java.util.List;
+
+/**
+ * What a blocked call waits for in one key.
+ *
+ * @param detail the ID that an entry has to follow, or the name of the consumer group; else empty
+ */
+public record Awaited(int database, Bytes key, Kind kind, Bytes detail) {
+  /** In messages between nodes, and in queries. */
+  public static final Layout<Awaited> LAYOUT =
+      f ->
+          new Awaited(
+              f.count(Awaited::database, 0, KvLimits.DATABASES - 1),
+              f.sized(Awaited::key, 1, KvLimits.KEY_BYTES_MAX),
+              f.oneOf(Awaited::kind, List.of(Kind.values())),
+              f.sized(Awaited::detail));
+
+  /** What a node keeps for it beside its bytes, about. */
+  private static final int OVERHEAD = 512;
+
+  /** Ordinals are part of the format. */
+  public enum Kind {
+    /** An element of a list. */
+    ELEMENT,
+    /** A member of a sorted set. */
+    MEMBER,
+    /** An entry of a stream. All who wait for it get it. */
+    ENTRY,
+    /** An entry that a consumer group has not been given yet. */
+    GROUP_ENTRY
+  }
+
+  /** The memory that waiting for all of {@code awaited} takes. */
+  public static long bytes(List<Awaited> awaited) {
+    return awaited.stream()
+        .mapToLong(one -> OVERHEAD + one.key.length() + (long) one.detail.length())
+        .sum();
+  }
+}

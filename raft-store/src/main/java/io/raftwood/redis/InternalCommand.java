@@ -1,0 +1,119 @@
+package io.raftwood.redis;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.bytes.Layout;
+import io.raftwood.kv.KvLimits;
+import io.raftwood.kv.SlotRange;
+import java.util.List;
+
+/**
+ * A generic command that nodes send for their blocked clients. Clients and scripts cannot call it.
+ * It has one argument, which holds its fields.
+ *
+ * @param <T> its fields
+ */
+public record InternalCommand<T>(String name, Layout<T> layout) {
+  private static final Layout<Bytes> ARGUMENT = f -> f.sized(bytes -> bytes);
+
+  /**
+   * Asks what the blocking call with these arguments should do first: a {@link Readiness}. For an
+   * {@code XREAD} the reply has the last ID of each stream.
+   */
+  public static final InternalCommand<List<Bytes>> PROBE =
+      new InternalCommand<>("wait.probe", f -> f.list(all -> all, ARGUMENT));
+
+  /** Asks how many waits a key could serve now. */
+  public static final InternalCommand<Awaited> COUNT =
+      new InternalCommand<>("wait.count", Awaited.LAYOUT);
+
+  /** Replies with the revision of the receipt, or 0 if it left none, and the call's reply. */
+  public static final InternalCommand<Take> TAKE =
+      new InternalCommand<>(
+          "receipt.take",
+          f ->
+              new Take(
+                  f.field(Take::owner, ReceiptOwner.LAYOUT),
+                  f.varint(Take::serial),
+                  f.flag(Take::woken),
+                  f.list(Take::call, ARGUMENT)));
+
+  /** Replies 1 when all is done, and 0 if it has to be sent again for the rest. */
+  public static final InternalCommand<Settle> SETTLE =
+      new InternalCommand<>(
+          "receipt.settle",
+          f ->
+              new Settle(
+                  f.field(Settle::owner, ReceiptOwner.LAYOUT),
+                  f.varint(Settle::floor),
+                  f.list(
+                      Settle::outcomes,
+                      g -> new Outcome(g.varint(Outcome::serial), g.varint(Outcome::delivered)))));
+
+  /** Replies as {@link #SETTLE}. */
+  public static final InternalCommand<Reclaim> RECLAIM =
+      new InternalCommand<>(
+          "receipt.reclaim",
+          f ->
+              new Reclaim(
+                  f.field(Reclaim::owner, ReceiptOwner.LAYOUT),
+                  f.flag(Reclaim::putsBack),
+                  f.flag(Reclaim::ended)));
+
+  /** No element that was popped so far from this database goes back any more. */
+  public static final InternalCommand<Integer> FLUSH =
+      new InternalCommand<>("receipt.flush", f -> f.count(n -> n, 0, KvLimits.DATABASES - 1));
+
+  /** Asks for the owners, each followed by the number of its receipts. Its argument is empty. */
+  public static final InternalCommand<Bytes> OWNERS =
+      new InternalCommand<>("receipt.owners", ARGUMENT);
+
+  /** The reply to {@link #PROBE}, by its ordinal. */
+  public enum Readiness {
+    /** There is nothing to take. */
+    EMPTY,
+    /** There is something, but others may have waited for it. */
+    IN_TURN,
+    /** The call takes nothing from others, and has to run once in any case. */
+    AT_ONCE
+  }
+
+  /**
+   * Runs a blocking {@code call} without waiting, unless it has left a receipt already.
+   *
+   * @param woken whether it has waited, which some errors say
+   */
+  public record Take(ReceiptOwner owner, long serial, boolean woken, List<Bytes> call) {}
+
+  /**
+   * Removes receipts.
+   *
+   * @param floor the owner is done with all serials below: what they still hold goes back, and a
+   *     {@link Take} that comes late does nothing
+   * @param outcomes by descending serials, so that elements go back in their order
+   */
+  public record Settle(ReceiptOwner owner, long floor, List<Outcome> outcomes) {}
+
+  /**
+   * What became of a take.
+   *
+   * @param delivered the revision of the receipt whose reply the client got; 0 if it got none
+   */
+  public record Outcome(long serial, long delivered) {}
+
+  /**
+   * Removes all receipts of an owner that cannot settle them.
+   *
+   * @param ended whether it is certain never to come back
+   */
+  public record Reclaim(ReceiptOwner owner, boolean putsBack, boolean ended) {}
+
+  /** The command with {@code fields}, before it is routed. */
+  public Invocation with(T fields, int database) {
+    return new Invocation(
+        List.of(Bytes.utf8(name), layout.encode(fields)),
+        database,
+        SlotRange.ALL,
+        0,
+        Invocation.Mode.NORMAL);
+  }
+}

@@ -1,0 +1,163 @@
+package io.raftwood.redis.blocking;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.peer.PeerService;
+import io.raftwood.raft.Deadline;
+import io.raftwood.raft.Slot;
+import io.raftwood.redis.ReceiptOwner;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A node's part in blocking calls: for its own clients, and as a leader for those of all nodes.
+ * Every node has one, with or without a port for Redis. Thread-safe.
+ */
+public final class Blocking implements PeerService {
+  private static final Logger LOG = LoggerFactory.getLogger(Blocking.class);
+  private static final long TICK_MILLIS = 100;
+  private static final long SWEEP_MILLIS = 1000;
+
+  private final BlockingHost host;
+  private final ReceiptOwner self;
+  private final ScheduledThreadPoolExecutor thread =
+      new ScheduledThreadPoolExecutor(
+          1,
+          task -> {
+            Thread made = new Thread(task, "blocking");
+            made.setDaemon(true);
+            return made;
+          },
+          new ThreadPoolExecutor.DiscardPolicy());
+  private final LeaderWaits led;
+  private final Map<String, Link> links = new ConcurrentHashMap<>();
+  private final AtomicLong lastId = new AtomicLong();
+
+  /** What this node's clients have in one group. */
+  record Link(NodeWaits waits, NodeReceipts receipts) {}
+
+  /**
+   * Starts the thread.
+   *
+   * @param putsBack see {@link ReceiptSweeper}
+   */
+  public Blocking(BlockingHost host, boolean putsBack) {
+    this.host = host;
+    this.self = new ReceiptOwner(host.locator().self(), new SecureRandom().nextLong());
+    this.led = new LeaderWaits(host, this::execute, System::nanoTime);
+    thread.setRemoveOnCancelPolicy(true);
+    every(TICK_MILLIS, this::tick);
+    every(SWEEP_MILLIS, new ReceiptSweeper(host, this::execute, putsBack)::sweep);
+  }
+
+  private void every(long millis, Runnable task) {
+    var unused = thread.scheduleWithFixedDelay(logged(task), millis, millis, TimeUnit.MILLISECONDS);
+  }
+
+  /** The executor would swallow an exception, and never run a periodic task again. */
+  private static Runnable logged(Runnable task) {
+    return () -> {
+      try {
+        task.run();
+      } catch (RuntimeException e) {
+        LOG.error("a task for blocked clients failed", e);
+      }
+    };
+  }
+
+  void execute(Runnable task) {
+    thread.execute(logged(task));
+  }
+
+  Future<?> schedule(long millis, Runnable task) {
+    return thread.schedule(logged(task), millis, TimeUnit.MILLISECONDS);
+  }
+
+  private void tick() {
+    led.tick();
+    for (Link link : links.values()) {
+      link.waits().tick();
+      link.receipts().settle();
+    }
+  }
+
+  ReceiptOwner self() {
+    return self;
+  }
+
+  long nextId() {
+    return lastId.incrementAndGet();
+  }
+
+  /** For the group of {@code key}; the cluster map must be known. */
+  Link link(Bytes key) {
+    int slot = Slot.of(key);
+    return links.computeIfAbsent(
+        host.locator().groupOf(slot).orElseThrow(),
+        group ->
+            new Link(
+                new NodeWaits(host, self, group, this::execute, System::nanoTime),
+                new NodeReceipts(host, self, slot, this::execute)));
+  }
+
+  /** The memory that this node needs as a leader, for the waits of all nodes. */
+  public long waitBytes() {
+    return led.bytes();
+  }
+
+  @Override
+  public CompletableFuture<Bytes> serve(Bytes request) {
+    return serve(Optional.empty(), request);
+  }
+
+  @Override
+  public CompletableFuture<Bytes> serve(Optional<String> sender, Bytes request) {
+    WaitMessage message = WaitMessage.LAYOUT.decode(request);
+    if (message instanceof WaitMessage.Update update) {
+      return PeerService.refusal(sender, update.owner().node())
+          .orElseGet(
+              () ->
+                  CompletableFuture.supplyAsync(
+                      () -> WaitMessage.Verdict.LAYOUT.encode(led.update(update)), thread));
+    }
+    if (message instanceof WaitMessage.Wake wake && wake.start() == self.start()) {
+      Optional.ofNullable(links.get(wake.group()))
+          .ifPresent(link -> execute(() -> link.waits().wake(wake.ids())));
+    }
+    return CompletableFuture.completedFuture(WaitMessage.RECEIVER.encode(self));
+  }
+
+  @Override
+  public boolean isQuick(Bytes head) {
+    return true;
+  }
+
+  /**
+   * Once no client is left: tells the groups which replies were delivered, since the others come
+   * again. Blocks, for {@code grace} and a moment at most.
+   */
+  public void close(Duration grace) {
+    Deadline end = Deadline.after(grace);
+    try {
+      while (!end.passed()
+          && !links.values().stream().allMatch(link -> link.receipts().isSettled())) {
+        Thread.sleep(TICK_MILLIS / 10);
+      }
+      thread.shutdownNow();
+      thread.awaitTermination(1, TimeUnit.SECONDS);
+    } catch (InterruptedException e) {
+      thread.shutdownNow();
+      Thread.currentThread().interrupt();
+    }
+  }
+}

@@ -1,0 +1,120 @@
+package io.raftwood.redis.blocking;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.kv.ObjectType;
+import io.raftwood.redis.Awaited;
+import io.raftwood.redis.CommandFlag;
+import io.raftwood.redis.GenericCommand;
+import io.raftwood.redis.InternalCommand;
+import io.raftwood.redis.Invocation;
+import io.raftwood.redis.ReceiptOwner;
+import io.raftwood.redis.RedisCommand;
+import io.raftwood.redis.RedisReply;
+import io.raftwood.redis.syntax.BlockingPop;
+import io.raftwood.redis.syntax.StreamRead;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/**
+ * A client's command that may have to wait.
+ *
+ * @param timeoutMillis 0 = never
+ * @param awaited without repetitions
+ */
+public record BlockingCall(
+    GenericCommand command, Effect effect, long timeoutMillis, List<Awaited> awaited) {
+  /** Most {@linkplain Awaited#bytes memory} for the wait of one call. */
+  static final long BYTES_MAX = 8 << 20;
+
+  /** What becomes of that which a call finds. */
+  public enum Effect {
+    /** It stays where it is. */
+    READS,
+    /** It leaves the store, and goes back unless the client gets it. */
+    POPS,
+    /** It goes to another list, or becomes pending, whether or not the client hears of it. */
+    MOVES
+  }
+
+  /** {@code command} as a blocking call, if it is one. Its arguments were checked. */
+  public static Optional<BlockingCall> of(RedisCommand command) {
+    if (!(command instanceof GenericCommand generic && generic.has(CommandFlag.BLOCKING))) {
+      return Optional.empty();
+    }
+    if (!StreamRead.isOne(generic.invocation().arguments())) {
+      return Optional.of(ofPop(generic));
+    }
+    StreamRead read = StreamRead.parse(generic.invocation().arguments());
+    return read.blockMillis().isPresent()
+        ? Optional.of(ofRead(generic, read, read.blockMillis().getAsLong()))
+        : Optional.empty();
+  }
+
+  private static BlockingCall ofRead(GenericCommand command, StreamRead read, long timeoutMillis) {
+    boolean inGroup = read.reader().isPresent();
+    return new BlockingCall(
+        command,
+        inGroup ? Effect.MOVES : Effect.READS,
+        timeoutMillis,
+        IntStream.range(0, read.keys().size())
+            .mapToObj(
+                i ->
+                    new Awaited(
+                        command.invocation().database(),
+                        read.keys().get(i),
+                        inGroup ? Awaited.Kind.GROUP_ENTRY : Awaited.Kind.ENTRY,
+                        read.reader().map(StreamRead.Reader::group).orElse(read.ids().get(i))))
+            .distinct()
+            .toList());
+  }
+
+  /** This {@code XREAD} with each {@code $} fixed, by the reply to its {@link #probe}. */
+  BlockingCall after(RedisReply lastIds) {
+    Invocation old = command.invocation();
+    List<Bytes> fixed = StreamRead.parse(old.arguments()).withLastIds(lastIds);
+    Invocation next = new Invocation(fixed, old.database(), old.slots(), old.seed(), old.mode());
+    return ofRead(
+        new GenericCommand(next, command.keys(), command.flags()),
+        StreamRead.parse(fixed),
+        timeoutMillis);
+  }
+
+  /** Whether running it says as much as a {@link #probe}, and writes as little. */
+  boolean isOwnProbe() {
+    return effect == Effect.READS
+        && !StreamRead.parse(command.invocation().arguments()).hasLatest();
+  }
+
+  private static BlockingCall ofPop(GenericCommand command) {
+    BlockingPop pop = BlockingPop.parse(command.invocation().arguments());
+    Awaited.Kind kind =
+        pop.end().type() == ObjectType.LIST ? Awaited.Kind.ELEMENT : Awaited.Kind.MEMBER;
+    return new BlockingCall(
+        command,
+        pop.target().isEmpty() ? Effect.POPS : Effect.MOVES,
+        pop.timeoutMillis(),
+        pop.sources().stream()
+            .distinct()
+            .map(key -> new Awaited(command.invocation().database(), key, kind, Bytes.EMPTY))
+            .toList());
+  }
+
+  /** The read that says whether it has to wait. */
+  GenericCommand probe() {
+    return internal(InternalCommand.PROBE, command.invocation().arguments(), Set.of());
+  }
+
+  /** The write that carries it out and leaves a receipt. */
+  GenericCommand take(ReceiptOwner owner, long serial, boolean woken) {
+    InternalCommand.Take take =
+        new InternalCommand.Take(owner, serial, woken, command.invocation().arguments());
+    return internal(InternalCommand.TAKE, take, command.flags());
+  }
+
+  private <T> GenericCommand internal(InternalCommand<T> kind, T fields, Set<CommandFlag> flags) {
+    return new GenericCommand(
+        kind.with(fields, command.invocation().database()), command.keys(), flags);
+  }
+}

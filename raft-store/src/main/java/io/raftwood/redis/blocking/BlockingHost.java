@@ -1,0 +1,113 @@
+package io.raftwood.redis.blocking;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.kv.KvGroups;
+import io.raftwood.peer.PeerMessageKind;
+import io.raftwood.peer.PeerTransport;
+import io.raftwood.raft.Deadline;
+import io.raftwood.raft.GroupClient;
+import io.raftwood.raft.Query;
+import io.raftwood.raft.RaftGroup;
+import io.raftwood.raft.ReadConsistency;
+import io.raftwood.raft.RequestOptions;
+import io.raftwood.redis.GenericCommand;
+import io.raftwood.redis.Invocation;
+import io.raftwood.redis.RedisCommand;
+import io.raftwood.redis.RedisReply;
+import io.raftwood.redis.codec.InvocationCodec;
+import io.raftwood.redis.codec.RedisReplyCodec;
+import io.raftwood.routing.GroupLocator;
+import io.raftwood.routing.LocalReplicas;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+
+/**
+ * What blocking calls need of their node. Nothing here blocks.
+ *
+ * @param silence for how long a node has not reported
+ */
+public record BlockingHost(
+    GroupLocator locator,
+    LocalReplicas replicas,
+    GroupClient client,
+    KvGroups groups,
+    PeerTransport transport,
+    Function<String, Duration> silence,
+    KeyChanges changes) {
+  /** A node that takes longer to answer counts as gone. */
+  static final Duration MESSAGE_TIMEOUT = Duration.ofSeconds(1);
+
+  private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(3);
+
+  /** The committed changes of keys. */
+  @FunctionalInterface
+  public interface KeyChanges {
+    /** Tells {@code listener} of them, on any thread, until the result is run. */
+    Runnable follow(Listener listener);
+  }
+
+  /** Is told of changes that this node's replica shows already. */
+  public interface Listener {
+    /** A key of {@code group} has changed. */
+    void changed(String group, int database, Bytes key);
+
+    /** Any key may have changed unnoticed. */
+    void missed();
+  }
+
+  /** The leader of {@code group}, as far as this node knows. */
+  Optional<String> leaderOf(String group) {
+    return replicas.find(group).flatMap(RaftGroup::leader).or(() -> locator.leaderOf(group));
+  }
+
+  /** This node's replica of {@code group}, if it leads and can have blocking calls. */
+  Optional<RaftGroup> led(String group) {
+    return replicas
+        .find(group)
+        .filter(replica -> replica.leads() && replica.level() >= GenericCommand.FIRST_LEVEL);
+  }
+
+  CompletableFuture<Bytes> send(String node, WaitMessage message) {
+    return locator
+        .raftAddressOf(node)
+        .map(
+            address ->
+                transport.call(
+                    address,
+                    PeerMessageKind.WAITS,
+                    WaitMessage.LAYOUT.encode(message),
+                    MESSAGE_TIMEOUT))
+        .orElseGet(
+            () -> CompletableFuture.failedFuture(new IllegalStateException(node + " is unknown")));
+  }
+
+  /** Has the group of {@code slot} apply {@code command}; whether it replies that it is done. */
+  CompletableFuture<Boolean> write(int slot, Invocation command, Executor executor) {
+    RequestOptions options =
+        new RequestOptions(
+            ReadConsistency.LEASE,
+            false,
+            Deadline.after(WRITE_TIMEOUT),
+            Optional.empty(),
+            executor);
+    return client
+        .write(slot, RedisCommand.FAMILY, InvocationCodec.encode(command), options)
+        .thenApply(done -> RedisReplyCodec.decode(done.value()).equals(new RedisReply.Number(1)));
+  }
+
+  /** What {@code replica} answers from its own rows; empty if it is stopping. */
+  static Optional<RedisReply> read(RaftGroup replica, Invocation query, Executor executor) {
+    return replica
+        .query(
+            new Query(RedisCommand.FAMILY, InvocationCodec.encode(query)),
+            ReadConsistency.LOCAL,
+            Deadline.after(MESSAGE_TIMEOUT),
+            executor)
+        .thenApply(done -> Optional.of(RedisReplyCodec.decode(done.result())))
+        .exceptionally(failure -> Optional.empty())
+        .getNow(Optional.empty());
+  }
+}

@@ -1,0 +1,23 @@
+package io.raftwood.redis.blocking;
+
+import io.raftwood.raft.Replicated;
+import io.raftwood.redis.RedisCommand;
+import io.raftwood.redis.RedisReply;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+
+/** The connection of a {@link BlockedCall}. It is called on its executor, but for that method. */
+public interface Caller {
+  /** Runs tasks on the connection's thread. */
+  Executor executor();
+
+  /** Carries out {@code command} within the time limit of a request; see {@code RedisStore}. */
+  CompletableFuture<Replicated<RedisReply>> execute(RedisCommand command);
+
+  /** Whether the client has closed the connection, or its own side of it. */
+  boolean isGone();
+
+  /** The reply, if the user may no longer make the call. */
+  Optional<RedisReply.Error> refusal();
+}

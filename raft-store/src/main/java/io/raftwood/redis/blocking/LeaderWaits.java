@@ -1,0 +1,206 @@
+package io.raftwood.redis.blocking;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.redis.Awaited;
+import io.raftwood.redis.InternalCommand;
+import io.raftwood.redis.ReceiptOwner;
+import io.raftwood.redis.RedisReply;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongSupplier;
+
+/**
+ * The waits of all nodes in the groups that this node leads. They are in memory only: a node whose
+ * waits are lost is told so, and sends them again. Confined to the thread {@code blocking}, but for
+ * what a listener is told.
+ */
+final class LeaderWaits implements BlockingHost.Listener {
+  /** The memory for all waits. */
+  static final long BYTES_MAX = 64 << 20;
+
+  /** The waits of a node that has sent nothing for so long are dropped. */
+  private static final long SESSION_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+  private final BlockingHost host;
+  private final Executor thread;
+  private final LongSupplier nanos;
+  private final Map<String, Group> groups = new ConcurrentHashMap<>();
+  private final AtomicBoolean wakeScheduled = new AtomicBoolean();
+  private Optional<Runnable> stopFollowing = Optional.empty();
+  private volatile long bytes;
+
+  private record Group(String name, WaitQueues queues, Map<ReceiptOwner, Session> sessions) {}
+
+  /** What one node has told about one group. */
+  private static final class Session {
+    final Map<Long, WaitQueues.Wait> waits = new HashMap<>();
+    long sequence;
+    long heardNanos;
+  }
+
+  LeaderWaits(BlockingHost host, Executor thread, LongSupplier nanos) {
+    this.host = host;
+    this.thread = thread;
+    this.nanos = nanos;
+  }
+
+  /** What the waits take; from any thread. */
+  long bytes() {
+    return bytes;
+  }
+
+  WaitMessage.Verdict update(WaitMessage.Update update) {
+    if (host.led(update.group()).isEmpty()) {
+      return WaitMessage.Verdict.BEGIN_AGAIN;
+    }
+    Group group =
+        groups.computeIfAbsent(
+            update.group(), name -> new Group(name, new WaitQueues(), new HashMap<>()));
+    if (!isNext(group.sessions().get(update.owner()), update)) {
+      return WaitMessage.Verdict.BEGIN_AGAIN;
+    }
+    if (update.first()) {
+      drop(group, update.owner());
+    }
+    if (stopFollowing.isEmpty()) {
+      stopFollowing = Optional.of(host.changes().follow(this));
+    }
+    Session session = group.sessions().computeIfAbsent(update.owner(), owner -> new Session());
+    session.sequence = update.sequence();
+    session.heardNanos = nanos.getAsLong();
+    update.ended().forEach(id -> remove(group, session.waits.remove(id)));
+    List<Long> refused = new ArrayList<>();
+    for (WaitMessage.Entry entry : update.waiting()) {
+      if (!add(group, session, update.owner(), entry)) {
+        refused.add(entry.id());
+      }
+    }
+    scheduleWake();
+    return new WaitMessage.Verdict(true, refused);
+  }
+
+  /** An update whose sender has given up on it may still arrive. */
+  private static boolean isNext(Session session, WaitMessage.Update update) {
+    return update.first()
+        ? session == null || update.sequence() > session.sequence
+        : session != null && update.sequence() == session.sequence + 1;
+  }
+
+  private boolean add(Group group, Session session, ReceiptOwner owner, WaitMessage.Entry entry) {
+    WaitQueues.Wait known = session.waits.get(entry.id());
+    if (known != null) {
+      group.queues().resume(known);
+      return true;
+    }
+    long after = bytes + Awaited.bytes(entry.awaited());
+    if (after > BYTES_MAX) {
+      return false;
+    }
+    bytes = after;
+    long arrival = session.heardNanos - TimeUnit.MICROSECONDS.toNanos(entry.ageMicros());
+    WaitQueues.Wait wait = new WaitQueues.Wait(owner, entry.id(), entry.awaited(), arrival);
+    session.waits.put(entry.id(), wait);
+    group.queues().add(wait);
+    return true;
+  }
+
+  private void remove(Group group, WaitQueues.Wait wait) {
+    if (wait != null) {
+      long after = bytes - Awaited.bytes(wait.awaited);
+      bytes = after;
+      group.queues().remove(wait);
+    }
+  }
+
+  private void drop(Group group, ReceiptOwner owner) {
+    Session session = group.sessions().remove(owner);
+    if (session != null) {
+      session.waits.values().forEach(wait -> remove(group, wait));
+    }
+  }
+
+  @Override
+  public void changed(String group, int database, Bytes key) {
+    Group led = groups.get(group);
+    if (led != null && led.queues().touch(database, key)) {
+      scheduleWake();
+    }
+  }
+
+  @Override
+  public void missed() {
+    groups.values().forEach(group -> group.queues().touchAll());
+    scheduleWake();
+  }
+
+  private void scheduleWake() {
+    if (wakeScheduled.compareAndSet(false, true)) {
+      thread.execute(
+          () -> {
+            wakeScheduled.set(false);
+            groups.values().forEach(this::wake);
+          });
+    }
+  }
+
+  private void wake(Group group) {
+    Map<ReceiptOwner, List<Long>> byNode = new LinkedHashMap<>();
+    for (WaitQueues.Wait wait :
+        group.queues().wake(awaited -> available(group, awaited), nanos.getAsLong())) {
+      byNode.computeIfAbsent(wait.owner, owner -> new ArrayList<>()).add(wait.id);
+    }
+    byNode.forEach((owner, ids) -> send(group, owner, ids));
+  }
+
+  /** If the replica cannot say, a wake in vain is better than none. */
+  private long available(Group group, Awaited awaited) {
+    return host.replicas()
+        .find(group.name())
+        .flatMap(
+            replica -> BlockingHost.read(replica, InternalCommand.COUNT.with(awaited, 0), thread))
+        .<Long>map(reply -> reply instanceof RedisReply.Number count ? count.number() : 1L)
+        .orElse(1L);
+  }
+
+  /** A node that cannot be woken loses all its waits, or each of them would hold up the others. */
+  private void send(Group group, ReceiptOwner owner, List<Long> ids) {
+    var unused =
+        host.send(owner.node(), new WaitMessage.Wake(owner.start(), group.name(), ids))
+            .thenApply(WaitMessage.RECEIVER::decode)
+            .whenCompleteAsync(
+                (receiver, failure) -> {
+                  if (!owner.equals(receiver)) {
+                    drop(group, owner);
+                    scheduleWake();
+                  }
+                },
+                thread);
+  }
+
+  /** Drops what is stale, and passes on turns that were not used. */
+  void tick() {
+    long now = nanos.getAsLong();
+    for (Group group : groups.values()) {
+      boolean leads = host.led(group.name()).isPresent();
+      for (ReceiptOwner owner : List.copyOf(group.sessions().keySet())) {
+        if (!leads || now - group.sessions().get(owner).heardNanos > SESSION_NANOS) {
+          drop(group, owner);
+        }
+      }
+      wake(group);
+    }
+    groups.values().removeIf(group -> group.sessions().isEmpty());
+    if (groups.isEmpty()) {
+      stopFollowing.ifPresent(Runnable::run);
+      stopFollowing = Optional.empty();
+    }
+  }
+}

@@ -1,0 +1,159 @@
+package io.raftwood.redis.blocking;
+
+import io.raftwood.redis.Awaited;
+import io.raftwood.redis.ReceiptOwner;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+
+/**
+ * The waits of this node's clients in one group, kept known to whichever node leads it. Confined to
+ * the thread {@code blocking}.
+ */
+final class NodeWaits {
+  /** An idle node tells the leader so often that its waits are still there. */
+  private static final long HEARTBEAT_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+  /** An update takes no further wait once it has so much. */
+  private static final long UPDATE_BYTES = 1 << 20;
+
+  private final BlockingHost host;
+  private final ReceiptOwner self;
+  private final String group;
+  private final Executor thread;
+  private final LongSupplier nanos;
+  private final Map<Long, Wait> waits = new LinkedHashMap<>();
+  private final Map<Long, Wait> unsent = new LinkedHashMap<>();
+  private final List<Long> ended = new ArrayList<>();
+
+  /** The node that has accepted all updates since a first one. */
+  private Optional<String> leader = Optional.empty();
+
+  private long sequence;
+  private long sentNanos;
+  private boolean sending;
+
+  /** Whether the last update failed, so that the next one waits for a tick. */
+  private boolean pausing;
+
+  /** One blocked call. */
+  record Wait(long id, long sinceNanos, List<Awaited> awaited, Listener listener) {}
+
+  /** Is told about a wait, on the thread {@code blocking}. */
+  interface Listener {
+    /** It has its place at the leader. */
+    void queued();
+
+    /** The leader has no memory for it. */
+    void refused();
+
+    /** It is its turn. It has to end, or to be {@linkplain #add added} again. */
+    void woken();
+  }
+
+  NodeWaits(
+      BlockingHost host, ReceiptOwner self, String group, Executor thread, LongSupplier nanos) {
+    this.host = host;
+    this.self = self;
+    this.group = group;
+    this.thread = thread;
+    this.nanos = nanos;
+  }
+
+  /** Adds {@code wait}, or says that it goes on after a wake. */
+  void add(Wait wait) {
+    waits.put(wait.id(), wait);
+    unsent.put(wait.id(), wait);
+    send(false);
+  }
+
+  void remove(long id) {
+    unsent.remove(id);
+    if (waits.remove(id) != null && (leader.isPresent() || sending)) {
+      ended.add(id);
+      send(false);
+    }
+  }
+
+  void wake(List<Long> ids) {
+    ids.forEach(id -> tell(id, Listener::woken));
+  }
+
+  private void tell(long id, Consumer<Listener> news) {
+    Wait wait = waits.get(id);
+    if (wait != null) {
+      news.accept(wait.listener());
+    }
+  }
+
+  void tick() {
+    pausing = false;
+    if (!sending && leader.isPresent() && !leader.equals(host.leaderOf(group))) {
+      beginAgain();
+    }
+    send(!waits.isEmpty() && nanos.getAsLong() - sentNanos >= HEARTBEAT_NANOS);
+  }
+
+  private void beginAgain() {
+    leader = Optional.empty();
+    ended.clear();
+    unsent.clear();
+    unsent.putAll(waits);
+  }
+
+  private void send(boolean heartbeat) {
+    boolean due = heartbeat || !unsent.isEmpty() || !ended.isEmpty();
+    if (sending || pausing || !due) {
+      return;
+    }
+    Optional<String> target = leader.or(() -> host.leaderOf(group));
+    if (target.isEmpty()) {
+      return;
+    }
+    sending = true;
+    sentNanos = nanos.getAsLong();
+    WaitMessage.Update update =
+        new WaitMessage.Update(
+            self, group, ++sequence, leader.isEmpty(), takeUnsent(), List.copyOf(ended));
+    ended.clear();
+    var unused =
+        host.send(target.get(), update)
+            .thenApply(WaitMessage.Verdict.LAYOUT::decode)
+            .exceptionally(failure -> WaitMessage.Verdict.BEGIN_AGAIN)
+            .thenAcceptAsync(verdict -> answered(target, update, verdict), thread);
+  }
+
+  private List<WaitMessage.Entry> takeUnsent() {
+    List<WaitMessage.Entry> entries = new ArrayList<>();
+    long bytes = 0;
+    for (var each = unsent.values().iterator(); each.hasNext() && bytes < UPDATE_BYTES; ) {
+      Wait wait = each.next();
+      each.remove();
+      long age = TimeUnit.NANOSECONDS.toMicros(Math.max(0, sentNanos - wait.sinceNanos()));
+      entries.add(new WaitMessage.Entry(wait.id(), age, wait.awaited()));
+      bytes += Awaited.bytes(wait.awaited());
+    }
+    return entries;
+  }
+
+  private void answered(
+      Optional<String> target, WaitMessage.Update update, WaitMessage.Verdict verdict) {
+    sending = false;
+    if (verdict.accepted()) {
+      leader = target;
+      verdict.refused().forEach(id -> tell(id, Listener::refused));
+      update.waiting().forEach(entry -> tell(entry.id(), Listener::queued));
+    } else {
+      // A leader may just have forgotten a node that had no waits for a while.
+      pausing = update.first();
+      beginAgain();
+    }
+    send(false);
+  }
+}

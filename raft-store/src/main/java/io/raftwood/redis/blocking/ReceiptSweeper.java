@@ -1,0 +1,90 @@
+package io.raftwood.redis.blocking;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.kv.KvGroups;
+import io.raftwood.raft.Command;
+import io.raftwood.raft.Deadline;
+import io.raftwood.redis.InternalCommand;
+import io.raftwood.redis.Invocation;
+import io.raftwood.redis.ReceiptOwner;
+import io.raftwood.redis.RedisCommand;
+import io.raftwood.redis.RedisReply;
+import io.raftwood.redis.codec.InvocationCodec;
+import java.time.Duration;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+
+/**
+ * In the groups that this node leads, removes the receipts of nodes that have restarted, were
+ * removed or are silent. What it fails to do, it does the next time. Has no state.
+ *
+ * @param putsBack whether their elements go back; nobody knows if clients got them
+ */
+record ReceiptSweeper(BlockingHost host, Executor thread, boolean putsBack) {
+  static final Duration SILENCE = Duration.ofSeconds(30);
+
+  void sweep() {
+    for (KvGroups.Group group : host.groups().groups()) {
+      Map<ReceiptOwner, Long> owners = owners(group);
+      owners.forEach(
+          (owner, receipts) -> {
+            boolean restarted =
+                owners.keySet().stream().filter(any -> any.node().equals(owner.node())).count() > 1;
+            if (host.locator().raftAddressOf(owner.node()).isEmpty()) {
+              reclaim(group, owner, true);
+            } else if (receipts > 0 || restarted) {
+              ask(group, owner, receipts);
+            }
+          });
+    }
+  }
+
+  private Map<ReceiptOwner, Long> owners(KvGroups.Group group) {
+    Map<ReceiptOwner, Long> owners = new LinkedHashMap<>();
+    Invocation query = InternalCommand.OWNERS.with(Bytes.EMPTY, 0);
+    Optional<RedisReply> reply =
+        host.led(group.name()).flatMap(replica -> BlockingHost.read(replica, query, thread));
+    if (reply.isPresent() && reply.get() instanceof RedisReply.Array array) {
+      for (Iterator<RedisReply> each = array.replies().iterator(); each.hasNext(); ) {
+        owners.put(
+            ReceiptOwner.LAYOUT.decode(((RedisReply.Bulk) each.next()).value()),
+            ((RedisReply.Number) each.next()).number());
+      }
+    }
+    return owners;
+  }
+
+  private void ask(KvGroups.Group group, ReceiptOwner owner, long receipts) {
+    var unused =
+        host.send(owner.node(), new WaitMessage.WhichStart())
+            .thenApply(WaitMessage.RECEIVER::decode)
+            .whenCompleteAsync(
+                (running, failure) -> {
+                  if (failure == null && !running.equals(owner)) {
+                    reclaim(group, owner, true);
+                  } else if (failure != null && receipts > 0 && isSilent(owner)) {
+                    reclaim(group, owner, false);
+                  }
+                },
+                thread);
+  }
+
+  private boolean isSilent(ReceiptOwner owner) {
+    return host.silence().apply(owner.node()).compareTo(SILENCE) >= 0;
+  }
+
+  /**
+   * Never forwarded: a deposed leader hears from nobody, and must not have the new one believe it.
+   */
+  private void reclaim(KvGroups.Group group, ReceiptOwner owner, boolean ended) {
+    Invocation reclaim =
+        InternalCommand.RECLAIM.with(new InternalCommand.Reclaim(owner, putsBack, ended), 0);
+    Command command = Command.of(RedisCommand.FAMILY, InvocationCodec.encode(reclaim));
+    var unused =
+        host.led(group.name())
+            .map(replica -> replica.propose(command, Deadline.after(BlockingHost.MESSAGE_TIMEOUT)));
+  }
+}

@@ -1,0 +1,83 @@
+package io.raftwood.redis.blocking;
+
+import io.raftwood.bytes.Layout;
+import io.raftwood.bytes.Variants;
+import io.raftwood.redis.Awaited;
+import io.raftwood.redis.ReceiptOwner;
+import java.util.List;
+
+/** The messages of the kind {@code WAITS}; {@code docs/formats.md} has their bytes. */
+sealed interface WaitMessage {
+  Layout<Long> ID = f -> f.varint(id -> id);
+
+  /** The reply to {@link Wake} and {@link WhichStart}. */
+  Layout<ReceiptOwner> RECEIVER = Layout.inFormat(1, ReceiptOwner.LAYOUT);
+
+  Layout<Entry> ENTRY =
+      f ->
+          new Entry(
+              f.varint(Entry::id),
+              f.varint(Entry::ageMicros),
+              f.list(Entry::awaited, Awaited.LAYOUT));
+
+  Layout<WaitMessage> LAYOUT =
+      Layout.inFormat(
+          1,
+          Variants.of(WaitMessage.class)
+              .add(
+                  1,
+                  Update.class,
+                  f ->
+                      new Update(
+                          f.field(Update::owner, ReceiptOwner.LAYOUT),
+                          f.text(Update::group),
+                          f.varint(Update::sequence),
+                          f.flag(Update::first),
+                          f.list(Update::waiting, ENTRY),
+                          f.list(Update::ended, ID)))
+              .add(
+                  2,
+                  Wake.class,
+                  f -> new Wake(f.u64(Wake::start), f.text(Wake::group), f.list(Wake::ids, ID)))
+              .add(3, WhichStart.class, f -> new WhichStart())
+              .exhaustive());
+
+  /**
+   * From a node to the leader of a group; one at a time. The reply is a {@link Verdict}.
+   *
+   * @param sequence one more than that of the last update
+   * @param first whether the leader is to forget what the node has told it before
+   * @param waiting new waits, and those that were woken in vain
+   */
+  record Update(
+      ReceiptOwner owner,
+      String group,
+      long sequence,
+      boolean first,
+      List<Entry> waiting,
+      List<Long> ended)
+      implements WaitMessage {}
+
+  /** A wait. Its age gives it the same place at any leader. */
+  record Entry(long id, long ageMicros, List<Awaited> awaited) {}
+
+  /**
+   * The reply to an {@link Update}.
+   *
+   * @param accepted if not, the node has to begin again, perhaps at another leader
+   * @param refused the waits that the leader has no memory for
+   */
+  record Verdict(boolean accepted, List<Long> refused) {
+    static final Verdict BEGIN_AGAIN = new Verdict(false, List.of());
+
+    static final Layout<Verdict> LAYOUT =
+        Layout.inFormat(
+            1, f -> new Verdict(f.flag(Verdict::accepted), f.list(Verdict::refused, ID)));
+  }
+
+  /** From the leader: it is the turn of these waits. The reply is that to {@link WhichStart}. */
+  record Wake(long start, String group, List<Long> ids) implements WaitMessage {}
+
+  /** From a leader that has receipts of the node. The reply is its {@link ReceiptOwner}. */
+  record WhichStart() implements WaitMessage {}
+}

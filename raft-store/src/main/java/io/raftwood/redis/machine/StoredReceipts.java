@@ -1,0 +1,132 @@
+package io.raftwood.redis.machine;
+
+import io.raftwood.bytes.ByteReader;
+import io.raftwood.bytes.ByteWriter;
+import io.raftwood.bytes.Bytes;
+import io.raftwood.bytes.Layout;
+import io.raftwood.kv.machine.PoppedKeys;
+import io.raftwood.redis.ReceiptOwner;
+import io.raftwood.storage.KeyRange;
+import io.raftwood.storage.Keyspace;
+import io.raftwood.storage.StorageBatch;
+import io.raftwood.storage.StorageCursor;
+import io.raftwood.storage.StorageView;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+
+/** The receipts of one owner within a command. Changes are complete with {@link #save}. */
+final class StoredReceipts {
+  private static final Bytes OWNERS = Bytes.of(Keyspace.RECEIPT.tag(), 1);
+  private static final Bytes RECEIPTS = Bytes.of(Keyspace.RECEIPT.tag(), 2);
+
+  private final CommandContext context;
+  private final StorageBatch batch;
+  private final Bytes owner;
+  private long floor;
+  private long count;
+
+  /**
+   * The row of an owner.
+   *
+   * @param floor no receipt has a lower serial, so that a scan passes few tombstones
+   */
+  private record Head(long floor, long count) {
+    static final Layout<Head> LAYOUT =
+        Layout.inFormat(1, f -> new Head(f.varint(Head::floor), f.varint(Head::count)));
+  }
+
+  StoredReceipts(CommandContext context, ReceiptOwner owner) {
+    this.context = context;
+    this.batch = context.stored(0).context().batch();
+    this.owner = ReceiptOwner.LAYOUT.encode(owner);
+    Head head =
+        batch.get(OWNERS.concat(this.owner)).map(Head.LAYOUT::decode).orElse(new Head(0, 0));
+    this.floor = head.floor();
+    this.count = head.count();
+  }
+
+  /** The owners in {@code group} and the numbers of their receipts, in the order of their rows. */
+  static Map<ReceiptOwner, Long> owners(StorageView group) {
+    Map<ReceiptOwner, Long> owners = new LinkedHashMap<>();
+    try (StorageCursor rows = group.scan(KeyRange.prefix(OWNERS))) {
+      while (rows.next()) {
+        owners.put(
+            ReceiptOwner.LAYOUT.decode(rows.key().slice(OWNERS.length())),
+            Head.LAYOUT.decode(rows.value()).count());
+      }
+    }
+    return owners;
+  }
+
+  private Bytes row(long serial) {
+    return new ByteWriter().raw(RECEIPTS).raw(owner).u64(serial).toBytes();
+  }
+
+  /** Whether the owner has said that it is done with {@code serial}. */
+  boolean isSettled(long serial) {
+    return serial < floor;
+  }
+
+  Optional<Receipt> find(long serial) {
+    return batch.get(row(serial)).map(Receipt.LAYOUT::decode);
+  }
+
+  void add(long serial, Receipt receipt) {
+    batch.put(row(serial), Receipt.LAYOUT.encode(receipt));
+    receipt.source().ifPresent(source -> keys(source).add(source.key(), receipt.revision()));
+    count++;
+  }
+
+  /** Removes {@code receipt}, which is that of {@code serial}. */
+  void remove(long serial, Receipt receipt, boolean putsBack) {
+    batch.delete(row(serial));
+    count--;
+    Optional<Receipt.Source> source = receipt.source();
+    if (source.isPresent()
+        && keys(source.get()).remove(source.get().key(), receipt.revision())
+        && putsBack) {
+      receipt.putBack(context);
+    }
+  }
+
+  /**
+   * Removes those below {@code serial}, the newest first, as long as {@code mayGoOn}.
+   *
+   * @return whether none is left
+   */
+  boolean removeBelow(long serial, boolean putsBack, BooleanSupplier mayGoOn) {
+    if (count == 0 || serial <= floor) {
+      return true;
+    }
+    try (StorageCursor rows = batch.scanBackward(KeyRange.of(row(floor), row(serial)))) {
+      while (count > 0 && rows.next()) {
+        if (!mayGoOn.getAsBoolean()) {
+          return false;
+        }
+        long found = new ByteReader(rows.key().slice(rows.key().length() - Long.BYTES)).u64();
+        remove(found, Receipt.LAYOUT.decode(rows.value()), putsBack);
+      }
+    }
+    return true;
+  }
+
+  /** No receipt is below {@code serial}, and none will be. */
+  void raiseFloor(long serial) {
+    floor = Math.max(floor, serial);
+  }
+
+  void save() {
+    batch.put(OWNERS.concat(owner), Head.LAYOUT.encode(new Head(floor, count)));
+  }
+
+  /** Forgets the owner, which has no receipts. */
+  void drop() {
+    batch.delete(OWNERS.concat(owner));
+  }
+
+  private PoppedKeys keys(Receipt.Source source) {
+    return new PoppedKeys(context.stored(source.database()).context().batch());
+  }
+}

@@ -1,0 +1,250 @@
+package io.raftwood.redis.blocking;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.fixtures.Await;
+import io.raftwood.fixtures.InMemoryBlocking;
+import io.raftwood.fixtures.TestOptions;
+import io.raftwood.raft.Replicated;
+import io.raftwood.raft.failure.OutcomeUnknownException;
+import io.raftwood.redis.RedisCommand;
+import io.raftwood.redis.RedisReply;
+import io.raftwood.redis.machine.CommandTable;
+import io.raftwood.redis.store.RedisStore;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Blocking calls at three nodes, while leaders change, answers get lost and nodes die. */
+class BlockedCallTest {
+  private static final Duration LIMIT = Duration.ofMinutes(1);
+
+  private final ExecutorService ioThread = Executors.newSingleThreadExecutor();
+  private InMemoryBlocking cluster = new InMemoryBlocking(true);
+
+  private final class Client implements Caller {
+    private final RedisStore store;
+    private final BlockedCall call;
+    private final CompletableFuture<Answer> answer;
+    private volatile boolean gone;
+
+    Client(String node, String command) {
+      store = cluster.store(node);
+      List<Bytes> words = Stream.of(command.split(" ")).map(Bytes::utf8).toList();
+      BlockingCall parsed = CommandTable.parse(words).flatMap(BlockingCall::of).orElseThrow();
+      call = new BlockedCall(store.blocking().orElseThrow(), parsed, this);
+      answer = CompletableFuture.supplyAsync(call::start, ioThread).thenCompose(begun -> begun);
+    }
+
+    Client blocked() {
+      Await.until(LIMIT, () -> "it is blocked: " + answer, call::isBlocked);
+      return this;
+    }
+
+    /** The reply, which the client gets. */
+    String reply() {
+      answer.join().receipt().ifPresent(Answer.Receipt::delivered);
+      return text(answer.join().reply().orElseThrow());
+    }
+
+    @Override
+    public Executor executor() {
+      return ioThread;
+    }
+
+    @Override
+    public CompletableFuture<Replicated<RedisReply>> execute(RedisCommand command) {
+      return store.execute(command, TestOptions.INLINE);
+    }
+
+    @Override
+    public boolean isGone() {
+      return gone;
+    }
+
+    @Override
+    public Optional<RedisReply.Error> refusal() {
+      return Optional.empty();
+    }
+  }
+
+  @AfterEach
+  void stop() {
+    cluster.close();
+    ioThread.shutdownNow();
+  }
+
+  private static String text(RedisReply reply) {
+    if (reply instanceof RedisReply.Array array) {
+      return array.replies().stream().map(BlockedCallTest::text).collect(Collectors.joining(" "));
+    }
+    return reply instanceof RedisReply.Bulk bulk ? bulk.value().toUtf8() : reply.toString();
+  }
+
+  private static CompletableFuture<Replicated<Bytes>> unknown() {
+    return CompletableFuture.failedFuture(new OutcomeUnknownException("the leader has died"));
+  }
+
+  private void awaitSettled(String elements) {
+    Await.until(LIMIT, () -> "no receipt is left", () -> cluster.receipts() == 0);
+    assertThat(text(cluster.call("lrange q 0 -1"))).isEqualTo(elements);
+  }
+
+  @Test
+  void theOldestWaitGetsTheFirstElementAndNobodyTakesInVain() {
+    List<Client> clients =
+        Stream.of("n3", "n1", "n2", "n3").map(n -> new Client(n, "blpop p q 0").blocked()).toList();
+    assertThat(cluster.takes()).isZero();
+
+    cluster.call("rpush q a b c");
+
+    assertThat(clients.subList(0, 3)).map(Client::reply).containsExactly("q a", "q b", "q c");
+    awaitSettled("");
+    assertThat(clients.get(3).call.isBlocked()).isTrue();
+    assertThat(cluster.takes()).isEqualTo(3);
+  }
+
+  @Test
+  void aTimeoutOnEmptyKeysWritesNothing() {
+    assertThat(new Client("n2", "brpop q 0.01").reply()).isEqualTo(text(RedisReply.NO_ARRAY));
+    assertThat(cluster.takes()).isZero();
+  }
+
+  @Test
+  void theShortestTimeoutStillFindsAnElement() {
+    cluster.call("rpush q a");
+    assertThat(new Client("n2", "brpop q 0.0001").reply()).isEqualTo("q a");
+  }
+
+  @Test
+  void aWaitOutlivesItsLeaderAndATimeWithoutOne() {
+    Client early = new Client("n3", "blpop q 0").blocked();
+    cluster.lead(Optional.empty());
+    Client during = new Client("n3", "blpop r 0");
+    assertThat(new Client("n2", "blpop q 0.01").reply()).isEqualTo(text(RedisReply.NO_ARRAY));
+    cluster.call("rpush q a");
+    cluster.call("rpush r b");
+
+    cluster.lead(Optional.of("n2"));
+
+    assertThat(List.of(early, during)).map(Client::reply).containsExactly("q a", "r b");
+  }
+
+  @Test
+  void theWaitsOfADeadNodeHoldUpNobody() {
+    IntStream.range(0, 100).forEach(i -> new Client("n2", "blpop q 0").blocked());
+    Client last = new Client("n3", "blpop q 0").blocked();
+    cluster.cutOff("n2");
+
+    cluster.call("rpush q a");
+
+    assertThat(last.reply()).isEqualTo("q a");
+  }
+
+  @Test
+  void afterAnUnknownOutcomeTheSameElementComes() {
+    cluster.call("rpush q a b c");
+    cluster.nextTake(write -> () -> write.get().thenCompose(done -> unknown()));
+    assertThat(new Client("n2", "blpop q 0").reply()).isEqualTo("q a");
+    cluster.nextTake(write -> () -> write.get().thenCompose(done -> unknown()));
+    assertThat(new Client("n2", "blmove q busy left left 0").reply()).isEqualTo("b");
+
+    awaitSettled("c");
+    assertThat(text(cluster.call("lrange busy 0 -1"))).isEqualTo("b");
+  }
+
+  @Test
+  void aCopyOfATakeThatComesLateTakesNothing() {
+    cluster.call("rpush q a b");
+    CompletableFuture<Supplier<CompletableFuture<Replicated<Bytes>>>> delayed =
+        new CompletableFuture<>();
+    cluster.nextTake(
+        write -> {
+          delayed.complete(write);
+          return BlockedCallTest::unknown;
+        });
+    assertThat(new Client("n2", "blpop q 0").reply()).isEqualTo("q a");
+    awaitSettled("b");
+
+    assertThat(delayed.join().get()).isCompleted();
+
+    assertThat(text(cluster.call("lrange q 0 -1"))).isEqualTo("b");
+  }
+
+  @Test
+  void whatWasPoppedForAClientThatHasGoneGoesToTheNext() {
+    Client first = new Client("n2", "blpop q 0").blocked();
+    Client second = new Client("n3", "blpop q 0").blocked();
+    cluster.nextTake(write -> () -> write.get().whenComplete((done, no) -> first.gone = true));
+
+    cluster.call("rpush q a");
+
+    assertThat(second.reply()).isEqualTo("q a");
+    assertThat(first.answer.join().reply()).isEmpty();
+    awaitSettled("");
+  }
+
+  @Test
+  void aMoveWhoseOutcomeStaysUnknownSaysSo() {
+    Client client = new Client("n2", "brpoplpush q busy 0").blocked();
+    cluster.nextTake(
+        write -> {
+          client.gone = true;
+          return BlockedCallTest::unknown;
+        });
+
+    cluster.call("rpush q a");
+
+    assertThatThrownBy(client.answer::join).hasCauseInstanceOf(OutcomeUnknownException.class);
+  }
+
+  @Test
+  void theLeaderPutsBackWhatANodeHeldThatRestartedOrWasRemoved() {
+    cluster.call("rpush q a b c");
+    new Client("n2", "blpop q 0").answer.join();
+    new Client("n3", "brpop q 0").answer.join();
+
+    cluster.start("n2");
+    cluster.remove("n3");
+
+    awaitSettled("a b c");
+  }
+
+  @Test
+  void theLeaderPutsBackWhatASilentNodeHoldsButNotWhatALiveOneDoes() {
+    cluster.call("rpush q a b c");
+    Client live = new Client("n2", "blpop q 0");
+    live.answer.join();
+    new Client("n3", "brpop q 0").answer.join();
+
+    cluster.cutOff("n3");
+
+    Await.until(LIMIT, () -> "one receipt is left", () -> cluster.receipts() == 1);
+    assertThat(live.reply()).isEqualTo("q a");
+    awaitSettled("b c");
+  }
+
+  @Test
+  void aSettingDropsThemInstead() {
+    cluster.close();
+    cluster = new InMemoryBlocking(false);
+    cluster.call("rpush q a b");
+    new Client("n2", "blpop q 0").answer.join();
+
+    cluster.start("n2");
+
+    awaitSettled("b");
+  }
+}

@@ -1,0 +1,97 @@
+package io.raftwood.redis.blocking;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.redis.Awaited;
+import io.raftwood.redis.ReceiptOwner;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class WaitQueuesTest {
+  private final WaitQueues queues = new WaitQueues();
+  private long nanos;
+
+  private WaitQueues.Wait add(long id, long arrival, String... keys) {
+    List<Awaited> awaited =
+        Stream.of(keys)
+            .map(key -> new Awaited(0, Bytes.utf8(key), Awaited.Kind.ELEMENT, Bytes.EMPTY))
+            .toList();
+    WaitQueues.Wait wait = new WaitQueues.Wait(new ReceiptOwner("n1", 1), id, awaited, arrival);
+    queues.add(wait);
+    return wait;
+  }
+
+  private List<Long> wake(long elements) {
+    return queues.wake(awaited -> elements, nanos).stream().map(wait -> wait.id).toList();
+  }
+
+  @Test
+  void aFewElementsAreServedOneAfterAnotherByAge() {
+    add(1, 20, "q");
+    WaitQueues.Wait oldest = add(2, 10, "q");
+
+    assertThat(wake(2)).containsExactly(2L);
+    queues.touchAll();
+    assertThat(wake(2)).isEmpty();
+    queues.remove(oldest);
+    assertThat(wake(1)).containsExactly(1L);
+  }
+
+  @Test
+  void aBacklogWakesAsManyAsThereAreElements() {
+    IntStream.range(0, 100).forEach(id -> add(id, id, "q"));
+
+    assertThat(wake(WaitQueues.BACKLOG)).hasSize(WaitQueues.BACKLOG).startsWith(0L, 1L);
+    queues.touchAll();
+    assertThat(wake(WaitQueues.BACKLOG + 1)).containsExactly((long) WaitQueues.BACKLOG);
+  }
+
+  @Test
+  void aWaitThatFoundNothingKeepsItsPlace() {
+    WaitQueues.Wait first = add(1, 10, "q");
+    add(2, 20, "q");
+    wake(1);
+
+    queues.resume(first);
+
+    assertThat(wake(1)).containsExactly(1L);
+  }
+
+  @Test
+  void aTurnThatIsNotUsedPassesOn() {
+    add(1, 10, "q");
+    add(2, 20, "q");
+    wake(1);
+
+    nanos += WaitQueues.TURN_NANOS - 1;
+    assertThat(wake(1)).isEmpty();
+    nanos++;
+    assertThat(wake(1)).containsExactly(2L);
+  }
+
+  @Test
+  void aWaitOnSeveralKeysIsWokenOnce() {
+    WaitQueues.Wait both = add(1, 10, "p", "q");
+    add(2, 20, "q");
+
+    assertThat(wake(1)).containsExactly(1L);
+    queues.remove(both);
+    assertThat(wake(1)).containsExactly(2L);
+  }
+
+  @Test
+  void onlyKeysThatHaveChangedAreLookedAt() {
+    WaitQueues.Wait wait = add(1, 10, "q");
+    wake(0);
+
+    assertThat(queues.touch(1, Bytes.utf8("q"))).isFalse();
+    assertThat(wake(1)).isEmpty();
+    assertThat(queues.touch(0, Bytes.utf8("q"))).isTrue();
+    assertThat(wake(1)).containsExactly(1L);
+    queues.remove(wait);
+    assertThat(queues.touch(0, Bytes.utf8("q"))).isFalse();
+  }
+}
