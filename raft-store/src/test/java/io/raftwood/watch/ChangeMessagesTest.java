@@ -32,6 +32,8 @@ class ChangeMessagesTest {
         List.of(
             new ChangeRequest.Read("data-0", PLACE, ChangeFilter.ALL, 1000),
             new ChangeRequest.Read("data-0", ChangePosition.FIRST, wanted, 0),
+            new ChangeRequest.Read("data-0", PLACE, ChangeFilter.EVENTS, 1000),
+            new ChangeRequest.Await("data-0", PLACE),
             new ChangeRequest.End("cache-0-e12"),
             new ChangeRequest.Ask("data-0", new Query(4, Bytes.utf8("query"))));
     TotalDecoder decoder = new TotalDecoder(ChangeRequest::decode, MalformedBytesException.class);

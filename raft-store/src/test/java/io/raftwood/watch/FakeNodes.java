@@ -1,5 +1,9 @@
 package io.raftwood.watch;
 
+import io.raftwood.change.SharedRoom;
+import io.raftwood.change.Message;
+import io.raftwood.change.KeyEvent;
+import io.raftwood.change.EventName;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.change.ChangeKind;
 import io.raftwood.change.ChangePosition;
@@ -46,11 +50,13 @@ final class FakeNodes implements PeerTransport, AutoCloseable {
   /** A replica without Raft: keys are put by the test. */
   static final class FakeReplica implements ChangeSource {
     private final ChangeRing ring = new ChangeRing(() -> 64 << 10);
+    final ChangeRing events = new ChangeRing(() -> 64 << 10);
     private final PendingChanges pending = new PendingChanges();
     private long revision;
 
     FakeReplica() {
       ring.restart(ChangePosition.behind(0));
+      events.restart(ChangePosition.behind(0));
     }
 
     void put(String... keys) {
@@ -64,11 +70,19 @@ final class FakeNodes implements PeerTransport, AutoCloseable {
         pending.begin(revision, revision);
         ChangeTarget subject = new ChangeTarget(ChangeKind.KEY, Bytes.EMPTY, Bytes.utf8(key));
         pending.put(subject, revision, 0, Bytes.utf8("value"));
+        pending.event(EventName.SET, KeyEvent.STRING, Bytes.utf8(key));
       }
+    }
+
+    void publish(String payload) {
+      pending.begin(++revision, revision);
+      pending.message(Message.Scope.PLAIN, Bytes.utf8("channel"), Bytes.utf8(payload));
+      show();
     }
 
     private void show() {
       ring.add(pending, revision);
+      events.addEvents(pending, revision);
       pending.clear();
     }
 
@@ -83,6 +97,7 @@ final class FakeNodes implements PeerTransport, AutoCloseable {
     void install(long installed) {
       revision = installed;
       ring.restart(ChangePosition.behind(installed));
+      events.restart(ChangePosition.behind(installed));
     }
 
     @Override
@@ -120,6 +135,17 @@ final class FakeNodes implements PeerTransport, AutoCloseable {
     return feed;
   }
 
+  /** The events that {@code node} shows. */
+  EventFeed events(int node) {
+    NodeChanges feed = NodeChanges.ofEvents("n" + node, () -> Optional.of(map()), eventsOf(node), this, new SharedRoom(1 << 20));
+    feeds.add(feed);
+    return EventFeed.of(feed);
+  }
+
+  private Function<String, Optional<ChangeSource>> eventsOf(int node) {
+    return group -> replicasOf(node).apply(group).map(one -> one.showing(replicas.get(node).events));
+  }
+
   private Function<String, Optional<ChangeSource>> replicasOf(int node) {
     return group ->
         Optional.<ChangeSource>ofNullable(replicas.get(node)).filter(any -> group.equals(GROUP));
@@ -135,7 +161,7 @@ final class FakeNodes implements PeerTransport, AutoCloseable {
             .orElseThrow();
     return down.contains(node)
         ? CompletableFuture.failedFuture(new PeerException("down", false))
-        : new ChangeService(replicasOf(node), Runnable::run).serve(request);
+        : new ChangeService(kind == PeerMessageKind.EVENTS ? eventsOf(node) : replicasOf(node), Runnable::run).serve(request);
   }
 
   @Override

@@ -81,6 +81,11 @@ public final class RedisServer implements AutoCloseable {
     return connection.call(calls);
   }
 
+  /** Another connection, which the caller closes. */
+  SocketChannel another() throws IOException {
+    return SocketChannel.open(channel.getRemoteAddress());
+  }
+
   @Override
   public void close() throws IOException {
     channel.close();

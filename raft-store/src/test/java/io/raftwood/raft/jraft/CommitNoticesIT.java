@@ -1,0 +1,47 @@
+package io.raftwood.raft.jraft;
+
+import com.alipay.sofa.jraft.core.NodeImpl;
+import java.lang.reflect.Method;
+import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.api.Test;
+import io.raftwood.change.ChangeRing;
+import io.raftwood.fixtures.Await;
+import io.raftwood.fixtures.InProcessCluster;
+import io.raftwood.change.Event;
+import io.raftwood.raft.entry.KernelCommand;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.io.TempDir;
+
+class CommitNoticesIT {
+  @TempDir Path directory;
+
+  /** Regular heartbeats are further apart than the test waits. */
+  @Test
+  void bothFollowersLearnOfAnAwaitedEventWithoutAHeartbeat() throws ReflectiveOperationException {
+    JRaftGroupSettings slow = JRaftGroupIT.settings(Duration.ofHours(2));
+    try (InProcessCluster cluster = new InProcessCluster(directory, 3, slow)) {
+      Method elect = NodeImpl.class.getDeclaredMethod("tryElectSelf");
+      elect.setAccessible(true);
+      elect.invoke(cluster.replica(0).node());
+      JRaftGroup leader = cluster.replica(cluster.awaitLeader());
+      leader.propose(new KernelCommand.RaiseLevel(Event.LEVEL).toCommand(), ReplicaCalls.deadline()).join();
+      ChangeRing events = leader.events().changes();
+      for (long round = 1; round <= 20; round++) {
+        long expected = round;
+        events.asked();
+        var write = leader.propose(ReplicaCalls.command("key", "value"), ReplicaCalls.deadline());
+        Await.until(
+            InProcessCluster.PATIENCE,
+            cluster::describe,
+            () -> {
+              events.asked();
+              return IntStream.range(0, 3).allMatch(number -> cluster.replica(number).events().changes().changes() == expected);
+            });
+        write.join();
+      }
+      assertThat(cluster.faults).isEmpty();
+    }
+  }
+}

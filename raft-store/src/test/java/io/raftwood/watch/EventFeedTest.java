@@ -1,0 +1,135 @@
+package io.raftwood.watch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.api.Test;
+import static io.raftwood.watch.FakeNodes.GROUP;
+import io.raftwood.change.ChangeKind;
+import io.raftwood.change.ChangePosition;
+import io.raftwood.change.Event;
+import io.raftwood.change.KeyEvent;
+import io.raftwood.change.Message;
+import io.raftwood.fixtures.Await;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Events at nodes with a replica (1 to 3) and without (4). */
+class EventFeedTest {
+  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final Set<ChangeKind> BOTH = Set.of(ChangeKind.OBJECT, ChangeKind.MESSAGE);
+  private static final Set<ChangeKind> MESSAGES = Set.of(ChangeKind.MESSAGE);
+
+  private final FakeNodes nodes = new FakeNodes();
+  private final Heard heard = new Heard();
+
+  @AfterEach
+  void stop() {
+    nodes.close();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 4})
+  void eachEventComesOnceAndInOrder(int node) {
+    nodes.put("before");
+    nodes.events(node).follow(BOTH, heard).begun().join();
+    String[] texts = IntStream.range(0, 500).mapToObj(Integer::toString).toArray(String[]::new);
+    for (int i = 0; i < texts.length; i += 2) {
+      nodes.put(texts[i]);
+      publish(texts[i + 1]);
+    }
+    heard.is(texts);
+  }
+
+  @Test
+  void itBeginsAtAPositionAndKeepsToItsKinds() {
+    publish("early");
+    publish("wanted");
+    nodes.put("key");
+    publish("last");
+    nodes.events(1).follow(MESSAGES, Map.of(GROUP, ChangePosition.behind(1)), heard);
+    heard.is("wanted", "last");
+  }
+
+  @Test
+  void whatASnapshotHasSkippedComesFromAnotherNode() {
+    nodes.events(1).follow(MESSAGES, heard).begun().join();
+    nodes.down.add(2);
+    List.of(2, 3).forEach(node -> nodes.replicas.get(node).publish("skipped"));
+    nodes.replicas.get(1).install(1);
+    publish("next");
+    heard.is("skipped", "next");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 4})
+  void aGapIsToldAndTheFeedGoesOn(int node) {
+    nodes.events(node).follow(MESSAGES, heard).begun().join();
+    nodes.replicas.values().forEach(replica -> replica.install(5));
+    heard.is("lost");
+    publish("next");
+    heard.is("lost", "next");
+  }
+
+  @Test
+  void aListenerThatThrowsIsToldOfAGap() {
+    nodes.events(1).follow(MESSAGES, heard).begun().join();
+    publish("throw");
+    heard.is("lost");
+  }
+
+  @Test
+  void aNodeWithoutAReplicaWaitsForOneAndTurnsToTheNext() {
+    nodes.down.addAll(Set.of(1, 2, 3));
+    EventFeed.Following following = nodes.events(4).follow(MESSAGES, heard);
+    assertThat(following.begun()).isNotDone();
+    nodes.down.clear();
+    following.begun().join();
+    publish("all");
+    heard.is("all");
+    // The first node answers, but is cut off from its leader.
+    List.of(2, 3).forEach(node -> nodes.replicas.get(node).publish("majority"));
+    heard.is("all", "majority");
+  }
+
+  @Test
+  void otherNodesLearnThatEventsOfKeysAreAwaited() {
+    assertThat(nodes.replicas.get(3).events.isAwaited()).isFalse();
+    nodes.events(1).follow(BOTH, heard);
+    Await.until(PATIENCE, () -> "awaited", nodes.replicas.get(3).events::isAwaited);
+  }
+
+  private void publish(String payload) {
+    nodes.replicas.values().forEach(replica -> replica.publish(payload));
+  }
+
+  private static final class Heard implements EventFeed.Listener {
+    private final List<String> texts = new CopyOnWriteArrayList<>();
+
+    @Override
+    public void accept(String group, List<Event> events, ChangePosition next) {
+      for (Event event : events) {
+        String text = (event instanceof Message sent ? sent.payload() : ((KeyEvent) event).key()).toUtf8();
+        if (text.equals("throw")) {
+          throw new IllegalStateException("on purpose");
+        }
+        texts.add(text);
+      }
+    }
+
+    @Override
+    public void lost(String group) {
+      texts.add("lost");
+    }
+
+    void is(String... expected) {
+      Await.until(PATIENCE, texts::toString, () -> texts.size() >= expected.length);
+      assertThat(texts).containsExactly(expected);
+    }
+  }
+}
