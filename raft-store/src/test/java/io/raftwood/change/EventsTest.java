@@ -1,7 +1,7 @@
 package io.raftwood.change;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.Test;
+
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
@@ -11,6 +11,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 
 /** Events in their ring. */
 class EventsTest {
@@ -22,7 +23,8 @@ class EventsTest {
 
   @Test
   void namesKeepTheirNumbers() {
-    String numbered = """
+    String numbered =
+        """
         del expire persist rename_from rename_to move_from move_to copy_to restore expired
         flushed set setrange incrby incrbyfloat append setbit pfadd hset hincrby hincrbyfloat
         hdel sadd srem spop sinterstore sunionstore sdiffstore zadd zincr zrem zremrangebyscore
@@ -31,7 +33,8 @@ class EventsTest {
         sortstore xadd xtrim xdel xsetid xgroup-create xgroup-createconsumer xgroup-delconsumer
         xgroup-destroy xgroup-setid
         """;
-    assertThat(Stream.of(EventName.values()).map(EventName::text)).containsExactly(numbered.split("\\s+"));
+    assertThat(Stream.of(EventName.values()).map(EventName::text))
+        .containsExactly(numbered.split("\\s+"));
   }
 
   @Test
@@ -45,21 +48,27 @@ class EventsTest {
     for (ChangeScan scan = ring.walk(ChangePosition.FIRST).orElseThrow(); scan.next(); ) {
       scan.current().copyTo(out, false);
     }
-    String expected = """
+    String expected =
+        """
         00000038 0000000000000007 00000000 0000000000000009 00 06 0000000000000104
         0000000000000000 00000000 00000001 00000001 03 6b
         00000038 0000000000000007 00000001 0000000000000009 00 07 0000000000000001
         0000000000000000 00000002 00000000 00000000 6869
         """;
-    assertThat(HexFormat.of().formatHex(out.toBytes().unsafeArray())).isEqualTo(expected.replaceAll("\\s", ""));
-    assertThat(pending.events()).containsExactly(
-        new KeyEvent(3, KEY, 4, EventName.EXPIRE, new ChangePosition(7, 1)),
-        new Message(Message.Scope.SHARDED, Bytes.EMPTY, Bytes.utf8("hi"), new ChangePosition(7, 2)));
-    new TotalDecoder(EventsTest::decode, MalformedBytesException.class).survivesDamage(out.toBytes(), new SplittableRandom(1), 5000);
+    assertThat(HexFormat.of().formatHex(out.toBytes().unsafeArray()))
+        .isEqualTo(expected.replaceAll("\\s", ""));
+    assertThat(pending.events())
+        .containsExactly(
+            new KeyEvent(3, KEY, 4, EventName.EXPIRE, new ChangePosition(7, 1)),
+            new Message(
+                Message.Scope.SHARDED, Bytes.EMPTY, Bytes.utf8("hi"), new ChangePosition(7, 2)));
+    new TotalDecoder(EventsTest::decode, MalformedBytesException.class)
+        .survivesDamage(out.toBytes(), new SplittableRandom(1), 5000);
   }
 
   private static List<Event> decode(Bytes encoded) {
-    return new EncodedChanges(encoded).decode().stream().filter(change -> change.kind().isEvent()).map(Event::of).toList();
+    return new EncodedChanges(encoded)
+        .decode().stream().filter(change -> change.kind().isEvent()).map(Event::of).toList();
   }
 
   @Test
@@ -74,7 +83,9 @@ class EventsTest {
     undo.run();
     ChangeRing records = new ChangeRing(() -> MIB);
     records.add(pending, 1);
-    assertThat(changes(records, ChangePosition.FIRST)).extracting(Change::next).containsExactly(new ChangePosition(1, 1));
+    assertThat(changes(records, ChangePosition.FIRST))
+        .extracting(Change::next)
+        .containsExactly(new ChangePosition(1, 1));
     assertThat(pending.events()).singleElement().isInstanceOf(KeyEvent.class);
   }
 
@@ -113,7 +124,9 @@ class EventsTest {
       List<Long> wanted = all.subList(Math.max(0, all.size() - 1 - random.nextInt(30)), all.size());
       ChangePosition from = new ChangePosition(wanted.get(0), 0);
       if (ring.walk(from).isPresent()) {
-        assertThat(changes(ring, from)).extracting(change -> change.next().revision()).isEqualTo(wanted);
+        assertThat(changes(ring, from))
+            .extracting(change -> change.next().revision())
+            .isEqualTo(wanted);
       }
     }
   }

@@ -1,8 +1,8 @@
 package io.raftwood.watch;
 
-import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.Test;
 import static io.raftwood.watch.FakeNodes.GROUP;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.raftwood.change.ChangeKind;
 import io.raftwood.change.ChangePosition;
 import io.raftwood.change.Event;
@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -114,7 +115,8 @@ class EventFeedTest {
     @Override
     public void accept(String group, List<Event> events, ChangePosition next) {
       for (Event event : events) {
-        String text = (event instanceof Message sent ? sent.payload() : ((KeyEvent) event).key()).toUtf8();
+        String text =
+            (event instanceof Message sent ? sent.payload() : ((KeyEvent) event).key()).toUtf8();
         if (text.equals("throw")) {
           throw new IllegalStateException("on purpose");
         }

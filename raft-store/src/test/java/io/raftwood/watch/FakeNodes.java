@@ -1,15 +1,15 @@
 package io.raftwood.watch;
 
-import io.raftwood.change.SharedRoom;
-import io.raftwood.change.Message;
-import io.raftwood.change.KeyEvent;
-import io.raftwood.change.EventName;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.change.ChangeKind;
 import io.raftwood.change.ChangePosition;
 import io.raftwood.change.ChangeRing;
 import io.raftwood.change.ChangeTarget;
+import io.raftwood.change.EventName;
+import io.raftwood.change.KeyEvent;
+import io.raftwood.change.Message;
 import io.raftwood.change.PendingChanges;
+import io.raftwood.change.SharedRoom;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.GroupRecord;
 import io.raftwood.cluster.NodeRecord;
@@ -137,13 +137,16 @@ final class FakeNodes implements PeerTransport, AutoCloseable {
 
   /** The events that {@code node} shows. */
   EventFeed events(int node) {
-    NodeChanges feed = NodeChanges.ofEvents("n" + node, () -> Optional.of(map()), eventsOf(node), this, new SharedRoom(1 << 20));
+    NodeChanges feed =
+        NodeChanges.ofEvents(
+            "n" + node, () -> Optional.of(map()), eventsOf(node), this, new SharedRoom(1 << 20));
     feeds.add(feed);
     return EventFeed.of(feed);
   }
 
   private Function<String, Optional<ChangeSource>> eventsOf(int node) {
-    return group -> replicasOf(node).apply(group).map(one -> one.showing(replicas.get(node).events));
+    return group ->
+        replicasOf(node).apply(group).map(one -> one.showing(replicas.get(node).events));
   }
 
   private Function<String, Optional<ChangeSource>> replicasOf(int node) {
@@ -161,7 +164,9 @@ final class FakeNodes implements PeerTransport, AutoCloseable {
             .orElseThrow();
     return down.contains(node)
         ? CompletableFuture.failedFuture(new PeerException("down", false))
-        : new ChangeService(kind == PeerMessageKind.EVENTS ? eventsOf(node) : replicasOf(node), Runnable::run).serve(request);
+        : new ChangeService(
+                kind == PeerMessageKind.EVENTS ? eventsOf(node) : replicasOf(node), Runnable::run)
+            .serve(request);
   }
 
   @Override

@@ -59,12 +59,14 @@ class KvWatchTest {
 
   @Test
   void anEventOfARedisKeyHasColumnsOfItsOwn() throws IOException {
-    String event = "{\"op\":\"put\",\"kind\":\"object\",\"key\":\"cQ==\",\"type\":\"list\","
-        + "\"event\":\"lpush\",\"db\":1,\"cursor\":\"c1\"}";
+    String event =
+        "{\"op\":\"put\",\"kind\":\"object\",\"key\":\"cQ==\",\"type\":\"list\","
+            + "\"event\":\"lpush\",\"db\":1,\"cursor\":\"c1\"}";
     CliRun run = watch(node(event), "--kind", "object", "--db", "1", "--limit", "1");
     assertThat(run.out()).isEqualTo("lpush\tlist\t1\tq\n");
     assertThat(forms).containsExactly("values=true&db=1&kind=object&from=now");
-    assertThat(watch(node(event), "-o", "json", "--limit", "1").out()).contains("\"key\":\"q\",\"db\":1,\"type\":\"list\",\"event\":\"lpush\"");
+    assertThat(watch(node(event), "-o", "json", "--limit", "1").out())
+        .contains("\"key\":\"q\",\"db\":1,\"type\":\"list\",\"event\":\"lpush\"");
     assertThat(watch(node(event), "--db", "1").err()).contains("--db needs --kind object");
   }
 

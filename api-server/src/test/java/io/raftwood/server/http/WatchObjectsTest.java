@@ -1,11 +1,12 @@
 package io.raftwood.server.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.Test;
+
 import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.bytes.Bytes;
 import java.io.IOException;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 
 /** {@code /watch?kind=object} over HTTP. */
 class WatchObjectsTest {
@@ -23,13 +24,17 @@ class WatchObjectsTest {
       assertThat(first.getString("op")).isEqualTo("put");
       assertThat(first.getString("event")).isEqualTo("set");
       String second = client.line();
-      assertThat(second).startsWith("{\"op\":\"del\",\"kind\":\"object\",\"key\":\"dXNlcjox\",\"type\":\"string\","
-          + "\"event\":\"del\",\"why\":\"deleted\",\"db\":0,\"cursor\":\"");
+      assertThat(second)
+          .startsWith(
+              "{\"op\":\"del\",\"kind\":\"object\",\"key\":\"dXNlcjox\",\"type\":\"string\","
+                  + "\"event\":\"del\",\"why\":\"deleted\",\"db\":0,\"cursor\":\"");
       String resumed = "/watch?kind=object&db=0&prefix=user:&from=" + first.getString("cursor");
       try (WatchClient again = new WatchClient(server, resumed)) {
         assertThat(again.next().getString("event")).isEqualTo("del");
       }
-      assertThat(List.of(usual.next(), usual.next(), usual.next())).extracting(line -> line.getString("kind")).containsOnly("key");
+      assertThat(List.of(usual.next(), usual.next(), usual.next()))
+          .extracting(line -> line.getString("kind"))
+          .containsOnly("key");
     }
   }
 
@@ -40,7 +45,8 @@ class WatchObjectsTest {
       String ofRecords = "from=" + usual.next().getString("cursor");
       for (String bad : List.of("db=16", "db=-1", "db=x", "tb=t", "from=start", ofRecords)) {
         try (WatchClient refused = new WatchClient(server, "/watch?kind=object&" + bad)) {
-          assertThat(refused.header("Error")).isEqualTo("malformed-parameter:" + bad.substring(0, bad.indexOf('=')));
+          assertThat(refused.header("Error"))
+              .isEqualTo("malformed-parameter:" + bad.substring(0, bad.indexOf('=')));
         }
       }
     }

@@ -121,11 +121,23 @@ final class BitfieldCommands {
     StoredKey key = context.stored().key(name);
     byte[] old = key.found().map(FoundKey::value).orElse(Bytes.EMPTY).unsafeArray();
     byte[] value = Arrays.copyOf(old, Math.max(old.length, length));
-    RedisReply replies = run(operations, value);
-    if (!Arrays.equals(old, value)) {
-      key.replace(Bytes.wrap(value), EventName.SETBIT);
+    List<RedisReply> replies = new ArrayList<>(operations.size());
+    // As in Redis, a write counts even if a later one undoes it, and not if it has failed.
+    boolean changed = false;
+    for (Operation operation : operations) {
+      long before = operation.field().read(value);
+      RedisReply reply = operation.run(value);
+      boolean wrote = operation.writes() && !reply.equals(RedisReply.NIL);
+      changed |= wrote && (value.length > old.length || operation.field().read(value) != before);
+      replies.add(reply);
     }
-    return replies;
+    if (!Arrays.equals(old, value)) {
+      key.write(Bytes.wrap(value), key.found().map(FoundKey::expiryMillis).orElse(0L));
+    }
+    if (changed) {
+      key.report(EventName.SETBIT);
+    }
+    return new RedisReply.Array(replies);
   }
 
   static RedisReply bitfieldReadOnly(CommandContext context, Arguments arguments) {

@@ -1,17 +1,18 @@
 package io.raftwood.raft.jraft;
 
-import com.alipay.sofa.jraft.core.NodeImpl;
-import java.lang.reflect.Method;
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.Test;
+
+import com.alipay.sofa.jraft.core.NodeImpl;
 import io.raftwood.change.ChangeRing;
+import io.raftwood.change.Event;
 import io.raftwood.fixtures.Await;
 import io.raftwood.fixtures.InProcessCluster;
-import io.raftwood.change.Event;
 import io.raftwood.raft.entry.KernelCommand;
+import java.lang.reflect.Method;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class CommitNoticesIT {
@@ -26,7 +27,9 @@ class CommitNoticesIT {
       elect.setAccessible(true);
       elect.invoke(cluster.replica(0).node());
       JRaftGroup leader = cluster.replica(cluster.awaitLeader());
-      leader.propose(new KernelCommand.RaiseLevel(Event.LEVEL).toCommand(), ReplicaCalls.deadline()).join();
+      leader
+          .propose(new KernelCommand.RaiseLevel(Event.LEVEL).toCommand(), ReplicaCalls.deadline())
+          .join();
       ChangeRing events = leader.events().changes();
       for (long round = 1; round <= 20; round++) {
         long expected = round;
@@ -37,7 +40,9 @@ class CommitNoticesIT {
             cluster::describe,
             () -> {
               events.asked();
-              return IntStream.range(0, 3).allMatch(number -> cluster.replica(number).events().changes().changes() == expected);
+              return IntStream.range(0, 3)
+                  .allMatch(
+                      number -> cluster.replica(number).events().changes().changes() == expected);
             });
         write.join();
       }

@@ -1,10 +1,10 @@
 package io.raftwood.redis.machine;
 
-import io.raftwood.change.Event;
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.Test;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
 import io.raftwood.bytes.Bytes;
+import io.raftwood.change.Event;
 import io.raftwood.change.EventName;
 import io.raftwood.change.KeyEvent;
 import io.raftwood.fixtures.InMemoryRedis;
@@ -24,6 +24,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -47,12 +48,14 @@ class EventComparisonIT {
   void everyWriteReportsWhatRedisDoes() throws IOException {
     Optional<Path> program = RedisServer.program();
     assumeTrue(program.isPresent(), "Redis is not installed");
-    try (RedisServer redis = RedisServer.start(program.get(), directory, "--notify-keyspace-events", "EA");
+    try (RedisServer redis =
+            RedisServer.start(program.get(), directory, "--notify-keyspace-events", "EA");
         SocketChannel channel = redis.another()) {
       new RespCodec(Channels.newInputStream(channel), Channels.newOutputStream(channel))
           .call(List.of(words("psubscribe *")));
       // It sends nothing, and reads one message for each call.
-      RespCodec subscriber = new RespCodec(Channels.newInputStream(channel), OutputStream.nullOutputStream());
+      RespCodec subscriber =
+          new RespCodec(Channels.newInputStream(channel), OutputStream.nullOutputStream());
       for (Supplier<List<Bytes>> kind : kinds()) {
         for (int done = 0; done < CALLS; done += CALLS_PER_ROUND) {
           compare(redis, subscriber, Stream.generate(kind).limit(CALLS_PER_ROUND).toList());
@@ -70,14 +73,18 @@ class EventComparisonIT {
     kinds.add(new RandomCalls(random, RandomCalls.OF_OBJECTS)::next);
     kinds.add(new SortedSetCalls(random)::next);
     kinds.add(new DatabaseCalls(random)::next);
-    Stream.concat(GenericCalls.ALL.stream(), Stream.of(StreamCalls.OF_STREAMS, StreamCalls.OF_GROUPS)).forEach(template -> kinds.add(new GenericCalls(random, template)::next));
+    Stream.concat(
+            GenericCalls.ALL.stream(), Stream.of(StreamCalls.OF_STREAMS, StreamCalls.OF_GROUPS))
+        .forEach(template -> kinds.add(new GenericCalls(random, template)::next));
     return kinds;
   }
 
-  private void compare(RedisServer redis, RespCodec subscriber, List<List<Bytes>> calls) throws IOException {
+  private void compare(RedisServer redis, RespCodec subscriber, List<List<Bytes>> calls)
+      throws IOException {
     redis.call(List.of(words("flushall"), words("select 0"), MARK));
     upToMark(subscriber);
-    List<RedisReply> replies = redis.call(calls.stream().flatMap(call -> Stream.of(call, MARK)).toList());
+    List<RedisReply> replies =
+        redis.call(calls.stream().flatMap(call -> Stream.of(call, MARK)).toList());
     InMemoryRedis ours = new InMemoryRedis();
     ours.pass(System.currentTimeMillis() - ours.clockMillis());
     List<Event> heard = new ArrayList<>();
@@ -109,7 +116,10 @@ class EventComparisonIT {
     return events.stream()
         .map(KeyEvent.class::cast)
         .filter(event -> event.name() != EventName.EXPIRED && event.name() != EventName.FLUSHED)
-        .map(event -> "__keyevent@%d__:%s %s".formatted(event.database(), event.name().text(), event.key()))
+        .map(
+            event ->
+                "__keyevent@%d__:%s %s"
+                    .formatted(event.database(), event.name().text(), event.key()))
         .toList();
   }
 

@@ -1,11 +1,9 @@
 package io.raftwood.redis.machine;
 
-import org.junit.jupiter.api.BeforeEach;
-import java.util.ArrayList;
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.Test;
-import io.raftwood.bytes.Bytes;
+
 import io.raftwood.backup.RestoreRule;
+import io.raftwood.bytes.Bytes;
 import io.raftwood.change.Event;
 import io.raftwood.change.KeyEvent;
 import io.raftwood.change.PendingChanges;
@@ -17,8 +15,11 @@ import io.raftwood.kv.RecordId;
 import io.raftwood.kv.machine.RecordArchive;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.redis.RedisReply;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 
 /** Events that a comparison with Redis does not show. */
 class KeyEventsTest {
@@ -35,7 +36,12 @@ class KeyEventsTest {
     call(0, "set text v px 10");
     call(3, "hset fields f v");
     call(3, "pexpire fields 10");
-    assertThat(events()).containsExactly("0 set string text", "0 expire string text", "3 hset hash fields", "3 expire hash fields");
+    assertThat(events())
+        .containsExactly(
+            "0 set string text",
+            "0 expire string text",
+            "3 hset hash fields",
+            "3 expire hash fields");
     redis.pass(10);
     redis.apply(new KvCommand.PurgeExpired(100));
     redis.apply(new KvCommand.PurgeExpired(100));
@@ -51,10 +57,19 @@ class KeyEventsTest {
     }
     redis.pass(10);
     events();
-    Stream.of("incr text-a", "sadd text-b m", "sadd set-a m", "set set-b v").forEach(words -> call(0, words));
+    Stream.of("incr text-a", "sadd text-b m", "sadd set-a m", "set set-b v")
+        .forEach(words -> call(0, words));
     redis.apply(new KvCommand.PurgeExpired(100));
-    assertThat(events()).containsExactly("0 expired string text-a", "0 incrby string text-a", "0 expired string text-b", "0 sadd set text-b",
-        "0 expired set set-a", "0 sadd set set-a", "0 expired set set-b", "0 set string set-b");
+    assertThat(events())
+        .containsExactly(
+            "0 expired string text-a",
+            "0 incrby string text-a",
+            "0 expired string text-b",
+            "0 sadd set text-b",
+            "0 expired set set-a",
+            "0 sadd set set-a",
+            "0 expired set set-b",
+            "0 set string set-b");
   }
 
   @Test
@@ -62,7 +77,8 @@ class KeyEventsTest {
     RecordId key = RecordId.key(Bytes.utf8("k"));
     redis.apply(new KvCommand.Put(key, Bytes.of(1), 0, 0));
     redis.apply(new KvCommand.Put(key, Bytes.of(1), 0, 7));
-    redis.apply(new KvCommand.Put(RecordId.field(Bytes.utf8("t"), Bytes.utf8("f")), Bytes.of(1), 0, 0));
+    redis.apply(
+        new KvCommand.Put(RecordId.field(Bytes.utf8("t"), Bytes.utf8("f")), Bytes.of(1), 0, 0));
     redis.apply(new KvCommand.Delete(key, 0));
     redis.apply(new KvCommand.Delete(key, 0));
     assertThat(events()).containsExactly("0 set string k", "0 del string k");
@@ -80,9 +96,11 @@ class KeyEventsTest {
   @Test
   void anAbortedScriptReportsNothingAndAFailedOneWhatItHasDone() {
     String writes = "redis.call('select', 1) redis.call('sadd', 's', 'm') ";
-    assertThat(redis.call("eval", writes + "while true do end", "0")).isInstanceOf(RedisReply.Error.class);
+    assertThat(redis.call("eval", writes + "while true do end", "0"))
+        .isInstanceOf(RedisReply.Error.class);
     assertThat(events()).isEmpty();
-    assertThat(redis.call("eval", writes + "error('no')", "0")).isInstanceOf(RedisReply.Error.class);
+    assertThat(redis.call("eval", writes + "error('no')", "0"))
+        .isInstanceOf(RedisReply.Error.class);
     assertThat(events()).containsExactly("1 sadd set s");
   }
 
@@ -92,7 +110,8 @@ class KeyEventsTest {
     ApplyContext context = new ApplyContext(redis.tablet().newBatch(), 1, 0, Event.LEVEL, reported);
     for (String name : List.of("a1", "a2", "b1")) {
       Bytes both = Bytes.utf8(name);
-      ElementItem item = new ElementItem(ObjectType.SET, both.slice(0, 1), 1, 1, 0, both.slice(1), Bytes.EMPTY);
+      ElementItem item =
+          new ElementItem(ObjectType.SET, both.slice(0, 1), 1, 1, 0, both.slice(1), Bytes.EMPTY);
       new RecordArchive().put(context, RestoreRule.RESTORE, item.encode());
     }
     assertThat(shown(reported.events())).containsExactly("0 restore set a", "0 restore set b");
@@ -107,7 +126,8 @@ class KeyEventsTest {
   }
 
   private void call(int database, String words) {
-    assertThat(redis.callIn(database, Stream.of(words.split(" ")).map(Bytes::utf8).toList())).isNotInstanceOf(RedisReply.Error.class);
+    assertThat(redis.callIn(database, Stream.of(words.split(" ")).map(Bytes::utf8).toList()))
+        .isNotInstanceOf(RedisReply.Error.class);
   }
 
   private List<String> events() {
@@ -117,8 +137,16 @@ class KeyEventsTest {
   }
 
   private static List<String> shown(List<Event> events) {
-    return events.stream().map(KeyEvent.class::cast)
-        .map(event -> "%d %s %s %s".formatted(event.database(), event.name().text(), ObjectType.of(event.type()).map(ObjectType::word).orElse("string"), event.key().toUtf8()))
+    return events.stream()
+        .map(KeyEvent.class::cast)
+        .map(
+            event ->
+                "%d %s %s %s"
+                    .formatted(
+                        event.database(),
+                        event.name().text(),
+                        ObjectType.of(event.type()).map(ObjectType::word).orElse("string"),
+                        event.key().toUtf8()))
         .toList();
   }
 }
