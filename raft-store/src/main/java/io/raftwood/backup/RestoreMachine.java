@@ -27,7 +27,7 @@ public final class RestoreMachine implements Machine {
   private static final int FORMAT = 1;
   private static final Bytes MARK = Bytes.of(Keyspace.RESTORE.tag(), 0);
 
-  /** Without scripts and subscriptions, which clients make as soon as they connect. */
+  /** Without scripts, subscriptions and receipts, which clients leave without storing anything. */
   private static final List<KeyRange> CONTENT =
       List.of(
           new KeyRange(
