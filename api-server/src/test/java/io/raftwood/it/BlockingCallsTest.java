@@ -129,6 +129,40 @@ class BlockingCallsTest {
   }
 
   @Test
+  void callsOnEmptyKeysAddNoLogEntryAndAllReadersOfAStreamAreWoken() throws IOException {
+    RespClient producer = connect(0);
+    producer.ask("XGROUP", "CREATE", "x", "g", "$", "MKSTREAM");
+    List<RespClient> readers =
+        List.of(
+            block(0, 0, "XREAD BLOCK 0 STREAMS x $"),
+            block(1, 0, "XREAD BLOCK 0 STREAMS w x 0 0"),
+            block(2, 0, "XREADGROUP GROUP g c BLOCK 0 STREAMS x >"));
+    RespClient second = block(1, 0, "XREADGROUP GROUP g d BLOCK 0 STREAMS x >");
+    long before = lastIndex();
+
+    for (int i = 0; i < 30; i++) {
+      assertThat(producer.ask("BRPOP", "m", "n", "0.001")).isEqualTo("*-1\r\n");
+      assertThat(producer.ask("XREADGROUP GROUP g e BLOCK 1 STREAMS x >".split(" ")))
+          .isEqualTo("*-1\r\n");
+    }
+    // The receipts of other tests, or a move of the leader, may add a few.
+    assertThat(lastIndex() - before).isLessThan(15);
+
+    producer.ask("XADD", "x", "7-1", "f", "v");
+    for (RespClient reader : readers) {
+      assertThat(reader.reply()).contains("7-1");
+    }
+    producer.ask("XGROUP", "DESTROY", "x", "g");
+    assertThat(second.reply()).startsWith("-NOGROUP ");
+  }
+
+  private static long lastIndex() throws IOException {
+    int leader = cluster.awaitLeader(GROUP);
+    String name = cluster.node(leader).name();
+    return cluster.status(leader).replica(GROUP, name).orElseThrow().indexes().last();
+  }
+
+  @Test
   void theKeysOfOneCallHaveToBeInOneGroup() throws IOException {
     assertThat(connect(0).ask("BLPOP", "a", "zz", "0")).startsWith("-CROSSSLOT ");
   }

@@ -26,6 +26,8 @@ import java.util.concurrent.Executor;
 record ReceiptSweeper(BlockingHost host, Executor thread, boolean putsBack) {
   static final Duration SILENCE = Duration.ofSeconds(30);
 
+  private static final Duration SILENCE_OF_REMOVED = Duration.ofSeconds(3);
+
   void sweep() {
     for (KvGroups.Group group : host.groups().groups()) {
       Map<ReceiptOwner, Long> owners = owners(group);
@@ -33,7 +35,7 @@ record ReceiptSweeper(BlockingHost host, Executor thread, boolean putsBack) {
           (owner, receipts) -> {
             boolean restarted =
                 owners.keySet().stream().filter(any -> any.node().equals(owner.node())).count() > 1;
-            if (host.locator().raftAddressOf(owner.node()).isEmpty()) {
+            if (isRemoved(owner)) {
               reclaim(group, owner, true);
             } else if (receipts > 0 || restarted) {
               ask(group, owner, receipts);
@@ -70,6 +72,12 @@ record ReceiptSweeper(BlockingHost host, Executor thread, boolean putsBack) {
                   }
                 },
                 thread);
+  }
+
+  /** This node's cluster map may be too old to have a new node, but then that node reports. */
+  private boolean isRemoved(ReceiptOwner owner) {
+    return host.locator().raftAddressOf(owner.node()).isEmpty()
+        && host.silence().apply(owner.node()).compareTo(SILENCE_OF_REMOVED) >= 0;
   }
 
   private boolean isSilent(ReceiptOwner owner) {

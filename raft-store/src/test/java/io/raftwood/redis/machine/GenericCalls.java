@@ -76,6 +76,14 @@ record GenericCalls(SplittableRandom random, String template) {
           + "|linsert $list $side $item $item|lrem $list $index $item|lrem $list -$digit $item"
           + "|ltrim $list $index $index|ltrim $list $digit -$digit|$listother";
 
+  /** Outside of transactions and scripts Redis would wait, so this is not among {@link #ALL}. */
+  static final String OF_BLOCKING =
+      "rpush $list $item $item*3|rpush $list $item|zadd $list $digit $item|$listother"
+          + "|blpop $list $list*2 $many|brpop $list $many|bzpopmin $list $list*2 $many"
+          + "|bzpopmax $list $many|blmpop $many 2 $list $list $end $popcount*1"
+          + "|bzmpop $many 1 $list min $popcount*1|bzmpop 0 $many $list max"
+          + "|blmove $list $list $end $end $many|brpoplpush $list $list $many";
+
   static final String OF_LCS =
       "set $key $text|append $key $text|append $key $text|$seldom|lcs $key $key"
           + "|lcs $key $key $lcsoption*3|lcs $key $key idx $lcsoption*2";

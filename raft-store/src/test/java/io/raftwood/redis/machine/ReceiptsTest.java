@@ -32,6 +32,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import io.raftwood.redis.syntax.BlockingPop;
+import io.raftwood.redis.RedisSyntaxException;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What replicas keep of the pops of blocked clients. */
@@ -260,6 +262,42 @@ class ReceiptsTest {
             Stream.of("owner", "receipt", "mark", "flushed")
                 .flatMap(row -> Stream.of(golden.get(row + " key"), golden.get(row + " value")))
                 .toList());
+  }
+
+  @Test
+  void aPopWithExtremeArgumentsThatGoesBackChangesNothing() {
+    SplittableRandom random = new SplittableRandom(Long.getLong("raftwood.redis.seed", 20261228));
+    GenericCalls calls = new GenericCalls(random, GenericCalls.OF_BLOCKING);
+    ExtremeArguments extreme = new ExtremeArguments(random);
+    int popped = 0;
+    for (long serial = 1; serial < 2000; serial++) {
+      List<Bytes> call = random.nextBoolean() ? calls.next() : extreme.any(calls.next());
+      if (!isPop(call)) {
+        redis.call(calls.next());
+        continue;
+      }
+      List<String> before = contents();
+      send(InternalCommand.TAKE, new InternalCommand.Take(OWNER, serial, false, call));
+      popped += contents().equals(before) ? 0 : 1;
+      assertThat(settle(serial + 1)).isEqualTo(FINISHED);
+      assertThat(contents()).as("serial %d", serial).isEqualTo(before);
+    }
+    assertThat(popped).isGreaterThan(10);
+  }
+
+  private static boolean isPop(List<Bytes> call) {
+    try {
+      return CommandTable.parse(call).orElseThrow().has(CommandFlag.BLOCKING)
+          && BlockingPop.parse(call).target().isEmpty();
+    } catch (RedisSyntaxException e) {
+      return false;
+    }
+  }
+
+  private List<String> contents() {
+    return Stream.of("a", "b", "c")
+        .map(key -> call("lrange " + key + " 0 -1") + call("zrange " + key + " 0 -1 withscores"))
+        .toList();
   }
 
   /** Whatever is repeated, late or given up: each element is delivered once, or in its list. */

@@ -100,6 +100,7 @@ class RedisMachinePropertyTest {
         arguments(named("geo", GeoCommands.ALL), GenericCalls.OF_GEO),
         arguments(named("SORT", SortCommand.ALL), GenericCalls.OF_SORT),
         arguments(named("lists", listCommands()), GenericCalls.OF_LISTS),
+        arguments(named("blocking", BlockingCommands.ALL), GenericCalls.OF_BLOCKING),
         arguments(named("LCS", LcsCommand.ALL), GenericCalls.OF_LCS));
   }
 
