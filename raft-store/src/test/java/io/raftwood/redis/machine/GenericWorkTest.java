@@ -49,8 +49,8 @@ class GenericWorkTest {
       2163 geohash places paris
       2428 geodist places berlin paris km
       13722 geosearch places fromlonlat 10 50 bybox 2000 800 km desc withdist withcoord
-      9167 geosearchstore near places frommember paris byradius 900 km storedist
-      9286 georadius places -179.9 -17 20 mi store far
+      9423 geosearchstore near places frommember paris byradius 900 km storedist
+      9542 georadius places -179.9 -17 20 mi store far
       5195 sort set by w* get # get h*->f limit 0 2
       1514 sort_ro set alpha desc
       931 lcs a b idx

@@ -17,7 +17,9 @@ import io.raftwood.redis.InternalCommand.Outcome;
 import io.raftwood.redis.Invocation;
 import io.raftwood.redis.ReceiptOwner;
 import io.raftwood.redis.RedisReply;
+import io.raftwood.redis.RedisSyntaxException;
 import io.raftwood.redis.codec.InvocationCodec;
+import io.raftwood.redis.syntax.BlockingPop;
 import io.raftwood.storage.Keyspace;
 import io.raftwood.storage.StorageCursor;
 import io.raftwood.storage.StorageSnapshot;
@@ -32,8 +34,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import io.raftwood.redis.syntax.BlockingPop;
-import io.raftwood.redis.RedisSyntaxException;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What replicas keep of the pops of blocked clients. */

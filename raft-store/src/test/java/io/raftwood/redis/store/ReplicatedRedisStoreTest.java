@@ -23,6 +23,7 @@ import io.raftwood.redis.RedisErrors;
 import io.raftwood.redis.RedisListing;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisTransaction;
+import io.raftwood.redis.codec.InvocationCodec;
 import io.raftwood.redis.codec.RedisReplyCodec;
 import io.raftwood.redis.syntax.RedisSyntax;
 import java.time.Duration;
@@ -139,6 +140,10 @@ class ReplicatedRedisStoreTest {
           @Override
           public CompletableFuture<Replicated<Bytes>> write(
               int slot, int family, Bytes command, RequestOptions options) {
+            if (InvocationCodec.isInvocation(command)) {
+              // It is about receipts, and deletes no key.
+              return redis.write(slot, family, command, options);
+            }
             if (!crowded.isEmpty()) {
               return CompletableFuture.completedFuture(
                   new Replicated<>(crowded.remove(), 1, false));
