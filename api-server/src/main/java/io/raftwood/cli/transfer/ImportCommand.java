@@ -36,7 +36,7 @@ import picocli.CommandLine.Spec;
           + " standard input), or the data of a running hustdb or Redis. Needs the admin role.",
       "A record is imported with its version, unless it exists with the same or a higher"
           + " version. An existing tree key keeps its value. Revisions and tree node ids are new.",
-      "From Redis or Valkey it copies strings, hashes, sets and sorted sets, and skips existing"
+      "From Redis or Valkey it copies the keys of all built-in types, and skips existing"
           + " keys. Keys that cannot be imported are listed, and the exit code is then 1."
     },
     footer = {

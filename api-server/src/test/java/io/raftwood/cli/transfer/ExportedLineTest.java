@@ -9,6 +9,7 @@ import io.raftwood.json.MalformedJsonException;
 import io.raftwood.kv.DatabaseItem;
 import io.raftwood.kv.ElementItem;
 import io.raftwood.kv.KvLimits;
+import io.raftwood.kv.ListIndex;
 import io.raftwood.kv.ObjectType;
 import io.raftwood.kv.RecordId;
 import io.raftwood.kv.RecordItem;
@@ -81,7 +82,7 @@ class ExportedLineTest {
   void elementsAreReadBackToo() {
     Random random = new Random(35);
     for (int i = 0; i < 3000; i++) {
-      ObjectType type = ObjectType.values()[i % 3];
+      ObjectType type = ObjectType.values()[i % 4];
       double score = i % 10 == 0 ? Double.NEGATIVE_INFINITY : random.nextGaussian() * 1e9;
       Bytes value =
           switch (type) {
@@ -89,8 +90,8 @@ class ExportedLineTest {
             case SET -> Bytes.EMPTY;
             case SORTED_SET -> ScoreValue.of(score);
           };
-      ElementItem item =
-          new ElementItem(type, bytes(random), 0, 0, i % 2 * i, bytes(random), value);
+      Bytes element = type == ObjectType.LIST ? ListIndex.of(i) : bytes(random);
+      ElementItem item = new ElementItem(type, bytes(random), 0, 0, i % 2 * i, element, value);
       assertThat(ExportedLine.of(ElementLines.of(0, item)).element()).isEqualTo(item);
     }
   }
@@ -167,7 +168,9 @@ class ExportedLineTest {
         "expires 1e-999999999 is not an integer within 0..9223372036854775807"
       },
       {scored + "1.9}", "score 1.9 is not an integer within"},
-      {"{'kind':'element','type':'list','key':'l','element':'e'}", "there is no index"},
+      {"{'kind':'element','type':'tree','key':'l','element':'e'}", "type tree is unknown"},
+      {"{'kind':'element','type':'list','key':'l','value':'v'}", "there is no index"},
+      {"{'kind':'element','type':'list','key':'l','index':-1}", "index -1 is not an integer"},
       {"{'kind':'element','type':'hash','key':'h','element':'f'}", "there is no value"},
       {
         "{'kind':'element','type':'zset','key':'z','element':'m','score':'nan'}",
