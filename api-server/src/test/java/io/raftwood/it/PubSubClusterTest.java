@@ -55,6 +55,7 @@ class PubSubClusterTest {
             LIMIT,
             () -> publisher.ask("PUBSUB", "NUMSUB", "news").endsWith(":1\r\n"));
         assertExpiryIsTold(publisher, leader);
+        assertABlockedSubscriberIsClosed(publisher, leader);
       }
       cluster.awaitEqualReplicas();
     }
@@ -96,6 +97,23 @@ class PubSubClusterTest {
       Await.until(
           "it writes", LIMIT, () -> writer.ask("SET", "k", "v", "PX", "1").equals("+OK\r\n"));
       assertThat(listener.reply()).isEqualTo(request("message", EXPIRED, "k"));
+    }
+  }
+
+  /** In RESP3 a subscriber can block; it must not go on waiting without its subscriptions. */
+  private void assertABlockedSubscriberIsClosed(RespClient publisher, int node) throws IOException {
+    try (RespClient both = connect(node);
+        RespClient other = connect(node)) {
+      both.ask("HELLO", "3");
+      String costly = "*" + "a".repeat(500) + "b";
+      Await.until("it subscribes", LIMIT, () -> both.ask("PSUBSCRIBE", costly).endsWith(":1\r\n"));
+      both.send(request("BLPOP", "none", "0"));
+      Await.until("it blocks", LIMIT, () -> other.ask("INFO").contains("blocked_clients:1"));
+      Await.until(
+          "it publishes",
+          LIMIT,
+          () -> publisher.ask("PUBLISH", "a".repeat(2000), "m").startsWith(":"));
+      assertThat(both.rest()).doesNotContain("pmessage");
     }
   }
 

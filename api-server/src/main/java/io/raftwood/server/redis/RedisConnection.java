@@ -229,7 +229,7 @@ final class RedisConnection implements ClientConnection {
     if (!calls.blocking().isWaiting()) {
       return;
     }
-    if (inputEnded || leaving) {
+    if (inputEnded || leaving || session.isEnded()) {
       calls.blocking().stop();
       return;
     }
