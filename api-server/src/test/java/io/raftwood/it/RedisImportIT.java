@@ -90,6 +90,7 @@ class RedisImportIT {
     assertThat(directory).isDirectoryNotContaining("glob:**/state*");
 
     source("FLUSHALL");
+    target("FLUSHALL");
     fill("'XADD', 'x', '1-' .. i + 1, 'f', i, 'f', ''");
     source(StreamSample.WRITES.toArray(String[]::new));
     assertThat(run(0)).contains("2 keys written");

@@ -192,7 +192,9 @@ class DatabasesTest {
   @Test
   void aGenericCallHasTheReplyAndTheRowsThatItHasInDatabaseZero() {
     InMemoryRedis plain = new InMemoryRedis();
-    for (String template : GenericCalls.ALL) {
+    List<String> templates = new ArrayList<>(GenericCalls.ALL);
+    templates.addAll(List.of(StreamCalls.OF_STREAMS, StreamCalls.OF_GROUPS));
+    for (String template : templates) {
       GenericCalls calls = new GenericCalls(new SplittableRandom(SEED), template);
       for (int i = 0; i < 300; i++) {
         List<Bytes> words = calls.next();
