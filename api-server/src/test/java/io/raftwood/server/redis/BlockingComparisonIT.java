@@ -55,9 +55,9 @@ class BlockingComparisonIT {
           POPS + "|blmove $k $k $end $end $t|brpoplpush $k $k $t|lmove $k $k $end $end",
           "xadd $k $v f v|xadd $k $v f v|xadd $k $v f v|xgroup create $k $g $ mkstream"
               + "|xgroup create $k $g 0 mkstream|xgroup destroy $k $g|del $k|xlen $k|hello $resp"
-              + "|xread block $ms streams $k $id|xread count $n block $ms streams $k $k $id $id"
+              + "|xread block $ms streams $k $id|xread count $n block $ms streams c a $id $id"
               + "|xreadgroup group $g $c block $ms streams $k $new|xpending $k $g|select $db"
-              + "|xreadgroup group $g $c count 1 block $ms noack streams $k $k > $new"
+              + "|xreadgroup group $g $c count 1 block $ms noack streams a b > $new"
               + "|xreadgroup group $g $c count $n block 0 streams $k >|xgroup create $k g $ mkstream");
 
   private static final Map<String, String> PARTS =
