@@ -26,15 +26,15 @@ final class Session {
   private final Executor executor;
   private final Subscriptions subscriptions = new Subscriptions(this);
   private final long openedNanos = System.nanoTime();
-  private volatile String name = "";
-  private volatile Library library = new Library("", "");
+  private volatile Names names = new Names("", "", "");
   private volatile int database;
   private volatile String userName = "";
   private volatile int protocol = ReplyWriter.FIRST_VERSION;
   private volatile Optional<BlockedCall> blockedCall = Optional.empty();
   private boolean ended;
 
-  private record Library(String name, String version) {}
+  /** What the client says about itself. */
+  private record Names(String connection, String library, String version) {}
 
   /**
    * The connection number {@code id}.
@@ -63,8 +63,7 @@ final class Session {
   /** One like this, on which commands can be tried without effect. */
   Session scratch() {
     Session copy = new Session(id, client, node, user, memory, NO_THREAD);
-    copy.call(name);
-    copy.library = library;
+    copy.names = names;
     copy.database = database;
     copy.speak(protocol);
     copy.noteUser();
@@ -103,24 +102,24 @@ final class Session {
   }
 
   String name() {
-    return name;
+    return names.connection();
   }
 
   void call(String newName) {
-    name = newName;
+    names = new Names(newName, library(), libraryVersion());
   }
 
   /** What the client's library says about itself. */
   void library(String newName, String newVersion) {
-    library = new Library(newName, newVersion);
+    names = new Names(name(), newName, newVersion);
   }
 
   String library() {
-    return library.name();
+    return names.library();
   }
 
   String libraryVersion() {
-    return library.version();
+    return names.version();
   }
 
   /** The database that its commands are for. */
@@ -179,7 +178,7 @@ final class Session {
     subscriptions.clear();
     user.forget();
     noteUser();
-    name = "";
+    call("");
     database = 0;
     protocol = ReplyWriter.FIRST_VERSION;
   }
@@ -221,7 +220,7 @@ final class Session {
         + " laddr="
         + text(node.address())
         + " name="
-        + name
+        + name()
         + " age="
         + seconds
         + " flags="
