@@ -64,7 +64,7 @@ class ConsoleInBrowserIT {
   void theFirstSentenceSaysWhetherANodeMayFail() {
     open("");
     assertThat(browser.await("document.querySelector('h1.verdict')?.textContent"))
-        .isEqualTo("No redundancy: data-0 is on n1 only");
+        .isEqualTo("Degraded: n2 is down; cannot lose another node");
   }
 
   @ParameterizedTest
@@ -75,13 +75,14 @@ class ConsoleInBrowserIT {
           2 | n1 | up   | Healthy: tolerates the loss of 2 nodes
           1 | n1 | down | Degraded: n2 is down; still tolerates the loss of 1 node
           0 | n1 | down | Degraded: n2 is down; cannot lose another node
-          0 | '' | down | Unavailable: data-0 has no leader
+          0 | n1 | up   | No redundancy: the reason
+          0 | '' | down | Unavailable: the reason
           """)
   void theHeadlineIsHealthyOnlyIfAllIsWell(int spare, String leader, String state, String text) {
     open("");
     String health =
         """
-        {summary: 'data-0 has no leader.', mayFail: %d, nodes: [{name: 'n2', state: '%s'}],
+        {summary: 'No node may fail: the reason.', mayFail: %d, nodes: [{name: 'n2', state: '%s'}],
          groups: [{name: 'data-0', leader: '%s', lacking: {}}]}"""
             .formatted(spare, state, leader);
     browser.await("document.querySelector('h1.verdict')");
