@@ -44,6 +44,10 @@ public record ChangeFilter(
     return new ChangeFilter(kinds, table, name, true);
   }
 
+  boolean takesOnlyMessages() {
+    return kinds.size() == 1 && kinds.contains(ChangeKind.MESSAGE);
+  }
+
   /** Whether {@code change} is wanted. */
   public boolean takes(Change change) {
     return takes(change.kind(), change.table(), change.name());

@@ -31,6 +31,10 @@ public final class ChangeRing {
   private volatile int restarts;
 
   private volatile ChangePosition begin = ChangePosition.FIRST;
+
+  /** From here on it has all messages, although other changes may be gone. */
+  private volatile ChangePosition messagesBegin = ChangePosition.FIRST;
+
   private volatile ChangePosition end = ChangePosition.FIRST;
   private volatile Runnable listener = () -> {};
   private volatile long askedNanos = System.nanoTime() - AWAITED_NANOS;
@@ -59,6 +63,9 @@ public final class ChangeRing {
     /** Behind its last change; for the thread that adds. */
     private ChangePosition behind = ChangePosition.FIRST;
 
+    /** Behind its last message, likewise. */
+    private Optional<ChangePosition> behindMessages = Optional.empty();
+
     private int count;
 
     /** When it was last added to, by the clock of the {@link SharedRoom}. */
@@ -84,6 +91,9 @@ public final class ChangeRing {
       int lastAt = from;
       while (at < to && at + ChangeLayout.length(source, at) - from <= room()) {
         lastAt = at;
+        if (ChangeLayout.kind(source, at) == ChangeKind.MESSAGE) {
+          behindMessages = Optional.of(ChangeLayout.place(source, at).following());
+        }
         at += ChangeLayout.length(source, at);
         count++;
       }
@@ -151,6 +161,7 @@ public final class ChangeRing {
     // First of all nobody may be told that older changes are here. Before the first revision there
     // are none.
     begin = place.equals(ChangePosition.behind(0)) ? ChangePosition.FIRST : place;
+    messagesBegin = begin;
     pieces.clear();
     last = Optional.empty();
     bytes = 0;
@@ -262,6 +273,7 @@ public final class ChangeRing {
     Map.Entry<ChangePosition, Piece> oldest = pieces.firstEntry();
     if (oldest != null) {
       begin = oldest.getValue().behind;
+      messagesBegin = oldest.getValue().behindMessages.orElse(messagesBegin);
       pieces.remove(oldest.getKey());
       bytes -= oldest.getValue().changes.capacity();
       last = last.filter(piece -> piece != oldest.getValue());
@@ -281,11 +293,16 @@ public final class ChangeRing {
 
   /** The changes from {@code from} on; empty if the ring does not reach back so far. */
   public Optional<ChangeScan> walk(ChangePosition from) {
+    return walk(from, ChangeFilter.ALL);
+  }
+
+  /** The same, but what has gone does not count if it has no message and only those are wanted. */
+  public Optional<ChangeScan> walk(ChangePosition from, ChangeFilter wanted) {
     ChangePosition stop = end;
     Map.Entry<ChangePosition, Piece> floor = pieces.floorEntry(from);
     Map.Entry<ChangePosition, Piece> start = floor == null ? pieces.firstEntry() : floor;
     // Looked at last: what was there when the piece was found has been there all the time.
-    if (from.compareTo(begin) < 0) {
+    if (from.compareTo(wanted.takesOnlyMessages() ? messagesBegin : begin) < 0) {
       return Optional.empty();
     }
     return Optional.of(

@@ -303,6 +303,14 @@ public final class PubSub {
     send();
   }
 
+  /** Closes all who get keyspace notifications. */
+  void missedKeyEvents() {
+    index.all().stream()
+        .filter(member -> KeyspaceNotifications.areFor(member.topic()))
+        .forEach(member -> close(member.subscriber(), Reason.GAP));
+    sendNext();
+  }
+
   /** A group's feature level is too low for the updates of {@code which}. */
   synchronized void refused(Registration which, Throwable failure) {
     if (registration.filter(which::equals).isPresent()) {

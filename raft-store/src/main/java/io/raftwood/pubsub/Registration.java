@@ -89,8 +89,8 @@ final class Registration {
   }
 
   /**
-   * Reads the events of keys from now on, or no longer. Only after an update was applied: then the
-   * places are recent in all groups, however long there has been no message.
+   * Reads the events of keys from now on, or no longer. They begin only after an update was
+   * applied: then the places are recent in all groups, however long there has been no message.
    */
   void readKeyEvents(boolean wanted) {
     if (wanted != reader.withKeyEvents) {
@@ -163,7 +163,11 @@ final class Registration {
     @Override
     public void lost(String group) {
       synchronized (owner) {
-        if (current) {
+        if (current && withKeyEvents) {
+          // If messages are missing, too, the next reader is told so.
+          readKeyEvents(false);
+          owner.missedKeyEvents();
+        } else if (current) {
           owner.closeAll(PubSub.Reason.GAP);
         }
       }

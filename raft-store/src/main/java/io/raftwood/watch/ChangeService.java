@@ -67,7 +67,7 @@ public final class ChangeService implements PeerService {
     if (!(question instanceof ChangeRequest.Read read)) {
       return new ChangeReply.Page(replica.changes().end(), true, EncodedChanges.NONE);
     }
-    Optional<ChangeScan> walk = replica.changes().walk(read.from());
+    Optional<ChangeScan> walk = replica.changes().walk(read.from(), read.filter());
     if (walk.isEmpty()) {
       return new ChangeReply.TooOld(replica.changes().begin());
     }

@@ -301,7 +301,11 @@ public final class NodeChanges implements ChangeFeed, AutoCloseable {
     }
     Optional<ChangeRing> ring = ring(group).filter(here -> !isFarBehind(here, from));
     Optional<ChangeScan> walk =
-        ring.flatMap(here -> here.walk(subscription.skip(group, from, waker.noted(group, here))));
+        ring.flatMap(
+            here ->
+                here.walk(
+                    subscription.skip(group, from, waker.noted(group, here)),
+                    subscription.filter()));
     if (walk.isPresent()) {
       return CompletableFuture.completedFuture(take(subscription, group, walk.get(), bytesMax));
     }

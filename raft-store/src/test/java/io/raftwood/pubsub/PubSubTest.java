@@ -96,6 +96,21 @@ class PubSubTest {
   }
 
   @Test
+  void aGapAmongEventsOfKeysClosesOnlyThoseWhoWantThem() {
+    List<Topic> keys = List.of(topic(Kind.PATTERN, "__keyspace@0__:*"));
+    Subscriber plain = subscribed(NEWS);
+    subscribed(keys);
+    cluster.feed.lose("data-1");
+    await(() -> publish(0, "__keyspace@0__:k", "a") == 0);
+    assertThat(node.figures().closed()).containsEntry(Reason.GAP, 1L);
+    Subscriber next = subscribed(keys);
+    cluster.groups.get(1).call("set", "k", "v");
+    publish(1, "news", "b");
+    assertThat(payloads(plain)).containsExactly("b");
+    assertThat(payloads(next)).containsExactly("set");
+  }
+
+  @Test
   void aMessageCountsOnceAndTheSlowestMakesRoom() {
     String large = "x".repeat(7 << 20);
     for (String channel : List.of("a", "a", "a", "b", "c")) {

@@ -77,6 +77,33 @@ class EventFeedTest {
     heard.is("lost", "next");
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {1, 4})
+  void droppedEventsOfKeysAreNoGapAmongMessages(int node) {
+    publish("read");
+    overrun();
+    publish("next");
+    nodes.events(node).follow(MESSAGES, Map.of(GROUP, new ChangePosition(1, 1)), heard);
+    heard.is("next");
+    Heard ofKeys = new Heard();
+    nodes.events(node).follow(BOTH, Map.of(GROUP, new ChangePosition(1, 1)), ofKeys);
+    ofKeys.is("lost");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 4})
+  void aMessageThatIsDroppedWithThemIsAGap(int node) {
+    publish("unread");
+    overrun();
+    nodes.events(node).follow(MESSAGES, Map.of(GROUP, new ChangePosition(1, 0)), heard);
+    heard.is("lost");
+  }
+
+  /** One commit with more events than a ring holds. */
+  private void overrun() {
+    nodes.put(IntStream.range(0, 3000).mapToObj(Integer::toString).toArray(String[]::new));
+  }
+
   @Test
   void aListenerThatThrowsIsToldOfAGap() {
     nodes.events(1).follow(MESSAGES, heard).begun().join();
