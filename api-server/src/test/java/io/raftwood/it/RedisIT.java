@@ -156,7 +156,7 @@ class RedisIT {
     }
   }
 
-  private static RespClient connect(int port) throws IOException {
+  static RespClient connect(int port) throws IOException {
     return new RespClient(new Socket(InetAddress.getLoopbackAddress(), port));
   }
 }

@@ -11,8 +11,9 @@ package io.raftwood.it;
  * (12,000), {@code upgrade-nodes} (3), {@code redis-clients} with the large clients of Redis
  * (none), {@code unread-seconds} of a watcher (0), {@code operations} of the random test (50,000),
  * {@code expiring} records (100,000), {@code cache-schedules} (4), {@code limits} to try (three)
- * and {@code limits-nodes} (3) and {@code limits-connections} (16), {@code lib} with the jars to
- * run (those of this JVM), {@code jvm-options} of the servers ({@code -XX:+UseG1GC -Xmx512m}).
+ * and {@code limits-nodes} (3) and {@code limits-connections} (16), {@code jobs} of each library
+ * while nodes die (600) and those {@code job-libraries} (CELERY,BULLMQ), {@code lib} with the jars
+ * to run (those of this JVM), {@code jvm-options} of the servers ({@code -XX:+UseG1GC -Xmx512m}).
  */
 final class TestSettings {
   private static final String PREFIX = "raftwood.it.";

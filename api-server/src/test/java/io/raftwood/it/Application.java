@@ -1,0 +1,107 @@
+package io.raftwood.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** A running program of {@code test/applications}, whose README says what they take and print. */
+final class Application implements AutoCloseable {
+  private static final Path SOURCES = Path.of("test", "applications").toAbsolutePath();
+
+  /** Where {@code .ci/install} puts the libraries from npm; it ends with those. */
+  private static final Path NODE_MODULES =
+      Path.of("..", "target", "tools", "applications", "node_modules").toAbsolutePath();
+
+  /** Debian's Python sees Debian's packages, whatever else is on the path. */
+  private static final Map<String, String> INTERPRETERS =
+      Map.of("py", "/usr/bin/python3", "rb", "ruby", "cjs", "node", "php", "php");
+
+  private static final int LINES_SHOWN = 40;
+
+  private final String name;
+  private final Path log;
+  private final Process process;
+
+  /**
+   * Starts {@code program}.
+   *
+   * @param ports of the nodes, in the order in which it tries them
+   * @param directory gets what it prints
+   */
+  Application(String program, List<Integer> ports, Path directory, String... arguments)
+      throws IOException {
+    name = program + " " + String.join(" ", arguments);
+    log = Files.createTempFile(directory, "application", ".log");
+    List<String> words = new ArrayList<>();
+    words.add(INTERPRETERS.get(program.substring(program.lastIndexOf('.') + 1)));
+    words.add(SOURCES.resolve(program).toString());
+    words.addAll(List.of(arguments));
+    ProcessBuilder builder =
+        new ProcessBuilder(words)
+            .redirectErrorStream(true)
+            .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
+    Map<String, String> environment = builder.environment();
+    environment.put("PORTS", ports.stream().map(String::valueOf).collect(Collectors.joining(",")));
+    environment.put("NODE_PATH", NODE_MODULES.toString());
+    environment.put("PYTHONDONTWRITEBYTECODE", "1");
+    process = builder.start();
+  }
+
+  /** Skips the tests if the libraries are missing. */
+  static void assumeInstalled() {
+    assumeTrue(Files.isDirectory(NODE_MODULES), "needs the libraries that .ci/install installs");
+  }
+
+  boolean running() {
+    return process.isAlive();
+  }
+
+  /** Waits until it has ended with exit code 0. */
+  void awaitSuccess(Duration limit) {
+    Await.until(name + " ends", limit, () -> !running(), this::toString);
+    assertThat(process.exitValue()).as(this::toString).isZero();
+  }
+
+  /** The rest of each complete line that it has printed and that begins with {@code prefix}. */
+  List<String> printed(String prefix) {
+    return lines().stream()
+        .filter(line -> line.startsWith(prefix))
+        .map(line -> line.substring(prefix.length()))
+        .toList();
+  }
+
+  private List<String> lines() {
+    try {
+      String text = Files.readString(log, StandardCharsets.ISO_8859_1);
+      return text.substring(0, text.lastIndexOf('\n') + 1).lines().toList();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** The end of what it has printed beside its progress. */
+  @Override
+  public String toString() {
+    List<String> lines =
+        lines().stream().filter(line -> !line.matches("(done|accepted) \\d+")).toList();
+    List<String> last = lines.subList(Math.max(0, lines.size() - LINES_SHOWN), lines.size());
+    return "--- " + name + "\n" + String.join("\n", last) + "\n";
+  }
+
+  @Override
+  public void close() {
+    List<ProcessHandle> children = process.descendants().toList();
+    process.destroyForcibly().onExit().join();
+    children.forEach(ProcessHandle::destroyForcibly);
+  }
+}
