@@ -169,12 +169,14 @@ class TortureIT {
 
   /**
    * Through the death and the silence of leaders nobody who watches misses a change, and no
-   * transaction or script goes wrong.
+   * transaction, script, queue or channel goes wrong.
    */
   @Test
   void whoWatchesSeesEveryChangeOnce() throws Exception {
     String[] options =
-        "--workload watch,txn,scripts --fault kill-leader,pause-leader --duration 10".split(" ");
+        ("--workload watch,txn,scripts,queues,pubsub,groups --fault kill-leader,pause-leader"
+                + " --duration 10")
+            .split(" ");
     TortureProcess.Ending ending = judged(() -> TortureProcess.run(directory, options));
     TestSettings.say(NAME, ending.text());
     assertThat(ending.exitCode()).as(ending.text()).isZero();
@@ -182,7 +184,10 @@ class TortureIT {
         .contains(
             "PASSED watch: every change once, in order",
             "PASSED txn: every response",
-            "PASSED scripts: locks linearizable");
+            "PASSED scripts: locks linearizable",
+            "PASSED queues: no element lost",
+            "PASSED pubsub: in order, no gap",
+            "PASSED groups: new once");
   }
 
   @Test
@@ -193,20 +198,29 @@ class TortureIT {
     assertThat(ending.text()).contains("PASSED level: all old records have moved");
   }
 
-  /** Negative control: without it a green run says nothing about changes that nobody is told. */
+  /** Negative controls: without them a green run says nothing about what nobody is told. */
   @Test
-  void aChangeThatIsNotToldIsNoticed() throws Exception {
+  void aChangeOrMessageThatIsNotToldIsNoticed() throws Exception {
     TortureProcess.Ending ending =
-        defective("drop-change", "--workload watch --fault none --duration 5".split(" "));
-    assertThat(ending.text()).contains("FAILED watch: every change once, in order");
+        defective(
+            "drop-change,drop-message",
+            "--workload watch,pubsub --fault none --duration 8".split(" "));
+    assertThat(ending.text())
+        .contains("FAILED watch: every change once, in order", "FAILED pubsub: in order, no gap");
   }
 
-  /** Negative control: without it a green run says nothing about the writes of scripts. */
+  /**
+   * Negative controls: without them a green run says nothing about scripts, queues and consumer
+   * groups. All in one run, as each shows in another workload.
+   */
   @Test
-  void aWriteThatAScriptLosesIsNoticed() throws Exception {
+  void lostWritesElementsAndPendingEntriesAreNoticed() throws Exception {
     TortureProcess.Ending ending =
-        defective("drop-script-write", "--workload scripts --fault none --duration 5".split(" "));
-    assertThat(ending.text()).contains("FAILED scripts: ");
+        defective(
+            "drop-script-write,drop-element,drop-pending",
+            "--workload scripts,queues,groups --fault none --duration 8".split(" "));
+    assertThat(ending.text())
+        .contains("FAILED scripts: ", "FAILED queues: no element lost", "FAILED groups: new once");
   }
 
   /** Negative control: without it a green run says nothing about who can be elected. */

@@ -39,6 +39,12 @@ public enum TestFault {
   DROP_CHANGE,
   /** Now and then a write of a script is skipped, on all replicas alike. */
   DROP_SCRIPT_WRITE,
+  /** Now and then a push to a list is acknowledged and skipped, on all replicas alike. */
+  DROP_ELEMENT,
+  /** Now and then a published message is not delivered. */
+  DROP_MESSAGE,
+  /** Now and then an entry that a consumer group delivers does not become pending. */
+  DROP_PENDING,
   /**
    * A command that holds the text {@code planted-exception} throws once it has made its changes.
    */

@@ -90,7 +90,7 @@ final class CommandContext {
           spec.keyFinder().apply(arguments).forEach(this::requireInGroup);
           if (spec.form().writes()) {
             beginWrite(spec, arguments);
-            if (TestFault.DROP_SCRIPT_WRITE.active() && writes.orElseThrow().revision() % 7 == 0) {
+            if (hasDefect(TestFault.DROP_SCRIPT_WRITE)) {
               return new RedisReply.Number(1);
             }
           }
@@ -193,6 +193,11 @@ final class CommandContext {
   /** The next of the numbers that follow from the command's seed. */
   long seed() {
     return random.next();
+  }
+
+  /** Whether {@code fault} strikes this write: one in seven, the same on all replicas. */
+  boolean hasDefect(TestFault fault) {
+    return fault.active() && writes.orElseThrow().revision() % 7 == 0;
   }
 
   Invocation.Mode mode() {

@@ -5,6 +5,7 @@ import io.raftwood.change.Message;
 import io.raftwood.pubsub.Topic;
 import io.raftwood.pubsub.Topic.Kind;
 import io.raftwood.pubsub.machine.FoundSubscriptions;
+import io.raftwood.raft.TestFault;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.machine.QueryContext;
 import io.raftwood.redis.CommandFlag;
@@ -82,7 +83,9 @@ final class PubSubCommands {
         found.subscribers(channel)
             + (kind == Kind.SHARD ? 0 : found.patternSubscribers(name, context.account()));
     Message.Scope scope = kind == Kind.SHARD ? Message.Scope.SHARDED : Message.Scope.PLAIN;
-    group.changes().message(scope, name, payload);
+    if (!context.hasDefect(TestFault.DROP_MESSAGE)) {
+      group.changes().message(scope, name, payload);
+    }
     return new RedisReply.Number(receivers);
   }
 

@@ -8,6 +8,7 @@ import io.raftwood.change.EventName;
 import io.raftwood.kv.ListEnd;
 import io.raftwood.kv.machine.FoundList;
 import io.raftwood.kv.machine.StoredList;
+import io.raftwood.raft.TestFault;
 import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.RedisLimits;
 import io.raftwood.redis.RedisReply;
@@ -55,6 +56,7 @@ final class QueueCommands {
             (context, arguments) -> {
               StoredList list = context.stored().list(arguments.key());
               boolean pushes = creates || list.found().isPresent();
+              pushes &= !context.hasDefect(TestFault.DROP_ELEMENT);
               return new RedisReply.Number(pushes ? push(list, end, arguments.rest()) : 0);
             })
         .withKeys(

@@ -13,6 +13,7 @@ import io.raftwood.kv.machine.ConsumerGroup;
 import io.raftwood.kv.machine.FoundStream;
 import io.raftwood.kv.machine.StoredGroup;
 import io.raftwood.kv.machine.StoredStream;
+import io.raftwood.raft.TestFault;
 import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisSyntaxException;
@@ -156,7 +157,7 @@ final class StreamReadCommands {
     long entriesRead = group.entriesRead();
     for (StreamId id : ids) {
       entriesRead = stream.readWith(entriesRead, id);
-      if (!read.noAck()) {
+      if (!read.noAck() && !context.hasDefect(TestFault.DROP_PENDING)) {
         group.assign(new Pending(group.name(), id, consumer, now, 1));
       }
     }

@@ -115,8 +115,8 @@ public final class GroupsWorkload implements Workload {
         return adds.add(session, STREAM, value -> ask("XADD " + STREAM + " * job " + value));
       }
       Optional<List<String>> taken = choice < 9 ? read("COUNT 3 BLOCK 50") : claim();
-      if (taken.filter(ids -> !ids.isEmpty()).isPresent() && session.random().nextInt(4) > 0) {
-        return acknowledge(taken.get());
+      if (taken.isPresent() && session.random().nextInt(4) > 0) {
+        return taken.get().stream().allMatch(this::acknowledge);
       }
       return taken.isPresent();
     }
@@ -144,16 +144,16 @@ public final class GroupsWorkload implements Workload {
       return Optional.of(ids);
     }
 
-    private boolean acknowledge(List<String> ids) {
+    /** A reply of 0 is not noted: then another call must have acknowledged the entry. */
+    private boolean acknowledge(String id) {
       long start = session.now();
-      if (!(ask("XACK " + GROUP + " " + String.join(" ", ids)) instanceof Refusal refusal)) {
-        note(Kind.ACK, ids, start, session.now());
-        return true;
+      Object reply = ask("XACK " + GROUP + " " + id);
+      if (reply.equals(1L)) {
+        uses.add(new Use(Kind.ACK, id, start, session.now()));
+      } else if (reply instanceof Refusal refusal && refusal.isUnknown()) {
+        uses.add(new Use(Kind.ACK, id, start, Long.MAX_VALUE));
       }
-      if (refusal.isUnknown()) {
-        note(Kind.ACK, ids, start, Long.MAX_VALUE);
-      }
-      return false;
+      return reply instanceof Long;
     }
 
     private void note(Kind kind, List<String> ids, long start, long end) {
