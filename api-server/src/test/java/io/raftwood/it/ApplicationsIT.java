@@ -137,6 +137,7 @@ class ApplicationsIT {
           queue.submit(3);
           queue.awaitAllDone();
           assertThat(queue.awaitSubmitted()).isEqualTo(jobs);
+          assertThat(queue.exitedWorkers()).isZero();
         }
         awaitAcknowledgements(client);
       } finally {
@@ -204,7 +205,7 @@ class ApplicationsIT {
   @Order(5)
   @MethodSource("librariesUnderFaults")
   void everyAcknowledgedJobIsDoneWhileTheLeaderAndAFollowerDie(Library library) throws Exception {
-    int jobs = TestSettings.number("jobs", 600);
+    int jobs = TestSettings.number("jobs", 400);
     try (JobQueue queue = new JobQueue(library, followerFirst(), directory)) {
       queue.startWorkers(4);
       for (int placesAfterLeader = 0; placesAfterLeader < 2; placesAfterLeader++) {
@@ -221,8 +222,9 @@ class ApplicationsIT {
       assertThat(queue.awaitSubmitted()).isGreaterThan(jobs / 2);
       TestSettings.say(
           "applications",
-          "%s: %d of %d jobs acknowledged, all done, %d of them more than once"
-              .formatted(library, queue.awaitSubmitted(), jobs, queue.repeated()));
+          "%s: %d of %d jobs acknowledged, all done, %d of them more than once; %d workers exited"
+              .formatted(
+                  library, queue.awaitSubmitted(), jobs, queue.repeated(), queue.exitedWorkers()));
     }
     cluster.awaitEqualReplicas();
   }

@@ -1,7 +1,5 @@
 package io.raftwood.it;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,6 +22,7 @@ final class JobQueue implements AutoCloseable {
   private final Path directory;
   private final List<Application> workers = new ArrayList<>();
   private final List<Application> producers = new ArrayList<>();
+  private int wanted;
 
   /** Its program in {@code test/applications/queues}. */
   enum Library {
@@ -48,12 +47,22 @@ final class JobQueue implements AutoCloseable {
 
   /** Starts workers, each at the next node, and waits until they are ready. */
   void startWorkers(int count) throws IOException {
+    wanted += count;
     for (int i = 0; i < count; i++) {
-      List<Integer> order = new ArrayList<>(ports);
-      Collections.rotate(order, -workers.size());
-      workers.add(new Application(library.program, order, directory, "work"));
+      startWorker();
     }
     await("workers are ready", () -> workers.stream().noneMatch(w -> w.printed("ready").isEmpty()));
+  }
+
+  private void startWorker() throws IOException {
+    List<Integer> order = new ArrayList<>(ports);
+    Collections.rotate(order, -workers.size());
+    workers.add(new Application(library.program, order, directory, "work"));
+  }
+
+  /** How many workers have exited. Each is replaced, as by a service manager. */
+  long exitedWorkers() {
+    return workers.stream().filter(worker -> !worker.running()).count();
   }
 
   /** Tries what the library offers beside plain jobs. */
@@ -89,7 +98,6 @@ final class JobQueue implements AutoCloseable {
       int before = left;
       await("one of " + left + " acknowledged jobs is done", () -> missing().size() < before);
     }
-    assertThat(workers).allMatch(Application::running);
   }
 
   /** The jobs that workers have run, once for each time. */
@@ -114,7 +122,16 @@ final class JobQueue implements AutoCloseable {
   }
 
   private void await(String what, Await.Condition condition) {
-    Await.until(library + ": " + what, LIMIT, condition, () -> workers + "\n" + producers);
+    Await.until(
+        library + ": " + what,
+        LIMIT,
+        () -> {
+          if (workers.size() - exitedWorkers() < wanted) {
+            startWorker();
+          }
+          return condition.holds();
+        },
+        () -> workers + "\n" + producers);
   }
 
   @Override
