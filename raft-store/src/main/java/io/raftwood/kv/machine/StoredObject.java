@@ -262,6 +262,13 @@ public final class StoredObject {
     drop();
   }
 
+  /** Does not wait for a purge to remove an object that has expired. */
+  public void dropIfExpired() {
+    if (present.isEmpty()) {
+      drop();
+    }
+  }
+
   /** Removes the head; the elements have their own fate. */
   private void forget() {
     if (stored.isPresent()) {
@@ -269,6 +276,7 @@ public final class StoredObject {
       forgetExpiry();
       batch.delete(head);
       if (!stored.get().liveAt(context.clockMillis())) {
+        PoppedKeys.forget(context, name);
         context.changes().event(EventName.EXPIRED, stored.get().type().number(), name);
       }
     }

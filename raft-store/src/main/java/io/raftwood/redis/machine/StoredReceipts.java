@@ -5,6 +5,7 @@ import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.Layout;
 import io.raftwood.kv.machine.PoppedKeys;
+import io.raftwood.kv.machine.StoredObject;
 import io.raftwood.redis.ReceiptOwner;
 import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.Keyspace;
@@ -84,6 +85,10 @@ final class StoredReceipts {
     batch.delete(row(serial));
     count--;
     Optional<Receipt.Source> source = receipt.source();
+    if (source.isPresent() && putsBack) {
+      new StoredObject(context.stored(source.get().database()).context(), source.get().key())
+          .dropIfExpired();
+    }
     if (source.isPresent()
         && keys(source.get()).remove(source.get().key(), receipt.revision())
         && putsBack) {

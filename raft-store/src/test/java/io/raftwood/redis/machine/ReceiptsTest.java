@@ -216,6 +216,24 @@ class ReceiptsTest {
   }
 
   @Test
+  void nothingGoesBackToAKeyThatHasExpiredThoughNoPurgeHasCome() {
+    for (String key : List.of("absent", "renewed")) {
+      call("rpush " + key + " a b");
+    }
+    take(1, "blpop absent 0");
+    take(2, "blpop renewed 0");
+    call("pexpire absent 1000");
+    call("pexpire renewed 1000");
+    redis.pass(1000);
+    call("rpush renewed c");
+
+    settle(3);
+
+    assertThat(List.of(call("lrange absent 0 -1"), call("lrange renewed 0 -1")))
+        .containsExactly("", "c");
+  }
+
+  @Test
   void aBackupHoldsAReceiptAsAnElement() {
     call("rpush q a b");
     call("zadd z 1 m");
