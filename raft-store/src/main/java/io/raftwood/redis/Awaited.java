@@ -3,14 +3,17 @@ package io.raftwood.redis;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.Layout;
 import io.raftwood.kv.KvLimits;
+import java.util.Comparator;
 import java.util.List;
 
 /**
- * What a blocked call waits for in one key.
+ * What a blocked call waits for in one key. It has an order, so that hash tables stay quick when a
+ * client chooses keys with one hash code.
  *
  * @param detail the ID that an entry has to follow, or the name of the consumer group; else empty
  */
-public record Awaited(int database, Bytes key, Kind kind, Bytes detail) {
+public record Awaited(int database, Bytes key, Kind kind, Bytes detail)
+    implements Comparable<Awaited> {
   /** In messages between nodes, and in queries. */
   public static final Layout<Awaited> LAYOUT =
       f ->
@@ -22,6 +25,12 @@ public record Awaited(int database, Bytes key, Kind kind, Bytes detail) {
 
   /** What a node keeps for it beside its bytes, about. */
   private static final int OVERHEAD = 512;
+
+  private static final Comparator<Awaited> ORDER =
+      Comparator.comparingInt(Awaited::database)
+          .thenComparing(Awaited::key)
+          .thenComparing(Awaited::kind)
+          .thenComparing(Awaited::detail);
 
   /** Ordinals are part of the format. */
   public enum Kind {
@@ -40,5 +49,10 @@ public record Awaited(int database, Bytes key, Kind kind, Bytes detail) {
     return awaited.stream()
         .mapToLong(one -> OVERHEAD + one.key.length() + (long) one.detail.length())
         .sum();
+  }
+
+  @Override
+  public int compareTo(Awaited other) {
+    return ORDER.compare(this, other);
   }
 }

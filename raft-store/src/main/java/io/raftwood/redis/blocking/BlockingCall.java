@@ -66,6 +66,8 @@ public record BlockingCall(
                         read.keys().get(i),
                         inGroup ? Awaited.Kind.GROUP_ENTRY : Awaited.Kind.ENTRY,
                         read.reader().map(StreamRead.Reader::group).orElse(read.ids().get(i))))
+            // Sorted, repetitions are found without hashing a long group name once for each key.
+            .sorted()
             .distinct()
             .toList());
   }

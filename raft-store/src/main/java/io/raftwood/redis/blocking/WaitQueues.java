@@ -43,9 +43,15 @@ final class WaitQueues {
 
   private long added;
 
-  private record Name(int database, Bytes key) {
+  /** Has an order for the same reason as {@link Awaited}. */
+  private record Name(int database, Bytes key) implements Comparable<Name> {
     static Name of(Awaited awaited) {
       return new Name(awaited.database(), awaited.key());
+    }
+
+    @Override
+    public int compareTo(Name other) {
+      return database == other.database ? key.compareTo(other.key) : database - other.database;
     }
   }
 

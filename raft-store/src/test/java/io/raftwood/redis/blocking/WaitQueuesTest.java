@@ -1,14 +1,18 @@
 package io.raftwood.redis.blocking;
 
+import static java.util.Collections.nCopies;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.redis.Awaited;
 import io.raftwood.redis.ReceiptOwner;
+import io.raftwood.redis.machine.CommandTable;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 class WaitQueuesTest {
   private final WaitQueues queues = new WaitQueues();
@@ -37,6 +41,28 @@ class WaitQueuesTest {
     queues.touchAll();
     assertThat(wake(2)).isEmpty();
     queues.remove(oldest);
+    assertThat(wake(1)).containsExactly(1L);
+  }
+
+  /** Maps that cannot order such keys compare each with each, which takes many minutes. */
+  @Test
+  @Timeout(value = 2, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  void keysWithOneHashCodeHoldUpNobody() {
+    List<String> keys =
+        IntStream.range(1 << 16, 1 << 17)
+            .mapToObj(n -> Integer.toBinaryString(n).replace("0", "Aa").replace("1", "BB"))
+            .toList();
+    List<Bytes> call =
+        Stream.of(List.of("xread", "block", "0", "streams"), keys, nCopies(keys.size(), "0"))
+            .flatMap(List::stream)
+            .map(Bytes::utf8)
+            .toList();
+    List<Awaited> awaited =
+        CommandTable.parse(call).flatMap(BlockingCall::of).orElseThrow().awaited();
+
+    queues.add(new WaitQueues.Wait(new ReceiptOwner("n1", 1), 1, awaited, 0));
+
+    assertThat(awaited).hasSameSizeAs(keys);
     assertThat(wake(1)).containsExactly(1L);
   }
 
