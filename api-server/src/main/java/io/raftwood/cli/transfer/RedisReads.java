@@ -109,8 +109,10 @@ final class RedisReads {
         continue;
       }
       String word = source.text(reply);
-      Optional<ObjectType> type = ObjectType.of(word).filter(wanted);
-      if (type.isPresent() || word.equals("string")) {
+      Optional<ObjectType> type = ObjectType.of(word);
+      if (type.isPresent() && !wanted.test(type.get())) {
+        position.leftOut(name, "a %s needs feature level %d".formatted(word, type.get().level()));
+      } else if (type.isPresent() || word.equals("string")) {
         types.put(name, type);
       } else if (word.equals("none")) {
         position.gone(name);
