@@ -61,7 +61,11 @@ final class WorkerAllowance {
 
   /** Notes the reply to a command that {@link #takesJobs}. */
   void earn(RedisCommand command, RedisReply reply) {
-    long taken = dataBytes(reply);
+    // XAUTOCLAIM answers with a cursor also if it has claimed nothing.
+    long taken =
+        name(command).equals("xautoclaim") && reply instanceof RedisReply.Array parts
+            ? dataBytes(parts.replies().get(1))
+            : dataBytes(reply);
     if (taken > 0) {
       bytes.updateAndGet(
           database(command), old -> Math.min(BYTES_MAX, old + BYTES_PER_JOB + 2 * taken));
@@ -93,8 +97,14 @@ final class WorkerAllowance {
   }
 
   private static boolean pushes(RedisCommand call) {
+    return PUSHING.contains(name(call));
+  }
+
+  /** Empty unless it is a generic command. */
+  private static String name(RedisCommand call) {
     return call instanceof GenericCommand generic
-        && PUSHING.contains(Arguments.lower(generic.invocation().arguments().get(0)));
+        ? Arguments.lower(generic.invocation().arguments().get(0))
+        : "";
   }
 
   private static int database(RedisCommand call) {
@@ -109,7 +119,12 @@ final class WorkerAllowance {
       return array.replies().stream().mapToLong(WorkerAllowance::dataBytes).sum();
     }
     if (reply instanceof RedisReply.Shaped shaped) {
-      return shaped.replies().stream().mapToLong(WorkerAllowance::dataBytes).sum();
+      // XREADGROUP may name a stream of which it has no entries.
+      return shaped.replies().stream()
+          .filter(
+              part -> shaped.shape() != RedisReply.Shape.KEYED || part instanceof RedisReply.Array)
+          .mapToLong(WorkerAllowance::dataBytes)
+          .sum();
     }
     return reply instanceof RedisReply.Bulk bulk ? bulk.value().length() : 0;
   }

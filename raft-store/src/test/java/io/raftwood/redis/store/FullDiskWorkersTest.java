@@ -60,6 +60,19 @@ class FullDiskWorkersTest {
         .isEqualTo(new RedisReply.Number(3));
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"xautoclaim s g ann 0 0", "xreadgroup group g ann streams s 0"})
+  void aPollOfAStreamPaysOnlyIfItBringsAnEntry(String poll) {
+    redis.call("xgroup", "create", "s", "g", "0", "mkstream");
+    call(0, poll);
+    assertThat(call(0, "set result 1")).isEqualTo(OOM);
+
+    redis.call("xadd", "s", "1-1", "f", "v");
+    redis.call("xreadgroup", "group", "g", "ann", "streams", "s", ">");
+    call(0, poll);
+    assertThat(call(0, "set result 1")).isEqualTo(RedisReply.OK);
+  }
+
   @Test
   void aWorkerCanRegisterInADatabaseOfItsOwn() {
     assertThat(call(3, "sadd bindings worker")).isEqualTo(ONE);
