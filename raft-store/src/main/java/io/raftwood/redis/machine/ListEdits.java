@@ -43,8 +43,8 @@ final class ListEdits {
 
   private static final RedisReply.Error NOT_NEAR_AN_END =
       RedisReply.Error.of(
-          ("a list of more than %d elements is only searched within %d of its ends, which was not"
-                  + " enough; nothing was changed")
+          ("a list of more than %d elements is only searched within %d of the end where the search"
+                  + " begins, which was not enough; nothing was changed")
               .formatted(RedisLimits.LOOKS_MAX, ROWS_MAX));
 
   private static final RedisReply.Error TOO_MUCH_TRIMMED =
@@ -169,24 +169,13 @@ final class ListEdits {
 
   /**
    * The indexes of the first {@code wanted} elements {@code from} an end that equal {@code value}.
-   * Of a list that is too long to be read, it leaves out the middle, where nothing can be changed.
+   * In a list that is too long to be read they must be near that end: a match at the other one need
+   * not be the first.
    */
   private List<Long> search(FoundList list, Bytes value, ListEnd from, long wanted) {
     List<Long> matches = new ArrayList<>();
-    if (list.size() <= RedisLimits.LOOKS_MAX) {
-      collect(list.walk(from, 0, list.size()), value, wanted, matches);
-      return matches;
-    }
-    collect(list.walk(from, 0, ROWS_MAX), value, wanted, matches);
-    collect(list.walk(from, list.size() - ROWS_MAX, ROWS_MAX), value, wanted, matches);
-    if (matches.size() < wanted) {
-      throw new RefusedException(NOT_NEAR_AN_END);
-    }
-    return matches;
-  }
-
-  private void collect(FoundList.Walk walk, Bytes value, long wanted, List<Long> matches) {
-    try (walk) {
+    boolean whole = list.size() <= RedisLimits.LOOKS_MAX;
+    try (FoundList.Walk walk = list.walk(from, 0, whole ? list.size() : ROWS_MAX)) {
       while (matches.size() < wanted && walk.next()) {
         if (walk.value().equals(value)) {
           matches.add(walk.index());
@@ -196,6 +185,10 @@ final class ListEdits {
         }
       }
     }
+    if (!whole && matches.size() < wanted) {
+      throw new RefusedException(NOT_NEAR_AN_END);
+    }
+    return matches;
   }
 
   private RedisReply trim(Arguments arguments) {

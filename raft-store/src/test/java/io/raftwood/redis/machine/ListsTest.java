@@ -240,19 +240,30 @@ class ListsTest {
     call("expire q 1000");
     assertThat(call("lrem q 1 2")).isEqualTo("1");
     assertThat(call("lrem q -1 " + (size - 2))).isEqualTo("1");
-    assertThat(call("lrem q 1 " + (size - 3))).isEqualTo("1");
+    assertThat(call("lrem q -1 " + (size - 3))).isEqualTo("1");
     assertThat(call("linsert q after 0 left")).isEqualTo("" + (size - 2));
-    assertThat(call("linsert q before " + (size - 1) + " right")).isEqualTo("" + (size - 1));
     assertThat(call("lrange q 0 3")).isEqualTo("0 left 1 3");
-    assertThat(call("lrange q -3 -1")).isEqualTo((size - 4) + " right " + (size - 1));
+    assertThat(call("lrange q -3 -1")).isEqualTo((size - 5) + " " + (size - 4) + " " + (size - 1));
 
-    assertThat(call("lrem q 0 1")).contains("only searched within 100000 of its ends");
+    assertThat(call("lrem q 0 1")).contains("only searched within 100000 of the end");
     assertThat(call("ltrim q 0 " + MANY)).contains("trim in several steps");
-    assertThat(call("llen q")).isEqualTo("" + (size - 1));
+    assertThat(call("llen q")).isEqualTo("" + (size - 2));
 
     assertThat(call("ltrim q 50000 50001")).isEqualTo("OK");
     assertThat(call("lrange q 0 -1")).isEqualTo("50000 50001");
     assertThat(call("ttl q")).isEqualTo("1000");
+  }
+
+  /** The middle may have an earlier match, which Redis would take. */
+  @Test
+  void aMatchBehindTheUnreadMiddleOfALongListIsNotTaken() {
+    int size = 1_000_000_000;
+    fillEnds(size);
+    for (String far :
+        List.of("lrem q 1 " + (size - 1), "lrem q -1 0", "linsert q after " + (size - 1) + " v")) {
+      assertThat(call(far)).as(far).contains("only searched within");
+    }
+    assertThat(call("llen q")).isEqualTo("" + size);
   }
 
   @Test
