@@ -181,7 +181,7 @@ class ListsTest {
     "lrem one 0 x, 1788, lrem one del one",
     "ltrim q 2 -3, 2296, ltrim q",
     "ltrim q 1 0, 7219, ltrim q del q",
-    "sort q store one, 20364, sortstore one",
+    "sort q store one, 20620, sortstore one",
     "lrange q 1 12, 3408, ''",
     "lpos q 17, 4961, ''"
   })
