@@ -119,6 +119,7 @@ final class ApiClient {
     private ApiResponse reply;
     private boolean somebodyThere;
     private boolean mayBeDone;
+    private boolean responseLost;
 
     Tries(ApiRequest request, long end) {
       this.request = request;
@@ -129,7 +130,7 @@ final class ApiClient {
     boolean settledInRound(List<String> endpoints) {
       somebodyThere = false;
       for (String endpoint : endpoints) {
-        if (!questions.awaits(endpoint) && enough()) {
+        if (!questions.awaits(endpoint) && maySend()) {
           ask(endpoint);
           if (settledWithin(patience(endpoints.size()))) {
             return true;
@@ -160,8 +161,9 @@ final class ApiClient {
       return Duration.ofNanos(Math.max(0, end - System.nanoTime()));
     }
 
-    private boolean enough() {
-      return left().compareTo(ATTEMPT_MIN) >= 0;
+    private boolean maySend() {
+      return left().compareTo(ATTEMPT_MIN) >= 0
+          && (request.mayBeRepeated() || !responseLost && !questions.awaitsSomebody());
     }
 
     /** Whether the next answer arrives in time and is definite. */
@@ -186,6 +188,7 @@ final class ApiClient {
       reasons.put(endpoint, HttpExchange.reason(failure));
       if (!(failure instanceof NotSentException)) {
         somebodyThere = true;
+        responseLost = true;
         mayBeDone |= request.idempotencyKey().isPresent();
       }
     }
@@ -198,7 +201,7 @@ final class ApiClient {
     boolean worthAnotherRound() {
       return questions.awaitsSomebody()
           ? !left().isZero()
-          : (somebodyThere || mayBeDone) && enough();
+          : (somebodyThere || mayBeDone) && maySend();
     }
 
     ApiResponse reply() {

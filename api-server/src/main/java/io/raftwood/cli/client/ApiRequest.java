@@ -78,10 +78,13 @@ public record ApiRequest(
    * imports put has no key, nor have Redis commands: late, it would write over what came after it.
    */
   boolean mayBeAskedTwice() {
-    if (path.equals("/redis")) {
-      return query.contains("readonly=true");
-    }
-    return idempotencyKey.isPresent() || !path.startsWith("/admin/") || body.isEmpty();
+    return mayBeRepeated()
+        && (idempotencyKey.isPresent() || !path.startsWith("/admin/") || body.isEmpty());
+  }
+
+  /** Whether it may be sent again after its response was lost: not if Redis commands write. */
+  boolean mayBeRepeated() {
+    return !path.equals("/redis") || query.contains("readonly=true");
   }
 
   /** Path and query. */

@@ -28,15 +28,18 @@ record ClientUnblock(Supplier<Collection<Session>> sessions) implements LocalCom
     RedisReply reply = words.size() == 4 ? reply(words.get(3)) : RedisReply.NO_ARRAY;
     long id = Arguments.number(words.get(2));
     Optional<Session> other = sessions.get().stream().filter(one -> one.id() == id).findAny();
-    if (other.isPresent()
-        && !other.get().userName().equals(session.userName())
-        && !session.user().may(Role.ADMIN)) {
+    if (other.isPresent() && !mayUnblock(session, other.get())) {
       throw Refusals.forbidden(session.user(), "client|unblock");
     }
     boolean done =
         !session.isScratch()
             && other.flatMap(Session::blockedCall).filter(call -> call.unblock(reply)).isPresent();
     return out -> out.number(done ? 1 : 0);
+  }
+
+  private static boolean mayUnblock(Session session, Session other) {
+    return session.user().may(Role.ADMIN)
+        || !session.user().isReadOnly() && other.userName().equals(session.userName());
   }
 
   private static RedisReply reply(Bytes reason) {

@@ -97,6 +97,8 @@ record HttpCommands(int database, boolean readOnly, OptionalLong revision, Bytes
         // Unlike on a socket, short requests all wait at once.
         if (request.granted() == 0 && bytes > ByteBudget.SHORT_BYTES) {
           require(memory.take(request.bytes(), bytes));
+          request =
+              new Request(request.words(), request.refusal(), request.bytes(), request.bytes());
         }
         requests.add(request);
       }

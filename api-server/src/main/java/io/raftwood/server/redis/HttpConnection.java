@@ -98,7 +98,11 @@ final class HttpConnection implements ClientConnection, LongRequestListener {
       response.abort();
     } else if (draining && !leaving) {
       leave();
-    } else if (session.listens()) {
+    } else if (calls.blocking().isWaiting()) {
+      // The user of a certificate, or of an AUTH in the body, loses roles without a revocation.
+      calls.blocking().checkRights();
+    }
+    if (session.listens()) {
       proceed();
     }
   }

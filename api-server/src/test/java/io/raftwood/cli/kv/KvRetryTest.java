@@ -67,6 +67,14 @@ class KvRetryTest {
   }
 
   @Test
+  void aBrokenDeletionOfRedisKeysIsNotRepeated() throws IOException {
+    String broken = start(exchange -> exchange.close());
+    CliRun run = CliRun.of("kv", "redis", "del", "k", "-e", broken, "--timeout", "8");
+    assertThat(run.exitCode()).isEqualTo(6);
+    assertThat(seen).containsExactly("POST /redis?db=0&readonly=false null");
+  }
+
+  @Test
   void aBrokenReadIsUnavailableNotUnknown() throws IOException {
     String broken = start(exchange -> exchange.close());
     CliRun run = CliRun.of("kv", "get", "k", "-e", broken, "--timeout", "1");

@@ -66,6 +66,11 @@ public final class ConnectionUser {
     readOnly = true;
   }
 
+  /** Whether it has given up all roles but {@link Role#READ}. */
+  public boolean isReadOnly() {
+    return readOnly;
+  }
+
   /** Whether the user is known, or need not be. */
   public boolean isAdmitted() {
     return !asked || current().isPresent();
