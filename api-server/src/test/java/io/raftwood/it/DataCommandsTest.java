@@ -2,6 +2,10 @@ package io.raftwood.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.concurrent.FutureTask;
+import io.raftwood.server.http.RawClient;
+import java.util.Map;
+import java.util.stream.IntStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -61,6 +65,84 @@ class DataCommandsTest {
     }
     Set<String> known = known(commands);
     assertThat(commandsOf(lines, known)).containsAll(known);
+  }
+
+  @Test
+  void aRedisObjectIsNamedAndDeletedOnlyWhenAsked(Cluster cluster) throws Exception {
+    redis(cluster, "HSET c*rt:1 sku 2\nSET c*rt:2 v\nSADD cart:3 a");
+    CommandsHere commands = new CommandsHere(cluster);
+    for (String verb : List.of("get", "exist", "del")) {
+      CommandsHere.Ending ending = commands.run("kv " + verb + " c*rt:1");
+      assertThat(ending.exitCode()).isEqualTo(7);
+      assertThat(ending.out()).isEmpty();
+      assertThat(ending.err()).contains("is a Redis hash", "raftwood kv redis get").doesNotContain("not exist");
+    }
+    assertThat(commands.run("kv get c*rt:9").err()).contains("does not exist");
+    CommandsHere.Ending listed = commands.run("kv keys --prefix c*rt:");
+    assertThat(listed.ok()).isEqualTo("c*rt:2\t1\n");
+    assertThat(listed.err()).contains("raftwood kv redis keys --prefix");
+    CommandsHere.Ending deleted = commands.run("kv del --prefix c*rt: --yes");
+    assertThat(deleted.ok()).isEqualTo("1\n");
+    assertThat(deleted.err()).contains("left 1 Redis object ");
+    assertThat(commands.run("kv del --prefix c*rt: --objects", "no\n").exitCode()).isEqualTo(1);
+    assertThat(commands.run("kv del --prefix c*rt: --objects", "yes\n").ok()).isEqualTo("1\n");
+    assertThat(commands.run("kv redis keys --match c?rt:*").ok()).isEqualTo("cart:3\tset\t1\t-\n");
+  }
+
+  @Test
+  void everyRedisTypeIsShownPageByPage(Cluster cluster) throws Exception {
+    redis(
+        cluster,
+        "SELECT 9\nEVAL \"for i = 1, 1200 do"
+            + " redis.call('HSET', 't:hash', i, i); redis.call('SADD', 't:set', i);"
+            + " redis.call('ZADD', 't:zset', i, i); redis.call('RPUSH', 't:list', i);"
+            + " redis.call('XADD', 't:stream', i .. '-0', 'n', i) end\" 0");
+    CommandsHere commands = new CommandsHere(cluster);
+    Map<String, String> rows =
+        Map.of("hash", "%1$d\t%1$d", "set", "%d", "zset", "%1$d\t%1$d", "list", "%d", "stream", "%1$d-0\tn\t%1$d");
+    rows.forEach(
+        (type, row) ->
+            assertThat(commands.run("kv redis get --db 9 t:" + type).ok().lines().sorted().toList())
+                .isEqualTo(IntStream.rangeClosed(1, 1200).mapToObj(row::formatted).sorted().toList()));
+    assertThat(commands.run("kv redis get --db 9 t:zset --limit 1 -o json").ok())
+        .isEqualTo("{\"member\":\"1\",\"score\":\"1\"}\n");
+    assertThat(commands.run("kv redis keys --db 9 --type list -o json").ok())
+        .isEqualTo("{\"key\":\"t:list\",\"type\":\"list\",\"size\":1200,\"ttl\":null}\n");
+    assertThat(commands.run("kv redis get t:list").exitCode()).isEqualTo(7);
+    assertThat(commands.run("kv redis del --db 9 t:list t:none").exitCode()).isEqualTo(7);
+    assertThat(commands.run("kv redis del --db 9 --prefix t: --yes").ok()).isEqualTo("4\n");
+  }
+
+  @Test
+  void aBlockedRequestTakesAnElementOnlyWhileItsClientIsThere(Cluster cluster) throws Exception {
+    redis(cluster, "DEL waited");
+    PlainHttp http = new PlainHttp(cluster);
+    try (RawClient leaving = new RawClient(cluster.node(1).httpPort())) {
+      leaving.send(RawClient.head("POST", "/redis", "Content-Length: 14") + "BLPOP waited 0");
+      awaitBlocked(http, 1);
+    }
+    awaitBlocked(http, 0);
+    FutureTask<String> staying = new FutureTask<>(() -> http.ask(1, "POST", "/redis", "", "BLPOP waited 0").text());
+    new Thread(staying).start();
+    awaitBlocked(http, 1);
+    redis(cluster, "RPUSH waited a b");
+    assertThat(staying.get()).endsWith("$1\r\na\r\n");
+    assertThat(http.ask(1, "POST", "/redis", "", "LPOP waited 9").text()).isEqualTo("*1\r\n$1\r\nb\r\n");
+  }
+
+  private static void awaitBlocked(PlainHttp http, int count) {
+    Await.until(
+        count + " clients are blocked",
+        ProcessCluster.READY_LIMIT,
+        () -> http.ask(1, "POST", "/redis", "", "INFO clients").text().contains("blocked_clients:" + count));
+  }
+
+  private static void redis(Cluster cluster, String commands) throws Exception {
+    Await.until(
+        "the feature level is raised",
+        ProcessCluster.READY_LIMIT,
+        () -> new PlainHttp(cluster).ask(1, "POST", "/redis", "", "SELECT 1").text().equals("+OK\r\n"));
+    assertThat(new PlainHttp(cluster).ask(1, "POST", "/redis", "", commands).text()).isNotEmpty().doesNotContain("-");
   }
 
   private static Set<String> commandsOf(List<String> lines, Set<String> known) {

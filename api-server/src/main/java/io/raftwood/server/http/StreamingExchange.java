@@ -47,7 +47,8 @@ final class StreamingExchange implements StreamedResponse, ChannelListener<Strea
     AbstractServerConnection connection = (AbstractServerConnection) exchange.getConnection();
     this.source = connection.getChannel().getSourceChannel();
     source.setReadListener(this::look);
-    source.resumeReads();
+    // Not by source: after a request with a body, that ignores it.
+    RequestHead.conduit(exchange).resumeReads();
   }
 
   /** Whoever has asked for the answer and closes his side wants no more of it. */

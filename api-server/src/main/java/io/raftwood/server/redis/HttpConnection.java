@@ -29,6 +29,9 @@ final class HttpConnection implements ClientConnection, LongRequestListener {
   private volatile boolean leaving;
   private boolean over;
 
+  /** The length of the piece that was written last, until it has left. */
+  private int inFlight;
+
   /** Serves {@code call} as {@code session}; {@code ended} is told when that is over. */
   HttpConnection(ApiExchange call, RedisContext edge, Session session, Runnable ended) {
     this.call = call;
@@ -37,6 +40,7 @@ final class HttpConnection implements ClientConnection, LongRequestListener {
     this.ended = ended;
     this.replies = new ReplyWriter(edge.metrics().statistics()::error);
     this.calls = new RequestQueue(edge, session, replies, this::proceed);
+    calls.blocking().noticeClosingBy(() -> over);
   }
 
   @Override
@@ -75,15 +79,24 @@ final class HttpConnection implements ClientConnection, LongRequestListener {
     }
     do {
       calls.run();
-      while (replies.length() > 0 && response.isReady()) {
-        response.write(replies.take(PIECE_BYTES));
-      }
+      flush();
       calls.untaken().count();
     } while (response.isReady() && calls.isReady());
     if (calls.untaken().isTooMuch(edge.share().replyBytes())) {
       response.abort();
-    } else if (replies.length() == 0 && calls.isIdle() && !staysOpen()) {
+    } else if (response.isReady() && calls.isIdle() && !staysOpen()) {
       response.end();
+    }
+  }
+
+  private void flush() {
+    while (response.isReady()) {
+      calls.blocking().sent(inFlight);
+      inFlight = (int) Math.min(PIECE_BYTES, replies.length());
+      if (inFlight == 0) {
+        return;
+      }
+      response.write(replies.take(inFlight));
     }
   }
 
@@ -116,6 +129,7 @@ final class HttpConnection implements ClientConnection, LongRequestListener {
   public void over() {
     over = true;
     session.end();
+    calls.blocking().close();
     session.subscriptions().clear();
     session.memory().close();
     calls.untaken().close();
@@ -125,7 +139,10 @@ final class HttpConnection implements ClientConnection, LongRequestListener {
   @Override
   public void leave() {
     leaving = true;
-    session.executor().execute(this::proceed);
+    session.executor().execute(() -> {
+      calls.blocking().stop();
+      proceed();
+    });
   }
 
   @Override

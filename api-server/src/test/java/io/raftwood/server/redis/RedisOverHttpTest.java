@@ -3,6 +3,7 @@ package io.raftwood.server.redis;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftwood.server.http.RawClient;
 import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.cluster.user.Role;
@@ -162,6 +163,9 @@ class RedisOverHttpTest {
         new ArrayList<>(
             List.of(
                 "SORT 1 STORE 2",
+                "PUBLISH news x",
+                "SPUBLISH news x",
+                "XREADGROUP GROUP g c STREAMS 1 >",
                 "FLUSHALL",
                 "FLUSHDB",
                 "EVAL \"return redis.call('del', '1')\" 0",
@@ -185,6 +189,17 @@ class RedisOverHttpTest {
   }
 
   @Test
+  void aSubscriptionEndsWhenItsClientLeaves() throws Exception {
+    try (RawClient client = server.http.connect()) {
+      String login = "Authorization: Basic " + base64("reader:secret");
+      client.send(RawClient.head("POST", "/redis", login, "Content-Length: 14") + "SUBSCRIBE news");
+      assertThat(client.read().orElseThrow().status()).isEqualTo(200);
+      assertThat(run("CLIENT LIST")).contains("flags=P", "user=reader");
+    }
+    TestServer.await("it is gone", () -> server.edge().metrics().connections() == 0);
+  }
+
+  @Test
   void aLoginDoesNotEndReadOnly() throws Exception {
     assertThat(post("reader", "/redis?readonly=true", "AUTH root secret\nSET k v").body())
         .startsWith("+OK\r\n-NOPERM ");
@@ -193,7 +208,7 @@ class RedisOverHttpTest {
   @Test
   void whoMayOnlyWriteReadsNothing() throws Exception {
     assertThat(post("writer", "/redis", "SET k hidden").body()).isEqualTo("+OK\r\n");
-    for (String read : List.of("GET k", "GETDEL k", "SCAN 0", "TYPE k", "EVAL 'return 1' 0")) {
+    for (String read : List.of("SUBSCRIBE news", "PSUBSCRIBE news.*", "GET k", "GETDEL k", "SCAN 0", "TYPE k", "EVAL 'return 1' 0")) {
       assertThat(post("writer", "/redis", read).body()).as(read).startsWith("-NOPERM ");
     }
     for (String target : List.of("/redis/keys", "/redis/describe", "/redis?revision=0")) {
