@@ -4,71 +4,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONObject;
-import io.raftwood.bench.client.HttpReply;
-import io.raftwood.fixtures.FreePorts;
-import io.raftwood.server.http.Browser;
 import io.raftwood.server.redis.RespClient;
 import java.io.IOException;
 import java.net.Socket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
-import java.util.function.IntFunction;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import java.util.Locale;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Each screen of the console in Chromium, on three processes. The leader dies in the middle and
  * returns at the end. Without Chromium the test is skipped.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-class ConsoleIT {
-  private static final String MARKUP =
-      "<script>window.ran=1</script><img/src/onerror=window.ran=1>";
-  private static final String LARGE = "0123456789abcdef".repeat((10 << 20) / 16);
+class ConsoleIT extends ConsoleOnCluster {
   private static final String RANGES =
       "performance.getEntriesByType('resource').filter(r => r.name.includes('/range')).length";
-
-  /** The node whose console is used; the first one leads. */
-  private static final int HERE = 1;
-
-  @TempDir static Path directory;
-
-  private static Browser browser;
-  private static ProcessCluster cluster;
-  private static int redisPort;
-
-  @BeforeAll
-  static void start() throws Exception {
-    browser = Browser.start(directory.resolve("browser"));
-    ClusterSpec spec =
-        ClusterSpec.calm().with("log.slow-requests", "1ms").with("auth.iterations", "1000");
-    redisPort = FreePorts.take(1).get(0);
-    spec = spec.withEnvironment(HERE, Map.of("RAFTWOOD_REDIS_PORT", Integer.toString(redisPort)));
-    cluster = ProcessCluster.start(spec, directory);
-    Await.until("n1 leads", ProcessCluster.READY_LIMIT, () -> cluster.awaitLeader("data-0") == 0);
-    Await.until(
-        "the feature level is raised",
-        ProcessCluster.READY_LIMIT,
-        () -> new PlainHttp(cluster).status(HERE, "GET", "/range?separator=:", "", "") == 200);
-  }
-
-  @AfterAll
-  static void stop() {
-    if (browser != null) {
-      browser.close();
-    }
-    if (cluster != null) {
-      cluster.close();
-    }
-  }
 
   @Test
   @Order(1)
@@ -289,6 +244,188 @@ class ConsoleIT {
     browser.awaitText("Undrain n3");
   }
 
+  @Test
+  @Order(10)
+  void aHashIsFoundAmongManyKeysAndAFieldIsChanged() throws IOException {
+    repeat(95_000, "'SET', 'many:' .. i, 'v'");
+    repeat(5_000, "'HSET', 'many:hash:' .. i, 'f', 'v'");
+    redis("HSET many:needle:cart pear 3 plum 1\nEXPIRE many:needle:cart 86400");
+    open("Keys");
+    browser.type("[name=prefix]", "*needle*");
+    browser.press("Show");
+    assertThat(browser.await("document.querySelector('.leaf .type').parentNode.textContent"))
+        .isEqualTo("2 fields, TTL 24 hhash");
+    browser.press("cart");
+    assertThat(value("pear")).isEqualTo("3");
+    browser.type("textarea", "4");
+    redis("HSET many:needle:cart plum 2");
+    save();
+    assertThat(redis("HMGET many:needle:cart pear plum")).isEqualTo("*2 $1 4 $1 2");
+    assertThat(value("pear")).isEqualTo("4");
+    redis("HSET many:needle:cart pear theirs");
+    browser.press("Save");
+    browser.awaitText("changed by someone else");
+    assertThat(redis("HGET many:needle:cart pear")).isEqualTo("$6 theirs");
+  }
+
+  @Test
+  @Order(11)
+  void aQueueGrowsAndDrains() throws IOException {
+    redis("SELECT 1\nRPUSH jobs same first same");
+    openKey("db=1&key=jobs");
+    browser.awaitText("3 elements, never expires");
+    browser.press("2");
+    browser.press("Remove");
+    browser.awaitText("Removed");
+    assertThat(redis("SELECT 1\nLRANGE jobs 0 -1")).isEqualTo("+OK *2 $4 same $5 first");
+    redis("SELECT 1\nRPUSH jobs third fourth");
+    assertThat(browser.awaitText("fourth")).contains("4 elements, never expires");
+    redis("SELECT 1\nLPOP jobs 4");
+    assertThat(browser.awaitText("No elements.")).contains("This key does not exist.");
+  }
+
+  @Test
+  @Order(12)
+  void channelsAndObjectsAreFollowed() throws IOException {
+    browser.open(address() + "/console#/changes?source=channels&prefix=news.*");
+    browser.awaitText("Watching.");
+    assertThat(redis("PUBLISH sport 1\nPUBLISH news.eu \"" + MARKUP + "\\x00\""))
+        .isEqualTo(":0 :1");
+    assertThat(browser.awaitText(MARKUP + "\\x00")).contains("news.eu").doesNotContain("sport");
+    nothingRan();
+    browser.press("Stop");
+    Await.until(
+        "the subscription ends",
+        ProcessCluster.READY_LIMIT,
+        () -> redis("PUBSUB NUMPAT").equals(":0"));
+    browser.open(address() + "/console#/changes?source=objects&db=2&prefix=");
+    browser.awaitText("Watching.");
+    redis("SELECT 2\nZADD followed 1.5 ann");
+    browser.awaitText("zadd");
+    browser.press("followed");
+    browser.awaitText("1 member, never expires");
+  }
+
+  @Test
+  @Order(13)
+  void namesAndValuesOfObjectsStayText() throws IOException {
+    String name = "\"" + MARKUP + "'\\\"\\x00\"";
+    String shown = MARKUP + "'\"\\x00";
+    redis("SELECT 3\nHSET %1$s %1$s %1$s".formatted(name));
+    assertThat(
+            redis(
+                "SELECT 3\n*4\r\n$4\r\nHSET\r\n$4\r\nlong\r\n$1\r\n0\r\n$%d\r\n%s\r\n"
+                    .formatted(LARGE.length(), LARGE)))
+        .isEqualTo("+OK :1");
+    openKey("db=3&by=");
+    browser.press(shown);
+    assertThat(browser.await("document.querySelector('.page tbody').innerText").strip())
+        .isEqualTo(shown + "\t" + shown);
+    nothingRan();
+    browser.press("long");
+    assertThat(value("0")).hasSize(256 << 10);
+    save();
+    assertThat(redis("SELECT 3\nHGET long 0").equals("+OK $10485760 " + LARGE)).isTrue();
+    browser.press("Hide values");
+    assertThat(browser.awaitText("•••")).doesNotContain("0123");
+  }
+
+  @Test
+  @Order(14)
+  void largeObjectsOpenByReadingOnePage() throws IOException {
+    int size = TestSettings.number("console-elements", 2_000);
+    repeat(size, "'RPUSH', 'large:list', i");
+    repeat(size, "'SADD', 'large:set', i");
+    repeat(size, "'XADD', 'large:stream', '*', 'n', i");
+    for (String type : List.of("list", "set", "stream")) {
+      openKey("prefix=large:&key=large:" + type);
+      String first = browser.await("document.querySelector('.page tbody').innerText");
+      assertThat(first.lines()).hasSizeBetween(100, 110);
+      browser.awaitText(String.format(Locale.ROOT, "%,d ", size));
+      String received =
+          "performance.getEntriesByType('resource').filter(r => r.name.includes('/redis?'))"
+              + ".reduce((sum, r) => sum + r.encodedBodySize, 0)";
+      assertThat(Integer.parseInt(browser.await(received))).as(type).isLessThan(12_000);
+      browser.press("Next");
+      browser.awaitText("Previous");
+      assertThat(browser.await("document.querySelector('.page tbody').innerText").lines())
+          .doesNotContainAnyElementsOf(first.lines().toList());
+    }
+  }
+
+  @Test
+  @Order(15)
+  void aStreamIsMadeAndShowsItsGroups() throws IOException {
+    openKey("db=4");
+    browser.press("New key");
+    browser.type("[name=key]", "orders");
+    browser.type("[name=made]", "stream");
+    browser.press("Continue");
+    browser.type("[name=element]", "item");
+    browser.type("textarea", "pear");
+    save();
+    redis(
+        "SELECT 4\nXGROUP CREATE orders packers 0\nXREADGROUP GROUP packers ann STREAMS orders >");
+    browser.press("packers");
+    browser.awaitText("Acknowledge");
+    browser.press("Acknowledge");
+    assertThat(browser.awaitText("No pending entries.")).contains("item: pear", "ann");
+    browser.press("Delete key");
+    browser.awaitText("No keys.");
+    assertThat(redis("SELECT 4\nDBSIZE")).isEqualTo("+OK :0");
+  }
+
+  @Test
+  @Order(16)
+  void theCommandBoxWritesOnlyWhenChangesAreAllowed() throws IOException {
+    browser.open(address() + "/console#/command");
+    enter("SET boxed \"a b\"", "(error) NOPERM");
+    browser.press("Allow changes");
+    browser.await(
+        "document.querySelector('textarea').dispatchEvent(new KeyboardEvent('keydown', {key: 'ArrowUp'})) || true");
+    browser.awaitText("SET key argument [argument ...] writes");
+    browser.press("Run");
+    browser.awaitText("\nOK");
+    enter("MULTI", "Enter a transaction as a whole");
+    enter("MULTI\nMGET boxed none\nEXEC", "1) 1) \"a b\"\n   2) (nil)");
+    browser.type("textarea", "hs");
+    browser.awaitText("HSETNX");
+  }
+
+  @Test
+  @Order(17)
+  void aReaderSeesEverythingAndChangesNothing() throws Exception {
+    redis("HSET guarded f v");
+    Path password = Files.writeString(directory.resolve("password"), "a long password");
+    for (String user : List.of("keeper --role admin", "reader --role read")) {
+      new CommandsHere(cluster).run("user add " + user + " --new-password-file " + password).ok();
+    }
+    cluster.stop(2);
+    Path config = cluster.node(2).config();
+    Files.writeString(config, Files.readString(config).replace("auth:", "auth:\n  enabled: true"));
+    cluster.launch(2);
+    Await.until(
+        "n3 knows the user",
+        ProcessCluster.READY_LIMIT,
+        () ->
+            new PlainHttp(cluster).status(2, "GET", "/redis/keys", "reader:a long password", "")
+                == 200);
+    browser.open("http://127.0.0.1:" + cluster.node(2).httpPort() + "/console#/keys?key=guarded");
+    browser.type("[name=user]", "reader");
+    browser.type("[name=password]", "a long password");
+    browser.press("Log in");
+    assertThat(value("f")).isEqualTo("v");
+    assertThat(browser.awaitText("1 field"))
+        .doesNotContain("Allow changes", "Save", "Delete", "Add");
+    // The node refuses, whatever the page believes.
+    browser.await(
+        "window.forced || void import('/console/api.js').then(api => window.forced = api.session.changes = true)");
+    browser.press("Commands");
+    enter("DEL guarded", "run the 'del' command");
+    enter("PUBLISH news x", "run the 'publish' command");
+    enter("HGET guarded f", "\"v\"");
+  }
+
   /** What the page says in the end. */
   private static String drain() {
     browser.press("Drain n3");
@@ -298,53 +435,11 @@ class ConsoleIT {
     return browser.await("document.querySelector('.plan .good, .plan .bad').textContent");
   }
 
-  private static String address() {
-    return "http://127.0.0.1:" + cluster.node(HERE).httpPort();
-  }
-
-  private static void open(String screen) {
-    browser.open(address() + "/console");
-    browser.press("Allow changes");
-    browser.run("window.confirm = () => true");
-    browser.press(screen);
-  }
-
-  private static String value(String name) {
-    browser.press(name);
-    return browser.await("document.querySelector('textarea').value");
-  }
-
-  private static void save() {
-    browser.press("Save");
-    browser.awaitText("Saved");
-  }
-
   private static void turnPage(String name) {
     browser.press(name);
     assertThat(browser.awaitText("a99")).doesNotContain("z" + MARKUP);
     browser.press("More");
     browser.awaitText("z" + MARKUP);
     nothingRan();
-  }
-
-  private static void nothingRan() {
-    assertThat(
-            browser.await("String(window.ran ?? document.querySelector('main img, main script'))"))
-        .isEqualTo("null");
-  }
-
-  private static void batch(int count, IntFunction<String> fields) throws IOException {
-    String lines =
-        IntStream.range(0, count)
-            .mapToObj(i -> "{" + fields.apply(i).replace('\'', '"') + "}")
-            .collect(Collectors.joining("\n"));
-    assertThat(post("/batch", lines).lines().distinct())
-        .allMatch(line -> line.startsWith("{\"status\":200") && !line.contains("\"fail\""));
-  }
-
-  private static String post(String target, String body) throws IOException {
-    HttpReply reply = new PlainHttp(cluster).ask(HERE, "POST", target, "", body);
-    assertThat(reply.status()).as("%s: %s", target, reply.header("Error")).isEqualTo(200);
-    return reply.text();
   }
 }

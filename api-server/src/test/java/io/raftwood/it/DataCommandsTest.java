@@ -2,17 +2,17 @@ package io.raftwood.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.concurrent.FutureTask;
 import io.raftwood.server.http.RawClient;
-import java.util.Map;
-import java.util.stream.IntStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.FutureTask;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -75,7 +75,9 @@ class DataCommandsTest {
       CommandsHere.Ending ending = commands.run("kv " + verb + " c*rt:1");
       assertThat(ending.exitCode()).isEqualTo(7);
       assertThat(ending.out()).isEmpty();
-      assertThat(ending.err()).contains("is a Redis hash", "raftwood kv redis get").doesNotContain("not exist");
+      assertThat(ending.err())
+          .contains("is a Redis hash", "raftwood kv redis get")
+          .doesNotContain("not exist");
     }
     assertThat(commands.run("kv get c*rt:9").err()).contains("does not exist");
     CommandsHere.Ending listed = commands.run("kv keys --prefix c*rt:");
@@ -91,19 +93,36 @@ class DataCommandsTest {
 
   @Test
   void everyRedisTypeIsShownPageByPage(Cluster cluster) throws Exception {
-    redis(
-        cluster,
-        "SELECT 9\nEVAL \"for i = 1, 1200 do"
-            + " redis.call('HSET', 't:hash', i, i); redis.call('SADD', 't:set', i);"
-            + " redis.call('ZADD', 't:zset', i, i); redis.call('RPUSH', 't:list', i);"
-            + " redis.call('XADD', 't:stream', i .. '-0', 'n', i) end\" 0");
+    Map<String, String> writes =
+        Map.of(
+            "hash", "'HSET', k, i, i",
+            "set", "'SADD', k, i",
+            "zset", "'ZADD', k, i, i",
+            "list", "'RPUSH', k, i",
+            "stream", "'XADD', k, i .. '-0', 'n', i");
+    String fill =
+        "SELECT 9\nEVAL \"local k = KEYS[1] for i = 1, 1200 do redis.call(%s) end return 1\" 1 t:%s";
+    for (Map.Entry<String, String> write : writes.entrySet()) {
+      redis(cluster, fill.formatted(write.getValue(), write.getKey()));
+    }
     CommandsHere commands = new CommandsHere(cluster);
     Map<String, String> rows =
-        Map.of("hash", "%1$d\t%1$d", "set", "%d", "zset", "%1$d\t%1$d", "list", "%d", "stream", "%1$d-0\tn\t%1$d");
+        Map.of(
+            "hash",
+            "%1$d\t%1$d",
+            "set",
+            "%d",
+            "zset",
+            "%1$d\t%1$d",
+            "list",
+            "%d",
+            "stream",
+            "%1$d-0\tn\t%1$d");
     rows.forEach(
         (type, row) ->
             assertThat(commands.run("kv redis get --db 9 t:" + type).ok().lines().sorted().toList())
-                .isEqualTo(IntStream.rangeClosed(1, 1200).mapToObj(row::formatted).sorted().toList()));
+                .isEqualTo(
+                    IntStream.rangeClosed(1, 1200).mapToObj(row::formatted).sorted().toList()));
     assertThat(commands.run("kv redis get --db 9 t:zset --limit 1 -o json").ok())
         .isEqualTo("{\"member\":\"1\",\"score\":\"1\"}\n");
     assertThat(commands.run("kv redis keys --db 9 --type list -o json").ok())
@@ -122,27 +141,38 @@ class DataCommandsTest {
       awaitBlocked(http, 1);
     }
     awaitBlocked(http, 0);
-    FutureTask<String> staying = new FutureTask<>(() -> http.ask(1, "POST", "/redis", "", "BLPOP waited 0").text());
+    FutureTask<String> staying =
+        new FutureTask<>(() -> http.ask(1, "POST", "/redis", "", "BLPOP waited 0").text());
     new Thread(staying).start();
     awaitBlocked(http, 1);
     redis(cluster, "RPUSH waited a b");
     assertThat(staying.get()).endsWith("$1\r\na\r\n");
-    assertThat(http.ask(1, "POST", "/redis", "", "LPOP waited 9").text()).isEqualTo("*1\r\n$1\r\nb\r\n");
+    assertThat(http.ask(1, "POST", "/redis", "", "LPOP waited 9").text())
+        .isEqualTo("*1\r\n$1\r\nb\r\n");
   }
 
   private static void awaitBlocked(PlainHttp http, int count) {
     Await.until(
         count + " clients are blocked",
         ProcessCluster.READY_LIMIT,
-        () -> http.ask(1, "POST", "/redis", "", "INFO clients").text().contains("blocked_clients:" + count));
+        () ->
+            http.ask(1, "POST", "/redis", "", "INFO clients")
+                .text()
+                .contains("blocked_clients:" + count));
   }
 
   private static void redis(Cluster cluster, String commands) throws Exception {
     Await.until(
         "the feature level is raised",
         ProcessCluster.READY_LIMIT,
-        () -> new PlainHttp(cluster).ask(1, "POST", "/redis", "", "SELECT 1").text().equals("+OK\r\n"));
-    assertThat(new PlainHttp(cluster).ask(1, "POST", "/redis", "", commands).text()).isNotEmpty().doesNotContain("-");
+        () ->
+            new PlainHttp(cluster)
+                .ask(1, "POST", "/redis", "", "SELECT 1")
+                .text()
+                .equals("+OK\r\n"));
+    assertThat(new PlainHttp(cluster).ask(1, "POST", "/redis", "", commands).text())
+        .isNotEmpty()
+        .doesNotContain("-");
   }
 
   private static Set<String> commandsOf(List<String> lines, Set<String> known) {

@@ -139,10 +139,13 @@ final class HttpConnection implements ClientConnection, LongRequestListener {
   @Override
   public void leave() {
     leaving = true;
-    session.executor().execute(() -> {
-      calls.blocking().stop();
-      proceed();
-    });
+    session
+        .executor()
+        .execute(
+            () -> {
+              calls.blocking().stop();
+              proceed();
+            });
   }
 
   @Override

@@ -3,12 +3,12 @@ package io.raftwood.server.redis;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.raftwood.server.http.RawClient;
 import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.cluster.user.Role;
 import io.raftwood.redis.machine.CommandTable;
 import io.raftwood.redis.syntax.CommandSignature;
+import io.raftwood.server.http.RawClient;
 import io.raftwood.server.http.TestServer;
 import io.raftwood.server.http.settings.AccessSettings;
 import java.io.IOException;
@@ -208,7 +208,15 @@ class RedisOverHttpTest {
   @Test
   void whoMayOnlyWriteReadsNothing() throws Exception {
     assertThat(post("writer", "/redis", "SET k hidden").body()).isEqualTo("+OK\r\n");
-    for (String read : List.of("SUBSCRIBE news", "PSUBSCRIBE news.*", "GET k", "GETDEL k", "SCAN 0", "TYPE k", "EVAL 'return 1' 0")) {
+    for (String read :
+        List.of(
+            "SUBSCRIBE news",
+            "PSUBSCRIBE news.*",
+            "GET k",
+            "GETDEL k",
+            "SCAN 0",
+            "TYPE k",
+            "EVAL 'return 1' 0")) {
       assertThat(post("writer", "/redis", read).body()).as(read).startsWith("-NOPERM ");
     }
     for (String target : List.of("/redis/keys", "/redis/describe", "/redis?revision=0")) {

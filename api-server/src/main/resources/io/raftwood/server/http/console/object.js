@@ -267,8 +267,8 @@ export class ObjectView {
     }
     fill(this.form);
     await this.refresh().catch((error) => fill(this.facts, failure(error)));
-    if (!this.type.search && this.found.revision > 0) {
-      await this.turn(['']);
+    if (this.type.search || this.found.revision > 0) {
+      await this.turn(this.cursors);
     }
     fill(this.message, mark('good', news));
     if (existed !== this.found.revision > 0) {
