@@ -26,6 +26,9 @@ final class TopicIndex {
   private static final int STEPS_PER_BYTE = 16;
   private static final int FREE_STEPS = 1024;
 
+  /** What all patterns share of one message: I/O threads wait for the lock meanwhile. */
+  private static final int MESSAGE_STEPS_MAX = 1 << 24;
+
   private final PubSubMemory memory;
   private final Map<Topic, Entry> entries = new HashMap<>();
   private final Map<Entry, GlobPattern> patterns = new LinkedHashMap<>();
@@ -182,8 +185,10 @@ final class TopicIndex {
     return delivered;
   }
 
-  private static boolean matches(Entry entry, GlobPattern pattern, Dispatch message) {
-    StepLimit limit = new StepLimit(FREE_STEPS + STEPS_PER_BYTE * message.channel().length());
+  private boolean matches(Entry entry, GlobPattern pattern, Dispatch message) {
+    int share = MESSAGE_STEPS_MAX / patterns.size();
+    StepLimit limit =
+        new StepLimit(Math.min(share, FREE_STEPS + STEPS_PER_BYTE * message.channel().length()));
     try {
       return Topic.matches(pattern, message.channel(), limit);
     } catch (StepLimit.ExceededException e) {

@@ -134,6 +134,19 @@ class PubSubTest {
   }
 
   @Test
+  void manyPatternsShareTheStepsOfOneMessage() {
+    // Each alone stays below its limit.
+    subscribed(
+        IntStream.range(0, 1_000)
+            .mapToObj(i -> topic(Kind.PATTERN, "*" + "a".repeat(10) + i))
+            .toList());
+    Subscriber other = subscribed(List.of(topic(Kind.PATTERN, "aa*")));
+    publish(0, "a".repeat(60_000), "m");
+    assertThat(payloads(other)).containsExactly("m");
+    assertThat(node.figures().closed()).containsEntry(Reason.PATTERN, 1L);
+  }
+
+  @Test
   void aNodeHasRoomForSoManySubscriptions() {
     Subscriber client = subscribed(many(Kind.PATTERN, 1_600));
     assertThatThrownBy(() -> client.subscribe(many(Kind.PATTERN, 2_000)))
