@@ -178,7 +178,8 @@ final class PackageImports extends ArchCondition<JavaClass> {
               "raft.transaction",
               "redis",
               "redis.blocking",
-              "redis.codec"),
+              "redis.codec",
+              "redis.syntax"),
           row(
               "redis.machine",
               "bytes",
