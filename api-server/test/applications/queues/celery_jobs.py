@@ -7,7 +7,6 @@ from functools import partialmethod
 from celery import Celery, chain, group, signals
 from kombu.exceptions import OperationalError
 from kombu.transport.redis import QoS
-from kombu.utils.functional import retry_over_time
 from redis import RedisError
 
 nodes = ";".join(f"sentinel://127.0.0.1:{port}/1" for port in os.environ["PORTS"].split(","))
@@ -18,12 +17,6 @@ app.conf.update(
     task_acks_late=True,
 )
 
-
-def retried(write):
-    return lambda *args: retry_over_time(write, RedisError, args, interval_start=0.2, interval_step=0)
-
-
-QoS.append, QoS.ack = retried(QoS.append), retried(QoS.ack)
 # Looks for unacknowledged jobs every 10 seconds, not every 100.
 QoS.restore_visible = partialmethod(QoS.restore_visible, interval=1)
 

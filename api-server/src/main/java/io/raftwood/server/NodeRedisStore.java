@@ -14,6 +14,7 @@ import io.raftwood.raft.jraft.JRaftRuntime;
 import io.raftwood.redis.blocking.Blocking;
 import io.raftwood.redis.blocking.BlockingHost;
 import io.raftwood.redis.store.DelegatingRedisStore;
+import io.raftwood.redis.store.KeyedTransactions;
 import io.raftwood.redis.store.RedisStore;
 import io.raftwood.redis.store.ReplicatedRedisStore;
 import io.raftwood.routing.RequestRouter;
@@ -24,6 +25,7 @@ import io.raftwood.watch.EventFeed;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntSupplier;
 
 /** Puts together the store of a node's Redis clients, with the node's part in blocking calls. */
 record NodeRedisStore(
@@ -31,7 +33,8 @@ record NodeRedisStore(
     StatusBoard board,
     ReplicaHost replicas,
     JRaftRuntime runtime,
-    EventFeed events) {
+    EventFeed events,
+    IntSupplier level) {
   private record WithBlocking(RedisStore store, Optional<Blocking> blocking)
       implements DelegatingRedisStore {}
 
@@ -54,7 +57,9 @@ record NodeRedisStore(
         .help("Memory for the waits of blocked clients in the groups that this node leads.")
         .callback(callback -> callback.call(blocking.waitBytes()))
         .register(registry);
-    RedisStore routed = new ReplicatedRedisStore(router, groups, config.redis()::mayFlush);
+    RedisStore routed =
+        new ReplicatedRedisStore(
+            new KeyedTransactions(router, level), groups, config.redis()::mayFlush);
     return new WithBlocking(new LeaderRedisStore(routed, cluster, replicas), Optional.of(blocking));
   }
 

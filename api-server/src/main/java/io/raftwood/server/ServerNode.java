@@ -205,7 +205,7 @@ public final class ServerNode implements AutoCloseable {
     ClusterDirectory cluster = holders.cluster();
     KvGroups groups = new ReplicatedKvGroups(new DataGroupClient(router, cluster));
     RedisStore store =
-        new NodeRedisStore(cluster, board, replicas, runtime, feeds.events())
+        new NodeRedisStore(cluster, board, replicas, runtime, feeds.events(), levels::level)
             .start(config, router, groups, registry);
     PubSub pubSub =
         new PubSub(

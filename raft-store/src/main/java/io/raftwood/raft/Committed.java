@@ -14,4 +14,7 @@ public record Committed(Bytes result, long index) {
    * so that it can stand among those of a bundle. No family's results begin with this byte.
    */
   public static final Bytes UNDONE = Bytes.of(0xff);
+
+  /** The result of a copy of a command with a {@link RetryKey} whose own result is not kept. */
+  public static final Bytes FORGOTTEN = Bytes.of(0xff, 1);
 }

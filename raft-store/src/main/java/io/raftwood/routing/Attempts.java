@@ -71,6 +71,11 @@ abstract class Attempts {
     return options.deadline();
   }
 
+  /** Whether this node's replica is in contact with a leader. */
+  final boolean hearsLeader() {
+    return owner.get().flatMap(router.replicas()::find).flatMap(RaftGroup::leader).isPresent();
+  }
+
   /** Runs {@code task} when the request has its outcome. */
   final void atEnd(Runnable task) {
     result.whenComplete((answer, failure) -> task.run());
@@ -173,6 +178,9 @@ abstract class Attempts {
       result.completeExceptionally(
           new OutcomeUnknownException(
               "the command met a bug in the server and was undone on the leader; see its log"));
+    } else if (answer.value().equals(Committed.FORGOTTEN)) {
+      result.completeExceptionally(
+          new OutcomeUnknownException("the reply was lost, and is too long to be repeated"));
     } else {
       result.complete(answer);
     }

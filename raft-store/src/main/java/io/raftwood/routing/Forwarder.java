@@ -8,6 +8,7 @@ import io.raftwood.raft.Command;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.ReadConsistency;
+import io.raftwood.raft.RetryKey;
 import io.raftwood.raft.entry.BundleCodec;
 import io.raftwood.raft.failure.DiskFullException;
 import io.raftwood.raft.failure.LevelTooLowException;
@@ -32,8 +33,8 @@ import java.util.function.Predicate;
  * asked of a group while two messages to it are under way waits for one of them and then leaves
  * together. A lone request leaves at once.
  *
- * <p>Alone leave: a command with an idempotency key, which may be sent again; what takes long; what
- * is large. Thread-safe; never blocks.
+ * <p>Alone leave: a command with a client's idempotency key, which may be sent again; what takes
+ * long; what is large. Thread-safe; never blocks.
  */
 final class Forwarder {
   /** Per lane, as the proposal queue has entries in flight. */
@@ -109,7 +110,8 @@ final class Forwarder {
   private boolean travelsWithOthers(ForwardRequest request) {
     if (request instanceof ForwardRequest.Write write) {
       Command command = write.command();
-      return command.idempotencyKey().isEmpty()
+      return (command.idempotencyKey().isEmpty()
+              || RetryKey.of(command.idempotencyKey()).isPresent())
           && command.family() != BundleCodec.FAMILY
           && command.payload().length() <= LARGE_BYTES;
     }

@@ -6,11 +6,14 @@ import io.raftwood.raft.Deadline;
 import io.raftwood.raft.RaftGroup;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
+import io.raftwood.raft.RetryKey;
+import io.raftwood.raft.entry.BundleCodec;
 import io.raftwood.raft.failure.DiskFullException;
 import io.raftwood.raft.failure.LevelTooLowException;
 import io.raftwood.raft.failure.OutcomeUnknownException;
 import io.raftwood.raft.failure.OverloadedException;
 import io.raftwood.raft.failure.ReplicationException;
+import io.raftwood.raft.queue.ProposalQueue;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -24,6 +27,7 @@ final class WriteAttempts extends Attempts {
   private static final int BYTES_PER_MILLI = 10_000;
 
   private final Command command;
+  private final boolean hasRetryKeys;
   private volatile boolean maybeProposed;
 
   WriteAttempts(
@@ -33,6 +37,13 @@ final class WriteAttempts extends Attempts {
       RequestOptions options) {
     super(router, owner, options);
     this.command = command;
+    this.hasRetryKeys = RetryKey.of(options.idempotencyKey()).isPresent() && hasRetryKeys(command);
+  }
+
+  private static boolean hasRetryKeys(Command command) {
+    return command.family() == BundleCodec.FAMILY
+        ? BundleCodec.commands(command.payload()).stream().allMatch(WriteAttempts::hasRetryKeys)
+        : RetryKey.of(command.idempotencyKey()).isPresent();
   }
 
   @Override
@@ -43,7 +54,7 @@ final class WriteAttempts extends Attempts {
   @Override
   CompletableFuture<Replicated<Bytes>> askHere(RaftGroup replica) {
     return replica
-        .propose(command, deadline())
+        .propose(command, hasRetryKeys ? options.deadline() : deadline())
         .thenApply(done -> new Replicated<>(done.result(), done.index(), false));
   }
 
@@ -59,11 +70,17 @@ final class WriteAttempts extends Attempts {
   @Override
   Deadline deadline() {
     Deadline last = options.deadline();
-    if (command.idempotencyKey().isEmpty()) {
+    if (hasRetryKeys ? mayBeSlow() : command.idempotencyKey().isEmpty()) {
       return last;
     }
     Deadline attempt = Deadline.after(router.leaderSilence());
     return attempt.nanoTime() - last.nanoTime() < 0 ? attempt : last;
+  }
+
+  /** No client has asked for retries: they must not fail a write that only takes its time. */
+  private boolean mayBeSlow() {
+    return command.payload().length() > ProposalQueue.BYTES_PER_ENTRY
+        || maybeProposed && hearsLeader();
   }
 
   @Override
@@ -80,11 +97,12 @@ final class WriteAttempts extends Attempts {
   boolean retries(ReplicationException failure) {
     if (!failure.certainlyNotApplied()) {
       maybeProposed = true;
-      return command.idempotencyKey().isPresent();
+      return hasRetryKeys || command.idempotencyKey().isPresent();
     }
-    return !(failure instanceof OverloadedException)
-        && !(failure instanceof DiskFullException)
-        && !(failure instanceof LevelTooLowException);
+    if (failure instanceof OverloadedException) {
+      return hasRetryKeys && maybeProposed;
+    }
+    return !(failure instanceof DiskFullException) && !(failure instanceof LevelTooLowException);
   }
 
   /** That the last copy was not applied says nothing of those before it. */

@@ -6,6 +6,7 @@ import io.raftwood.raft.Command;
 import io.raftwood.raft.Committed;
 import io.raftwood.raft.CorruptEntryException;
 import io.raftwood.raft.FeatureLevel;
+import io.raftwood.raft.RetryKey;
 import io.raftwood.raft.TestFault;
 import io.raftwood.raft.entry.BundleCodec;
 import io.raftwood.raft.entry.Entry;
@@ -231,10 +232,30 @@ public final class EntryApplier {
     }
 
     private Optional<Bytes> remembered(Command command) {
-      return command.idempotencyKey().isEmpty() || TestFault.APPLY_TWICE.active()
-          ? Optional.empty()
-          : idempotency.find(
-              batch, command.family(), command.idempotencyKey().get(), start.clockMillis());
+      if (command.idempotencyKey().isEmpty() || TestFault.APPLY_TWICE.active()) {
+        return Optional.empty();
+      }
+      // A retry key is an ordinary one if its first copy came before the level was raised.
+      return idempotency
+          .find(batch, command.family(), command.idempotencyKey().get(), start.clockMillis())
+          .or(() -> retryKey(command).flatMap(this::retried));
+    }
+
+    private Optional<RetryKey> retryKey(Command command) {
+      return level >= RetryKey.LEVEL && command.family() == Transaction.FAMILY
+          ? RetryKey.of(command.idempotencyKey())
+          : Optional.empty();
+    }
+
+    /** After a failover, the copies of many entries can come in one. */
+    private Optional<Bytes> retried(RetryKey key) {
+      Optional<Bytes> known = idempotency.findRetried(batch, key, start.clockMillis());
+      int bytes = known.map(Bytes::length).orElse(0);
+      if (known.isPresent() && bytes > TRANSACTION_RESULTS_BYTES_MAX - transactionResultBytes) {
+        return Optional.of(Committed.FORGOTTEN);
+      }
+      transactionResultBytes += bytes;
+      return known;
     }
 
     private Bytes applyNew(Command command) {
@@ -284,7 +305,11 @@ public final class EntryApplier {
       if (result instanceof TransactionResult.Crowded) {
         room.end();
       }
-      if (transaction.writes() && !(result instanceof TransactionResult.Crowded)) {
+      Optional<RetryKey> retryKey = retryKey(command);
+      if (transaction.writes() && retryKey.isPresent()) {
+        // Also if crowded: it comes again under a new key, and no late copy may be applied then.
+        idempotency.storeRetried(batch, retryKey.get(), encoded, start.clockMillis());
+      } else if (transaction.writes() && !(result instanceof TransactionResult.Crowded)) {
         remember(command, encoded);
       }
       return encoded;

@@ -3,6 +3,9 @@ package io.raftwood.raft.apply;
 import io.raftwood.bytes.ByteReader;
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
+import io.raftwood.raft.Committed;
+import io.raftwood.raft.RetryKey;
+import io.raftwood.raft.entry.BundleCodec;
 import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.Keyspace;
 import io.raftwood.storage.StorageBatch;
@@ -25,6 +28,12 @@ final class IdempotencyTable {
   private static final Bytes EXPIRY_PREFIX =
       Bytes.of(Keyspace.META.tag(), KernelRow.RESULT_EXPIRY.tag());
   private static final KeyRange EXPIRIES = KeyRange.prefix(EXPIRY_PREFIX);
+
+  /** Bundles have no keys, so the rows of their family are free for the writers of retry keys. */
+  private static final int WRITERS = BundleCodec.FAMILY;
+
+  /** A writer's expiry moves in such steps: each move leaves a deleted row for purges to skip. */
+  private static final long WRITER_EXPIRY_STEP_MILLIS = 60_000;
 
   /** A lower bound of all expiries; the largest long when there is no row at all. */
   private long earliest = Long.MAX_VALUE;
@@ -77,6 +86,39 @@ final class IdempotencyTable {
     batch.put(
         resultKey(family, key),
         new ByteWriter(Long.BYTES + result.length()).u64(expiry).raw(result).toBytes());
+    expireAt(batch, expiry, family, key);
+  }
+
+  /** The result for a copy of the writer's latest command or of an earlier one. */
+  Optional<Bytes> findRetried(StorageBatch batch, RetryKey key, long clockMillis) {
+    return find(batch, WRITERS, key.writer(), clockMillis)
+        .flatMap(
+            row -> {
+              ByteReader reader = new ByteReader(row);
+              long latest = reader.u64();
+              if (key.sequence() > latest) {
+                return Optional.empty();
+              }
+              return Optional.of(key.sequence() == latest ? reader.rest() : Committed.FORGOTTEN);
+            });
+  }
+
+  /** Remembers a result in place of the writer's previous one. */
+  void storeRetried(StorageBatch batch, RetryKey key, Bytes result, long clockMillis) {
+    long due = clockMillis - steppedMillis + EntryApplier.IDEMPOTENCY_MILLIS;
+    long expiry = (due / WRITER_EXPIRY_STEP_MILLIS + 1) * WRITER_EXPIRY_STEP_MILLIS;
+    Bytes rowKey = resultKey(WRITERS, key.writer());
+    Optional<Long> before = batch.get(rowKey).map(row -> new ByteReader(row).u64());
+    if (!before.equals(Optional.of(expiry))) {
+      before.ifPresent(old -> batch.delete(expiryKey(old, WRITERS, key.writer())));
+      expireAt(batch, expiry, WRITERS, key.writer());
+    }
+    Bytes kept = result.length() > RetryKey.RESULT_BYTES_MAX ? Committed.FORGOTTEN : result;
+    ByteWriter row = new ByteWriter(2 * Long.BYTES + kept.length());
+    batch.put(rowKey, row.u64(expiry).u64(key.sequence()).raw(kept).toBytes());
+  }
+
+  private void expireAt(StorageBatch batch, long expiry, int family, Bytes key) {
     batch.put(expiryKey(expiry, family, key), Bytes.EMPTY);
     earliest = Math.min(earliest, expiry);
   }

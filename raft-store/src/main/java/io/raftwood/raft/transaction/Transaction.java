@@ -48,8 +48,9 @@ public record Transaction(
     /** Its result may be remembered. */
     SMALL(LEVEL, PARTS_MAX),
     /**
-     * It has no idempotency key. If it only reads, it can be asked as a query. It is undone, too,
-     * if it has the nodes read or write more at once than they should.
+     * It has no idempotency key but a {@link io.raftwood.raft.RetryKey}. If it only reads, it can
+     * be asked as a query. It is undone, too, if it has the nodes read or write more at once than
+     * they should.
      */
     LARGE(LARGE_LEVEL, LARGE_PARTS_MAX);
 

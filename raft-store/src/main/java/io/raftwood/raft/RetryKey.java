@@ -1,0 +1,44 @@
+package io.raftwood.raft;
+
+import io.raftwood.bytes.ByteReader;
+import io.raftwood.bytes.ByteWriter;
+import io.raftwood.bytes.Bytes;
+import java.util.Optional;
+
+/**
+ * An idempotency key that a node makes for a client that cannot send one. A writer has one command
+ * under way at a time, so a group keeps only the result of its latest, and ignores late copies of
+ * earlier ones.
+ *
+ * @param writer {@link #WRITER_BYTES} that no other process uses
+ * @param sequence grows with each command of the writer
+ */
+public record RetryKey(Bytes writer, long sequence) {
+  /** The {@link FeatureLevel} from which a group tells these keys from others. */
+  public static final int LEVEL = 6;
+
+  /** Length of a writer's ID. */
+  public static final int WRITER_BYTES = 18;
+
+  /** Longest result that is kept; a copy of a command with a longer one learns nothing. */
+  public static final int RESULT_BYTES_MAX = 64 << 10;
+
+  /** No HTTP header holds a zero byte. */
+  private static final Bytes MARK = Bytes.of(0, 'r', 'k', 0);
+
+  private static final int BYTES = MARK.length() + WRITER_BYTES + Long.BYTES;
+
+  /** The retry key that {@code key} is, if it is one. */
+  public static Optional<RetryKey> of(Optional<Bytes> key) {
+    if (key.isEmpty() || key.get().length() != BYTES || !key.get().startsWith(MARK)) {
+      return Optional.empty();
+    }
+    ByteReader reader = new ByteReader(key.get().slice(MARK.length()));
+    return Optional.of(new RetryKey(reader.raw(WRITER_BYTES), reader.u64()));
+  }
+
+  /** As {@link Command#idempotencyKey}. */
+  public Bytes encode() {
+    return new ByteWriter(BYTES).raw(MARK).raw(writer).u64(sequence).toBytes();
+  }
+}
