@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -206,7 +207,7 @@ class RedisComparisonIT {
           exact
               ? isSameOrDistance(call, here, there)
               : isSameOrSum(call, here, there) || isSameTime(here, there);
-      if (!same && !isEarlier(call, here, there)) {
+      if (!same && !isEarlier(call, here, there) && !isLeastRank(call, here)) {
         return Optional.of(new Difference(List.copyOf(calls.subList(0, i + 1)), here, there));
       }
     }
@@ -287,6 +288,14 @@ class RedisComparisonIT {
     return here instanceof RedisReply.Error
         && LATE_WORDS.contains(name)
         && (otherError || early.contains(there));
+  }
+
+  /** Redis 7.0 negates that rank of {@code LPOS}, which overflows; here it is refused. */
+  private static boolean isLeastRank(List<Bytes> call, RedisReply here) {
+    return call.get(0).toUtf8().equals("lpos")
+        && Collections.indexOfSubList(call, words("rank " + Long.MIN_VALUE)) >= 0
+        && here instanceof RedisReply.Error error
+        && error.message().contains("value is out of range");
   }
 
   /** Redis has orders of its own, chooses others, and its cursors are other numbers. */
