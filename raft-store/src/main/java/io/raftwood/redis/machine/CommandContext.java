@@ -96,7 +96,7 @@ final class CommandContext {
           }
           RedisReply reply = implement(spec, arguments);
           if (mode() == Invocation.Mode.REMOVE_ONLY) {
-            onFullDisks.note(spec, reply);
+            onFullDisks.note(spec, arguments, reply);
           }
           return reply;
         });

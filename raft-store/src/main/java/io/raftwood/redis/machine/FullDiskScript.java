@@ -3,6 +3,7 @@ package io.raftwood.redis.machine;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.redis.RedisRead;
 import io.raftwood.redis.RedisReply;
+import io.raftwood.redis.syntax.Draining;
 import java.util.List;
 import java.util.Set;
 
@@ -56,8 +57,9 @@ final class FullDiskScript {
   }
 
   /** Notes the reply to a write that it has admitted. */
-  void note(CommandSpec spec, RedisReply reply) {
-    tookJob |= TAKING.contains(spec.form().name()) && isSomething(reply);
+  void note(CommandSpec spec, List<Bytes> arguments, RedisReply reply) {
+    tookJob |=
+        TAKING.contains(spec.form().name()) && isSomething(reply) && !Draining.repeats(arguments);
   }
 
   private static boolean isSomething(RedisReply reply) {

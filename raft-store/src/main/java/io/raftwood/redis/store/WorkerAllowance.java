@@ -1,9 +1,11 @@
 package io.raftwood.redis.store;
 
+import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.KvLimits;
 import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.GenericCommand;
 import io.raftwood.redis.InDatabase;
+import io.raftwood.redis.InternalCommand;
 import io.raftwood.redis.ObjectWrite;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisReply;
@@ -11,6 +13,7 @@ import io.raftwood.redis.RedisWrite;
 import io.raftwood.redis.SortedSetWrite;
 import io.raftwood.redis.codec.RedisWriteCodec;
 import io.raftwood.redis.syntax.Arguments;
+import io.raftwood.redis.syntax.Draining;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLongArray;
@@ -66,7 +69,7 @@ final class WorkerAllowance {
         name(command).equals("xautoclaim") && reply instanceof RedisReply.Array parts
             ? dataBytes(parts.replies().get(1))
             : dataBytes(reply);
-    if (taken > 0) {
+    if (taken > 0 && !repeats(command)) {
       bytes.updateAndGet(
           database(command), old -> Math.min(BYTES_MAX, old + BYTES_PER_JOB + 2 * taken));
     }
@@ -81,6 +84,17 @@ final class WorkerAllowance {
             .allMatch(
                 call -> database(call) == database && (records(call) || moves && pushes(call)))
         && bytes.getAndUpdate(database, old -> old >= cost ? old - cost : old) >= cost;
+  }
+
+  private static boolean repeats(RedisCommand command) {
+    if (!(command instanceof GenericCommand generic)) {
+      return false;
+    }
+    List<Bytes> call = generic.invocation().arguments();
+    return Draining.repeats(
+        name(command).equals(InternalCommand.TAKE.name())
+            ? InternalCommand.TAKE.layout().decode(call.get(1)).call()
+            : call);
   }
 
   private static boolean removesElements(RedisCommand call) {
@@ -119,12 +133,7 @@ final class WorkerAllowance {
       return array.replies().stream().mapToLong(WorkerAllowance::dataBytes).sum();
     }
     if (reply instanceof RedisReply.Shaped shaped) {
-      // XREADGROUP may name a stream of which it has no entries.
-      return shaped.replies().stream()
-          .filter(
-              part -> shaped.shape() != RedisReply.Shape.KEYED || part instanceof RedisReply.Array)
-          .mapToLong(WorkerAllowance::dataBytes)
-          .sum();
+      return shaped.replies().stream().mapToLong(WorkerAllowance::dataBytes).sum();
     }
     return reply instanceof RedisReply.Bulk bulk ? bulk.value().length() : 0;
   }

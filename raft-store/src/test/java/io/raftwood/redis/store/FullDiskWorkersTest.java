@@ -13,7 +13,10 @@ import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.apply.DiskSpaceGate;
 import io.raftwood.raft.failure.DiskFullException;
+import io.raftwood.redis.GenericCommand;
 import io.raftwood.redis.InDatabase;
+import io.raftwood.redis.InternalCommand;
+import io.raftwood.redis.ReceiptOwner;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisTransaction;
@@ -61,7 +64,7 @@ class FullDiskWorkersTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"xautoclaim s g ann 0 0", "xreadgroup group g ann streams s 0"})
+  @ValueSource(strings = {"xautoclaim s g ann 0 0", "xreadgroup group g ann streams s >"})
   void aPollOfAStreamPaysOnlyIfItBringsAnEntry(String poll) {
     redis.call("xgroup", "create", "s", "g", "0", "mkstream");
     call(0, poll);
@@ -69,7 +72,39 @@ class FullDiskWorkersTest {
 
     redis.call("xadd", "s", "1-1", "f", "v");
     redis.call("xreadgroup", "group", "g", "ann", "streams", "s", ">");
+    redis.call("xadd", "s", "1-2", "f", "v");
     call(0, poll);
+    assertThat(call(0, "set result 1")).isEqualTo(RedisReply.OK);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "RPOPLPUSH queue queue",
+        "lmove queue queue left right",
+        "brpoplpush queue queue 0",
+        "blmove queue queue left left 0",
+        "xreadgroup group g ann streams s 0",
+        "xreadgroup group g ann streams s s > 0",
+        "xreadgroup group g bob streams s 0"
+      })
+  void whatDrainsNothingPaysForNothing(String line) {
+    redis.call("xgroup", "create", "s", "g", "0", "mkstream");
+    redis.call("xadd", "s", "1-1", "f", "v");
+    redis.call("xreadgroup", "group", "g", "ann", "streams", "s", ">");
+
+    assertThat(call(0, line)).isInstanceOfAny(RedisReply.Bulk.class, RedisReply.Shaped.class);
+    assertThat(call(0, "set result 1")).isEqualTo(OOM);
+    assertThat(
+            eval("redis.call('%s') redis.call('set', 'k', 1)".formatted(line.replace(" ", "','"))))
+        .isEqualTo(OOM);
+  }
+
+  @Test
+  void aBlockedMovePaysOnlyIfItsTargetIsAnotherList() {
+    execute(take(1, "brpoplpush queue queue 0"));
+    assertThat(call(0, "set result 1")).isEqualTo(OOM);
+    execute(take(2, "brpoplpush queue active 0"));
     assertThat(call(0, "set result 1")).isEqualTo(RedisReply.OK);
   }
 
@@ -83,8 +118,9 @@ class FullDiskWorkersTest {
 
   @Test
   void theAllowanceDoesNotPileUp() {
-    for (int i = 0; i < 100; i++) {
-      call(0, "rpoplpush queue queue");
+    for (int i = 0; i < 50; i++) {
+      call(0, "rpoplpush queue active");
+      call(0, "rpoplpush active queue");
     }
     assertThat(call(0, "set long " + "v".repeat((int) WorkerAllowance.BYTES_MAX))).isEqualTo(OOM);
   }
@@ -154,6 +190,14 @@ class FullDiskWorkersTest {
     List<RedisCommand> calls =
         Stream.of(lines).map(one -> parse(database, one.split(" "))).toList();
     return execute(new RedisTransaction(Map.of(), calls));
+  }
+
+  private static RedisCommand take(long serial, String line) {
+    GenericCommand call = (GenericCommand) parse(0, line.split(" "));
+    InternalCommand.Take take =
+        new InternalCommand.Take(
+            new ReceiptOwner("n1", 1), serial, false, call.invocation().arguments());
+    return new GenericCommand(InternalCommand.TAKE.with(take, 0), call.keys(), call.flags());
   }
 
   private RedisReply eval(String script) {
