@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -71,9 +72,9 @@ abstract class Attempts {
     return options.deadline();
   }
 
-  /** Whether this node's replica is in contact with a leader. */
-  final boolean hearsLeader() {
-    return owner.get().flatMap(router.replicas()::find).flatMap(RaftGroup::leader).isPresent();
+  /** Whether an attempt at a silent node ends before its deadline, once another node leads. */
+  boolean followsNewLeader() {
+    return false;
   }
 
   /** Runs {@code task} when the request has its outcome. */
@@ -201,7 +202,32 @@ abstract class Attempts {
     }
     CompletableFuture<Replicated<Bytes>> sent =
         send(group, address.get(), Duration.ofMillis(deadline().remainingMillis()));
+    if (followsNewLeader()) {
+      failOnNewLeader(sent, group, leader.orElseThrow(), router.leaderSilence().toMillis());
+    }
     onceDone(sent, () -> sent.whenComplete(this::forwarded));
+  }
+
+  /**
+   * Fails {@code sent} once another node than {@code asked} leads; looks first in {@code millis}.
+   */
+  private void failOnNewLeader(CompletableFuture<?> sent, String group, String asked, long millis) {
+    Runnable check =
+        () -> {
+          Optional<String> leader =
+              router
+                  .replicas()
+                  .find(group)
+                  .flatMap(RaftGroup::leader)
+                  .or(() -> router.locator().leaderOf(group));
+          if (leader.orElse(asked).equals(asked)) {
+            failOnNewLeader(sent, group, asked, LONGEST_PAUSE_MILLIS);
+          } else {
+            sent.completeExceptionally(unanswered(asked + " no longer leads " + group));
+          }
+        };
+    Future<?> alarm = router.timer().schedule(check, millis, TimeUnit.MILLISECONDS);
+    sent.whenComplete((answer, failure) -> alarm.cancel(false));
   }
 
   /** Asks the node at {@code address}; fails with a {@link ReplicationException}. */

@@ -13,7 +13,6 @@ import io.raftwood.raft.failure.LevelTooLowException;
 import io.raftwood.raft.failure.OutcomeUnknownException;
 import io.raftwood.raft.failure.OverloadedException;
 import io.raftwood.raft.failure.ReplicationException;
-import io.raftwood.raft.queue.ProposalQueue;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -54,7 +53,7 @@ final class WriteAttempts extends Attempts {
   @Override
   CompletableFuture<Replicated<Bytes>> askHere(RaftGroup replica) {
     return replica
-        .propose(command, hasRetryKeys ? options.deadline() : deadline())
+        .propose(command, deadline())
         .thenApply(done -> new Replicated<>(done.result(), done.index(), false));
   }
 
@@ -70,7 +69,7 @@ final class WriteAttempts extends Attempts {
   @Override
   Deadline deadline() {
     Deadline last = options.deadline();
-    if (hasRetryKeys ? mayBeSlow() : command.idempotencyKey().isEmpty()) {
+    if (hasRetryKeys || command.idempotencyKey().isEmpty()) {
       return last;
     }
     Deadline attempt = Deadline.after(router.leaderSilence());
@@ -78,9 +77,9 @@ final class WriteAttempts extends Attempts {
   }
 
   /** No client has asked for retries: they must not fail a write that only takes its time. */
-  private boolean mayBeSlow() {
-    return command.payload().length() > ProposalQueue.BYTES_PER_ENTRY
-        || maybeProposed && hearsLeader();
+  @Override
+  boolean followsNewLeader() {
+    return hasRetryKeys;
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.raftwood.routing;
 
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -35,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.stream.Stream;
@@ -45,6 +47,7 @@ import org.junit.jupiter.api.Test;
 /** Writes of Redis clients at a node whose leader applies them and dies before it answers. */
 class RedisFailoverTest {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration SILENCE = Duration.ofMillis(20);
   private static final RedisCommand INCR = command("incr", "n");
   private static final RedisCommand SCRIPT = command("eval", "return redis.call('incr','n')", "0");
 
@@ -52,7 +55,7 @@ class RedisFailoverTest {
   private final FakeNetwork network = new FakeNetwork();
   private final RequestRouter router =
       new RequestRouter(
-          network, group -> Optional.empty(), network, timer, PATIENCE, PATIENCE, query -> true);
+          network, group -> Optional.empty(), network, timer, PATIENCE, SILENCE, query -> true);
   private InMemoryRedis group = new InMemoryRedis();
   private int level = RetryKey.LEVEL;
   private final RedisStore store =
@@ -138,6 +141,29 @@ class RedisFailoverTest {
     assertUnknown(store.execute(script, options(Optional.empty())));
     assertThat(group.call("INCR", "n")).isEqualTo(number(2));
     assertThat(ask(script)).isInstanceOf(RedisReply.Bulk.class);
+  }
+
+  @Test
+  void aSlowLeaderMayTakeTheWholeTimeout() {
+    Executor late = CompletableFuture.delayedExecutor(10 * SILENCE.toMillis(), MILLISECONDS);
+    network.answers("node1", request -> applyLatest().thenApplyAsync(reply -> reply, late));
+    assertThat(ask(command("eval", "return string.rep('x',70000)", "0")))
+        .isInstanceOf(RedisReply.Bulk.class);
+    assertThat(network.asked).containsExactly("node1");
+    assertThat(network.requests.get(0).timeLeftMillis()).isGreaterThan(SILENCE.toMillis());
+  }
+
+  @Test
+  void aSilentLeaderIsGivenUpOnceAnotherLeads() {
+    network.answers(
+        "node1",
+        request -> {
+          group.apply(sent(0));
+          network.leader = Optional.of("node2");
+          return new CompletableFuture<>();
+        });
+    assertThat(ask(SCRIPT)).isEqualTo(number(1));
+    assertThat(network.asked).containsExactly("node1", "node2");
   }
 
   @Test

@@ -32,6 +32,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -68,8 +69,7 @@ public final class JRaftRuntime implements AutoCloseable {
   private final BoltTransport transport;
   private final ExecutorService dialer = dialer();
   private final ExecutorService background = Executors.newFixedThreadPool(2, named("raft-files"));
-  private final ScheduledExecutorService ticker =
-      Executors.newSingleThreadScheduledExecutor(named("raft-ticker"));
+  private final ScheduledExecutorService ticker = newTicker();
   private final Executor raftExecutor;
 
   private final SnapshotTraffic snapshots = new SnapshotTraffic();
@@ -236,6 +236,13 @@ public final class JRaftRuntime implements AutoCloseable {
     if (raftExecutor instanceof ExecutorService) {
       ((ExecutorService) raftExecutor).shutdown();
     }
+  }
+
+  /** Requests set alarms that nearly all are cancelled: those must neither pile up nor wake it. */
+  private static ScheduledExecutorService newTicker() {
+    ScheduledThreadPoolExecutor ticker = new ScheduledThreadPoolExecutor(1, named("raft-ticker"));
+    ticker.setRemoveOnCancelPolicy(true);
+    return ticker;
   }
 
   private static ExecutorService dialer() {
