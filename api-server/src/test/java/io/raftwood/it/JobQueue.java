@@ -14,6 +14,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class JobQueue implements AutoCloseable {
   private static final Duration LIMIT = Duration.ofMinutes(2);
 
+  /** A producer waits for each reply, so a long run needs several. */
+  private static final int JOBS_PER_PRODUCER = 2_500;
+
   /** Jobs are numbered through all tests: what one leaves in a queue must not count in the next. */
   private static final AtomicInteger NEXT_JOB = new AtomicInteger();
 
@@ -74,10 +77,13 @@ final class JobQueue implements AutoCloseable {
 
   /** Starts to submit jobs. */
   void submit(int jobs) throws IOException {
-    int first = NEXT_JOB.getAndAdd(jobs);
-    producers.add(
-        new Application(
-            library.program, ports, directory, "submit", "" + first, "" + (first + jobs)));
+    for (int left = jobs; left > 0; left -= JOBS_PER_PRODUCER) {
+      int share = Math.min(left, JOBS_PER_PRODUCER);
+      int first = NEXT_JOB.getAndAdd(share);
+      producers.add(
+          new Application(
+              library.program, ports, directory, "submit", "" + first, "" + (first + share)));
+    }
   }
 
   /** Waits for the producers; how many of their jobs were acknowledged. */
