@@ -7,7 +7,7 @@
   <parent>
     <groupId>io.raftwood</groupId>
     <artifactId>raftwood</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>1.0.0</version>
   </parent>
 
   <artifactId>dt-raft</artifactId>

@@ -7,7 +7,7 @@
   <parent>
     <groupId>io.raftwood</groupId>
     <artifactId>raftwood</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>1.0.0</version>
   </parent>
 
   <artifactId>raft-store</artifactId>
@@ -34,6 +34,11 @@
       <groupId>io.netty</groupId>
       <artifactId>netty-transport-native-epoll</artifactId>
       <classifier>linux-x86_64</classifier>
+    </dependency>
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-transport-native-epoll</artifactId>
+      <classifier>linux-aarch_64</classifier>
     </dependency>
     <!-- The storage engine, for JRaft's log and for our state. -->
     <dependency>

@@ -1,6 +1,6 @@
 ---
 # What site.yml installs; built by deploy/dist/build.
-raftwood_tarball: "{{ playbook_dir }}/../dist/target/raftwood-0.1.0-SNAPSHOT-linux-x86_64.tar.gz"
+raftwood_tarball: "{{ playbook_dir }}/../dist/target/raftwood-1.0.0-linux-x86_64.tar.gz"
 raftwood_cluster_name: production
 
 # The controller makes certificates and a password for the user admin, in deploy/ansible/certificates. To choose the

@@ -11,7 +11,7 @@ public final class BuildVersion {
 
   private BuildVersion() {}
 
-  /** As text: {@code 0.1.0-SNAPSHOT}, or {@code development build}. */
+  /** As text: {@code 1.0.0}, or {@code development build}. */
   public static String text() {
     try (InputStream in = BuildVersion.class.getResourceAsStream(RESOURCE)) {
       if (in == null) {

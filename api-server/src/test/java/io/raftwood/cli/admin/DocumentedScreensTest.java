@@ -34,7 +34,7 @@ class DocumentedScreensTest {
               "standing",
               "active",
               "version",
-              "0.1.0-SNAPSHOT",
+              "1.0.0",
               "diskFreeBytes",
               741 * GIB / 10,
               "diskTotalBytes",
