@@ -5,11 +5,11 @@ import io.raftwood.cluster.GroupRecord;
 import io.raftwood.cluster.NodeRecord;
 import io.raftwood.kv.KvGroups;
 import io.raftwood.kv.ReplicatedKvGroups;
-import io.raftwood.kv.SlotRange;
 import io.raftwood.membership.meta.ClusterDirectory;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
+import io.raftwood.raft.SlotRange;
 import io.raftwood.routing.RequestRouter;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -21,12 +21,17 @@ record DataGroupClient(RequestRouter router, ClusterDirectory cluster)
     implements ReplicatedKvGroups.Client {
   @Override
   public List<KvGroups.Group> groups() {
-    return cluster.map().stream()
+    return cluster.routingMap().stream()
         .flatMap(map -> map.groups().stream())
         .filter(group -> group.endSlot() > group.firstSlot())
         .sorted(Comparator.comparingInt(GroupRecord::firstSlot))
         .map(DataGroupClient::group)
         .toList();
+  }
+
+  @Override
+  public int slotEpoch() {
+    return cluster.slotEpoch();
   }
 
   private static KvGroups.Group group(GroupRecord group) {

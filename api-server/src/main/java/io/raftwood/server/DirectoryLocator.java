@@ -28,6 +28,21 @@ final class DirectoryLocator implements GroupLocator {
   }
 
   @Override
+  public int slotEpoch() {
+    return cluster.slotEpoch();
+  }
+
+  @Override
+  public int slotEpochOf(String group) {
+    return cluster.slotEpochOf(group);
+  }
+
+  @Override
+  public void moved(String group, int slotEpoch) {
+    cluster.moved(group, slotEpoch);
+  }
+
+  @Override
   public Optional<String> leaderOf(String group) {
     return board.leaderOf(group);
   }
@@ -36,7 +51,7 @@ final class DirectoryLocator implements GroupLocator {
   public List<String> hostsOf(String group) {
     List<String> hosts = new ArrayList<>();
     cluster
-        .map()
+        .routingMap()
         .flatMap(map -> map.group(group))
         .ifPresent(
             record -> {

@@ -34,12 +34,7 @@ public final class ClusterFields {
   public static final Layout<NodeAddress> ADDRESS =
       f -> new NodeAddress(f.text(NodeAddress::host), f.u16(NodeAddress::port));
 
-  public static final Layout<PeerId> PEER =
-      f ->
-          new PeerId(
-              f.text(PeerId::host),
-              f.u16(PeerId::port),
-              f.count(PeerId::index, 0, Integer.MAX_VALUE));
+  public static final Layout<PeerId> PEER = PeerId.LAYOUT;
 
   public static final Layout<MemberState> STANDING = f -> MemberState.of(f.u8(MemberState::tag));
 

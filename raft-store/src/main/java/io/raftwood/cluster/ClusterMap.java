@@ -13,19 +13,31 @@ import java.util.Optional;
  * @param groups the meta group first, then the data groups in slot order, then the cache groups,
  *     which own no slots of records
  * @param cache memories and epochs of the cache
+ * @param sharding the slot rule and the splits
  */
 public record ClusterMap(
     String clusterId,
     long epoch,
     List<NodeRecord> nodes,
     List<GroupRecord> groups,
-    CacheRoster cache) {
+    CacheRoster cache,
+    Sharding sharding) {
   /** The meta group's name. */
   public static final String META_GROUP = "meta";
 
   public ClusterMap {
     nodes = List.copyOf(nodes);
     groups = List.copyOf(groups);
+  }
+
+  /** A map whose data groups are as they were formed. */
+  public ClusterMap(
+      String clusterId,
+      long epoch,
+      List<NodeRecord> nodes,
+      List<GroupRecord> groups,
+      CacheRoster cache) {
+    this(clusterId, epoch, nodes, groups, cache, Sharding.INITIAL);
   }
 
   /** A map without cache. */
@@ -53,6 +65,14 @@ public record ClusterMap(
                         new PeerId(record.raft().host(), record.raft().port(), member.index())));
   }
 
+  /** The peers that should vote in {@code group}, in preference order. */
+  public List<PeerId> votersOf(String group) {
+    return group(group).stream()
+        .flatMap(record -> record.voters().stream())
+        .flatMap(node -> peerOf(group, node).stream())
+        .toList();
+  }
+
   /** All groups but cache groups that have not begun their first epoch. */
   public List<GroupRecord> begunGroups() {
     return groups.stream()
@@ -68,5 +88,22 @@ public record ClusterMap(
   /** The group called {@code name}. */
   public Optional<GroupRecord> group(String name) {
     return groups.stream().filter(group -> group.name().equals(name)).findFirst();
+  }
+
+  /** The groups that own slots, in their order. */
+  public List<GroupRecord> dataGroups() {
+    return groups.stream().filter(group -> group.endSlot() > group.firstSlot()).toList();
+  }
+
+  /** This map with another sharding, at the same epoch. */
+  public ClusterMap with(Sharding changed) {
+    return new ClusterMap(clusterId, epoch, nodes, groups, cache, changed);
+  }
+
+  /** This map with its pending split done at {@code revision}, at the same epoch. */
+  public ClusterMap afterSplit(long revision) {
+    List<GroupRecord> divided =
+        groups.stream().flatMap(sharding.pending().orElseThrow()::divide).toList();
+    return new ClusterMap(clusterId, epoch, nodes, divided, cache, sharding.afterSplit(revision));
   }
 }

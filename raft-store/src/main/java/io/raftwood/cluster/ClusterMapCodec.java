@@ -19,8 +19,9 @@ import java.util.Optional;
  * The cluster map as bytes: format byte, cluster id, epoch, nodes, groups, cache ({@code
  * docs/formats.md}). Equal maps have equal bytes.
  *
- * <p>The second format adds from when on each node's certificates count. A map that does not need
- * it has the first one, which builds of the first feature levels read, too.
+ * <p>The second format adds from when on each node's certificates count, and the third the
+ * sharding. A map that needs neither has the first one, which builds of the first feature levels
+ * read, too.
  */
 public final class ClusterMapCodec {
   private static final Layout<NodeRecord> NODE =
@@ -76,6 +77,11 @@ public final class ClusterMapCodec {
   /** The tag is the number of the format. */
   private static final Layout<ClusterMap> LAYOUT =
       Variants.of(ClusterMap.class)
+          .add(
+              3,
+              ClusterMap.class,
+              map -> !map.sharding().equals(Sharding.INITIAL),
+              f -> withCertificates(f).with(f.field(ClusterMap::sharding, Sharding.LAYOUT)))
           .add(
               2,
               ClusterMap.class,

@@ -1,5 +1,6 @@
 package io.raftwood.cluster;
 
+import io.raftwood.raft.SlotRange;
 import java.util.List;
 
 /**
@@ -16,6 +17,10 @@ public record GroupRecord(
   public GroupRecord {
     voters = List.copyOf(voters);
     learners = List.copyOf(learners);
+  }
+
+  public SlotRange slots() {
+    return new SlotRange(firstSlot, endSlot);
   }
 
   /** Whether the group owns {@code slot}. */

@@ -2,8 +2,11 @@ package io.raftwood.kv;
 
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
+import io.raftwood.raft.SlotRange;
+import io.raftwood.raft.failure.SlotsMovedException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 /**
  * The groups that hold records, for queries that concern more than one record's slot. Thread-safe;
@@ -27,6 +30,26 @@ public interface KvGroups {
 
   /** All groups by ascending slots, without gap; empty while the cluster map is not known. */
   List<Group> groups();
+
+  /** The cluster's slot epoch, which grows whenever the slots of {@link #groups} change. */
+  default int slotEpoch() {
+    return 0;
+  }
+
+  /**
+   * Runs a request that relies on {@link #groups}, and runs it anew if one of them has split
+   * meanwhile. {@code plan} must send everything with the options that it is given.
+   */
+  default <T> CompletableFuture<T> replanning(
+      RequestOptions options, Function<RequestOptions, CompletableFuture<T>> plan) {
+    int epoch = slotEpoch();
+    return plan.apply(options.plannedAt(epoch))
+        .exceptionallyCompose(
+            failure ->
+                SlotsMovedException.isCauseOf(failure) && slotEpoch() > epoch
+                    ? replanning(options.alone(), plan)
+                    : CompletableFuture.failedFuture(failure));
+  }
 
   /** The names of the nodes in the order of hustdb's {@code peer} numbers. */
   List<String> nodes();

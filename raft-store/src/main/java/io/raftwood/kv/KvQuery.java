@@ -2,6 +2,7 @@ package io.raftwood.kv;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.raft.Slot;
+import io.raftwood.raft.SlotRange;
 import java.util.Optional;
 
 /**

@@ -28,6 +28,7 @@ import io.raftwood.kv.KvQuery.RangeByRank;
 import io.raftwood.kv.KvQuery.RangeByScore;
 import io.raftwood.kv.KvQuery.Scan;
 import io.raftwood.raft.FeatureLevel;
+import io.raftwood.raft.SlotRange;
 import java.util.Optional;
 
 /** Queries of family {@link KvCommand#FAMILY}, byte by byte in {@code docs/formats.md}. */

@@ -2,6 +2,8 @@ package io.raftwood.kv;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.raft.Slot;
+import io.raftwood.raft.SlotRule;
+import java.util.Optional;
 
 /**
  * Names one record.
@@ -35,5 +37,11 @@ public record RecordId(RecordKind kind, Bytes table, Bytes name) {
   /** The slot: of the table for sorted sets, which thus lie in one group; else of the name. */
   public int slot() {
     return Slot.of(kind == RecordKind.SORTED_SET_MEMBER ? table : name);
+  }
+
+  /** The slot that decides its group under {@code rule}; {@link #slot()} orders its rows. */
+  public int placement(SlotRule rule) {
+    Optional<Bytes> tag = rule.tagOf(kind.inTable() ? table : name);
+    return tag.isPresent() ? Slot.of(tag.get()) : slot();
   }
 }

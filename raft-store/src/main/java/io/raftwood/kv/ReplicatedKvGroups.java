@@ -21,6 +21,11 @@ public final class ReplicatedKvGroups implements KvGroups {
     /** As {@link KvGroups#groups}. */
     List<Group> groups();
 
+    /** As {@link KvGroups#slotEpoch}. */
+    default int slotEpoch() {
+      return 0;
+    }
+
     /** As {@link KvGroups#nodes}. */
     List<String> nodes();
 
@@ -35,6 +40,11 @@ public final class ReplicatedKvGroups implements KvGroups {
   @Override
   public List<Group> groups() {
     return client.groups();
+  }
+
+  @Override
+  public int slotEpoch() {
+    return client.slotEpoch();
   }
 
   @Override

@@ -28,7 +28,10 @@ public interface Bundle {
   CompletableFuture<Replicated<Bytes>> add(
       Supplier<Optional<String>> owner, Query query, RequestOptions options);
 
-  /** Why the commands cannot all share one place in the log; empty if they can. */
+  /**
+   * Why the commands cannot all share one place in the log; empty if they can. Once this was asked,
+   * they fail with {@code SlotsMovedException} rather than go to two groups.
+   */
   Optional<String> split();
 
   /** Sends everything; nothing is added afterwards. */

@@ -11,8 +11,9 @@ import java.util.Optional;
  *     within ten minutes of replicated time is not applied again but answered with the first one's
  *     result
  * @param payload the command, encoded by its family's codec
+ * @param slotEpoch the group's {@link Ownership#epoch} by which it was routed
  */
-public record Command(int family, Optional<Bytes> idempotencyKey, Bytes payload) {
+public record Command(int family, Optional<Bytes> idempotencyKey, Bytes payload, int slotEpoch) {
   /** Longest idempotency key, in bytes. */
   public static final int IDEMPOTENCY_KEY_BYTES_MAX = 128;
 
@@ -27,6 +28,16 @@ public record Command(int family, Optional<Bytes> idempotencyKey, Bytes payload)
                 "an idempotency key has 1.." + IDEMPOTENCY_KEY_BYTES_MAX + " bytes");
           }
         });
+  }
+
+  /** A command that has not been routed yet. */
+  public Command(int family, Optional<Bytes> idempotencyKey, Bytes payload) {
+    this(family, idempotencyKey, payload, 0);
+  }
+
+  /** This command for a group of the slot epoch {@code epoch}. */
+  public Command routedBy(int epoch) {
+    return epoch == slotEpoch ? this : new Command(family, idempotencyKey, payload, epoch);
   }
 
   /** A command without idempotency key. */

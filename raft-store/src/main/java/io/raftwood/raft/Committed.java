@@ -17,4 +17,7 @@ public record Committed(Bytes result, long index) {
 
   /** The result of a copy of a command with a {@link RetryKey} whose own result is not kept. */
   public static final Bytes FORGOTTEN = Bytes.of(0xff, 1);
+
+  /** The result of a command that was routed by another slot epoch, and so not applied. */
+  public static final Bytes MOVED = Bytes.of(0xff, 2);
 }

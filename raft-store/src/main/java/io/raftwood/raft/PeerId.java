@@ -1,5 +1,7 @@
 package io.raftwood.raft;
 
+import io.raftwood.bytes.Layout;
+
 /**
  * A replica's identity within its group: the node's Raft address and the index of the node's
  * incarnation. A node that lost its disk comes back with the next index, so that it can never vote
@@ -10,6 +12,13 @@ package io.raftwood.raft;
  * @param index the incarnation's number in the cluster map, from 0
  */
 public record PeerId(String host, int port, int index) {
+  public static final Layout<PeerId> LAYOUT =
+      f ->
+          new PeerId(
+              f.text(PeerId::host),
+              f.u16(PeerId::port),
+              f.count(PeerId::index, 0, Integer.MAX_VALUE));
+
   public PeerId {
     if (host.isEmpty() || port < 1 || port > 65535 || index < 0) {
       throw new IllegalArgumentException("not a peer: " + host + ":" + port + ":" + index);

@@ -35,6 +35,11 @@ public interface RaftGroup {
     return FeatureLevel.FIRST;
   }
 
+  /** The slots that the group serves, as far as it is applied here. */
+  default Ownership ownership() {
+    return Ownership.INITIAL;
+  }
+
   /**
    * Proposes a command. The future completes, on the apply thread, once the command is committed
    * and applied here; do nothing slow in it.

@@ -2,6 +2,7 @@ package io.raftwood.raft;
 
 import io.raftwood.bytes.Bytes;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.Executor;
 
 /**
@@ -15,6 +16,9 @@ import java.util.concurrent.Executor;
  * @param executor where the future completes and deferred reads run; must not block, nor run tasks
  *     on the thread that brings them, which other nodes' messages need
  * @param bundle what the request travels with; it does not leave before {@link Bundle#send}
+ * @param plannedAt the cluster's slot epoch, if the request relies on the groups of that time. It
+ *     fails with {@code SlotsMovedException} if its group has split since; any other request
+ *     follows its slot
  */
 public record RequestOptions(
     ReadConsistency consistency,
@@ -22,7 +26,26 @@ public record RequestOptions(
     Deadline deadline,
     Optional<Bytes> idempotencyKey,
     Executor executor,
-    Optional<Bundle> bundle) {
+    Optional<Bundle> bundle,
+    OptionalInt plannedAt) {
+  /** Options of a request that follows its slot. */
+  public RequestOptions(
+      ReadConsistency consistency,
+      boolean staleFallback,
+      Deadline deadline,
+      Optional<Bytes> idempotencyKey,
+      Executor executor,
+      Optional<Bundle> bundle) {
+    this(
+        consistency,
+        staleFallback,
+        deadline,
+        idempotencyKey,
+        executor,
+        bundle,
+        OptionalInt.empty());
+  }
+
   /** Options of a request that travels alone. */
   public RequestOptions(
       ReadConsistency consistency,
@@ -35,6 +58,25 @@ public record RequestOptions(
 
   /** These options for a request that travels alone. */
   public RequestOptions alone() {
-    return new RequestOptions(consistency, staleFallback, deadline, idempotencyKey, executor);
+    return new RequestOptions(
+        consistency,
+        staleFallback,
+        deadline,
+        idempotencyKey,
+        executor,
+        Optional.empty(),
+        plannedAt);
+  }
+
+  /** These options for a request that relies on the groups of {@code slotEpoch}. */
+  public RequestOptions plannedAt(int slotEpoch) {
+    return new RequestOptions(
+        consistency,
+        staleFallback,
+        deadline,
+        idempotencyKey,
+        executor,
+        bundle,
+        OptionalInt.of(slotEpoch));
   }
 }

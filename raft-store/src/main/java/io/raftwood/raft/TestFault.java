@@ -45,6 +45,12 @@ public enum TestFault {
   DROP_MESSAGE,
   /** Now and then an entry that a consumer group delivers does not become pending. */
   DROP_PENDING,
+  /** A group serves requests whatever slot epoch they were routed by. */
+  NO_SLOT_EPOCH,
+  /** The seed of a new group is taken some entries after the split. */
+  LATE_SEED,
+  /** Watchers are told of the records that a group trims after a split. */
+  TRIM_REPORTS,
   /**
    * A command that holds the text {@code planted-exception} throws once it has made its changes.
    */

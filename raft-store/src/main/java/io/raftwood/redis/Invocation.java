@@ -2,7 +2,7 @@ package io.raftwood.redis;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.KvLimits;
-import io.raftwood.kv.SlotRange;
+import io.raftwood.raft.SlotRange;
 import java.util.List;
 
 /**

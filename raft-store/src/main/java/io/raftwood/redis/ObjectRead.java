@@ -2,7 +2,7 @@ package io.raftwood.redis;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.ObjectType;
-import io.raftwood.kv.SlotRange;
+import io.raftwood.raft.SlotRange;
 import java.util.List;
 import java.util.Optional;
 

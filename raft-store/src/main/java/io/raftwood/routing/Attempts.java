@@ -12,6 +12,7 @@ import io.raftwood.raft.failure.GroupUnavailableException;
 import io.raftwood.raft.failure.NotLeaderException;
 import io.raftwood.raft.failure.OutcomeUnknownException;
 import io.raftwood.raft.failure.ReplicationException;
+import io.raftwood.raft.failure.SlotsMovedException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -36,6 +37,8 @@ abstract class Attempts {
   private long pauseMillis = FIRST_PAUSE_MILLIS;
   private Optional<String> hint = Optional.empty();
   private volatile Thread executing;
+  private String routedTo = "";
+  private int routedBy;
 
   Attempts(RequestRouter router, Supplier<Optional<String>> owner, RequestOptions options) {
     this.router = router;
@@ -91,13 +94,37 @@ abstract class Attempts {
   private void attempt() {
     try {
       ask();
+    } catch (SlotsMovedException e) {
+      result.completeExceptionally(verdict(e));
     } catch (RuntimeException e) {
       result.completeExceptionally(unanswered(e.toString()));
     }
   }
 
+  /** The slot epoch of the group that the present attempt asks. */
+  final int slotEpoch() {
+    return routedBy;
+  }
+
+  /**
+   * Finds the group and its slot epoch, both by the same map.
+   *
+   * @throws SlotsMovedException if the request cannot follow a split
+   */
+  private Optional<String> route() {
+    while (true) {
+      int known = router.locator().slotEpoch();
+      Optional<String> group = owner.get();
+      routedTo = group.orElse("");
+      routedBy = router.slotEpochOf(routedTo, options);
+      if (routedBy <= known) {
+        return group;
+      }
+    }
+  }
+
   private void ask() {
-    Optional<String> group = owner.get();
+    Optional<String> group = route();
     if (group.isEmpty()) {
       retry(new GroupUnavailableException("this node does not know the cluster map yet"));
       return;
@@ -268,6 +295,9 @@ abstract class Attempts {
   }
 
   private void retryOrFail(ReplicationException failure) {
+    if (failure instanceof SlotsMovedException) {
+      router.locator().moved(routedTo, routedBy);
+    }
     if (retries(failure)) {
       retry(failure);
     } else {
@@ -312,6 +342,8 @@ abstract class Attempts {
                 (answer, failure) -> {
                   if (failure == null) {
                     result.complete(answer);
+                  } else if (SlotsMovedException.isCauseOf(failure)) {
+                    retryOrFail(ForwardService.known(failure));
                   } else {
                     result.completeExceptionally(ForwardService.known(failure));
                   }

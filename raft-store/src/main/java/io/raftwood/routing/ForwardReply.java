@@ -12,6 +12,7 @@ import io.raftwood.raft.failure.NotLeaderException;
 import io.raftwood.raft.failure.OutcomeUnknownException;
 import io.raftwood.raft.failure.OverloadedException;
 import io.raftwood.raft.failure.ReplicationException;
+import io.raftwood.raft.failure.SlotsMovedException;
 import java.util.Optional;
 
 /**
@@ -28,6 +29,8 @@ final class ForwardReply {
 
   /** Only who sends what needs a later feature level gets this answer. */
   private static final int LEVEL_TOO_LOW = 6;
+
+  private static final int MOVED = 7;
 
   /** What stands before a result. Exact, so that a long one is not copied twice. */
   private static final int HEAD_BYTES = 3 + Long.BYTES;
@@ -66,6 +69,9 @@ final class ForwardReply {
     if (failure instanceof LevelTooLowException) {
       return text(LEVEL_TOO_LOW, failure.getMessage());
     }
+    if (failure instanceof SlotsMovedException) {
+      return text(MOVED, "");
+    }
     return text(failure.certainlyNotApplied() ? UNAVAILABLE : UNKNOWN, failure.getMessage());
   }
 
@@ -83,7 +89,7 @@ final class ForwardReply {
     ByteReader reader = new ByteReader(bytes);
     int format = reader.u8();
     int status = reader.u8();
-    if (format != FORMAT || status > LEVEL_TOO_LOW) {
+    if (format != FORMAT || status > MOVED) {
       throw new MalformedBytesException("forward reply of format " + format + ", status " + status);
     }
     if (status == OK) {
@@ -104,6 +110,8 @@ final class ForwardReply {
         return new DiskFullException(text);
       case LEVEL_TOO_LOW:
         return new LevelTooLowException(text);
+      case MOVED:
+        return new SlotsMovedException(group);
       case UNAVAILABLE:
         return new GroupUnavailableException(text);
       default:

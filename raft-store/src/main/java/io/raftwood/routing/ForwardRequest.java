@@ -14,6 +14,10 @@ import java.util.Optional;
  */
 sealed interface ForwardRequest {
   int FORMAT = 1;
+
+  /** The format that has a slot epoch above 0 behind the time. */
+  int FORMAT_WITH_EPOCH = 2;
+
   int WRITE = 1;
   int READ = 2;
 
@@ -21,15 +25,22 @@ sealed interface ForwardRequest {
 
   long timeLeftMillis();
 
+  int slotEpoch();
+
   Bytes encode();
 
   /** Proposes a command. */
   record Write(String group, long timeLeftMillis, Command command) implements ForwardRequest {
     @Override
+    public int slotEpoch() {
+      return command.slotEpoch();
+    }
+
+    @Override
     public Bytes encode() {
       Bytes key = command.idempotencyKey().orElse(Bytes.EMPTY);
       int bytes = 1 + ByteWriter.sizedLength(key) + command.payload().length();
-      return head(WRITE, group, timeLeftMillis, bytes)
+      return head(WRITE, this, bytes)
           .u8(command.family())
           .sized(key)
           .raw(command.payload())
@@ -41,8 +52,13 @@ sealed interface ForwardRequest {
   record Read(String group, long timeLeftMillis, ReadConsistency consistency, Query query)
       implements ForwardRequest {
     @Override
+    public int slotEpoch() {
+      return query.slotEpoch();
+    }
+
+    @Override
     public Bytes encode() {
-      return head(READ, group, timeLeftMillis, 2 + query.payload().length())
+      return head(READ, this, 2 + query.payload().length())
           .u8(consistency.ordinal())
           .u8(query.family())
           .raw(query.payload())
@@ -51,14 +67,18 @@ sealed interface ForwardRequest {
   }
 
   /** Exactly as long as the message becomes: a large one is not to be copied for its length. */
-  private static ByteWriter head(int operation, String group, long millis, int bytesBehind) {
-    int timeLeft = (int) Math.min(Integer.MAX_VALUE, Math.max(0, millis));
-    Bytes name = Bytes.utf8(group);
-    return new ByteWriter(2 + ByteWriter.sizedLength(name) + 4 + bytesBehind)
-        .u8(FORMAT)
-        .u8(operation)
-        .sized(name)
-        .u32(timeLeft);
+  private static ByteWriter head(int operation, ForwardRequest request, int bytesBehind) {
+    int timeLeft = (int) Math.min(Integer.MAX_VALUE, Math.max(0, request.timeLeftMillis()));
+    Bytes name = Bytes.utf8(request.group());
+    int epoch = request.slotEpoch();
+    int epochBytes = epoch == 0 ? 0 : ByteWriter.varintLength(epoch);
+    ByteWriter head =
+        new ByteWriter(2 + ByteWriter.sizedLength(name) + 4 + epochBytes + bytesBehind)
+            .u8(epoch == 0 ? FORMAT : FORMAT_WITH_EPOCH)
+            .u8(operation)
+            .sized(name)
+            .u32(timeLeft);
+    return epoch == 0 ? head : head.varint(epoch);
   }
 
   /**
@@ -70,15 +90,18 @@ sealed interface ForwardRequest {
     ByteReader reader = new ByteReader(bytes);
     int format = reader.u8();
     int operation = reader.u8();
-    if (format != FORMAT || (operation != WRITE && operation != READ)) {
+    if ((format != FORMAT && format != FORMAT_WITH_EPOCH)
+        || (operation != WRITE && operation != READ)) {
       throw new MalformedBytesException(
           "forward request of format " + format + ", operation " + operation);
     }
     String group = reader.text();
     long timeLeft = reader.u32() & 0xffffffffL;
+    int epoch = format == FORMAT ? 0 : reader.count(Integer.MAX_VALUE);
     return operation == WRITE
-        ? new Write(group, timeLeft, readCommand(reader))
-        : new Read(group, timeLeft, readConsistency(reader), new Query(reader.u8(), reader.rest()));
+        ? new Write(group, timeLeft, readCommand(reader).routedBy(epoch))
+        : new Read(
+            group, timeLeft, readConsistency(reader), new Query(reader.u8(), reader.rest(), epoch));
   }
 
   private static Command readCommand(ByteReader reader) {

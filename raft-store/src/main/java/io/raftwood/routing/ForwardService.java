@@ -31,8 +31,6 @@ public final class ForwardService implements PeerService {
    */
   private static final int READ_AT_ONCE = Runtime.getRuntime().maxMemory() < 768L << 20 ? 2 : 4;
 
-  private static final Bytes WRITE = Bytes.of(ForwardRequest.FORMAT, ForwardRequest.WRITE);
-
   private static final Bytes NO_ROOM =
       ForwardReply.encode(new OverloadedException("too many large responses are in flight"));
 
@@ -60,7 +58,7 @@ public final class ForwardService implements PeerService {
   /** A command is only put into a queue. */
   @Override
   public boolean isQuick(Bytes head) {
-    return head.startsWith(WRITE);
+    return head.length() > 1 && head.at(1) == ForwardRequest.WRITE;
   }
 
   @Override

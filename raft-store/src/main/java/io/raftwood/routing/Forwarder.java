@@ -75,7 +75,11 @@ final class Forwarder {
    *     would alone
    */
   private record Destination(
-      NodeAddress address, String group, Optional<ReadConsistency> consistency, int patience) {}
+      NodeAddress address,
+      String group,
+      int slotEpoch,
+      Optional<ReadConsistency> consistency,
+      int patience) {}
 
   /** A request that waits for its answer. */
   private record Asked(
@@ -102,7 +106,8 @@ final class Forwarder {
     Asked asked = new Asked(request, Deadline.after(timeout), new CompletableFuture<>());
     lanes
         .computeIfAbsent(
-            new Destination(address, request.group(), consistency, patience), Lane::new)
+            new Destination(address, request.group(), request.slotEpoch(), consistency, patience),
+            Lane::new)
         .add(asked);
     return asked.answer();
   }
@@ -276,13 +281,17 @@ final class Forwarder {
           read.group(),
           millisLeft,
           read.consistency(),
-          queries.size() == 1 ? queries.get(0) : BundleCodec.ofQueries(queries));
+          queries.size() == 1
+              ? queries.get(0)
+              : BundleCodec.ofQueries(queries).routedBy(first.slotEpoch()));
     }
     List<Command> commands = new ArrayList<>(together.size());
     together.forEach(asked -> commands.add(((ForwardRequest.Write) asked.request()).command()));
     return new ForwardRequest.Write(
         first.group(),
         millisLeft,
-        commands.size() == 1 ? commands.get(0) : BundleCodec.ofCommands(commands));
+        commands.size() == 1
+            ? commands.get(0)
+            : BundleCodec.ofCommands(commands).routedBy(first.slotEpoch()));
   }
 }

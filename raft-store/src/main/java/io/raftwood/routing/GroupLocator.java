@@ -9,6 +9,19 @@ public interface GroupLocator {
   /** The name of the group that owns {@code slot}; absent before the cluster map is known. */
   Optional<String> groupOf(int slot);
 
+  /** The cluster's slot epoch: the highest of any group. */
+  default int slotEpoch() {
+    return 0;
+  }
+
+  /** The slot epoch since which {@code group} has its slots. */
+  default int slotEpochOf(String group) {
+    return 0;
+  }
+
+  /** Takes note that {@code group} has left {@code slotEpoch} behind. */
+  default void moved(String group, int slotEpoch) {}
+
   /** The node that leads {@code group}, as far as other nodes have said. */
   Optional<String> leaderOf(String group);
 

@@ -13,6 +13,7 @@ import io.raftwood.raft.failure.GroupUnavailableException;
 import io.raftwood.raft.failure.NotLeaderException;
 import io.raftwood.raft.failure.OverloadedException;
 import io.raftwood.raft.failure.ReplicationException;
+import io.raftwood.raft.failure.SlotsMovedException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -45,7 +46,7 @@ final class ReadAttempts extends Attempts {
   @Override
   CompletableFuture<Replicated<Bytes>> askHere(RaftGroup replica) {
     return replica
-        .query(query, consistency, deadline(), this::execute)
+        .query(query.routedBy(slotEpoch()), consistency, deadline(), this::execute)
         .thenApply(
             answer -> {
               if (isOutdated(answer.consistency())) {
@@ -62,7 +63,8 @@ final class ReadAttempts extends Attempts {
 
   @Override
   ForwardRequest forwardRequest(String group) {
-    return new ForwardRequest.Read(group, deadline().remainingMillis(), consistency, query);
+    return new ForwardRequest.Read(
+        group, deadline().remainingMillis(), consistency, query.routedBy(slotEpoch()));
   }
 
   /** A leader that is asked and does not answer must not use up the time for the last resort. */
@@ -127,7 +129,12 @@ final class ReadAttempts extends Attempts {
     for (int i = 0; i < hosts.size(); i++) {
       NodeAddress host = hosts.get(i);
       int left = hosts.size() - i;
-      answer = answer.exceptionallyCompose(failed -> send(group, host, share(left)));
+      answer =
+          answer.exceptionallyCompose(
+              failed ->
+                  SlotsMovedException.isCauseOf(failed)
+                      ? CompletableFuture.failedFuture(failed)
+                      : send(group, host, share(left)));
     }
     return Optional.of(answer);
   }

@@ -11,6 +11,7 @@ import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.failure.GroupUnavailableException;
 import io.raftwood.raft.failure.OverloadedException;
 import io.raftwood.raft.failure.ReplicationException;
+import io.raftwood.raft.failure.SlotsMovedException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -33,6 +34,12 @@ record ReplicaRead(
                         && first.consistency() == ReadConsistency.LOCAL
                     ? router.read(group, query, options).thenCompose(leaders -> ask())
                     : CompletableFuture.completedFuture(first))
+        .whenComplete(
+            (answer, failure) -> {
+              if (failure != null && SlotsMovedException.isCauseOf(failure)) {
+                router.locator().moved(group, query.slotEpoch());
+              }
+            })
         .thenApply(answer -> new Replicated<>(answer.result(), answer.appliedIndex(), false));
   }
 
@@ -85,8 +92,8 @@ record ReplicaRead(
     }
     Throwable cause = Forwarder.cause(failure);
     // A replica that does not run, a node that stops, a reply that is none: all one to the asker.
-    throw cause instanceof OverloadedException
-        ? (OverloadedException) cause
+    throw cause instanceof OverloadedException || cause instanceof SlotsMovedException
+        ? (ReplicationException) cause
         : unavailable(String.valueOf(cause.getMessage()));
   }
 

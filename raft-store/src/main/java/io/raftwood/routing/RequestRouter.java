@@ -9,6 +9,7 @@ import io.raftwood.raft.Query;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.failure.ReplicationException;
+import io.raftwood.raft.failure.SlotsMovedException;
 import io.raftwood.raft.transaction.Transaction;
 import io.raftwood.raft.transaction.TransactionCodec;
 import io.raftwood.raft.transaction.TransactionResult;
@@ -81,7 +82,10 @@ public final class RequestRouter implements GroupClient, Transactions {
     return attempt(() -> Optional.of(group), command, options);
   }
 
-  /** Carries out a command in the group that {@code owner} names at each attempt. */
+  /**
+   * Carries out a command in the group that {@code owner} names at each attempt. The owner throws
+   * {@link SlotsMovedException} if no single group has all that the command touches.
+   */
   public CompletableFuture<Replicated<Bytes>> write(
       Supplier<Optional<String>> owner, Command command, RequestOptions options) {
     return options.bundle().isPresent()
@@ -151,14 +155,34 @@ public final class RequestRouter implements GroupClient, Transactions {
   public CompletableFuture<Replicated<Bytes>> readReplica(
       String node, String group, Query query, RequestOptions options) {
     Optional<ReplicationException> refusal = rules.refusal(query);
-    return refusal.isPresent()
-        ? CompletableFuture.failedFuture(refusal.get())
-        : new ReplicaRead(this, node, group, query, options).run();
+    if (refusal.isPresent()) {
+      return CompletableFuture.failedFuture(refusal.get());
+    }
+    try {
+      return new ReplicaRead(
+              this, node, group, query.routedBy(slotEpochOf(group, options)), options)
+          .run();
+    } catch (SlotsMovedException e) {
+      return CompletableFuture.failedFuture(e);
+    }
   }
 
   /** A bundle that leaves by this router; for one thread. */
   public Bundle bundle() {
     return new RoutedBundle(this);
+  }
+
+  /**
+   * The slot epoch to send to {@code group}.
+   *
+   * @throws SlotsMovedException if the request was planned before it
+   */
+  int slotEpochOf(String group, RequestOptions options) {
+    int epoch = locator.slotEpochOf(group);
+    if (epoch > options.plannedAt().orElse(epoch)) {
+      throw new SlotsMovedException(group);
+    }
+    return epoch;
   }
 
   GroupLocator locator() {

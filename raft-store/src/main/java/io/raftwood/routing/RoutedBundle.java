@@ -12,6 +12,7 @@ import io.raftwood.raft.entry.BundleCodec;
 import io.raftwood.raft.failure.OutcomeUnknownException;
 import io.raftwood.raft.failure.OverloadedException;
 import io.raftwood.raft.failure.ReplicationException;
+import io.raftwood.raft.failure.SlotsMovedException;
 import io.raftwood.raft.queue.ProposalQueue;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -24,10 +25,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
 
 /**
  * Gathers by group. A group's commands leave as few commands of {@link BundleCodec}, one after
- * another, so that none overtakes an earlier one; its queries leave at once.
+ * another, so that none overtakes an earlier one; its queries leave at once. After a split, what
+ * was not applied is gathered anew in its old order.
  */
 final class RoutedBundle implements Bundle {
   /** A bundle fills one log entry at most, unless its first command alone does. */
@@ -39,6 +42,10 @@ final class RoutedBundle implements Bundle {
   private final RequestRouter router;
   private final Map<String, List<Asked<Command>>> commands = new LinkedHashMap<>();
   private final Map<Reading, List<Asked<Query>>> queries = new LinkedHashMap<>();
+
+  private final List<Asked<Command>> inOrder = new ArrayList<>();
+  private final int slotEpoch;
+  private boolean atomic;
 
   /** What queries of one message have in common. */
   private record Reading(String group, ReadConsistency consistency, boolean staleFallback) {}
@@ -53,13 +60,14 @@ final class RoutedBundle implements Bundle {
   /** Leaves by {@code router}. */
   RoutedBundle(RequestRouter router) {
     this.router = router;
+    this.slotEpoch = router.locator().slotEpoch();
   }
 
   @Override
   public CompletableFuture<Replicated<Bytes>> add(
       Supplier<Optional<String>> owner, Command command, RequestOptions options) {
     Asked<Command> asked = new Asked<>(owner, command, options.alone(), new CompletableFuture<>());
-    commands.computeIfAbsent(owner.get().orElse(UNKNOWN), group -> new ArrayList<>()).add(asked);
+    gatherCommand(asked);
     return asked.answer();
   }
 
@@ -67,14 +75,43 @@ final class RoutedBundle implements Bundle {
   public CompletableFuture<Replicated<Bytes>> add(
       Supplier<Optional<String>> owner, Query query, RequestOptions options) {
     Asked<Query> asked = new Asked<>(owner, query, options.alone(), new CompletableFuture<>());
-    Reading reading =
-        new Reading(owner.get().orElse(UNKNOWN), options.consistency(), options.staleFallback());
-    queries.computeIfAbsent(reading, key -> new ArrayList<>()).add(asked);
+    gatherQuery(asked);
     return asked.answer();
+  }
+
+  private void gatherCommand(Asked<Command> asked) {
+    groupOf(asked)
+        .ifPresent(
+            group -> {
+              commands.computeIfAbsent(group, key -> new ArrayList<>()).add(asked);
+              inOrder.add(asked);
+            });
+  }
+
+  private void gatherQuery(Asked<Query> asked) {
+    groupOf(asked)
+        .map(
+            group ->
+                new Reading(group, asked.options().consistency(), asked.options().staleFallback()))
+        .ifPresent(
+            reading -> queries.computeIfAbsent(reading, key -> new ArrayList<>()).add(asked));
+  }
+
+  /** Empty for a request that cannot follow a split; it has failed then. */
+  private Optional<String> groupOf(Asked<?> asked) {
+    try {
+      String group = asked.owner().get().orElse(UNKNOWN);
+      router.slotEpochOf(group, asked.options());
+      return Optional.of(group);
+    } catch (SlotsMovedException e) {
+      asked.answer().completeExceptionally(e);
+      return Optional.empty();
+    }
   }
 
   @Override
   public Optional<String> split() {
+    atomic = true;
     if (commands.containsKey(UNKNOWN)) {
       return Optional.of("the groups are not known yet");
     }
@@ -94,16 +131,41 @@ final class RoutedBundle implements Bundle {
 
   @Override
   public void send() {
-    commands.forEach(
-        (group, all) ->
-            sendNext(parts(all, most(group, BundleCodec.COMMANDS_MAX), RoutedBundle::bytes)));
-    queries.forEach(
-        (reading, all) ->
-            parts(all, most(reading.group(), BundleCodec.QUERIES_MAX), asked -> 0)
-                .forEach(this::ask));
+    if (router.locator().slotEpoch() != slotEpoch) {
+      // Two commands on one key may have been gathered for different groups.
+      resend(inOrder, queries.values().stream().flatMap(List::stream).toList());
+    } else {
+      commands.forEach(
+          (group, all) ->
+              sendNext(parts(all, most(group, BundleCodec.COMMANDS_MAX), RoutedBundle::bytes)));
+      queries.forEach(
+          (reading, all) ->
+              parts(all, most(reading.group(), BundleCodec.QUERIES_MAX), asked -> 0)
+                  .forEach(this::ask));
+    }
     // Who keeps the bundle must not keep long answers that have been dropped.
     commands.clear();
+    inOrder.clear();
     queries.clear();
+  }
+
+  private void resend(List<Asked<Command>> writes, List<Asked<Query>> reads) {
+    RoutedBundle again = new RoutedBundle(router);
+    writes.forEach(again::gatherCommand);
+    reads.forEach(again::gatherQuery);
+    if (atomic && again.split().isPresent()) {
+      SlotsMovedException apart = new SlotsMovedException("the batch's group");
+      fail(writes, apart);
+      fail(reads, apart);
+    } else {
+      again.send();
+    }
+  }
+
+  private boolean hasMoved(Throwable failure) {
+    return failure != null
+        && SlotsMovedException.isCauseOf(failure)
+        && router.locator().slotEpoch() != slotEpoch;
   }
 
   /** What belongs to no group yet may belong to several. */
@@ -140,9 +202,18 @@ final class RoutedBundle implements Bundle {
     }
     Asked<Command> first = part.get(0);
     router
-        .write(first.owner(), together(part, BundleCodec::ofCommands), first.options())
+        .write(
+            first.owner(),
+            together(part, BundleCodec::ofCommands),
+            first.options().plannedAt(slotEpoch))
         .whenComplete(
             (done, failure) -> {
+              if (hasMoved(failure)) {
+                resend(
+                    Stream.concat(Stream.of(part), parts.stream()).flatMap(List::stream).toList(),
+                    List.of());
+                return;
+              }
               // The next part is under way before the answers go out.
               sendNext(parts);
               settle(part, done, failure);
@@ -152,8 +223,18 @@ final class RoutedBundle implements Bundle {
   private void ask(List<Asked<Query>> part) {
     Asked<Query> first = part.get(0);
     router
-        .read(first.owner(), together(part, BundleCodec::ofQueries), first.options())
-        .whenComplete((done, failure) -> settle(part, done, failure));
+        .read(
+            first.owner(),
+            together(part, BundleCodec::ofQueries),
+            first.options().plannedAt(slotEpoch))
+        .whenComplete(
+            (done, failure) -> {
+              if (hasMoved(failure)) {
+                resend(List.of(), part);
+              } else {
+                settle(part, done, failure);
+              }
+            });
   }
 
   private static <T> T together(List<Asked<T>> part, Function<List<T>, T> bundle) {

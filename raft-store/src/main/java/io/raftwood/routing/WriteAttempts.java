@@ -53,7 +53,7 @@ final class WriteAttempts extends Attempts {
   @Override
   CompletableFuture<Replicated<Bytes>> askHere(RaftGroup replica) {
     return replica
-        .propose(command, deadline())
+        .propose(command.routedBy(slotEpoch()), deadline())
         .thenApply(done -> new Replicated<>(done.result(), done.index(), false));
   }
 
@@ -62,7 +62,7 @@ final class WriteAttempts extends Attempts {
   ForwardRequest forwardRequest(String group) {
     long travelMillis = command.payload().length() / BYTES_PER_MILLI;
     long left = Math.max(1, deadline().remainingMillis() - travelMillis);
-    return new ForwardRequest.Write(group, left, command);
+    return new ForwardRequest.Write(group, left, command.routedBy(slotEpoch()));
   }
 
   /** A leader whose host has died takes the command and never answers; its successor will. */

@@ -6,6 +6,7 @@ import io.raftwood.kv.KvResult.Listed;
 import io.raftwood.kv.KvResult.Ranged;
 import io.raftwood.kv.KvResult.TableStats;
 import io.raftwood.raft.Slot;
+import io.raftwood.raft.SlotRange;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;

@@ -8,6 +8,7 @@ import io.raftwood.fixtures.TestOptions;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
+import io.raftwood.raft.SlotRange;
 import io.raftwood.raft.failure.GroupUnavailableException;
 import java.util.ArrayList;
 import java.util.List;

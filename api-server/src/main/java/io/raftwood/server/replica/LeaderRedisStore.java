@@ -24,13 +24,17 @@ public record LeaderRedisStore(RedisStore store, ClusterDirectory cluster, Repli
 
   @Override
   public List<RedisReply> getByLease(List<Bytes> keys) {
+    int epoch = cluster.slotEpoch();
     Optional<GroupRecord> group = groupOf(keys.get(0));
     return group
         .flatMap(record -> replicas.replica(record.name()))
         .flatMap(
             replica ->
                 replica.queryByLease(
-                    state -> RedisMachine.get(state, firstIn(group, keys), BYTES_AT_ONCE)))
+                    state ->
+                        state.ownership().epoch() > epoch
+                            ? List.<RedisReply>of()
+                            : RedisMachine.get(state, firstIn(group, keys), BYTES_AT_ONCE)))
         .orElse(List.of());
   }
 

@@ -336,6 +336,14 @@ public sealed interface ClusterCommand {
     }
   }
 
+  /** A step of a split. Repeating it changes nothing. */
+  record ChangeSplit(SplitStep step) implements ClusterCommand {
+    @Override
+    public <R> R dispatch(Handler<R> handler) {
+      return handler.changeSplit(this);
+    }
+  }
+
   /** One method for each command: a new command does not compile until everyone handles it. */
   interface Handler<R> {
     R formCluster(FormCluster command);
@@ -369,5 +377,7 @@ public sealed interface ClusterCommand {
     R beginCacheEpoch(BeginCacheEpoch command);
 
     R seatCacheVoters(RecordCacheVoters command);
+
+    R changeSplit(ChangeSplit command);
   }
 }

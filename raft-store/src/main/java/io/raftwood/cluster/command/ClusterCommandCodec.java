@@ -33,12 +33,16 @@ import io.raftwood.cluster.command.ClusterCommand.UserRule;
 import io.raftwood.cluster.user.PasswordHash;
 import io.raftwood.cluster.user.Role;
 import io.raftwood.raft.FeatureLevel;
+import io.raftwood.raft.Ownership;
 import java.util.List;
 
 /** Commands of the meta group, byte by byte in {@code docs/formats.md}. */
 public final class ClusterCommandCodec {
   private static final int CERTIFICATES_LEVEL = 3;
   private static final int REVOKE_CERTIFICATES = 28;
+
+  /** Tags from this one on concern the sharding. */
+  private static final int CHANGE_SPLIT = 50;
 
   private static final Layout<MemberStateChange> MARK =
       f ->
@@ -145,6 +149,12 @@ public final class ClusterCommandCodec {
                       f.text(RecordCacheVoters::group),
                       f.list(RecordCacheVoters::voters, SEAT),
                       f.flag(RecordCacheVoters::settled)))
+          .add(
+              CHANGE_SPLIT,
+              ClusterCommand.ChangeSplit.class,
+              f ->
+                  new ClusterCommand.ChangeSplit(
+                      f.field(ClusterCommand.ChangeSplit::step, SplitStep.LAYOUT)))
           .exhaustive()
           .inFormat(1);
 
@@ -161,8 +171,10 @@ public final class ClusterCommandCodec {
 
   /** The feature level from which on {@code command} may be in a log. */
   public static int level(Bytes command) {
-    return command.length() > 1 && command.at(1) == REVOKE_CERTIFICATES
-        ? CERTIFICATES_LEVEL
-        : FeatureLevel.FIRST;
+    int tag = command.length() > 1 ? command.at(1) : 0;
+    if (tag >= CHANGE_SPLIT) {
+      return Ownership.LEVEL;
+    }
+    return tag == REVOKE_CERTIFICATES ? CERTIFICATES_LEVEL : FeatureLevel.FIRST;
   }
 }

@@ -115,6 +115,11 @@ final class ClusterDecisions implements ClusterCommand.Handler<ClusterResult> {
     return onMap(map -> new CacheDecisions(state, map).seat(command));
   }
 
+  @Override
+  public ClusterResult changeSplit(ClusterCommand.ChangeSplit command) {
+    return onMap(map -> new SplitDecisions(state, map).take(command.step()));
+  }
+
   private ClusterResult onMap(Function<ClusterMap, ClusterResult> decision) {
     return state.map().map(decision).orElseGet(ClusterResult.NotFormed::new);
   }

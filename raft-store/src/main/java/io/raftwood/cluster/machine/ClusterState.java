@@ -58,7 +58,8 @@ final class ClusterState {
   /** Stores {@code map} with its epoch raised by one. */
   ClusterMap storeChanged(ClusterMap map, List<NodeRecord> nodes, List<GroupRecord> groups) {
     ClusterMap changed =
-        new ClusterMap(map.clusterId(), map.epoch() + 1, nodes, groups, map.cache());
+        new ClusterMap(
+            map.clusterId(), map.epoch() + 1, nodes, groups, map.cache(), map.sharding());
     store(changed);
     return changed;
   }
@@ -66,7 +67,8 @@ final class ClusterState {
   /** Stores {@code map} with another cache, its groups, and its epoch raised by one. */
   ClusterMap storeChanged(ClusterMap map, List<GroupRecord> groups, CacheRoster cache) {
     ClusterMap changed =
-        new ClusterMap(map.clusterId(), map.epoch() + 1, map.nodes(), groups, cache);
+        new ClusterMap(
+            map.clusterId(), map.epoch() + 1, map.nodes(), groups, cache, map.sharding());
     store(changed);
     return changed;
   }

@@ -138,7 +138,8 @@ final class NodeDecisions {
             map.epoch(),
             map.nodes(),
             map.groups(),
-            map.cache().without(node.name()));
+            map.cache().without(node.name()),
+            map.sharding());
     ClusterMap changed = state.storeChanged(without, nodes, MetaVoters.kept(nodes, map.groups()));
     return new ClusterResult.Accepted(changed.epoch(), true);
   }
@@ -160,7 +161,8 @@ final class NodeDecisions {
       nodes = nodes.stream().map(one -> one.name().equals(marked.name()) ? marked : one).toList();
     }
     ClusterMap marked =
-        new ClusterMap(map.clusterId(), map.epoch(), nodes, map.groups(), map.cache());
+        new ClusterMap(
+            map.clusterId(), map.epoch(), nodes, map.groups(), map.cache(), map.sharding());
     PlacementRules rules = new PlacementRules(marked);
     Optional<String> objection = rules.objection(command.groups());
     return objection.isPresent()

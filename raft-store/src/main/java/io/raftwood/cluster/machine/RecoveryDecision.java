@@ -50,7 +50,12 @@ final class RecoveryDecision {
     List<GroupRecord> groups = groups(nodes, command.leaders());
     ClusterMap recovered =
         new ClusterMap(
-            formation.clusterId(), map.epoch() + 1, nodes, MetaVoters.kept(nodes, groups), cache);
+            formation.clusterId(),
+            map.epoch() + 1,
+            nodes,
+            MetaVoters.kept(nodes, groups),
+            cache,
+            map.sharding());
     state.store(recovered);
     return new ClusterResult.Accepted(recovered.epoch(), true);
   }

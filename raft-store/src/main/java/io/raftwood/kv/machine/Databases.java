@@ -49,7 +49,8 @@ public final class Databases {
         group.clockMillis(),
         group.level(),
         group.changes().inDatabase(database),
-        group.room());
+        group.room(),
+        group.ownership());
   }
 
   /** Database 0 and those that were ever written to, ascending. Lookups pass no tombstones. */

@@ -7,7 +7,7 @@ import io.raftwood.bytes.ByteReader;
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.ElementItem;
-import io.raftwood.kv.SlotRange;
+import io.raftwood.raft.SlotRange;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.Keyspace;

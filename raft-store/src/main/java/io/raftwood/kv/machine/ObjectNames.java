@@ -3,7 +3,7 @@ package io.raftwood.kv.machine;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.ObjectType;
-import io.raftwood.kv.SlotRange;
+import io.raftwood.raft.SlotRange;
 import io.raftwood.raft.machine.QueryContext;
 import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.StorageCursor;

@@ -3,6 +3,7 @@ package io.raftwood.membership.meta;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.GroupRecord;
 import io.raftwood.cluster.NodeRecord;
+import io.raftwood.cluster.Sharding;
 import io.raftwood.cluster.formation.InitialPlacement;
 import java.util.HashMap;
 import java.util.List;
@@ -17,7 +18,7 @@ import java.util.function.Consumer;
  */
 public final class ClusterDirectory {
   private final List<Consumer<ClusterMap>> listeners = new CopyOnWriteArrayList<>();
-  private volatile Index index = new Index(Optional.empty());
+  private volatile Index index = new Index(Optional.empty(), 0);
 
   /** The map; empty before one was offered. */
   public Optional<ClusterMap> map() {
@@ -29,7 +30,35 @@ public final class ClusterDirectory {
     return index.map.map(ClusterMap::epoch).orElse(0L);
   }
 
-  /** The group that owns {@code slot}, 0..1023. */
+  /**
+   * The map by which requests are routed. It shows a pending split as done, without its revision,
+   * as soon as the parent has said so: requests need not wait for the meta group.
+   */
+  public Optional<ClusterMap> routingMap() {
+    return index.routing;
+  }
+
+  /** The cluster's slot epoch by the {@link #routingMap}. */
+  public int slotEpoch() {
+    return index.slotEpoch;
+  }
+
+  /** The slot epoch of {@code group} by the {@link #routingMap}. */
+  public int slotEpochOf(String group) {
+    return index.slotEpochs.getOrDefault(group, 0);
+  }
+
+  /** Takes note that {@code group} has left {@code slotEpoch} behind. */
+  public synchronized void moved(String group, int slotEpoch) {
+    index
+        .routing
+        .map(ClusterMap::sharding)
+        .filter(sharding -> sharding.isCloning(group) && sharding.slotEpochOf(group) == slotEpoch)
+        .flatMap(Sharding::pending)
+        .ifPresent(split -> index = new Index(index.map, split.slotEpoch()));
+  }
+
+  /** The group that owns {@code slot}, 0..1023, by the {@link #routingMap}. */
   public Optional<GroupRecord> groupOfSlot(int slot) {
     return Optional.ofNullable(index.bySlot[slot]);
   }
@@ -58,7 +87,7 @@ public final class ClusterDirectory {
               || !present.get().clusterId().equals(map.clusterId()))) {
         return false;
       }
-      index = new Index(Optional.of(map));
+      index = new Index(Optional.of(map), index.slotEpoch);
     }
     listeners.forEach(listener -> listener.accept(map));
     return true;
@@ -75,15 +104,35 @@ public final class ClusterDirectory {
   /** One map, ready for look-up. */
   private static final class Index {
     private final Optional<ClusterMap> map;
+    private final Optional<ClusterMap> routing;
+    private final int slotEpoch;
+    private final Map<String, Integer> slotEpochs = new HashMap<>();
     private final GroupRecord[] bySlot = new GroupRecord[InitialPlacement.SLOTS];
     private final Map<String, NodeRecord> byName = new HashMap<>();
 
-    Index(Optional<ClusterMap> map) {
+    /** Some group is known to have reached {@code reachedEpoch}. */
+    Index(Optional<ClusterMap> map, int reachedEpoch) {
       this.map = map;
-      map.ifPresent(
+      routing =
+          map.map(
+              known ->
+                  known
+                          .sharding()
+                          .pending()
+                          .filter(split -> split.slotEpoch() <= reachedEpoch)
+                          .isPresent()
+                      ? known.afterSplit(0)
+                      : known);
+      slotEpoch = routing.map(known -> known.sharding().slotEpoch()).orElse(0);
+      routing.ifPresent(
           known -> {
             known.nodes().forEach(node -> byName.put(node.name(), node));
             known.groups().forEach(this::own);
+            known
+                .dataGroups()
+                .forEach(
+                    group ->
+                        slotEpochs.put(group.name(), known.sharding().slotEpochOf(group.name())));
           });
     }
 

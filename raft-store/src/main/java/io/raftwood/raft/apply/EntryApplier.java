@@ -1,11 +1,13 @@
 package io.raftwood.raft.apply;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.change.ChangeSink;
 import io.raftwood.change.PendingChanges;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Committed;
 import io.raftwood.raft.CorruptEntryException;
 import io.raftwood.raft.FeatureLevel;
+import io.raftwood.raft.Ownership;
 import io.raftwood.raft.RetryKey;
 import io.raftwood.raft.TestFault;
 import io.raftwood.raft.entry.BundleCodec;
@@ -64,8 +66,10 @@ public final class EntryApplier {
   private final PendingChanges changes;
   private final Containment containment;
   private final IdempotencyTable idempotency = new IdempotencyTable();
+  private final OwnershipChanges splits;
   private Position position = Position.ZERO;
   private int level = FeatureLevel.FIRST;
+  private Ownership ownership = Ownership.INITIAL;
 
   /**
    * An applier of an empty group that nobody watches, and that throws what its machines throw.
@@ -83,6 +87,7 @@ public final class EntryApplier {
     this.containment = containment;
     this.machines = new MachineTable(machines);
     this.changes = changes;
+    this.splits = new OwnershipChanges(this.machines);
   }
 
   /**
@@ -93,6 +98,7 @@ public final class EntryApplier {
   public void load(StorageView view) {
     position = Position.read(view);
     level = LevelRow.read(view);
+    ownership = OwnershipRow.read(view);
     idempotency.load(view);
   }
 
@@ -106,6 +112,64 @@ public final class EntryApplier {
   /** The group's {@link FeatureLevel} after the last applied entry. */
   int level() {
     return level;
+  }
+
+  /** The slots that the group serves after the last applied entry. */
+  public Ownership ownership() {
+    return ownership;
+  }
+
+  /**
+   * Whether all machines are {@linkplain Machine#isSettled settled} in {@code view}; any thread.
+   */
+  public boolean isSettled(StorageView view) {
+    return splits.isSettled(view);
+  }
+
+  /** The split that the entry would carry out if it were applied next. */
+  Optional<KernelCommand.Split> splitBy(StorageView view, long index, Bytes entry) {
+    if (!ownership.isPreparing() || index <= position.index()) {
+      return Optional.empty();
+    }
+    return EntryCodec.kernelCommand(entry)
+        .filter(KernelCommand.Split.class::isInstance)
+        .map(KernelCommand.Split.class::cast)
+        .filter(split -> splits.allows(view, ownership, split));
+  }
+
+  /**
+   * Turns a clone of the state before a split into the first state of the new group.
+   *
+   * @param term the term with which the new group begins
+   */
+  public void becomeChild(StorageBatch batch, long term, KernelCommand.Split split) {
+    Position next =
+        new Position(position.index(), term, position.revision(), position.clockMillis());
+    own(batch, next, OwnershipChanges.ofChild(ownership, split, next.revision()));
+  }
+
+  private AppliedEntry own(StorageBatch batch, Position next, Ownership changed) {
+    Ownership before = ownership;
+    if (!changed.equals(before)) {
+      ownership = changed;
+      OwnershipRow.write(batch, changed);
+      machines
+          .all()
+          .forEach(machine -> machine.ownershipChanged(kernelContext(batch, next), before));
+    }
+    advance(batch, next);
+    return new AppliedEntry(List.of(Bytes.EMPTY), OptionalLong.empty());
+  }
+
+  private ApplyContext kernelContext(StorageBatch batch, Position at) {
+    return new ApplyContext(
+        batch,
+        at.revision(),
+        at.clockMillis(),
+        level,
+        ChangeSink.NONE,
+        new EntryBudget(),
+        ownership);
   }
 
   /**
@@ -191,6 +255,10 @@ public final class EntryApplier {
     }
 
     Bytes apply(Command command) {
+      if (command.slotEpoch() != ownership.epoch() && !TestFault.NO_SLOT_EPOCH.active()) {
+        // Its first copy may have been applied before the split.
+        return remembered(command).orElse(Committed.MOVED);
+      }
       if (command.family() != BundleCodec.FAMILY) {
         return applyOne(command);
       }
@@ -262,7 +330,7 @@ public final class EntryApplier {
       revision++;
       changes.begin(revision, start.clockMillis());
       ApplyContext context =
-          new ApplyContext(batch, revision, start.clockMillis(), level, changes, room);
+          new ApplyContext(batch, revision, start.clockMillis(), level, changes, room, ownership);
       int family = command.family();
       Optional<Machine> machine = machines.find(family);
       if (machine.isEmpty()) {
@@ -289,7 +357,7 @@ public final class EntryApplier {
 
     private Bytes applyTransaction(Command command) {
       ApplyContext context =
-          new ApplyContext(batch, revision, start.clockMillis(), level, changes, room);
+          new ApplyContext(batch, revision, start.clockMillis(), level, changes, room, ownership);
       TransactionRun run = new TransactionRun(machines, context, changes);
       long reported = changes.mark();
       int bytesMax = TRANSACTION_RESULTS_BYTES_MAX - transactionResultBytes;
@@ -351,11 +419,26 @@ public final class EntryApplier {
         int before = level;
         level = command.level();
         LevelRow.write(batch, level);
-        ApplyContext raised = new ApplyContext(batch, next.revision(), next.clockMillis(), level);
+        ApplyContext raised = kernelContext(batch, next);
         machines.all().forEach(machine -> machine.raised(raised, before));
       }
       advance(batch, next);
       return new AppliedEntry(List.of(Bytes.EMPTY), OptionalLong.empty());
+    }
+
+    @Override
+    public AppliedEntry prepareSplit(KernelCommand.PrepareSplit command) {
+      return own(batch, next, splits.prepared(batch, ownership, command));
+    }
+
+    @Override
+    public AppliedEntry split(KernelCommand.Split command) {
+      return own(
+          batch,
+          next,
+          splits.allows(batch, ownership, command)
+              ? OwnershipChanges.ofParent(ownership, command, next.revision())
+              : ownership);
     }
 
     @Override

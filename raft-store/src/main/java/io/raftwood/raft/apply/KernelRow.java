@@ -13,7 +13,9 @@ enum KernelRow {
   /** The group's {@link FeatureLevel}, once it was raised; the whole key. */
   LEVEL(3),
   /** The {@link TimeRow}; the whole key. */
-  TIME(4);
+  TIME(4),
+  /** The {@link OwnershipRow}; the whole key. */
+  OWNERSHIP(5);
 
   private final int tag;
 

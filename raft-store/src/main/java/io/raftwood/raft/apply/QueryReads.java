@@ -1,5 +1,6 @@
 package io.raftwood.raft.apply;
 
+import io.raftwood.raft.Ownership;
 import io.raftwood.raft.machine.QueryClock;
 import io.raftwood.raft.machine.QueryContext;
 import io.raftwood.storage.StorageSnapshot;
@@ -17,6 +18,7 @@ final class QueryReads {
 
   private final StorageView tablet;
   private final int level;
+  private final Ownership ownership;
   private final LongSupplier committing;
   private final LongSupplier leaderMillis;
   private Position position;
@@ -32,11 +34,13 @@ final class QueryReads {
       StorageView tablet,
       Position position,
       int level,
+      Ownership ownership,
       LongSupplier committing,
       LongSupplier leaderMillis) {
     this.tablet = tablet;
     this.position = position;
     this.level = level;
+    this.ownership = ownership;
     this.committing = committing;
     this.leaderMillis = leaderMillis;
   }
@@ -67,7 +71,7 @@ final class QueryReads {
 
   private <T> T read(Function<QueryContext, T> reader, StorageView view, LongSupplier leader) {
     QueryClock clock = new QueryClock(position.clockMillis(), leader);
-    T result = reader.apply(new QueryContext(view, clock, level));
+    T result = reader.apply(new QueryContext(view, clock, level, ownership));
     outdated |= clock.isOutdated();
     return result;
   }
@@ -80,5 +84,9 @@ final class QueryReads {
   /** Whether a read has shown a record that has ended by the leader's clock. */
   boolean isOutdated() {
     return outdated;
+  }
+
+  Ownership ownership() {
+    return ownership;
   }
 }

@@ -2,12 +2,14 @@ package io.raftwood.raft.apply;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
+import io.raftwood.change.ChangeSink;
 import io.raftwood.change.PendingChanges;
 import io.raftwood.raft.CorruptEntryException;
 import io.raftwood.raft.FeatureLevel;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.entry.BundleCodec;
 import io.raftwood.raft.machine.ApplyContext;
+import io.raftwood.raft.machine.EntryBudget;
 import io.raftwood.raft.machine.Machine;
 import io.raftwood.raft.machine.QueryClock;
 import io.raftwood.raft.machine.QueryContext;
@@ -45,7 +47,10 @@ public final class QueryRunner {
    * @throws io.raftwood.storage.StorageException when the store fails; a fault
    */
   public Bytes query(StorageView view, Position position, int level, Query query) {
-    return query(new QueryReads(view, position, level, () -> 0, QueryClock.APPLIED_ONLY), query);
+    return query(
+        new QueryReads(
+            view, position, level, OwnershipRow.read(view), () -> 0, QueryClock.APPLIED_ONLY),
+        query);
   }
 
   /** The queries of a bundle are read one after another, each at a position of its own. */
@@ -92,7 +97,13 @@ public final class QueryRunner {
       }
       ApplyContext still =
           new ApplyContext(
-              new OverlayBatch(moment), 0, context.clock().appliedMillis(), context.level());
+              new OverlayBatch(moment),
+              0,
+              context.clock().appliedMillis(),
+              context.level(),
+              ChangeSink.NONE,
+              new EntryBudget(),
+              context.ownership());
       TransactionRun run = new TransactionRun(machines, still, PendingChanges.unwanted());
       run.readsBy(context.clock());
       return TransactionCodec.encode(run.run(transaction, Integer.MAX_VALUE));

@@ -6,11 +6,16 @@ import io.raftwood.change.ChangeRing;
 import io.raftwood.change.PendingChanges;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.FeatureLevel;
+import io.raftwood.raft.Ownership;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.QueryResult;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.TestFault;
+import io.raftwood.raft.entry.KernelCommand;
+import io.raftwood.raft.failure.GroupUnavailableException;
 import io.raftwood.raft.failure.LevelTooLowException;
+import io.raftwood.raft.failure.ReplicationException;
+import io.raftwood.raft.failure.SlotsMovedException;
 import io.raftwood.raft.machine.Machine;
 import io.raftwood.raft.machine.QueryClock;
 import io.raftwood.raft.machine.QueryContext;
@@ -59,6 +64,9 @@ public final class ReplicaState implements AutoCloseable {
 
   /** The index of the last commit that has begun: it is set before any of its rows shows. */
   private volatile long committing;
+
+  /** The same for the ownership. */
+  private volatile Ownership comingOwnership;
 
   /** The same for a group that nobody watches. */
   public ReplicaState(
@@ -112,7 +120,8 @@ public final class ReplicaState implements AutoCloseable {
   }
 
   private void publish(Tablet tablet) {
-    view = new View(tablet, applier.position(), applier.level());
+    comingOwnership = applier.ownership();
+    view = new View(tablet, applier.position(), applier.level(), applier.ownership());
     if (applier.level() >= BLOB_LEVEL) {
       tablet.allowBlobFiles();
     }
@@ -126,6 +135,16 @@ public final class ReplicaState implements AutoCloseable {
   /** The group's {@link FeatureLevel} in the committed state. */
   public int level() {
     return view.level;
+  }
+
+  /** The slots that the group serves in the committed state. */
+  public Ownership ownership() {
+    return view.ownership;
+  }
+
+  /** Whether all machines are {@linkplain Machine#isSettled settled}. */
+  public boolean isSettled() {
+    return read(applier::isSettled);
   }
 
   /** Why {@code command} must not enter the log yet, if its feature level is above the group's. */
@@ -167,11 +186,13 @@ public final class ReplicaState implements AutoCloseable {
    *
    * @param leaderMillis see {@link QueryClock}
    * @return of {@link ReadConsistency#LOCAL} if it is outdated by that clock
+   * @throws ReplicationException if it was routed by another slot epoch
    */
   public QueryResult query(Query query, ReadConsistency consistency, LongSupplier leaderMillis) {
     return ofPresent(
         leaderMillis,
         reads -> {
+          requireEpoch(query.slotEpoch(), reads.ownership());
           Bytes result = queries.query(reads, query);
           return new QueryResult(
               result, reads.index(), reads.isOutdated() ? ReadConsistency.LOCAL : consistency);
@@ -192,22 +213,40 @@ public final class ReplicaState implements AutoCloseable {
         });
   }
 
+  private void requireEpoch(int routedBy, Ownership ownership) {
+    if (routedBy != ownership.epoch() && !TestFault.NO_SLOT_EPOCH.active()) {
+      throw otherEpoch(routedBy, ownership);
+    }
+  }
+
+  private ReplicationException otherEpoch(int routedBy, Ownership ownership) {
+    return routedBy < ownership.epoch()
+        ? new SlotsMovedException(group)
+        : new GroupUnavailableException(
+            group + ": this replica has not reached slot epoch " + routedBy);
+  }
+
+  private boolean hasRulesOf(View earlier) {
+    return earlier.level == view.level && earlier.ownership.equals(comingOwnership);
+  }
+
   private <T> T ofPresent(LongSupplier leaderMillis, Function<QueryReads, T> reader) {
     while (true) {
       View now = view;
       QueryReads reads =
-          new QueryReads(now.tablet, now.position, now.level, () -> committing, leaderMillis);
+          new QueryReads(
+              now.tablet, now.position, now.level, now.ownership, () -> committing, leaderMillis);
       try {
         T result = reader.apply(reads);
-        if (now.level == view.level) {
+        if (hasRulesOf(now)) {
           return result;
         }
       } catch (RuntimeException e) {
-        if (now.tablet == view.tablet && now.level == view.level) {
+        if (now.tablet == view.tablet && hasRulesOf(now)) {
           throw e;
         }
       }
-      // A snapshot was installed meanwhile, or the level raised: rows may not be where they were.
+      // A snapshot was installed meanwhile, or level or slots changed: rows may have moved.
     }
   }
 
@@ -299,12 +338,17 @@ public final class ReplicaState implements AutoCloseable {
   }
 
   /** The tablet and how far it is, together: after an install all are new, or all are old. */
-  private record View(Tablet tablet, Position position, int level) {}
+  private record View(Tablet tablet, Position position, int level, Ownership ownership) {}
 
   /** The entries that JRaft hands over at once: one batch, unless it grows large. */
   public final class Round {
     private final Tablet tablet = view.tablet;
     private StorageBatch batch = tablet.newBatch();
+
+    /** The split that the entry would carry out if it were applied next. */
+    public Optional<KernelCommand.Split> splitBy(long index, Bytes entry) {
+      return applier.splitBy(batch, index, entry);
+    }
 
     /** Applies one entry to the round's batch; visible to queries after {@link #commit}. */
     public AppliedEntry apply(long index, long term, Bytes entry) {
@@ -315,7 +359,8 @@ public final class ReplicaState implements AutoCloseable {
       } else if (batch.changes() >= CHANGES_PER_COMMIT
           || batch.changedBytes() >= BYTES_PER_COMMIT
           || changes.eventBytes() >= EVENT_BYTES_PER_COMMIT
-          || applier.level() != view.level) {
+          || applier.level() != view.level
+          || !applier.ownership().equals(view.ownership)) {
         // Queries know of a new level before there is a row that needs it.
         commit();
       }
@@ -325,6 +370,7 @@ public final class ReplicaState implements AutoCloseable {
     /** Makes all changes of the round so far visible. */
     public void commit() {
       if (batch.changes() > 0) {
+        comingOwnership = applier.ownership();
         committing = applier.position().index();
         tablet.commit(batch);
         batch = tablet.newBatch();

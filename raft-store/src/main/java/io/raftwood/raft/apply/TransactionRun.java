@@ -3,6 +3,7 @@ package io.raftwood.raft.apply;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.change.PendingChanges;
 import io.raftwood.raft.CorruptEntryException;
+import io.raftwood.raft.Ownership;
 import io.raftwood.raft.WorkAccount;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.machine.EntryBudget;
@@ -33,6 +34,7 @@ final class TransactionRun {
   private final long clockMillis;
   private final int level;
   private final EntryBudget room;
+  private final Ownership ownership;
   private long revision;
   private QueryClock queryClock;
 
@@ -54,6 +56,7 @@ final class TransactionRun {
     this.clockMillis = start.clockMillis();
     this.level = start.level();
     this.room = start.room();
+    this.ownership = start.ownership();
     this.revision = start.revision();
     this.queryClock = new QueryClock(clockMillis, QueryClock.APPLIED_ONLY);
   }
@@ -176,11 +179,11 @@ final class TransactionRun {
   private ApplyContext nextRevision() {
     revision++;
     reported.begin(revision, clockMillis);
-    return new ApplyContext(seen, revision, clockMillis, level, reported, room);
+    return new ApplyContext(seen, revision, clockMillis, level, reported, room, ownership);
   }
 
   private QueryContext view() {
-    return new QueryContext(seen, queryClock, level);
+    return new QueryContext(seen, queryClock, level, ownership);
   }
 
   private TransactionalMachine machine(int family) {

@@ -11,14 +11,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Log entry format 1, byte by byte in {@code docs/formats.md}. Pure functions; thread-safe.
+ * Log entries, byte by byte in {@code docs/formats.md}. Pure functions; thread-safe.
  *
  * <p>What {@link #encode} accepts, {@link #decode} accepts on every node: whatever could stop the
  * nodes is refused before it enters the log.
  */
 public final class EntryCodec {
-  /** The format that is written, and the only one that is read. */
+  /** The format of an entry for slot epoch 0. */
   public static final int FORMAT = 1;
+
+  /** The format that has the slot epoch behind the stamp. */
+  private static final int FORMAT_WITH_EPOCH = 2;
 
   /** Most commands of one entry. */
   public static final int COMMANDS_MAX = 512;
@@ -31,7 +34,7 @@ public final class EntryCodec {
   private EntryCodec() {}
 
   /**
-   * Packs commands into one entry.
+   * Packs commands of one slot epoch into one entry.
    *
    * @throws IllegalArgumentException when the stamp or the number of commands is out of range, or a
    *     kernel command (family 0) is not alone, or one or a bundle carries an idempotency key
@@ -44,8 +47,15 @@ public final class EntryCodec {
       throw new IllegalArgumentException(
           commands.size() + " commands, an entry has 1.." + COMMANDS_MAX);
     }
+    int epoch = commands.get(0).slotEpoch();
     ByteWriter writer =
-        new ByteWriter(encodedLength(commands)).u8(FORMAT).u64(stampMillis).varint(commands.size());
+        epoch == 0
+            ? new ByteWriter(encodedLength(commands)).u8(FORMAT).u64(stampMillis)
+            : new ByteWriter(encodedLength(commands) + ByteWriter.varintLength(epoch))
+                .u8(FORMAT_WITH_EPOCH)
+                .u64(stampMillis)
+                .varint(epoch);
+    writer.varint(commands.size());
     for (Command command : commands) {
       if (breaksKernelRule(command, commands.size())) {
         throw new IllegalArgumentException(
@@ -84,23 +94,42 @@ public final class EntryCodec {
     }
   }
 
+  /** The kernel's command that the entry {@code bytes} is, without decoding any other entry. */
+  public static Optional<KernelCommand> kernelCommand(Bytes bytes) {
+    ByteReader reader = new ByteReader(bytes);
+    try {
+      boolean withEpoch = reader.u8() == FORMAT_WITH_EPOCH;
+      reader.u64();
+      if (withEpoch) {
+        reader.varint();
+      }
+      return reader.varint() == 1 && reader.u8() == KernelCommand.FAMILY
+          ? Optional.of(KernelCommand.decode(decode(bytes).commands().get(0).payload()))
+          : Optional.empty();
+    } catch (MalformedBytesException e) {
+      throw new CorruptEntryException(
+          "entry of " + bytes.length() + " bytes: " + e.getMessage(), e);
+    }
+  }
+
   private static Entry read(ByteReader reader) {
     int format = reader.u8();
-    if (format != FORMAT) {
+    if (format != FORMAT && format != FORMAT_WITH_EPOCH) {
       throw new CorruptEntryException(
-          "entry format " + format + " is unknown; this version reads format " + FORMAT);
+          "entry format " + format + " is unknown; this version reads formats 1 and 2");
     }
     long stampMillis = reader.u64();
     if (stampMillis < 0 || stampMillis > STAMP_MILLIS_MAX) {
       throw new MalformedBytesException("stamp " + stampMillis + " is out of range");
     }
+    int epoch = format == FORMAT ? 0 : reader.count(Integer.MAX_VALUE);
     int count = reader.count(COMMANDS_MAX);
     if (count == 0) {
       throw new MalformedBytesException("no commands");
     }
     Command[] commands = new Command[count];
     for (int i = 0; i < count; i++) {
-      commands[i] = readCommand(reader);
+      commands[i] = readCommand(reader).routedBy(epoch);
       if (breaksKernelRule(commands[i], count)) {
         throw new MalformedBytesException(
             "a kernel command beside others or with a key, or a bundle with a key");

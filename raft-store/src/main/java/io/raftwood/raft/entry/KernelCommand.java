@@ -3,14 +3,22 @@ package io.raftwood.raft.entry;
 import io.raftwood.bytes.ByteReader;
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
+import io.raftwood.bytes.Layout;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.CorruptEntryException;
 import io.raftwood.raft.FeatureLevel;
+import io.raftwood.raft.Ownership;
+import io.raftwood.raft.PeerId;
+import io.raftwood.raft.Slot;
+import io.raftwood.raft.SlotRange;
+import io.raftwood.raft.SlotRule;
+import java.util.List;
 
 /**
  * The commands of family 0, which the kernel itself carries out. Format 1, tag 1 = barrier, tag 2 =
- * raise, tag 3 = raise level, tag 4 = step time; tags are never reused.
+ * raise, tag 3 = raise level, tag 4 = step time, tag 5 = prepare split, tag 6 = split; tags are
+ * never reused.
  */
 public sealed interface KernelCommand {
   /** The kernel's family. */
@@ -135,6 +143,80 @@ public sealed interface KernelCommand {
     }
   }
 
+  /**
+   * Has the machines prepare for a cut, or give that up. Does nothing in a group of another slot
+   * epoch, or in one that still has foreign rows.
+   *
+   * @param slots the group's, by the cluster map
+   * @param epoch the group's slot epoch, by the cluster map
+   * @param cut the first slot of the new group, or {@link Ownership#NO_CUT}
+   */
+  record PrepareSplit(SlotRange slots, SlotRule rule, int epoch, int cut) implements KernelCommand {
+    private static final int TAG = 5;
+    private static final Layout<PrepareSplit> LAYOUT =
+        f ->
+            new PrepareSplit(
+                f.field(PrepareSplit::slots, SlotRange.LAYOUT),
+                f.oneOf(PrepareSplit::rule, List.of(SlotRule.values())),
+                f.count(PrepareSplit::epoch, 0, Integer.MAX_VALUE),
+                f.u16(PrepareSplit::cut));
+
+    public PrepareSplit {
+      if (cut != Ownership.NO_CUT && !slots.canBeCutAt(cut)) {
+        throw new IllegalArgumentException("a cut of " + slots + " at " + cut);
+      }
+    }
+
+    @Override
+    public <R> R dispatch(Handler<R> handler) {
+      return handler.prepareSplit(this);
+    }
+
+    @Override
+    public Command toCommand() {
+      return Command.of(FAMILY, Bytes.of(FORMAT, TAG).concat(LAYOUT.encode(this)));
+    }
+  }
+
+  /**
+   * Clones the group: the clone serves the slots from {@code cut} on, and the group keeps the
+   * others. Does nothing unless the group is prepared for that cut under {@code rule}.
+   *
+   * @param child the name of the clone
+   * @param epoch the slot epoch of both
+   * @param founders the clone's first voters
+   */
+  record Split(String child, int cut, SlotRule rule, int epoch, List<PeerId> founders)
+      implements KernelCommand {
+    private static final int TAG = 6;
+    private static final Layout<Split> LAYOUT =
+        f ->
+            new Split(
+                f.text(Split::child),
+                f.count(Split::cut, 1, Slot.COUNT - 1),
+                f.oneOf(Split::rule, List.of(SlotRule.values())),
+                f.count(Split::epoch, 1, Integer.MAX_VALUE),
+                f.list(Split::founders, PeerId.LAYOUT));
+
+    /** The name becomes that of a directory. */
+    public Split {
+      founders = List.copyOf(founders);
+      if (!child.matches("[a-z0-9-]{1,64}") || founders.isEmpty()) {
+        throw new IllegalArgumentException("a group '" + child + "' on " + founders);
+      }
+    }
+
+    @Override
+    public <R> R dispatch(Handler<R> handler) {
+      return handler.split(this);
+    }
+
+    @Override
+    public Command toCommand() {
+      return Command.of(FAMILY, Bytes.of(FORMAT, TAG).concat(LAYOUT.encode(this)));
+    }
+  }
+
   /** One method for each command. */
   interface Handler<R> {
     R barrier(Barrier command);
@@ -144,6 +226,10 @@ public sealed interface KernelCommand {
     R raiseLevel(RaiseLevel command);
 
     R stepTime(StepTime command);
+
+    R prepareSplit(PrepareSplit command);
+
+    R split(Split command);
   }
 
   /**
@@ -156,7 +242,7 @@ public sealed interface KernelCommand {
       ByteReader reader = new ByteReader(payload);
       int format = reader.u8();
       int tag = reader.u8();
-      if (format != FORMAT || tag < Barrier.TAG || tag > StepTime.TAG) {
+      if (format != FORMAT || tag < Barrier.TAG || tag > Split.TAG) {
         throw new CorruptEntryException(
             "kernel command of format " + format + ", tag " + tag + " is unknown");
       }
@@ -165,6 +251,8 @@ public sealed interface KernelCommand {
             case Barrier.TAG -> new Barrier(reader.u64());
             case Raise.TAG -> new Raise(reader.u64(), reader.u64());
             case RaiseLevel.TAG -> new RaiseLevel(reader.u16());
+            case PrepareSplit.TAG -> PrepareSplit.LAYOUT.decode(reader.rest());
+            case Split.TAG -> Split.LAYOUT.decode(reader.rest());
             default -> new StepTime(reader.u64(), reader.u64());
           };
       reader.expectEnd();

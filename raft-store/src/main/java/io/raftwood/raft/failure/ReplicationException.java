@@ -10,6 +10,7 @@ public abstract sealed class ReplicationException extends RuntimeException
         DiskFullException,
         GroupUnavailableException,
         LevelTooLowException,
+        SlotsMovedException,
         OutcomeUnknownException {
   private static final long serialVersionUID = 1L;
 

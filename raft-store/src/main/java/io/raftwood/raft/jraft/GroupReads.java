@@ -9,6 +9,7 @@ import io.raftwood.raft.QueryResult;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.apply.ReplicaState;
 import io.raftwood.raft.failure.GroupUnavailableException;
+import io.raftwood.raft.failure.ReplicationException;
 import io.raftwood.raft.jraft.request.ReadIndexClock;
 import io.raftwood.raft.machine.QueryClock;
 import io.raftwood.raft.machine.QueryContext;
@@ -127,6 +128,8 @@ final class GroupReads {
     } catch (TabletClosedException e) {
       return CompletableFuture.failedFuture(
           new GroupUnavailableException(spec.group() + ": stopped"));
+    } catch (ReplicationException e) {
+      return CompletableFuture.failedFuture(e);
     } catch (StorageException e) {
       damaged(spec, e);
       return CompletableFuture.failedFuture(e);

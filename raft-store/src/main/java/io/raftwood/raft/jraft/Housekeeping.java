@@ -85,11 +85,12 @@ final class Housekeeping {
   /** One round, on the ticker; does not block. */
   void run(JRaftGroup group) {
     if (role.leaderTerm() >= 0) {
+      int epoch = state.ownership().epoch();
       try {
         keepers.propose(
             state.tablet(),
             clock.stamp(),
-            command -> group.propose(command, Deadline.after(PROPOSAL_TIME)));
+            command -> group.propose(command.routedBy(epoch), Deadline.after(PROPOSAL_TIME)));
       } catch (TabletClosedException e) {
         // A snapshot is being installed, so this replica leads no longer.
       }

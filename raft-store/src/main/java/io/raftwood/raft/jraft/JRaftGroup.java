@@ -9,6 +9,7 @@ import io.raftwood.raft.Committed;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.Durations;
 import io.raftwood.raft.GroupControl;
+import io.raftwood.raft.Ownership;
 import io.raftwood.raft.PeerId;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.QueryResult;
@@ -20,6 +21,7 @@ import io.raftwood.raft.apply.BarrierHashes;
 import io.raftwood.raft.apply.ChangeSource;
 import io.raftwood.raft.apply.DiskSpaceGate;
 import io.raftwood.raft.apply.ReplicaState;
+import io.raftwood.raft.entry.KernelCommand;
 import io.raftwood.raft.failure.DiskFullException;
 import io.raftwood.raft.failure.GroupUnavailableException;
 import io.raftwood.raft.failure.LevelTooLowException;
@@ -170,6 +172,16 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
   }
 
   @Override
+  public Ownership ownership() {
+    return state.ownership();
+  }
+
+  /** Whether the replica has no foreign rows, and is prepared for its cut if there is one. */
+  public boolean isSettled() {
+    return state.isSettled();
+  }
+
+  @Override
   public CompletableFuture<Committed> propose(Command command, Deadline deadline) {
     if (!leads()) {
       return CompletableFuture.failedFuture(notLeader());
@@ -181,6 +193,12 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
     Optional<LevelTooLowException> tooEarly = state.tooEarly(command);
     if (tooEarly.isPresent()) {
       return CompletableFuture.failedFuture(tooEarly.get());
+    }
+    if (command.slotEpoch() > state.ownership().epoch()
+        && command.family() != KernelCommand.FAMILY) {
+      return CompletableFuture.failedFuture(
+          new GroupUnavailableException(
+              spec.group() + ": has not reached slot epoch " + command.slotEpoch()));
     }
     return proposals.submit(command, deadline);
   }

@@ -2,6 +2,7 @@ package io.raftwood.raft.machine;
 
 import io.raftwood.change.ChangeSink;
 import io.raftwood.raft.FeatureLevel;
+import io.raftwood.raft.Ownership;
 import io.raftwood.storage.StorageBatch;
 
 /**
@@ -14,6 +15,7 @@ import io.raftwood.storage.StorageBatch;
  * @param level the group's {@link FeatureLevel} at this command, the same on every replica
  * @param changes is told what the command changes, for those who watch
  * @param room what the commands of this log entry share
+ * @param ownership the slots that the group serves at this command
  */
 public record ApplyContext(
     StorageBatch batch,
@@ -21,7 +23,19 @@ public record ApplyContext(
     long clockMillis,
     int level,
     ChangeSink changes,
-    EntryBudget room) {
+    EntryBudget room,
+    Ownership ownership) {
+  /** In a group that has never split. */
+  public ApplyContext(
+      StorageBatch batch,
+      long revision,
+      long clockMillis,
+      int level,
+      ChangeSink changes,
+      EntryBudget room) {
+    this(batch, revision, clockMillis, level, changes, room, Ownership.INITIAL);
+  }
+
   /** Alone in its log entry. */
   public ApplyContext(
       StorageBatch batch, long revision, long clockMillis, int level, ChangeSink changes) {
@@ -30,7 +44,7 @@ public record ApplyContext(
 
   /** The same, with another view of the same batch. */
   public ApplyContext with(StorageBatch sameRows) {
-    return new ApplyContext(sameRows, revision, clockMillis, level, changes, room);
+    return new ApplyContext(sameRows, revision, clockMillis, level, changes, room, ownership);
   }
 
   /**
@@ -45,6 +59,12 @@ public record ApplyContext(
       rows.run();
       reported.run();
     };
+  }
+
+  /** For a query on the state with this command's changes so far. */
+  public QueryContext asQuery() {
+    return new QueryContext(
+        batch, new QueryClock(clockMillis, QueryClock.APPLIED_ONLY), level, ownership);
   }
 
   /** Nobody watches. */

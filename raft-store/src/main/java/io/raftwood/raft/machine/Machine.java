@@ -3,6 +3,8 @@ package io.raftwood.raft.machine;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.raft.CorruptEntryException;
 import io.raftwood.raft.FeatureLevel;
+import io.raftwood.raft.Ownership;
+import io.raftwood.storage.StorageView;
 import java.util.Optional;
 
 /**
@@ -48,6 +50,22 @@ public interface Machine {
    * @param before the level until then
    */
   default void raised(ApplyContext context, int before) {}
+
+  /**
+   * Takes note that the group has the ownership of {@code context} from now on: it prepares a
+   * split, has given that up, or, at a new epoch, is one half of it. Deterministic, as {@link
+   * #apply}.
+   */
+  default void ownershipChanged(ApplyContext context, Ownership before) {}
+
+  /**
+   * Whether this family has done what the group's ownership asks for: it has removed the rows of
+   * foreign slots, and has prepared for the cut if there is one. Until then the group neither
+   * prepares a split nor splits. Deterministic, and called from any thread.
+   */
+  default boolean isSettled(StorageView view) {
+    return true;
+  }
 
   /**
    * The key of the row that {@code command} replaces, if that is one row and easily told. No more

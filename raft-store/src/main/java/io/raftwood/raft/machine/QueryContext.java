@@ -1,6 +1,7 @@
 package io.raftwood.raft.machine;
 
 import io.raftwood.raft.FeatureLevel;
+import io.raftwood.raft.Ownership;
 import io.raftwood.storage.StorageView;
 
 /**
@@ -10,8 +11,14 @@ import io.raftwood.storage.StorageView;
  * @param clock judges every expiry that the query meets
  * @param level the group's {@link FeatureLevel}. Should it be raised meanwhile, the query is
  *     answered again
+ * @param ownership the slots that the group serves; likewise
  */
-public record QueryContext(StorageView view, QueryClock clock, int level) {
+public record QueryContext(StorageView view, QueryClock clock, int level, Ownership ownership) {
+  /** In a group that has never split. */
+  public QueryContext(StorageView view, QueryClock clock, int level) {
+    this(view, clock, level, Ownership.INITIAL);
+  }
+
   /** By the replicated time {@code clockMillis} alone. */
   public QueryContext(StorageView view, long clockMillis, int level) {
     this(view, new QueryClock(clockMillis, QueryClock.APPLIED_ONLY), level);
@@ -24,6 +31,6 @@ public record QueryContext(StorageView view, QueryClock clock, int level) {
 
   /** The same, with another view of the same rows. */
   public QueryContext with(StorageView sameRows) {
-    return new QueryContext(sameRows, clock, level);
+    return new QueryContext(sameRows, clock, level, ownership);
   }
 }

@@ -12,6 +12,7 @@ import io.raftwood.raft.failure.GroupUnavailableException;
 import io.raftwood.raft.failure.OutcomeUnknownException;
 import io.raftwood.raft.failure.OverloadedException;
 import io.raftwood.raft.failure.ReplicationException;
+import io.raftwood.raft.failure.SlotsMovedException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
@@ -246,8 +247,7 @@ public final class ProposalQueue {
     long bytes = 0;
     Pending head;
     while (batch.size() < ProposalSettings.COMMANDS_PER_ENTRY_MAX && (head = next()) != null) {
-      boolean fits = batch.isEmpty() || bytes + head.bytes() <= BYTES_PER_ENTRY;
-      if (!fits || (head.alone() && !batch.isEmpty())) {
+      if (!batch.isEmpty() && !head.mayJoin(batch.get(0), bytes)) {
         break;
       }
       // Not poll: another thread may have refused the head meanwhile, and the next one is new.
@@ -308,6 +308,13 @@ public final class ProposalQueue {
       return command.family() == 0;
     }
 
+    /** Whether it fits into an entry of {@code packed} bytes that begins with {@code first}. */
+    boolean mayJoin(Pending first, long packed) {
+      return !alone()
+          && packed + bytes() <= BYTES_PER_ENTRY
+          && command.slotEpoch() == first.command.slotEpoch();
+    }
+
     long bytes() {
       return (long) command.payload().length() + COMMAND_OVERHEAD_BYTES;
     }
@@ -344,7 +351,11 @@ public final class ProposalQueue {
       }
       if (finish()) {
         for (int i = 0; i < batch.size(); i++) {
-          batch.get(i).future.complete(new Committed(results.get(i), index));
+          if (results.get(i).equals(Committed.MOVED)) {
+            batch.get(i).future.completeExceptionally(new SlotsMovedException(group));
+          } else {
+            batch.get(i).future.complete(new Committed(results.get(i), index));
+          }
         }
       }
     }

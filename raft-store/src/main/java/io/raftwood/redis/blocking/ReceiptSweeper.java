@@ -93,6 +93,10 @@ record ReceiptSweeper(BlockingHost host, Executor thread, boolean putsBack) {
     Command command = Command.of(RedisCommand.FAMILY, InvocationCodec.encode(reclaim));
     var unused =
         host.led(group.name())
-            .map(replica -> replica.propose(command, Deadline.after(BlockingHost.MESSAGE_TIMEOUT)));
+            .map(
+                replica ->
+                    replica.propose(
+                        command.routedBy(replica.ownership().epoch()),
+                        Deadline.after(BlockingHost.MESSAGE_TIMEOUT)));
   }
 }

@@ -1,7 +1,7 @@
 package io.raftwood.redis.machine;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.kv.SlotRange;
+import io.raftwood.raft.SlotRange;
 import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.GenericCommand;
 import io.raftwood.redis.InternalCommand;

@@ -9,7 +9,6 @@ import io.raftwood.kv.machine.StoredKey;
 import io.raftwood.kv.machine.StoredList;
 import io.raftwood.kv.machine.StoredObject;
 import io.raftwood.raft.machine.ApplyContext;
-import io.raftwood.raft.machine.QueryContext;
 import io.raftwood.redis.RedisErrors;
 import java.util.Optional;
 
@@ -69,7 +68,6 @@ record StoredNames(ApplyContext context) {
 
   /** The same as a query sees it, with what the command has changed so far. */
   FoundNames found() {
-    return new FoundNames(
-        new QueryContext(context.batch(), context.clockMillis(), context.level()));
+    return new FoundNames(context.asQuery());
   }
 }

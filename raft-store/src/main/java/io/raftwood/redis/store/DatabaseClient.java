@@ -44,6 +44,11 @@ record DatabaseClient(int database, GroupClient client, KvGroups all)
   }
 
   @Override
+  public int slotEpoch() {
+    return all.slotEpoch();
+  }
+
+  @Override
   public List<String> nodes() {
     return all.nodes();
   }

@@ -57,7 +57,8 @@ public final class KeyedTransactions implements GroupClient {
             options.deadline(),
             Optional.of(key(turn.get()).encode()),
             options.executor(),
-            options.bundle());
+            options.bundle(),
+            options.plannedAt());
     return client
         .write(slot, family, command, keyed)
         .whenComplete((done, failure) -> end(turn.get()));

@@ -1,8 +1,8 @@
 package io.raftwood.redis.store;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.kv.SlotRange;
 import io.raftwood.raft.Query;
+import io.raftwood.raft.SlotRange;
 import io.raftwood.raft.transaction.Expectation;
 import io.raftwood.raft.transaction.Transaction;
 import io.raftwood.raft.transaction.Transaction.Condition;

@@ -10,8 +10,8 @@ import io.raftwood.kv.KvQuery;
 import io.raftwood.kv.NameRange;
 import io.raftwood.kv.RecordId;
 import io.raftwood.kv.RecordKind;
-import io.raftwood.kv.SlotRange;
 import io.raftwood.raft.Slot;
+import io.raftwood.raft.SlotRange;
 import java.util.Optional;
 import java.util.SplittableRandom;
 

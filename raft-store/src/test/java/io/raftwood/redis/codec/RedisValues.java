@@ -2,7 +2,7 @@ package io.raftwood.redis.codec;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.ObjectType;
-import io.raftwood.kv.SlotRange;
+import io.raftwood.raft.SlotRange;
 import io.raftwood.redis.Expiry;
 import io.raftwood.redis.Expiry.Rule;
 import io.raftwood.redis.ObjectRead;

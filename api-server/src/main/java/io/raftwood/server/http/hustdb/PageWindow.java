@@ -1,8 +1,8 @@
 package io.raftwood.server.http.hustdb;
 
 import io.raftwood.kv.KvLimits;
-import io.raftwood.kv.SlotRange;
 import io.raftwood.raft.Slot;
+import io.raftwood.raft.SlotRange;
 import io.raftwood.server.http.call.Outcome;
 import io.raftwood.server.http.call.RawQuery;
 import io.raftwood.server.http.call.RequestParameters;

@@ -1,6 +1,6 @@
-package io.raftwood.kv;
+package io.raftwood.raft;
 
-import io.raftwood.raft.Slot;
+import io.raftwood.bytes.Layout;
 
 /**
  * A range of slots.
@@ -11,6 +11,9 @@ import io.raftwood.raft.Slot;
 public record SlotRange(int from, int to) {
   /** All slots. */
   public static final SlotRange ALL = new SlotRange(0, Slot.COUNT);
+
+  public static final Layout<SlotRange> LAYOUT =
+      f -> new SlotRange(f.u16(SlotRange::from), f.u16(SlotRange::to));
 
   public SlotRange {
     if (from < 0 || to < from || to > Slot.COUNT) {
@@ -32,5 +35,10 @@ public record SlotRange(int from, int to) {
   public SlotRange intersect(SlotRange other) {
     int start = Math.max(from, other.from);
     return new SlotRange(start, Math.max(start, Math.min(to, other.to)));
+  }
+
+  /** Whether a cut before the slot {@code cut} leaves slots on both sides. */
+  public boolean canBeCutAt(int cut) {
+    return cut > from && cut < to;
   }
 }

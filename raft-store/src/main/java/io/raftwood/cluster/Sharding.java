@@ -1,0 +1,71 @@
+package io.raftwood.cluster;
+
+import io.raftwood.bytes.Layout;
+import io.raftwood.raft.SlotRule;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * How names came to be divided among the data groups.
+ *
+ * @param rule what places a name in a slot
+ * @param splits those that are done, oldest first
+ * @param pending the one that is under way
+ */
+public record Sharding(SlotRule rule, List<GroupSplit> splits, Optional<GroupSplit> pending) {
+  /** No split makes more data groups than this: each costs its hosts threads and memory. */
+  public static final int DATA_GROUPS_MAX = 64;
+
+  /** Of a cluster as it was formed. */
+  public static final Sharding INITIAL =
+      new Sharding(SlotRule.WHOLE_NAME, List.of(), Optional.empty());
+
+  static final Layout<Sharding> LAYOUT =
+      f ->
+          new Sharding(
+              f.oneOf(Sharding::rule, List.of(SlotRule.values())),
+              f.list(Sharding::splits, GroupSplit.LAYOUT),
+              f.optional(Sharding::pending, GroupSplit.LAYOUT));
+
+  public Sharding {
+    splits = List.copyOf(splits);
+  }
+
+  /** The cluster's slot epoch: the highest of any group. */
+  public int slotEpoch() {
+    return splits.isEmpty() ? 0 : splits.get(splits.size() - 1).slotEpoch();
+  }
+
+  /** The slot epoch since which {@code group} has its slots. */
+  public int slotEpochOf(String group) {
+    return splits.stream()
+        .filter(split -> split.parent().equals(group) || split.child().equals(group))
+        .mapToInt(GroupSplit::slotEpoch)
+        .max()
+        .orElse(0);
+  }
+
+  /** The split that has made {@code group}; empty for one that the cluster was formed with. */
+  public Optional<GroupSplit> originOf(String group) {
+    return splits.stream().filter(split -> split.child().equals(group)).findFirst();
+  }
+
+  /** Whether {@code group} may have split without the map showing its child yet. */
+  public boolean isCloning(String group) {
+    return pending
+        .filter(split -> split.stage() == GroupSplit.Stage.CLONING && split.parent().equals(group))
+        .isPresent();
+  }
+
+  public Sharding withPending(Optional<GroupSplit> split) {
+    return new Sharding(rule, splits, split);
+  }
+
+  Sharding afterSplit(long revision) {
+    return new Sharding(
+        rule,
+        Stream.concat(splits.stream(), Stream.of(pending.orElseThrow().done(revision))).toList(),
+        Optional.empty());
+  }
+}

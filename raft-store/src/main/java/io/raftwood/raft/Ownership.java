@@ -1,0 +1,45 @@
+package io.raftwood.raft;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.bytes.Layout;
+import java.util.List;
+
+/**
+ * Which slots a group serves, by its own replicated state. The cluster map only helps to find it.
+ *
+ * @param slots those that it serves
+ * @param rule what places a name in a slot
+ * @param epoch the slot epoch since which it has them; a request that was routed by another is
+ *     rejected
+ * @param revision the group's revision when that epoch began
+ * @param cut the first slot of the half that it prepares to split off; {@link #NO_CUT} if none
+ */
+public record Ownership(SlotRange slots, SlotRule rule, int epoch, long revision, int cut) {
+  /** The feature level from which groups can split. */
+  public static final int LEVEL = 6;
+
+  public static final int NO_CUT = 0;
+
+  /** Of a group that has never prepared a split: it serves whatever is routed to it. */
+  public static final Ownership INITIAL =
+      new Ownership(SlotRange.ALL, SlotRule.WHOLE_NAME, 0, 0, NO_CUT);
+
+  public static final Layout<Ownership> LAYOUT =
+      f ->
+          new Ownership(
+              f.field(Ownership::slots, SlotRange.LAYOUT),
+              f.oneOf(Ownership::rule, List.of(SlotRule.values())),
+              f.count(Ownership::epoch, 0, Integer.MAX_VALUE),
+              f.counter(Ownership::revision),
+              f.u16(Ownership::cut));
+
+  /** Whether the key or object {@code name} belongs to the group. */
+  public boolean owns(Bytes name) {
+    return slots.contains(rule.slotOf(name));
+  }
+
+  /** Whether a split is being prepared. */
+  public boolean isPreparing() {
+    return cut != NO_CUT;
+  }
+}

@@ -1,0 +1,39 @@
+package io.raftwood.raft.apply;
+
+import io.raftwood.raft.Ownership;
+import io.raftwood.raft.SlotRange;
+import io.raftwood.raft.entry.KernelCommand;
+import io.raftwood.storage.StorageView;
+
+/** What the kernel's commands make of a group's {@link Ownership}. Pure functions. */
+record OwnershipChanges(MachineTable machines) {
+  /** See {@link io.raftwood.raft.machine.Machine#isSettled}. */
+  boolean isSettled(StorageView view) {
+    return machines.all().allMatch(machine -> machine.isSettled(view));
+  }
+
+  Ownership prepared(StorageView view, Ownership now, KernelCommand.PrepareSplit command) {
+    return command.epoch() == now.epoch() && (now.isPreparing() || isSettled(view))
+        ? new Ownership(command.slots(), command.rule(), now.epoch(), now.revision(), command.cut())
+        : now;
+  }
+
+  boolean allows(StorageView view, Ownership now, KernelCommand.Split command) {
+    return command.cut() == now.cut()
+        && command.rule() == now.rule()
+        && command.epoch() > now.epoch()
+        && isSettled(view);
+  }
+
+  static Ownership ofParent(Ownership now, KernelCommand.Split command, long revision) {
+    return half(new SlotRange(now.slots().from(), command.cut()), command, revision);
+  }
+
+  static Ownership ofChild(Ownership now, KernelCommand.Split command, long revision) {
+    return half(new SlotRange(command.cut(), now.slots().to()), command, revision);
+  }
+
+  private static Ownership half(SlotRange slots, KernelCommand.Split command, long revision) {
+    return new Ownership(slots, command.rule(), command.epoch(), revision, Ownership.NO_CUT);
+  }
+}

@@ -1,0 +1,22 @@
+package io.raftwood.raft.failure;
+
+/** The request was routed by slot ranges that a split has changed since. It had no effect. */
+public final class SlotsMovedException extends ReplicationException {
+  private static final long serialVersionUID = 1L;
+
+  /** Names the group whose slots have changed. */
+  public SlotsMovedException(String group) {
+    super("the slots of " + group + " have changed");
+  }
+
+  /** Whether a future's {@code failure} is one. */
+  public static boolean isCauseOf(Throwable failure) {
+    return failure instanceof SlotsMovedException
+        || failure.getCause() instanceof SlotsMovedException;
+  }
+
+  @Override
+  public boolean certainlyNotApplied() {
+    return true;
+  }
+}
