@@ -12,6 +12,7 @@ import io.raftwood.server.http.admin.AdminHandler;
 import io.raftwood.server.http.admin.BackupHandler;
 import io.raftwood.server.http.admin.CertificateHandler;
 import io.raftwood.server.http.admin.ChangeHandler;
+import io.raftwood.server.http.admin.GrowthHandler;
 import io.raftwood.server.http.admin.HealthHandler;
 import io.raftwood.server.http.admin.HistoryHandler;
 import io.raftwood.server.http.admin.ImportKeysHandler;
@@ -146,18 +147,11 @@ public final class HttpEndpoint {
     routes.addAll(new SyncHandler(sync).routes());
     routes.addAll(new InfoHandler(admin).routes());
     routes.addAll(new ServiceHandler(admin, registry, draining::get).routes());
-    routes.addAll(new HealthHandler(admin).routes());
+    routes.addAll(adminRoutes(admin));
     routes.addAll(new HistoryHandler(admin, longReads).routes());
-    routes.addAll(new AdminHandler(admin).routes());
-    routes.addAll(new LevelHandler(admin.levels()).routes());
-    routes.addAll(new TimeHandler(admin.time()).routes());
     routes.addAll(new BackupHandler(stores.backups().views(), longReads).routes());
     routes.addAll(new RestoreHandler(stores.backups().restores(), longReads).routes());
     routes.addAll(new ImportKeysHandler(stores.redis(), stores.groups(), longReads).routes());
-    routes.addAll(new PlacementHandler(admin).routes());
-    routes.addAll(new ChangeHandler(admin).routes());
-    routes.addAll(new CertificateHandler(admin).routes());
-    routes.addAll(new NodeControlHandler(admin.controls()).routes());
     routes.addAll(new SlowLogHandler(admin.controls(), slow).routes());
     AccessSettings access = settings.access();
     routes.addAll(new SlotTableHandler(admin, settings).routes());
@@ -204,6 +198,20 @@ public final class HttpEndpoint {
                         https, settings.timeouts().head(), PlaintextRejectionConduit.USE_HTTPS));
     showGauges();
     JvmStats.register(registry);
+  }
+
+  private static List<Route> adminRoutes(ClusterAdmin admin) {
+    List<Route> routes = new ArrayList<>();
+    routes.addAll(new HealthHandler(admin).routes());
+    routes.addAll(new AdminHandler(admin).routes());
+    routes.addAll(new LevelHandler(admin.levels()).routes());
+    routes.addAll(new TimeHandler(admin.time()).routes());
+    routes.addAll(new PlacementHandler(admin).routes());
+    routes.addAll(new ChangeHandler(admin).routes());
+    routes.addAll(new GrowthHandler(admin).routes());
+    routes.addAll(new CertificateHandler(admin).routes());
+    routes.addAll(new NodeControlHandler(admin.controls()).routes());
+    return routes;
   }
 
   /** What serves the routes of {@code served} on connections that are given to {@link #open}. */

@@ -49,6 +49,9 @@ public final class PlacementRules {
     if (wish.group().equals(ClusterMap.META_GROUP) && !wanted.equals(new HashSet<>(present))) {
       return Optional.of("the meta group's voters follow from the nodes of the cluster");
     }
+    if (map.sharding().isCloning(wish.group()) && !wish.voters().equals(present)) {
+      return Optional.of(wish.group() + " is being split: wait until that is done");
+    }
     return wish.voters().stream()
         .filter(name -> !present.contains(name))
         .flatMap(name -> newcomer(wish.group(), name).stream())

@@ -73,6 +73,9 @@ public final class PlacementExecutor {
   }
 
   private boolean reconcile(ClusterMap map, GroupRecord group) {
+    if (map.sharding().isCloning(group.name())) {
+      return false;
+    }
     Optional<GroupObservation> seen = groups.observe(map, group.name());
     Optional<MembershipStep> step = seen.flatMap(now -> next(map, group, now));
     Optional<NodeRecord> leader = groups.leader(map, group.name());
