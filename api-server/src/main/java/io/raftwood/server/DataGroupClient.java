@@ -10,6 +10,7 @@ import io.raftwood.raft.Query;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.SlotRange;
+import io.raftwood.raft.SlotRule;
 import io.raftwood.routing.RequestRouter;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -27,6 +28,11 @@ record DataGroupClient(RequestRouter router, ClusterDirectory cluster)
         .sorted(Comparator.comparingInt(GroupRecord::firstSlot))
         .map(DataGroupClient::group)
         .toList();
+  }
+
+  @Override
+  public SlotRule rule() {
+    return cluster.rule();
   }
 
   @Override

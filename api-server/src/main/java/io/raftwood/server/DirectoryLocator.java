@@ -5,6 +5,7 @@ import io.raftwood.cluster.NodeRecord;
 import io.raftwood.membership.meta.ClusterDirectory;
 import io.raftwood.membership.report.StatusBoard;
 import io.raftwood.peer.NodeAddress;
+import io.raftwood.raft.RoutingKey;
 import io.raftwood.routing.GroupLocator;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,6 +26,11 @@ final class DirectoryLocator implements GroupLocator {
   @Override
   public Optional<String> groupOf(int slot) {
     return cluster.groupOfSlot(slot).map(GroupRecord::name);
+  }
+
+  @Override
+  public Optional<String> groupOf(RoutingKey key) {
+    return cluster.groupOf(key).map(GroupRecord::name);
   }
 
   @Override

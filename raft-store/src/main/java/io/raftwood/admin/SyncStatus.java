@@ -1,5 +1,6 @@
 package io.raftwood.admin;
 
+import io.raftwood.raft.RoutingKey;
 import java.util.List;
 
 /**
@@ -8,10 +9,10 @@ import java.util.List;
  */
 public interface SyncStatus {
   /**
-   * The HTTP addresses of the nodes that vote in the group of {@code slot} and have not been heard
+   * The HTTP addresses of the nodes that vote in the group of {@code key} and have not been heard
    * of lately, or are further behind than configured; in preference order, empty when all is well.
    */
-  List<String> lagging(int slot);
+  List<String> lagging(RoutingKey key);
 
   /** For each node of the cluster what it was owed; empty while the cluster map is not known. */
   List<Count> counts();

@@ -1,6 +1,7 @@
 package io.raftwood.kv;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.raft.RoutingKey;
 
 /**
  * What changes records. Immutable; encoded by {@link KvCommandCodec}; decided by {@code
@@ -16,11 +17,11 @@ public sealed interface KvCommand {
   <R> R dispatch(Handler<R> handler);
 
   /**
-   * The slot that routes it.
+   * What routes it.
    *
    * @throws IllegalArgumentException when it has none: a leader proposes it for its own group
    */
-  default int slot() {
+  default RoutingKey routingKey() {
     throw new IllegalArgumentException("not routed: " + this);
   }
 
@@ -39,8 +40,8 @@ public sealed interface KvCommand {
     }
 
     @Override
-    public int slot() {
-      return id.slot();
+    public RoutingKey routingKey() {
+      return id;
     }
 
     @Override
@@ -74,8 +75,8 @@ public sealed interface KvCommand {
     }
 
     @Override
-    public int slot() {
-      return id.slot();
+    public RoutingKey routingKey() {
+      return id;
     }
 
     @Override
@@ -98,8 +99,8 @@ public sealed interface KvCommand {
     }
 
     @Override
-    public int slot() {
-      return id.slot();
+    public RoutingKey routingKey() {
+      return id;
     }
 
     @Override
@@ -117,8 +118,8 @@ public sealed interface KvCommand {
    */
   record Delete(RecordId id, long expectedVersion) implements KvCommand {
     @Override
-    public int slot() {
-      return id.slot();
+    public RoutingKey routingKey() {
+      return id;
     }
 
     @Override

@@ -2,9 +2,12 @@ package io.raftwood.kv;
 
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
+import io.raftwood.raft.RoutingKey;
 import io.raftwood.raft.SlotRange;
+import io.raftwood.raft.SlotRule;
 import io.raftwood.raft.failure.SlotsMovedException;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
@@ -30,6 +33,20 @@ public interface KvGroups {
 
   /** All groups by ascending slots, without gap; empty while the cluster map is not known. */
   List<Group> groups();
+
+  /**
+   * What places names in slots, once {@link #groups} are known. A new rule has a new slot epoch.
+   */
+  default SlotRule rule() {
+    return SlotRule.WHOLE_NAME;
+  }
+
+  /** The group of {@code key}; empty while the cluster map is not known. */
+  default Optional<Group> groupOf(RoutingKey key) {
+    List<Group> all = groups();
+    int slot = key.placement(rule());
+    return all.stream().filter(group -> group.slots().contains(slot)).findFirst();
+  }
 
   /** The cluster's slot epoch, which grows whenever the slots of {@link #groups} change. */
   default int slotEpoch() {

@@ -1,7 +1,7 @@
 package io.raftwood.kv;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.raft.Slot;
+import io.raftwood.raft.RoutingKey;
 import io.raftwood.raft.SlotRange;
 import java.util.Optional;
 
@@ -18,11 +18,11 @@ public sealed interface KvQuery {
   <R> R dispatch(Handler<R> handler);
 
   /**
-   * The slot that routes it.
+   * What routes it.
    *
    * @throws IllegalArgumentException when it has none: it is sent to a group or a replica
    */
-  default int slot() {
+  default RoutingKey routingKey() {
     throw new IllegalArgumentException("not routed: " + this);
   }
 
@@ -32,8 +32,8 @@ public sealed interface KvQuery {
    */
   record Get(RecordId id) implements KvQuery {
     @Override
-    public int slot() {
-      return id.slot();
+    public RoutingKey routingKey() {
+      return id;
     }
 
     @Override
@@ -45,8 +45,8 @@ public sealed interface KvQuery {
   /** As {@link Get} without the value: {@link KvResult.Exists}. */
   record Exist(RecordId id) implements KvQuery {
     @Override
-    public int slot() {
-      return id.slot();
+    public RoutingKey routingKey() {
+      return id;
     }
 
     @Override
@@ -73,8 +73,8 @@ public sealed interface KvQuery {
    */
   record RangeByRank(Bytes table, long offset, int size, boolean withScores) implements KvQuery {
     @Override
-    public int slot() {
-      return Slot.of(table);
+    public RoutingKey routingKey() {
+      return RoutingKey.of(table);
     }
 
     @Override
@@ -87,8 +87,8 @@ public sealed interface KvQuery {
   record RangeByScore(Bytes table, long min, long max, long offset, int size, boolean withScores)
       implements KvQuery {
     @Override
-    public int slot() {
-      return Slot.of(table);
+    public RoutingKey routingKey() {
+      return RoutingKey.of(table);
     }
 
     @Override

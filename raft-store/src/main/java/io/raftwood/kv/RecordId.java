@@ -1,6 +1,7 @@
 package io.raftwood.kv;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.raft.RoutingKey;
 import io.raftwood.raft.Slot;
 import io.raftwood.raft.SlotRule;
 import java.util.Optional;
@@ -13,7 +14,7 @@ import java.util.Optional;
  *     empty for a key
  * @param name the key, field or member, 1..{@link KvLimits#nameBytesMax} bytes
  */
-public record RecordId(RecordKind kind, Bytes table, Bytes name) {
+public record RecordId(RecordKind kind, Bytes table, Bytes name) implements RoutingKey {
   /** A key of its own. */
   public static RecordId key(Bytes key) {
     return new RecordId(RecordKind.KEY, Bytes.EMPTY, key);
@@ -40,6 +41,7 @@ public record RecordId(RecordKind kind, Bytes table, Bytes name) {
   }
 
   /** The slot that decides its group under {@code rule}; {@link #slot()} orders its rows. */
+  @Override
   public int placement(SlotRule rule) {
     Optional<Bytes> tag = rule.tagOf(kind.inTable() ? table : name);
     return tag.isPresent() ? Slot.of(tag.get()) : slot();

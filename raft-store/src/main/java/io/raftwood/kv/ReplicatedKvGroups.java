@@ -4,6 +4,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
+import io.raftwood.raft.SlotRule;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -26,6 +27,11 @@ public final class ReplicatedKvGroups implements KvGroups {
       return 0;
     }
 
+    /** As {@link KvGroups#rule}. */
+    default SlotRule rule() {
+      return SlotRule.WHOLE_NAME;
+    }
+
     /** As {@link KvGroups#nodes}. */
     List<String> nodes();
 
@@ -40,6 +46,11 @@ public final class ReplicatedKvGroups implements KvGroups {
   @Override
   public List<Group> groups() {
     return client.groups();
+  }
+
+  @Override
+  public SlotRule rule() {
+    return client.rule();
   }
 
   @Override

@@ -7,7 +7,7 @@ import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
 import java.util.concurrent.CompletableFuture;
 
-/** The record store over replicated groups: encodes, sends by slot, decodes. */
+/** The record store over replicated groups: encodes, sends by name, decodes. */
 public final class ReplicatedKvStore implements KvStore {
   private final GroupClient client;
 
@@ -20,14 +20,14 @@ public final class ReplicatedKvStore implements KvStore {
   public CompletableFuture<Replicated<KvResult>> execute(
       KvCommand command, RequestOptions options) {
     return client
-        .write(command.slot(), KvCommand.FAMILY, KvCommandCodec.encode(command), options)
+        .write(command.routingKey(), KvCommand.FAMILY, KvCommandCodec.encode(command), options)
         .thenApply(ReplicatedKvStore::decode);
   }
 
   @Override
   public CompletableFuture<Replicated<KvResult>> query(KvQuery query, RequestOptions options) {
     return client
-        .read(query.slot(), new Query(KvCommand.FAMILY, KvQueryCodec.encode(query)), options)
+        .read(query.routingKey(), new Query(KvCommand.FAMILY, KvQueryCodec.encode(query)), options)
         .thenApply(ReplicatedKvStore::decode);
   }
 

@@ -13,6 +13,20 @@ public interface GroupClient {
   CompletableFuture<Replicated<Bytes>> write(
       int slot, int family, Bytes command, RequestOptions options);
 
+  /**
+   * The same in the group of {@code key}. A client that knows no cluster map hashes whole names.
+   */
+  default CompletableFuture<Replicated<Bytes>> write(
+      RoutingKey key, int family, Bytes command, RequestOptions options) {
+    return write(key.placement(SlotRule.WHOLE_NAME), family, command, options);
+  }
+
   /** Answers a query in the group that owns {@code slot}. */
   CompletableFuture<Replicated<Bytes>> read(int slot, Query query, RequestOptions options);
+
+  /** The same in the group of {@code key}. */
+  default CompletableFuture<Replicated<Bytes>> read(
+      RoutingKey key, Query query, RequestOptions options) {
+    return read(key.placement(SlotRule.WHOLE_NAME), query, options);
+  }
 }

@@ -1,6 +1,8 @@
 package io.raftwood.routing;
 
 import io.raftwood.peer.NodeAddress;
+import io.raftwood.raft.RoutingKey;
+import io.raftwood.raft.SlotRule;
 import java.util.List;
 import java.util.Optional;
 
@@ -8,6 +10,11 @@ import java.util.Optional;
 public interface GroupLocator {
   /** The name of the group that owns {@code slot}; absent before the cluster map is known. */
   Optional<String> groupOf(int slot);
+
+  /** The same for {@code key}, under the cluster's slot rule. */
+  default Optional<String> groupOf(RoutingKey key) {
+    return groupOf(key.placement(SlotRule.WHOLE_NAME));
+  }
 
   /** The cluster's slot epoch: the highest of any group. */
   default int slotEpoch() {

@@ -8,6 +8,7 @@ import io.raftwood.raft.GroupClient;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
+import io.raftwood.raft.RoutingKey;
 import io.raftwood.raft.failure.ReplicationException;
 import io.raftwood.raft.failure.SlotsMovedException;
 import io.raftwood.raft.transaction.Transaction;
@@ -76,6 +77,13 @@ public final class RequestRouter implements GroupClient, Transactions {
     return write(() -> locator.groupOf(slot), proposal, options);
   }
 
+  @Override
+  public CompletableFuture<Replicated<Bytes>> write(
+      RoutingKey key, int family, Bytes command, RequestOptions options) {
+    Command proposal = new Command(family, options.idempotencyKey(), command);
+    return write(() -> locator.groupOf(key), proposal, options);
+  }
+
   /** Carries out a command in the named group, whatever slots it owns. */
   public CompletableFuture<Replicated<Bytes>> write(
       String group, Command command, RequestOptions options) {
@@ -137,6 +145,12 @@ public final class RequestRouter implements GroupClient, Transactions {
   @Override
   public CompletableFuture<Replicated<Bytes>> read(int slot, Query query, RequestOptions options) {
     return read(() -> locator.groupOf(slot), query, options);
+  }
+
+  @Override
+  public CompletableFuture<Replicated<Bytes>> read(
+      RoutingKey key, Query query, RequestOptions options) {
+    return read(() -> locator.groupOf(key), query, options);
   }
 
   /** Answers a query in the named group. */

@@ -3,7 +3,7 @@ package io.raftwood.server.replica;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.GroupRecord;
 import io.raftwood.membership.meta.ClusterDirectory;
-import io.raftwood.raft.Slot;
+import io.raftwood.raft.RoutingKey;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.machine.RedisMachine;
 import io.raftwood.redis.store.DelegatingRedisStore;
@@ -47,6 +47,6 @@ public record LeaderRedisStore(RedisStore store, ClusterDirectory cluster, Repli
   }
 
   private Optional<GroupRecord> groupOf(Bytes key) {
-    return cluster.groupOfSlot(Slot.of(key));
+    return cluster.groupOf(RoutingKey.of(key));
   }
 }

@@ -27,6 +27,7 @@ import io.raftwood.raft.Deadline;
 import io.raftwood.raft.DiskSpace;
 import io.raftwood.raft.PeerId;
 import io.raftwood.raft.ReplicaStatus;
+import io.raftwood.raft.RoutingKey;
 import io.raftwood.raft.failure.GroupUnavailableException;
 import java.util.List;
 import java.util.Map;
@@ -169,7 +170,7 @@ final class FakeAdmin implements ClusterAdmin {
   public SyncStatus sync() {
     return new SyncStatus() {
       @Override
-      public List<String> lagging(int slot) {
+      public List<String> lagging(RoutingKey key) {
         return lagging;
       }
 

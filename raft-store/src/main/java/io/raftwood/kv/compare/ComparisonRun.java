@@ -11,6 +11,7 @@ import io.raftwood.raft.Deadline;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.failure.GroupUnavailableException;
+import io.raftwood.raft.failure.SlotsMovedException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -66,6 +67,9 @@ final class ComparisonRun {
   private CompletableFuture<Finding> again(Throwable failure) {
     if (memory.isRefused()) {
       return CompletableFuture.failedFuture(CopyMemory.refusal());
+    }
+    if (groups.slotEpoch() > options.plannedAt().orElseThrow()) {
+      return CompletableFuture.failedFuture(new SlotsMovedException(group.name()));
     }
     if (options.deadline().remainingMillis() <= pauseMillis) {
       return CompletableFuture.failedFuture(failure);
@@ -135,7 +139,8 @@ final class ComparisonRun {
       return CompletableFuture.failedFuture(CopyMemory.refusal());
     }
     RequestOptions asked =
-        new RequestOptions(consistency, false, deadline, Optional.empty(), options.executor());
+        new RequestOptions(consistency, false, deadline, Optional.empty(), options.executor())
+            .plannedAt(options.plannedAt().orElseThrow());
     return groups
         .queryReplica(node, group.name(), query, asked)
         .thenApply(answer -> kept(node, (Observed) answer.value()));

@@ -22,9 +22,11 @@ public final class ReplicatedCompareStore implements CompareStore {
 
   @Override
   public CompletableFuture<Comparison> compare(RecordId id, RequestOptions options) {
-    int slot = id.slot();
-    Optional<KvGroups.Group> owner =
-        groups.groups().stream().filter(group -> group.slots().contains(slot)).findFirst();
+    return groups.replanning(options, planned -> compareOnce(id, planned));
+  }
+
+  private CompletableFuture<Comparison> compareOnce(RecordId id, RequestOptions options) {
+    Optional<KvGroups.Group> owner = groups.groupOf(id);
     if (owner.isEmpty()) {
       return CompletableFuture.failedFuture(
           new GroupUnavailableException("this node does not know the cluster map yet"));

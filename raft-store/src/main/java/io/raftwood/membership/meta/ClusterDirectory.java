@@ -5,6 +5,8 @@ import io.raftwood.cluster.GroupRecord;
 import io.raftwood.cluster.NodeRecord;
 import io.raftwood.cluster.Sharding;
 import io.raftwood.cluster.formation.InitialPlacement;
+import io.raftwood.raft.RoutingKey;
+import io.raftwood.raft.SlotRule;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -63,6 +65,17 @@ public final class ClusterDirectory {
     return Optional.ofNullable(index.bySlot[slot]);
   }
 
+  /** The group of {@code key}; rule and slots are those of one map. */
+  public Optional<GroupRecord> groupOf(RoutingKey key) {
+    Index now = index;
+    return Optional.ofNullable(now.bySlot[key.placement(now.rule)]);
+  }
+
+  /** What places names in slots; of no meaning before a map was offered. */
+  public SlotRule rule() {
+    return index.rule;
+  }
+
   /** All nodes; none before a map was offered. */
   public List<NodeRecord> nodes() {
     return index.map.map(ClusterMap::nodes).orElse(List.of());
@@ -106,6 +119,7 @@ public final class ClusterDirectory {
     private final Optional<ClusterMap> map;
     private final Optional<ClusterMap> routing;
     private final int slotEpoch;
+    private final SlotRule rule;
     private final Map<String, Integer> slotEpochs = new HashMap<>();
     private final GroupRecord[] bySlot = new GroupRecord[InitialPlacement.SLOTS];
     private final Map<String, NodeRecord> byName = new HashMap<>();
@@ -124,6 +138,7 @@ public final class ClusterDirectory {
                       ? known.afterSplit(0)
                       : known);
       slotEpoch = routing.map(known -> known.sharding().slotEpoch()).orElse(0);
+      rule = routing.map(ClusterMap::sharding).orElse(Sharding.INITIAL).rule();
       routing.ifPresent(
           known -> {
             known.nodes().forEach(node -> byName.put(node.name(), node));

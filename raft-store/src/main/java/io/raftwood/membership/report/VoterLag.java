@@ -6,6 +6,7 @@ import io.raftwood.cluster.GroupRecord;
 import io.raftwood.cluster.NodeRecord;
 import io.raftwood.membership.meta.ClusterDirectory;
 import io.raftwood.raft.ReplicaStatus;
+import io.raftwood.raft.RoutingKey;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -54,12 +55,12 @@ public final class VoterLag implements SyncStatus {
   }
 
   @Override
-  public List<String> lagging(int slot) {
+  public List<String> lagging(RoutingKey key) {
     Map<String, List<String>> now = laggingByGroup;
     return now.isEmpty()
         ? List.of()
         : directory
-            .groupOfSlot(slot)
+            .groupOf(key)
             .map(group -> now.getOrDefault(group.name(), List.of()))
             .orElse(List.of());
   }

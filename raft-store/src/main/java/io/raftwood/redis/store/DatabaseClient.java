@@ -11,6 +11,8 @@ import io.raftwood.raft.GroupClient;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
+import io.raftwood.raft.RoutingKey;
+import io.raftwood.raft.SlotRule;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.codec.DatabaseCodec;
 import java.util.List;
@@ -23,24 +25,41 @@ record DatabaseClient(int database, GroupClient client, KvGroups all)
   @Override
   public CompletableFuture<Replicated<Bytes>> write(
       int slot, int family, Bytes command, RequestOptions options) {
+    return write(rule -> slot, family, command, options);
+  }
+
+  @Override
+  public CompletableFuture<Replicated<Bytes>> write(
+      RoutingKey key, int family, Bytes command, RequestOptions options) {
     return database == 0
-        ? client.write(slot, family, command, options)
+        ? client.write(key, family, command, options)
         : client.write(
-            slot, RedisCommand.FAMILY, DatabaseCodec.wrap(database, family, command), options);
+            key, RedisCommand.FAMILY, DatabaseCodec.wrap(database, family, command), options);
   }
 
   @Override
   public CompletableFuture<Replicated<Bytes>> read(int slot, Query query, RequestOptions options) {
+    return read(rule -> slot, query, options);
+  }
+
+  @Override
+  public CompletableFuture<Replicated<Bytes>> read(
+      RoutingKey key, Query query, RequestOptions options) {
     if (database == 0) {
-      return client.read(slot, query, options);
+      return client.read(key, query, options);
     }
     Bytes wrapped = DatabaseCodec.wrap(database, query.family(), query.payload());
-    return client.read(slot, new Query(RedisCommand.FAMILY, wrapped), options);
+    return client.read(key, new Query(RedisCommand.FAMILY, wrapped), options);
   }
 
   @Override
   public List<Group> groups() {
     return all.groups();
+  }
+
+  @Override
+  public SlotRule rule() {
+    return all.rule();
   }
 
   @Override

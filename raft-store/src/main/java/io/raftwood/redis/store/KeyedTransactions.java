@@ -7,6 +7,7 @@ import io.raftwood.raft.Query;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.RetryKey;
+import io.raftwood.raft.RoutingKey;
 import io.raftwood.raft.transaction.Transaction;
 import java.util.BitSet;
 import java.util.Optional;
@@ -42,13 +43,19 @@ public final class KeyedTransactions implements GroupClient {
   @Override
   public CompletableFuture<Replicated<Bytes>> write(
       int slot, int family, Bytes command, RequestOptions options) {
+    return write(rule -> slot, family, command, options);
+  }
+
+  @Override
+  public CompletableFuture<Replicated<Bytes>> write(
+      RoutingKey key, int family, Bytes command, RequestOptions options) {
     boolean wanted =
         family == Transaction.FAMILY
             && options.idempotencyKey().isEmpty()
             && level.getAsInt() >= RetryKey.LEVEL;
     Optional<Turn> turn = wanted ? begin() : Optional.empty();
     if (turn.isEmpty()) {
-      return client.write(slot, family, command, options);
+      return client.write(key, family, command, options);
     }
     RequestOptions keyed =
         new RequestOptions(
@@ -60,13 +67,19 @@ public final class KeyedTransactions implements GroupClient {
             options.bundle(),
             options.plannedAt());
     return client
-        .write(slot, family, command, keyed)
+        .write(key, family, command, keyed)
         .whenComplete((done, failure) -> end(turn.get()));
   }
 
   @Override
   public CompletableFuture<Replicated<Bytes>> read(int slot, Query query, RequestOptions options) {
-    return client.read(slot, query, options);
+    return read(rule -> slot, query, options);
+  }
+
+  @Override
+  public CompletableFuture<Replicated<Bytes>> read(
+      RoutingKey key, Query query, RequestOptions options) {
+    return client.read(key, query, options);
   }
 
   private record Turn(int writer, long sequence) {}

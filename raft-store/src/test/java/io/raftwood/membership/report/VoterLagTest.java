@@ -9,6 +9,7 @@ import io.raftwood.fixtures.Formations;
 import io.raftwood.membership.meta.ClusterDirectory;
 import io.raftwood.raft.ReplicaStatus;
 import io.raftwood.raft.ReplicaStatus.Role;
+import io.raftwood.raft.RoutingKey;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -20,7 +21,7 @@ import org.junit.jupiter.api.Test;
 /** Time passes in steps of half a second, in each of which every node that runs reports. */
 class VoterLagTest {
   private static final String CLUSTER = "c".repeat(32);
-  private static final int SLOT = 7;
+  private static final RoutingKey SLOT = rule -> 7;
 
   private final ClusterDirectory directory = new ClusterDirectory();
   private long nanos = 1_000_000_000_000L;

@@ -161,6 +161,6 @@ public final class RecordRequests {
     RequestOptions options = parameters.writeOptions(call);
     call.answerWhen(
         store.execute(command, options),
-        done -> done.value().dispatch(REPLIES).lagging(sync.lagging(id.slot())));
+        done -> done.value().dispatch(REPLIES).lagging(sync.lagging(id)));
   }
 }

@@ -1,0 +1,18 @@
+package io.raftwood.raft;
+
+import io.raftwood.bytes.Bytes;
+
+/** What a request is routed by. The router asks it at each attempt, since the rule can change. */
+@FunctionalInterface
+public interface RoutingKey {
+  /**
+   * The slot whose group serves the request under {@code rule}. Several keys that no longer share a
+   * group throw {@code SlotsMovedException}.
+   */
+  int placement(SlotRule rule);
+
+  /** The name of a key, an object or a sorted set's table. */
+  static RoutingKey of(Bytes name) {
+    return rule -> rule.slotOf(name);
+  }
+}
