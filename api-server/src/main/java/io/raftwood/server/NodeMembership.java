@@ -5,6 +5,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.NodeRecord;
 import io.raftwood.cluster.formation.FormationPlan;
+import io.raftwood.membership.check.SnapshotRequests;
 import io.raftwood.membership.check.SnapshotService;
 import io.raftwood.membership.check.StateHashService;
 import io.raftwood.membership.join.ClusterHandshake;
@@ -48,6 +49,7 @@ import io.raftwood.server.replica.LifecycleThread;
 import io.raftwood.server.replica.NodeExits;
 import io.raftwood.server.replica.NodeTasks;
 import io.raftwood.server.replica.ReplicaHost;
+import io.raftwood.server.replica.SplitDriver;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -68,6 +70,7 @@ final class NodeMembership implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(NodeMembership.class);
   private static final long TICK_MILLIS = 500;
   private static final long RECORDER_TICK_MILLIS = 100;
+  private static final long SPLIT_TICK_MILLIS = 100;
   private static final long RETIREMENT_TICK_MILLIS = 2_000;
   private static final int NONCE_BYTES = 8;
   private static final Duration CLI_PATIENCE = Duration.ofSeconds(60);
@@ -241,6 +244,7 @@ final class NodeMembership implements AutoCloseable {
     watch.tick();
     cluster.offer(member.initialMap());
     cluster.onChange(map -> follow(member));
+    replicas.seeds().onSeed(() -> follow(member));
     cluster.map().ifPresent(map -> replicas.startWanted(map, member));
     joined = Optional.of(member);
     Runnable look =
@@ -260,6 +264,12 @@ final class NodeMembership implements AutoCloseable {
     tasks.every(
         TICK_MILLIS,
         new NodeDepartures(replicas::leadsMeta, cluster, groups, replicas::tellMeta)::tick);
+    SnapshotRequests snapshots = new SnapshotRequests(cluster, runtime.transport());
+    tasks.every(
+        SPLIT_TICK_MILLIS,
+        new SplitDriver(cluster, replicas, groups, meta, snapshots, this::sendReport)::tick);
+    // A replica may have waited for a seed that its parent has skipped by a snapshot.
+    tasks.every(RETIREMENT_TICK_MILLIS, () -> follow(member));
     RemovalWatch removal = removalWatch(self);
     tasks.every(TICK_MILLIS, removal::tick);
     runtime

@@ -55,6 +55,7 @@ import io.raftwood.server.replica.DurationMetrics;
 import io.raftwood.server.replica.GroupMachines;
 import io.raftwood.server.replica.LeadershipHandover;
 import io.raftwood.server.replica.NodeExits;
+import io.raftwood.server.replica.NodeSeeds;
 import io.raftwood.server.replica.ReplicaHost;
 import io.raftwood.server.replica.ReplicaMetrics;
 import io.raftwood.server.replica.TreeMetrics;
@@ -97,7 +98,7 @@ public final class ServerNode implements AutoCloseable {
   public static final String RAFT = "raft";
 
   /** What a node keeps in its data directory beside its identity. */
-  public static final List<String> STATE_ENTRIES = List.of(TABLETS, RAFT);
+  public static final List<String> STATE_ENTRIES = List.of(TABLETS, RAFT, NodeSeeds.DIRECTORY);
 
   private static final Duration DRAIN_TIME = Duration.ofSeconds(10);
   private static final int LONG_QUERY_THREADS = 2;

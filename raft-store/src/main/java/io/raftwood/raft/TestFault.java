@@ -47,10 +47,12 @@ public enum TestFault {
   DROP_PENDING,
   /** A group serves requests whatever slot epoch they were routed by. */
   NO_SLOT_EPOCH,
-  /** The seed of a new group is taken some entries after the split. */
+  /** The seed of a new group is taken after its parent has given up the slots. */
   LATE_SEED,
   /** Watchers are told of the records that a group trims after a split. */
   TRIM_REPORTS,
+  /** A split lingers at each step, so that faults can strike between any two. */
+  SLOW_SPLITS,
   /**
    * A command that holds the text {@code planted-exception} throws once it has made its changes.
    */

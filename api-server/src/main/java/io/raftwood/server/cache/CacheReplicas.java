@@ -12,6 +12,7 @@ import io.raftwood.cluster.NodeRecord;
 import io.raftwood.raft.PeerId;
 import io.raftwood.raft.ReplicaDiskSpace;
 import io.raftwood.raft.jraft.ReplicaSpec;
+import io.raftwood.raft.jraft.SplitHost;
 import io.raftwood.server.replica.ReplicaHost;
 import io.raftwood.server.settings.ConfigTranslation;
 import java.util.List;
@@ -119,7 +120,8 @@ final class CacheReplicas {
             host.newRing(),
             host.eventRoom().newRing(),
             host::nodeName,
-            host.faults()),
+            host.faults(),
+            SplitHost.NONE),
         ConfigTranslation.cacheGroups(host.settings()));
     running.add(group.name());
     LOG.info("{} runs on this node as {}", group.name(), self);

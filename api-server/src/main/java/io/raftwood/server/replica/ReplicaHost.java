@@ -5,6 +5,7 @@ import io.raftwood.change.SharedRoom;
 import io.raftwood.cluster.CacheRoster;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.GroupRecord;
+import io.raftwood.cluster.GroupSplit;
 import io.raftwood.cluster.NodeRecord;
 import io.raftwood.cluster.command.ClusterCommand;
 import io.raftwood.cluster.machine.ClusterMachine;
@@ -29,6 +30,8 @@ import io.raftwood.raft.jraft.JRaftGroupSettings;
 import io.raftwood.raft.jraft.JRaftRuntime;
 import io.raftwood.raft.jraft.ReplicaDirectory;
 import io.raftwood.raft.jraft.ReplicaSpec;
+import io.raftwood.raft.jraft.Seeds;
+import io.raftwood.raft.jraft.SplitEvent;
 import io.raftwood.raft.machine.QueryContext;
 import io.raftwood.routing.LocalReplicas;
 import io.raftwood.storage.StorageBatch;
@@ -70,6 +73,7 @@ public final class ReplicaHost implements LocalReplicas, LogPositions, AutoClose
   private final ClusterDirectory cluster;
   private final AdmissionBudget budget;
   private final FaultHandler faults;
+  private final NodeSeeds seeds;
   private final Map<String, JRaftGroup> running = new ConcurrentHashMap<>();
   private final Set<String> quarantined = new ConcurrentSkipListSet<>();
 
@@ -105,6 +109,12 @@ public final class ReplicaHost implements LocalReplicas, LogPositions, AutoClose
     this.cluster = cluster;
     this.budget = budget;
     this.faults = faults;
+    this.seeds = new NodeSeeds(disk.raft(), cluster);
+  }
+
+  /** The seeds of groups that were split off here. */
+  public NodeSeeds seeds() {
+    return seeds;
   }
 
   @Override
@@ -141,7 +151,8 @@ public final class ReplicaHost implements LocalReplicas, LogPositions, AutoClose
   }
 
   /**
-   * Starts what {@code map} wants on this node and does not run yet.
+   * Starts what does not run yet, if {@code map} wants it on this node or a split has founded it
+   * here.
    *
    * @param joined how this node became a member
    */
@@ -149,10 +160,34 @@ public final class ReplicaHost implements LocalReplicas, LogPositions, AutoClose
     String self = joined.identity().name();
     for (GroupRecord group : map.groups()) {
       boolean data = !CacheRoster.names(group.name());
-      if (data && group.hostedBy(self) && !running.containsKey(group.name())) {
+      if (data
+          && group.hostedBy(self)
+          && !running.containsKey(group.name())
+          && !awaitsSeed(group)) {
         start(group.name(), joined);
       }
     }
+    List<String> seeded = seeds.stored().groups();
+    // The map lists a new group only once that has a leader.
+    Stream.concat(
+            seeded.stream().filter(group -> !directoryOf(group).exists()),
+            map
+                .sharding()
+                .pending()
+                .map(GroupSplit::child)
+                .filter(group -> directoryOf(group).hasReplica())
+                .stream())
+        .filter(group -> !running.containsKey(group))
+        .forEach(group -> start(group, joined));
+    seeded.forEach(group -> seeds.stored().delete(group, directoryOf(group)));
+  }
+
+  /** Whether a replica here is about to split {@code group} off: that spares it a copy. */
+  private boolean awaitsSeed(GroupRecord group) {
+    return running.values().stream()
+            .map(JRaftGroup::ownership)
+            .anyMatch(parent -> parent.isPreparing() && parent.cut() == group.firstSlot())
+        && !directoryOf(group.name()).exists();
   }
 
   /** Starts this node's replica of {@code group}. */
@@ -163,6 +198,16 @@ public final class ReplicaHost implements LocalReplicas, LogPositions, AutoClose
     if (directoryOf(group).isRetiring()) {
       retire(group, directoryOf(group), disk.tablets());
     }
+    // A peer that has had a replica may have voted and acknowledged entries: it never goes back to
+    // a seed.
+    Optional<Seeds.Origin> origin =
+        Optional.of(seeds.stored())
+            .filter(stored -> stored.has(group) && !directoryOf(group).exists())
+            .map(
+                stored ->
+                    stored.install(
+                        group, disk.tablets(), machines.machines(group), this::directoryOf));
+    origin.ifPresent(seed -> SplitEvent.INSTALLED.log(seed.parent(), group));
     ReplicaSpec spec =
         new ReplicaSpec(
             group,
@@ -170,7 +215,9 @@ public final class ReplicaHost implements LocalReplicas, LogPositions, AutoClose
             peer,
             directoryOf(group).wasRetired()
                 ? ReplicaSpec.Founders.NONE
-                : founders(initial, group, joined),
+                : origin
+                    .map(seed -> new ReplicaSpec.Founders(seed.split().founders(), List.of()))
+                    .orElseGet(() -> founders(initial, group, joined)),
             directoryOf(group),
             disk.tablets(),
             machines.machines(group),
@@ -180,8 +227,10 @@ public final class ReplicaHost implements LocalReplicas, LogPositions, AutoClose
             newRing(),
             eventRoom().newRing(),
             this::nodeName,
-            faults);
+            faults,
+            seeds);
     run(spec, settings);
+    origin.ifPresent(seed -> SplitEvent.STARTED.log(seed.parent(), group));
   }
 
   /** For the changes of a replica that is about to start; the replicas share the room equally. */

@@ -20,6 +20,7 @@ import io.raftwood.raft.jraft.JRaftGroupSettings;
 import io.raftwood.raft.jraft.JRaftRuntime;
 import io.raftwood.raft.jraft.ReplicaDirectory;
 import io.raftwood.raft.jraft.ReplicaSpec;
+import io.raftwood.raft.jraft.SplitHost;
 import io.raftwood.routing.GroupLocator;
 import io.raftwood.routing.RequestRouter;
 import io.raftwood.server.replica.GroupMachines;
@@ -108,7 +109,8 @@ final class ScratchGroup implements AutoCloseable {
             new ChangeRing(() -> MIB),
             new SharedRoom(MIB).newRing(),
             peer -> Optional.of(peer.equals(peer(LEADER)) ? LEADER : LEARNER),
-            faults);
+            faults,
+            SplitHost.NONE);
     replicas.put(role, new JRaftGroup(runtime, spec, JRaftGroupSettings.DEFAULT));
   }
 

@@ -41,6 +41,15 @@ public final class GroupObserver {
         .isPresent();
   }
 
+  /**
+   * Whether {@code group} is placed as {@code map} wants it, and all its voters run and keep up.
+   */
+  public boolean healthy(ClusterMap map, String group) {
+    return asWanted(map, group)
+        .filter(seen -> seen.actual().voters().stream().allMatch(voter -> seen.caughtUp(voter, 0)))
+        .isPresent();
+  }
+
   /** Whether {@code group}'s configuration is known and as {@code map} wants it. */
   boolean placed(ClusterMap map, String group) {
     return asWanted(map, group).isPresent();

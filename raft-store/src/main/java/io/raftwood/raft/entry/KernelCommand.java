@@ -189,7 +189,7 @@ public sealed interface KernelCommand {
   record Split(String child, int cut, SlotRule rule, int epoch, List<PeerId> founders)
       implements KernelCommand {
     private static final int TAG = 6;
-    private static final Layout<Split> LAYOUT =
+    public static final Layout<Split> LAYOUT =
         f ->
             new Split(
                 f.text(Split::child),

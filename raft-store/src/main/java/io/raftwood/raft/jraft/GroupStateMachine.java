@@ -11,12 +11,15 @@ import com.alipay.sofa.jraft.error.RaftException;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
 import io.raftwood.bytes.Bytes;
+import io.raftwood.raft.TestFault;
 import io.raftwood.raft.apply.AppliedEntry;
 import io.raftwood.raft.apply.ReplicaState;
+import io.raftwood.raft.entry.KernelCommand;
 import io.raftwood.raft.jraft.snapshot.SnapshotFiles;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.LongConsumer;
 
 /**
@@ -24,6 +27,7 @@ import java.util.function.LongConsumer;
  * changes of role. Any throwable is a fault: the replica stops applying and the node is told.
  */
 final class GroupStateMachine extends StateMachineAdapter {
+  private final ReplicaSpec spec;
   private final ReplicaState state;
   private final SnapshotFiles snapshots;
   private final ReplicaRole role;
@@ -31,7 +35,12 @@ final class GroupStateMachine extends StateMachineAdapter {
 
   /** {@code announce} gets the index of a commit that followers are to learn of at once. */
   GroupStateMachine(
-      ReplicaState state, SnapshotFiles snapshots, ReplicaRole role, LongConsumer announce) {
+      ReplicaSpec spec,
+      ReplicaState state,
+      SnapshotFiles snapshots,
+      ReplicaRole role,
+      LongConsumer announce) {
+    this.spec = spec;
     this.announce = announce;
     this.state = state;
     this.snapshots = snapshots;
@@ -48,7 +57,7 @@ final class GroupStateMachine extends StateMachineAdapter {
         Bytes entry = toBytes(entries.getData());
         bytes += entry.length();
         long index = entries.getIndex();
-        AppliedEntry result = round.apply(index, entries.getTerm(), entry);
+        AppliedEntry result = apply(round, index, entries.getTerm(), entry);
         if (entries.done() instanceof EntryClosure) {
           EntryClosure closure = (EntryClosure) entries.done();
           answers.add(() -> closure.applied(result.results(), index));
@@ -66,9 +75,35 @@ final class GroupStateMachine extends StateMachineAdapter {
     answers.forEach(Runnable::run);
   }
 
+  /**
+   * The seed is durable before the split is: a replay of the entry can take it, and nothing later
+   * can.
+   */
+  private AppliedEntry apply(ReplicaState.Round round, long index, long term, Bytes entry) {
+    Optional<KernelCommand.Split> split =
+        round.splitBy(index, entry).filter(due -> due.founders().contains(spec.self()));
+    if (split.isEmpty()) {
+      return round.apply(index, term, entry);
+    }
+    // The other founders take their seeds at the same time.
+    announce.accept(index);
+    if (TestFault.LATE_SEED.active()) {
+      round.apply(index, term, entry);
+    }
+    round.commit();
+    spec.splits().seed(spec.group(), split.get(), state.tablet());
+    AppliedEntry result = round.apply(index, term, entry);
+    SplitEvent.NARROWED.log(spec.group(), split.get().child());
+    return result;
+  }
+
   @Override
   public void onSnapshotSave(SnapshotWriter writer, Closure done) {
-    snapshots.save(state, writer, done);
+    if (spec.splits().isFinished(state.ownership().epoch())) {
+      snapshots.save(state, writer, done);
+    } else {
+      done.run(new Status(RaftError.EBUSY, "the group is being split"));
+    }
   }
 
   @Override

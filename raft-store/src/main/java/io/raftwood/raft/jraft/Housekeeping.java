@@ -70,7 +70,11 @@ final class Housekeeping {
     this.clock = clock;
     this.snapshots = snapshots.taker();
     retention = snapshots.retention();
-    keepers = new Housekeepers(spec.housekeepers(), contained, System::nanoTime);
+    keepers =
+        new Housekeepers(
+            spec.housekeepers().stream().filter(keeper -> !keeper.isBulk()).toList(),
+            contained,
+            System::nanoTime);
     long now = System.nanoTime();
     flushNanos = now;
     // The replicas of a node must not all take their snapshots at the same moment.

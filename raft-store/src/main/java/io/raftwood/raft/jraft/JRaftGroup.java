@@ -66,6 +66,7 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
   private final BarrierHashes hashes;
   private final JRaftGroupControl control;
   private final Housekeeping housekeeping;
+  private final SplitHousekeeping splits;
   private final ReplicaSnapshots snapshots;
   private final StalledReplicators stalled;
   private final JRaftNodeHandle handle;
@@ -130,6 +131,8 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
             runtime, spec, handle, role, lease, proposals, settings.electionTimeout());
     snapshots = startSnapshots(runtime, settings);
     housekeeping = new Housekeeping(spec, settings, state, role, clock, snapshots, contained);
+    splits =
+        new SplitHousekeeping(spec, state, contained, nanos -> alarm.ring(nanos, this::nextPage));
     stalled = new StalledReplicators(spec.group(), handle.node(), runtime.background());
     ticking =
         runtime
@@ -176,9 +179,12 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
     return state.ownership();
   }
 
-  /** Whether the replica has no foreign rows, and is prepared for its cut if there is one. */
+  /**
+   * Whether the replica has no foreign rows, on disk either, and is prepared for its cut if there
+   * is one.
+   */
   public boolean isSettled() {
-    return state.isSettled();
+    return splits.hasFreed() && state.isSettled();
   }
 
   @Override
@@ -245,6 +251,13 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
     return reads.byLease(reader);
   }
 
+  /** What fails here fails again at the next tick, which reports it. */
+  private void nextPage() {
+    if (!ticking.isCancelled()) {
+      splits.run(this);
+    }
+  }
+
   private void tick() {
     try {
       proposals.tick();
@@ -252,6 +265,7 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
       role.time().tick();
       snapshots.tick();
       housekeeping.run(this);
+      splits.run(this);
       node().watchElections();
       stalled.look(handle.durableIndex());
     } catch (RuntimeException e) {
@@ -296,8 +310,8 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
   }
 
   /** Begins to free what deletes have left on disk; does not block. */
-  void freeSpace() {
-    var unused = control.snapshot(Cleanup.THOROUGH);
+  CompletableFuture<Void> freeSpace() {
+    return control.snapshot(Cleanup.THOROUGH);
   }
 
   /** The other voters that have answered this leader lately; empty on other replicas. */

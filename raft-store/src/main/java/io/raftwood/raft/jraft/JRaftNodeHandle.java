@@ -65,7 +65,7 @@ final class JRaftNodeHandle {
         factory.options(
             spec,
             settings,
-            new GroupStateMachine(state, files, role, node::announce),
+            new GroupStateMachine(spec, state, files, role, node::announce),
             runtime.servesCli()),
         guard);
     log = factory.log();

@@ -31,6 +31,7 @@ import java.util.function.Function;
  * @param events gets the events
  * @param nodeName names the node behind a peer id, if known
  * @param faults is told when the replica must stop
+ * @param splits takes the seeds of new groups
  */
 public record ReplicaSpec(
     String group,
@@ -46,7 +47,8 @@ public record ReplicaSpec(
     ChangeRing changes,
     ChangeRing events,
     Function<PeerId, Optional<String>> nodeName,
-    FaultHandler faults) {
+    FaultHandler faults,
+    SplitHost splits) {
   /**
    * The first configuration of a group.
    *

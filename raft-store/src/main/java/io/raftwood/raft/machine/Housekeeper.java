@@ -20,4 +20,12 @@ public interface Housekeeper {
    * @param clockMillis the leader's cluster clock; the entry's stamp will not be before it
    */
   Optional<Command> next(StorageView view, long clockMillis);
+
+  /**
+   * Whether its commands are the pages of a walk over the whole group. They follow each other
+   * closely, beside those of the other housekeepers.
+   */
+  default boolean isBulk() {
+    return false;
+  }
 }

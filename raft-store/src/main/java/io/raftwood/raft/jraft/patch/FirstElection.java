@@ -8,7 +8,8 @@ import java.util.List;
 /**
  * JRaft 1.4.1 can prefer a voter only by priorities, which slow every failover. Here the other
  * founders of a new group wait one election timeout longer, once. So the first voter usually leads
- * from the beginning, and the first clients meet no hand-over to it.
+ * from the beginning, and the first clients meet no hand-over to it. In a group that is split off
+ * another, clients are waiting: its first voter stands at once.
  */
 final class FirstElection {
   private static final PrivateField<Long> TERM = new PrivateField<>(NodeImpl.class, "currTerm");
@@ -22,6 +23,8 @@ final class FirstElection {
     List<PeerId> founders = options.getInitialConf().getPeers();
     if (TERM.of(node) == 0 && founders.indexOf(node.getServerId()) > 0) {
       SILENT_SINCE.set(node, SILENT_SINCE.of(node) + options.getElectionTimeoutMs());
+    } else if (TERM.of(node) == 0 && !founders.isEmpty() && node.getLastAppliedLogIndex() > 0) {
+      SILENT_SINCE.set(node, SILENT_SINCE.of(node) - options.getElectionTimeoutMs());
     }
   }
 }

@@ -102,24 +102,8 @@ public final class SnapshotFiles {
       Path directory = Path.of(writer.getPath(), TABLET);
       Map<String, FileDigest> known =
           SnapshotManifest.shared(directory, newest.get().resolve(TABLET));
-      SnapshotManifest manifest =
-          SnapshotManifest.write(
-              directory,
-              Map.of(
-                  "group",
-                  group,
-                  INDEX,
-                  Long.toString(position.index()),
-                  "revision",
-                  Long.toString(position.revision())),
-              known);
-      List<Path> fresh =
-          manifest.files().keySet().stream()
-              .filter(name -> !known.containsKey(name))
-              .map(directory::resolve)
-              .filter(SnapshotManifest::isImmutable)
-              .toList();
-      if (!sound(tablet, fresh)) {
+      SnapshotManifest manifest = writeManifest(directory, group, position, known);
+      if (!sound(tablet, fresh(directory, manifest, known))) {
         return new Status(RaftError.EIO, "the tablet is damaged");
       }
       addFiles(writer, manifest);
@@ -129,6 +113,30 @@ public final class SnapshotFiles {
       LOG.error("{}: the snapshot at index {} failed; the previous one stays", group, position, e);
       return new Status(RaftError.EIO, "%s", e.toString());
     }
+  }
+
+  static SnapshotManifest writeManifest(
+      Path directory, String group, Position position, Map<String, FileDigest> known) {
+    return SnapshotManifest.write(
+        directory,
+        Map.of(
+            "group",
+            group,
+            INDEX,
+            Long.toString(position.index()),
+            "revision",
+            Long.toString(position.revision())),
+        known);
+  }
+
+  /** The table and blob files that no earlier snapshot has verified. */
+  static List<Path> fresh(
+      Path directory, SnapshotManifest manifest, Map<String, FileDigest> known) {
+    return manifest.files().keySet().stream()
+        .filter(name -> !known.containsKey(name))
+        .map(directory::resolve)
+        .filter(SnapshotManifest::isImmutable)
+        .toList();
   }
 
   /** Lists the files for JRaft, which lets followers read no others. */

@@ -1,0 +1,48 @@
+package io.raftwood.server.replica;
+
+import io.raftwood.membership.meta.ClusterDirectory;
+import io.raftwood.raft.entry.KernelCommand;
+import io.raftwood.raft.jraft.Seeds;
+import io.raftwood.raft.jraft.SplitEvent;
+import io.raftwood.raft.jraft.SplitHost;
+import io.raftwood.storage.Tablet;
+import java.nio.file.Path;
+
+/** Takes the seeds of the groups that split on this node. Thread-safe. */
+public final class NodeSeeds implements SplitHost {
+  /** Where they are in the data directory. */
+  public static final String DIRECTORY = "seeds";
+
+  private final Seeds seeds;
+  private final ClusterDirectory cluster;
+  private volatile Runnable onSeed = () -> {};
+
+  /** Beside {@code raft}, the directory of the Raft state. */
+  NodeSeeds(Path raft, ClusterDirectory cluster) {
+    this.seeds = new Seeds(raft.resolveSibling(DIRECTORY));
+    this.cluster = cluster;
+    seeds.sweep();
+  }
+
+  /** The seeds on disk. */
+  public Seeds stored() {
+    return seeds;
+  }
+
+  /** Runs {@code task} after each new seed; it must not block. */
+  public void onSeed(Runnable task) {
+    onSeed = task;
+  }
+
+  @Override
+  public void seed(String parent, KernelCommand.Split split, Tablet tablet) {
+    seeds.take(new Seeds.Origin(parent, split), tablet);
+    SplitEvent.SEEDED.log(parent, split.child());
+    onSeed.run();
+  }
+
+  @Override
+  public boolean isFinished(int slotEpoch) {
+    return slotEpoch <= cluster.map().map(map -> map.sharding().slotEpoch()).orElse(0);
+  }
+}

@@ -1,0 +1,186 @@
+package io.raftwood.server.replica;
+
+import io.raftwood.admin.JobProgress;
+import io.raftwood.cluster.ClusterMap;
+import io.raftwood.cluster.GroupSplit;
+import io.raftwood.cluster.command.ClusterCommand;
+import io.raftwood.cluster.command.SplitStep;
+import io.raftwood.membership.check.SnapshotRequests;
+import io.raftwood.membership.meta.ClusterDirectory;
+import io.raftwood.membership.meta.MetaGroupAccess;
+import io.raftwood.membership.placement.GroupObserver;
+import io.raftwood.raft.Committed;
+import io.raftwood.raft.Deadline;
+import io.raftwood.raft.Ownership;
+import io.raftwood.raft.SlotRange;
+import io.raftwood.raft.SlotRule;
+import io.raftwood.raft.entry.KernelCommand;
+import io.raftwood.raft.jraft.JRaftGroup;
+import io.raftwood.raft.jraft.SplitEvent;
+import io.raftwood.storage.TabletClosedException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Carries out the split that the cluster map asks for. Runs on every node, and acts for the groups
+ * that lead here. Each step follows from the map and the group's state and can be repeated, so any
+ * new leader goes on. For one thread.
+ */
+public final class SplitDriver {
+  private static final Logger LOG = LoggerFactory.getLogger(SplitDriver.class);
+  private static final Duration STEP_TIME = Duration.ofSeconds(5);
+
+  private final ClusterDirectory cluster;
+  private final ReplicaHost replicas;
+  private final GroupObserver groups;
+  private final MetaGroupAccess meta;
+  private final SnapshotRequests snapshots;
+  private final Runnable report;
+  private final Set<String> busy = ConcurrentHashMap.newKeySet();
+
+  /** {@code report} tells the other nodes at once which groups lead here. */
+  public SplitDriver(
+      ClusterDirectory cluster,
+      ReplicaHost replicas,
+      GroupObserver groups,
+      MetaGroupAccess meta,
+      SnapshotRequests snapshots,
+      Runnable report) {
+    this.cluster = cluster;
+    this.replicas = replicas;
+    this.groups = groups;
+    this.meta = meta;
+    this.snapshots = snapshots;
+    this.report = report;
+  }
+
+  /** Begins at most one step for each group; does not block. */
+  public void tick() {
+    ClusterMap map = cluster.map().orElseThrow();
+    for (JRaftGroup replica : replicas.replicas()) {
+      if (replica.leads()
+          && replica.level() >= Ownership.LEVEL
+          && !busy.contains(replica.group())) {
+        try {
+          drive(map, replica);
+        } catch (TabletClosedException e) {
+          // The replica has stopped meanwhile.
+        }
+      }
+    }
+  }
+
+  private void drive(ClusterMap map, JRaftGroup replica) {
+    Ownership own = replica.ownership();
+    Optional<GroupSplit> pending = map.sharding().pending();
+    if (pending.filter(split -> split.child().equals(replica.group())).isPresent()) {
+      finish(replica, pending.get());
+    } else if (pending.filter(split -> split.parent().equals(replica.group())).isPresent()) {
+      if (own.epoch() == map.sharding().slotEpochOf(replica.group())) {
+        advance(map, replica, pending.get());
+      }
+    } else if (own.isPreparing()) {
+      cancel(replica);
+    }
+  }
+
+  private void advance(ClusterMap map, JRaftGroup parent, GroupSplit split) {
+    Ownership own = parent.ownership();
+    SlotRule rule = map.sharding().rule();
+    if (own.cut() != split.cut() || own.rule() != rule) {
+      if (own.isPreparing() || parent.isSettled()) {
+        SplitEvent.BEGUN.log(split.parent(), split.child());
+        SlotRange slots = map.group(split.parent()).orElseThrow().slots();
+        run(
+            parent,
+            propose(
+                parent,
+                new KernelCommand.PrepareSplit(
+                    slots, rule, map.sharding().slotEpochOf(split.parent()), split.cut())));
+      }
+    } else if (split.stage() == GroupSplit.Stage.CLONING && parent.isSettled()) {
+      SplitEvent.CLONING.log(split.parent(), split.child());
+      run(
+          parent,
+          propose(
+              parent,
+              new KernelCommand.Split(
+                  split.child(), split.cut(), rule, split.slotEpoch(), split.founders())));
+    } else if (parent.isSettled() && groups.healthy(map, split.parent())) {
+      SplitEvent.PREPARED.log(split.parent(), split.child());
+      // Clients wait while the seed is flushed and its files are hashed; a snapshot does most of
+      // both before.
+      run(
+          parent,
+          snapshots
+              .take(Optional.of(split.parent()), JobProgress.whileAdvancing(STEP_TIME))
+              .thenCompose(
+                  taken ->
+                      tell(
+                          new SplitStep.Clone(
+                              split.parent(), split.cut(), map.votersOf(split.parent())))));
+    }
+  }
+
+  private void finish(JRaftGroup child, GroupSplit split) {
+    report.run();
+    SplitEvent.ELECTED.log(split.parent(), split.child());
+    run(
+        child,
+        tell(new SplitStep.Finish(split.parent(), split.cut(), child.ownership().revision()))
+            .thenRun(() -> SplitEvent.DONE.log(split.parent(), split.child())));
+  }
+
+  /** This node's map may only be too old to have the split. */
+  private void cancel(JRaftGroup replica) {
+    Ownership own = replica.ownership();
+    KernelCommand cancel =
+        new KernelCommand.PrepareSplit(own.slots(), own.rule(), own.epoch(), Ownership.NO_CUT);
+    run(
+        replica,
+        meta.catchUp(Deadline.after(STEP_TIME))
+            .thenCompose(
+                current ->
+                    isWanted(replica.group())
+                        ? CompletableFuture.completedFuture(null)
+                        : propose(replica, cancel)));
+  }
+
+  private boolean isWanted(String parent) {
+    return cluster
+        .map()
+        .flatMap(map -> map.sharding().pending())
+        .filter(split -> split.parent().equals(parent))
+        .isPresent();
+  }
+
+  private static CompletableFuture<Committed> propose(JRaftGroup replica, KernelCommand command) {
+    return replica.propose(command.toCommand(), Deadline.after(STEP_TIME));
+  }
+
+  /** Completes when this node's map shows what came of it. */
+  private CompletableFuture<Void> tell(SplitStep step) {
+    Deadline deadline = Deadline.after(STEP_TIME);
+    return meta.propose(new ClusterCommand.ChangeSplit(step), deadline)
+        .thenCompose(result -> meta.catchUp(deadline));
+  }
+
+  private void run(JRaftGroup replica, CompletableFuture<?> step) {
+    busy.add(replica.group());
+    step.whenComplete(
+        (done, failure) -> {
+          if (failure != null) {
+            LOG.info(
+                "{}: a step of its split will be repeated: {}",
+                replica.group(),
+                failure.getMessage());
+          }
+          busy.remove(replica.group());
+        });
+  }
+}

@@ -1,0 +1,22 @@
+package io.raftwood.raft.jraft;
+
+import io.raftwood.raft.entry.KernelCommand;
+import io.raftwood.storage.Tablet;
+
+/** What a replica needs of its node when its group splits. Called on the apply thread. */
+public interface SplitHost {
+  /** For a group that never splits. */
+  SplitHost NONE = (parent, split, tablet) -> {};
+
+  /** Keeps the present state of {@code tablet} durably, as the seed of the new group. */
+  void seed(String parent, KernelCommand.Split split, Tablet tablet);
+
+  /**
+   * Whether the split that began {@code slotEpoch} has yielded a group with a leader. Until then
+   * the parent takes no snapshot: a founder that installed it would skip the split, and have no
+   * seed.
+   */
+  default boolean isFinished(int slotEpoch) {
+    return true;
+  }
+}
