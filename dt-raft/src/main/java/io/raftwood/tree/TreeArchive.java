@@ -7,6 +7,7 @@ import io.raftwood.backup.RestoreRule;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.change.ChangeKind;
 import io.raftwood.change.ChangeTarget;
+import io.raftwood.raft.apply.OwnershipRow;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.storage.StorageView;
 import io.raftwood.tree.structure.TreeCatalog;
@@ -28,6 +29,7 @@ public final class TreeArchive implements Archive {
     Optional<Bytes> next =
         new TreeDump(
                 view,
+                OwnershipRow.read(view).slots(),
                 item -> {
                   page.add(item);
                   return page.isFull();
@@ -38,7 +40,7 @@ public final class TreeArchive implements Archive {
 
   @Override
   public long count(StorageView view) {
-    return TreeCatalog.items(view);
+    return TreeCatalog.items(view, OwnershipRow.read(view).slots());
   }
 
   @Override

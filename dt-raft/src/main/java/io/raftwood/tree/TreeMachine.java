@@ -4,14 +4,16 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.raft.CorruptEntryException;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.machine.QueryContext;
+import io.raftwood.raft.machine.RowSweep;
 import io.raftwood.raft.machine.TransactionalMachine;
 import io.raftwood.raft.transaction.RecordState;
+import io.raftwood.storage.Keyspace;
 import io.raftwood.storage.StorageSnapshot;
-import io.raftwood.storage.StorageView;
 import io.raftwood.tree.model.TreeCommand;
 import io.raftwood.tree.model.TreeQuery;
 import io.raftwood.tree.model.TreeResult;
 import io.raftwood.tree.structure.InnerRowCache;
+import io.raftwood.tree.structure.TreeCatalog;
 import java.util.Optional;
 
 /**
@@ -21,6 +23,11 @@ import java.util.Optional;
 public final class TreeMachine implements TransactionalMachine {
   /** The family of trees in log entries. */
   public static final int FAMILY = 4;
+
+  /** Deletes the rows of foreign trees after a split. */
+  public static final RowSweep TRIM =
+      RowSweep.deleting(
+          Keyspace.TREE.range(), (ownership, key) -> TreeCatalog.isOutside(ownership.slots(), key));
 
   private final TreeObserver observer;
   private final InnerRowCache known = new InnerRowCache();
@@ -59,21 +66,22 @@ public final class TreeMachine implements TransactionalMachine {
     TreeQuery decoded = TreeQueryCodec.decode(query);
     if (decoded instanceof TreeQuery.Get) {
       // A snapshot would have all rows that wait in memory written, and not use their cache.
-      return answer(context.view(), known, decoded);
+      return answer(context, known, decoded);
     }
     try (StorageSnapshot moment = context.view().moment()) {
-      return answer(moment, known, decoded);
+      return answer(context.with(moment), known, decoded);
     }
   }
 
-  private static Bytes answer(StorageView view, InnerRowCache known, TreeQuery query) {
-    return TreeResultCodec.encode(query.dispatch(new TreeQueries(view, known)));
+  private static Bytes answer(QueryContext context, InnerRowCache known, TreeQuery query) {
+    return TreeResultCodec.encode(
+        query.dispatch(new TreeQueries(context.view(), context.ownership().slots(), known)));
   }
 
   /** A tree that is undone leaves its number and structure to another one. */
   @Override
   public Bytes queryWithin(QueryContext context, Bytes query) {
-    return answer(context.view(), new InnerRowCache(), TreeQueryCodec.decode(query));
+    return answer(context, new InnerRowCache(), TreeQueryCodec.decode(query));
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.raftwood.tree;
 
+import io.raftwood.raft.SlotRange;
 import io.raftwood.storage.StorageView;
 import io.raftwood.tree.model.NodeId;
 import io.raftwood.tree.model.TreeId;
@@ -15,7 +16,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /** What each query answers, from one moment. */
-record TreeQueries(StorageView view, InnerRowCache known) implements TreeQuery.Handler<TreeResult> {
+record TreeQueries(StorageView view, SlotRange slots, InnerRowCache known)
+    implements TreeQuery.Handler<TreeResult> {
   @Override
   public TreeResult get(TreeQuery.Get query) {
     return ofTree(query.tree(), place -> get(new TreeReader(view, place), query));
@@ -47,7 +49,7 @@ record TreeQueries(StorageView view, InnerRowCache known) implements TreeQuery.H
 
   @Override
   public TreeResult listTrees(TreeQuery.ListTrees query) {
-    return TreeCatalog.list(view, query.from(), query.limit());
+    return TreeCatalog.list(view, slots, query.from(), query.limit());
   }
 
   @Override

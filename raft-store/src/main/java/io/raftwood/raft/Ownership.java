@@ -13,8 +13,10 @@ import java.util.List;
  *     rejected
  * @param revision the group's revision when that epoch began
  * @param cut the first slot of the half that it prepares to split off; {@link #NO_CUT} if none
+ * @param hasSplit whether it is one half of a split, and so may have rows of foreign slots
  */
-public record Ownership(SlotRange slots, SlotRule rule, int epoch, long revision, int cut) {
+public record Ownership(
+    SlotRange slots, SlotRule rule, int epoch, long revision, int cut, boolean hasSplit) {
   /** The feature level from which groups can split. */
   public static final int LEVEL = 6;
 
@@ -22,7 +24,7 @@ public record Ownership(SlotRange slots, SlotRule rule, int epoch, long revision
 
   /** Of a group that has never prepared a split: it serves whatever is routed to it. */
   public static final Ownership INITIAL =
-      new Ownership(SlotRange.ALL, SlotRule.WHOLE_NAME, 0, 0, NO_CUT);
+      new Ownership(SlotRange.ALL, SlotRule.WHOLE_NAME, 0, 0, NO_CUT, false);
 
   public static final Layout<Ownership> LAYOUT =
       f ->
@@ -31,7 +33,8 @@ public record Ownership(SlotRange slots, SlotRule rule, int epoch, long revision
               f.oneOf(Ownership::rule, List.of(SlotRule.values())),
               f.count(Ownership::epoch, 0, Integer.MAX_VALUE),
               f.counter(Ownership::revision),
-              f.u16(Ownership::cut));
+              f.u16(Ownership::cut),
+              f.flag(Ownership::hasSplit));
 
   /** Whether the key or object {@code name} belongs to the group. */
   public boolean owns(Bytes name) {
@@ -41,5 +44,10 @@ public record Ownership(SlotRange slots, SlotRule rule, int epoch, long revision
   /** Whether a split is being prepared. */
   public boolean isPreparing() {
     return cut != NO_CUT;
+  }
+
+  /** Whether a split has given the key or object {@code name} to another group. */
+  public boolean isForeign(Bytes name) {
+    return hasSplit && !owns(name);
   }
 }

@@ -46,7 +46,9 @@ public enum Keyspace {
   /** What blocking calls have taken, until their clients have it. */
   RECEIPT(18),
   /** Subscriptions of Redis' clients, by node. */
-  SUBSCRIPTION(19);
+  SUBSCRIPTION(19),
+  /** How far counting or trimming for a split has come. */
+  SWEEP(20);
 
   private final int tag;
 

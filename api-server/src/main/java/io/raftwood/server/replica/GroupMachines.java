@@ -8,11 +8,14 @@ import io.raftwood.kv.machine.ExpiryPurger;
 import io.raftwood.kv.machine.KvMachine;
 import io.raftwood.kv.machine.RecordArchive;
 import io.raftwood.kv.machine.RecordMover;
+import io.raftwood.kv.machine.SweepMachine;
+import io.raftwood.kv.machine.Sweeper;
 import io.raftwood.pubsub.Holder;
 import io.raftwood.pubsub.machine.SubscriptionMachine;
 import io.raftwood.pubsub.machine.SubscriptionPurger;
 import io.raftwood.raft.machine.Housekeeper;
 import io.raftwood.raft.machine.Machine;
+import io.raftwood.raft.machine.RowSweep;
 import io.raftwood.redis.machine.RedisMachine;
 import io.raftwood.tree.TreeArchive;
 import io.raftwood.tree.TreeMachine;
@@ -32,6 +35,8 @@ public record GroupMachines(TreeMetrics trees, LongAdder expiredKeys, Predicate<
   /** What data groups hold. */
   public static final List<Archive> ARCHIVES = List.of(new RecordArchive(), new TreeArchive());
 
+  private static final List<RowSweep> TRIMS = List.of(RedisMachine.TRIM, TreeMachine.TRIM);
+
   /** With a new count of expired keys. */
   public GroupMachines(TreeMetrics trees, Predicate<Holder> isGone) {
     this(trees, new LongAdder(), isGone);
@@ -46,6 +51,7 @@ public record GroupMachines(TreeMetrics trees, LongAdder expiredKeys, Predicate<
             new RedisMachine(),
             new SubscriptionMachine(),
             new TreeMachine(trees.observer(group)),
+            new SweepMachine(TRIMS),
             new RestoreMachine(ARCHIVES));
   }
 
@@ -57,6 +63,7 @@ public record GroupMachines(TreeMetrics trees, LongAdder expiredKeys, Predicate<
         new RedisMachine(),
         new SubscriptionMachine(),
         new TreeMachine(),
+        new SweepMachine(TRIMS),
         new RestoreMachine(ARCHIVES));
   }
 
@@ -68,6 +75,7 @@ public record GroupMachines(TreeMetrics trees, LongAdder expiredKeys, Predicate<
             new ExpiryPurger(),
             new TreePurger(),
             new RecordMover(),
+            new Sweeper(),
             new SubscriptionPurger(isGone),
             trees.heights(group));
   }

@@ -1,6 +1,7 @@
 package io.raftwood.tree.structure;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.raft.SlotRange;
 import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.StorageBatch;
 import io.raftwood.storage.StorageCursor;
@@ -70,18 +71,21 @@ public final class TreeCatalog {
   }
 
   /**
-   * The trees behind {@code from} in byte order of their names.
+   * The trees of {@code slots} behind {@code from} in byte order of their names.
    *
    * @param from exclusive; empty = from the first
    * @param limit at least 1
    */
-  public static TreeResult.Trees list(StorageView view, Bytes from, int limit) {
+  public static TreeResult.Trees list(StorageView view, SlotRange slots, Bytes from, int limit) {
     KeyRange all = TreeRowKeys.names();
     KeyRange range =
         from.isEmpty() ? all : new KeyRange(TreeRowKeys.name(from).concat(Bytes.of(0)), all.to());
     List<TreeId> trees = new ArrayList<>();
     try (StorageCursor cursor = view.scan(range)) {
       while (cursor.next()) {
+        if (isOutside(slots, cursor.key())) {
+          continue;
+        }
         if (trees.size() == limit) {
           return new TreeResult.Trees(trees, true);
         }
@@ -91,6 +95,11 @@ public final class TreeCatalog {
     return new TreeResult.Trees(trees, false);
   }
 
+  /** Whether the row with {@code key}, of any kind, is of none of {@code slots}. */
+  public static boolean isOutside(SlotRange slots, Bytes key) {
+    return !slots.contains(TreeRowKeys.slotOf(key));
+  }
+
   /** A tree's figures. */
   public static TreeResult.Info info(StorageView view, long tree) {
     TreeCounters counters = record(view, tree).counters();
@@ -98,11 +107,14 @@ public final class TreeCatalog {
         rootOf(tree), counters.rootLevel() + 1, counters.entries(), counters.nodes());
   }
 
-  /** About how many items a backup of all trees has: their nodes and entries. */
-  public static long items(StorageView view) {
+  /** About how many items a backup of {@code slots} has: tree nodes and entries. */
+  public static long items(StorageView view, SlotRange slots) {
     long items = 0;
     try (StorageCursor cursor = view.scan(TreeRowKeys.names())) {
       while (cursor.next()) {
+        if (isOutside(slots, cursor.key())) {
+          continue;
+        }
         long tree = TreeHandle.decode(cursor.value()).tree();
         TreeCounters counters = record(view, tree).counters();
         items += counters.nodes() + counters.entries();

@@ -4,6 +4,7 @@ import io.raftwood.bytes.ByteReader;
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
+import io.raftwood.raft.SlotRange;
 import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.StorageCursor;
 import io.raftwood.storage.StorageView;
@@ -20,9 +21,10 @@ import java.util.function.UnaryOperator;
  * beginning, nodes, entries, properties, its end.
  *
  * @param view of one moment
+ * @param slots those that the group has; rows of others may not be trimmed yet
  * @param sink takes an item and says whether to stop behind it
  */
-public record TreeDump(StorageView view, Predicate<Bytes> sink) {
+public record TreeDump(StorageView view, SlotRange slots, Predicate<Bytes> sink) {
   private static final int SEQUENCES = 1;
   private static final int TREES = 2;
 
@@ -79,13 +81,16 @@ public record TreeDump(StorageView view, Predicate<Bytes> sink) {
         TreeRowKeys.sequences(),
         last,
         (key, value) ->
-            Optional.of(new TreeItem.Sequence(TreeRowKeys.slotOf(key), TreeCatalog.number(value))),
+            TreeCatalog.isOutside(slots, key)
+                ? Optional.empty()
+                : Optional.of(
+                    new TreeItem.Sequence(TreeRowKeys.slotOf(key), TreeCatalog.number(value))),
         key -> Bytes.of(SEQUENCES).concat(key));
   }
 
   private Optional<Bytes> trees(Cursor start) {
     Bytes name = start.name;
-    if (start.part != DONE) {
+    if (start.part != DONE && slots.contains(new TreeId(name).slot())) {
       Optional<Bytes> stop = tree(name, start.part, start.row);
       if (stop.isPresent()) {
         return stop;
@@ -104,7 +109,12 @@ public record TreeDump(StorageView view, Predicate<Bytes> sink) {
     KeyRange all = TreeRowKeys.names();
     Bytes from = name.isEmpty() ? all.from() : TreeRowKeys.name(name).concat(Bytes.of(0));
     try (StorageCursor names = view.scan(new KeyRange(from, all.to()))) {
-      return names.next() ? Optional.of(TreeRowKeys.nameOf(names.key())) : Optional.empty();
+      while (names.next()) {
+        if (!TreeCatalog.isOutside(slots, names.key())) {
+          return Optional.of(TreeRowKeys.nameOf(names.key()));
+        }
+      }
+      return Optional.empty();
     }
   }
 

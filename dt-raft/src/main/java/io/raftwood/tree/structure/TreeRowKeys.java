@@ -7,6 +7,7 @@ import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.Keyspace;
 import io.raftwood.tree.model.NodeId;
 import io.raftwood.tree.model.TreeId;
+import io.raftwood.tree.model.TreeNumber;
 
 /**
  * Where the rows of trees stand in a tablet. Pure functions. A tree's number, like the hash of its
@@ -114,9 +115,13 @@ final class TreeRowKeys {
     return KeyRange.prefix(start(2, SEQUENCE).toBytes());
   }
 
-  /** The slot in the key of a sequence's row. */
-  static int slotOf(Bytes sequenceKey) {
-    return new ByteReader(sequenceKey.slice(2)).u16();
+  /** The slot that a row of any kind belongs to. */
+  static int slotOf(Bytes key) {
+    return switch (key.at(1)) {
+      case NAME -> new TreeId(nameOf(key)).slot();
+      case SEQUENCE -> new ByteReader(key.slice(2)).u16();
+      default -> TreeNumber.slotOf(new ByteReader(key.slice(2)).u64());
+    };
   }
 
   /** The node in the key of a node's or property's row. */

@@ -19,7 +19,7 @@ import java.util.Optional;
 /**
  * The rows that say which tables there are and how much is stored, exact at every revision ({@code
  * docs/formats.md}). Counted are the rows of records, expired ones until they are purged. Pure
- * functions over the tablet.
+ * functions over the tablet; {@link Catalogues} has the view with the rows of tables.
  */
 final class Catalogue {
   private static final int FORMAT = 1;
@@ -31,12 +31,11 @@ final class Catalogue {
   private static final int OBJECTS_BYTES = 2 * Long.BYTES;
   private static final Bytes TOTALS_KEY = Bytes.of(Keyspace.CATALOGUE.tag(), TOTALS);
 
-  private Catalogue() {}
+  /** The rows of all tables and of their slots. */
+  static final KeyRange TABLES =
+      KeyRange.of(tableKey(Bytes.EMPTY), Bytes.of(Keyspace.CATALOGUE.tag(), SLOT + 1));
 
-  /** The kind of the table called {@code table}, if there is one. */
-  static Optional<RecordKind> kindOf(StorageView view, Bytes table) {
-    return table(view, table).map(TableStats::kind);
-  }
+  private Catalogue() {}
 
   /** The table called {@code table}. */
   static Optional<TableStats> table(StorageView view, Bytes table) {
@@ -107,10 +106,10 @@ final class Catalogue {
   }
 
   /** Number of records of all kinds and of elements of objects; reads all rows of tables. */
-  static long records(StorageView view) {
+  static long records(StorageView view, StorageView tables) {
     KvResult.Totals totals = totals(view);
     long records = totals.keys().count() + totals.hashes().count() + objects(view).elements();
-    try (StorageCursor rows = view.scan(tablesBehind(Bytes.EMPTY))) {
+    try (StorageCursor rows = tables.scan(tablesBehind(Bytes.EMPTY))) {
       while (rows.next()) {
         TableStats table = readTable(rows.key(), rows.value());
         // Fields of hashes are in the totals already.
@@ -135,43 +134,36 @@ final class Catalogue {
     return reader(row, 1 + Long.BYTES).u64();
   }
 
-  /** A row was added for {@code id}, whose value has {@code valueBytes}. */
-  static void added(StorageBatch batch, RecordId id, int valueBytes) {
-    KvStats added = KvStats.ofRecord(id.name().length() + (long) valueBytes);
-    change(batch, id, added);
-    count(batch, id, 1);
-  }
-
-  /** The row of {@code id} was removed. */
-  static void removed(StorageBatch batch, RecordId id, int valueBytes) {
-    KvStats removed = KvStats.ofRecord(id.name().length() + (long) valueBytes);
-    change(batch, id, KvStats.ZERO.minus(removed));
-    count(batch, id, -1);
-  }
-
-  /** The value of {@code id} has become longer or shorter. */
-  static void resized(StorageBatch batch, RecordId id, int oldBytes, int newBytes) {
-    if (oldBytes != newBytes) {
-      int name = id.name().length();
-      KvStats grown = KvStats.ofRecord(name + (long) newBytes);
-      change(batch, id, grown.minus(KvStats.ofRecord(name + (long) oldBytes)));
+  /** Replaces the totals of {@code to}. A database that was used keeps its row. */
+  static void moveTotals(StorageBatch from, StorageBatch to) {
+    if (exists(to)) {
+      KvResult.Totals totals = totals(from);
+      writeTotals(to, totals.keys(), totals.hashes(), objects(from));
+      from.delete(TOTALS_KEY);
     }
   }
 
-  private static void change(StorageBatch batch, RecordId id, KvStats change) {
-    switch (id.kind()) {
-      case KEY:
-        KvResult.Totals keys = totals(batch);
-        writeTotals(batch, keys.keys().plus(change), keys.hashes(), objects(batch));
-        break;
-      case HASH_FIELD:
-        KvResult.Totals hashes = totals(batch);
-        writeTotals(batch, hashes.keys(), hashes.hashes().plus(change), objects(batch));
-        changeTable(batch, id, change);
-        break;
-      default:
-        changeTable(batch, id, new KvStats(change.count(), 0, 0));
-        break;
+  /** What a record counts for. Only keys and fields have a size. */
+  static KvStats figures(RecordId id, RecordRow row) {
+    return id.kind() == RecordKind.KEY || id.kind() == RecordKind.HASH_FIELD
+        ? KvStats.ofRecord(id.name().length() + (long) row.valueLength())
+        : new KvStats(1, 0, 0);
+  }
+
+  /** Adds {@code change} to the totals in {@code batch} and to the table in {@code tables}. */
+  static void change(StorageBatch batch, StorageBatch tables, RecordId id, KvStats change) {
+    if (id.kind() == RecordKind.KEY) {
+      KvResult.Totals old = totals(batch);
+      writeTotals(batch, old.keys().plus(change), old.hashes(), objects(batch));
+      return;
+    }
+    if (id.kind() == RecordKind.HASH_FIELD) {
+      KvResult.Totals old = totals(batch);
+      writeTotals(batch, old.keys(), old.hashes().plus(change), objects(batch));
+    }
+    changeTable(tables, id, change);
+    if (change.count() != 0) {
+      count(tables, id, change.count());
     }
   }
 
@@ -187,10 +179,7 @@ final class Catalogue {
   }
 
   /** A table's records by slot: what lets a listing skip the slots without any. */
-  private static void count(StorageBatch batch, RecordId id, int change) {
-    if (!id.kind().inTable()) {
-      return;
-    }
+  private static void count(StorageBatch batch, RecordId id, long change) {
     Bytes key = slotPrefix(id.table(), 2).u16(id.slot()).toBytes();
     long count = batch.get(key).map(Catalogue::countOf).orElse(0L) + change;
     if (count == 0) {

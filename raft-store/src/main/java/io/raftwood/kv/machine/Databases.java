@@ -68,15 +68,16 @@ public final class Databases {
   }
 
   /** How many of them have an expiry; empty if there are too many to count. */
-  public static OptionalLong expiring(int database, StorageView group) {
+  public static OptionalLong expiring(int database, QueryContext group) {
     long count = 0;
-    try (StorageCursor index = in(database, group).scan(Keyspace.EXPIRY.range())) {
+    try (StorageCursor index = in(database, group.view()).scan(Keyspace.EXPIRY.range())) {
       for (int read = 0; index.next(); read++) {
         if (read == COUNTED_EXPIRIES_MAX) {
           return OptionalLong.empty();
         }
         Bytes row = RowKeys.expiringRow(index.key());
-        count += row.at(0) == Keyspace.KV.tag() || ObjectKeys.isHead(row) ? 1 : 0;
+        boolean named = row.at(0) == Keyspace.KV.tag() || ObjectKeys.isHead(row);
+        count += named && !ForeignRows.isForeign(group.ownership(), row) ? 1 : 0;
       }
     }
     return OptionalLong.of(count);

@@ -40,7 +40,7 @@ record NamePages(QueryContext context) {
   }
 
   private KvResult walk(KeyRange named, KvQuery.Range query) {
-    RangePage page = new RangePage(query, context.clock());
+    RangePage page = new RangePage(query, context);
     KeyRange rest = named;
     while (!page.isFull() && !rest.isEmpty()) {
       rest = takeFirst(page, rest, query);
@@ -58,7 +58,10 @@ record NamePages(QueryContext context) {
       while (!page.isFull() && rows.next()) {
         last = rows.key();
         looked++;
-        page.take(last.slice(head), new RecordRow(rows.value()));
+        Bytes name = last.slice(head);
+        if (!page.skips(rows, name)) {
+          page.take(name, new RecordRow(rows.value()));
+        }
       }
     }
     if (looked < least) {
@@ -71,7 +74,7 @@ record NamePages(QueryContext context) {
 
   /** Of each folder only the first living record is read, however many it has. */
   private KvResult level(KeyRange named, KvQuery.Range query) {
-    RangePage page = new RangePage(query, context.clock());
+    RangePage page = new RangePage(query, context);
     if (named.isEmpty()) {
       return page.result();
     }
@@ -80,6 +83,10 @@ record NamePages(QueryContext context) {
       boolean found = rows.next();
       while (found && !page.isFull()) {
         Bytes name = rows.key().slice(head);
+        if (page.skips(rows, name)) {
+          found = rows.next();
+          continue;
+        }
         Bytes row = rows.value();
         page.take(name, new RecordRow(row));
         found = isLive(row) ? moveBehind(rows, name, query) : rows.next();
@@ -107,7 +114,7 @@ record NamePages(QueryContext context) {
     Comparator<Bytes> order = Comparator.naturalOrder();
     TreeMap<Bytes, Bytes> rowKeys = new TreeMap<>(query.reverse() ? order.reversed() : order);
     ranges.forEach(range -> collect(rowKeys, range, query));
-    RangePage page = new RangePage(query, context.clock());
+    RangePage page = new RangePage(query, context);
     for (Bytes name : rowKeys.keySet()) {
       if (page.isFull()) {
         break;
@@ -169,12 +176,13 @@ record NamePages(QueryContext context) {
     if (range.isEmpty()) {
       return new KvResult.RangeCount(0, Optional.empty());
     }
+    ForeignRows foreign = new ForeignRows(context.ownership());
     long count = 0;
     int looked = 0;
     try (StorageCursor rows = context.view().scan(range)) {
       while (rows.next()) {
         looked++;
-        count += isLive(rows.value()) ? 1 : 0;
+        count += !foreign.skips(rows) && isLive(rows.value()) ? 1 : 0;
         if (looked == most) {
           return new KvResult.RangeCount(count, Optional.of(RowKeys.anyId(rows.key()).name()));
         }
@@ -184,6 +192,6 @@ record NamePages(QueryContext context) {
   }
 
   private boolean isOtherKind(RecordKind kind, Bytes table) {
-    return kind.inTable() && Catalogue.kindOf(context.view(), table).orElse(kind) != kind;
+    return kind.inTable() && Catalogues.kindOf(context, table).orElse(kind) != kind;
   }
 }

@@ -44,16 +44,22 @@ final class ObjectArchive {
   }
 
   /** Takes the elements of a slot's objects until they end, or the page does: then where. */
-  static Optional<Bytes> take(StorageView view, int slot, Bytes after, PageBuilder page) {
+  static Optional<Bytes> take(
+      StorageView view, int slot, Bytes after, PageBuilder page, ForeignRows foreign) {
     KeyRange heads = ObjectKeys.heads(new SlotRange(slot, slot + 1));
     if (!isPlace(after)) {
-      return takeObjects(view, slot, heads, page);
+      return takeObjects(view, slot, heads, page, foreign);
     }
     ByteReader place = new ByteReader(after.slice(SLOT_AT + Short.BYTES));
     Bytes object = place.sized();
-    Optional<Bytes> end = takeRest(view, slot, object, place.rest(), page);
+    Optional<Bytes> end =
+        foreign.hasObject(object)
+            ? Optional.empty()
+            : takeRest(view, slot, object, place.rest(), page);
     Bytes next = ObjectKeys.head(object).concat(Bytes.of(0));
-    return end.isPresent() ? end : takeObjects(view, slot, new KeyRange(next, heads.to()), page);
+    return end.isPresent()
+        ? end
+        : takeObjects(view, slot, new KeyRange(next, heads.to()), page, foreign);
   }
 
   /** Takes what stands behind {@code last} in an object, which may be gone. */
@@ -65,9 +71,12 @@ final class ObjectArchive {
   }
 
   private static Optional<Bytes> takeObjects(
-      StorageView view, int slot, KeyRange heads, PageBuilder page) {
+      StorageView view, int slot, KeyRange heads, PageBuilder page, ForeignRows foreign) {
     try (StorageCursor cursor = view.scan(heads)) {
       while (cursor.next()) {
+        if (foreign.skips(cursor)) {
+          continue;
+        }
         ObjectRow row = ObjectRow.decode(cursor.value());
         Bytes object = ObjectKeys.name(cursor.key());
         Optional<Bytes> end =

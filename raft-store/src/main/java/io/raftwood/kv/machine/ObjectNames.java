@@ -55,7 +55,9 @@ public final class ObjectNames {
         last = ObjectKeys.name(heads.key());
         bytes += last.length();
         ObjectRow row = ObjectRow.decode(heads.value());
-        if (type.orElse(row.type()) == row.type() && context.clock().isLive(row.expiryMillis())) {
+        if (!context.ownership().isForeign(last)
+            && type.orElse(row.type()) == row.type()
+            && context.clock().isLive(row.expiryMillis())) {
           names.add(last);
         }
       }

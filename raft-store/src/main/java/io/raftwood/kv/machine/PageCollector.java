@@ -7,6 +7,7 @@ import io.raftwood.kv.KvResult.Listed;
 import io.raftwood.kv.RecordId;
 import io.raftwood.kv.RecordKind;
 import io.raftwood.raft.machine.QueryClock;
+import io.raftwood.raft.machine.QueryContext;
 import io.raftwood.storage.StorageCursor;
 import io.raftwood.storage.StorageView;
 import java.util.ArrayList;
@@ -16,6 +17,7 @@ import java.util.Optional;
 /** Collects one page while rows pass by. Used by one thread, within one query. */
 final class PageCollector {
   private final QueryClock clock;
+  private final ForeignRows foreign;
   private final long offset;
   private final int size;
   private final boolean withValues;
@@ -23,14 +25,21 @@ final class PageCollector {
   private long passed;
   private long bytes;
   private boolean tooLarge;
+  private boolean mayBeShort;
   private Bytes last = Bytes.EMPTY;
 
   /** A page of {@code size} records behind {@code offset} positions. */
-  PageCollector(QueryClock clock, long offset, int size, boolean withValues) {
-    this.clock = clock;
+  PageCollector(QueryContext context, long offset, int size, boolean withValues) {
+    this.clock = context.clock();
+    this.foreign = new ForeignRows(context.ownership());
     this.offset = offset;
     this.size = size;
     this.withValues = withValues;
+  }
+
+  /** The page has a cursor, so it may end among foreign rows. */
+  void allowShortPage() {
+    mayBeShort = true;
   }
 
   /** Positions left to skip. */
@@ -56,7 +65,12 @@ final class PageCollector {
    */
   boolean takeAll(StorageView view, StorageCursor rows) {
     while (rows.next()) {
-      if (toSkip() > 0) {
+      if (foreign.skips(rows)) {
+        if (mayBeShort && foreign.isExhausted()) {
+          last = rows.key();
+          return true;
+        }
+      } else if (toSkip() > 0) {
         passed++;
       } else if (isFull() || !takeOne(view, rows)) {
         return true;

@@ -4,6 +4,8 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.Layout;
 import io.raftwood.kv.KvLimits;
 import io.raftwood.raft.machine.ApplyContext;
+import io.raftwood.raft.machine.RowSweep;
+import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.Keyspace;
 import io.raftwood.storage.StorageBatch;
 import java.util.Optional;
@@ -14,6 +16,12 @@ import java.util.Optional;
  */
 public record PoppedKeys(StorageBatch batch) {
   private static final int MARK = 3;
+
+  /** Deletes the marks of foreign keys. */
+  static final RowSweep TRIM =
+      RowSweep.deleting(
+          KeyRange.prefix(row(Bytes.EMPTY)), (ownership, key) -> ownership.isForeign(key.slice(2)));
+
   private static final Bytes FLUSHED = Bytes.of(Keyspace.RECEIPT.tag(), 4);
   private static final Layout<Long> REVISION = Layout.inFormat(1, f -> f.varint(n -> n));
 

@@ -7,6 +7,8 @@ import io.raftwood.kv.KvResult;
 import io.raftwood.kv.KvResult.Ranged;
 import io.raftwood.kv.RecordKind;
 import io.raftwood.raft.machine.QueryClock;
+import io.raftwood.raft.machine.QueryContext;
+import io.raftwood.storage.StorageCursor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -15,16 +17,29 @@ import java.util.Optional;
 final class RangePage {
   private final KvQuery.Range query;
   private final QueryClock clock;
+  private final ForeignRows foreign;
   private final boolean valued;
   private final List<Ranged> records = new ArrayList<>();
   private long bytes;
   private boolean full;
+  private Optional<Bytes> skippedTo = Optional.empty();
 
-  /** Of what lives at {@code clock}. */
-  RangePage(KvQuery.Range query, QueryClock clock) {
+  /** Of what lives for {@code context}. */
+  RangePage(KvQuery.Range query, QueryContext context) {
     this.query = query;
-    this.clock = clock;
+    clock = context.clock();
+    foreign = new ForeignRows(context.ownership());
     valued = query.withValues() && query.kind() != RecordKind.SET_MEMBER;
+  }
+
+  /** Whether the current row, that of {@code name}, is foreign. Many of those end the page. */
+  boolean skips(StorageCursor rows, Bytes name) {
+    boolean skips = foreign.skips(rows);
+    if (skips && foreign.isExhausted()) {
+      full = true;
+      skippedTo = Optional.of(name);
+    }
+    return skips;
   }
 
   /** Takes the next record, unless it has expired or the page is full. */
@@ -66,6 +81,9 @@ final class RangePage {
   /** The page, when it is full or nothing is left to take. */
   KvResult result() {
     return new KvResult.Range(
-        records, full ? Optional.of(records.get(records.size() - 1).name()) : Optional.empty());
+        records,
+        full && skippedTo.isEmpty()
+            ? Optional.of(records.get(records.size() - 1).name())
+            : skippedTo);
   }
 }

@@ -4,6 +4,7 @@ import io.raftwood.backup.Archive;
 import io.raftwood.backup.ArchivePage;
 import io.raftwood.backup.PageBuilder;
 import io.raftwood.backup.RestoreRule;
+import io.raftwood.bytes.ByteReader;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.change.EventName;
@@ -14,7 +15,10 @@ import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.RecordId;
 import io.raftwood.kv.RecordItem;
 import io.raftwood.kv.RecordKind;
+import io.raftwood.raft.Ownership;
 import io.raftwood.raft.Slot;
+import io.raftwood.raft.SlotRange;
+import io.raftwood.raft.apply.OwnershipRow;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.Keyspace;
@@ -31,8 +35,6 @@ import java.util.Optional;
  * that have expired are passed on like others: whoever puts them judges by his own time.
  */
 public final class RecordArchive implements Archive {
-  private static final KeyRange BY_NAME =
-      KeyRange.of(Keyspace.KV_BY_NAME.range().from(), Keyspace.OBJECT.range().from());
 
   /** Begins a cursor of {@link #pageAsStored} that is past the records by name; no key space. */
   private static final Bytes AFTER_NAMES = Bytes.of(0xff);
@@ -57,10 +59,11 @@ public final class RecordArchive implements Archive {
     if (after.startsWith(AFTER_NAMES)) {
       return afterNames(view, after.slice(AFTER_NAMES.length()), page);
     }
-    if (after.isEmpty() ? !isAllByName(view) : !BY_NAME.contains(after)) {
+    if (after.isEmpty() ? !isAllByName(view) : !RowKeys.BY_NAME.contains(after)) {
       return page(view, after, bytesMax);
     }
-    Optional<Bytes> end = take(view, behind(BY_NAME, after), page);
+    Optional<Bytes> end =
+        take(view, behind(RowKeys.BY_NAME, after), page, new ForeignRows(OwnershipRow.read(view)));
     return end.isPresent() ? page.page(end) : afterNames(view, Bytes.EMPTY, page);
   }
 
@@ -71,7 +74,7 @@ public final class RecordArchive implements Archive {
 
   /** The move begins in the commit that allows the first row by name. */
   private static boolean isAllByName(StorageView view) {
-    try (StorageCursor rows = view.scan(BY_NAME)) {
+    try (StorageCursor rows = view.scan(RowKeys.BY_NAME)) {
       return rows.next() && !RecordMove.isUnderWay(view);
     }
   }
@@ -83,7 +86,11 @@ public final class RecordArchive implements Archive {
     Bytes place = after.slice(Databases.prefix(resumed).length());
     int first = after.isEmpty() ? 0 : slotOfPlace(place);
     List<Integer> databases = Databases.used(view);
+    ForeignRows foreign = new ForeignRows(OwnershipRow.read(view));
     for (int slot = first; slot < Slot.COUNT; slot++) {
+      if (foreign.isExhausted()) {
+        return page.page(Optional.of(RowKeys.slot(RecordKind.KEY, slot).from()));
+      }
       for (int database : databases) {
         if (slot == first && database < resumed) {
           continue;
@@ -95,7 +102,8 @@ public final class RecordArchive implements Archive {
                 slot,
                 slot == first && database == resumed ? place : Bytes.EMPTY,
                 database == 0 ? kinds : List.of(RecordKind.KEY),
-                page);
+                page,
+                foreign);
         if (end.isPresent()) {
           return page.page(end.map(Databases.prefix(database)::concat));
         }
@@ -106,22 +114,29 @@ public final class RecordArchive implements Archive {
 
   /** Takes one slot of one database until it ends, or the page does: then where. */
   private static Optional<Bytes> takeSlot(
-      StorageView view, int slot, Bytes after, List<RecordKind> kinds, PageBuilder page) {
+      StorageView view,
+      int slot,
+      Bytes after,
+      List<RecordKind> kinds,
+      PageBuilder page,
+      ForeignRows foreign) {
     for (RecordKind kind : kinds) {
-      Optional<Bytes> end = take(view, behind(RowKeys.slot(kind, slot), after), page);
+      Optional<Bytes> end = take(view, behind(RowKeys.slot(kind, slot), after), page, foreign);
       if (end.isPresent()) {
         return end;
       }
     }
     return Catalogue.objects(view).count() > 0
-        ? ObjectArchive.take(view, slot, after, page)
+        ? ObjectArchive.take(view, slot, after, page, foreign)
         : Optional.empty();
   }
 
   @Override
   public long count(StorageView view) {
+    Ownership ownership = OwnershipRow.read(view);
     return Databases.used(view).stream()
-        .mapToLong(database -> Catalogue.records(Databases.in(database, view)))
+        .map(database -> Databases.in(database, view))
+        .mapToLong(rows -> Catalogue.records(rows, Catalogues.tables(rows, ownership)))
         .sum();
   }
 
@@ -132,6 +147,10 @@ public final class RecordArchive implements Archive {
   }
 
   private static int slotOfPlace(Bytes place) {
+    if (place.length() == 1 + Short.BYTES && RowKeys.keys(SlotRange.ALL).contains(place)) {
+      // The beginning of a slot, where a page has ended after many foreign objects.
+      return new ByteReader(place.slice(1)).u16();
+    }
     try {
       return ObjectArchive.isPlace(place)
           ? ObjectArchive.slotOf(place)
@@ -150,12 +169,19 @@ public final class RecordArchive implements Archive {
   }
 
   /** Takes rows until they end, or the page does: then where. */
-  private static Optional<Bytes> take(StorageView view, KeyRange range, PageBuilder page) {
+  private static Optional<Bytes> take(
+      StorageView view, KeyRange range, PageBuilder page, ForeignRows foreign) {
     if (range.isEmpty()) {
       return Optional.empty();
     }
     try (StorageCursor rows = view.scan(range)) {
       while (rows.next()) {
+        if (foreign.skips(rows)) {
+          if (foreign.isExhausted()) {
+            return Optional.of(rows.key());
+          }
+          continue;
+        }
         RecordId id = RowKeys.anyId(rows.key());
         RecordRow row = RecordLocation.of(view, id, rows.value());
         page.add(
@@ -237,7 +263,7 @@ public final class RecordArchive implements Archive {
     if (item.id().kind() == RecordKind.KEY || stored.exists()) {
       return false;
     }
-    Optional<RecordKind> kind = Catalogue.kindOf(context.batch(), item.id().table());
+    Optional<RecordKind> kind = Catalogues.kindOf(context.asQuery(), item.id().table());
     return kind.isPresent() && kind.get() != item.id().kind();
   }
 

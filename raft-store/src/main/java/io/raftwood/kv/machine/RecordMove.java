@@ -28,9 +28,6 @@ final class RecordMove {
   /** More bytes than this are not moved by one command, but for a single record. */
   private static final long BYTES_MAX = 1 << 20;
 
-  private static final KeyRange SLOTS =
-      KeyRange.of(Keyspace.KV.range().from(), Keyspace.SORTED_SET.range().from());
-
   private RecordMove() {}
 
   /** Whether there may be records that are not in the order of their names. */
@@ -40,7 +37,7 @@ final class RecordMove {
 
   /** Begins it, if there is a record to move. */
   static void begin(StorageBatch batch) {
-    try (StorageCursor rows = batch.scan(SLOTS)) {
+    try (StorageCursor rows = batch.scan(RowKeys.POINTERS)) {
       if (rows.next()) {
         write(batch, Bytes.EMPTY);
       }
@@ -57,7 +54,7 @@ final class RecordMove {
     int moved = 0;
     long bytes = 0;
     Bytes last = place.get();
-    try (StorageCursor rows = batch.scan(behind(SLOTS, last))) {
+    try (StorageCursor rows = batch.scan(behind(RowKeys.POINTERS, last))) {
       while (rows.next()) {
         if (looked == limit || bytes > BYTES_MAX) {
           write(batch, last);

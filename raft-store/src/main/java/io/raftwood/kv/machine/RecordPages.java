@@ -23,7 +23,7 @@ record RecordPages(QueryContext context) {
   /** Records of all kinds. */
   KvResult listRecords(KvQuery.ListRecords query) {
     PageCollector walk =
-        new PageCollector(context.clock(), query.offset(), query.size(), query.withValues());
+        new PageCollector(context, query.offset(), query.size(), query.withValues());
     for (int slot = query.slots().from(); slot < query.slots().to(); slot++) {
       if (takeSlot(walk, slot)) {
         return walk.page(false);
@@ -43,7 +43,7 @@ record RecordPages(QueryContext context) {
 
   /** Records of one table. */
   KvResult listTable(KvQuery.ListTable query) {
-    Optional<TableStats> table = Catalogue.table(context.view(), query.table());
+    Optional<TableStats> table = Catalogue.table(Catalogues.tables(context), query.table());
     if (table.isEmpty()) {
       return new KvResult.Absent();
     }
@@ -51,12 +51,12 @@ record RecordPages(QueryContext context) {
       return new KvResult.WrongKind();
     }
     PageCollector walk =
-        new PageCollector(context.clock(), query.offset(), query.size(), query.withValues());
+        new PageCollector(context, query.offset(), query.size(), query.withValues());
     return walk.page(!takeTable(walk, query));
   }
 
   private boolean takeTable(PageCollector walk, KvQuery.ListTable query) {
-    try (StorageCursor slots = context.view().scan(Catalogue.slotsOf(query.table()))) {
+    try (StorageCursor slots = Catalogues.tables(context).scan(Catalogue.slotsOf(query.table()))) {
       while (slots.next()) {
         int slot = Catalogue.slotOf(slots.key());
         long count = Catalogue.countOf(slots.value());
@@ -75,7 +75,8 @@ record RecordPages(QueryContext context) {
 
   /** A scan from a place on. */
   KvResult scan(KvQuery.Scan query) {
-    PageCollector walk = new PageCollector(context.clock(), 0, query.size(), query.withValues());
+    PageCollector walk = new PageCollector(context, 0, query.size(), query.withValues());
+    walk.allowShortPage();
     for (KeyRange range : scanned(query)) {
       KeyRange rest = query.after().isPresent() ? behind(range, query.after().get()) : range;
       if (!rest.isEmpty() && take(walk, rest)) {
@@ -92,8 +93,8 @@ record RecordPages(QueryContext context) {
           : keysBySlot(query.prefix());
     }
     List<KeyRange> ranges = new ArrayList<>();
-    Optional<RecordKind> kind = Catalogue.kindOf(context.view(), query.table());
-    try (StorageCursor slots = context.view().scan(Catalogue.slotsOf(query.table()))) {
+    Optional<RecordKind> kind = Catalogues.kindOf(context, query.table());
+    try (StorageCursor slots = Catalogues.tables(context).scan(Catalogue.slotsOf(query.table()))) {
       while (kind.isPresent() && slots.next()) {
         int slot = Catalogue.slotOf(slots.key());
         ranges.add(RowKeys.table(kind.get(), slot, query.table(), query.prefix()));

@@ -94,12 +94,12 @@ record RecordReader(QueryContext context) implements KvQuery.Handler<KvResult> {
 
   @Override
   public KvResult countTable(KvQuery.CountTable query) {
-    return new TablePages(context.view()).one(query.table());
+    return new TablePages(Catalogues.tables(context)).one(query.table());
   }
 
   @Override
   public KvResult countTables(KvQuery.CountTables query) {
-    return new TablePages(context.view()).behind(query.after(), query.size());
+    return new TablePages(Catalogues.tables(context)).behind(query.after(), query.size());
   }
 
   /** A record's value as clients see it. */
@@ -113,7 +113,7 @@ record RecordReader(QueryContext context) implements KvQuery.Handler<KvResult> {
     if (id.kind() == RecordKind.KEY) {
       return new KvResult.Absent();
     }
-    Optional<RecordKind> kind = Catalogue.kindOf(context.view(), id.table());
+    Optional<RecordKind> kind = Catalogues.kindOf(context, id.table());
     boolean other = kind.isPresent() && kind.get() != id.kind();
     return other ? new KvResult.WrongKind() : new KvResult.Absent();
   }

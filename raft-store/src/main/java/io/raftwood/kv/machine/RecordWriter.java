@@ -170,7 +170,7 @@ record RecordWriter(ApplyContext context, Runnable expired) implements KvCommand
         if (removed == limit || bytesLeft <= 0) {
           return new KvResult.Purged(removed, true);
         }
-        bytesLeft -= removeExpired(RowKeys.expiringRow(cursor.key()));
+        bytesLeft -= removeExpired(cursor.key());
         removed++;
       }
     }
@@ -179,7 +179,13 @@ record RecordWriter(ApplyContext context, Runnable expired) implements KvCommand
   }
 
   /** Removes a record or an object; how long a record's name and value were. */
-  private long removeExpired(Bytes rowKey) {
+  private long removeExpired(Bytes expiryKey) {
+    Bytes rowKey = RowKeys.expiringRow(expiryKey);
+    if (ForeignRows.isForeign(context.ownership(), rowKey)) {
+      // Its own group reports the expiry, and trimming deletes its other rows here.
+      context.batch().delete(expiryKey);
+      return rowKey.length();
+    }
     if (ObjectKeys.isHead(rowKey)) {
       new StoredObject(context, ObjectKeys.name(rowKey)).dropForGood();
       expired.run();
@@ -213,7 +219,7 @@ record RecordWriter(ApplyContext context, Runnable expired) implements KvCommand
     if (id.kind() == RecordKind.KEY || record.exists()) {
       return false;
     }
-    Optional<RecordKind> kind = Catalogue.kindOf(context.batch(), id.table());
+    Optional<RecordKind> kind = Catalogues.kindOf(context.asQuery(), id.table());
     return kind.isPresent() && kind.get() != id.kind();
   }
 

@@ -30,6 +30,14 @@ final class RowKeys {
   static final List<RecordKind> BY_SLOT =
       List.of(RecordKind.KEY, RecordKind.HASH_FIELD, RecordKind.SET_MEMBER);
 
+  /** The rows of those kinds in the order of slots. */
+  static final KeyRange POINTERS =
+      KeyRange.of(Keyspace.KV.range().from(), Keyspace.SORTED_SET.range().from());
+
+  /** Their rows in the order of names. */
+  static final KeyRange BY_NAME =
+      KeyRange.of(Keyspace.KV_BY_NAME.range().from(), Keyspace.OBJECT.range().from());
+
   private static final int SLOT_END = 3;
   private static final int EXPIRY_HEADER_BYTES = 1 + Long.BYTES;
 
@@ -55,7 +63,7 @@ final class RowKeys {
     RecordKind kind = kindOf(rowKey);
     boolean ordered = kind == RecordKind.SORTED_SET_MEMBER;
     int start = ordered ? SLOT_END + 1 : SLOT_END;
-    if (rowKey.length() <= start || ordered && rowKey.at(SLOT_END) != BY_MEMBER) {
+    if (rowKey.length() <= start || ordered && !isByMember(rowKey)) {
       throw notARecord(rowKey);
     }
     return kind.inTable() ? inTable(kind, rowKey, start) : RecordId.key(rowKey.slice(start));
@@ -118,6 +126,16 @@ final class RowKeys {
       throw notARecord(rowKey);
     }
     return new RecordId(kind, rowKey.slice(start, end), rowKey.slice(end + 1));
+  }
+
+  /** The table of a sorted set's row of any order. */
+  static Bytes sortedSetOf(Bytes rowKey) {
+    return inTable(RecordKind.SORTED_SET_MEMBER, rowKey, SLOT_END + 1).table();
+  }
+
+  /** Whether such a row is a member's own. */
+  static boolean isByMember(Bytes rowKey) {
+    return rowKey.at(SLOT_END) == BY_MEMBER;
   }
 
   /** All records of {@code kind} in {@code slot}. */

@@ -39,11 +39,11 @@ record SortedSetPages(QueryContext context) {
   }
 
   private PageCollector walk(long offset, int size, boolean withScores) {
-    return new PageCollector(context.clock(), offset, size, withScores);
+    return new PageCollector(context, offset, size, withScores);
   }
 
   private Optional<KvResult> refusal(Bytes table) {
-    Optional<RecordKind> kind = Catalogue.kindOf(context.view(), table);
+    Optional<RecordKind> kind = Catalogues.kindOf(context, table);
     if (kind.isEmpty()) {
       return Optional.of(new KvResult.Absent());
     }
@@ -84,7 +84,9 @@ record SortedSetPages(QueryContext context) {
   /** The rank behind the last member with the score {@code max}. */
   private long behind(Bytes table, long max) {
     return max == Long.MAX_VALUE
-        ? Catalogue.table(context.view(), table).map(found -> found.figures().count()).orElse(0L)
+        ? Catalogue.table(Catalogues.tables(context), table)
+            .map(found -> found.figures().count())
+            .orElse(0L)
         : new ScoreIndex(table).rank(context.view(), max + 1);
   }
 }

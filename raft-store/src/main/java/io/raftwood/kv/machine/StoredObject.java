@@ -237,7 +237,7 @@ public final class StoredObject {
     }
     removals = 0;
     long elements = next.size() - stored.map(ObjectRow::size).orElse(0L);
-    Catalogue.changeObjects(batch, stored.isPresent() ? 0 : 1, elements);
+    Catalogues.changeObjects(context, name, stored.isPresent() ? 0 : 1, elements);
     forgetExpiry();
     if (next.expiryMillis() != 0) {
       batch.put(RowKeys.expiry(next.expiryMillis(), head), Bytes.EMPTY);
@@ -272,7 +272,7 @@ public final class StoredObject {
   /** Removes the head; the elements have their own fate. */
   private void forget() {
     if (stored.isPresent()) {
-      Catalogue.changeObjects(batch, -1, -stored.get().size());
+      Catalogues.changeObjects(context, name, -1, -stored.get().size());
       forgetExpiry();
       batch.delete(head);
       if (!stored.get().liveAt(context.clockMillis())) {

@@ -9,6 +9,7 @@ import io.raftwood.change.ChangeTarget;
 import io.raftwood.change.ChangeType;
 import io.raftwood.change.EventName;
 import io.raftwood.change.KeyEvent;
+import io.raftwood.kv.KvStats;
 import io.raftwood.kv.RecordId;
 import io.raftwood.kv.RecordKind;
 import io.raftwood.raft.machine.ApplyContext;
@@ -82,12 +83,13 @@ final class StoredRecord {
   /** Writes the record. */
   void write(RecordRow next) {
     if (row.isEmpty()) {
-      Catalogue.added(batch, id, countedBytes(next));
+      Catalogues.change(context, id, Catalogue.figures(id, next));
       if (id.kind() == RecordKind.KEY) {
         StoredObject.giveWay(context, id.name());
       }
     } else {
-      Catalogue.resized(batch, id, countedBytes(row.get()), countedBytes(next));
+      Catalogues.change(
+          context, id, Catalogue.figures(id, next).minus(Catalogue.figures(id, row.get())));
       forgetExpiry(row.get());
       if (!row.get().liveAt(context.clockMillis())) {
         reportRemoved(row.get());
@@ -116,7 +118,7 @@ final class StoredRecord {
   /** Removes the record, which exists. */
   void remove() {
     RecordRow stored = row.orElseThrow(() -> new StorageException("no row at " + rowKey));
-    Catalogue.removed(batch, id, countedBytes(stored));
+    Catalogues.change(context, id, KvStats.ZERO.minus(Catalogue.figures(id, stored)));
     forgetExpiry(stored);
     reportRemoved(stored);
     batch.delete(rowKey);
@@ -131,16 +133,16 @@ final class StoredRecord {
   private void reportWritten(RecordRow next) {
     if (id.kind() == RecordKind.SORTED_SET_MEMBER) {
       Bytes score = DecimalText.format(scoreOf(next));
-      context.changes().put(subject(), next.version(), next.expiryMillis(), score);
+      context.changes().put(subject(id), next.version(), next.expiryMillis(), score);
     } else {
-      next.report(context.changes(), subject());
+      next.report(context.changes(), subject(id));
     }
   }
 
   private void reportRemoved(RecordRow stored) {
     boolean live = stored.liveAt(context.clockMillis());
     ChangeType how = live ? ChangeType.DELETED : ChangeType.EXPIRED;
-    context.changes().removed(subject(), how, stored.version());
+    context.changes().removed(subject(id), how, stored.version());
     if (!live) {
       report(EventName.EXPIRED);
     }
@@ -153,7 +155,7 @@ final class StoredRecord {
     }
   }
 
-  private ChangeTarget subject() {
+  static ChangeTarget subject(RecordId id) {
     return new ChangeTarget(ChangeKind.of(id.kind().number()), id.table(), id.name());
   }
 
@@ -182,10 +184,6 @@ final class StoredRecord {
       index.remove(batch, scoreOf(row.get()), id.name());
     }
     index.insert(batch, score, id.name(), indexed);
-  }
-
-  private int countedBytes(RecordRow counted) {
-    return id.kind() == RecordKind.SORTED_SET_MEMBER ? 0 : counted.valueLength();
   }
 
   private void forgetExpiry(RecordRow stored) {

@@ -14,7 +14,13 @@ record OwnershipChanges(MachineTable machines) {
 
   Ownership prepared(StorageView view, Ownership now, KernelCommand.PrepareSplit command) {
     return command.epoch() == now.epoch() && (now.isPreparing() || isSettled(view))
-        ? new Ownership(command.slots(), command.rule(), now.epoch(), now.revision(), command.cut())
+        ? new Ownership(
+            command.slots(),
+            command.rule(),
+            now.epoch(),
+            now.revision(),
+            command.cut(),
+            now.hasSplit())
         : now;
   }
 
@@ -34,6 +40,6 @@ record OwnershipChanges(MachineTable machines) {
   }
 
   private static Ownership half(SlotRange slots, KernelCommand.Split command, long revision) {
-    return new Ownership(slots, command.rule(), command.epoch(), revision, Ownership.NO_CUT);
+    return new Ownership(slots, command.rule(), command.epoch(), revision, Ownership.NO_CUT, true);
   }
 }

@@ -150,7 +150,7 @@ final class CommandContext {
 
   /** Aborts the command unless this group owns {@code key}: for keys that routing has not seen. */
   void requireInGroup(Bytes key) {
-    if (!invocation.slots().contains(Slot.of(key))) {
+    if (!invocation.slots().contains(Slot.of(key)) || reads.ownership().isForeign(key)) {
       throw new AbortedException(OTHER_GROUP);
     }
   }

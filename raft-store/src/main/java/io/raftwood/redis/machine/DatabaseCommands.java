@@ -106,7 +106,7 @@ final class DatabaseCommands {
     List<RedisReply> numbers = new ArrayList<>();
     for (int database = 0; database < KvLimits.DATABASES; database++) {
       long size = Databases.size(database, context.view());
-      long expiring = size == 0 ? 0 : Databases.expiring(database, context.view()).orElse(-1);
+      long expiring = size == 0 ? 0 : Databases.expiring(database, context).orElse(-1);
       numbers.add(new RedisReply.Number(size));
       numbers.add(new RedisReply.Number(expiring));
     }

@@ -17,9 +17,10 @@ import java.util.Optional;
  *
  * @param revision of the command that took it
  * @param reply encoded
+ * @param key that it was taken from, or the first of them; the receipt goes with it in a split
  * @param source empty if the call has left what it took in another list, or as pending entries
  */
-record Receipt(long revision, Bytes reply, Optional<Source> source) {
+record Receipt(long revision, Bytes reply, Bytes key, Optional<Source> source) {
   static final Layout<Receipt> LAYOUT =
       Layout.inFormat(
           1,
@@ -27,6 +28,7 @@ record Receipt(long revision, Bytes reply, Optional<Source> source) {
               new Receipt(
                   f.varint(Receipt::revision),
                   f.sized(Receipt::reply),
+                  f.sized(Receipt::key),
                   f.optional(Receipt::source, Source.LAYOUT)));
 
   /**
@@ -34,12 +36,11 @@ record Receipt(long revision, Bytes reply, Optional<Source> source) {
    *
    * @param expiryMillis that the key had; 0 = none
    */
-  record Source(int database, Bytes key, BlockingPop.End end, long expiryMillis) {
+  record Source(int database, BlockingPop.End end, long expiryMillis) {
     static final Layout<Source> LAYOUT =
         f ->
             new Source(
                 f.u8(Source::database),
-                f.sized(Source::key),
                 f.oneOf(Source::end, List.of(BlockingPop.End.values())),
                 f.varint(Source::expiryMillis));
   }
@@ -49,14 +50,14 @@ record Receipt(long revision, Bytes reply, Optional<Source> source) {
     Source to = source.orElseThrow();
     context.select(to.database());
     boolean expiresAgain =
-        to.expiryMillis() != 0 && !context.found().findWithoutValue(to.key()).exists();
+        to.expiryMillis() != 0 && !context.found().findWithoutValue(key).exists();
     if (expiresAgain && to.expiryMillis() <= context.stored().context().clockMillis()) {
       return;
     }
     context.delegate(push(to));
     if (expiresAgain) {
       context.delegate(
-          List.of(Bytes.utf8("pexpireat"), to.key(), DecimalText.format(to.expiryMillis())));
+          List.of(Bytes.utf8("pexpireat"), key, DecimalText.format(to.expiryMillis())));
     }
   }
 
@@ -69,9 +70,9 @@ record Receipt(long revision, Bytes reply, Optional<Source> source) {
     call.addAll(
         0,
         switch (to.end()) {
-          case LEFT -> List.of(Bytes.utf8("lpush"), to.key());
-          case RIGHT -> List.of(Bytes.utf8("rpush"), to.key());
-          case MIN, MAX -> List.of(Bytes.utf8("zadd"), to.key(), Bytes.utf8("nx"));
+          case LEFT -> List.of(Bytes.utf8("lpush"), key);
+          case RIGHT -> List.of(Bytes.utf8("rpush"), key);
+          case MIN, MAX -> List.of(Bytes.utf8("zadd"), key, Bytes.utf8("nx"));
         });
     return call;
   }

@@ -42,8 +42,8 @@ final class ReceiptCommands {
   private ReceiptCommands() {}
 
   /** The reply of a call, and where it has popped. */
-  private record Taken(RedisReply reply, Optional<Receipt.Source> source) {
-    static final Taken NOTHING = new Taken(RedisReply.NO_ARRAY, Optional.empty());
+  private record Taken(RedisReply reply, Bytes key, Optional<Receipt.Source> source) {
+    static final Taken NOTHING = new Taken(RedisReply.NO_ARRAY, Bytes.EMPTY, Optional.empty());
   }
 
   private static RedisReply take(CommandContext context, InternalCommand.Take take) {
@@ -58,7 +58,8 @@ final class ReceiptCommands {
     }
     ApplyContext apply = context.stored().context();
     Receipt receipt =
-        new Receipt(apply.revision(), RedisReplyCodec.encode(taken.reply()), taken.source());
+        new Receipt(
+            apply.revision(), RedisReplyCodec.encode(taken.reply()), taken.key(), taken.source());
     apply.room().take(receipt.reply().length());
     receipts.add(take.serial(), receipt);
     receipts.save();
@@ -73,9 +74,10 @@ final class ReceiptCommands {
     if (!StreamRead.isOne(take.call())) {
       return pop(context, BlockingPop.parse(take.call()));
     }
-    Optional<RedisReply> lost =
-        take.woken() ? lostGroup(context, StreamRead.parse(take.call())) : Optional.empty();
-    return new Taken(lost.orElseGet(() -> context.delegate(take.call())), Optional.empty());
+    StreamRead read = StreamRead.parse(take.call());
+    Optional<RedisReply> lost = take.woken() ? lostGroup(context, read) : Optional.empty();
+    return new Taken(
+        lost.orElseGet(() -> context.delegate(take.call())), read.keys().get(0), Optional.empty());
   }
 
   private static Optional<RedisReply> lostGroup(CommandContext context, StreamRead read) {
@@ -95,9 +97,10 @@ final class ReceiptCommands {
       Optional<FoundObject> found = FoundObject.find(context.found().context(), key);
       if (found.isPresent() && found.get().type() == pop.end().type()) {
         Receipt.Source source =
-            new Receipt.Source(context.database(), key, pop.end(), found.get().expiryMillis());
+            new Receipt.Source(context.database(), pop.end(), found.get().expiryMillis());
         return new Taken(
             BlockingCommands.take(context, pop, key),
+            key,
             pop.target().isEmpty() ? Optional.of(source) : Optional.empty());
       }
     }
@@ -161,7 +164,7 @@ final class ReceiptCommands {
 
   private static RedisReply owners(CommandContext context, Bytes nothing) {
     List<RedisReply> replies = new ArrayList<>();
-    StoredReceipts.owners(context.found(0).context().view())
+    StoredReceipts.withoutForeign(context.found(0).context())
         .forEach(
             (owner, count) -> {
               replies.add(new RedisReply.Bulk(ReceiptOwner.LAYOUT.encode(owner)));

@@ -14,6 +14,7 @@ import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.machine.MeteredBatch;
 import io.raftwood.raft.machine.MeteredView;
 import io.raftwood.raft.machine.QueryContext;
+import io.raftwood.raft.machine.RowSweep;
 import io.raftwood.raft.machine.TransactionalMachine;
 import io.raftwood.raft.transaction.RecordState;
 import io.raftwood.redis.CommandFlag;
@@ -41,6 +42,9 @@ import java.util.function.Supplier;
 
 /** Applies the commands of Redis' clients and answers their queries. Stateless. */
 public final class RedisMachine implements TransactionalMachine {
+  /** Deletes the foreign receipts after a split. Scripts stay on both sides. */
+  public static final RowSweep TRIM = StoredReceipts.TRIM;
+
   private static final Bytes CROWDED = RedisReplyCodec.encode(RedisErrors.CROWDED);
 
   /** Lists the keys of the other databases as it does those of database 0. */

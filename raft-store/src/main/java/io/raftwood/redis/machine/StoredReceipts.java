@@ -6,6 +6,10 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.Layout;
 import io.raftwood.kv.machine.PoppedKeys;
 import io.raftwood.kv.machine.StoredObject;
+import io.raftwood.kv.machine.Sweeper;
+import io.raftwood.raft.machine.ApplyContext;
+import io.raftwood.raft.machine.QueryContext;
+import io.raftwood.raft.machine.RowSweep;
 import io.raftwood.redis.ReceiptOwner;
 import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.Keyspace;
@@ -21,6 +25,9 @@ import java.util.function.BooleanSupplier;
 final class StoredReceipts {
   private static final Bytes OWNERS = Bytes.of(Keyspace.RECEIPT.tag(), 1);
   private static final Bytes RECEIPTS = Bytes.of(Keyspace.RECEIPT.tag(), 2);
+
+  /** Deletes the receipts of foreign keys. */
+  static final RowSweep TRIM = new RowSweep(KeyRange.prefix(RECEIPTS), StoredReceipts::trim);
 
   private final CommandContext context;
   private final StorageBatch batch;
@@ -61,6 +68,36 @@ final class StoredReceipts {
     return owners;
   }
 
+  /** As {@link #owners}, not counting the receipts that are yet to be trimmed. */
+  static Map<ReceiptOwner, Long> withoutForeign(QueryContext group) {
+    Map<ReceiptOwner, Long> owners = owners(group.view());
+    if (!group.ownership().hasSplit() || Sweeper.progress(group.view()).isEmpty()) {
+      return owners;
+    }
+    try (StorageCursor rows = group.view().scan(KeyRange.prefix(RECEIPTS))) {
+      while (rows.next()) {
+        if (group.ownership().isForeign(Receipt.LAYOUT.decode(rows.value()).key())) {
+          owners.merge(ReceiptOwner.LAYOUT.decode(ownerOf(rows.key())), -1L, Long::sum);
+        }
+      }
+    }
+    return owners;
+  }
+
+  private static Optional<KeyRange> trim(ApplyContext context, Bytes key, Bytes value) {
+    if (context.ownership().isForeign(Receipt.LAYOUT.decode(value).key())) {
+      Bytes ownerRow = OWNERS.concat(ownerOf(key));
+      Head head = Head.LAYOUT.decode(context.batch().get(ownerRow).orElseThrow());
+      context.batch().put(ownerRow, Head.LAYOUT.encode(new Head(head.floor(), head.count() - 1)));
+      context.batch().delete(key);
+    }
+    return Optional.empty();
+  }
+
+  private static Bytes ownerOf(Bytes receiptRow) {
+    return receiptRow.slice(RECEIPTS.length(), receiptRow.length() - Long.BYTES);
+  }
+
   private Bytes row(long serial) {
     return new ByteWriter().raw(RECEIPTS).raw(owner).u64(serial).toBytes();
   }
@@ -76,7 +113,7 @@ final class StoredReceipts {
 
   void add(long serial, Receipt receipt) {
     batch.put(row(serial), Receipt.LAYOUT.encode(receipt));
-    receipt.source().ifPresent(source -> keys(source).add(source.key(), receipt.revision()));
+    receipt.source().ifPresent(source -> keys(source).add(receipt.key(), receipt.revision()));
     count++;
   }
 
@@ -84,13 +121,16 @@ final class StoredReceipts {
   void remove(long serial, Receipt receipt, boolean putsBack) {
     batch.delete(row(serial));
     count--;
+    if (context.found(0).context().ownership().isForeign(receipt.key())) {
+      return;
+    }
     Optional<Receipt.Source> source = receipt.source();
     if (source.isPresent() && putsBack) {
-      new StoredObject(context.stored(source.get().database()).context(), source.get().key())
+      new StoredObject(context.stored(source.get().database()).context(), receipt.key())
           .dropIfExpired();
     }
     if (source.isPresent()
-        && keys(source.get()).remove(source.get().key(), receipt.revision())
+        && keys(source.get()).remove(receipt.key(), receipt.revision())
         && putsBack) {
       receipt.putBack(context);
     }

@@ -1,9 +1,12 @@
 package io.raftwood.redis.machine;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.change.ChangeSink;
 import io.raftwood.raft.FeatureLevel;
 import io.raftwood.raft.WorkAccount;
+import io.raftwood.raft.apply.OwnershipRow;
 import io.raftwood.raft.machine.ApplyContext;
+import io.raftwood.raft.machine.EntryBudget;
 import io.raftwood.raft.machine.MeteredBatch;
 import io.raftwood.redis.InternalCommand;
 import io.raftwood.redis.Invocation;
@@ -36,7 +39,16 @@ public final class UndeliveredElements implements StorageSnapshot {
         .forEach(
             (owner, receipts) -> {
               if (receipts > 0) {
-                putBack(owner, new ApplyContext(rows, revision, clockMillis, FeatureLevel.NEWEST));
+                putBack(
+                    owner,
+                    new ApplyContext(
+                        rows,
+                        revision,
+                        clockMillis,
+                        FeatureLevel.NEWEST,
+                        ChangeSink.NONE,
+                        new EntryBudget(),
+                        OwnershipRow.read(stored)));
               }
             });
     return rows.changes() == 0 ? stored : new UndeliveredElements(stored, rows);

@@ -1,0 +1,124 @@
+package io.raftwood.kv.machine;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.bytes.Layout;
+import io.raftwood.bytes.MalformedBytesException;
+import io.raftwood.kv.machine.SweepRow.Phase;
+import io.raftwood.raft.Command;
+import io.raftwood.raft.CorruptEntryException;
+import io.raftwood.raft.Ownership;
+import io.raftwood.raft.machine.ApplyContext;
+import io.raftwood.raft.machine.Machine;
+import io.raftwood.raft.machine.QueryContext;
+import io.raftwood.raft.machine.RowSweep;
+import io.raftwood.storage.StorageBatch;
+import io.raftwood.storage.StorageView;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Does the work of a split that grows with the group, a page of rows for each command: before the
+ * split it counts both halves, and after it deletes the foreign one. Stateless.
+ */
+public final class SweepMachine implements Machine {
+  /** The family of sweeps in log entries. */
+  public static final int FAMILY = 9;
+
+  private static final int ROWS_MAX = 10_000;
+  private static final Layout<Integer> COMMAND =
+      Layout.inFormat(1, f -> f.count(rows -> rows, 1, ROWS_MAX));
+
+  private final List<RowSweep> trims;
+
+  /** Trims records and objects, and the rows of other families by {@code otherTrims}. */
+  public SweepMachine(List<RowSweep> otherTrims) {
+    trims =
+        Stream.concat(RecordSweeps.TRIM.stream(), otherTrims.stream())
+            .sorted(Comparator.comparing(sweep -> sweep.rows().from()))
+            .toList();
+  }
+
+  /** The command that sweeps up to so many {@code rows}, 1..10,000. */
+  public static Command command(int rows) {
+    return Command.of(FAMILY, COMMAND.encode(rows));
+  }
+
+  @Override
+  public int family() {
+    return FAMILY;
+  }
+
+  @Override
+  public Bytes apply(ApplyContext context, Bytes command) {
+    int limit = decode(command);
+    SweepRow.nextDatabase(context.batch())
+        .ifPresent(database -> sweep(Databases.in(database, context), limit));
+    return Bytes.EMPTY;
+  }
+
+  private static int decode(Bytes command) {
+    try {
+      return COMMAND.decode(command);
+    } catch (MalformedBytesException e) {
+      throw new CorruptEntryException("sweep: " + e.getMessage(), e);
+    }
+  }
+
+  private void sweep(ApplyContext database, int limit) {
+    SweepRow start = SweepRow.read(database.batch()).orElseThrow();
+    List<RowSweep> sweeps =
+        switch (start.phase()) {
+          case CLEAR -> List.of(Catalogues.CLEAR);
+          case COUNT -> RecordSweeps.COUNT;
+          case TRIM -> trims;
+        };
+    Optional<SweepRow> rest = new SweepPage(database, start, limit).run(sweeps);
+    if (rest.isPresent()) {
+      rest.get().write(database.batch());
+    } else if (start.phase() == Phase.CLEAR && database.ownership().isPreparing()) {
+      SweepRow.begin(database.batch(), Phase.COUNT);
+    } else {
+      database.batch().delete(SweepRow.KEY);
+    }
+  }
+
+  /** A database that is first used later needs no sweep: its writes count all that it has. */
+  @Override
+  public void ownershipChanged(ApplyContext context, Ownership before) {
+    Ownership now = context.ownership();
+    for (int number : Databases.used(context.batch())) {
+      StorageBatch database = Databases.in(number, context).batch();
+      if (before.isPreparing()
+          && now.epoch() != before.epoch()
+          && !now.slots().equals(before.slots())) {
+        Catalogues.adopt(database, now.slots());
+        SweepRow.begin(database, Phase.TRIM);
+      } else if (now.isPreparing() || before.isPreparing()) {
+        SweepRow.begin(database, Phase.CLEAR);
+      }
+    }
+  }
+
+  /** Counting finds records only in the order of names, so their move has to be finished. */
+  @Override
+  public boolean isSettled(StorageView view) {
+    return SweepRow.read(view).isEmpty() && !RecordMove.isUnderWay(view);
+  }
+
+  @Override
+  public boolean adds(Bytes command) {
+    return false;
+  }
+
+  @Override
+  public int commandLevel(Bytes command) {
+    return Ownership.LEVEL;
+  }
+
+  @Override
+  public Bytes query(QueryContext context, Bytes query) {
+    throw new MalformedBytesException("sweeps answer no queries");
+  }
+}
