@@ -17,6 +17,9 @@ import java.util.SplittableRandom;
  * comparisons of two replicas.
  */
 final class RecordSteps {
+  /** As the number of groups. A table's kind holds per group, so no name has two kinds then. */
+  static final int SPLITTING = 0;
+
   private static final int TABLES = 3;
   private static final int NAMES = 40;
   private static final long[] NUMBERS = {
@@ -27,13 +30,15 @@ final class RecordSteps {
   private final int client;
   private final SplittableRandom random;
   private final List<KvModel> models = new ArrayList<>();
+  private final boolean splitting;
   private long revision;
 
   /** Operations of client number {@code client} on records of {@code dataGroups} groups. */
   RecordSteps(int client, SplittableRandom random, int dataGroups) {
     this.client = client;
     this.random = random;
-    for (int i = 0; i < dataGroups; i++) {
+    splitting = dataGroups == SPLITTING;
+    for (int i = 0; i < Math.max(1, dataGroups); i++) {
       models.add(new KvModel());
     }
   }
@@ -140,12 +145,17 @@ final class RecordSteps {
     int offset = random.nextInt(NAMES);
     int size = random.nextInt(NAMES);
     if (random.nextBoolean()) {
-      return new KvQuery.RangeByRank(table(), offset, size, true);
+      return new KvQuery.RangeByRank(table(RecordKind.SORTED_SET_MEMBER), offset, size, true);
     }
     long one = number();
     long other = number();
     return new KvQuery.RangeByScore(
-        table(), Math.min(one, other), Math.max(one, other), offset, size, true);
+        table(RecordKind.SORTED_SET_MEMBER),
+        Math.min(one, other),
+        Math.max(one, other),
+        offset,
+        size,
+        true);
   }
 
   private RecordId id(RecordKind kind) {
@@ -153,11 +163,12 @@ final class RecordSteps {
     SplittableRandom shape = new SplittableRandom(random.nextInt(NAMES));
     shape.nextBytes(tail);
     Bytes name = Bytes.utf8("c" + client + "-" + shape.nextInt(NAMES)).concat(Bytes.wrap(tail));
-    return new RecordId(kind, kind.inTable() ? table() : Bytes.EMPTY, name);
+    return new RecordId(kind, kind.inTable() ? table(kind) : Bytes.EMPTY, name);
   }
 
-  private Bytes table() {
-    return Bytes.utf8("table" + client + ":" + random.nextInt(TABLES));
+  private Bytes table(RecordKind kind) {
+    return Bytes.utf8(
+        "table" + client + ":" + (splitting ? kind.number() - 1 : random.nextInt(TABLES)));
   }
 
   private Bytes value() {

@@ -49,7 +49,8 @@ class SplitTest {
         new Workloads(
             cluster,
             new TreeWorkload(cluster),
-            new ModelWorkload(cluster, 1, OPERATIONS, TestSettings.seed("split")))) {
+            new ModelWorkload(
+                cluster, RecordSteps.SPLITTING, OPERATIONS, TestSettings.seed("split")))) {
       workloads.start();
       workloads.awaitProgress(0.1);
       splits.at(512);

@@ -5,6 +5,7 @@ import io.raftwood.peer.NodeAddress;
 import io.raftwood.peer.PeerException;
 import io.raftwood.peer.PeerMessageKind;
 import io.raftwood.peer.PeerTransport;
+import io.raftwood.raft.Slot;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,10 @@ final class FakeNetwork implements PeerTransport, GroupLocator {
   final List<ForwardRequest> requests = new CopyOnWriteArrayList<>();
 
   volatile Optional<String> group = Optional.of(FakeGroup.NAME);
+
+  /** From 1 on, the upper half of the slots belongs to {@code data-1}. */
+  volatile int slotEpoch;
+
   volatile Optional<String> leader = Optional.empty();
   volatile List<String> hosts = List.of("node1", "node2", "node3");
 
@@ -71,7 +76,22 @@ final class FakeNetwork implements PeerTransport, GroupLocator {
 
   @Override
   public Optional<String> groupOf(int slot) {
-    return group;
+    return slotEpoch > 0 && slot >= Slot.COUNT / 2 ? Optional.of("data-1") : group;
+  }
+
+  @Override
+  public int slotEpoch() {
+    return slotEpoch;
+  }
+
+  @Override
+  public int slotEpochOf(String name) {
+    return slotEpoch;
+  }
+
+  @Override
+  public void moved(String name, int from) {
+    slotEpoch = from + 1;
   }
 
   @Override

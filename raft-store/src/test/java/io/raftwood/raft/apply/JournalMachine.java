@@ -5,6 +5,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.machine.Machine;
 import io.raftwood.raft.machine.QueryContext;
+import io.raftwood.storage.StorageView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -18,6 +19,13 @@ final class JournalMachine implements Machine {
 
   /** Every command applied by this object, in order. */
   final List<Bytes> applied = new ArrayList<>();
+
+  boolean settled = true;
+
+  @Override
+  public boolean isSettled(StorageView view) {
+    return settled;
+  }
 
   @Override
   public int family() {

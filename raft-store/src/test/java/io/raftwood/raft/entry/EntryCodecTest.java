@@ -10,6 +10,9 @@ import io.raftwood.fixtures.GoldenFile;
 import io.raftwood.fixtures.TotalDecoder;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.CorruptEntryException;
+import io.raftwood.raft.PeerId;
+import io.raftwood.raft.SlotRange;
+import io.raftwood.raft.SlotRule;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -76,6 +79,15 @@ class EntryCodecTest {
     assertKept(golden.get("raise-level"), new Entry(1_700_000_000_000L, List.of(raiseLevel)));
     Command step = new KernelCommand.StepTime(1_700_000_600_000L, 250).toCommand();
     assertKept(golden.get("step-time"), new Entry(0, List.of(step)));
+    assertKept(
+        golden.get("slot-epoch"), new Entry(0, List.of(Command.of(1, Bytes.of(7)).routedBy(300))));
+    Command prepare =
+        new KernelCommand.PrepareSplit(SlotRange.ALL, SlotRule.HASH_TAGS, 2, 512).toCommand();
+    assertKept(golden.get("prepare-split"), new Entry(0, List.of(prepare)));
+    Command split =
+        new KernelCommand.Split("g", 512, SlotRule.HASH_TAGS, 3, List.of(new PeerId("h", 9, 4)))
+            .toCommand();
+    assertKept(golden.get("split"), new Entry(0, List.of(split)));
   }
 
   private static void assertKept(Bytes golden, Entry entry) {
@@ -86,9 +98,9 @@ class EntryCodecTest {
   @Test
   void namesBothFormatsWhenItMeetsANewerOne() {
     Bytes entry = EntryCodec.encode(5, List.of(Command.of(1, Bytes.EMPTY)));
-    assertThatThrownBy(() -> EntryCodec.decode(Bytes.of(2).concat(entry.slice(1))))
+    assertThatThrownBy(() -> EntryCodec.decode(Bytes.of(3).concat(entry.slice(1))))
         .isExactlyInstanceOf(CorruptEntryException.class)
-        .hasMessage("entry format 2 is unknown; this version reads format 1");
+        .hasMessage("entry format 3 is unknown; this version reads formats 1 and 2");
   }
 
   @Test

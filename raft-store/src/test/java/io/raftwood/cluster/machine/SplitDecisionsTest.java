@@ -1,0 +1,136 @@
+package io.raftwood.cluster.machine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.raftwood.cluster.ClusterMap;
+import io.raftwood.cluster.GroupRecord;
+import io.raftwood.cluster.Sharding;
+import io.raftwood.cluster.command.ClusterCommand;
+import io.raftwood.cluster.command.ClusterCommandCodec;
+import io.raftwood.cluster.command.ClusterResult;
+import io.raftwood.cluster.command.ClusterResultCodec;
+import io.raftwood.cluster.command.SplitStep;
+import io.raftwood.fixtures.Formations;
+import io.raftwood.fixtures.SortedMapView;
+import io.raftwood.membership.meta.ClusterDirectory;
+import io.raftwood.raft.Ownership;
+import io.raftwood.raft.machine.ApplyContext;
+import io.raftwood.storage.OverlayBatch;
+import io.raftwood.storage.StorageBatch;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class SplitDecisionsTest {
+  private static final String PARENT = "data-0";
+
+  private final StorageBatch rows = new OverlayBatch(new SortedMapView());
+
+  @BeforeEach
+  void form() {
+    apply(new ClusterCommand.FormCluster(Formations.of(3, 2)));
+  }
+
+  @Test
+  void theChildTakesItsPlaceInSlotOrderAndEveryStepCanBeRepeated() {
+    List<SplitStep> steps = steps(100);
+    for (SplitStep step : steps) {
+      assertThat(take(step)).isEqualTo(new ClusterResult.Accepted(map().epoch(), true));
+      assertThat(take(step)).isEqualTo(new ClusterResult.Accepted(map().epoch(), false));
+    }
+    ClusterMap done = map();
+    steps.forEach(this::take);
+
+    assertThat(map()).isEqualTo(done);
+    assertThat(done.dataGroups())
+        .extracting(
+            group ->
+                group.name()
+                    + " "
+                    + group.firstSlot()
+                    + " "
+                    + done.sharding().slotEpochOf(group.name()))
+        .containsExactly("data-0 0 1", "data-2 100 1", "data-1 512 0");
+    assertThat(done.sharding().originOf("data-2").orElseThrow().revision()).isEqualTo(77);
+  }
+
+  @Test
+  void aSplitCanBeCancelledUntilItsParentMayBeCloned() {
+    take(steps(100).get(0));
+    take(new SplitStep.Cancel(PARENT, 100));
+    assertThat(map().sharding().pending()).isEmpty();
+    assertRefused(steps(100).get(1));
+
+    steps(100).subList(0, 2).forEach(this::take);
+    assertRefused(new SplitStep.Cancel(PARENT, 100));
+  }
+
+  @Test
+  void impossibleStepsChangeNothing() {
+    IntStream.of(0, 512, 513, 65_535)
+        .forEach(cut -> assertRefused(new SplitStep.Begin(PARENT, cut)));
+    Stream.of("meta", "cache-0", "").forEach(group -> assertRefused(new SplitStep.Begin(group, 1)));
+    take(steps(100).get(0));
+    assertRefused(new SplitStep.Begin("data-1", 600));
+    assertRefused(new SplitStep.Clone(PARENT, 100, map().votersOf(PARENT).subList(0, 2)));
+    assertRefused(steps(100).get(2));
+  }
+
+  @Test
+  void theNumberOfGroupsIsBounded() {
+    for (int groups = 2; groups < Sharding.DATA_GROUPS_MAX; groups++) {
+      steps(500 - groups).forEach(this::take);
+    }
+
+    assertThat(map().dataGroups()).hasSize(Sharding.DATA_GROUPS_MAX);
+    assertRefused(new SplitStep.Begin(PARENT, 1));
+  }
+
+  @Test
+  void requestsAreRoutedToTheChildOnceTheParentHasSaidSoAndNeverBack() {
+    ClusterDirectory directory = new ClusterDirectory();
+    steps(100).subList(0, 2).forEach(this::take);
+    directory.offer(map());
+    directory.moved("data-1", 0);
+    assertThat(directory.groupOfSlot(100).map(GroupRecord::name)).contains(PARENT);
+
+    directory.moved(PARENT, 0);
+    apply(new ClusterCommand.RevokeCertificates("n1", 5));
+    assertThat(directory.offer(map())).isTrue();
+
+    assertThat(directory.groupOfSlot(100).map(GroupRecord::name)).contains("data-2");
+    assertThat(directory.slotEpochOf(PARENT)).isEqualTo(1);
+    assertThat(directory.map().orElseThrow().group("data-2")).isEmpty();
+  }
+
+  private List<SplitStep> steps(int cut) {
+    return List.of(
+        new SplitStep.Begin(PARENT, cut),
+        new SplitStep.Clone(PARENT, cut, map().votersOf(PARENT)),
+        new SplitStep.Finish(PARENT, cut, 77));
+  }
+
+  private void assertRefused(SplitStep step) {
+    ClusterMap before = map();
+    assertThat(take(step)).as("%s", step).isInstanceOf(ClusterResult.InvalidPlacement.class);
+    assertThat(map()).isEqualTo(before);
+  }
+
+  private ClusterResult take(SplitStep step) {
+    return apply(new ClusterCommand.ChangeSplit(step));
+  }
+
+  private ClusterResult apply(ClusterCommand command) {
+    return ClusterResultCodec.decode(
+        new ClusterMachine()
+            .apply(
+                new ApplyContext(rows, 1, 0, Ownership.LEVEL),
+                ClusterCommandCodec.encode(command)));
+  }
+
+  private ClusterMap map() {
+    return new ClusterState(rows).map().orElseThrow();
+  }
+}

@@ -1,0 +1,149 @@
+package io.raftwood.routing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.raft.Bundle;
+import io.raftwood.raft.Command;
+import io.raftwood.raft.Deadline;
+import io.raftwood.raft.Query;
+import io.raftwood.raft.ReadConsistency;
+import io.raftwood.raft.Replicated;
+import io.raftwood.raft.RequestOptions;
+import io.raftwood.raft.entry.BundleCodec;
+import io.raftwood.raft.failure.SlotsMovedException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** The groups have split, and this node does not know it yet. */
+class SplitRoutingTest {
+  private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+  private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+  private final FakeNetwork network = new FakeNetwork();
+  private final RequestRouter router =
+      new RequestRouter(
+          network, group -> Optional.empty(), network, timer, PATIENCE, PATIENCE, query -> true);
+  private final Bundle bundle = router.bundle();
+  private final List<String> applied = new CopyOnWriteArrayList<>();
+
+  @BeforeEach
+  void split() {
+    network.leader = Optional.of("node1");
+    network.answers("node1", request -> CompletableFuture.completedFuture(serve(request)));
+  }
+
+  @AfterEach
+  void stop() {
+    timer.shutdownNow();
+  }
+
+  @Test
+  void aWriteFollowsItsSlot() {
+    write(900, options().alone()).join();
+
+    assertThat(applied).containsExactly("data-1 900");
+  }
+
+  @ParameterizedTest
+  @EnumSource(ReadConsistency.class)
+  void aReadFollowsItsSlot(ReadConsistency consistency) {
+    RequestOptions options =
+        new RequestOptions(
+            consistency, false, Deadline.after(PATIENCE), Optional.empty(), Runnable::run);
+
+    assertThat(router.read(900, new Query(1, Bytes.EMPTY), options).join().value())
+        .isEqualTo(Bytes.utf8("data-1"));
+  }
+
+  @Test
+  void aRequestThatReliesOnTheOldGroupsFailsWithoutEffect() {
+    assertThatThrownBy(write(3, options().alone().plannedAt(0))::join)
+        .hasCauseInstanceOf(SlotsMovedException.class);
+    assertThat(applied).isEmpty();
+  }
+
+  @Test
+  void aBundleIsDividedAnewInItsOldOrder() {
+    send(900, 3, 800, 2, 901).forEach(CompletableFuture::join);
+
+    assertThat(applied)
+        .containsExactly("data-1 900", "data-1 800", "data-1 901", "data-0 3", "data-0 2");
+  }
+
+  @Test
+  void aBundleKeepsItsOrderIfTheSplitBecomesKnownWhileItIsGathered() {
+    CompletableFuture<Replicated<Bytes>> first = write(900, options());
+    network.slotEpoch = 1;
+    send(901).forEach(CompletableFuture::join);
+    first.join();
+
+    assertThat(applied).containsExactly("data-1 900", "data-1 901");
+  }
+
+  @Test
+  void anAtomicBundleIsNeverDivided() {
+    assertThat(bundle.split()).isEmpty();
+
+    send(900, 3)
+        .forEach(
+            answer ->
+                assertThatThrownBy(answer::join).hasCauseInstanceOf(SlotsMovedException.class));
+    assertThat(applied).isEmpty();
+  }
+
+  private List<CompletableFuture<Replicated<Bytes>>> send(int... slots) {
+    List<CompletableFuture<Replicated<Bytes>>> answers =
+        IntStream.of(slots).mapToObj(slot -> write(slot, options())).toList();
+    bundle.send();
+    return answers;
+  }
+
+  private CompletableFuture<Replicated<Bytes>> write(int slot, RequestOptions options) {
+    return router.write(slot, 1, Bytes.utf8(Integer.toString(slot)), options);
+  }
+
+  private RequestOptions options() {
+    return new RequestOptions(
+        ReadConsistency.LEASE,
+        false,
+        Deadline.after(PATIENCE),
+        Optional.empty(),
+        Runnable::run,
+        Optional.of(bundle));
+  }
+
+  private Bytes serve(ForwardRequest request) {
+    if (request.slotEpoch() == 0) {
+      return ForwardReply.encode(new SlotsMovedException(request.group()));
+    }
+    Bytes result =
+        request instanceof ForwardRequest.Write write
+            ? apply(write.group(), write.command())
+            : Bytes.utf8(request.group());
+    return ForwardReply.encode(new ForwardReply.Result(result, 1, ReadConsistency.LINEARIZABLE));
+  }
+
+  private Bytes apply(String group, Command command) {
+    if (command.family() == BundleCodec.FAMILY) {
+      return BundleCodec.results(
+          BundleCodec.commands(command.payload()).stream()
+              .map(part -> apply(group, part))
+              .toList());
+    }
+    applied.add(group + " " + command.payload().toUtf8());
+    return Bytes.EMPTY;
+  }
+}
