@@ -6,6 +6,7 @@ import io.raftwood.membership.meta.ClusterDirectory;
 import io.raftwood.membership.report.StatusBoard;
 import io.raftwood.peer.NodeAddress;
 import io.raftwood.raft.RoutingKey;
+import io.raftwood.raft.SlotSpan;
 import io.raftwood.routing.GroupLocator;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,6 +32,11 @@ final class DirectoryLocator implements GroupLocator {
   @Override
   public Optional<String> groupOf(RoutingKey key) {
     return cluster.groupOf(key).map(GroupRecord::name);
+  }
+
+  @Override
+  public void together(String command, SlotSpan span) {
+    cluster.crossings().count(command, span);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.raftwood.server;
 
+import io.prometheus.metrics.core.metrics.CounterWithCallback;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.raftwood.change.ChangeKind;
@@ -57,9 +58,18 @@ record NodeRedisStore(
         .help("Memory for the waits of blocked clients in the groups that this node leads.")
         .callback(callback -> callback.call(blocking.waitBytes()))
         .register(registry);
+    CounterWithCallback.builder()
+        .name("raftwood_multi_slot_requests_total")
+        .help("Atomic requests with keys in several slots, which a split could separate.")
+        .callback(callback -> callback.call(cluster.crossings().total()))
+        .register(registry);
     RedisStore routed =
         new ReplicatedRedisStore(
-            new KeyedTransactions(router, level), groups, config.redis()::mayFlush);
+            new KeyedTransactions(router, level),
+            groups,
+            config.redis()::mayFlush,
+            config.redis().crossGroupWrites(),
+            cluster.crossings()::count);
     return new WithBlocking(new LeaderRedisStore(routed, cluster, replicas), Optional.of(blocking));
   }
 

@@ -143,7 +143,7 @@ public final class ServerNode implements AutoCloseable {
     PrometheusRegistry registry = new PrometheusRegistry();
     StatusBoard board = new StatusBoard(System::nanoTime);
     NodeSubscriptions holders = new NodeSubscriptions(config.node().name(), cluster, board);
-    GroupMachines machines = new GroupMachines(new TreeMetrics(registry), holders::isGone);
+    GroupMachines machines = machines(holders, board, registry);
     GroupDiskSpace rooms = new GroupDiskSpace(config.node().name(), cluster, board);
     disk = guard(config, rooms);
     replicas =
@@ -193,6 +193,12 @@ public final class ServerNode implements AutoCloseable {
             registry);
     NodeView view = NodeRedis.view(admin, board, machines, levels);
     redis = redis(config, identity, router, holders, board, view, registry);
+  }
+
+  private static GroupMachines machines(
+      NodeSubscriptions holders, StatusBoard board, PrometheusRegistry registry) {
+    return new GroupMachines(new TreeMetrics(registry), holders::isGone)
+        .counting(holders.cluster().crossings(), holders.self(), board::leaderOf);
   }
 
   private NodeRedis redis(

@@ -35,10 +35,16 @@ public interface KvGroups {
   List<Group> groups();
 
   /**
-   * What places names in slots, once {@link #groups} are known. A new rule has a new slot epoch.
+   * What places names in slots, once {@link #groups} are known. With several groups, a new rule has
+   * a new slot epoch.
    */
   default SlotRule rule() {
     return SlotRule.WHOLE_NAME;
+  }
+
+  /** Whether requests wait whose group depends on the rule, because that is being changed. */
+  default boolean isRuleChanging() {
+    return false;
   }
 
   /** The group of {@code key}; empty while the cluster map is not known. */

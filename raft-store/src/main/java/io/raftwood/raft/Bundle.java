@@ -17,7 +17,10 @@ import java.util.function.Supplier;
  * <p>Not thread-safe. Futures complete and fail as those of {@link GroupClient}.
  */
 public interface Bundle {
-  /** Adds a command; {@code owner} names the group that carries it out. */
+  /**
+   * Adds a command; {@code owner} names the group that carries it out. If the owner throws {@code
+   * SlotsMovedException}, the later commands that could overtake it fail with that too.
+   */
   CompletableFuture<Replicated<Bytes>> add(
       Supplier<Optional<String>> owner, Command command, RequestOptions options);
 
@@ -30,7 +33,8 @@ public interface Bundle {
 
   /**
    * Why the commands cannot all share one place in the log; empty if they can. Once this was asked,
-   * they fail with {@code SlotsMovedException} rather than go to two groups.
+   * they fail with {@code SlotsMovedException} rather than go to two groups, and then this says
+   * why.
    */
   Optional<String> split();
 

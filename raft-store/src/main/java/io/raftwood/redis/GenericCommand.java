@@ -45,4 +45,9 @@ public record GenericCommand(Invocation invocation, List<Bytes> keys, Set<Comman
         keys,
         flags);
   }
+
+  /** Whether the command {@code name} can use keys that its arguments do not name. */
+  public static boolean findsKeys(String name) {
+    return name.startsWith("eval") || name.startsWith("sort");
+  }
 }

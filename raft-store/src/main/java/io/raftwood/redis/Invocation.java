@@ -11,7 +11,7 @@ import java.util.List;
  *
  * @param arguments the command's name first
  * @param database the one that the connection has selected
- * @param slots those of the group that runs it, which a replica does not know by itself
+ * @param slots those of the group that runs it, for a replica that does not know them
  * @param seed of everything that it chooses at random
  */
 public record Invocation(

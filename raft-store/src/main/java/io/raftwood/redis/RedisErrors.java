@@ -37,6 +37,12 @@ public final class RedisErrors {
           "this call is too much work for others to wait, nothing was changed: name fewer keys or"
               + " members, or use a simpler pattern");
 
+  /** The reply to {@code MGET} would be too long. */
+  public static final Error VALUES_TOO_LONG =
+      Error.of(
+          "the values have more than %d bytes together: ask for fewer keys"
+              .formatted(RedisLimits.REPLY_BYTES_MAX));
+
   /** A name that must exist does not. */
   public static final Error NO_SUCH_KEY = Error.of("no such key");
 

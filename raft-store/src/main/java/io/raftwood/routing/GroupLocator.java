@@ -3,6 +3,7 @@ package io.raftwood.routing;
 import io.raftwood.peer.NodeAddress;
 import io.raftwood.raft.RoutingKey;
 import io.raftwood.raft.SlotRule;
+import io.raftwood.raft.SlotSpan;
 import java.util.List;
 import java.util.Optional;
 
@@ -28,6 +29,9 @@ public interface GroupLocator {
 
   /** Takes note that {@code group} has left {@code slotEpoch} behind. */
   default void moved(String group, int slotEpoch) {}
+
+  /** Takes note that {@code command} needed all of {@code span} in one group. */
+  default void together(String command, SlotSpan span) {}
 
   /** The node that leads {@code group}, as far as other nodes have said. */
   Optional<String> leaderOf(String group);

@@ -9,6 +9,7 @@ import io.raftwood.raft.Query;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.RoutingKey;
+import io.raftwood.raft.SlotSpan;
 import io.raftwood.raft.failure.ReplicationException;
 import io.raftwood.raft.failure.SlotsMovedException;
 import io.raftwood.raft.transaction.Transaction;
@@ -16,6 +17,7 @@ import io.raftwood.raft.transaction.TransactionCodec;
 import io.raftwood.raft.transaction.TransactionResult;
 import io.raftwood.raft.transaction.Transactions;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
@@ -74,14 +76,14 @@ public final class RequestRouter implements GroupClient, Transactions {
   public CompletableFuture<Replicated<Bytes>> write(
       int slot, int family, Bytes command, RequestOptions options) {
     Command proposal = new Command(family, options.idempotencyKey(), command);
-    return write(() -> locator.groupOf(slot), proposal, options);
+    return write(new Owner(locator, rule -> slot), proposal, options);
   }
 
   @Override
   public CompletableFuture<Replicated<Bytes>> write(
       RoutingKey key, int family, Bytes command, RequestOptions options) {
     Command proposal = new Command(family, options.idempotencyKey(), command);
-    return write(() -> locator.groupOf(key), proposal, options);
+    return write(new Owner(locator, key), proposal, options);
   }
 
   /** Carries out a command in the named group, whatever slots it owns. */
@@ -144,13 +146,13 @@ public final class RequestRouter implements GroupClient, Transactions {
 
   @Override
   public CompletableFuture<Replicated<Bytes>> read(int slot, Query query, RequestOptions options) {
-    return read(() -> locator.groupOf(slot), query, options);
+    return read(new Owner(locator, rule -> slot), query, options);
   }
 
   @Override
   public CompletableFuture<Replicated<Bytes>> read(
       RoutingKey key, Query query, RequestOptions options) {
-    return read(() -> locator.groupOf(key), query, options);
+    return read(new Owner(locator, key), query, options);
   }
 
   /** Answers a query in the named group. */
@@ -179,6 +181,25 @@ public final class RequestRouter implements GroupClient, Transactions {
     } catch (SlotsMovedException e) {
       return CompletableFuture.failedFuture(e);
     }
+  }
+
+  /** Names the data group of {@code key} at each attempt. */
+  private record Owner(GroupLocator locator, RoutingKey key) implements Supplier<Optional<String>> {
+    @Override
+    public Optional<String> get() {
+      return locator.groupOf(key);
+    }
+  }
+
+  @Override
+  public void countTogether(String command, List<Supplier<Optional<String>>> owners) {
+    SlotSpan span = new SlotSpan();
+    for (Supplier<Optional<String>> owner : owners) {
+      if (owner instanceof Owner ofKey) {
+        span.add(ofKey.key());
+      }
+    }
+    locator.together(command, span);
   }
 
   /** A bundle that leaves by this router; for one thread. */

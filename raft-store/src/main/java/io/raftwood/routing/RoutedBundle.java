@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
@@ -46,6 +47,13 @@ final class RoutedBundle implements Bundle {
   private final List<Asked<Command>> inOrder = new ArrayList<>();
   private final int slotEpoch;
   private boolean atomic;
+  private boolean sent;
+
+  /** Why a split has made an atomic bundle fail; shared with the bundles that repeat it. */
+  private final AtomicReference<String> parted;
+
+  /** Whether a command could not follow a split: none that was added later may overtake it. */
+  private boolean stopped;
 
   /** What queries of one message have in common. */
   private record Reading(String group, ReadConsistency consistency, boolean staleFallback) {}
@@ -59,6 +67,11 @@ final class RoutedBundle implements Bundle {
 
   /** Leaves by {@code router}. */
   RoutedBundle(RequestRouter router) {
+    this(router, new AtomicReference<>());
+  }
+
+  private RoutedBundle(RequestRouter router, AtomicReference<String> parted) {
+    this.parted = parted;
     this.router = router;
     this.slotEpoch = router.locator().slotEpoch();
   }
@@ -80,12 +93,14 @@ final class RoutedBundle implements Bundle {
   }
 
   private void gatherCommand(Asked<Command> asked) {
-    groupOf(asked)
-        .ifPresent(
-            group -> {
-              commands.computeIfAbsent(group, key -> new ArrayList<>()).add(asked);
-              inOrder.add(asked);
-            });
+    Optional<String> group = stopped ? Optional.empty() : groupOf(asked);
+    stopped = group.isEmpty();
+    if (stopped) {
+      asked.answer().completeExceptionally(new SlotsMovedException("an earlier command's group"));
+    } else {
+      commands.computeIfAbsent(group.get(), key -> new ArrayList<>()).add(asked);
+      inOrder.add(asked);
+    }
   }
 
   private void gatherQuery(Asked<Query> asked) {
@@ -111,6 +126,9 @@ final class RoutedBundle implements Bundle {
 
   @Override
   public Optional<String> split() {
+    if (atomic && sent) {
+      return Optional.ofNullable(parted.get());
+    }
     atomic = true;
     if (commands.containsKey(UNKNOWN)) {
       return Optional.of("the groups are not known yet");
@@ -131,10 +149,14 @@ final class RoutedBundle implements Bundle {
 
   @Override
   public void send() {
+    sent = true;
     if (router.locator().slotEpoch() != slotEpoch) {
       // Two commands on one key may have been gathered for different groups.
       resend(inOrder, queries.values().stream().flatMap(List::stream).toList());
     } else {
+      if (atomic) {
+        router.countTogether("/batch", inOrder.stream().map(Asked::owner).toList());
+      }
       commands.forEach(
           (group, all) ->
               sendNext(parts(all, most(group, BundleCodec.COMMANDS_MAX), RoutedBundle::bytes)));
@@ -150,10 +172,11 @@ final class RoutedBundle implements Bundle {
   }
 
   private void resend(List<Asked<Command>> writes, List<Asked<Query>> reads) {
-    RoutedBundle again = new RoutedBundle(router);
+    RoutedBundle again = new RoutedBundle(router, parted);
     writes.forEach(again::gatherCommand);
     reads.forEach(again::gatherQuery);
     if (atomic && again.split().isPresent()) {
+      again.split().filter(why -> !again.commands.containsKey(UNKNOWN)).ifPresent(parted::set);
       SlotsMovedException apart = new SlotsMovedException("the batch's group");
       fail(writes, apart);
       fail(reads, apart);

@@ -49,6 +49,18 @@ public record RedisConfig(SettingValues values) {
     return values.get(REDELIVER);
   }
 
+  public static final Setting<Boolean> CROSS_GROUP_WRITES =
+      SECTION.add(
+          "redis.cross-group-writes",
+          SettingTypes.flag(),
+          "false",
+          "Whether MSET, and MULTI without WATCH, may use keys of several data groups. They are"
+              + " then atomic only within each group.");
+
+  public boolean crossGroupWrites() {
+    return values.get(CROSS_GROUP_WRITES);
+  }
+
   /** Whether clients may delete all keys of {@code database}. */
   public boolean mayFlush(int database) {
     return values.get(ALLOW_FLUSH).orElse(database != 0);

@@ -2,6 +2,9 @@ package io.raftwood.server.redis;
 
 import io.raftwood.redis.RedisReply;
 import io.raftwood.server.http.call.Reply;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 
 /**
  * What a client is told when its call was not carried out. Clients send a call again by themselves
@@ -28,5 +31,18 @@ final class Failures {
           new RedisReply.Error("WRONGPASS", "too many failed logins: wait for " + detail);
       default -> RedisReply.Error.of("internal error; the node's log has it under " + detail);
     };
+  }
+
+  /** Why {@code future} has failed; empty if it has not, or not yet. */
+  static Optional<Throwable> failure(CompletableFuture<?> future) {
+    if (!future.isCompletedExceptionally()) {
+      return Optional.empty();
+    }
+    try {
+      future.join();
+      return Optional.empty();
+    } catch (CompletionException e) {
+      return Optional.of(e.getCause());
+    }
   }
 }

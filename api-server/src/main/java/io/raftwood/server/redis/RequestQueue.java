@@ -1,13 +1,14 @@
 package io.raftwood.server.redis;
 
+import static io.raftwood.server.redis.Failures.failure;
+
 import io.raftwood.bytes.Bytes;
 import io.raftwood.raft.Bundle;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.entry.BundleCodec;
-import io.raftwood.raft.failure.DiskFullException;
 import io.raftwood.raft.failure.LevelTooLowException;
-import io.raftwood.raft.failure.OverloadedException;
+import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.RedisErrors;
 import io.raftwood.redis.RedisListing;
 import io.raftwood.redis.RedisReply;
@@ -26,7 +27,6 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 
 /**
@@ -238,6 +238,8 @@ final class RequestQueue {
     }
     if (first.blocks() && edge.store().blocking().isPresent()) {
       CompletableFuture<Answer> answer = blocking.start(first);
+      // Counted before it is answered: a worker may wait for days.
+      edge.store().countTogether(first.name(), first.data().orElseThrow());
       result.await(answer, () -> answerBlocked(first, answer));
       return;
     }
@@ -364,6 +366,13 @@ final class RequestQueue {
     List<CompletableFuture<Replicated<RedisReply>>> answers = new ArrayList<>(calls.size());
     for (ParsedRequest call : calls) {
       answers.add(execute(call, options));
+      if (Neighbours.spansGroups(answers.get(answers.size() - 1))) {
+        break;
+      }
+    }
+    while (calls.size() > answers.size()) {
+      waiting.addFirst(calls.remove(calls.size() - 1));
+      waitingBytes += waiting.element().request().bytes() + CALL_OVERHEAD;
     }
     bundle.send();
     CompletableFuture<Void> all =
@@ -384,7 +393,7 @@ final class RequestQueue {
       List<ParsedRequest> calls, List<CompletableFuture<Replicated<RedisReply>>> answers) {
     for (int i = 0; i < calls.size(); i++) {
       ParsedRequest call = calls.get(i);
-      if (i >= answers.size() || isOfNeighbours(call, answers.get(i))) {
+      if (i >= answers.size() || Neighbours.areToBlame(call, answers.get(i))) {
         List<ParsedRequest> behind = List.copyOf(calls.subList(i + 1, calls.size()));
         List<CompletableFuture<Replicated<RedisReply>>> kept =
             call.writes() ? List.copyOf(answers.subList(i + 1, calls.size())) : List.of();
@@ -403,28 +412,6 @@ final class RequestQueue {
           answer(call, again);
           then.run();
         });
-  }
-
-  /**
-   * On a full disk a removal is refused if an addition travels with it, and an old command with one
-   * that needs a higher feature level; long values do not fit into one entry of the log, or one
-   * message; and large objects are looked at elsewhere. Every write behind such a call was refused,
-   * too.
-   */
-  private static boolean isOfNeighbours(
-      ParsedRequest call, CompletableFuture<Replicated<RedisReply>> answer) {
-    Optional<Throwable> failure = failure(answer);
-    if (failure.isPresent() && failure.get() instanceof LevelTooLowException) {
-      return true;
-    }
-    if (!call.writes()) {
-      return failure.isPresent()
-          ? failure.get() instanceof OverloadedException
-          : answer.join().value().equals(RedisErrors.LONG);
-    }
-    return failure.isPresent()
-        ? failure.get() instanceof DiskFullException
-        : answer.join().value().equals(RedisErrors.CROWDED);
   }
 
   private CompletableFuture<Replicated<RedisReply>> execute(
@@ -462,6 +449,9 @@ final class RequestQueue {
     out.reply(said);
     if (call.data().isPresent()) {
       edge.metrics().statistics().lookedUp(call.data().get(), said);
+      if (!(said instanceof RedisReply.Error) && !call.has(CommandFlag.BLOCKING)) {
+        edge.store().countTogether(call.name(), call.data().get());
+      }
     }
     answered(call, said instanceof RedisReply.Error ? "error" : Outcome.OK.token());
   }
@@ -471,17 +461,5 @@ final class RequestQueue {
     session.memory().work().release();
     session.transaction().settle();
     edge.answered(session, blocking.withoutWait(call), outcome);
-  }
-
-  private static Optional<Throwable> failure(CompletableFuture<?> future) {
-    if (!future.isCompletedExceptionally()) {
-      return Optional.empty();
-    }
-    try {
-      future.join();
-      return Optional.empty();
-    } catch (CompletionException e) {
-      return Optional.of(e.getCause());
-    }
   }
 }

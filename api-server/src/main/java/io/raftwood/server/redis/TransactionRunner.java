@@ -26,6 +26,7 @@ record TransactionRunner(RedisStore store, SharedServerContext shared) {
               if (reply instanceof RedisReply.Error error) {
                 throw new RedisSyntaxException(error);
               }
+              store.countTogether("multi", calls);
               return reply;
             });
   }

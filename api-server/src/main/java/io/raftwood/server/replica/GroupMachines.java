@@ -13,6 +13,8 @@ import io.raftwood.kv.machine.Sweeper;
 import io.raftwood.pubsub.Holder;
 import io.raftwood.pubsub.machine.SubscriptionMachine;
 import io.raftwood.pubsub.machine.SubscriptionPurger;
+import io.raftwood.raft.Crossings;
+import io.raftwood.raft.SlotSpan;
 import io.raftwood.raft.machine.Housekeeper;
 import io.raftwood.raft.machine.Machine;
 import io.raftwood.raft.machine.RowSweep;
@@ -21,7 +23,10 @@ import io.raftwood.tree.TreeArchive;
 import io.raftwood.tree.TreeMachine;
 import io.raftwood.tree.TreePurger;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -30,8 +35,13 @@ import java.util.function.Predicate;
  * @param trees is told what happens to trees
  * @param expiredKeys counts the expired keys that are purged
  * @param isGone whether a node's subscriptions are to be dropped
+ * @param scripts is told, by group, the slots that scripts use
  */
-public record GroupMachines(TreeMetrics trees, LongAdder expiredKeys, Predicate<Holder> isGone) {
+public record GroupMachines(
+    TreeMetrics trees,
+    LongAdder expiredKeys,
+    Predicate<Holder> isGone,
+    Function<String, BiConsumer<String, SlotSpan>> scripts) {
   /** What data groups hold. */
   public static final List<Archive> ARCHIVES = List.of(new RecordArchive(), new TreeArchive());
 
@@ -39,7 +49,24 @@ public record GroupMachines(TreeMetrics trees, LongAdder expiredKeys, Predicate<
 
   /** With a new count of expired keys. */
   public GroupMachines(TreeMetrics trees, Predicate<Holder> isGone) {
-    this(trees, new LongAdder(), isGone);
+    this(trees, new LongAdder(), isGone, group -> (name, span) -> {});
+  }
+
+  /**
+   * The same, counting the scripts of the groups that {@code self} leads: all replicas run them.
+   */
+  public GroupMachines counting(
+      Crossings crossings, String self, Function<String, Optional<String>> leaderOf) {
+    return new GroupMachines(
+        trees,
+        expiredKeys,
+        isGone,
+        group ->
+            (name, span) -> {
+              if (span.canBeCut() && leaderOf.apply(group).orElse(self).equals(self)) {
+                crossings.count(name, span);
+              }
+            });
   }
 
   /** The machines of {@code group}. */
@@ -48,7 +75,7 @@ public record GroupMachines(TreeMetrics trees, LongAdder expiredKeys, Predicate<
         ? List.of(new ClusterMachine())
         : List.of(
             new KvMachine(expiredKeys::increment),
-            new RedisMachine(),
+            new RedisMachine(scripts.apply(group)),
             new SubscriptionMachine(),
             new TreeMachine(trees.observer(group)),
             new SweepMachine(TRIMS),

@@ -5,6 +5,7 @@ import io.raftwood.cluster.GroupRecord;
 import io.raftwood.cluster.NodeRecord;
 import io.raftwood.cluster.Sharding;
 import io.raftwood.cluster.formation.InitialPlacement;
+import io.raftwood.raft.Crossings;
 import io.raftwood.raft.RoutingKey;
 import io.raftwood.raft.SlotRule;
 import java.util.HashMap;
@@ -20,6 +21,7 @@ import java.util.function.Consumer;
  */
 public final class ClusterDirectory {
   private final List<Consumer<ClusterMap>> listeners = new CopyOnWriteArrayList<>();
+  private final Crossings crossings = new Crossings(this::rule, System::nanoTime);
   private volatile Index index = new Index(Optional.empty(), 0);
 
   /** The map; empty before one was offered. */
@@ -74,6 +76,11 @@ public final class ClusterDirectory {
   /** What places names in slots; of no meaning before a map was offered. */
   public SlotRule rule() {
     return index.rule;
+  }
+
+  /** What this node has seen of requests that need several slots in one group. */
+  public Crossings crossings() {
+    return crossings;
   }
 
   /** All nodes; none before a map was offered. */

@@ -3,6 +3,7 @@ package io.raftwood.raft.transaction;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.failure.ReplicationException;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -15,4 +16,9 @@ public interface Transactions {
    */
   CompletableFuture<Replicated<TransactionResult>> execute(
       Supplier<Optional<String>> owner, Transaction transaction, RequestOptions options);
+
+  /**
+   * Counts a request that needs all {@code owners} to name one group, for those who plan splits.
+   */
+  default void countTogether(String command, List<Supplier<Optional<String>>> owners) {}
 }

@@ -40,8 +40,8 @@ public final class RedisReplyCodec {
     return reply.dispatch(new Encoder(writer)).toBytes();
   }
 
-  /** Exact but for texts: else a long reply is copied once more at the end. */
-  private static int length(RedisReply reply) {
+  /** The encoded length, exact but for texts: else a long reply is copied once more at the end. */
+  public static int length(RedisReply reply) {
     if (reply instanceof RedisReply.Bulk bulk) {
       return 1 + ByteWriter.sizedLength(bulk.value());
     }

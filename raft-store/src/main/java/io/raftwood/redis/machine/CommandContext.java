@@ -2,12 +2,16 @@ package io.raftwood.redis.machine;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.machine.Databases;
+import io.raftwood.raft.Ownership;
+import io.raftwood.raft.RoutingKey;
 import io.raftwood.raft.Slot;
+import io.raftwood.raft.SlotSpan;
 import io.raftwood.raft.TestFault;
 import io.raftwood.raft.WorkAccount;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.machine.MeteredView;
 import io.raftwood.raft.machine.QueryContext;
+import io.raftwood.redis.GenericCommand;
 import io.raftwood.redis.Invocation;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisErrors;
@@ -20,6 +24,7 @@ import io.raftwood.redis.syntax.Arguments;
 import io.raftwood.redis.syntax.RedisSyntax;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
 /**
@@ -43,6 +48,9 @@ final class CommandContext {
   private final SeededNumbers random;
   private final FullDiskScript onFullDisks = new FullDiskScript(this);
   private Optional<ApplyContext> writes;
+
+  /** Of a command that finds keys as it runs. */
+  private Optional<SlotSpan> touched = Optional.empty();
 
   /** The selected one. {@link #reads} and {@link #writes} are of the whole group. */
   private int database;
@@ -72,14 +80,31 @@ final class CommandContext {
   }
 
   /** Runs the command. If it is aborted, its changes are undone. */
-  RedisReply run(CommandSpec spec) {
+  RedisReply run(CommandSpec spec, BiConsumer<String, SlotSpan> crossings) {
+    if (GenericCommand.findsKeys(spec.form().name())) {
+      touched = Optional.of(new SlotSpan());
+    }
     Runnable undo = writes.map(ApplyContext::savepoint).orElse(() -> {});
     try {
-      return reply(() -> implement(spec, invocation.arguments()));
+      RedisReply reply = reply(() -> implement(spec, invocation.arguments()));
+      if (touched.isPresent() && !(reply instanceof RedisReply.Error)) {
+        crossings.accept(spec.form().name(), withDeclared(spec, touched.get()));
+      }
+      return reply;
     } catch (AbortedException e) {
       undo.run();
       return e.reply();
     }
+  }
+
+  /** The declared keys route the command; without any it goes to the group of slot 0. */
+  private SlotSpan withDeclared(CommandSpec spec, SlotSpan span) {
+    List<Bytes> declared = spec.keyFinder().apply(invocation.arguments());
+    declared.forEach(key -> span.add(RoutingKey.of(key)));
+    if (declared.isEmpty()) {
+      span.add(rule -> 0);
+    }
+    return span;
   }
 
   /** Runs a command that a script calls, with the checks that the port makes for a client. */
@@ -150,7 +175,10 @@ final class CommandContext {
 
   /** Aborts the command unless this group owns {@code key}: for keys that routing has not seen. */
   void requireInGroup(Bytes key) {
-    if (!invocation.slots().contains(Slot.of(key)) || reads.ownership().isForeign(key)) {
+    touched.ifPresent(span -> span.add(RoutingKey.of(key)));
+    Ownership own = reads.ownership();
+    // At the first slot epoch a group does not know its slots, and several groups have no tags.
+    if (!(own.epoch() == 0 ? invocation.slots().contains(Slot.of(key)) : own.owns(key))) {
       throw new AbortedException(OTHER_GROUP);
     }
   }

@@ -5,6 +5,7 @@ import io.raftwood.kv.machine.FoundKey;
 import io.raftwood.kv.machine.FoundObject;
 import io.raftwood.raft.machine.QueryContext;
 import io.raftwood.redis.ObjectRead;
+import io.raftwood.redis.RedisErrors;
 import io.raftwood.redis.RedisLimits;
 import io.raftwood.redis.RedisNumbers;
 import io.raftwood.redis.RedisRead;
@@ -54,9 +55,7 @@ record KeyReader(QueryContext context) implements RedisRead.Handler<RedisReply> 
       Optional<FoundKey> found = names().find(key).key();
       bytes += found.map(FoundKey::length).orElse(0);
       if (bytes > RedisLimits.REPLY_BYTES_MAX && query.keys().size() > 1) {
-        return RedisReply.Error.of(
-            "the values have more than %d bytes together: ask for fewer keys"
-                .formatted(RedisLimits.REPLY_BYTES_MAX));
+        return RedisErrors.VALUES_TOO_LONG;
       }
       values.add(found.isPresent() ? new RedisReply.Bulk(found.get().value()) : RedisReply.NIL);
     }

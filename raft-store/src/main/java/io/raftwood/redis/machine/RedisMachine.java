@@ -9,6 +9,7 @@ import io.raftwood.kv.machine.KvMachine;
 import io.raftwood.kv.machine.StoredKey;
 import io.raftwood.kv.machine.StoredObject;
 import io.raftwood.raft.CorruptEntryException;
+import io.raftwood.raft.SlotSpan;
 import io.raftwood.raft.WorkAccount;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.machine.MeteredBatch;
@@ -37,6 +38,7 @@ import io.raftwood.storage.StorageSnapshot;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -49,6 +51,18 @@ public final class RedisMachine implements TransactionalMachine {
 
   /** Lists the keys of the other databases as it does those of database 0. */
   private static final KvMachine RECORDS = new KvMachine();
+
+  private final BiConsumer<String, SlotSpan> crossings;
+
+  /** A machine that nobody observes. */
+  public RedisMachine() {
+    this((name, span) -> {});
+  }
+
+  /** Tells {@code crossings} the slots that each script or SORT has used. */
+  public RedisMachine(BiConsumer<String, SlotSpan> crossings) {
+    this.crossings = crossings;
+  }
 
   @Override
   public int family() {
@@ -100,7 +114,7 @@ public final class RedisMachine implements TransactionalMachine {
     }
   }
 
-  private static Function<ApplyContext, RedisReply> decode(
+  private Function<ApplyContext, RedisReply> decode(
       Bytes command, Supplier<ApplyContext> nextRevision) {
     if (!InvocationCodec.isInvocation(command)) {
       Wrapped inner = unwrap(command);
@@ -111,7 +125,7 @@ public final class RedisMachine implements TransactionalMachine {
     try {
       Invocation invocation = InvocationCodec.decode(command);
       CommandSpec spec = spec(invocation);
-      return context -> new CommandContext(invocation, context, nextRevision).run(spec);
+      return context -> new CommandContext(invocation, context, nextRevision).run(spec, crossings);
     } catch (MalformedBytesException e) {
       throw new CorruptEntryException("redis command: " + e.getMessage(), e);
     }
@@ -221,11 +235,11 @@ public final class RedisMachine implements TransactionalMachine {
         query(context, RedisReadCodec.decode(query), RedisReadCodec.isOfOneKey(query)));
   }
 
-  private static RedisReply query(QueryContext context, Invocation invocation) {
+  private RedisReply query(QueryContext context, Invocation invocation) {
     CommandSpec spec = spec(invocation);
     boolean brief = invocation.mode() == Invocation.Mode.BRIEF;
     return answerMetered(
-        context, brief, brief, view -> new CommandContext(invocation, view).run(spec));
+        context, brief, brief, view -> new CommandContext(invocation, view).run(spec, crossings));
   }
 
   private static RedisReply query(QueryContext context, RedisRead read, boolean ofOneKey) {

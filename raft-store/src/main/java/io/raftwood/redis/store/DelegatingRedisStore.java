@@ -41,4 +41,9 @@ public interface DelegatingRedisStore extends RedisStore {
   default Optional<Blocking> blocking() {
     return store().blocking();
   }
+
+  @Override
+  default void countTogether(String name, RedisCommand command) {
+    store().countTogether(name, command);
+  }
 }

@@ -26,9 +26,10 @@ public interface RedisStore {
    * Carries out a command: a write once it is committed on a majority and applied, a read with the
    * consistency that the options ask for.
    *
-   * <p>A {@link RedisWrite} or {@link RedisRead} joins the options' bundle. A {@link RedisListing}
-   * asks all groups and travels alone. It can take long, also on the calling thread, and so can a
-   * read of many keys.
+   * <p>A {@link RedisWrite} or {@link RedisRead} joins the options' bundle. If it fails there with
+   * {@code SlotsMovedException}, the caller adds nothing more and sends it again alone. A {@link
+   * RedisListing} asks all groups and travels alone. It can take long, also on the calling thread,
+   * and so can a read of many keys.
    */
   CompletableFuture<Replicated<RedisReply>> execute(RedisCommand command, RequestOptions options);
 
@@ -54,4 +55,7 @@ public interface RedisStore {
   default Optional<Blocking> blocking() {
     return Optional.empty();
   }
+
+  /** Counts the command {@code name} for those who plan splits, if its keys must share a group. */
+  default void countTogether(String name, RedisCommand command) {}
 }

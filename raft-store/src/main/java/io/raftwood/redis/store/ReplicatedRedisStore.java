@@ -7,10 +7,12 @@ import io.raftwood.raft.GroupClient;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
-import io.raftwood.raft.Slot;
+import io.raftwood.raft.RoutingKey;
 import io.raftwood.raft.SlotRange;
+import io.raftwood.raft.SlotSpan;
 import io.raftwood.raft.failure.DiskFullException;
 import io.raftwood.raft.failure.GroupUnavailableException;
+import io.raftwood.raft.failure.SlotsMovedException;
 import io.raftwood.raft.transaction.Transaction;
 import io.raftwood.raft.transaction.Transaction.Step;
 import io.raftwood.raft.transaction.TransactionCodec;
@@ -31,12 +33,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 import java.util.function.IntPredicate;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
-/** The store of Redis' clients over replicated groups: encodes, sends by slot, decodes. */
+/** The store of Redis' clients over replicated groups: encodes, sends by key, decodes. */
 public final class ReplicatedRedisStore implements RedisStore {
   private static final RedisReply NOT_CLEARED =
       RedisReply.Error.of("this would delete all keys, those of HTTP too, and is not allowed here");
@@ -49,6 +52,8 @@ public final class ReplicatedRedisStore implements RedisStore {
   private final GroupClient client;
   private final KvGroups groups;
   private final IntPredicate mayClear;
+  private final boolean dividesWrites;
+  private final BiConsumer<String, SlotSpan> crossings;
   private final WorkerAllowance allowance = new WorkerAllowance();
 
   /**
@@ -58,6 +63,23 @@ public final class ReplicatedRedisStore implements RedisStore {
    * @param mayClear the databases in which {@link RedisListing.Clear} is carried out
    */
   public ReplicatedRedisStore(GroupClient client, KvGroups groups, IntPredicate mayClear) {
+    this(client, groups, mayClear, false, (name, span) -> {});
+  }
+
+  /**
+   * The same for a node's Redis clients.
+   *
+   * @param dividesWrites whether MSET, and MULTI without WATCH, may span groups
+   * @param crossings is told of commands that need their keys in one group
+   */
+  public ReplicatedRedisStore(
+      GroupClient client,
+      KvGroups groups,
+      IntPredicate mayClear,
+      boolean dividesWrites,
+      BiConsumer<String, SlotSpan> crossings) {
+    this.dividesWrites = dividesWrites;
+    this.crossings = crossings;
     this.client = client;
     this.groups = groups;
     this.mayClear = mayClear;
@@ -70,39 +92,73 @@ public final class ReplicatedRedisStore implements RedisStore {
       return list(listing, options, bytes -> {});
     }
     List<Bytes> keys = RedisTransaction.keys(command);
-    int slot = keys.isEmpty() ? 0 : Slot.of(keys.get(0));
     RedisCommand plain = InDatabase.unwrap(command);
     if (keys.size() == 1 && (plain instanceof RedisWrite || plain instanceof RedisRead)) {
       // One key has a slot, whatever the groups are, and a record does not carry their bounds.
-      return send(command, slot, SlotRange.ALL, options);
+      return send(command, RoutingKey.of(keys.get(0)), SlotRange.ALL, options);
     }
-    List<KvGroups.Group> all = groups.groups();
-    Optional<SlotRange> owned =
-        all.stream().map(KvGroups.Group::slots).filter(slots -> slots.contains(slot)).findFirst();
-    if (owned.isEmpty()) {
-      return withoutMap();
+    if (command.has(CommandFlag.ALL_GROUPS)) {
+      return groups.replanning(options.alone(), planned -> sendToAll(command, planned));
     }
-    if (all.size() > 1 && command.has(CommandFlag.ALL_GROUPS)) {
-      return sendToAll(command, all, options.alone());
+    KeyRoute route = new KeyRoute(groups, command, keys);
+    if (route.slots().isEmpty()) {
+      return route.groupCount() == 0 ? withoutMap() : divide(command, route, options);
     }
-    if (all.size() > 1 && !isWithin(owned.get(), command, keys)) {
-      return answered(apart(all.size()));
-    }
-    return send(command, slot, owned.get(), options);
+    CompletableFuture<Replicated<RedisReply>> reply =
+        send(command, route, route.slots().get(), options);
+    return reply.exceptionallyCompose(
+        failure ->
+            SlotsMovedException.isCauseOf(failure)
+                    && route.isOutdated()
+                    && options.bundle().isEmpty()
+                    && options.plannedAt().isEmpty()
+                ? execute(command, options)
+                : reply);
   }
 
-  private static boolean isWithin(SlotRange slots, RedisCommand command, List<Bytes> keys) {
-    return keys.stream().allMatch(key -> slots.contains(Slot.of(key)))
-        && !(command instanceof RedisTransaction transaction
-            && transaction.calls().stream().anyMatch(call -> call.has(CommandFlag.ALL_GROUPS)));
+  private CompletableFuture<Replicated<RedisReply>> divide(
+      RedisCommand command, KeyRoute route, RequestOptions options) {
+    if (route.awaitsRule()) {
+      return CompletableFuture.failedFuture(
+          new GroupUnavailableException("hash tags are being turned on or off"));
+    }
+    if (!DividedCommand.isDivisible(command, dividesWrites)) {
+      return answered(apart(route.groupCount()));
+    }
+    if (options.bundle().isPresent()) {
+      // Its parts could not be sent again in their place among the others.
+      return CompletableFuture.failedFuture(new SlotsMovedException("the keys' group"));
+    }
+    return DividedCommand.of(command, route)
+        .map(divided -> divided.run(part -> execute(part, options)))
+        .orElseGet(() -> answered(apart(route.groupCount())));
   }
 
+  @Override
+  public void countTogether(String name, RedisCommand command) {
+    if (!DividedCommand.isDivisible(command, dividesWrites)) {
+      countKeys(name, command);
+    } else if (command instanceof RedisTransaction transaction) {
+      transaction.calls().forEach(call -> countKeys(name, call));
+    }
+  }
+
+  private void countKeys(String name, RedisCommand command) {
+    List<Bytes> keys = RedisTransaction.keys(command);
+    if (keys.size() > 1 && !GenericCommand.findsKeys(name)) {
+      SlotSpan span = new SlotSpan();
+      keys.forEach(key -> span.add(RoutingKey.of(key)));
+      crossings.accept(name, span);
+    }
+  }
+
+  /** Such commands may be repeated. */
   private CompletableFuture<Replicated<RedisReply>> sendToAll(
-      RedisCommand command, List<KvGroups.Group> all, RequestOptions options) {
-    return all.stream()
-        .map(group -> send(command, group.slots().from(), group.slots(), options))
+      RedisCommand command, RequestOptions options) {
+    return groups.groups().stream()
+        .map(group -> send(command, rule -> group.slots().from(), group.slots(), options))
         .reduce((one, other) -> one.thenCombine(other, ReplicatedRedisStore::common))
-        .orElseThrow();
+        .orElseGet(ReplicatedRedisStore::withoutMap);
   }
 
   /** An error of either group; of two arrays of 0 and 1, what both groups have. */
@@ -121,10 +177,10 @@ public final class ReplicatedRedisStore implements RedisStore {
     return one.value() instanceof RedisReply.Error ? one : other;
   }
 
-  /** Sends {@code command} to the group that owns {@code slot}, as one of {@code slots}. */
+  /** Sends {@code command} to the group of {@code key}, which owns {@code slots}. */
   private CompletableFuture<Replicated<RedisReply>> send(
-      RedisCommand command, int slot, SlotRange slots, RequestOptions options) {
-    CompletableFuture<Replicated<RedisReply>> reply = sendAsItIs(command, slot, slots, options);
+      RedisCommand command, RoutingKey key, SlotRange slots, RequestOptions options) {
+    CompletableFuture<Replicated<RedisReply>> reply = sendAsItIs(command, key, slots, options);
     if (WorkerAllowance.takesJobs(command)) {
       return reply.thenApply(
           done -> {
@@ -138,17 +194,17 @@ public final class ReplicatedRedisStore implements RedisStore {
     return reply.exceptionallyCompose(
         failure ->
             (failure.getCause() instanceof DiskFullException
-                    ? sendToFullDisks(command, slot, slots, options)
+                    ? sendToFullDisks(command, key, slots, options)
                     : Optional.<CompletableFuture<Replicated<RedisReply>>>empty())
                 .orElse(reply));
   }
 
   /** A second attempt at a write that full disks have refused, if there is a way. */
   private Optional<CompletableFuture<Replicated<RedisReply>>> sendToFullDisks(
-      RedisCommand command, int slot, SlotRange slots, RequestOptions options) {
+      RedisCommand command, RoutingKey key, SlotRange slots, RequestOptions options) {
     if (command instanceof GenericCommand script && script.has(CommandFlag.SCRIPT)) {
       // Only running it shows whether a script adds data.
-      return Optional.of(sendAsItIs(script.inMode(Mode.REMOVE_ONLY), slot, slots, options));
+      return Optional.of(sendAsItIs(script.inMode(Mode.REMOVE_ONLY), key, slots, options));
     }
     RedisTransaction calls =
         command instanceof RedisTransaction transaction
@@ -160,7 +216,7 @@ public final class ReplicatedRedisStore implements RedisStore {
       return Optional.empty();
     }
     CompletableFuture<Replicated<RedisReply>> replies =
-        attempt(ATTEMPTS, () -> together(slot, steps, options.alone()));
+        attempt(ATTEMPTS, () -> together(key, steps, options.alone()));
     return Optional.of(
         command instanceof RedisTransaction
             ? replies
@@ -175,29 +231,29 @@ public final class ReplicatedRedisStore implements RedisStore {
   }
 
   private CompletableFuture<Replicated<RedisReply>> sendAsItIs(
-      RedisCommand command, int slot, SlotRange slots, RequestOptions options) {
+      RedisCommand command, RoutingKey key, SlotRange slots, RequestOptions options) {
     if (command instanceof RedisTransaction transaction) {
       Transaction steps = TransactionSteps.together(transaction, slots);
-      return attempt(ATTEMPTS, () -> together(slot, steps, options.alone()));
+      return attempt(ATTEMPTS, () -> together(key, steps, options.alone()));
     }
     Step step = TransactionSteps.step(command, slots);
     if (!step.writes()) {
-      return read(slot, step.payload(), options);
+      return read(key, step.payload(), options);
     }
     // What travels with others is sent again by whoever knows their order.
     int attempts = options.bundle().isPresent() ? 1 : ATTEMPTS;
     if (!command.has(CommandFlag.SCRIPT)) {
-      return attempt(attempts, () -> write(slot, step, command, options));
+      return attempt(attempts, () -> write(key, step, command, options));
     }
-    return attempt(attempts, () -> script(slot, step, options));
+    return attempt(attempts, () -> script(key, step, options));
   }
 
   /** A script has the limits of a large transaction, and may share its log entry. */
   private CompletableFuture<Replicated<RedisReply>> script(
-      int slot, Step step, RequestOptions options) {
+      RoutingKey key, Step step, RequestOptions options) {
     Bytes payload = TransactionCodec.encode(Transaction.large(List.of(), List.of(step)));
     return client
-        .write(slot, Transaction.FAMILY, payload, options)
+        .write(key, Transaction.FAMILY, payload, options)
         .thenApply(
             done ->
                 answer(done, TransactionSteps.scriptReply(TransactionCodec.result(done.value()))));
@@ -249,7 +305,7 @@ public final class ReplicatedRedisStore implements RedisStore {
         new GroupUnavailableException("this node does not know the cluster map yet"));
   }
 
-  private static CompletableFuture<Replicated<RedisReply>> answered(RedisReply reply) {
+  static CompletableFuture<Replicated<RedisReply>> answered(RedisReply reply) {
     return CompletableFuture.completedFuture(new Replicated<>(reply, -1, false));
   }
 
@@ -261,23 +317,23 @@ public final class ReplicatedRedisStore implements RedisStore {
   }
 
   private CompletableFuture<Replicated<RedisReply>> read(
-      int slot, Bytes query, RequestOptions options) {
+      RoutingKey key, Bytes query, RequestOptions options) {
     return client
-        .read(slot, new Query(RedisCommand.FAMILY, query), options)
+        .read(key, new Query(RedisCommand.FAMILY, query), options)
         .thenApply(done -> answer(done, RedisReplyCodec.decode(done.value())));
   }
 
   private CompletableFuture<Replicated<RedisReply>> write(
-      int slot, Step step, RedisCommand command, RequestOptions options) {
+      RoutingKey key, Step step, RedisCommand command, RequestOptions options) {
     if (!command.answersWithValue()) {
       return client
-          .write(slot, RedisCommand.FAMILY, step.payload(), options)
+          .write(key, RedisCommand.FAMILY, step.payload(), options)
           .thenApply(done -> answer(done, RedisReplyCodec.decode(done.value())));
     }
     // A value may be longer than the result of a command; a transaction is undone if it is.
     Transaction alone = TransactionSteps.alone(step, command.has(CommandFlag.LONG_REPLY));
     return client
-        .write(slot, Transaction.FAMILY, TransactionCodec.encode(alone), options)
+        .write(key, Transaction.FAMILY, TransactionCodec.encode(alone), options)
         .thenApply(
             done ->
                 answer(done, TransactionSteps.reply(alone, TransactionCodec.result(done.value()))));
@@ -285,12 +341,12 @@ public final class ReplicatedRedisStore implements RedisStore {
 
   /** What only reads needs no place in the log. */
   private CompletableFuture<Replicated<RedisReply>> together(
-      int slot, Transaction steps, RequestOptions options) {
+      RoutingKey key, Transaction steps, RequestOptions options) {
     Bytes payload = TransactionCodec.encode(steps);
     CompletableFuture<Replicated<Bytes>> result =
         steps.writes()
-            ? client.write(slot, Transaction.FAMILY, payload, options)
-            : client.read(slot, new Query(Transaction.FAMILY, payload), options);
+            ? client.write(key, Transaction.FAMILY, payload, options)
+            : client.read(key, new Query(Transaction.FAMILY, payload), options);
     return result.thenApply(
         done -> answer(done, TransactionSteps.replies(TransactionCodec.result(done.value()))));
   }

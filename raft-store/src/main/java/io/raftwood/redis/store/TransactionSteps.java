@@ -40,7 +40,7 @@ final class TransactionSteps {
           "the reply would have more than %d bytes, nothing was changed: take fewer elements"
               .formatted(Transaction.LARGE_RESULTS_BYTES_MAX));
 
-  private static final RedisReply TOO_MUCH =
+  static final RedisReply TOO_MUCH =
       RedisReply.Error.of(
           "nothing was done: the replies are too long together, or there is too much to read or"
               + " write at once; make several transactions of it");

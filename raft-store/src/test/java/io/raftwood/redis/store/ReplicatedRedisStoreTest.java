@@ -101,7 +101,7 @@ class ReplicatedRedisStoreTest {
     RedisCommand together = RedisSyntax.read(words("del", "a", "b")).orElseThrow();
     assertThat(store.execute(together, TestOptions.INLINE).join().value())
         .isEqualTo(new RedisReply.Number(0));
-    RedisCommand apart = RedisSyntax.read(words("mget", "a", "zzz")).orElseThrow();
+    RedisCommand apart = RedisSyntax.read(words("rename", "a", "zzz")).orElseThrow();
     assertThat(store.execute(apart, TestOptions.INLINE).join().value())
         .isInstanceOfSatisfying(
             RedisReply.Error.class, error -> assertThat(error.code()).isEqualTo("CROSSSLOT"));

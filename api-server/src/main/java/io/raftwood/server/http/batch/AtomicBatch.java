@@ -45,7 +45,8 @@ final class AtomicBatch {
     Runnable answered =
         () -> {
           if (open.decrementAndGet() == 0) {
-            call.executor().execute(() -> end(calls));
+            call.executor()
+                .execute(() -> bundle.split().ifPresentOrElse(this::refuse, () -> end(calls)));
           }
         };
     for (BatchLine line : lines) {

@@ -1,10 +1,15 @@
 package io.raftwood.server.http.batch;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.kv.KvCommand;
+import io.raftwood.kv.KvQuery;
+import io.raftwood.kv.KvQueryCodec;
+import io.raftwood.kv.RecordId;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
+import io.raftwood.raft.failure.SlotsMovedException;
 import io.raftwood.raft.transaction.Transaction;
 import io.raftwood.raft.transaction.Transaction.Condition;
 import io.raftwood.raft.transaction.Transaction.Step;
@@ -21,14 +26,22 @@ import io.raftwood.server.http.call.OutcomeTable;
 import io.raftwood.server.http.call.Reply;
 import io.raftwood.server.http.call.RequestRefusedException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * A transaction under way. Each line is read, and in the end answered, by the endpoint of its call;
  * what they would send travels as one command. Confined to one thread at a time.
  */
 final class OpenTransaction {
+  private static final Step PROBE =
+      new Step(
+          false,
+          KvCommand.FAMILY,
+          KvQueryCodec.encode(new KvQuery.Exist(RecordId.key(Bytes.of(0)))));
+
   private final ApiExchange call;
   private final List<TransactionLine> lines;
   private final ResponseFields fields;
@@ -55,7 +68,7 @@ final class OpenTransaction {
   void run(Transactions transactions) {
     try {
       lines.forEach(this::begin);
-      requireOneGroup();
+
       RequestOptions options =
           new RequestOptions(
               ReadConsistency.LINEARIZABLE,
@@ -65,8 +78,7 @@ final class OpenTransaction {
               call.executor());
       Transaction transaction = transaction();
       parts.dropPayloads();
-      call.answerWhen(
-          transactions.execute(parts.parts().get(0).owner(), transaction, options), this::reply);
+      call.answerWhen(send(transactions, transaction, options), this::reply);
     } catch (RuntimeException e) {
       call.answer(ErrorMapper.reply(e));
     }
@@ -91,13 +103,76 @@ final class OpenTransaction {
     return answers.error(line.call().route(), refusal);
   }
 
-  private void requireOneGroup() {
-    Optional<String> first = parts.parts().get(0).owner().get();
+  private CompletableFuture<Replicated<TransactionResult>> send(
+      Transactions transactions, Transaction transaction, RequestOptions options) {
+    Optional<String> apart = apart();
+    if (apart.isPresent()) {
+      return recall(transactions, options).thenApply(known -> orRefuse(known, apart.get()));
+    }
+    transactions.countTogether("/txn", parts.parts().stream().map(Part::owner).toList());
+    CompletableFuture<Replicated<TransactionResult>> sent =
+        transactions.execute(this::owner, transaction, options);
+    return sent.exceptionallyCompose(
+        failure -> {
+          Optional<String> parted = apart();
+          if (parted.isEmpty()
+              || options.idempotencyKey().isEmpty() && !SlotsMovedException.isCauseOf(failure)) {
+            return sent;
+          }
+          return recall(transactions, options)
+              .exceptionallyCompose(unanswered -> sent.thenApply(Optional::of))
+              .thenApply(known -> orRefuse(known, parted.get()));
+        });
+  }
+
+  private static <T> T orRefuse(Optional<T> known, String why) {
+    return known.orElseThrow(() -> new RequestRefusedException(Outcome.NOT_ATOMIC, why));
+  }
+
+  /**
+   * The result that is remembered under the idempotency key: the transaction may have been applied
+   * before a split parted its records. A probe with the same key gets that result instead of its
+   * own. The probe only reads, so it is not remembered, and its length tells the two apart.
+   */
+  private CompletableFuture<Optional<Replicated<TransactionResult>>> recall(
+      Transactions transactions, RequestOptions options) {
+    if (options.idempotencyKey().isEmpty()) {
+      return CompletableFuture.completedFuture(Optional.empty());
+    }
+    int length = at(Clause.THEN).size() == 1 ? 2 : 1;
+    Transaction probe = new Transaction(List.of(), Collections.nCopies(length, PROBE), List.of());
+    return transactions
+        .execute(parts.parts().get(0).owner(), probe, options)
+        .thenApply(
+            ended ->
+                ended.value() instanceof TransactionResult.Done done
+                        && done.unmet() == 0
+                        && done.results().size() == length
+                    ? Optional.empty()
+                    : Optional.of(ended));
+  }
+
+  /** The group of all lines; empty while that of one is not known. */
+  private Optional<String> owner() {
+    List<Optional<String>> groups =
+        parts.parts().stream().map(part -> part.owner().get()).distinct().toList();
+    if (groups.size() > 1 && apart().isPresent()) {
+      throw new SlotsMovedException("the transaction's group");
+    }
+    return groups.size() == 1 ? groups.get(0) : Optional.empty();
+  }
+
+  /** Which lines are in different groups, if any. */
+  private Optional<String> apart() {
     for (int i = 1; i < lines.size(); i++) {
-      Optional<String> other = parts.parts().get(i).owner().get();
-      if (first.isPresent() && other.isPresent() && !other.equals(first)) {
-        throw new RequestRefusedException(
-            Outcome.NOT_ATOMIC,
+      Optional<String> first = groupOf(0);
+      Optional<String> other = groupOf(i);
+      // A split between the first two look-ups may have moved both lines.
+      if (first.isPresent()
+          && other.isPresent()
+          && !other.equals(first)
+          && first.equals(groupOf(0))) {
+        return Optional.of(
             "line %d is in %s, line %d in %s"
                 .formatted(
                     lines.get(0).call().number(),
@@ -106,6 +181,11 @@ final class OpenTransaction {
                     other.get()));
       }
     }
+    return Optional.empty();
+  }
+
+  private Optional<String> groupOf(int line) {
+    return parts.parts().get(line).owner().get();
   }
 
   private Transaction transaction() {
