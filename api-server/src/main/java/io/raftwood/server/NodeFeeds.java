@@ -1,4 +1,6 @@
 package io.raftwood.server;
+import io.raftwood.membership.report.StatusBoard;
+import io.raftwood.watch.ChangeHosts;
 
 import io.raftwood.membership.meta.ClusterDirectory;
 import io.raftwood.peer.PeerMessageKind;
@@ -23,21 +25,24 @@ import java.util.function.Function;
 record NodeFeeds(NodeChanges records, NodeChanges objects) implements AutoCloseable {
   static NodeFeeds start(
       ServerConfig config,
-      ClusterDirectory cluster,
+      ClusterDirectory cluster, StatusBoard board,
       JRaftRuntime runtime,
       ReplicaHost replicas,
       Executor longQueries) {
-    String self = config.node().name();
+    ChangeHosts hosts = new ReportedHosts(config.node().name(), cluster, board, group -> replicas.replica(group).filter(JRaftGroup::leads).isPresent());
     Function<String, Optional<ChangeSource>> records =
         group -> replicas.replica(group).map(ChangeSource.class::cast);
     Function<String, Optional<ChangeSource>> events =
         group -> replicas.replica(group).map(JRaftGroup::events);
     runtime.serve(PeerMessageKind.CHANGES, new ChangeService(records, longQueries));
     runtime.serve(PeerMessageKind.EVENTS, new ChangeService(events, longQueries));
-    return new NodeFeeds(
-        new NodeChanges(self, cluster::map, records, runtime.transport(), config.watch().memory()),
+    NodeFeeds feeds = new NodeFeeds(
+        new NodeChanges(hosts, cluster::map, records, runtime.transport(), config.watch().memory()),
         NodeChanges.ofEvents(
-            self, cluster::map, events, runtime.transport(), replicas.eventRoom()));
+            hosts, cluster::map, events, runtime.transport(), replicas.eventRoom()));
+cluster.onChange(map -> feeds.records.mapChanged());
+cluster.onChange(map -> feeds.objects.mapChanged());
+return feeds;
   }
 
   EventFeed events() {

@@ -175,7 +175,7 @@ public final class ServerNode implements AutoCloseable {
     warmUp = new WarmUp(directory, config.node().warmUp(), runtime);
     handover = new LeadershipHandover(replicas, board.warming()::contains);
     RequestRouter router = router(config, cluster, board);
-    feeds = NodeFeeds.start(config, cluster, runtime, replicas, longQueries);
+    feeds = NodeFeeds.start(config, cluster, board, runtime, replicas, longQueries);
     show(registry, machines.trees(), lag, cluster);
     DivergenceAlarms alarms = new DivergenceAlarms(cluster, System::nanoTime, registry);
     backups = NodeBackups.views(replicas, membership, registry);

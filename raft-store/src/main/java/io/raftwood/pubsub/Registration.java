@@ -1,4 +1,6 @@
 package io.raftwood.pubsub;
+import java.util.HashSet;
+import java.util.stream.Collectors;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.change.ChangeKind;
@@ -33,21 +35,25 @@ final class Registration {
 
   private final PubSub owner;
   private final PubSub.Node node;
-  private final List<Group> groups;
+  
   private final Holder first;
 
   /** By group: the last update that was met, and the place behind the last event. */
   private final Map<String, Long> met = new HashMap<>();
 
   private final Map<String, ChangePosition> places = new HashMap<>();
-  private Reader reader;
+  /** Those that were there at the first update, and those that the feed has shown since. */
+private final Set<String> groups = new HashSet<>();
+
+private Reader reader;
+private Bytes update = Bytes.EMPTY;
   private long sent;
 
   /** Begins to read; {@code serial} is that of the first update. */
   Registration(PubSub owner, PubSub.Node node, long serial) {
     this.owner = owner;
     this.node = node;
-    this.groups = node.groups().groups();
+    
     this.first = new Holder(node.name(), node.life().getAsLong(), serial);
     this.reader = new Reader(false);
   }
@@ -56,40 +62,49 @@ final class Registration {
   void send(long serial, List<Count> counts) {
     sent = serial;
     Holder holder = new Holder(first.node(), first.life(), serial);
-    Bytes update =
-        SubscriptionCommand.LAYOUT.encode(new Update(holder, holder.equals(first), counts));
+    update = SubscriptionCommand.LAYOUT.encode(new Update(holder, holder.equals(first), counts));
     reader
         .following
         .begun()
-        .thenRunAsync(() -> groups.forEach(group -> send(group, serial, update)), node.timer());
+        .thenRunAsync(() -> sendToAll(serial), node.timer());
   }
 
-  private void send(Group group, long serial, Bytes update) {
-    synchronized (owner) {
-      if (!reader.current || met(group.name()) >= serial) {
-        return;
-      }
-    }
-    RequestOptions options =
-        new RequestOptions(
-            ReadConsistency.LEASE, false, Deadline.after(ATTEMPT), Optional.empty(), node.timer());
-    node.client()
-        .write(group.slots().from(), SubscriptionCommand.FAMILY, update, options)
-        .whenComplete(
-            (done, failure) -> {
-              Throwable cause =
-                  failure instanceof CompletionException ? failure.getCause() : failure;
-              if (cause instanceof LevelTooLowException) {
-                owner.refused(this, cause);
-              } else if (cause != null) {
-                Runnable again = () -> send(group, serial, update);
-                node.timer().schedule(again, RETRY_MILLIS, TimeUnit.MILLISECONDS);
-              }
-            });
-  }
+  private void sendToAll(long serial) {
+List<String> all;
+synchronized (owner) {
+if (serial == first.serial()) { node.groups().groups().forEach(group -> groups.add(group.name())); }
+all = List.copyOf(groups);
+}
+all.forEach(group -> send(group, serial));
+}
 
-  /**
-   * Reads the events of keys from now on, or no longer. They begin only after an update was
+/**
+ * A group that has split gets no update until its child is among {@link #groups}. So the child
+ * has exactly those that were met in the parent by then.
+ */
+private void send(String group, long serial) {
+int slotEpoch = node.groups().slotEpoch();
+Map<String, Integer> firstSlots = node.groups().groups().stream().collect(Collectors.toMap(Group::name, each -> each.slots().from()));
+Bytes command;
+synchronized (owner) {
+if (!reader.current || met(group) >= serial) { return; }
+if (!groups.equals(firstSlots.keySet())) { sendLater(group, serial); return; }
+command = update;
+}
+RequestOptions options = new RequestOptions(ReadConsistency.LEASE, false, Deadline.after(ATTEMPT), Optional.empty(), node.timer());
+node.client().write(firstSlots.get(group), SubscriptionCommand.FAMILY, command, options.plannedAt(slotEpoch))
+.whenComplete((done, failure) -> {
+Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+if (cause instanceof LevelTooLowException) { owner.refused(this, cause); } else if (cause != null) { sendLater(group, serial); }
+});
+}
+
+private void sendLater(String group, long serial) {
+node.timer().schedule(() -> send(group, serial), RETRY_MILLIS, TimeUnit.MILLISECONDS);
+}
+
+/**
+ * Reads the events of keys from now on, or no longer. They begin only after an update was
    * applied: then the places are recent in all groups, however long there has been no message.
    */
   void readKeyEvents(boolean wanted) {
@@ -128,7 +143,7 @@ final class Registration {
       return;
     }
     met.put(group, holder.serial());
-    if (groups.stream().allMatch(each -> met(each.name()) == sent)) {
+    if (groups.stream().allMatch(each -> met(each) == sent)) {
       owner.applied();
     }
   }
@@ -161,6 +176,17 @@ final class Registration {
     }
 
     @Override
+public void split(String parent, String child, ChangePosition place) {
+synchronized (owner) {
+if (current && groups.contains(parent) && groups.add(child)) {
+places.put(child, place);
+met.put(child, met(parent));
+sendLater(child, sent);
+}
+}
+}
+
+@Override
     public void lost(String group) {
       synchronized (owner) {
         if (current && withKeyEvents) {

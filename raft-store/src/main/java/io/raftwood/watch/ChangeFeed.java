@@ -1,4 +1,5 @@
 package io.raftwood.watch;
+import java.util.Optional;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.change.ChangeFilter;
@@ -16,12 +17,8 @@ public interface ChangeFeed {
   /** The id of this cluster; places of another one are of no use. Empty while it is not known. */
   String cluster();
 
-  /**
-   * The groups that can have changes that {@code filter} takes: full names, for the cache with its
-   * epoch. Empty while the cluster map is not known. A group can come and go: ask again after a
-   * wake.
-   */
-  List<String> groups(ChangeFilter filter);
+  /** The groups by the newest cluster map, if one is known. Ask again after a wake. */
+ Optional<WatchedGroups> map();
 
   /**
    * The place behind all changes of {@code group} so far. Whatever is written after this call comes
@@ -43,7 +40,7 @@ public interface ChangeFeed {
 
   /**
    * Whether {@code filter} takes a change of {@code group} from {@code from} on and before {@code
-   * until}. Fails as {@link #end}, also while no replica has come so far.
+   * until}. Fails as {@link #end}, also while no replica has come so far. True if they are the first changes after a split and are lost: a watcher learns that only once it has passed the split.
    */
   CompletableFuture<Boolean> hasChanged(
       String group, ChangeFilter filter, ChangePosition from, ChangePosition until);
@@ -53,8 +50,9 @@ public interface ChangeFeed {
    *
    * @param result as the machine encoded it
    * @param place all changes before it are in the result, none behind it
-   */
-  record Placed(Bytes result, ChangePosition place) {}
+   * @param slotEpoch the group's; the result has only what lay in its slots then
+ */
+ record Placed(Bytes result, ChangePosition place, int slotEpoch) {}
 
   /**
    * Begins to watch. {@code wake} runs when there may be something new for {@code filter}, and when

@@ -9,7 +9,7 @@ import io.raftwood.change.EncodedChanges;
 
 /**
  * The answer to a {@link ChangeRequest}, byte by byte in {@code docs/formats.md}. Tags are never
- * reused: 1 page, 2 too old, 3 not here, 4 answered.
+ * reused: 1 page, 2 too old, 3 not here, 4 answered, 5 answered with a slot epoch.
  */
 sealed interface ChangeReply {
   int FORMAT = 1;
@@ -17,6 +17,7 @@ sealed interface ChangeReply {
   int TOO_OLD = 2;
   int NOT_HERE = 3;
   int ANSWERED = 4;
+ int ANSWERED_IN_EPOCH = 5;
 
   Bytes encode();
 
@@ -55,11 +56,12 @@ sealed interface ChangeReply {
   }
 
   /** What a query found, and behind which changes. */
-  record Answered(ChangePosition place, Bytes result) implements ChangeReply {
+  record Answered(ChangePosition place, int slotEpoch, Bytes result) implements ChangeReply {
     @Override
     public Bytes encode() {
-      ByteWriter out = new ByteWriter(14 + result.length()).u8(FORMAT).u8(ANSWERED);
-      ChangeRequest.writePlace(out, place);
+      ByteWriter out = new ByteWriter(18 + result.length()).u8(FORMAT);
+ChangeRequest.writePlace(out.u8(slotEpoch == 0 ? ANSWERED : ANSWERED_IN_EPOCH), place);
+if (slotEpoch != 0) { out.u32(slotEpoch); }
       return out.raw(result).toBytes();
     }
   }
@@ -73,7 +75,7 @@ sealed interface ChangeReply {
     ByteReader in = new ByteReader(bytes);
     int format = in.u8();
     int tag = in.u8();
-    if (format != FORMAT || tag < PAGE || tag > ANSWERED) {
+    if (format != FORMAT || tag < PAGE || tag > ANSWERED_IN_EPOCH) {
       throw new MalformedBytesException(
           "an answer about changes of format " + format + ", tag " + tag);
     }
@@ -89,7 +91,7 @@ sealed interface ChangeReply {
         in.expectEnd();
         return new NotHere();
       default:
-        return new Answered(ChangeRequest.readPlace(in), in.rest());
+        return new Answered(ChangeRequest.readPlace(in), tag == ANSWERED ? 0 : in.u32(), in.rest());
     }
   }
 }

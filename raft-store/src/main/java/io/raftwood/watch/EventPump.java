@@ -21,6 +21,10 @@ final class EventPump implements EventFeed.Following {
   private static final int PAGE_BYTES = 256 << 10;
   private static final long RETRY_MILLIS = 100;
 
+/** A position must not stay behind while there is no event: a new replica has no older history. */
+private static final long ADVANCE_MILLIS = 500;
+
+
   private final NodeChanges feed;
   private final ChangeFilter filter;
   private final EventFeed.Listener listener;
@@ -29,6 +33,11 @@ final class EventPump implements EventFeed.Following {
   private final CompletableFuture<Void> begun = new CompletableFuture<>();
   private final Watcher watcher;
   private volatile boolean closed;
+
+/** The groups without a reader yet, because that of their parent has not reached the split. */
+private final Map<String, WatchedGroups.Origin> children = new HashMap<>();
+
+private int slotEpoch;
 
   private EventPump(
       NodeChanges feed,
@@ -53,16 +62,41 @@ final class EventPump implements EventFeed.Following {
   }
 
   private void begin() {
-    List<String> groups = feed.groups(filter);
-    if (groups.isEmpty()) {
-      later(this::begin);
-      return;
-    }
-    groups.forEach(
-        group -> readers.put(group, new Reader(group, Optional.ofNullable(from.get(group)))));
-    checkBegun();
-    wake();
-  }
+    Optional<WatchedGroups> map = feed.map();
+if (map.isEmpty()) { later(this::begin, RETRY_MILLIS); return; }
+for (String group : map.get().of(filter)) {
+if (from.containsKey(group) || from.keySet().stream().allMatch(known -> map.get().childToward(known, group).isEmpty())) {
+readers.put(group, new Reader(group, Optional.ofNullable(from.get(group))));
+}
+}
+checkBegun();
+advance();
+}
+
+private void advance() {
+wake();
+later(this::advance, children.isEmpty() ? ADVANCE_MILLIS : RETRY_MILLIS);
+}
+
+private void followSplits() {
+WatchedGroups map = feed.map().orElseThrow();
+if (map.slotEpoch() != slotEpoch) {
+slotEpoch = map.slotEpoch();
+map.of(filter).stream().filter(group -> !readers.containsKey(group)).forEach(group -> children.put(group, map.originOf(group).orElseThrow()));
+}
+Map.copyOf(children).forEach(this::openIfReached);
+}
+
+private void openIfReached(String child, WatchedGroups.Origin origin) {
+Optional<ChangePosition> inParent = Optional.ofNullable(readers.get(origin.parent())).flatMap(parent -> parent.position);
+if (!closed && inParent.filter(place -> place.compareTo(origin.place()) >= 0).isPresent()) {
+Reader reader = new Reader(child, Optional.of(origin.place()));
+children.remove(child);
+readers.put(child, reader);
+reader.take(origin.place(), place -> listener.split(origin.parent(), child, place));
+reader.wake();
+}
+}
 
   private void checkBegun() {
     if (readers.values().stream().allMatch(reader -> reader.position.isPresent())) {
@@ -70,14 +104,14 @@ final class EventPump implements EventFeed.Following {
     }
   }
 
-  /** The data groups of a cluster stay the same, so no reader is added. */
+  
   private void wake() {
     readers.values().forEach(Reader::wake);
   }
 
-  private void later(Runnable task) {
+  private void later(Runnable task, long millis) {
     if (!closed) {
-      var unused = feed.thread().schedule(task, RETRY_MILLIS, TimeUnit.MILLISECONDS);
+      var unused = feed.thread().schedule(task, millis, TimeUnit.MILLISECONDS);
     }
   }
 
@@ -135,9 +169,9 @@ final class EventPump implements EventFeed.Following {
               (found, failure) -> {
                 if (failure != null) {
                   again = true;
-                  later(this::step);
+                  later(this::step, RETRY_MILLIS);
                 } else if (!closed) {
-                  take(found, then);
+                  take(found, then); followSplits();
                   step();
                 }
               },

@@ -1,4 +1,6 @@
 package io.raftwood.watch;
+import io.raftwood.peer.NodeAddress;
+import io.raftwood.cluster.NodeRecord;
 
 import io.raftwood.change.Change;
 import io.raftwood.change.ChangeFilter;
@@ -46,6 +48,7 @@ public final class NodeChanges implements ChangeFeed, AutoCloseable {
   private static final int FETCHES_MAX = 16;
 
   private final History history;
+private final ChangeHosts hosts;
   private final Supplier<Optional<ClusterMap>> cluster;
   private final Function<String, Optional<ChangeSource>> replicas;
   private final RemoteChanges others;
@@ -61,20 +64,19 @@ public final class NodeChanges implements ChangeFeed, AutoCloseable {
   /**
    * Shows what {@code replicas} and other nodes have.
    *
-   * @param self this node's name
    * @param cluster the newest cluster map
    * @param replicas those that run here, by the name of their group
    * @param bytes memory for changes: as much as all replicas have for theirs
    */
   public NodeChanges(
-      String self,
+      ChangeHosts hosts,
       Supplier<Optional<ClusterMap>> cluster,
       Function<String, Optional<ChangeSource>> replicas,
       PeerTransport transport,
       long bytes) {
     this(
         History.RECORDS,
-        self,
+        hosts,
         cluster,
         replicas,
         transport,
@@ -88,23 +90,24 @@ public final class NodeChanges implements ChangeFeed, AutoCloseable {
    * @param room for the events of groups that have no replica here
    */
   public static NodeChanges ofEvents(
-      String self,
+      ChangeHosts hosts,
       Supplier<Optional<ClusterMap>> cluster,
       Function<String, Optional<ChangeSource>> replicas,
       PeerTransport transport,
       SharedRoom room) {
     return new NodeChanges(
-        History.EVENTS, self, cluster, replicas, transport, any -> room.newRing());
+        History.EVENTS, hosts, cluster, replicas, transport, any -> room.newRing());
   }
 
   private NodeChanges(
       History history,
-      String self,
+      ChangeHosts hosts,
       Supplier<Optional<ClusterMap>> cluster,
       Function<String, Optional<ChangeSource>> replicas,
       PeerTransport transport,
       Function<IntSupplier, ChangeRing> newMirrorRing) {
     this.history = history;
+this.hosts = hosts;
     this.cluster = cluster;
     this.replicas = replicas;
     // While the node stops, entries are still applied, and whoever applies them says so here.
@@ -114,7 +117,7 @@ public final class NodeChanges implements ChangeFeed, AutoCloseable {
         new RemoteChanges(
             history,
             transport,
-            group -> map().map(groups -> groups.othersWith(group, self)).orElse(List.of()));
+            this::addresses);
     this.mirrors = new Mirrors(others, count -> watched(newMirrorRing.apply(count)), thread);
     this.refill = new Refill(others);
     this.waker = new WatchNotifier(() -> rings(this::ring), thread, history.pause());
@@ -138,7 +141,15 @@ public final class NodeChanges implements ChangeFeed, AutoCloseable {
     return thread;
   }
 
-  private Optional<WatchedGroups> map() {
+  private List<NodeAddress> addresses(String group) {
+return cluster.get().stream().flatMap(map -> hosts.toAsk(map, group).stream().flatMap(host -> map.node(host).stream())).map(NodeRecord::raft).toList();
+}
+
+/** Has watchers hear of new groups now, instead of at the next look. */
+public void mapChanged() { thread.execute(this::look); }
+
+@Override
+public Optional<WatchedGroups> map() {
     return cluster.get().map(WatchedGroups::new);
   }
 
@@ -149,8 +160,11 @@ public final class NodeChanges implements ChangeFeed, AutoCloseable {
     return rings;
   }
 
-  private Optional<ChangeRing> ring(String group) {
-    return replicas.apply(group).map(ChangeSource::changes).or(() -> mirrors.find(group));
+  private Optional<ChangeSource> replica(String group) {
+return replicas.apply(group).filter(here -> hosts.keepsUp(group));
+}
+
+private Optional<ChangeRing> ring(String group) { return replica(group).map(ChangeSource::changes).or(() -> mirrors.find(group));
   }
 
   /** Sees to what does not come with a change: groups that come and go. */
@@ -173,7 +187,7 @@ public final class NodeChanges implements ChangeFeed, AutoCloseable {
       return;
     }
     List<String> groups = groups(history.all());
-    mirrors.follow(groups.stream().filter(group -> replicas.apply(group).isEmpty()).toList());
+    mirrors.follow(groups.stream().filter(group -> replica(group).isEmpty()).toList());
     if (waker.wants(ChangeKind.OBJECT)) {
       groups.forEach(this::showInterest);
     }
@@ -194,8 +208,7 @@ public final class NodeChanges implements ChangeFeed, AutoCloseable {
     return cluster.get().map(ClusterMap::clusterId).orElse("");
   }
 
-  @Override
-  public List<String> groups(ChangeFilter filter) {
+  List<String> groups(ChangeFilter filter) {
     return map().map(groups -> groups.of(filter)).orElse(List.of());
   }
 
@@ -218,17 +231,17 @@ public final class NodeChanges implements ChangeFeed, AutoCloseable {
 
   @Override
   public CompletableFuture<Placed> query(String group, Query query) {
-    Optional<ChangeSource> replica = replicas.apply(group);
+    Optional<ChangeSource> replica = replica(group);
     if (replica.isEmpty()) {
       return others
           .ask(new ChangeRequest.Ask(group, query), reply -> reply instanceof ChangeReply.Answered)
           .thenApply(reply -> (ChangeReply.Answered) reply)
-          .thenApply(answered -> new Placed(answered.result(), answered.place()));
+          .thenApply(answered -> new Placed(answered.result(), answered.place(), answered.slotEpoch()));
     }
     try {
       ChangeSource.Moment found = replica.get().queryMoment(query);
       return CompletableFuture.completedFuture(
-          new Placed(found.result(), ChangePosition.behind(found.revision())));
+          new Placed(found.result(), ChangePosition.behind(found.revision()), found.slotEpoch()));
     } catch (GroupUnavailableException e) {
       return CompletableFuture.failedFuture(e);
     }
@@ -251,7 +264,10 @@ public final class NodeChanges implements ChangeFeed, AutoCloseable {
         .ask(new ChangeRequest.Read(group, from, filter, 0), reply -> passes(reply, from))
         .thenCompose(
             reply -> {
-              if (!passes(reply, from)) {
+              if (reply instanceof ChangeReply.TooOld && isOrigin(group, from)) {
+return CompletableFuture.completedFuture(true);
+}
+if (!passes(reply, from)) {
                 throw unavailable(group, from);
               }
               ChangeReply.Page page = (ChangeReply.Page) reply;
@@ -261,7 +277,11 @@ public final class NodeChanges implements ChangeFeed, AutoCloseable {
             });
   }
 
-  private static boolean passes(ChangeReply reply, ChangePosition place) {
+  private boolean isOrigin(String group, ChangePosition place) {
+return map().flatMap(groups -> groups.originOf(group)).filter(origin -> origin.place().equals(place)).isPresent();
+}
+
+private static boolean passes(ChangeReply reply, ChangePosition place) {
     return reply instanceof ChangeReply.Page page && page.next().compareTo(place) > 0;
   }
 

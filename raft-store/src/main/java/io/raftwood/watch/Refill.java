@@ -71,7 +71,7 @@ final class Refill {
     others
         .ask(
             new ChangeRequest.Read(group, ChangePosition.FIRST, ChangeFilter.ALL, 0),
-            reply -> reply instanceof ChangeReply.Page)
+            Refill::hasAll)
         .thenApply(
             reply -> reply instanceof ChangeReply.TooOld old ? old.begin() : ChangePosition.FIRST)
         .thenCompose(
@@ -82,7 +82,12 @@ final class Refill {
         .whenComplete((done, failure) -> attempt.ended(failure == null));
   }
 
-  private CompletableFuture<ChangeRing> fetch(String group, ChangeRing older, ChangePosition end) {
+  /** A new replica has dropped no change either, while it waits for its snapshot. */
+private static boolean hasAll(ChangeReply reply) {
+return reply instanceof ChangeReply.Page page && page.next().compareTo(ChangePosition.behind(0)) > 0;
+}
+
+private CompletableFuture<ChangeRing> fetch(String group, ChangeRing older, ChangePosition end) {
     ChangePosition from = older.end();
     if (from.compareTo(end) >= 0) {
       return CompletableFuture.completedFuture(older);

@@ -183,7 +183,7 @@ class NodeChangesTest {
   void aQuerySaysBehindWhichChangesItWasAnswered() {
     nodes.put("a", "b");
     Query query = new Query(1, Bytes.utf8("what"));
-    ChangeFeed.Placed placed = new ChangeFeed.Placed(query.payload(), ChangePosition.behind(2));
+    ChangeFeed.Placed placed = new ChangeFeed.Placed(query.payload(), ChangePosition.behind(2), 0);
     assertThat(nodes.feed(1).query(GROUP, query).join()).isEqualTo(placed);
     assertThat(nodes.feed(4).query(GROUP, query).join()).isEqualTo(placed);
   }

@@ -1,4 +1,6 @@
 package io.raftwood.server.http;
+import io.raftwood.watch.WatchedGroups;
+import io.raftwood.watch.ChangeHosts;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.change.ChangeFilter;
@@ -65,13 +67,12 @@ final class FakeChanges implements ChangeFeed, AutoCloseable {
         };
     this.events =
         NodeChanges.ofEvents(
-            "n1",
-            () -> Optional.of(map),
+            ChangeHosts.asWanted("n1"), () -> Optional.of(map),
             group -> Optional.of(store.events()),
             alone,
             new SharedRoom(0));
     this.real =
-        new NodeChanges("n1", () -> Optional.of(map), group -> Optional.of(store), alone, 1 << 20);
+        new NodeChanges(ChangeHosts.asWanted("n1"), () -> Optional.of(map), group -> Optional.of(store), alone, 1 << 20);
   }
 
   /** The events of the same store. */
@@ -109,8 +110,7 @@ final class FakeChanges implements ChangeFeed, AutoCloseable {
   }
 
   @Override
-  public List<String> groups(ChangeFilter filter) {
-    return real.groups(filter);
+  public Optional<WatchedGroups> map() { return real.map();
   }
 
   @Override

@@ -1,4 +1,5 @@
 package io.raftwood.server.http;
+import io.raftwood.watch.ChangeHosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -62,8 +63,7 @@ class WatchGroupsTest {
                 new GroupRecord("data-0", 0, HALF, List.of("n1"), List.of()),
                 new GroupRecord("data-1", HALF, Slot.COUNT, List.of("n1"), List.of())));
     return new NodeChanges(
-        "n1",
-        () -> Optional.of(map),
+        ChangeHosts.asWanted("n1"), () -> Optional.of(map),
         group -> Optional.of(replicas.apply(group)),
         (node, kind, request, timeout) -> {
           throw new AssertionError("there is no other node");

@@ -38,6 +38,7 @@ public interface ChangeSource {
    * @param result as the machine encoded it
    * @param revision the group's at that moment: the answer has the effect of all commands up to
    *     this one, and of none behind it
-   */
-  record Moment(Bytes result, long revision) {}
+   * @param slotEpoch the group's at that moment
+ */
+ record Moment(Bytes result, long revision, int slotEpoch) {}
 }

@@ -1,4 +1,5 @@
 package io.raftwood.raft.jraft;
+import io.raftwood.watch.ChangeHosts;
 
 import static io.raftwood.raft.jraft.ReplicaCalls.put;
 import static io.raftwood.raft.jraft.ReplicaCalls.putMany;
@@ -90,7 +91,7 @@ class ChangesIT {
       JRaftRuntime runtime,
       Function<String, Optional<ChangeSource>> replica) {
     Optional<ClusterMap> map = Optional.of(map(cluster));
-    return new NodeChanges("node" + number, () -> map, replica, runtime.transport(), 1 << 20);
+    return new NodeChanges(ChangeHosts.asWanted("node" + number), () -> map, replica, runtime.transport(), 1 << 20);
   }
 
   private static ClusterMap map(InProcessCluster cluster) {

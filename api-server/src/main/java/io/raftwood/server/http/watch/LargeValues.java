@@ -1,4 +1,7 @@
 package io.raftwood.server.http.watch;
+import java.util.function.Supplier;
+import io.raftwood.watch.WatchedGroups;
+import io.raftwood.change.ChangePosition;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cache.CacheCommand;
@@ -53,34 +56,43 @@ final class LargeValues {
    * then. Empty if the replicas have not come so far yet.
    */
   CompletableFuture<Optional<Change>> read(String group, Change change) {
-    return feed.query(group, query(change))
-        .thenCompose(
-            found ->
-                found.place().compareTo(change.next()) < 0
-                    ? CompletableFuture.completedFuture(Optional.empty())
-                    : filled(group, change, found));
-  }
+    return read(group, change.next(), change);
+}
 
-  /**
-   * Only the changes tell whether what was found is of this write: versions start again at 1, a
-   * restore brings mod-revisions of its own, and the cache has neither.
-   */
-  private CompletableFuture<Optional<Change>> filled(
-      String group, Change change, ChangeFeed.Placed found) {
-    ChangeFilter same =
-        ChangeFilter.exact(Set.of(change.kind()), Optional.of(change.table()), change.name());
-    return feed.hasChanged(group, same, change.next(), found.place())
-        .handle(
-            (changed, failure) -> {
-              if (failure != null) {
-                return Optional.empty();
-              }
-              return Optional.of(
-                  changed ? change : change.withValue(value(change, found.result())));
-            });
-  }
+/** The record has not changed before {@code from}. A split may have moved it since. */
+private CompletableFuture<Optional<Change>> read(String group, ChangePosition from, Change change) {
+WatchedGroups map = feed.map().orElseThrow();
+Optional<String> child = map.of(same(change)).stream().findFirst().flatMap(owner -> map.childToward(group, owner));
+if (child.isPresent()) {
+ChangePosition split = map.originOf(child.get()).orElseThrow().place();
+return unlessChanged(group, from, split, change, () -> read(child.get(), split, change));
+}
+return feed.query(group, query(change)).thenCompose(found ->
+found.place().compareTo(from) < 0 || found.slotEpoch() > map.slotEpoch()
+? CompletableFuture.completedFuture(Optional.empty())
+: unlessChanged(group, from, found.place(), change, () -> filled(change, found)));
+}
 
-  private static Query query(Change change) {
+/**
+ * Only the changes tell whether what was found is of this write: versions start again at 1, a
+ * restore brings mod-revisions of its own, and the cache has neither.
+ */
+private CompletableFuture<Optional<Change>> unlessChanged(String group, ChangePosition from, ChangePosition until, Change change, Supplier<CompletableFuture<Optional<Change>>> withValue) {
+return feed.hasChanged(group, same(change), from, until).handle((changed, failure) -> {
+if (failure != null) { return CompletableFuture.completedFuture(Optional.<Change>empty()); }
+return changed ? CompletableFuture.completedFuture(Optional.of(change)) : withValue.get();
+}).thenCompose(next -> next);
+}
+
+private static CompletableFuture<Optional<Change>> filled(Change change, ChangeFeed.Placed found) {
+return CompletableFuture.completedFuture(Optional.of(change.withValue(value(change, found.result()))));
+}
+
+private static ChangeFilter same(Change change) {
+return ChangeFilter.exact(Set.of(change.kind()), Optional.of(change.table()), change.name());
+}
+
+private static Query query(Change change) {
     switch (change.kind()) {
       case KEY:
         return record(RecordId.key(change.name()));

@@ -1,4 +1,6 @@
 package io.raftwood.server.http.watch;
+import java.util.function.Predicate;
+import java.util.function.Function;
 
 import io.raftwood.change.ChangePosition;
 import io.raftwood.watch.ChangeFeed;
@@ -23,7 +25,7 @@ final class QuorumProbes {
   /** A probe is due after one interval, and has the others to succeed. */
   private static final int CURRENT_INTERVALS = 3;
 
-  private static final Executor SOON =
+  static final Executor SOON =
       CompletableFuture.delayedExecutor(20, TimeUnit.MILLISECONDS, Runnable::run);
 
   private final ChangeFeed feed;
@@ -56,11 +58,29 @@ final class QuorumProbes {
   }
 
   /**
-   * The worst contact to {@code groups}; starts the probes that are due.
-   *
-   * @param sinceNanos when the watcher began: nobody may have probed before
-   */
-  Contact contact(List<String> groups, long sinceNanos, Read read) {
+ * The worst contact to the groups of one watcher, for one thread; it starts the probes that are due.
+ *
+ * @param lacksChild whether a group has split, and the cluster map does not show that yet
+ */
+Function<List<String>, Contact> ofWatcher(Read read, Predicate<String> lacksChild) {
+return new Function<>() {
+private List<String> known = List.of();
+private long sinceNanos;
+
+@Override
+public Contact apply(List<String> groups) {
+if (!known.containsAll(groups)) {
+// Nobody may have probed a new group before.
+known = groups;
+sinceNanos = System.nanoTime();
+}
+Contact contact = contact(groups, sinceNanos, read);
+return contact == Contact.CURRENT && groups.stream().anyMatch(lacksChild) ? Contact.DOUBTFUL : contact;
+}
+};
+}
+
+private Contact contact(List<String> groups, long sinceNanos, Read read) {
     long now = System.nanoTime();
     long silence = 0;
     for (String group : groups) {

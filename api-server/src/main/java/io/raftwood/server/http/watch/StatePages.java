@@ -256,15 +256,23 @@ final class StatePages {
 
   private CompletableFuture<Moment<KvResult>> ask(InitialStateCursor from, KvQuery query) {
     return feed.query(from.group(), new Query(KvCommand.FAMILY, KvQueryCodec.encode(query)))
-        .thenApply(found -> new Moment<>(KvResultCodec.decode(found.result()), found.place()));
+        .thenApply(found -> new Moment<>(KvResultCodec.decode(found.result()), place(from, found)));
   }
 
   private CompletableFuture<Moment<TreeResult>> askTrees(InitialStateCursor from, TreeQuery query) {
     return feed.query(from.group(), new Query(TreeMachine.FAMILY, TreeQueryCodec.encode(query)))
-        .thenApply(found -> new Moment<>(TreeResultCodec.decode(found.result()), found.place()));
+        .thenApply(found -> new Moment<>(TreeResultCodec.decode(found.result()), place(from, found)));
   }
 
-  private static CompletableFuture<Page> empty(
+  /**
+ * A replica on the other side of a split than the map has too many records or too few. Its page
+ * counts as outdated, so that it is read again.
+ */
+private ChangePosition place(InitialStateCursor from, ChangeFeed.Placed found) {
+return feed.map().orElseThrow().agreesWith(from.group(), found.slotEpoch()) ? found.place() : ChangePosition.FIRST;
+}
+
+private static CompletableFuture<Page> empty(
       Optional<InitialStateCursor> upTo, ChangePosition place) {
     return CompletableFuture.completedFuture(new Page(List.of(), upTo, Optional.of(place)));
   }

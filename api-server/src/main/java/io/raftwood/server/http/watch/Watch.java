@@ -211,7 +211,7 @@ final class Watch implements LongRequestListener {
 
   /** That nothing has changed is said only by a node that would know. */
   private boolean trySend() {
-    if (answer.bytes() == 0 && !hasJustRead() && contact() != QuorumProbes.Contact.CURRENT) {
+    if (answer.bytes() == 0 && !isCurrent()) {
       return false;
     }
     begun = true;
@@ -222,7 +222,11 @@ final class Watch implements LongRequestListener {
     return true;
   }
 
-  /** A watch without a cursor begins with a linearizable read. */
+  private boolean isCurrent() {
+return (hasJustRead() || contact() == QuorumProbes.Contact.CURRENT) && walk.hasFollowedSplits();
+}
+
+/** A watch without a cursor begins with a linearizable read. */
   private boolean hasJustRead() {
     return !begun
         && order.start() != WatchScan.Start.CURSOR

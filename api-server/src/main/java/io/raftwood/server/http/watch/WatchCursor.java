@@ -1,4 +1,5 @@
 package io.raftwood.server.http.watch;
+import java.util.stream.Stream;
 
 import io.raftwood.bytes.ByteReader;
 import io.raftwood.bytes.ByteWriter;
@@ -16,12 +17,15 @@ import java.util.zip.CRC32C;
  * them; every node of the cluster takes it.
  *
  * @param groups where it stands in each group that it has looked at; few
- * @param state how much of the state was sent; empty = all, or none was wanted
+ * @param states how much of the state was sent: of the group that is being read, then of those that were split off it meanwhile; none = all, or none was wanted
+ * @param slotEpoch up to which it has followed splits. Its text has that only beside a state: else every group that it lacks is new
  */
-record WatchCursor(List<InGroup> groups, Optional<InitialStateCursor> state) {
+record WatchCursor(List<InGroup> groups, List<InitialStateCursor> states, int slotEpoch) {
   private static final int FORMAT = 1;
   private static final int GROUPS_MAX = 1024;
   private static final int NO_STATE = 0;
+private static final int ONE_STATE = 1;
+private static final int STATES_IN_EPOCH = 2;
 
   /** More than the numbers of the head, of a group or of the state take. */
   private static final int NUMBERS_BYTES = 18;
@@ -29,7 +33,7 @@ record WatchCursor(List<InGroup> groups, Optional<InitialStateCursor> state) {
   private static final Base64.Encoder TEXT = Base64.getUrlEncoder().withoutPadding();
 
   /** The beginning. */
-  static final WatchCursor NOWHERE = new WatchCursor(List.of(), Optional.empty());
+  static final WatchCursor NOWHERE = new WatchCursor(List.of(), List.of(), 0);
 
   /** A group by its full name, and the place up to which its changes were sent. */
   record InGroup(String group, ChangePosition place) {}
@@ -48,18 +52,24 @@ record WatchCursor(List<InGroup> groups, Optional<InitialStateCursor> state) {
   WatchCursor with(String group, ChangePosition place) {
     InGroup moved = new InGroup(group, place);
     if (groups.size() == 1 && groups.get(0).group().equals(group)) {
-      return new WatchCursor(List.of(moved), state);
+      return new WatchCursor(List.of(moved), states, slotEpoch);
     }
     List<InGroup> changed = new ArrayList<>(groups);
     changed.removeIf(one -> one.group().equals(group));
     changed.add(moved);
-    return new WatchCursor(changed, state);
+    return new WatchCursor(changed, states, slotEpoch);
   }
 
-  /** This with so much of the state sent. */
-  WatchCursor with(Optional<InitialStateCursor> sent) {
-    return new WatchCursor(groups, sent);
-  }
+  /** This with so much sent of the state that is being read; empty = all of that group. */
+WatchCursor with(Optional<InitialStateCursor> sent) {
+return new WatchCursor(groups, Stream.concat(sent.stream(), states.stream().skip(1)).toList(), slotEpoch);
+}
+
+/** Of the group that is being read. */
+Optional<InitialStateCursor> state() { return states.isEmpty() ? Optional.empty() : Optional.of(states.get(0)); }
+
+/** Of {@code group}, if its state was sent in part. */
+Optional<InitialStateCursor> stateOf(String group) { return states.stream().filter(sent -> sent.group().equals(group)).findFirst(); }
 
   /** Whether it is behind {@code older} by so many revisions in any group. */
   boolean isAheadOf(WatchCursor older, long revisions) {
@@ -78,8 +88,7 @@ record WatchCursor(List<InGroup> groups, Optional<InitialStateCursor> state) {
     for (InGroup one : groups) {
       bytes += one.group().length() + NUMBERS_BYTES;
     }
-    if (state.isPresent()) {
-      InitialStateCursor sent = state.get();
+    for (InitialStateCursor sent : states) {
       bytes += sent.group().length() + sent.table().length() + sent.name().length() + NUMBERS_BYTES;
     }
     return bytes / 3 * 4;
@@ -102,11 +111,8 @@ record WatchCursor(List<InGroup> groups, Optional<InitialStateCursor> state) {
     for (InGroup one : groups) {
       body.text(one.group()).varint(one.place().revision()).varint(one.place().number());
     }
-    if (state.isPresent()) {
-      state.get().write(body.u8(1));
-    } else {
-      body.u8(NO_STATE);
-    }
+    if (states.isEmpty()) { body.u8(NO_STATE); } else if (slotEpoch == 0) { body.u8(ONE_STATE); } else { body.u8(STATES_IN_EPOCH).varint(slotEpoch).varint(states.size()); }
+states.forEach(sent -> sent.write(body));
     Bytes bytes = body.toBytes();
     byte[] whole =
         new ByteWriter(Integer.BYTES + bytes.length())
@@ -140,11 +146,21 @@ record WatchCursor(List<InGroup> groups, Optional<InitialStateCursor> state) {
     for (int left = in.count(GROUPS_MAX); left > 0; left--) {
       groups.add(new InGroup(in.text(), place(in)));
     }
-    Optional<InitialStateCursor> state =
-        in.u8() == NO_STATE ? Optional.empty() : Optional.of(InitialStateCursor.read(in));
-    in.expectEnd();
-    return ours ? Optional.of(new WatchCursor(groups, state)) : Optional.empty();
-  }
+    WatchCursor cursor = readStates(groups, in);
+in.expectEnd();
+return ours ? Optional.of(cursor) : Optional.empty();
+}
+
+private static WatchCursor readStates(List<InGroup> groups, ByteReader in) {
+int form = in.u8();
+if (form != STATES_IN_EPOCH) {
+return new WatchCursor(groups, form == NO_STATE ? List.of() : List.of(InitialStateCursor.read(in)), 0);
+}
+int slotEpoch = in.count(Integer.MAX_VALUE);
+List<InitialStateCursor> states = new ArrayList<>();
+for (int left = in.count(GROUPS_MAX); left > 0; left--) { states.add(InitialStateCursor.read(in)); }
+return new WatchCursor(groups, states, slotEpoch);
+}
 
   private static Bytes decoded(String text) {
     try {

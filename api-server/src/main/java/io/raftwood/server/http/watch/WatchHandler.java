@@ -79,7 +79,7 @@ public final class WatchHandler {
   private void watch(ApiExchange call) {
     String id = records.feed().cluster();
     if (id.isEmpty()) {
-      throw new GroupUnavailableException("this node does not know the cluster map yet");
+      throw Lineage.noMap();
     }
     int cluster = WatchCursor.mark(id);
     WatchSpec order = parameters.read(call, cluster);
@@ -90,10 +90,10 @@ public final class WatchHandler {
     ChangeFeed feed = source.feed();
     Executor executor = call.executor();
     QuorumProbes.Read read = group -> cached ? readCache(executor) : read(group, executor);
-    long began = System.nanoTime();
+    
     Watchers.Registration seat =
         watchers.enter(
-            call.user(), order.bytes(), watched -> source.probes().contact(watched, began, read));
+            call.user(), order.bytes(), source.probes().ofWatcher(read, this::lacksChild));
     Watch watch = new Watch(call, order, cursors, seat, settings);
     call.hold(watch);
     Function<String, CompletableFuture<ChangePosition>> newest =
@@ -103,11 +103,23 @@ public final class WatchHandler {
 
   /** Behind everything that was acknowledged until now. */
   private CompletableFuture<ChangePosition> read(String group, Executor executor) {
-    return groups
-        .query(group, ANY, linearizable(executor))
-        .thenApply(
-            answer -> ChangePosition.behind(((KvResult.Observed) answer.value()).revision()));
-  }
+    RequestOptions options = linearizable(executor);
+return groups.query(group, ANY, options)
+.thenApply(answer -> ChangePosition.behind(((KvResult.Observed) answer.value()).revision()))
+.thenCompose(place -> awaitChild(group, options.deadline()).thenApply(shown -> place));
+}
+
+/** The router follows a split at once, but only the cluster map has its revision. */
+private boolean lacksChild(String group) {
+int reached = groups.slotEpoch();
+return records.feed().map().orElseThrow().lacksChildOf(group, reached);
+}
+
+private CompletableFuture<Void> awaitChild(String group, Deadline deadline) {
+if (!lacksChild(group)) { return CompletableFuture.completedFuture(null); }
+if (deadline.passed()) { throw new GroupUnavailableException("the split of " + group + " is not finished"); }
+return CompletableFuture.completedFuture(group).thenComposeAsync(same -> awaitChild(same, deadline), QuorumProbes.SOON);
+}
 
   /** The cache does not tell its revision. */
   private CompletableFuture<ChangePosition> readCache(Executor executor) {

@@ -1,4 +1,6 @@
 package io.raftwood.server.http.watch;
+import io.raftwood.raft.Deadline;
+import java.time.Duration;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.change.Change;
@@ -27,6 +29,9 @@ final class WatchScan implements AutoCloseable {
   /** What one look for changes brings; a single change can be longer. */
   private static final int STEP_BYTES = 16 << 10;
 
+/** For the map that a cursor from another node needs. */
+private static final Duration MAP_PATIENCE = Duration.ofSeconds(3);
+
   private final ChangeFeed feed;
   private final ChangeFilter filter;
   private final Watcher watcher;
@@ -35,8 +40,9 @@ final class WatchScan implements AutoCloseable {
   private final Watchers.Registration seat;
   private final Set<String> ended = new HashSet<>();
   private final Function<String, CompletableFuture<ChangePosition>> newest;
-  private boolean opening;
-  private List<String> groups = List.of();
+  private final Deadline mapDue = Deadline.after(MAP_PATIENCE);
+private boolean opening;
+  private Lineage lineage;
   private WatchCursor cursor;
 
   /** The group whose transaction may be sent in part: no other comes between. */
@@ -75,12 +81,10 @@ final class WatchScan implements AutoCloseable {
     this.cursor = order.cursor();
     // A cursor names the group last that has moved last.
     this.unfinished = cursor.groups().stream().map(WatchCursor.InGroup::group).reduce((a, b) -> b);
-    this.groups = feed.groups(filter);
-    if (groups.isEmpty()) {
-      throw new GroupUnavailableException("this node does not know the cluster map yet");
-    }
+    this.lineage = Lineage.of(feed, filter);
+if (lineage.wanted().isEmpty()) { throw Lineage.noMap(); }
     if (order.start() == Start.STATE) {
-      cursor = cursor.with(Optional.of(InitialStateCursor.before(groups.get(0))));
+      cursor = cursor.with(lineage.nextState(cursor));
     }
     this.watcher = feed.watch(filter, wake);
   }
@@ -152,8 +156,14 @@ final class WatchScan implements AutoCloseable {
 
   /** The groups that it watches. */
   List<String> watched() {
-    return groups;
-  }
+    return lineage.read(cursor); }
+
+/** Whether it reads every group that a split has made, as far as this node's map shows. */
+boolean hasFollowedSplits() {
+return cursor.slotEpoch() == slotEpoch() && !lineage.isBehind(cursor) && !lineage.awaitsParent(cursor);
+}
+
+private int slotEpoch() { return feed.map().orElseThrow().slotEpoch(); }
 
   /** What it keeps in memory between two steps. */
   long heldBytes() {
@@ -170,9 +180,19 @@ final class WatchScan implements AutoCloseable {
    * or as the feed does: then the same step can be tried again.
    */
   CompletableFuture<Step> next() {
-    if (ended.isEmpty()) {
-      groups = feed.groups(filter);
-    }
+    if (ended.isEmpty() || cursor.slotEpoch() != slotEpoch()) {
+lineage = Lineage.of(feed, filter);
+if (lineage.isBehind(cursor)) {
+return mapDue.passed() ? CompletableFuture.failedFuture(new GroupUnavailableException("this node does not know the cursor's groups yet")) : step(Rest.SOON);
+}
+}
+if (cursor.slotEpoch() != lineage.map().slotEpoch()) {
+cursor = lineage.follow(cursor);
+// It may have records that a child has now.
+page.drop();
+ended.clear();
+}
+cursor = lineage.prune(cursor);
     List<String> all = groups();
     // First of all, so that no change is told with a cursor that lacks a group.
     for (String group : all) {
@@ -181,15 +201,21 @@ final class WatchScan implements AutoCloseable {
       }
     }
     opening = false;
-    if (unfinished.isPresent()) {
-      return changes(unfinished.get());
-    }
-    for (String group : all) {
-      if (!ended.contains(group)) {
-        return changes(group);
-      }
-    }
-    if (cursor.state().isEmpty()) {
+return read(all);
+}
+
+private CompletableFuture<Step> read(List<String> all) {
+unfinished = unfinished.filter(all::contains);
+if (unfinished.isPresent()) { return changes(unfinished.get()); }
+for (String group : all) {
+if (!ended.contains(group) && !lineage.awaitsParent(cursor, group)) { return changes(group); }
+}
+if (!ended.containsAll(all)) {
+// The parent's replica is behind the map, and wakes nobody when it reaches the split.
+ended.clear();
+return step(Rest.SOON);
+}
+if (cursor.state().isEmpty()) {
       return step(Rest.NOTHING);
     }
     return page.get().isPresent() ? page() : readPage(cursor.state().get());
@@ -199,10 +225,8 @@ final class WatchScan implements AutoCloseable {
   private List<String> groups() {
     List<String> all = new ArrayList<>();
     cursor.groups().forEach(one -> all.add(one.group()));
-    Optional<InitialStateCursor> state = cursor.state();
-    for (String group : groups) {
-      boolean begun = state.isEmpty() || group.equals(state.get().group());
-      if (begun && cursor.in(group).isEmpty()) {
+    for (String group : cursor.state().map(state -> List.of(state.group())).orElse(lineage.wanted())) {
+if (cursor.in(group).isEmpty()) {
         all.add(group);
       }
     }
@@ -212,14 +236,19 @@ final class WatchScan implements AutoCloseable {
   /** A group that came later is followed from its beginning. */
   private CompletableFuture<Step> begin(String group) {
     if (cursor.state().isEmpty() && !opening) {
-      cursor = cursor.with(group, ChangePosition.FIRST);
+      if (!lineage.map().childrenOf(group).isEmpty()) {
+// A new slot rule has led back to a parent, whose changes may have been sent already.
+throw new GoneException(ChangeRead.Reason.TOO_OLD);
+}
+cursor = cursor.with(group, ChangePosition.FIRST);
       return step(Rest.MORE);
     }
     return newest
         .apply(group)
         .thenApply(
             end -> {
-              cursor = cursor.with(group, end);
+              // Behind a split, the place would say nothing of the child.
+if (cursor.slotEpoch() == slotEpoch()) { cursor = cursor.with(group, end); }
               return new Step(List.of(), Rest.MORE);
             });
   }
@@ -241,10 +270,10 @@ final class WatchScan implements AutoCloseable {
       throw new GoneException(gone.reason());
     }
     ChangeRead.Page found = (ChangeRead.Page) read;
-    Optional<InitialStateCursor> sent = cursor.state().filter(state -> state.group().equals(group));
+    Optional<InitialStateCursor> sent = cursor.stateOf(group);
     // A page of the state that waits comes before the changes behind its moment.
     Optional<ChangePosition> limit =
-        sent.flatMap(state -> page.get()).flatMap(StatePages.Page::place);
+        cursor.state().filter(state -> state.group().equals(group)).flatMap(state -> page.get()).flatMap(StatePages.Page::place);
     List<Sent> changes = new ArrayList<>(found.changes().size());
     for (Change change : found.changes()) {
       boolean early = limit.filter(moment -> change.next().compareTo(moment) > 0).isEmpty();
@@ -352,17 +381,12 @@ final class WatchScan implements AutoCloseable {
     }
     ended.remove(from.group());
     List<Sent> records = page.take(cursor, STEP_BYTES);
-    cursor = cursor.with(read.upTo().or(() -> behind(from.group())));
+    cursor = cursor.with(read.upTo());
+if (cursor.state().isEmpty()) { cursor = cursor.with(lineage.nextState(cursor)); }
     return step(records, cursor.state().isPresent() ? Rest.MORE : Rest.SYNCED);
   }
 
-  /** The beginning of the next group. */
-  private Optional<InitialStateCursor> behind(String group) {
-    int next = groups.indexOf(group) + 1;
-    return next < groups.size()
-        ? Optional.of(InitialStateCursor.before(groups.get(next)))
-        : Optional.empty();
-  }
+  
 
   private static CompletableFuture<Step> step(Rest rest) {
     return step(List.of(), rest);
