@@ -1,6 +1,4 @@
 package io.raftwood.pubsub;
-import java.util.HashSet;
-import java.util.stream.Collectors;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.change.ChangeKind;
@@ -17,12 +15,14 @@ import io.raftwood.raft.failure.LevelTooLowException;
 import io.raftwood.watch.EventFeed;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 
 /**
  * An unbroken span in which the groups know this node's subscriptions, and the node reads their
@@ -35,25 +35,26 @@ final class Registration {
 
   private final PubSub owner;
   private final PubSub.Node node;
-  
+
   private final Holder first;
 
   /** By group: the last update that was met, and the place behind the last event. */
   private final Map<String, Long> met = new HashMap<>();
 
   private final Map<String, ChangePosition> places = new HashMap<>();
-  /** Those that were there at the first update, and those that the feed has shown since. */
-private final Set<String> groups = new HashSet<>();
 
-private Reader reader;
-private Bytes update = Bytes.EMPTY;
+  /** Those that were there at the first update, and those that the feed has shown since. */
+  private final Set<String> groups = new HashSet<>();
+
+  private Reader reader;
+  private Bytes update = Bytes.EMPTY;
   private long sent;
 
   /** Begins to read; {@code serial} is that of the first update. */
   Registration(PubSub owner, PubSub.Node node, long serial) {
     this.owner = owner;
     this.node = node;
-    
+
     this.first = new Holder(node.name(), node.life().getAsLong(), serial);
     this.reader = new Reader(false);
   }
@@ -63,48 +64,67 @@ private Bytes update = Bytes.EMPTY;
     sent = serial;
     Holder holder = new Holder(first.node(), first.life(), serial);
     update = SubscriptionCommand.LAYOUT.encode(new Update(holder, holder.equals(first), counts));
-    reader
-        .following
-        .begun()
-        .thenRunAsync(() -> sendToAll(serial), node.timer());
+    reader.following.begun().thenRunAsync(() -> sendToAll(serial), node.timer());
   }
 
   private void sendToAll(long serial) {
-List<String> all;
-synchronized (owner) {
-if (serial == first.serial()) { node.groups().groups().forEach(group -> groups.add(group.name())); }
-all = List.copyOf(groups);
-}
-all.forEach(group -> send(group, serial));
-}
+    List<String> all;
+    synchronized (owner) {
+      if (serial == first.serial()) {
+        node.groups().groups().forEach(group -> groups.add(group.name()));
+      }
+      all = List.copyOf(groups);
+    }
+    all.forEach(group -> send(group, serial));
+  }
 
-/**
- * A group that has split gets no update until its child is among {@link #groups}. So the child
- * has exactly those that were met in the parent by then.
- */
-private void send(String group, long serial) {
-int slotEpoch = node.groups().slotEpoch();
-Map<String, Integer> firstSlots = node.groups().groups().stream().collect(Collectors.toMap(Group::name, each -> each.slots().from()));
-Bytes command;
-synchronized (owner) {
-if (!reader.current || met(group) >= serial) { return; }
-if (!groups.equals(firstSlots.keySet())) { sendLater(group, serial); return; }
-command = update;
-}
-RequestOptions options = new RequestOptions(ReadConsistency.LEASE, false, Deadline.after(ATTEMPT), Optional.empty(), node.timer());
-node.client().write(firstSlots.get(group), SubscriptionCommand.FAMILY, command, options.plannedAt(slotEpoch))
-.whenComplete((done, failure) -> {
-Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-if (cause instanceof LevelTooLowException) { owner.refused(this, cause); } else if (cause != null) { sendLater(group, serial); }
-});
-}
+  /**
+   * A group that has split gets no update until its child is among {@link #groups}. So the child
+   * has exactly those that were met in the parent by then.
+   */
+  private void send(String group, long serial) {
+    int slotEpoch = node.groups().slotEpoch();
+    Map<String, Integer> firstSlots =
+        node.groups().groups().stream()
+            .collect(Collectors.toMap(Group::name, each -> each.slots().from()));
+    Bytes command;
+    synchronized (owner) {
+      if (!reader.current || met(group) >= serial) {
+        return;
+      }
+      if (!groups.equals(firstSlots.keySet())) {
+        sendLater(group, serial);
+        return;
+      }
+      command = update;
+    }
+    RequestOptions options =
+        new RequestOptions(
+            ReadConsistency.LEASE, false, Deadline.after(ATTEMPT), Optional.empty(), node.timer());
+    node.client()
+        .write(
+            firstSlots.get(group),
+            SubscriptionCommand.FAMILY,
+            command,
+            options.plannedAt(slotEpoch))
+        .whenComplete(
+            (done, failure) -> {
+              Throwable cause =
+                  failure instanceof CompletionException ? failure.getCause() : failure;
+              if (cause instanceof LevelTooLowException) {
+                owner.refused(this, cause);
+              } else if (cause != null) {
+                sendLater(group, serial);
+              }
+            });
+  }
 
-private void sendLater(String group, long serial) {
-node.timer().schedule(() -> send(group, serial), RETRY_MILLIS, TimeUnit.MILLISECONDS);
-}
+  private void sendLater(String group, long serial) {
+    node.timer().schedule(() -> send(group, serial), RETRY_MILLIS, TimeUnit.MILLISECONDS);
+  }
 
-/**
- * Reads the events of keys from now on, or no longer. They begin only after an update was
+  /**
+   * Reads the events of keys from now on, or no longer. They begin only after an update was
    * applied: then the places are recent in all groups, however long there has been no message.
    */
   void readKeyEvents(boolean wanted) {
@@ -176,17 +196,17 @@ node.timer().schedule(() -> send(group, serial), RETRY_MILLIS, TimeUnit.MILLISEC
     }
 
     @Override
-public void split(String parent, String child, ChangePosition place) {
-synchronized (owner) {
-if (current && groups.contains(parent) && groups.add(child)) {
-places.put(child, place);
-met.put(child, met(parent));
-sendLater(child, sent);
-}
-}
-}
+    public void split(String parent, String child, ChangePosition place) {
+      synchronized (owner) {
+        if (current && groups.contains(parent) && groups.add(child)) {
+          places.put(child, place);
+          met.put(child, met(parent));
+          sendLater(child, sent);
+        }
+      }
+    }
 
-@Override
+    @Override
     public void lost(String group) {
       synchronized (owner) {
         if (current && withKeyEvents) {

@@ -1,11 +1,10 @@
 package io.raftwood.watch;
-import java.util.Optional;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.change.ChangeFilter;
 import io.raftwood.change.ChangePosition;
 import io.raftwood.raft.Query;
-import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -18,7 +17,7 @@ public interface ChangeFeed {
   String cluster();
 
   /** The groups by the newest cluster map, if one is known. Ask again after a wake. */
- Optional<WatchedGroups> map();
+  Optional<WatchedGroups> map();
 
   /**
    * The place behind all changes of {@code group} so far. Whatever is written after this call comes
@@ -40,7 +39,9 @@ public interface ChangeFeed {
 
   /**
    * Whether {@code filter} takes a change of {@code group} from {@code from} on and before {@code
-   * until}. Fails as {@link #end}, also while no replica has come so far. True if they are the first changes after a split and are lost: a watcher learns that only once it has passed the split.
+   * until}. Fails as {@link #end}, also while no replica has come so far. True if they are the
+   * first changes after a split and are lost: a watcher learns that only once it has passed the
+   * split.
    */
   CompletableFuture<Boolean> hasChanged(
       String group, ChangeFilter filter, ChangePosition from, ChangePosition until);
@@ -51,8 +52,8 @@ public interface ChangeFeed {
    * @param result as the machine encoded it
    * @param place all changes before it are in the result, none behind it
    * @param slotEpoch the group's; the result has only what lay in its slots then
- */
- record Placed(Bytes result, ChangePosition place, int slotEpoch) {}
+   */
+  record Placed(Bytes result, ChangePosition place, int slotEpoch) {}
 
   /**
    * Begins to watch. {@code wake} runs when there may be something new for {@code filter}, and when

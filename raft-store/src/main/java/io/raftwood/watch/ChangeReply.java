@@ -17,7 +17,7 @@ sealed interface ChangeReply {
   int TOO_OLD = 2;
   int NOT_HERE = 3;
   int ANSWERED = 4;
- int ANSWERED_IN_EPOCH = 5;
+  int ANSWERED_IN_EPOCH = 5;
 
   Bytes encode();
 
@@ -60,8 +60,10 @@ sealed interface ChangeReply {
     @Override
     public Bytes encode() {
       ByteWriter out = new ByteWriter(18 + result.length()).u8(FORMAT);
-ChangeRequest.writePlace(out.u8(slotEpoch == 0 ? ANSWERED : ANSWERED_IN_EPOCH), place);
-if (slotEpoch != 0) { out.u32(slotEpoch); }
+      ChangeRequest.writePlace(out.u8(slotEpoch == 0 ? ANSWERED : ANSWERED_IN_EPOCH), place);
+      if (slotEpoch != 0) {
+        out.u32(slotEpoch);
+      }
       return out.raw(result).toBytes();
     }
   }

@@ -59,7 +59,8 @@ public final class ChangeService implements PeerService {
 
   private static Bytes answer(ChangeSource replica, ChangeRequest.Ask ask) {
     ChangeSource.Moment found = replica.queryMoment(ask.query());
-    return new ChangeReply.Answered(ChangePosition.behind(found.revision()), found.slotEpoch(), found.result())
+    return new ChangeReply.Answered(
+            ChangePosition.behind(found.revision()), found.slotEpoch(), found.result())
         .encode();
   }
 

@@ -10,7 +10,8 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * The committed events of all data groups, on any node, each group's in its order. A change of
- * leader does not disturb it. After a split, the child's events follow those that the parent had before it. Thread-safe; no method blocks.
+ * leader does not disturb it. After a split, the child's events follow those that the parent had
+ * before it. Thread-safe; no method blocks.
  */
 public interface EventFeed {
   /** The feed of {@code events}, which {@link NodeChanges#ofEvents} has made. */
@@ -27,7 +28,10 @@ public interface EventFeed {
     return follow(kinds, Map.of(), listener);
   }
 
-  /** The same, but for the groups in {@code from}: their events come from that position on, and so do those of groups that were split off them and are not in {@code from}. */
+  /**
+   * The same, but for the groups in {@code from}: their events come from that position on, and so
+   * do those of groups that were split off them and are not in {@code from}.
+   */
   Following follow(Set<ChangeKind> kinds, Map<String, ChangePosition> from, Listener listener);
 
   /** Is called on one thread, which all listeners share: it must be short and not block. */
@@ -42,8 +46,11 @@ public interface EventFeed {
     /** Events of {@code group} may be missing. Whatever is committed after this call comes. */
     void lost(String group);
 
-/** Comes after all events of {@code parent} before {@code place}, and before any of {@code child}. */
-default void split(String parent, String child, ChangePosition place) {}
+    /**
+     * Comes after all events of {@code parent} before {@code place}, and before any of {@code
+     * child}.
+     */
+    default void split(String parent, String child, ChangePosition place) {}
   }
 
   /** A listener's hold on the feed. */

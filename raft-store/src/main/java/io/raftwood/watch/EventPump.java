@@ -5,7 +5,6 @@ import io.raftwood.change.ChangeKind;
 import io.raftwood.change.ChangePosition;
 import io.raftwood.change.Event;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -21,9 +20,10 @@ final class EventPump implements EventFeed.Following {
   private static final int PAGE_BYTES = 256 << 10;
   private static final long RETRY_MILLIS = 100;
 
-/** A position must not stay behind while there is no event: a new replica has no older history. */
-private static final long ADVANCE_MILLIS = 500;
-
+  /**
+   * A position must not stay behind while there is no event: a new replica has no older history.
+   */
+  private static final long ADVANCE_MILLIS = 500;
 
   private final NodeChanges feed;
   private final ChangeFilter filter;
@@ -34,10 +34,10 @@ private static final long ADVANCE_MILLIS = 500;
   private final Watcher watcher;
   private volatile boolean closed;
 
-/** The groups without a reader yet, because that of their parent has not reached the split. */
-private final Map<String, WatchedGroups.Origin> children = new HashMap<>();
+  /** The groups without a reader yet, because that of their parent has not reached the split. */
+  private final Map<String, WatchedGroups.Origin> children = new HashMap<>();
 
-private int slotEpoch;
+  private int slotEpoch;
 
   private EventPump(
       NodeChanges feed,
@@ -63,40 +63,48 @@ private int slotEpoch;
 
   private void begin() {
     Optional<WatchedGroups> map = feed.map();
-if (map.isEmpty()) { later(this::begin, RETRY_MILLIS); return; }
-for (String group : map.get().of(filter)) {
-if (from.containsKey(group) || from.keySet().stream().allMatch(known -> map.get().childToward(known, group).isEmpty())) {
-readers.put(group, new Reader(group, Optional.ofNullable(from.get(group))));
-}
-}
-checkBegun();
-advance();
-}
+    if (map.isEmpty()) {
+      later(this::begin, RETRY_MILLIS);
+      return;
+    }
+    for (String group : map.get().of(filter)) {
+      if (from.containsKey(group)
+          || from.keySet().stream()
+              .allMatch(known -> map.get().childToward(known, group).isEmpty())) {
+        readers.put(group, new Reader(group, Optional.ofNullable(from.get(group))));
+      }
+    }
+    checkBegun();
+    advance();
+  }
 
-private void advance() {
-wake();
-later(this::advance, children.isEmpty() ? ADVANCE_MILLIS : RETRY_MILLIS);
-}
+  private void advance() {
+    wake();
+    later(this::advance, children.isEmpty() ? ADVANCE_MILLIS : RETRY_MILLIS);
+  }
 
-private void followSplits() {
-WatchedGroups map = feed.map().orElseThrow();
-if (map.slotEpoch() != slotEpoch) {
-slotEpoch = map.slotEpoch();
-map.of(filter).stream().filter(group -> !readers.containsKey(group)).forEach(group -> children.put(group, map.originOf(group).orElseThrow()));
-}
-Map.copyOf(children).forEach(this::openIfReached);
-}
+  private void followSplits() {
+    WatchedGroups map = feed.map().orElseThrow();
+    if (map.slotEpoch() != slotEpoch) {
+      slotEpoch = map.slotEpoch();
+      map.of(filter).stream()
+          .filter(group -> !readers.containsKey(group))
+          .forEach(group -> children.put(group, map.originOf(group).orElseThrow()));
+    }
+    Map.copyOf(children).forEach(this::openIfReached);
+  }
 
-private void openIfReached(String child, WatchedGroups.Origin origin) {
-Optional<ChangePosition> inParent = Optional.ofNullable(readers.get(origin.parent())).flatMap(parent -> parent.position);
-if (!closed && inParent.filter(place -> place.compareTo(origin.place()) >= 0).isPresent()) {
-Reader reader = new Reader(child, Optional.of(origin.place()));
-children.remove(child);
-readers.put(child, reader);
-reader.take(origin.place(), place -> listener.split(origin.parent(), child, place));
-reader.wake();
-}
-}
+  private void openIfReached(String child, WatchedGroups.Origin origin) {
+    Optional<ChangePosition> inParent =
+        Optional.ofNullable(readers.get(origin.parent())).flatMap(parent -> parent.position);
+    if (!closed && inParent.filter(place -> place.compareTo(origin.place()) >= 0).isPresent()) {
+      Reader reader = new Reader(child, Optional.of(origin.place()));
+      children.remove(child);
+      readers.put(child, reader);
+      reader.take(origin.place(), place -> listener.split(origin.parent(), child, place));
+      reader.wake();
+    }
+  }
 
   private void checkBegun() {
     if (readers.values().stream().allMatch(reader -> reader.position.isPresent())) {
@@ -104,7 +112,6 @@ reader.wake();
     }
   }
 
-  
   private void wake() {
     readers.values().forEach(Reader::wake);
   }
@@ -171,7 +178,8 @@ reader.wake();
                   again = true;
                   later(this::step, RETRY_MILLIS);
                 } else if (!closed) {
-                  take(found, then); followSplits();
+                  take(found, then);
+                  followSplits();
                   step();
                 }
               },

@@ -1,6 +1,4 @@
 package io.raftwood.watch;
-import io.raftwood.peer.NodeAddress;
-import io.raftwood.cluster.NodeRecord;
 
 import io.raftwood.change.Change;
 import io.raftwood.change.ChangeFilter;
@@ -10,6 +8,8 @@ import io.raftwood.change.ChangeRing;
 import io.raftwood.change.ChangeScan;
 import io.raftwood.change.SharedRoom;
 import io.raftwood.cluster.ClusterMap;
+import io.raftwood.cluster.NodeRecord;
+import io.raftwood.peer.NodeAddress;
 import io.raftwood.peer.PeerTransport;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.apply.ChangeSource;
@@ -48,7 +48,7 @@ public final class NodeChanges implements ChangeFeed, AutoCloseable {
   private static final int FETCHES_MAX = 16;
 
   private final History history;
-private final ChangeHosts hosts;
+  private final ChangeHosts hosts;
   private final Supplier<Optional<ClusterMap>> cluster;
   private final Function<String, Optional<ChangeSource>> replicas;
   private final RemoteChanges others;
@@ -107,17 +107,13 @@ private final ChangeHosts hosts;
       PeerTransport transport,
       Function<IntSupplier, ChangeRing> newMirrorRing) {
     this.history = history;
-this.hosts = hosts;
+    this.hosts = hosts;
     this.cluster = cluster;
     this.replicas = replicas;
     // While the node stops, entries are still applied, and whoever applies them says so here.
     this.thread =
         new ScheduledThreadPoolExecutor(1, this::newThread, new ThreadPoolExecutor.DiscardPolicy());
-    this.others =
-        new RemoteChanges(
-            history,
-            transport,
-            this::addresses);
+    this.others = new RemoteChanges(history, transport, this::addresses);
     this.mirrors = new Mirrors(others, count -> watched(newMirrorRing.apply(count)), thread);
     this.refill = new Refill(others);
     this.waker = new WatchNotifier(() -> rings(this::ring), thread, history.pause());
@@ -142,14 +138,19 @@ this.hosts = hosts;
   }
 
   private List<NodeAddress> addresses(String group) {
-return cluster.get().stream().flatMap(map -> hosts.toAsk(map, group).stream().flatMap(host -> map.node(host).stream())).map(NodeRecord::raft).toList();
-}
+    return cluster.get().stream()
+        .flatMap(map -> hosts.toAsk(map, group).stream().flatMap(host -> map.node(host).stream()))
+        .map(NodeRecord::raft)
+        .toList();
+  }
 
-/** Has watchers hear of new groups now, instead of at the next look. */
-public void mapChanged() { thread.execute(this::look); }
+  /** Has watchers hear of new groups now, instead of at the next look. */
+  public void mapChanged() {
+    thread.execute(this::look);
+  }
 
-@Override
-public Optional<WatchedGroups> map() {
+  @Override
+  public Optional<WatchedGroups> map() {
     return cluster.get().map(WatchedGroups::new);
   }
 
@@ -161,10 +162,11 @@ public Optional<WatchedGroups> map() {
   }
 
   private Optional<ChangeSource> replica(String group) {
-return replicas.apply(group).filter(here -> hosts.keepsUp(group));
-}
+    return replicas.apply(group).filter(here -> hosts.keepsUp(group));
+  }
 
-private Optional<ChangeRing> ring(String group) { return replica(group).map(ChangeSource::changes).or(() -> mirrors.find(group));
+  private Optional<ChangeRing> ring(String group) {
+    return replica(group).map(ChangeSource::changes).or(() -> mirrors.find(group));
   }
 
   /** Sees to what does not come with a change: groups that come and go. */
@@ -236,7 +238,8 @@ private Optional<ChangeRing> ring(String group) { return replica(group).map(Chan
       return others
           .ask(new ChangeRequest.Ask(group, query), reply -> reply instanceof ChangeReply.Answered)
           .thenApply(reply -> (ChangeReply.Answered) reply)
-          .thenApply(answered -> new Placed(answered.result(), answered.place(), answered.slotEpoch()));
+          .thenApply(
+              answered -> new Placed(answered.result(), answered.place(), answered.slotEpoch()));
     }
     try {
       ChangeSource.Moment found = replica.get().queryMoment(query);
@@ -265,9 +268,9 @@ private Optional<ChangeRing> ring(String group) { return replica(group).map(Chan
         .thenCompose(
             reply -> {
               if (reply instanceof ChangeReply.TooOld && isOrigin(group, from)) {
-return CompletableFuture.completedFuture(true);
-}
-if (!passes(reply, from)) {
+                return CompletableFuture.completedFuture(true);
+              }
+              if (!passes(reply, from)) {
                 throw unavailable(group, from);
               }
               ChangeReply.Page page = (ChangeReply.Page) reply;
@@ -278,10 +281,13 @@ if (!passes(reply, from)) {
   }
 
   private boolean isOrigin(String group, ChangePosition place) {
-return map().flatMap(groups -> groups.originOf(group)).filter(origin -> origin.place().equals(place)).isPresent();
-}
+    return map()
+        .flatMap(groups -> groups.originOf(group))
+        .filter(origin -> origin.place().equals(place))
+        .isPresent();
+  }
 
-private static boolean passes(ChangeReply reply, ChangePosition place) {
+  private static boolean passes(ChangeReply reply, ChangePosition place) {
     return reply instanceof ChangeReply.Page page && page.next().compareTo(place) > 0;
   }
 

@@ -83,11 +83,12 @@ final class Refill {
   }
 
   /** A new replica has dropped no change either, while it waits for its snapshot. */
-private static boolean hasAll(ChangeReply reply) {
-return reply instanceof ChangeReply.Page page && page.next().compareTo(ChangePosition.behind(0)) > 0;
-}
+  private static boolean hasAll(ChangeReply reply) {
+    return reply instanceof ChangeReply.Page page
+        && page.next().compareTo(ChangePosition.behind(0)) > 0;
+  }
 
-private CompletableFuture<ChangeRing> fetch(String group, ChangeRing older, ChangePosition end) {
+  private CompletableFuture<ChangeRing> fetch(String group, ChangeRing older, ChangePosition end) {
     ChangePosition from = older.end();
     if (from.compareTo(end) >= 0) {
       return CompletableFuture.completedFuture(older);

@@ -1,26 +1,25 @@
 package io.raftwood.watch;
-import io.raftwood.change.ChangePosition;
-import java.util.stream.Stream;
-import io.raftwood.raft.SlotRule;
-import io.raftwood.cluster.GroupSplit;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.change.ChangeFilter;
 import io.raftwood.change.ChangeKind;
+import io.raftwood.change.ChangePosition;
 import io.raftwood.cluster.CacheRoster;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.GroupRecord;
-import io.raftwood.cluster.NodeRecord;
-import io.raftwood.peer.NodeAddress;
+import io.raftwood.cluster.GroupSplit;
 import io.raftwood.raft.Slot;
-import java.util.ArrayList;
+import io.raftwood.raft.SlotRule;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** What a cluster map says to those who watch. */
 public record WatchedGroups(ClusterMap map) {
-/** The history of a group that was split off continues that of {@code parent} at {@code place}. */
-public record Origin(String parent, ChangePosition place, int slotEpoch) {}
+  /**
+   * The history of a group that was split off continues that of {@code parent} at {@code place}.
+   */
+  public record Origin(String parent, ChangePosition place, int slotEpoch) {}
 
   /** Those that can have changes that {@code filter} takes. */
   public List<String> of(ChangeFilter filter) {
@@ -36,58 +35,72 @@ public record Origin(String parent, ChangePosition place, int slotEpoch) {}
       return CacheRoster.names(group.name()) && kind == ChangeKind.CACHE;
     }
     return slotOf(kind, filter).map(group::owns).orElse(true);
-}
+  }
 
-/** The slot that places all that {@code filter} takes of {@code kind}, if there is just one. */
-private Optional<Integer> slotOf(ChangeKind kind, ChangeFilter filter) {
-SlotRule rule = map.sharding().rule();
-Optional<Bytes> table = filter.table();
-Optional<Bytes> name = filter.exact() ? Optional.of(filter.name()) : Optional.empty();
-return switch (kind) {
-case KEY -> name.map(rule::slotOf);
-case HASH_FIELD, SET_MEMBER -> table.isEmpty() && rule == SlotRule.HASH_TAGS ? Optional.empty() : table.flatMap(rule::tagOf).or(() -> name).map(Slot::of);
-case SORTED_SET_MEMBER -> table.map(rule::slotOf);
-case TREE -> table.map(Slot::of);
-default -> Optional.empty();
-};
-}
+  /** The slot that places all that {@code filter} takes of {@code kind}, if there is just one. */
+  private Optional<Integer> slotOf(ChangeKind kind, ChangeFilter filter) {
+    SlotRule rule = map.sharding().rule();
+    Optional<Bytes> table = filter.table();
+    Optional<Bytes> name = filter.exact() ? Optional.of(filter.name()) : Optional.empty();
+    return switch (kind) {
+      case KEY -> name.map(rule::slotOf);
+      case HASH_FIELD, SET_MEMBER ->
+          table.isEmpty() && rule == SlotRule.HASH_TAGS
+              ? Optional.empty()
+              : table.flatMap(rule::tagOf).or(() -> name).map(Slot::of);
+      case SORTED_SET_MEMBER -> table.map(rule::slotOf);
+      case TREE -> table.map(Slot::of);
+      default -> Optional.empty();
+    };
+  }
 
-/** The map shows all splits up to this slot epoch. */
-public int slotEpoch() { return map.sharding().slotEpoch(); }
+  /** The map shows all splits up to this slot epoch. */
+  public int slotEpoch() {
+    return map.sharding().slotEpoch();
+  }
 
-/** Empty for a group that the cluster was formed with. */
-public Optional<Origin> originOf(String group) {
-return map.sharding().originOf(group).map(split -> new Origin(split.parent(), ChangePosition.behind(split.revision()), split.slotEpoch()));
-}
+  /** Empty for a group that the cluster was formed with. */
+  public Optional<Origin> originOf(String group) {
+    return map.sharding()
+        .originOf(group)
+        .map(
+            split ->
+                new Origin(
+                    split.parent(), ChangePosition.behind(split.revision()), split.slotEpoch()));
+  }
 
-/** The groups that were split off {@code group}. */
-public List<String> childrenOf(String group) {
-return splitsOf(group).map(GroupSplit::child).toList();
-}
+  /** The groups that were split off {@code group}. */
+  public List<String> childrenOf(String group) {
+    return splitsOf(group).map(GroupSplit::child).toList();
+  }
 
-private Stream<GroupSplit> splitsOf(String parent) {
-return map.sharding().splits().stream().filter(split -> split.parent().equals(parent));
-}
+  private Stream<GroupSplit> splitsOf(String parent) {
+    return map.sharding().splits().stream().filter(split -> split.parent().equals(parent));
+  }
 
-/** The child of {@code group} that is {@code descendant}, or an ancestor of it. */
-public Optional<String> childToward(String group, String descendant) {
-return originOf(descendant).map(Origin::parent).flatMap(parent -> parent.equals(group) ? Optional.of(descendant) : childToward(group, parent));
-}
+  /** The child of {@code group} that is {@code descendant}, or an ancestor of it. */
+  public Optional<String> childToward(String group, String descendant) {
+    return originOf(descendant)
+        .map(Origin::parent)
+        .flatMap(
+            parent -> parent.equals(group) ? Optional.of(descendant) : childToward(group, parent));
+  }
 
-/** Whether a replica of {@code group} in {@code slotEpoch} has the slots that the map shows. */
-public boolean agreesWith(String group, int slotEpoch) {
-return slotEpoch <= slotEpoch() && splitsOf(group).allMatch(split -> split.slotEpoch() <= slotEpoch);
-}
+  /** Whether a replica of {@code group} in {@code slotEpoch} has the slots that the map shows. */
+  public boolean agreesWith(String group, int slotEpoch) {
+    return slotEpoch <= slotEpoch()
+        && splitsOf(group).allMatch(split -> split.slotEpoch() <= slotEpoch);
+  }
 
-/** Whether the map lacks a child of {@code group}, in a cluster that has reached that epoch. */
-public boolean lacksChildOf(String group, int reachedEpoch) {
-return reachedEpoch > slotEpoch() && map.sharding().isCloning(group);
-}
+  /** Whether the map lacks a child of {@code group}, in a cluster that has reached that epoch. */
+  public boolean lacksChildOf(String group, int reachedEpoch) {
+    return reachedEpoch > slotEpoch() && map.sharding().isCloning(group);
+  }
 
-/** Whether {@code group} may be a data group of a newer map. */
-public boolean lacks(String group) {
-return !CacheRoster.names(group) && map.group(group).isEmpty();
-}
+  /** Whether {@code group} may be a data group of a newer map. */
+  public boolean lacks(String group) {
+    return !CacheRoster.names(group) && map.group(group).isEmpty();
+  }
 
   /**
    * Whether {@code group} is over for good. A later epoch of the cache than the map's is not: the
@@ -100,7 +113,9 @@ return !CacheRoster.names(group) && map.group(group).isEmpty();
   }
 
   /** The nodes that should have a replica of {@code group}, voters first. */
-public List<String> hostsOf(String group) {
-return map.group(group).stream().flatMap(record -> Stream.concat(record.voters().stream(), record.learners().stream())).toList();
-}
+  public List<String> hostsOf(String group) {
+    return map.group(group).stream()
+        .flatMap(record -> Stream.concat(record.voters().stream(), record.learners().stream()))
+        .toList();
+  }
 }

@@ -130,7 +130,12 @@ final class FakeNodes implements PeerTransport, AutoCloseable {
   /** What {@code node} shows. */
   NodeChanges feed(int node) {
     NodeChanges feed =
-        new NodeChanges(ChangeHosts.asWanted("n" + node), () -> Optional.of(map()), replicasOf(node), this, 1 << 20);
+        new NodeChanges(
+            ChangeHosts.asWanted("n" + node),
+            () -> Optional.of(map()),
+            replicasOf(node),
+            this,
+            1 << 20);
     feeds.add(feed);
     return feed;
   }
@@ -139,7 +144,11 @@ final class FakeNodes implements PeerTransport, AutoCloseable {
   EventFeed events(int node) {
     NodeChanges feed =
         NodeChanges.ofEvents(
-            ChangeHosts.asWanted("n" + node), () -> Optional.of(map()), eventsOf(node), this, new SharedRoom(1 << 20));
+            ChangeHosts.asWanted("n" + node),
+            () -> Optional.of(map()),
+            eventsOf(node),
+            this,
+            new SharedRoom(1 << 20));
     feeds.add(feed);
     return EventFeed.of(feed);
   }

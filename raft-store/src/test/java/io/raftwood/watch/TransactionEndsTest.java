@@ -8,6 +8,7 @@ import io.raftwood.change.ChangeFilter;
 import io.raftwood.change.ChangeKind;
 import io.raftwood.change.ChangePosition;
 import io.raftwood.change.ChangeRing;
+import io.raftwood.cluster.NodeRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -56,7 +57,7 @@ class TransactionEndsTest {
         new RemoteChanges(
             History.RECORDS,
             nodes,
-            group -> new WatchedGroups(FakeNodes.map()).othersWith(group, "n4"));
+            group -> FakeNodes.map().nodes().stream().limit(3).map(NodeRecord::raft).toList());
     ChangeRing copy = new ChangeRing(() -> 1 << 20);
     List<ChangePosition> ends = new ArrayList<>();
     ChangePosition from = ChangePosition.FIRST;

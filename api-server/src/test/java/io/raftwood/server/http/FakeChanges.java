@@ -1,6 +1,4 @@
 package io.raftwood.server.http;
-import io.raftwood.watch.WatchedGroups;
-import io.raftwood.watch.ChangeHosts;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.change.ChangeFilter;
@@ -16,8 +14,10 @@ import io.raftwood.peer.NodeAddress;
 import io.raftwood.peer.PeerTransport;
 import io.raftwood.raft.Query;
 import io.raftwood.watch.ChangeFeed;
+import io.raftwood.watch.ChangeHosts;
 import io.raftwood.watch.ChangeRead;
 import io.raftwood.watch.NodeChanges;
+import io.raftwood.watch.WatchedGroups;
 import io.raftwood.watch.Watcher;
 import java.util.List;
 import java.util.Optional;
@@ -67,12 +67,18 @@ final class FakeChanges implements ChangeFeed, AutoCloseable {
         };
     this.events =
         NodeChanges.ofEvents(
-            ChangeHosts.asWanted("n1"), () -> Optional.of(map),
+            ChangeHosts.asWanted("n1"),
+            () -> Optional.of(map),
             group -> Optional.of(store.events()),
             alone,
             new SharedRoom(0));
     this.real =
-        new NodeChanges(ChangeHosts.asWanted("n1"), () -> Optional.of(map), group -> Optional.of(store), alone, 1 << 20);
+        new NodeChanges(
+            ChangeHosts.asWanted("n1"),
+            () -> Optional.of(map),
+            group -> Optional.of(store),
+            alone,
+            1 << 20);
   }
 
   /** The events of the same store. */
@@ -110,7 +116,8 @@ final class FakeChanges implements ChangeFeed, AutoCloseable {
   }
 
   @Override
-  public Optional<WatchedGroups> map() { return real.map();
+  public Optional<WatchedGroups> map() {
+    return real.map();
   }
 
   @Override

@@ -1,5 +1,4 @@
 package io.raftwood.server.http;
-import io.raftwood.watch.ChangeHosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -22,6 +21,7 @@ import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.Slot;
 import io.raftwood.raft.SlotRange;
 import io.raftwood.raft.apply.ChangeSource;
+import io.raftwood.watch.ChangeHosts;
 import io.raftwood.watch.NodeChanges;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -63,7 +63,8 @@ class WatchGroupsTest {
                 new GroupRecord("data-0", 0, HALF, List.of("n1"), List.of()),
                 new GroupRecord("data-1", HALF, Slot.COUNT, List.of("n1"), List.of())));
     return new NodeChanges(
-        ChangeHosts.asWanted("n1"), () -> Optional.of(map),
+        ChangeHosts.asWanted("n1"),
+        () -> Optional.of(map),
         group -> Optional.of(replicas.apply(group)),
         (node, kind, request, timeout) -> {
           throw new AssertionError("there is no other node");

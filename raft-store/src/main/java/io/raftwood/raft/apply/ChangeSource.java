@@ -39,6 +39,6 @@ public interface ChangeSource {
    * @param revision the group's at that moment: the answer has the effect of all commands up to
    *     this one, and of none behind it
    * @param slotEpoch the group's at that moment
- */
- record Moment(Bytes result, long revision, int slotEpoch) {}
+   */
+  record Moment(Bytes result, long revision, int slotEpoch) {}
 }

@@ -280,7 +280,8 @@ public final class ReplicaState implements AutoCloseable {
       try (StorageSnapshot moment = hold()) {
         Position position = Position.read(moment);
         Bytes result = queries.query(moment, position, LevelRow.read(moment), query);
-        return new ChangeSource.Moment(result, position.revision(), OwnershipRow.read(moment).epoch());
+        return new ChangeSource.Moment(
+            result, position.revision(), OwnershipRow.read(moment).epoch());
       } catch (RuntimeException e) {
         if (now.tablet == view.tablet) {
           throw e;

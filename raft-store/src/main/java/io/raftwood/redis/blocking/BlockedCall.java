@@ -1,5 +1,6 @@
 package io.raftwood.redis.blocking;
 
+import io.raftwood.bytes.Bytes;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.failure.DiskFullException;
 import io.raftwood.raft.failure.LevelTooLowException;
@@ -10,6 +11,7 @@ import io.raftwood.redis.InternalCommand;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisReply;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -130,8 +132,7 @@ public final class BlockedCall {
               () -> new NodeWaits.Wait(node.nextId(), sinceNanos, call.awaited(), new News()));
       wait = Optional.of(entered);
       idle.set(true);
-      NodeWaits waits = link().waits();
-      node.execute(() -> waits.add(entered));
+      node.addWait(entered, keys());
     }
   }
 
@@ -194,8 +195,8 @@ public final class BlockedCall {
 
   /** One serial, sent until its outcome is known. */
   private final class Take {
-    private final NodeReceipts receipts = link().receipts();
-    private final long serial = receipts.begin();
+    private final NodeReceipts receipts = node.receipts();
+    private final long serial = receipts.begin(keys());
     private final Deadline lastTry = Deadline.after(ASKING_AGAIN);
     private Optional<Throwable> doubt = Optional.empty();
 
@@ -235,14 +236,21 @@ public final class BlockedCall {
       if (doubt.isEmpty()) {
         receipts.unused(serial);
         retry(failure, BlockedCall.this::attempt);
-      } else if (isTransient(failure) && asksAgain()) {
+      } else if (isTransient(failure) && asksAgain() && !node.areParted(keys())) {
         var unused = later(RETRY_MILLIS, this::send);
       } else {
-        receipts.putBack(serial);
-        // A pop is as good as not done, since its element goes back.
-        if (call.effect() != BlockingCall.Effect.POPS || !endsEarly()) {
-          fail(doubt.get());
-        }
+        giveUp();
+      }
+    }
+
+    /** A pop is as good as not done, since its element goes back. */
+    private void giveUp() {
+      receipts.putBack(serial);
+      boolean undone = call.effect() == BlockingCall.Effect.POPS;
+      if (undone && node.areParted(keys())) {
+        attempt();
+      } else if (!undone || !endsEarly()) {
+        fail(doubt.orElseThrow());
       }
     }
 
@@ -277,8 +285,8 @@ public final class BlockedCall {
     }
   }
 
-  private Blocking.Link link() {
-    return node.link(call.command().keys().get(0));
+  private List<Bytes> keys() {
+    return call.command().keys();
   }
 
   private void ask(RedisCommand command, Consumer<RedisReply> then, Consumer<Throwable> failed) {
@@ -334,10 +342,6 @@ public final class BlockedCall {
 
   private void leave() {
     timer.ifPresent(scheduled -> scheduled.cancel(false));
-    wait.ifPresent(
-        entered -> {
-          NodeWaits waits = link().waits();
-          node.execute(() -> waits.remove(entered.id()));
-        });
+    wait.ifPresent(entered -> node.removeWait(entered.id()));
   }
 }

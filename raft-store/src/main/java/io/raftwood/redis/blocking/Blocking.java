@@ -3,14 +3,12 @@ package io.raftwood.redis.blocking;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.peer.PeerService;
 import io.raftwood.raft.Deadline;
-import io.raftwood.raft.Slot;
 import io.raftwood.redis.ReceiptOwner;
 import java.security.SecureRandom;
 import java.time.Duration;
-import java.util.Map;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -40,11 +38,9 @@ public final class Blocking implements PeerService {
           },
           new ThreadPoolExecutor.DiscardPolicy());
   private final LeaderWaits led;
-  private final Map<String, Link> links = new ConcurrentHashMap<>();
+  private final WaitRouter waits;
+  private final NodeReceipts receipts;
   private final AtomicLong lastId = new AtomicLong();
-
-  /** What this node's clients have in one group. */
-  record Link(NodeWaits waits, NodeReceipts receipts) {}
 
   /**
    * Starts the thread.
@@ -55,6 +51,10 @@ public final class Blocking implements PeerService {
     this.host = host;
     this.self = new ReceiptOwner(host.locator().self(), new SecureRandom().nextLong());
     this.led = new LeaderWaits(host, this::execute, System::nanoTime);
+    this.waits =
+        new WaitRouter(
+            host, group -> new NodeWaits(host, self, group, this::execute, System::nanoTime));
+    this.receipts = new NodeReceipts(host, self, this::execute);
     thread.setRemoveOnCancelPolicy(true);
     every(TICK_MILLIS, this::tick);
     every(SWEEP_MILLIS, new ReceiptSweeper(host, this::execute, putsBack)::sweep);
@@ -85,10 +85,8 @@ public final class Blocking implements PeerService {
 
   private void tick() {
     led.tick();
-    for (Link link : links.values()) {
-      link.waits().tick();
-      link.receipts().settle();
-    }
+    waits.tick();
+    receipts.settle();
   }
 
   ReceiptOwner self() {
@@ -99,15 +97,20 @@ public final class Blocking implements PeerService {
     return lastId.incrementAndGet();
   }
 
-  /** For the group of {@code key}; the cluster map must be known. */
-  Link link(Bytes key) {
-    int slot = Slot.of(key);
-    return links.computeIfAbsent(
-        host.locator().groupOf(slot).orElseThrow(),
-        group ->
-            new Link(
-                new NodeWaits(host, self, group, this::execute, System::nanoTime),
-                new NodeReceipts(host, self, slot, this::execute)));
+  void addWait(NodeWaits.Wait wait, List<Bytes> keys) {
+    execute(() -> waits.add(wait, keys));
+  }
+
+  void removeWait(long id) {
+    execute(() -> waits.remove(id));
+  }
+
+  NodeReceipts receipts() {
+    return receipts;
+  }
+
+  boolean areParted(List<Bytes> keys) {
+    return host.groupOf(keys).isEmpty();
   }
 
   /** The memory that this node needs as a leader, for the waits of all nodes. */
@@ -131,8 +134,7 @@ public final class Blocking implements PeerService {
                       () -> WaitMessage.Verdict.LAYOUT.encode(led.update(update)), thread));
     }
     if (message instanceof WaitMessage.Wake wake && wake.start() == self.start()) {
-      Optional.ofNullable(links.get(wake.group()))
-          .ifPresent(link -> execute(() -> link.waits().wake(wake.ids())));
+      execute(() -> waits.wake(wake.group(), wake.ids()));
     }
     return CompletableFuture.completedFuture(WaitMessage.RECEIVER.encode(self));
   }
@@ -149,8 +151,7 @@ public final class Blocking implements PeerService {
   public void close(Duration grace) {
     Deadline end = Deadline.after(grace);
     try {
-      while (!end.passed()
-          && !links.values().stream().allMatch(link -> link.receipts().isSettled())) {
+      while (!end.passed() && !receipts.isSettled()) {
         Thread.sleep(TICK_MILLIS / 10);
       }
       thread.shutdownNow();

@@ -10,6 +10,7 @@ import io.raftwood.raft.Query;
 import io.raftwood.raft.RaftGroup;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.RequestOptions;
+import io.raftwood.raft.RoutingKey;
 import io.raftwood.redis.GenericCommand;
 import io.raftwood.redis.Invocation;
 import io.raftwood.redis.RedisCommand;
@@ -19,6 +20,7 @@ import io.raftwood.redis.codec.RedisReplyCodec;
 import io.raftwood.routing.GroupLocator;
 import io.raftwood.routing.LocalReplicas;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -58,6 +60,16 @@ public record BlockingHost(
     void missed();
   }
 
+  /** The group that has all of {@code keys}, if one does; the cluster map must be known. */
+  Optional<String> groupOf(List<Bytes> keys) {
+    List<String> owners =
+        keys.stream()
+            .map(key -> locator.groupOf(RoutingKey.of(key)).orElseThrow())
+            .distinct()
+            .toList();
+    return owners.size() == 1 ? Optional.of(owners.get(0)) : Optional.empty();
+  }
+
   /** The leader of {@code group}, as far as this node knows. */
   Optional<String> leaderOf(String group) {
     return replicas.find(group).flatMap(RaftGroup::leader).or(() -> locator.leaderOf(group));
@@ -84,8 +96,11 @@ public record BlockingHost(
             () -> CompletableFuture.failedFuture(new IllegalStateException(node + " is unknown")));
   }
 
-  /** Has the group of {@code slot} apply {@code command}; whether it replies that it is done. */
-  CompletableFuture<Boolean> write(int slot, Invocation command, Executor executor) {
+  /**
+   * Has the group of {@code slot} apply {@code command}, unless it has split since {@code
+   * slotEpoch}; whether it replies that it is done.
+   */
+  CompletableFuture<Boolean> write(int slot, int slotEpoch, Invocation command, Executor executor) {
     RequestOptions options =
         new RequestOptions(
             ReadConsistency.LEASE,
@@ -94,7 +109,11 @@ public record BlockingHost(
             Optional.empty(),
             executor);
     return client
-        .write(slot, RedisCommand.FAMILY, InvocationCodec.encode(command), options)
+        .write(
+            slot,
+            RedisCommand.FAMILY,
+            InvocationCodec.encode(command),
+            options.plannedAt(slotEpoch))
         .thenApply(done -> RedisReplyCodec.decode(done.value()).equals(new RedisReply.Number(1)));
   }
 
@@ -102,7 +121,8 @@ public record BlockingHost(
   static Optional<RedisReply> read(RaftGroup replica, Invocation query, Executor executor) {
     return replica
         .query(
-            new Query(RedisCommand.FAMILY, InvocationCodec.encode(query)),
+            new Query(RedisCommand.FAMILY, InvocationCodec.encode(query))
+                .routedBy(replica.ownership().epoch()),
             ReadConsistency.LOCAL,
             Deadline.after(MESSAGE_TIMEOUT),
             executor)

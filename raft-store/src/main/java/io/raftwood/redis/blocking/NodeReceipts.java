@@ -1,55 +1,84 @@
 package io.raftwood.redis.blocking;
 
+import io.raftwood.bytes.Bytes;
+import io.raftwood.kv.KvGroups;
+import io.raftwood.raft.SlotRange;
+import io.raftwood.raft.SlotRule;
 import io.raftwood.redis.InternalCommand;
 import io.raftwood.redis.ReceiptOwner;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
+import java.util.function.Predicate;
 
-/** The takes that this node has sent to one group, until their receipts are gone. Thread-safe. */
+/**
+ * The takes that this node has sent, until their receipts are gone. Serials are unique across
+ * groups, since a split moves a receipt with its key. Thread-safe.
+ */
 final class NodeReceipts {
   private static final int OUTCOMES_MAX = 2000;
 
   private final BlockingHost host;
   private final ReceiptOwner self;
-  private final int slot;
   private final Executor thread;
 
-  /** By serial; empty until the outcome is known. */
-  private final NavigableMap<Long, OptionalLong> open = new TreeMap<>();
+  /** By serial. */
+  private final NavigableMap<Long, Take> open = new TreeMap<>();
+
+  /** Those of which a copy may still be on its way, and has to be fenced off by the floor. */
+  private final NavigableMap<Long, Take> inDoubt = new TreeMap<>();
+
+  /** The groups that have not answered yet. */
+  private final Set<String> sending = new HashSet<>();
 
   private long nextSerial = 1;
-  private long floor;
 
-  /** The highest serial of which a copy may still be on its way, and has to be fenced off. */
-  private long inDoubt = -1;
+  /** If a split parts its keys, any of their groups may have its receipt. */
+  private static final class Take {
+    /** Those whose groups have not been told yet. */
+    private List<Bytes> keys;
 
-  private boolean sending;
+    private OptionalLong outcome = OptionalLong.empty();
 
-  /** For the group that owns {@code slot}. */
-  NodeReceipts(BlockingHost host, ReceiptOwner self, int slot, Executor thread) {
+    Take(List<Bytes> keys) {
+      this.keys = keys;
+    }
+
+    boolean concerns(Predicate<Bytes> owned) {
+      return keys.stream().anyMatch(owned);
+    }
+
+    /** The group that has the {@code owned} keys was told; whether it was the last. */
+    boolean told(Predicate<Bytes> owned) {
+      keys = keys.stream().filter(owned.negate()).toList();
+      return keys.isEmpty();
+    }
+  }
+
+  NodeReceipts(BlockingHost host, ReceiptOwner self, Executor thread) {
     this.host = host;
     this.self = self;
-    this.slot = slot;
     this.thread = thread;
   }
 
   /**
    * The serial for a take. It ends with {@link #unused}, {@link #delivered} or {@link #putBack}.
    */
-  synchronized long begin() {
-    open.put(nextSerial, OptionalLong.empty());
+  synchronized long begin(List<Bytes> keys) {
+    open.put(nextSerial, new Take(keys));
     return nextSerial++;
   }
 
   /** A copy of the take has ended with an unknown outcome. */
   synchronized void doubt(long serial) {
-    inDoubt = Math.max(inDoubt, serial);
+    inDoubt.put(serial, new Take(open.get(serial).keys));
   }
 
   /** The take has left no receipt. */
@@ -59,7 +88,7 @@ final class NodeReceipts {
 
   /** The client was sent the reply that the receipt of {@code revision} holds. */
   synchronized void delivered(long serial, long revision) {
-    open.put(serial, OptionalLong.of(revision));
+    open.get(serial).outcome = OptionalLong.of(revision);
   }
 
   /** The client will not get what the take may have popped. */
@@ -68,50 +97,75 @@ final class NodeReceipts {
     thread.execute(this::settle);
   }
 
-  /** Whether the group has been told all that is known. */
+  /** Whether the groups have been told all that is known. */
   synchronized boolean isSettled() {
-    return open.isEmpty() && floor > inDoubt;
+    return open.isEmpty() && inDoubt.isEmpty();
   }
 
-  /** Tells the group the outcomes that are known, if there are any. */
+  /** Tells the groups the outcomes that are known, if there are any. */
   void settle() {
-    next()
+    if (!isSettled()) {
+      int slotEpoch = host.groups().slotEpoch();
+      host.groups().groups().forEach(group -> settle(group, slotEpoch));
+    }
+  }
+
+  private void settle(KvGroups.Group group, int slotEpoch) {
+    SlotRule rule = host.groups().rule();
+    Predicate<Bytes> owned =
+        key -> group.slots().equals(SlotRange.ALL) || group.slots().contains(rule.slotOf(key));
+    next(group.name(), owned)
         .ifPresent(
             settle -> {
               var unused =
-                  host.write(slot, InternalCommand.SETTLE.with(settle, 0), thread)
-                      .whenCompleteAsync((finished, failure) -> answered(settle, finished), thread);
+                  host.write(
+                          group.slots().from(),
+                          slotEpoch,
+                          InternalCommand.SETTLE.with(settle, 0),
+                          thread)
+                      .whenCompleteAsync(
+                          (finished, failure) -> answered(group.name(), owned, settle, finished),
+                          thread);
             });
   }
 
-  private synchronized Optional<InternalCommand.Settle> next() {
-    if (sending) {
+  private synchronized Optional<InternalCommand.Settle> next(String group, Predicate<Bytes> owned) {
+    if (sending.contains(group)) {
       return Optional.empty();
     }
     List<InternalCommand.Outcome> outcomes = new ArrayList<>();
-    long newFloor = nextSerial;
-    for (Map.Entry<Long, OptionalLong> take : open.descendingMap().entrySet()) {
-      if (take.getValue().isPresent() && outcomes.size() < OUTCOMES_MAX) {
-        outcomes.add(new InternalCommand.Outcome(take.getKey(), take.getValue().getAsLong()));
+    long floor = nextSerial;
+    for (Map.Entry<Long, Take> entry : open.descendingMap().entrySet()) {
+      Take take = entry.getValue();
+      if (!take.concerns(owned)) {
+        continue;
+      }
+      if (take.outcome.isPresent() && outcomes.size() < OUTCOMES_MAX) {
+        outcomes.add(new InternalCommand.Outcome(entry.getKey(), take.outcome.getAsLong()));
       } else {
-        newFloor = take.getKey();
+        floor = entry.getKey();
       }
     }
-    sending = !outcomes.isEmpty() || floor <= inDoubt && floor < newFloor;
-    return sending
-        ? Optional.of(new InternalCommand.Settle(self, newFloor, outcomes))
-        : Optional.empty();
+    if (outcomes.isEmpty()
+        && inDoubt.headMap(floor).values().stream().noneMatch(take -> take.concerns(owned))) {
+      return Optional.empty();
+    }
+    sending.add(group);
+    return Optional.of(new InternalCommand.Settle(self, floor, outcomes));
   }
 
   /** What has failed, which leaves {@code finished} null, is sent again at the next tick. */
-  private void answered(InternalCommand.Settle settle, Boolean finished) {
+  private void answered(
+      String group, Predicate<Bytes> owned, InternalCommand.Settle settle, Boolean finished) {
     synchronized (this) {
-      sending = false;
+      sending.remove(group);
       if (!Boolean.TRUE.equals(finished)) {
         return;
       }
-      settle.outcomes().forEach(outcome -> open.remove(outcome.serial()));
-      floor = settle.floor();
+      for (InternalCommand.Outcome outcome : settle.outcomes()) {
+        open.computeIfPresent(outcome.serial(), (serial, take) -> take.told(owned) ? null : take);
+      }
+      inDoubt.headMap(settle.floor()).values().removeIf(take -> take.told(owned));
     }
     if (settle.outcomes().size() == OUTCOMES_MAX) {
       settle();

@@ -1,5 +1,4 @@
 package io.raftwood.raft.jraft;
-import io.raftwood.watch.ChangeHosts;
 
 import static io.raftwood.raft.jraft.ReplicaCalls.put;
 import static io.raftwood.raft.jraft.ReplicaCalls.putMany;
@@ -21,6 +20,7 @@ import io.raftwood.peer.NodeAddress;
 import io.raftwood.peer.PeerMessageKind;
 import io.raftwood.raft.PeerId;
 import io.raftwood.raft.apply.ChangeSource;
+import io.raftwood.watch.ChangeHosts;
 import io.raftwood.watch.ChangeRead;
 import io.raftwood.watch.ChangeService;
 import io.raftwood.watch.NodeChanges;
@@ -91,7 +91,8 @@ class ChangesIT {
       JRaftRuntime runtime,
       Function<String, Optional<ChangeSource>> replica) {
     Optional<ClusterMap> map = Optional.of(map(cluster));
-    return new NodeChanges(ChangeHosts.asWanted("node" + number), () -> map, replica, runtime.transport(), 1 << 20);
+    return new NodeChanges(
+        ChangeHosts.asWanted("node" + number), () -> map, replica, runtime.transport(), 1 << 20);
   }
 
   private static ClusterMap map(InProcessCluster cluster) {

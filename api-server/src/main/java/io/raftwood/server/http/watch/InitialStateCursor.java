@@ -45,9 +45,11 @@ record InitialStateCursor(String group, Part part, Bytes table, Bytes name, bool
   }
 
   /** As far in a group that was split off this one. */
-InitialStateCursor forkedTo(String child) { return new InitialStateCursor(child, part, table, name, whole); }
+  InitialStateCursor forkedTo(String child) {
+    return new InitialStateCursor(child, part, table, name, whole);
+  }
 
-/** In the same group behind the record or entry {@code called}. */
+  /** In the same group behind the record or entry {@code called}. */
   InitialStateCursor behind(Bytes called) {
     return new InitialStateCursor(group, part, table, called, false);
   }

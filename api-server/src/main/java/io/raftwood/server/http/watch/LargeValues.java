@@ -1,7 +1,4 @@
 package io.raftwood.server.http.watch;
-import java.util.function.Supplier;
-import io.raftwood.watch.WatchedGroups;
-import io.raftwood.change.ChangePosition;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cache.CacheCommand;
@@ -12,6 +9,7 @@ import io.raftwood.cache.CacheResult;
 import io.raftwood.cache.CacheResultCodec;
 import io.raftwood.change.Change;
 import io.raftwood.change.ChangeFilter;
+import io.raftwood.change.ChangePosition;
 import io.raftwood.kv.KvCommand;
 import io.raftwood.kv.KvQuery;
 import io.raftwood.kv.KvQueryCodec;
@@ -26,9 +24,11 @@ import io.raftwood.tree.model.TreeId;
 import io.raftwood.tree.model.TreeQuery;
 import io.raftwood.tree.model.TreeResult;
 import io.raftwood.watch.ChangeFeed;
+import io.raftwood.watch.WatchedGroups;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /** Reads values that are too long to be kept with their changes. Thread-safe. */
 final class LargeValues {
@@ -57,42 +57,61 @@ final class LargeValues {
    */
   CompletableFuture<Optional<Change>> read(String group, Change change) {
     return read(group, change.next(), change);
-}
+  }
 
-/** The record has not changed before {@code from}. A split may have moved it since. */
-private CompletableFuture<Optional<Change>> read(String group, ChangePosition from, Change change) {
-WatchedGroups map = feed.map().orElseThrow();
-Optional<String> child = map.of(same(change)).stream().findFirst().flatMap(owner -> map.childToward(group, owner));
-if (child.isPresent()) {
-ChangePosition split = map.originOf(child.get()).orElseThrow().place();
-return unlessChanged(group, from, split, change, () -> read(child.get(), split, change));
-}
-return feed.query(group, query(change)).thenCompose(found ->
-found.place().compareTo(from) < 0 || found.slotEpoch() > map.slotEpoch()
-? CompletableFuture.completedFuture(Optional.empty())
-: unlessChanged(group, from, found.place(), change, () -> filled(change, found)));
-}
+  /** The record has not changed before {@code from}. A split may have moved it since. */
+  private CompletableFuture<Optional<Change>> read(
+      String group, ChangePosition from, Change change) {
+    WatchedGroups map = feed.map().orElseThrow();
+    Optional<String> child =
+        map.of(same(change)).stream().findFirst().flatMap(owner -> map.childToward(group, owner));
+    if (child.isPresent()) {
+      ChangePosition split = map.originOf(child.get()).orElseThrow().place();
+      return unlessChanged(group, from, split, change, () -> read(child.get(), split, change));
+    }
+    return feed.query(group, query(change))
+        .thenCompose(
+            found ->
+                found.place().compareTo(from) < 0 || found.slotEpoch() > map.slotEpoch()
+                    ? CompletableFuture.completedFuture(Optional.empty())
+                    : unlessChanged(
+                        group, from, found.place(), change, () -> filled(change, found)));
+  }
 
-/**
- * Only the changes tell whether what was found is of this write: versions start again at 1, a
- * restore brings mod-revisions of its own, and the cache has neither.
- */
-private CompletableFuture<Optional<Change>> unlessChanged(String group, ChangePosition from, ChangePosition until, Change change, Supplier<CompletableFuture<Optional<Change>>> withValue) {
-return feed.hasChanged(group, same(change), from, until).handle((changed, failure) -> {
-if (failure != null) { return CompletableFuture.completedFuture(Optional.<Change>empty()); }
-return changed ? CompletableFuture.completedFuture(Optional.of(change)) : withValue.get();
-}).thenCompose(next -> next);
-}
+  /**
+   * Only the changes tell whether what was found is of this write: versions start again at 1, a
+   * restore brings mod-revisions of its own, and the cache has neither.
+   */
+  private CompletableFuture<Optional<Change>> unlessChanged(
+      String group,
+      ChangePosition from,
+      ChangePosition until,
+      Change change,
+      Supplier<CompletableFuture<Optional<Change>>> withValue) {
+    return feed.hasChanged(group, same(change), from, until)
+        .handle(
+            (changed, failure) -> {
+              if (failure != null) {
+                return CompletableFuture.completedFuture(Optional.<Change>empty());
+              }
+              return changed
+                  ? CompletableFuture.completedFuture(Optional.of(change))
+                  : withValue.get();
+            })
+        .thenCompose(next -> next);
+  }
 
-private static CompletableFuture<Optional<Change>> filled(Change change, ChangeFeed.Placed found) {
-return CompletableFuture.completedFuture(Optional.of(change.withValue(value(change, found.result()))));
-}
+  private static CompletableFuture<Optional<Change>> filled(
+      Change change, ChangeFeed.Placed found) {
+    return CompletableFuture.completedFuture(
+        Optional.of(change.withValue(value(change, found.result()))));
+  }
 
-private static ChangeFilter same(Change change) {
-return ChangeFilter.exact(Set.of(change.kind()), Optional.of(change.table()), change.name());
-}
+  private static ChangeFilter same(Change change) {
+    return ChangeFilter.exact(Set.of(change.kind()), Optional.of(change.table()), change.name());
+  }
 
-private static Query query(Change change) {
+  private static Query query(Change change) {
     switch (change.kind()) {
       case KEY:
         return record(RecordId.key(change.name()));

@@ -1,6 +1,4 @@
 package io.raftwood.server.http.watch;
-import java.util.function.Predicate;
-import java.util.function.Function;
 
 import io.raftwood.change.ChangePosition;
 import io.raftwood.watch.ChangeFeed;
@@ -12,6 +10,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * Finds out whether this node would hear of a change. A quiet ring looks the same at a node that is
@@ -58,29 +58,32 @@ final class QuorumProbes {
   }
 
   /**
- * The worst contact to the groups of one watcher, for one thread; it starts the probes that are due.
- *
- * @param lacksChild whether a group has split, and the cluster map does not show that yet
- */
-Function<List<String>, Contact> ofWatcher(Read read, Predicate<String> lacksChild) {
-return new Function<>() {
-private List<String> known = List.of();
-private long sinceNanos;
+   * The worst contact to the groups of one watcher, for one thread; it starts the probes that are
+   * due.
+   *
+   * @param lacksChild whether a group has split, and the cluster map does not show that yet
+   */
+  Function<List<String>, Contact> ofWatcher(Read read, Predicate<String> lacksChild) {
+    return new Function<>() {
+      private List<String> known = List.of();
+      private long sinceNanos;
 
-@Override
-public Contact apply(List<String> groups) {
-if (!known.containsAll(groups)) {
-// Nobody may have probed a new group before.
-known = groups;
-sinceNanos = System.nanoTime();
-}
-Contact contact = contact(groups, sinceNanos, read);
-return contact == Contact.CURRENT && groups.stream().anyMatch(lacksChild) ? Contact.DOUBTFUL : contact;
-}
-};
-}
+      @Override
+      public Contact apply(List<String> groups) {
+        if (!known.containsAll(groups)) {
+          // Nobody may have probed a new group before.
+          known = groups;
+          sinceNanos = System.nanoTime();
+        }
+        Contact contact = contact(groups, sinceNanos, read);
+        return contact == Contact.CURRENT && groups.stream().anyMatch(lacksChild)
+            ? Contact.DOUBTFUL
+            : contact;
+      }
+    };
+  }
 
-private Contact contact(List<String> groups, long sinceNanos, Read read) {
+  private Contact contact(List<String> groups, long sinceNanos, Read read) {
     long now = System.nanoTime();
     long silence = 0;
     for (String group : groups) {

@@ -261,18 +261,21 @@ final class StatePages {
 
   private CompletableFuture<Moment<TreeResult>> askTrees(InitialStateCursor from, TreeQuery query) {
     return feed.query(from.group(), new Query(TreeMachine.FAMILY, TreeQueryCodec.encode(query)))
-        .thenApply(found -> new Moment<>(TreeResultCodec.decode(found.result()), place(from, found)));
+        .thenApply(
+            found -> new Moment<>(TreeResultCodec.decode(found.result()), place(from, found)));
   }
 
   /**
- * A replica on the other side of a split than the map has too many records or too few. Its page
- * counts as outdated, so that it is read again.
- */
-private ChangePosition place(InitialStateCursor from, ChangeFeed.Placed found) {
-return feed.map().orElseThrow().agreesWith(from.group(), found.slotEpoch()) ? found.place() : ChangePosition.FIRST;
-}
+   * A replica on the other side of a split than the map has too many records or too few. Its page
+   * counts as outdated, so that it is read again.
+   */
+  private ChangePosition place(InitialStateCursor from, ChangeFeed.Placed found) {
+    return feed.map().orElseThrow().agreesWith(from.group(), found.slotEpoch())
+        ? found.place()
+        : ChangePosition.FIRST;
+  }
 
-private static CompletableFuture<Page> empty(
+  private static CompletableFuture<Page> empty(
       Optional<InitialStateCursor> upTo, ChangePosition place) {
     return CompletableFuture.completedFuture(new Page(List.of(), upTo, Optional.of(place)));
   }

@@ -223,10 +223,10 @@ final class Watch implements LongRequestListener {
   }
 
   private boolean isCurrent() {
-return (hasJustRead() || contact() == QuorumProbes.Contact.CURRENT) && walk.hasFollowedSplits();
-}
+    return (hasJustRead() || contact() == QuorumProbes.Contact.CURRENT) && walk.hasFollowedSplits();
+  }
 
-/** A watch without a cursor begins with a linearizable read. */
+  /** A watch without a cursor begins with a linearizable read. */
   private boolean hasJustRead() {
     return !begun
         && order.start() != WatchScan.Start.CURSOR

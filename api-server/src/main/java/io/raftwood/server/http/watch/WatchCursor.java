@@ -1,5 +1,4 @@
 package io.raftwood.server.http.watch;
-import java.util.stream.Stream;
 
 import io.raftwood.bytes.ByteReader;
 import io.raftwood.bytes.ByteWriter;
@@ -10,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 
 /**
@@ -17,15 +17,17 @@ import java.util.zip.CRC32C;
  * them; every node of the cluster takes it.
  *
  * @param groups where it stands in each group that it has looked at; few
- * @param states how much of the state was sent: of the group that is being read, then of those that were split off it meanwhile; none = all, or none was wanted
- * @param slotEpoch up to which it has followed splits. Its text has that only beside a state: else every group that it lacks is new
+ * @param states how much of the state was sent: of the group that is being read, then of those that
+ *     were split off it meanwhile; none = all, or none was wanted
+ * @param slotEpoch up to which it has followed splits. Its text has that only beside a state: else
+ *     every group that it lacks is new
  */
 record WatchCursor(List<InGroup> groups, List<InitialStateCursor> states, int slotEpoch) {
   private static final int FORMAT = 1;
   private static final int GROUPS_MAX = 1024;
   private static final int NO_STATE = 0;
-private static final int ONE_STATE = 1;
-private static final int STATES_IN_EPOCH = 2;
+  private static final int ONE_STATE = 1;
+  private static final int STATES_IN_EPOCH = 2;
 
   /** More than the numbers of the head, of a group or of the state take. */
   private static final int NUMBERS_BYTES = 18;
@@ -61,15 +63,20 @@ private static final int STATES_IN_EPOCH = 2;
   }
 
   /** This with so much sent of the state that is being read; empty = all of that group. */
-WatchCursor with(Optional<InitialStateCursor> sent) {
-return new WatchCursor(groups, Stream.concat(sent.stream(), states.stream().skip(1)).toList(), slotEpoch);
-}
+  WatchCursor with(Optional<InitialStateCursor> sent) {
+    return new WatchCursor(
+        groups, Stream.concat(sent.stream(), states.stream().skip(1)).toList(), slotEpoch);
+  }
 
-/** Of the group that is being read. */
-Optional<InitialStateCursor> state() { return states.isEmpty() ? Optional.empty() : Optional.of(states.get(0)); }
+  /** Of the group that is being read. */
+  Optional<InitialStateCursor> state() {
+    return states.isEmpty() ? Optional.empty() : Optional.of(states.get(0));
+  }
 
-/** Of {@code group}, if its state was sent in part. */
-Optional<InitialStateCursor> stateOf(String group) { return states.stream().filter(sent -> sent.group().equals(group)).findFirst(); }
+  /** Of {@code group}, if its state was sent in part. */
+  Optional<InitialStateCursor> stateOf(String group) {
+    return states.stream().filter(sent -> sent.group().equals(group)).findFirst();
+  }
 
   /** Whether it is behind {@code older} by so many revisions in any group. */
   boolean isAheadOf(WatchCursor older, long revisions) {
@@ -111,8 +118,14 @@ Optional<InitialStateCursor> stateOf(String group) { return states.stream().filt
     for (InGroup one : groups) {
       body.text(one.group()).varint(one.place().revision()).varint(one.place().number());
     }
-    if (states.isEmpty()) { body.u8(NO_STATE); } else if (slotEpoch == 0) { body.u8(ONE_STATE); } else { body.u8(STATES_IN_EPOCH).varint(slotEpoch).varint(states.size()); }
-states.forEach(sent -> sent.write(body));
+    if (states.isEmpty()) {
+      body.u8(NO_STATE);
+    } else if (slotEpoch == 0) {
+      body.u8(ONE_STATE);
+    } else {
+      body.u8(STATES_IN_EPOCH).varint(slotEpoch).varint(states.size());
+    }
+    states.forEach(sent -> sent.write(body));
     Bytes bytes = body.toBytes();
     byte[] whole =
         new ByteWriter(Integer.BYTES + bytes.length())
@@ -147,20 +160,23 @@ states.forEach(sent -> sent.write(body));
       groups.add(new InGroup(in.text(), place(in)));
     }
     WatchCursor cursor = readStates(groups, in);
-in.expectEnd();
-return ours ? Optional.of(cursor) : Optional.empty();
-}
+    in.expectEnd();
+    return ours ? Optional.of(cursor) : Optional.empty();
+  }
 
-private static WatchCursor readStates(List<InGroup> groups, ByteReader in) {
-int form = in.u8();
-if (form != STATES_IN_EPOCH) {
-return new WatchCursor(groups, form == NO_STATE ? List.of() : List.of(InitialStateCursor.read(in)), 0);
-}
-int slotEpoch = in.count(Integer.MAX_VALUE);
-List<InitialStateCursor> states = new ArrayList<>();
-for (int left = in.count(GROUPS_MAX); left > 0; left--) { states.add(InitialStateCursor.read(in)); }
-return new WatchCursor(groups, states, slotEpoch);
-}
+  private static WatchCursor readStates(List<InGroup> groups, ByteReader in) {
+    int form = in.u8();
+    if (form != STATES_IN_EPOCH) {
+      return new WatchCursor(
+          groups, form == NO_STATE ? List.of() : List.of(InitialStateCursor.read(in)), 0);
+    }
+    int slotEpoch = in.count(Integer.MAX_VALUE);
+    List<InitialStateCursor> states = new ArrayList<>();
+    for (int left = in.count(GROUPS_MAX); left > 0; left--) {
+      states.add(InitialStateCursor.read(in));
+    }
+    return new WatchCursor(groups, states, slotEpoch);
+  }
 
   private static Bytes decoded(String text) {
     try {

@@ -90,7 +90,7 @@ public final class WatchHandler {
     ChangeFeed feed = source.feed();
     Executor executor = call.executor();
     QuorumProbes.Read read = group -> cached ? readCache(executor) : read(group, executor);
-    
+
     Watchers.Registration seat =
         watchers.enter(
             call.user(), order.bytes(), source.probes().ofWatcher(read, this::lacksChild));
@@ -104,22 +104,28 @@ public final class WatchHandler {
   /** Behind everything that was acknowledged until now. */
   private CompletableFuture<ChangePosition> read(String group, Executor executor) {
     RequestOptions options = linearizable(executor);
-return groups.query(group, ANY, options)
-.thenApply(answer -> ChangePosition.behind(((KvResult.Observed) answer.value()).revision()))
-.thenCompose(place -> awaitChild(group, options.deadline()).thenApply(shown -> place));
-}
+    return groups
+        .query(group, ANY, options)
+        .thenApply(answer -> ChangePosition.behind(((KvResult.Observed) answer.value()).revision()))
+        .thenCompose(place -> awaitChild(group, options.deadline()).thenApply(shown -> place));
+  }
 
-/** The router follows a split at once, but only the cluster map has its revision. */
-private boolean lacksChild(String group) {
-int reached = groups.slotEpoch();
-return records.feed().map().orElseThrow().lacksChildOf(group, reached);
-}
+  /** The router follows a split at once, but only the cluster map has its revision. */
+  private boolean lacksChild(String group) {
+    int reached = groups.slotEpoch();
+    return records.feed().map().orElseThrow().lacksChildOf(group, reached);
+  }
 
-private CompletableFuture<Void> awaitChild(String group, Deadline deadline) {
-if (!lacksChild(group)) { return CompletableFuture.completedFuture(null); }
-if (deadline.passed()) { throw new GroupUnavailableException("the split of " + group + " is not finished"); }
-return CompletableFuture.completedFuture(group).thenComposeAsync(same -> awaitChild(same, deadline), QuorumProbes.SOON);
-}
+  private CompletableFuture<Void> awaitChild(String group, Deadline deadline) {
+    if (!lacksChild(group)) {
+      return CompletableFuture.completedFuture(null);
+    }
+    if (deadline.passed()) {
+      throw new GroupUnavailableException("the split of " + group + " is not finished");
+    }
+    return CompletableFuture.completedFuture(group)
+        .thenComposeAsync(same -> awaitChild(same, deadline), QuorumProbes.SOON);
+  }
 
   /** The cache does not tell its revision. */
   private CompletableFuture<ChangePosition> readCache(Executor executor) {

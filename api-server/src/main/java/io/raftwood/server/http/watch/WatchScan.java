@@ -1,16 +1,16 @@
 package io.raftwood.server.http.watch;
-import io.raftwood.raft.Deadline;
-import java.time.Duration;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.change.Change;
 import io.raftwood.change.ChangeFilter;
 import io.raftwood.change.ChangePosition;
+import io.raftwood.raft.Deadline;
 import io.raftwood.raft.failure.GroupUnavailableException;
 import io.raftwood.raft.failure.OverloadedException;
 import io.raftwood.watch.ChangeFeed;
 import io.raftwood.watch.ChangeRead;
 import io.raftwood.watch.Watcher;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -29,8 +29,8 @@ final class WatchScan implements AutoCloseable {
   /** What one look for changes brings; a single change can be longer. */
   private static final int STEP_BYTES = 16 << 10;
 
-/** For the map that a cursor from another node needs. */
-private static final Duration MAP_PATIENCE = Duration.ofSeconds(3);
+  /** For the map that a cursor from another node needs. */
+  private static final Duration MAP_PATIENCE = Duration.ofSeconds(3);
 
   private final ChangeFeed feed;
   private final ChangeFilter filter;
@@ -41,7 +41,7 @@ private static final Duration MAP_PATIENCE = Duration.ofSeconds(3);
   private final Set<String> ended = new HashSet<>();
   private final Function<String, CompletableFuture<ChangePosition>> newest;
   private final Deadline mapDue = Deadline.after(MAP_PATIENCE);
-private boolean opening;
+  private boolean opening;
   private Lineage lineage;
   private WatchCursor cursor;
 
@@ -82,7 +82,9 @@ private boolean opening;
     // A cursor names the group last that has moved last.
     this.unfinished = cursor.groups().stream().map(WatchCursor.InGroup::group).reduce((a, b) -> b);
     this.lineage = Lineage.of(feed, filter);
-if (lineage.wanted().isEmpty()) { throw Lineage.noMap(); }
+    if (lineage.wanted().isEmpty()) {
+      throw Lineage.noMap();
+    }
     if (order.start() == Start.STATE) {
       cursor = cursor.with(lineage.nextState(cursor));
     }
@@ -156,14 +158,19 @@ if (lineage.wanted().isEmpty()) { throw Lineage.noMap(); }
 
   /** The groups that it watches. */
   List<String> watched() {
-    return lineage.read(cursor); }
+    return lineage.read(cursor);
+  }
 
-/** Whether it reads every group that a split has made, as far as this node's map shows. */
-boolean hasFollowedSplits() {
-return cursor.slotEpoch() == slotEpoch() && !lineage.isBehind(cursor) && !lineage.awaitsParent(cursor);
-}
+  /** Whether it reads every group that a split has made, as far as this node's map shows. */
+  boolean hasFollowedSplits() {
+    return cursor.slotEpoch() == slotEpoch()
+        && !lineage.isBehind(cursor)
+        && !lineage.awaitsParent(cursor);
+  }
 
-private int slotEpoch() { return feed.map().orElseThrow().slotEpoch(); }
+  private int slotEpoch() {
+    return feed.map().orElseThrow().slotEpoch();
+  }
 
   /** What it keeps in memory between two steps. */
   long heldBytes() {
@@ -181,18 +188,21 @@ private int slotEpoch() { return feed.map().orElseThrow().slotEpoch(); }
    */
   CompletableFuture<Step> next() {
     if (ended.isEmpty() || cursor.slotEpoch() != slotEpoch()) {
-lineage = Lineage.of(feed, filter);
-if (lineage.isBehind(cursor)) {
-return mapDue.passed() ? CompletableFuture.failedFuture(new GroupUnavailableException("this node does not know the cursor's groups yet")) : step(Rest.SOON);
-}
-}
-if (cursor.slotEpoch() != lineage.map().slotEpoch()) {
-cursor = lineage.follow(cursor);
-// It may have records that a child has now.
-page.drop();
-ended.clear();
-}
-cursor = lineage.prune(cursor);
+      lineage = Lineage.of(feed, filter);
+      if (lineage.isBehind(cursor)) {
+        return mapDue.passed()
+            ? CompletableFuture.failedFuture(
+                new GroupUnavailableException("this node does not know the cursor's groups yet"))
+            : step(Rest.SOON);
+      }
+    }
+    if (cursor.slotEpoch() != lineage.map().slotEpoch()) {
+      cursor = lineage.follow(cursor);
+      // It may have records that a child has now.
+      page.drop();
+      ended.clear();
+    }
+    cursor = lineage.prune(cursor);
     List<String> all = groups();
     // First of all, so that no change is told with a cursor that lacks a group.
     for (String group : all) {
@@ -201,21 +211,25 @@ cursor = lineage.prune(cursor);
       }
     }
     opening = false;
-return read(all);
-}
+    return read(all);
+  }
 
-private CompletableFuture<Step> read(List<String> all) {
-unfinished = unfinished.filter(all::contains);
-if (unfinished.isPresent()) { return changes(unfinished.get()); }
-for (String group : all) {
-if (!ended.contains(group) && !lineage.awaitsParent(cursor, group)) { return changes(group); }
-}
-if (!ended.containsAll(all)) {
-// The parent's replica is behind the map, and wakes nobody when it reaches the split.
-ended.clear();
-return step(Rest.SOON);
-}
-if (cursor.state().isEmpty()) {
+  private CompletableFuture<Step> read(List<String> all) {
+    unfinished = unfinished.filter(all::contains);
+    if (unfinished.isPresent()) {
+      return changes(unfinished.get());
+    }
+    for (String group : all) {
+      if (!ended.contains(group) && !lineage.awaitsParent(cursor, group)) {
+        return changes(group);
+      }
+    }
+    if (!ended.containsAll(all)) {
+      // The parent's replica is behind the map, and wakes nobody when it reaches the split.
+      ended.clear();
+      return step(Rest.SOON);
+    }
+    if (cursor.state().isEmpty()) {
       return step(Rest.NOTHING);
     }
     return page.get().isPresent() ? page() : readPage(cursor.state().get());
@@ -225,8 +239,9 @@ if (cursor.state().isEmpty()) {
   private List<String> groups() {
     List<String> all = new ArrayList<>();
     cursor.groups().forEach(one -> all.add(one.group()));
-    for (String group : cursor.state().map(state -> List.of(state.group())).orElse(lineage.wanted())) {
-if (cursor.in(group).isEmpty()) {
+    for (String group :
+        cursor.state().map(state -> List.of(state.group())).orElse(lineage.wanted())) {
+      if (cursor.in(group).isEmpty()) {
         all.add(group);
       }
     }
@@ -237,10 +252,10 @@ if (cursor.in(group).isEmpty()) {
   private CompletableFuture<Step> begin(String group) {
     if (cursor.state().isEmpty() && !opening) {
       if (!lineage.map().childrenOf(group).isEmpty()) {
-// A new slot rule has led back to a parent, whose changes may have been sent already.
-throw new GoneException(ChangeRead.Reason.TOO_OLD);
-}
-cursor = cursor.with(group, ChangePosition.FIRST);
+        // A new slot rule has led back to a parent, whose changes may have been sent already.
+        throw new GoneException(ChangeRead.Reason.TOO_OLD);
+      }
+      cursor = cursor.with(group, ChangePosition.FIRST);
       return step(Rest.MORE);
     }
     return newest
@@ -248,7 +263,9 @@ cursor = cursor.with(group, ChangePosition.FIRST);
         .thenApply(
             end -> {
               // Behind a split, the place would say nothing of the child.
-if (cursor.slotEpoch() == slotEpoch()) { cursor = cursor.with(group, end); }
+              if (cursor.slotEpoch() == slotEpoch()) {
+                cursor = cursor.with(group, end);
+              }
               return new Step(List.of(), Rest.MORE);
             });
   }
@@ -273,7 +290,11 @@ if (cursor.slotEpoch() == slotEpoch()) { cursor = cursor.with(group, end); }
     Optional<InitialStateCursor> sent = cursor.stateOf(group);
     // A page of the state that waits comes before the changes behind its moment.
     Optional<ChangePosition> limit =
-        cursor.state().filter(state -> state.group().equals(group)).flatMap(state -> page.get()).flatMap(StatePages.Page::place);
+        cursor
+            .state()
+            .filter(state -> state.group().equals(group))
+            .flatMap(state -> page.get())
+            .flatMap(StatePages.Page::place);
     List<Sent> changes = new ArrayList<>(found.changes().size());
     for (Change change : found.changes()) {
       boolean early = limit.filter(moment -> change.next().compareTo(moment) > 0).isEmpty();
@@ -382,11 +403,11 @@ if (cursor.slotEpoch() == slotEpoch()) { cursor = cursor.with(group, end); }
     ended.remove(from.group());
     List<Sent> records = page.take(cursor, STEP_BYTES);
     cursor = cursor.with(read.upTo());
-if (cursor.state().isEmpty()) { cursor = cursor.with(lineage.nextState(cursor)); }
+    if (cursor.state().isEmpty()) {
+      cursor = cursor.with(lineage.nextState(cursor));
+    }
     return step(records, cursor.state().isPresent() ? Rest.MORE : Rest.SYNCED);
   }
-
-  
 
   private static CompletableFuture<Step> step(Rest rest) {
     return step(List.of(), rest);

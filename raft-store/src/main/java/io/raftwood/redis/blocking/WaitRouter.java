@@ -1,0 +1,69 @@
+package io.raftwood.redis.blocking;
+
+import io.raftwood.bytes.Bytes;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * Keeps each wait of this node's clients in the group that has its keys, also after a split.
+ * Confined to the thread {@code blocking}.
+ */
+final class WaitRouter {
+  private final BlockingHost host;
+  private final Function<String, NodeWaits> newGroup;
+  private final Map<String, NodeWaits> groups = new HashMap<>();
+  private final Map<Long, Placed> waits = new LinkedHashMap<>();
+  private int slotEpoch;
+
+  private record Placed(NodeWaits.Wait entry, List<Bytes> keys, String group) {}
+
+  WaitRouter(BlockingHost host, Function<String, NodeWaits> newGroup) {
+    this.host = host;
+    this.newGroup = newGroup;
+  }
+
+  /**
+   * Adds {@code wait}, or says that it goes on after a wake.
+   *
+   * @param keys all of its call. If a split has parted them, it is woken, and refused as a new call
+   *     is
+   */
+  void add(NodeWaits.Wait wait, List<Bytes> keys) {
+    Optional<String> group = host.groupOf(keys);
+    if (!group.equals(Optional.ofNullable(waits.get(wait.id())).map(Placed::group))) {
+      remove(wait.id());
+    }
+    if (group.isEmpty()) {
+      wait.listener().woken();
+      return;
+    }
+    waits.put(wait.id(), new Placed(wait, keys, group.get()));
+    groups.computeIfAbsent(group.get(), newGroup).add(wait);
+  }
+
+  void remove(long id) {
+    Optional.ofNullable(waits.remove(id))
+        .ifPresent(placed -> groups.get(placed.group()).remove(id));
+  }
+
+  void wake(String group, List<Long> ids) {
+    Optional.ofNullable(groups.get(group)).ifPresent(known -> known.wake(ids));
+  }
+
+  void tick() {
+    int now = host.locator().slotEpoch();
+    if (now != slotEpoch) {
+      slotEpoch = now;
+      for (Placed placed : List.copyOf(waits.values())) {
+        if (!host.groupOf(placed.keys()).equals(Optional.of(placed.group()))) {
+          add(placed.entry(), placed.keys());
+        }
+      }
+    }
+    groups.values().forEach(NodeWaits::tick);
+  }
+}
