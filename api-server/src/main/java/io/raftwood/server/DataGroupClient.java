@@ -3,6 +3,7 @@ package io.raftwood.server;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.GroupRecord;
 import io.raftwood.cluster.NodeRecord;
+import io.raftwood.cluster.Sharding;
 import io.raftwood.kv.KvGroups;
 import io.raftwood.kv.ReplicatedKvGroups;
 import io.raftwood.membership.meta.ClusterDirectory;
@@ -23,10 +24,8 @@ record DataGroupClient(RequestRouter router, ClusterDirectory cluster)
   @Override
   public List<KvGroups.Group> groups() {
     return cluster.routingMap().stream()
-        .flatMap(map -> map.groups().stream())
-        .filter(group -> group.endSlot() > group.firstSlot())
-        .sorted(Comparator.comparingInt(GroupRecord::firstSlot))
-        .map(DataGroupClient::group)
+        .flatMap(map -> map.dataGroups().stream().map(group -> group(group, map.sharding())))
+        .sorted(Comparator.comparingInt(group -> group.slots().from()))
         .toList();
   }
 
@@ -40,11 +39,14 @@ record DataGroupClient(RequestRouter router, ClusterDirectory cluster)
     return cluster.slotEpoch();
   }
 
-  private static KvGroups.Group group(GroupRecord group) {
+  private static KvGroups.Group group(GroupRecord group, Sharding sharding) {
     List<String> hosts = new ArrayList<>(group.voters());
     hosts.addAll(group.learners());
     return new KvGroups.Group(
-        group.name(), new SlotRange(group.firstSlot(), group.endSlot()), hosts);
+        group.name(),
+        new SlotRange(group.firstSlot(), group.endSlot()),
+        hosts,
+        sharding.originOf(group.name()).isPresent());
   }
 
   @Override

@@ -24,10 +24,16 @@ public interface KvGroups {
    * @param slots that it owns
    * @param hosts the nodes that host a replica of it by the cluster map, voters first, in
    *     preference order: what the map wants, which for a while may differ from what runs
+   * @param splitOff whether a split has made it
    */
-  record Group(String name, SlotRange slots, List<String> hosts) {
+  record Group(String name, SlotRange slots, List<String> hosts, boolean splitOff) {
     public Group {
       hosts = List.copyOf(hosts);
+    }
+
+    /** One that the cluster was formed with. */
+    public Group(String name, SlotRange slots, List<String> hosts) {
+      this(name, slots, hosts, false);
     }
   }
 

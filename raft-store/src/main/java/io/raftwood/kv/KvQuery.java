@@ -132,9 +132,21 @@ public sealed interface KvQuery {
    * @param table empty = keys
    * @param after the last record of the page before; empty = from the beginning
    * @param size 1..{@link KvLimits#PAGE_RECORDS_MAX}
+   * @param before the place at which it ends, exclusive; from feature level 6
    */
-  record Scan(Bytes table, Bytes prefix, Optional<Bytes> after, int size, boolean withValues)
+  record Scan(
+      Bytes table,
+      Bytes prefix,
+      Optional<Bytes> after,
+      int size,
+      boolean withValues,
+      Optional<Bytes> before)
       implements KvQuery {
+    /** To the end. */
+    public Scan(Bytes table, Bytes prefix, Optional<Bytes> after, int size, boolean withValues) {
+      this(table, prefix, after, size, withValues, Optional.empty());
+    }
+
     @Override
     public <R> R dispatch(Handler<R> handler) {
       return handler.scan(this);

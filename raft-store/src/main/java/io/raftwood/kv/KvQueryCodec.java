@@ -28,6 +28,7 @@ import io.raftwood.kv.KvQuery.RangeByRank;
 import io.raftwood.kv.KvQuery.RangeByScore;
 import io.raftwood.kv.KvQuery.Scan;
 import io.raftwood.raft.FeatureLevel;
+import io.raftwood.raft.Ownership;
 import io.raftwood.raft.SlotRange;
 import java.util.Optional;
 
@@ -49,6 +50,7 @@ public final class KvQueryCodec {
   private static final int RANGE = 70;
   private static final int COUNT_RANGE = 71;
   private static final int FOLDER_RANGE = 72;
+  private static final int BOUNDED_SCAN = 73;
 
   private static final Layout<SlotRange> SLOTS =
       f -> new SlotRange(f.u16(SlotRange::from), f.u16(SlotRange::to));
@@ -105,18 +107,8 @@ public final class KvQueryCodec {
                       f.varint(ListTable::offset, 0, OFFSET_MAX),
                       f.count(ListTable::size, 0, PAGE_RECORDS_MAX),
                       f.flag(ListTable::withValues)))
-          .add(
-              SCAN,
-              Scan.class,
-              f ->
-                  new Scan(
-                      f.flag(scan -> !scan.table().isEmpty())
-                          ? f.field(Scan::table, TABLE)
-                          : Bytes.EMPTY,
-                      f.sized(Scan::prefix),
-                      f.optional(Scan::after, BYTES),
-                      f.count(Scan::size, 1, PAGE_RECORDS_MAX),
-                      f.flag(Scan::withValues)))
+          .add(SCAN, Scan.class, query -> query.before().isEmpty(), f -> scan(f, false))
+          .add(BOUNDED_SCAN, Scan.class, f -> scan(f, true))
           .add(67, CountAll.class, f -> new CountAll())
           .add(68, CountTable.class, f -> new CountTable(f.field(CountTable::table, TABLE)))
           .add(
@@ -187,6 +179,7 @@ public final class KvQueryCodec {
     return tag == LIST_RECORDS
         || tag == LIST_TABLE
         || tag == SCAN
+        || tag == BOUNDED_SCAN
         || tag == COUNT_TABLES
         || tag == COUNT_RANGE;
   }
@@ -194,6 +187,9 @@ public final class KvQueryCodec {
   /** The lowest feature level at which all nodes read {@code bytes}, as far as their tag says. */
   public static int level(Bytes bytes) {
     int tag = bytes.length() < 2 ? 0 : bytes.at(1);
+    if (tag == BOUNDED_SCAN) {
+      return Ownership.LEVEL;
+    }
     if (tag == FOLDER_RANGE) {
       return Folders.LEVEL;
     }
@@ -228,5 +224,15 @@ public final class KvQueryCodec {
     RecordKind kind = f.field(CountRange::kind, KIND);
     return new CountRange(
         kind, f.field(CountRange::table, tableOf(kind)), f.field(CountRange::names, NAMES));
+  }
+
+  private static Scan scan(Fields<Scan> f, boolean bounded) {
+    return new Scan(
+        f.flag(scan -> !scan.table().isEmpty()) ? f.field(Scan::table, TABLE) : Bytes.EMPTY,
+        f.sized(Scan::prefix),
+        f.optional(Scan::after, BYTES),
+        f.count(Scan::size, 1, PAGE_RECORDS_MAX),
+        f.flag(Scan::withValues),
+        bounded ? Optional.of(f.sized(scan -> scan.before().orElseThrow())) : Optional.empty());
   }
 }

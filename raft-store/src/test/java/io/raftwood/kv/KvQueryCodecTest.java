@@ -53,6 +53,9 @@ class KvQueryCodecTest {
     keeps(
         "list-table", new KvQuery.ListTable(RecordKind.HASH_FIELD, HASH, SLOTS, 300, 1000, false));
     keeps("scan-keys", new KvQuery.Scan(Bytes.EMPTY, PREFIX, Optional.empty(), 10, true));
+    keeps(
+        "scan-bounded",
+        new KvQuery.Scan(Bytes.EMPTY, PREFIX, Optional.empty(), 10, true, Optional.of(PLACE)));
     keeps("scan-table", new KvQuery.Scan(HASH, PREFIX, Optional.of(PLACE), 10, false));
     NameRange prefix = NameRange.prefix(PREFIX);
     keeps("range-keys", new KvQuery.Range(RecordKind.KEY, Bytes.EMPTY, prefix, true, 10, true));

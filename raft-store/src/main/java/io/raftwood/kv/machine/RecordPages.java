@@ -79,6 +79,7 @@ record RecordPages(QueryContext context) {
     walk.allowShortPage();
     for (KeyRange range : scanned(query)) {
       KeyRange rest = query.after().isPresent() ? behind(range, query.after().get()) : range;
+      rest = query.before().isPresent() ? before(rest, query.before().get()) : rest;
       if (!rest.isEmpty() && take(walk, rest)) {
         return walk.scanPage(false);
       }
@@ -109,6 +110,12 @@ record RecordPages(QueryContext context) {
       ranges.add(RowKeys.keysWithPrefix(slot, prefix));
     }
     return ranges;
+  }
+
+  private static KeyRange before(KeyRange range, Bytes place) {
+    return range.to().orElse(place).compareTo(place) < 0
+        ? range
+        : new KeyRange(range.from(), Optional.of(place));
   }
 
   /** The part of {@code range} behind {@code place}, which may be any bytes. */

@@ -9,13 +9,21 @@ import io.raftwood.kv.RecordKind;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.failure.GroupUnavailableException;
-import java.util.Iterator;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
  * Counts the records of a range over the whole cluster, group after group, each with the options'
  * consistency. Nothing blocks. What the answer says of its freshness is as in {@link ClusterScan}.
+ *
+ * <p>A cursor names a group that the cluster was formed with. All that have split off from that one
+ * are counted up to the same name, so the cursor stays valid across splits.
  */
 public final class ClusterCount {
   /** Nobody is asked any more once so many are counted: the rest is for another request. */
@@ -26,9 +34,17 @@ public final class ClusterCount {
   private final NameRange all;
   private final RequestOptions options;
   private final Freshness answers = new Freshness();
-  private final Iterator<KvGroups.Group> rest;
-  private KvGroups.Group group;
+  private final Deque<KvGroups.Group> rest;
+
+  /** A group and those that have split off from it. */
+  private final List<KvGroups.Group> family = new ArrayList<>();
+
+  /** What some of the family have in {@link #names} up to {@link #last}. */
+  private final Map<String, Long> counts = new HashMap<>();
+
   private NameRange names;
+  private Optional<Bytes> last = Optional.empty();
+  private int turn;
   private RecordKind kind;
   private Optional<ScanCursor> next;
   private long count;
@@ -40,7 +56,8 @@ public final class ClusterCount {
     this.all = all;
     this.kind = table.isEmpty() ? RecordKind.KEY : RecordKind.HASH_FIELD;
     this.options = options;
-    this.rest = groups.groups().stream().filter(g -> g.slots().to() > from.slot()).iterator();
+    this.rest = new ArrayDeque<>(groups.groups());
+    rest.removeIf(group -> group.slots().to() <= from.slot());
     this.names = from.place().isEmpty() ? all : all.behind(from.place(), false);
   }
 
@@ -64,42 +81,67 @@ public final class ClusterCount {
       NameRange names,
       Optional<ScanCursor> from,
       RequestOptions options) {
-    ClusterCount walk =
-        new ClusterCount(groups, table, names, from.orElse(ScanCursor.START), options);
-    if (!walk.rest.hasNext()) {
+    ScanCursor start = from.orElse(ScanCursor.START);
+    return groups.replanning(
+        options, planned -> new ClusterCount(groups, table, names, start, planned).run());
+  }
+
+  private CompletableFuture<Replicated<Part>> run() {
+    if (rest.isEmpty()) {
       return CompletableFuture.failedFuture(
           new GroupUnavailableException("this node does not know the cluster map yet"));
     }
-    walk.group = walk.rest.next();
-    return StepLoop.run(walk::step)
-        .thenApply(done -> walk.answers.together(new Part(walk.count, walk.next)));
+    nextFamily();
+    return StepLoop.run(this::step).thenApply(done -> answers.together(new Part(count, next)));
+  }
+
+  private void nextFamily() {
+    family.clear();
+    do {
+      family.add(rest.remove());
+    } while (!rest.isEmpty() && rest.element().splitOff());
   }
 
   private CompletableFuture<Boolean> step() {
-    KvQuery part = new KvQuery.CountRange(kind, table, names);
+    String group = family.get(turn % family.size()).name();
+    NameRange upToLast = new NameRange(Bytes.EMPTY, last.map(name -> name.concat(Bytes.of(0))));
+    KvQuery part = new KvQuery.CountRange(kind, table, names.intersect(upToLast));
     return answers
-        .of(group.name(), options, () -> groups.query(group.name(), part, options))
-        .thenApply(this::take);
+        .of(group, options, () -> groups.query(group, part, options))
+        .thenApply(answer -> take(group, answer));
   }
 
   /** Takes one answer; whether to ask on. */
-  private boolean take(KvResult answer) {
+  private boolean take(String group, KvResult answer) {
     if (answer instanceof KvResult.WrongKind) {
       kind = kind.otherOfTables();
       return true;
     }
     KvResult.RangeCount counted = (KvResult.RangeCount) answer;
-    count += counted.count();
-    if (counted.last().isEmpty() && !rest.hasNext()) {
+    if (counted.last().isPresent() && !counted.last().equals(last)) {
+      // It has stopped earlier than the others, so they count again.
+      last = counted.last();
+      counts.clear();
+    }
+    counts.put(group, counted.count());
+    turn++;
+    return counts.size() < family.size() || advance();
+  }
+
+  /** Adds what the whole family has counted; whether to ask on. */
+  private boolean advance() {
+    count += counts.values().stream().mapToLong(Long::longValue).sum();
+    counts.clear();
+    if (last.isEmpty() && rest.isEmpty()) {
       next = Optional.empty();
       return false;
     }
-    if (counted.last().isEmpty()) {
-      group = rest.next();
+    if (last.isEmpty()) {
+      nextFamily();
     }
-    Bytes place = counted.last().orElse(Bytes.EMPTY);
-    names = place.isEmpty() ? all : all.behind(place, false);
-    next = Optional.of(new ScanCursor(group.slots().from(), place));
+    names = last.map(name -> all.behind(name, false)).orElse(all);
+    next = Optional.of(new ScanCursor(family.get(0).slots().from(), last.orElse(Bytes.EMPTY)));
+    last = Optional.empty();
     return count < ENOUGH;
   }
 }

@@ -41,7 +41,9 @@ public final class ClusterRangeScan {
     this.request = request;
     this.options = options;
     this.parts =
-        groups.groups().stream().map(group -> new RangePart(group.name(), request)).toList();
+        Shard.of(groups, request.table()).stream()
+            .map(shard -> new RangePart(shard.name(), request))
+            .toList();
     // A folder usually has records in every group.
     this.share =
         parts.size() <= 1 || request.folders().isPresent()
@@ -71,6 +73,10 @@ public final class ClusterRangeScan {
       this(table, names, reverse, limit, withValues, Optional.empty());
     }
 
+    boolean isBefore(Bytes name, Bytes other) {
+      return reverse ? name.compareTo(other) > 0 : name.compareTo(other) < 0;
+    }
+
     /** The same for what is left behind the record or folder {@code last}. */
     public Request behind(Bytes last) {
       NameRange rest =
@@ -93,12 +99,16 @@ public final class ClusterRangeScan {
   /** Reads one page; fails as {@link KvGroups#query}. */
   public static CompletableFuture<Replicated<Page>> page(
       KvGroups groups, Request request, RequestOptions options) {
-    ClusterRangeScan walk = new ClusterRangeScan(groups, request, options);
-    if (walk.parts.isEmpty()) {
+    return groups.replanning(
+        options, planned -> new ClusterRangeScan(groups, request, planned).run());
+  }
+
+  private CompletableFuture<Replicated<Page>> run() {
+    if (parts.isEmpty()) {
       return CompletableFuture.failedFuture(
           new GroupUnavailableException("this node does not know the cluster map yet"));
     }
-    return StepLoop.run(walk::round).thenApply(done -> walk.answer());
+    return StepLoop.run(this::round).thenApply(done -> answer());
   }
 
   /** Asks all whose records are used up, at the same time, and merges; whether to do so again. */
@@ -120,37 +130,58 @@ public final class ClusterRangeScan {
   /** Takes records as long as it is known which comes next; whether a part must be asked again. */
   private boolean merge() {
     while (!isFull()) {
-      int first = -1;
-      for (int at = 0; at < parts.size(); at++) {
-        RangePart part = parts.get(at);
-        if (part.isDry()) {
+      Optional<Bytes> first = firstName();
+      for (RangePart part : parts) {
+        if (part.isDry() && (first.isEmpty() || !part.hasPassed(first.get()))) {
           return true;
         }
-        if (part.hasNext() && (first < 0 || part.isBefore(parts.get(first)))) {
-          first = at;
-        }
       }
-      if (first < 0) {
+      if (first.isEmpty()) {
         return false;
       }
-      Named next = parts.get(first).next();
-      if (request.folders().isPresent()) {
-        parts.forEach(part -> part.passOver(next.record().name()));
-      }
-      records.add(next);
-      bytes += next.record().bytes();
+      take(first.get());
     }
     return false;
   }
 
+  private Optional<Bytes> firstName() {
+    Optional<Bytes> first = Optional.empty();
+    for (RangePart part : parts) {
+      if (part.hasNext() && (first.isEmpty() || request.isBefore(part.nextName(), first.get()))) {
+        first = Optional.of(part.nextName());
+      }
+    }
+    return first;
+  }
+
+  /**
+   * Takes a folder once. Two records have one name if their table has two kinds; they share a page,
+   * because the next one begins behind the name.
+   */
+  private void take(Bytes name) {
+    boolean folder = request.folders().isPresent() && request.folders().get().of(name).isPresent();
+    for (RangePart part : parts) {
+      if (part.hasNext() && part.nextName().equals(name)) {
+        Named next = part.next();
+        if (!folder || records.isEmpty() || !lastName().equals(name)) {
+          records.add(next);
+          bytes += next.record().bytes();
+        }
+      }
+    }
+  }
+
+  private Bytes lastName() {
+    return records.get(records.size() - 1).record().name();
+  }
+
   private boolean isFull() {
-    return records.size() == request.limit() || bytes >= KvLimits.RANGE_BYTES_MAX;
+    return records.size() >= request.limit() || bytes >= KvLimits.RANGE_BYTES_MAX;
   }
 
   private Replicated<Page> answer() {
     boolean more = parts.stream().anyMatch(part -> part.hasNext() || part.isDry());
-    Optional<Bytes> last =
-        more ? Optional.of(records.get(records.size() - 1).record().name()) : Optional.empty();
+    Optional<Bytes> last = more ? Optional.of(lastName()) : Optional.empty();
     return new Replicated<>(
         new Page(records, last),
         parts.size() == 1 ? parts.get(0).appliedIndex() : -1,

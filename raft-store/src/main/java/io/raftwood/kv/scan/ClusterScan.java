@@ -8,6 +8,7 @@ import io.raftwood.kv.KvResult;
 import io.raftwood.kv.KvResult.Listed;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
+import io.raftwood.raft.SlotRange;
 import io.raftwood.raft.failure.GroupUnavailableException;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -20,9 +21,9 @@ import java.util.concurrent.CompletableFuture;
  * options' consistency. Each page goes on behind the last record of the one before, so records that
  * exist throughout a scan are on exactly one page, whatever is written meanwhile.
  *
- * <p>Asks group after group, on the threads that complete the queries; nothing blocks. {@link
- * Replicated#appliedIndex} of the answer is that of the last one if one group was asked, else
- * negative; it is stale if any answer was.
+ * <p>Asks group after group, or under hash tags merges the keys of all, on the threads that
+ * complete the queries; nothing blocks. {@link Replicated#appliedIndex} of the answer is that of
+ * the last one if one group was asked, else negative; it is stale if any answer was.
  */
 public final class ClusterScan {
   /** No further group is asked once a page has so much: its own page may add the full limit. */
@@ -32,7 +33,8 @@ public final class ClusterScan {
   private final Request request;
   private final RequestOptions options;
   private final Freshness answers = new Freshness();
-  private final Iterator<KvGroups.Group> rest;
+  private final List<Shard> shards;
+  private final Iterator<Shard> rest;
   private final List<Listed> records = new ArrayList<>();
   private Optional<ScanCursor> next;
   private long bytes;
@@ -42,7 +44,8 @@ public final class ClusterScan {
     this.request = request;
     this.options = options;
     ScanCursor from = request.from().orElse(ScanCursor.START);
-    this.rest = groups.groups().stream().filter(g -> g.slots().to() > from.slot()).iterator();
+    this.shards = Shard.of(groups, request.table());
+    this.rest = shards.stream().filter(shard -> shard.slots().to() > from.firstSlot()).iterator();
     this.next = Optional.of(from);
   }
 
@@ -74,45 +77,103 @@ public final class ClusterScan {
   /** Reads one page; fails as {@link KvGroups#query}. */
   public static CompletableFuture<Replicated<Page>> page(
       KvGroups groups, Request request, RequestOptions options) {
-    ClusterScan walk = new ClusterScan(groups, request, options);
-    if (!walk.rest.hasNext()) {
+    return groups.replanning(options, planned -> new ClusterScan(groups, request, planned).run());
+  }
+
+  private CompletableFuture<Replicated<Page>> run() {
+    if (shards.isEmpty()) {
       return CompletableFuture.failedFuture(
           new GroupUnavailableException("this node does not know the cluster map yet"));
     }
-    return StepLoop.run(walk::step)
-        .thenApply(done -> walk.answers.together(new Page(List.copyOf(walk.records), walk.next)));
+    boolean overlapping = shards.size() > 1 && shards.get(0).slots().equals(SlotRange.ALL);
+    return (overlapping ? merge() : StepLoop.run(this::step))
+        .thenApply(done -> answers.together(new Page(List.copyOf(records), next)));
+  }
+
+  private CompletableFuture<Void> merge() {
+    ScanCursor from = next.orElseThrow();
+    Bytes place = (from.place().isEmpty() ? ScanCursor.atSlot(from.slot()) : from).place();
+    return MergedPage.read(shards, from.firstSlot(), request.size(), new Keys(place))
+        .thenAccept(
+            page -> {
+              records.addAll(page.items());
+              next = page.last().map(last -> new ScanCursor(0, last));
+            });
   }
 
   private CompletableFuture<Boolean> step() {
-    KvGroups.Group group = rest.next();
-    Bytes place = next.map(ScanCursor::place).orElse(Bytes.EMPTY);
+    Shard shard = rest.next();
+    ScanCursor from = next.orElseThrow();
+    return ask(shard, from.place(), Optional.empty())
+        .thenApply(page -> take(shard.slots(), from.slot(), page));
+  }
+
+  private CompletableFuture<KvResult.Page> ask(Shard shard, Bytes after, Optional<Bytes> before) {
     KvQuery query =
         new KvQuery.Scan(
             request.table(),
             request.prefix(),
-            place.isEmpty() ? Optional.empty() : Optional.of(place),
+            after.isEmpty() ? Optional.empty() : Optional.of(after),
             request.size() - records.size(),
-            request.withValues());
+            request.withValues(),
+            before);
     return answers
-        .of(group.name(), options, () -> groups.query(group.name(), query, options))
-        .thenApply(answer -> take(group, (KvResult.Page) answer));
+        .of(shard.name(), options, () -> groups.query(shard.name(), query, options))
+        .thenApply(KvResult.Page.class::cast);
   }
 
-  /** Takes one group's page; whether the next group is to be asked. */
-  private boolean take(KvGroups.Group group, KvResult.Page page) {
+  /**
+   * Takes one group's page; whether the next group is to be asked. The page can begin before {@code
+   * firstSlot} if the cursor is from a cluster with other groups, and end in rows that a split has
+   * left behind.
+   */
+  private boolean take(SlotRange slots, int firstSlot, KvResult.Page page) {
     for (Listed record : page.records()) {
-      records.add(record);
-      bytes += record.bytes();
+      if (firstSlot <= slots.from() || record.id().slot() >= firstSlot) {
+        records.add(record);
+        bytes += record.bytes();
+      }
     }
-    if (!page.end()) {
-      next = Optional.of(new ScanCursor(group.slots().from(), page.last().orElseThrow()));
+    Optional<Bytes> last = page.last().filter(place -> ScanCursor.slotOf(place) < slots.to());
+    if (last.isPresent()) {
+      next =
+          last.map(
+              place ->
+                  ScanCursor.slotOf(place) < firstSlot
+                      ? ScanCursor.atSlot(place.at(0), firstSlot)
+                      : new ScanCursor(slots.from(), place));
       return false;
     }
     if (!rest.hasNext()) {
       next = Optional.empty();
       return false;
     }
-    next = Optional.of(new ScanCursor(group.slots().to(), Bytes.EMPTY));
+    next = Optional.of(new ScanCursor(slots.to(), Bytes.EMPTY));
     return records.size() < request.size() && bytes < ENOUGH_BYTES;
+  }
+
+  /** The keys behind a place. */
+  private final class Keys implements MergedPage.Source<Listed> {
+    private final Bytes after;
+
+    Keys(Bytes after) {
+      this.after = after;
+    }
+
+    @Override
+    public CompletableFuture<MergedPage.Part<Listed>> read(Shard shard, Optional<Bytes> last) {
+      return ask(shard, after, last.map(place -> place.concat(Bytes.of(0))))
+          .thenApply(page -> new MergedPage.Part<>(page.records(), page.last()));
+    }
+
+    @Override
+    public Bytes name(Listed key) {
+      return key.id().name();
+    }
+
+    @Override
+    public int bytes(Listed key) {
+      return key.bytes();
+    }
   }
 }

@@ -1,5 +1,6 @@
 package io.raftwood.kv.scan;
 
+import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.KvGroups;
 import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.KvQuery;
@@ -14,7 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * What the replicas on one node hold, listed in slot order as if they were one: one window of
+ * What the replicas on one node hold, listed group after group as if they were one: one window of
  * offset and size over all of them. Groups that the node does not host by the cluster map ({@link
  * KvGroups.Group#hosts}) are left out; one that it should host and that does not answer fails the
  * listing, which would else have a gap.
@@ -47,34 +48,37 @@ public final class PeerListing {
   /** What to ask one group. */
   private interface Part {
     /** Whether the group has anything to say. */
-    boolean concerns(KvGroups.Group group);
+    boolean concerns(Shard shard);
 
     /** The rest of the window. */
-    KvQuery of(KvGroups.Group group, long offset, int size);
+    KvQuery of(Shard shard, long offset, int size);
   }
 
   /**
-   * The records of all kinds on {@code node}, by slot, kind, table and name: {@link KvResult.Page}
-   * or {@link KvResult.PageTooLarge}. Only groups with slots of the query are asked.
+   * The records of all kinds on {@code node}, by group, slot, kind, table and name: {@link
+   * KvResult.Page} or {@link KvResult.PageTooLarge}. Only groups with slots of the query are asked.
    */
   public static CompletableFuture<Replicated<KvResult>> records(
       KvGroups groups, String node, KvQuery.ListRecords query, RequestOptions options) {
     Part part =
         new Part() {
           @Override
-          public boolean concerns(KvGroups.Group group) {
-            return !query.slots().intersect(group.slots()).isEmpty();
+          public boolean concerns(Shard shard) {
+            return !query.slots().intersect(shard.slots()).isEmpty();
           }
 
           @Override
-          public KvQuery of(KvGroups.Group group, long offset, int size) {
-            SlotRange slots = query.slots().intersect(group.slots());
+          public KvQuery of(Shard shard, long offset, int size) {
+            SlotRange slots = query.slots().intersect(shard.slots());
             return new KvQuery.ListRecords(slots, offset, size, query.withValues());
           }
         };
-    return new PeerListing(
-            new NodeReplicas(groups, node, options), part, query.offset(), query.size(), true)
-        .run();
+    return NodeReplicas.walk(
+        groups,
+        node,
+        Bytes.EMPTY,
+        options,
+        replicas -> new PeerListing(replicas, part, query.offset(), query.size(), true).run());
   }
 
   /**
@@ -88,20 +92,23 @@ public final class PeerListing {
         new Part() {
           /** Also a group without any of the slots knows whether there is such a table. */
           @Override
-          public boolean concerns(KvGroups.Group group) {
+          public boolean concerns(Shard shard) {
             return true;
           }
 
           @Override
-          public KvQuery of(KvGroups.Group group, long offset, int size) {
-            SlotRange slots = query.slots().intersect(group.slots());
+          public KvQuery of(Shard shard, long offset, int size) {
+            SlotRange slots = query.slots().intersect(shard.slots());
             return new KvQuery.ListTable(
                 query.kind(), query.table(), slots, offset, size, query.withValues());
           }
         };
-    return new PeerListing(
-            new NodeReplicas(groups, node, options), part, query.offset(), query.size(), false)
-        .run();
+    return NodeReplicas.walk(
+        groups,
+        node,
+        query.table(),
+        options,
+        replicas -> new PeerListing(replicas, part, query.offset(), query.size(), false).run());
   }
 
   private CompletableFuture<Replicated<KvResult>> run() {
@@ -110,10 +117,10 @@ public final class PeerListing {
 
   private CompletableFuture<Boolean> step() {
     while (replicas.hasNext()) {
-      KvGroups.Group group = replicas.next();
-      if (part.concerns(group)) {
+      Shard shard = replicas.next();
+      if (part.concerns(shard)) {
         return replicas
-            .ask(group, part.of(group, offset, size - records.size()))
+            .ask(shard, part.of(shard, offset, size - records.size()))
             .thenApply(this::take);
       }
     }

@@ -32,7 +32,7 @@ public final class PeerStats {
   private KvStats keys = KvStats.ZERO;
   private KvStats hashes = KvStats.ZERO;
   private int tableCount;
-  private KvGroups.Group listed;
+  private Shard listed;
   private Bytes last = Bytes.EMPTY;
   private boolean groupListed = true;
 
@@ -43,11 +43,8 @@ public final class PeerStats {
   /** The sums over all groups: {@link KvResult.Totals}. */
   public static CompletableFuture<Replicated<KvResult>> totals(
       KvGroups groups, String node, RequestOptions options) {
-    PeerStats figures = new PeerStats(new NodeReplicas(groups, node, options));
-    return figures
-        .eachGroup(new KvQuery.CountAll())
-        .thenApply(
-            done -> figures.replicas.together(new KvResult.Totals(figures.keys, figures.hashes)));
+    return NodeReplicas.walk(
+        groups, node, Bytes.EMPTY, options, replicas -> new PeerStats(replicas).sumTotals());
   }
 
   /**
@@ -56,13 +53,8 @@ public final class PeerStats {
    */
   public static CompletableFuture<Replicated<KvResult>> table(
       KvGroups groups, String node, Bytes table, RequestOptions options) {
-    PeerStats figures = new PeerStats(new NodeReplicas(groups, node, options));
-    return figures
-        .eachGroup(new KvQuery.CountTable(table))
-        .thenApply(
-            done ->
-                figures.replicas.together(
-                    figures.tables.isEmpty() ? new KvResult.Absent() : figures.merged()));
+    return NodeReplicas.walk(
+        groups, node, table, options, replicas -> new PeerStats(replicas).sumTable(table));
   }
 
   /**
@@ -71,14 +63,26 @@ public final class PeerStats {
    */
   public static CompletableFuture<Replicated<KvResult>> tables(
       KvGroups groups, String node, RequestOptions options) {
-    PeerStats figures = new PeerStats(new NodeReplicas(groups, node, options));
-    return StepLoop.run(figures::nextTables)
+    return NodeReplicas.walk(
+        groups, node, Bytes.EMPTY, options, replicas -> new PeerStats(replicas).sumTables());
+  }
+
+  private CompletableFuture<Replicated<KvResult>> sumTotals() {
+    return eachGroup(new KvQuery.CountAll())
+        .thenApply(done -> replicas.together(new KvResult.Totals(keys, hashes)));
+  }
+
+  private CompletableFuture<Replicated<KvResult>> sumTable(Bytes table) {
+    return eachGroup(new KvQuery.CountTable(table))
+        .thenApply(done -> replicas.together(tables.isEmpty() ? new KvResult.Absent() : merged()));
+  }
+
+  private CompletableFuture<Replicated<KvResult>> sumTables() {
+    return StepLoop.run(this::nextTables)
         .thenApply(
             done ->
-                figures.replicas.together(
-                    figures.tableCount > TABLES_MAX
-                        ? new KvResult.PageTooLarge()
-                        : figures.merged()));
+                replicas.together(
+                    tableCount > TABLES_MAX ? new KvResult.PageTooLarge() : merged()));
   }
 
   private CompletableFuture<Void> eachGroup(KvQuery query) {

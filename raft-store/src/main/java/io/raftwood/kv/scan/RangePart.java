@@ -23,6 +23,7 @@ final class RangePart {
   private NameRange rest;
   private List<Ranged> records = List.of();
   private int at;
+  private Bytes last = Bytes.EMPTY;
   private boolean followed = true;
   private long appliedIndex;
   private boolean stale;
@@ -64,7 +65,12 @@ final class RangePart {
     records = page.records();
     at = 0;
     followed = page.last().isPresent();
-    page.last().ifPresent(last -> rest = request.behind(last).names());
+    if (followed) {
+      last = page.last().get();
+      // A page can end at a row that a split has left behind, which stands for no folder.
+      boolean listed = hasNext() && records.get(records.size() - 1).name().equals(last);
+      rest = listed ? request.behind(last).names() : rest.behind(last, request.reverse());
+    }
     appliedIndex = answer.appliedIndex();
     stale |= answer.stale();
   }
@@ -79,22 +85,19 @@ final class RangePart {
     return at < records.size();
   }
 
-  /** Whether its next record stands before that of {@code other}. */
-  boolean isBefore(RangePart other) {
-    int order = records.get(at).name().compareTo(other.records.get(other.at).name());
-    return request.reverse() ? order > 0 : order < 0;
+  /** The name of its next record. */
+  Bytes nextName() {
+    return records.get(at).name();
+  }
+
+  /** Whether it has told all that it has up to {@code name}. */
+  boolean hasPassed(Bytes name) {
+    return !request.isBefore(last, name);
   }
 
   /** Takes its next record. */
   ClusterRangeScan.Named next() {
     return new ClusterRangeScan.Named(kind, records.get(at++));
-  }
-
-  /** Leaves out a folder that another group has told. */
-  void passOver(Bytes name) {
-    if (hasNext() && records.get(at).name().equals(name)) {
-      at++;
-    }
   }
 
   /** The log index up to which its last answer goes. */

@@ -10,10 +10,10 @@ import io.raftwood.raft.Slot;
 import java.util.zip.CRC32C;
 
 /**
- * Where a scan goes on: behind a place in the group that owns a slot. Clients keep it as bytes that
- * mean nothing to them; it holds the last record's place, so it is about as long as its name.
+ * Where a scan goes on: behind a place, and not before a slot. Clients keep it as bytes that mean
+ * nothing to them; it holds the last record's place, so it is about as long as its name.
  *
- * @param slot of the group to go on in, 0..1023
+ * @param slot 0..1023; the first of the group that had the place, which may have split since
  * @param place the last record looked at there ({@link KvResult.Page#last}); empty = none
  */
 public record ScanCursor(int slot, Bytes place) {
@@ -24,12 +24,41 @@ public record ScanCursor(int slot, Bytes place) {
   /** A place is the key of a row; those of keys begin with this, then the slot. */
   private static final int KEY_ROWS = 1;
 
+  private static final int SLOT_END = 3;
+
   /** The beginning. */
   static final ScanCursor START = new ScanCursor(0, Bytes.EMPTY);
 
   /** Before the first key of {@code slot}. */
   public static ScanCursor atSlot(int slot) {
-    return new ScanCursor(slot, new ByteWriter(3).u8(KEY_ROWS).u16(slot).toBytes());
+    return atSlot(KEY_ROWS, slot);
+  }
+
+  /** Before the first row of {@code slot} among those whose places begin with {@code keyspace}. */
+  static ScanCursor atSlot(int keyspace, int slot) {
+    return new ScanCursor(slot, new ByteWriter(SLOT_END).u8(keyspace).u16(slot).toBytes());
+  }
+
+  /** The place of the key {@code name}. Places are ordered by slot, then name. */
+  public static Bytes placeOf(Bytes name) {
+    return atSlot(Slot.of(name)).place.concat(name);
+  }
+
+  /** The name of the key at {@code place}. */
+  public static Bytes nameAt(Bytes place) {
+    return place.slice(SLOT_END);
+  }
+
+  /** The slot of {@code place}, which may be any bytes. */
+  public static int slotOf(Bytes place) {
+    return place.length() < SLOT_END
+        ? 0
+        : Math.min(place.at(1) << Byte.SIZE | place.at(2), Slot.COUNT - 1);
+  }
+
+  /** The slot in which a scan goes on. */
+  int firstSlot() {
+    return Math.max(slot, slotOf(place));
   }
 
   /** As bytes, bound to the table and prefix of its scan. */

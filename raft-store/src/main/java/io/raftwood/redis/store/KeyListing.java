@@ -6,6 +6,7 @@ import io.raftwood.kv.KvQuery;
 import io.raftwood.kv.KvResult;
 import io.raftwood.kv.scan.ClusterScan;
 import io.raftwood.kv.scan.ScanCursor;
+import io.raftwood.kv.scan.StepLoop;
 import io.raftwood.raft.GroupClient;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.Replicated;
@@ -42,18 +43,18 @@ record KeyListing(
       return bounded(SlotScan.scan(client, groups, scan, options, memory));
     }
     if (listing instanceof RedisListing.Sizes) {
-      return sizes();
+      return groups.replanning(options, this::sizes);
     }
-    return listing instanceof RedisListing.Size ? size() : anyKey();
+    return listing instanceof RedisListing.Size ? groups.replanning(options, this::size) : anyKey();
   }
 
-  private CompletableFuture<Replicated<RedisReply>> sizes() {
+  private CompletableFuture<Replicated<RedisReply>> sizes(RequestOptions planned) {
     Query query = new Query(RedisCommand.FAMILY, DatabaseCodec.SIZES);
     return groups.groups().stream()
         .map(
             group ->
                 client
-                    .read(group.slots().from(), query, options)
+                    .read(group.slots().from(), query, planned)
                     .thenApply(done -> RedisReplyCodec.decode(done.value())))
         .reduce((one, other) -> one.thenCombine(other, KeyListing::sums))
         .orElseThrow()
@@ -84,18 +85,18 @@ record KeyListing(
         });
   }
 
-  private CompletableFuture<Replicated<RedisReply>> size() {
+  private CompletableFuture<Replicated<RedisReply>> size(RequestOptions planned) {
     CompletableFuture<Replicated<RedisReply>> sum =
         CompletableFuture.completedFuture(new Replicated<>(new RedisReply.Number(0), -1, false));
     for (KvGroups.Group group : groups.groups()) {
       sum =
           sum.thenCombine(
                   groups
-                      .query(group.name(), new KvQuery.CountAll(), options)
+                      .query(group.name(), new KvQuery.CountAll(), planned)
                       .thenApply(KeyListing::keys),
                   KeyListing::plus)
               .thenCombine(
-                  ObjectScan.count(client, group.slots().from(), options), KeyListing::plus);
+                  ObjectScan.count(client, group.slots().from(), planned), KeyListing::plus);
     }
     return sum;
   }
@@ -126,15 +127,33 @@ record KeyListing(
   private CompletableFuture<Replicated<RedisReply>> anyKey(int slot) {
     ObjectScan objects =
         new ObjectScan(client, groups, options, new SlotRange(slot, Slot.COUNT), Optional.empty());
-    return ClusterScan.page(
-            groups, ClusterScan.Request.ofKeys(ScanCursor.atSlot(slot), CHOICE), options)
+    List<Bytes> names = new ArrayList<>();
+    return StepLoop.run(
+            () ->
+                objects
+                    .next()
+                    .thenApply(
+                        found -> {
+                          names.addAll(found.subList(0, Math.min(CHOICE, found.size())));
+                          return names.isEmpty() && objects.hasNext();
+                        }))
         .thenCombine(
-            objects.next(),
-            (page, names) -> {
-              List<Bytes> all = new ArrayList<>(names.subList(0, Math.min(CHOICE, names.size())));
-              page.value().records().forEach(key -> all.add(key.id().name()));
-              return new Replicated<>(oneOf(all), -1, page.stale() || objects.isStale());
+            firstKeys(ScanCursor.atSlot(slot)),
+            (done, page) -> {
+              page.value().records().forEach(key -> names.add(key.id().name()));
+              return new Replicated<>(oneOf(names), -1, page.stale() || objects.isStale());
             });
+  }
+
+  /** The first page that has keys, or the last one. */
+  private CompletableFuture<Replicated<ClusterScan.Page>> firstKeys(ScanCursor from) {
+    return ClusterScan.page(groups, ClusterScan.Request.ofKeys(from, CHOICE), options)
+        .thenCompose(
+            page ->
+                page.value().records().isEmpty() && page.value().next().isPresent()
+                    ? CompletableFuture.completedFuture(page.value().next().get())
+                        .thenComposeAsync(this::firstKeys, options.executor())
+                    : CompletableFuture.completedFuture(page));
   }
 
   private static RedisReply oneOf(List<Bytes> names) {

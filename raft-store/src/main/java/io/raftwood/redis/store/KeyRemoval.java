@@ -5,11 +5,11 @@ import io.raftwood.kv.KvGroups;
 import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.KvQuery;
 import io.raftwood.kv.KvResult;
+import io.raftwood.kv.scan.Shard;
 import io.raftwood.kv.scan.StepLoop;
 import io.raftwood.raft.GroupClient;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
-import io.raftwood.raft.Slot;
 import io.raftwood.raft.SlotRange;
 import io.raftwood.raft.failure.LevelTooLowException;
 import io.raftwood.raft.failure.ReplicationException;
@@ -32,9 +32,8 @@ import java.util.concurrent.CompletionException;
  * meanwhile. What is written before the end may stay. For one command.
  */
 final class KeyRemoval {
-  private final RequestOptions options;
+  private RequestOptions options;
   private DatabaseClient database;
-  private Iterator<KvGroups.Group> rest;
   private KvGroups.Group group;
   private Optional<Bytes> place = Optional.empty();
 
@@ -63,17 +62,28 @@ final class KeyRemoval {
                     failure == null ? RedisReply.OK : removal.unfinished(failure), -1, false));
   }
 
+  /** Begins again if a group splits meanwhile. */
   private CompletableFuture<Void> clear(DatabaseClient next) {
     database = next;
-    rest = next.groups().iterator();
-    group = rest.next();
-    place = Optional.empty();
-    ObjectScan objects = new ObjectScan(next, next, options, SlotRange.ALL, Optional.empty());
+    return next.replanning(options, this::clearGroups).thenRun(() -> cleared = true);
+  }
+
+  private CompletableFuture<Void> clearGroups(RequestOptions planned) {
+    options = planned;
+    Iterator<Shard> rest = Shard.of(database, Bytes.EMPTY).iterator();
     return voidReceipts()
-        .thenCompose(done -> StepLoop.run(this::step))
-        .thenCompose(done -> StepLoop.run(() -> objects(objects)))
-        .thenCompose(done -> voidReceipts())
-        .thenRun(() -> cleared = true);
+        .thenCompose(
+            done -> StepLoop.run(() -> clearGroup(rest.next()).thenApply(one -> rest.hasNext())))
+        .thenCompose(done -> voidReceipts());
+  }
+
+  private CompletableFuture<Void> clearGroup(Shard shard) {
+    group = shard.group();
+    place = Optional.empty();
+    ObjectScan objects =
+        new ObjectScan(database, database, options, SlotRange.ALL, Optional.empty());
+    return StepLoop.run(this::step)
+        .thenCompose(done -> StepLoop.run(() -> objects(objects, shard)));
   }
 
   /**
@@ -128,20 +138,20 @@ final class KeyRemoval {
         .thenApply(done -> !done || goOn(page));
   }
 
-  private CompletableFuture<Boolean> objects(ObjectScan walk) {
-    return walk.next()
+  private CompletableFuture<Boolean> objects(ObjectScan walk, Shard shard) {
+    return walk.nextOf(List.of(shard))
         .thenCompose(names -> StepLoop.run(() -> remove(names).thenApply(done -> !done)))
         .thenApply(done -> walk.hasNext());
   }
 
-  /** Removes names of one group; false if that has to be asked again. */
+  /** Removes names of {@link #group}; false if that has to be asked again. */
   private CompletableFuture<Boolean> remove(List<Bytes> names) {
     if (names.isEmpty()) {
       return CompletableFuture.completedFuture(true);
     }
     Bytes delete = RedisWriteCodec.encode(new RedisWrite.Delete(names, flush));
     return database
-        .write(Slot.of(names.get(0)), RedisCommand.FAMILY, delete, options)
+        .write(group.slots().from(), RedisCommand.FAMILY, delete, options)
         .thenCompose(done -> removed(names, RedisReplyCodec.decode(done.value())))
         .exceptionallyCompose(this::againAsDelete);
   }
@@ -174,11 +184,6 @@ final class KeyRemoval {
   /** Whether there is more to remove. */
   private boolean goOn(KvResult.Page page) {
     place = page.last();
-    if (!page.end()) {
-      return true;
-    }
-    boolean more = rest.hasNext();
-    group = more ? rest.next() : group;
-    return more;
+    return !page.end();
   }
 }

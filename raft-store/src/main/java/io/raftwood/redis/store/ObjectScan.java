@@ -4,10 +4,14 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.KvGroups;
 import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.ObjectType;
+import io.raftwood.kv.scan.MergedPage;
+import io.raftwood.kv.scan.ScanCursor;
+import io.raftwood.kv.scan.Shard;
 import io.raftwood.raft.GroupClient;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
+import io.raftwood.raft.Slot;
 import io.raftwood.raft.SlotRange;
 import io.raftwood.raft.failure.LevelTooLowException;
 import io.raftwood.redis.ObjectRead;
@@ -15,8 +19,6 @@ import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.codec.RedisReadCodec;
 import io.raftwood.redis.codec.RedisReplyCodec;
-import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -26,14 +28,16 @@ import java.util.concurrent.CompletionException;
  * The names of the objects of all groups by slot, some at a time. A cluster whose level has no
  * objects has none. For one command.
  */
-final class ObjectScan {
+final class ObjectScan implements MergedPage.Source<Bytes> {
   private static final RedisReply NONE = new RedisReply.Array(List.of(RedisReply.NIL));
 
   private final GroupClient client;
-  private final RequestOptions options;
+
   private final Optional<ObjectType> type;
-  private final Iterator<SlotRange> rest;
-  private Optional<SlotRange> slots = Optional.empty();
+  private final KvGroups groups;
+  private final SlotRange slots;
+  private RequestOptions options;
+  private boolean more = true;
   private Bytes after = Bytes.EMPTY;
   private boolean stale;
 
@@ -52,15 +56,12 @@ final class ObjectScan {
     this.client = client;
     this.options = options;
     this.type = type;
-    this.rest =
-        groups.groups().stream()
-            .map(group -> group.slots().intersect(slots))
-            .filter(common -> !common.isEmpty())
-            .iterator();
+    this.groups = groups;
+    this.slots = slots;
   }
 
   boolean hasNext() {
-    return slots.isPresent() || rest.hasNext();
+    return more;
   }
 
   /** Whether an answer was stale. */
@@ -68,31 +69,62 @@ final class ObjectScan {
     return stale;
   }
 
-  /** The next names, all of one group; perhaps none. Fails as {@link GroupClient#read}. */
+  /** The next names; perhaps none. Fails as {@link GroupClient#read}. */
   CompletableFuture<List<Bytes>> next() {
-    SlotRange present = slots.orElseGet(rest::next);
-    slots = Optional.of(present);
-    return ask(
-            client,
-            present.from(),
-            new ObjectRead.ListNames(present, after, type, KvLimits.PAGE_RECORDS_MAX),
-            options,
-            NONE)
-        .thenApply(this::take);
+    return groups.replanning(
+        options,
+        planned -> {
+          options = planned;
+          return nextOf(Shard.of(groups, Bytes.EMPTY));
+        });
   }
 
-  private List<Bytes> take(Replicated<RedisReply> answer) {
+  /** The same, of some groups only. */
+  CompletableFuture<List<Bytes>> nextOf(List<Shard> shards) {
+    return (shards.size() == 1
+            ? read(shards.get(0), Optional.empty())
+            : MergedPage.read(shards, firstSlot(), KvLimits.PAGE_RECORDS_MAX, this))
+        .thenApply(
+            page -> {
+              more = page.last().isPresent();
+              after = page.last().map(ScanCursor::nameAt).orElse(after);
+              return page.items();
+            });
+  }
+
+  private int firstSlot() {
+    return after.isEmpty() ? slots.from() : Slot.of(after);
+  }
+
+  @Override
+  public CompletableFuture<MergedPage.Part<Bytes>> read(Shard shard, Optional<Bytes> last) {
+    int end = last.map(place -> ScanCursor.slotOf(place) + 1).orElse(slots.to());
+    SlotRange wanted = shard.slots().intersect(new SlotRange(firstSlot(), end));
+    if (wanted.isEmpty()) {
+      return CompletableFuture.completedFuture(new MergedPage.Part<>(List.of(), Optional.empty()));
+    }
+    ObjectRead query = new ObjectRead.ListNames(wanted, after, type, KvLimits.PAGE_RECORDS_MAX);
+    return ask(client, shard.group().slots().from(), query, options, NONE).thenApply(this::take);
+  }
+
+  @Override
+  public Bytes name(Bytes name) {
+    return name;
+  }
+
+  @Override
+  public int bytes(Bytes name) {
+    return name.length();
+  }
+
+  private MergedPage.Part<Bytes> take(Replicated<RedisReply> answer) {
     stale |= answer.stale();
     List<RedisReply> parts = ((RedisReply.Array) answer.value()).replies();
-    if (parts.get(0) instanceof RedisReply.Bulk last) {
-      after = last.value();
-    } else {
-      slots = Optional.empty();
-      after = Bytes.EMPTY;
-    }
-    List<Bytes> names = new ArrayList<>(parts.size());
-    parts.subList(1, parts.size()).forEach(name -> names.add(((RedisReply.Bulk) name).value()));
-    return names;
+    return new MergedPage.Part<>(
+        parts.stream().skip(1).map(name -> ((RedisReply.Bulk) name).value()).toList(),
+        parts.get(0) instanceof RedisReply.Bulk last
+            ? Optional.of(ScanCursor.placeOf(last.value()))
+            : Optional.empty());
   }
 
   /** How many objects the group of {@code slot} has. */

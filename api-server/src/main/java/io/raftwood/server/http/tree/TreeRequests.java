@@ -151,7 +151,10 @@ public final class TreeRequests {
     RequestOptions options = options(call, form, longReads.executor());
     longReads.answer(
         call,
-        () -> listings(query, options).thenApply(all -> readReply(merged(all, query), options)));
+        () ->
+            groups
+                .replanning(options, planned -> listings(query, planned))
+                .thenApply(all -> readReply(merged(all, query), options)));
   }
 
   private CompletableFuture<List<Replicated<TreeResult.Trees>>> listings(
