@@ -4,7 +4,12 @@ import io.prometheus.metrics.core.metrics.CounterWithCallback;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.raftwood.backup.BackupViews;
+import io.raftwood.backup.WriteHolds;
+import io.raftwood.cluster.GroupRecord;
+import io.raftwood.membership.meta.ClusterDirectory;
 import io.raftwood.raft.Deadline;
+import io.raftwood.raft.SlotRange;
+import io.raftwood.raft.SlotRule;
 import io.raftwood.raft.apply.Position;
 import io.raftwood.raft.failure.GroupUnavailableException;
 import io.raftwood.raft.jraft.JRaftGroup;
@@ -14,26 +19,22 @@ import io.raftwood.server.replica.ReplicaHost;
 import io.raftwood.storage.StorageSnapshot;
 import java.security.SecureRandom;
 import java.util.HexFormat;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.stream.Collectors;
 
 /** The views that backups read on this node, from its own replicas, and their metrics. */
-final class NodeBackups {
+record NodeBackups(ReplicaHost replicas, ClusterDirectory cluster)
+    implements BackupViews.Source, WriteHolds.Replicas {
   private static final int ID_BYTES = 16;
 
-  private NodeBackups() {}
-
-  /** Views of {@code replicas}; {@code membership} ticks for them. */
-  static BackupViews views(
-      ReplicaHost replicas, NodeMembership membership, PrometheusRegistry registry) {
+  /** Views of the replicas; {@code membership} ticks for them. */
+  BackupViews views(NodeMembership membership, PrometheusRegistry registry) {
     SecureRandom random = new SecureRandom();
     BackupViews views =
-        new BackupViews(
-            (group, deadline, executor) -> hold(replicas, group, deadline, executor),
-            GroupMachines.ARCHIVES,
-            () -> id(random),
-            System::nanoTime);
+        new BackupViews(this, GroupMachines.ARCHIVES, () -> id(random), System::nanoTime);
     GaugeWithCallback.builder()
         .name("raftwood_backup_views")
         .help("Snapshots open on this node for backups.")
@@ -48,8 +49,32 @@ final class NodeBackups {
     return views;
   }
 
-  private static CompletableFuture<StorageSnapshot> hold(
-      ReplicaHost replicas, String group, Deadline deadline, Executor executor) {
+  /** Followers too: one may come to lead meanwhile. */
+  @Override
+  public Map<String, CompletableFuture<Long>> holdWrites(CompletableFuture<Void> end) {
+    return cluster.map().stream()
+        .flatMap(map -> map.dataGroups().stream())
+        .flatMap(group -> replicas.replica(group.name()).stream())
+        .collect(Collectors.toMap(JRaftGroup::group, replica -> replica.holdWrites(end)));
+  }
+
+  @Override
+  public SlotRange slotsOf(String group) {
+    return cluster
+        .map()
+        .flatMap(map -> map.group(group))
+        .map(GroupRecord::slots)
+        .orElse(SlotRange.ALL);
+  }
+
+  @Override
+  public SlotRule rule() {
+    return cluster.rule();
+  }
+
+  @Override
+  public CompletableFuture<StorageSnapshot> hold(
+      String group, Deadline deadline, Executor executor) {
     Optional<JRaftGroup> replica = replicas.replica(group);
     return replica.isPresent()
         ? replica.get().hold(deadline, executor).thenApplyAsync(NodeBackups::whole, executor)

@@ -8,6 +8,7 @@ import io.raftwood.membership.meta.ClusterDirectory;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
+import io.raftwood.raft.RoutingKey;
 import io.raftwood.raft.failure.GroupUnavailableException;
 import io.raftwood.routing.RequestRouter;
 import java.util.List;
@@ -23,11 +24,16 @@ record RestoreGroupClient(RequestRouter router, ClusterDirectory cluster)
   }
 
   @Override
-  public String groupOf(int slot) {
+  public int slotEpoch() {
+    return cluster.slotEpoch();
+  }
+
+  @Override
+  public String groupOf(RoutingKey key) {
     return cluster
-        .groupOfSlot(slot)
+        .groupOf(key)
         .map(GroupRecord::name)
-        .orElseThrow(() -> new GroupUnavailableException("no group owns slot " + slot));
+        .orElseThrow(() -> new GroupUnavailableException("hash tags are being turned on or off"));
   }
 
   @Override

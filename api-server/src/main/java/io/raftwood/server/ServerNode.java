@@ -5,6 +5,7 @@ import io.raftwood.admin.HealthCheck;
 import io.raftwood.backup.BackupViews;
 import io.raftwood.backup.Backups;
 import io.raftwood.backup.ReplicatedRestoreStore;
+import io.raftwood.backup.WriteHolds;
 import io.raftwood.cache.ReplicatedCacheStore;
 import io.raftwood.change.SharedRoom;
 import io.raftwood.kv.KvGroups;
@@ -178,7 +179,7 @@ public final class ServerNode implements AutoCloseable {
     feeds = NodeFeeds.start(config, cluster, board, runtime, replicas, longQueries);
     show(registry, machines.trees(), lag, cluster);
     DivergenceAlarms alarms = new DivergenceAlarms(cluster, System::nanoTime, registry);
-    backups = NodeBackups.views(replicas, membership, registry);
+    backups = new NodeBackups(replicas, cluster).views(membership, registry);
     var operations = operations(cluster, board, new ProcessControls(loaded, identity), registry);
     Supplier<List<HealthCheck>> readiness = readiness(config, cluster, board, registry);
     NodeAdmin admin =
@@ -377,7 +378,10 @@ public final class ServerNode implements AutoCloseable {
         groups,
         new ReplicatedTreeStore(router),
         cached,
-        new Backups(backups, new ReplicatedRestoreStore(restored, GroupMachines.ARCHIVES)),
+        new Backups(
+            backups,
+            new WriteHolds(new NodeBackups(replicas, cluster)),
+            new ReplicatedRestoreStore(restored, GroupMachines.ARCHIVES)),
         router::bundle,
         router,
         feeds.records(),

@@ -104,6 +104,8 @@ final class CliImports {
               "cli.text",
               "cli.client",
               "backup",
+              "kv",
+              "raft",
               "bytes",
               "picocli.",
               "com.alibaba.fastjson2."),

@@ -7,6 +7,7 @@ import io.raftwood.backup.RestoreRule;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.change.ChangeKind;
 import io.raftwood.change.ChangeTarget;
+import io.raftwood.raft.SlotRule;
 import io.raftwood.raft.apply.OwnershipRow;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.storage.StorageView;
@@ -44,7 +45,7 @@ public final class TreeArchive implements Archive {
   }
 
   @Override
-  public int slotOf(Bytes item) {
+  public int slotOf(Bytes item, SlotRule rule) {
     return TreeItem.decode(item).slot();
   }
 

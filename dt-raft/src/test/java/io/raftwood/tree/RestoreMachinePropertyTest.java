@@ -24,6 +24,7 @@ import io.raftwood.kv.RecordKind;
 import io.raftwood.kv.ScoreValue;
 import io.raftwood.kv.machine.KvMachine;
 import io.raftwood.kv.machine.RecordArchive;
+import io.raftwood.raft.SlotRule;
 import io.raftwood.tree.model.Fanout;
 import io.raftwood.tree.model.TreeLimits;
 import io.raftwood.tree.structure.TreeItem;
@@ -106,7 +107,7 @@ class RestoreMachinePropertyTest {
             type,
             item -> {
               try {
-                return archive.slotOf(codec.apply(item));
+                return archive.slotOf(codec.apply(item), SlotRule.HASH_TAGS);
               } catch (MalformedBytesException e) {
                 throw new IllegalArgumentException(e);
               }
@@ -131,7 +132,7 @@ class RestoreMachinePropertyTest {
     Optional<Bytes> place = Optional.of(Bytes.EMPTY);
     while (place.isPresent()) {
       ArchivePage page = RECORDS.page(group.view(), place.get(), 1 << 16);
-      page.items().forEach(RECORDS::slotOf);
+      page.items().forEach(item -> RECORDS.slotOf(item, SlotRule.HASH_TAGS));
       place = page.next();
     }
   }

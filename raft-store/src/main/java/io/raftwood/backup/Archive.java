@@ -2,6 +2,7 @@ package io.raftwood.backup;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.raft.FeatureLevel;
+import io.raftwood.raft.SlotRule;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.storage.StorageView;
 
@@ -40,12 +41,12 @@ public interface Archive {
   long count(StorageView view);
 
   /**
-   * The slot that an item belongs to, 0..1023.
+   * The slot that places an item by {@code rule}, 0..1023.
    *
    * @throws io.raftwood.bytes.MalformedBytesException when it is no item, or breaks a limit: what
    *     this accepts, {@link #put} can carry out
    */
-  int slotOf(Bytes item);
+  int slotOf(Bytes item, SlotRule rule);
 
   /**
    * The lowest {@link FeatureLevel} of groups that may be given an item.

@@ -1,5 +1,7 @@
 package io.raftwood.backup;
 
+import io.raftwood.raft.SlotRange;
+import io.raftwood.raft.SlotRule;
 import io.raftwood.raft.apply.Position;
 
 /**
@@ -8,6 +10,8 @@ import io.raftwood.raft.apply.Position;
  * @param id by which it is asked for, 32 hexadecimal digits
  * @param group whose state it shows
  * @param position exactly up to where
- * @param items about how many items it has, of all families
+ * @param slots whose items it shows
+ * @param rule what places a name in a slot
  */
-public record BackupView(String id, String group, Position position, long items) {}
+public record BackupView(
+    String id, String group, Position position, SlotRange slots, SlotRule rule) {}

@@ -3,30 +3,36 @@ package io.raftwood.backup;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.raft.Deadline;
+import io.raftwood.raft.SlotRange;
+import io.raftwood.raft.SlotRule;
+import io.raftwood.raft.apply.OwnershipRow;
 import io.raftwood.raft.apply.Position;
+import io.raftwood.raft.failure.GroupUnavailableException;
 import io.raftwood.raft.failure.OverloadedException;
 import io.raftwood.storage.StorageSnapshot;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * The views of groups that backups read on this node. Few at a time, since each keeps the tablet
- * from forgetting what is overwritten; one that nobody reads is closed. Thread-safe.
+ * The views of groups that backups read on this node. Few backups at a time, since a view keeps the
+ * tablet from forgetting what is overwritten. The views of a backup are closed when it neither
+ * reads nor renews them. Thread-safe.
  */
 public final class BackupViews implements AutoCloseable {
-  /** Most views at a time. */
-  public static final int VIEWS_MAX = 8;
+  /** Most backups at a time, each with one view of a group at most. */
+  public static final int BACKUPS_MAX = 8;
 
-  /** How long a view waits for its reader. */
+  /** How long the views of a backup wait for their reader. */
   public static final Duration IDLE_MAX = Duration.ofMinutes(1);
 
   private final Source source;
@@ -34,8 +40,10 @@ public final class BackupViews implements AutoCloseable {
   private final Supplier<String> ids;
   private final LongSupplier nanoClock;
   private final Map<String, Open> open = new ConcurrentHashMap<>();
-  private final AtomicInteger taken = new AtomicInteger();
   private final AtomicLong bytesRead = new AtomicLong();
+
+  /** When each backup was last heard of. Guarded by {@code this}, as are additions to the views. */
+  private final Map<String, Long> lastUseNanos = new HashMap<>();
 
   /**
    * Views of what {@code source} has.
@@ -59,46 +67,87 @@ public final class BackupViews implements AutoCloseable {
      * io.raftwood.raft.failure.ReplicationException}, also if no replica of it runs here.
      */
     CompletableFuture<StorageSnapshot> hold(String group, Deadline deadline, Executor executor);
+
+    /** The slots of {@code group} by the cluster map, which may lag behind a split. */
+    default SlotRange slotsOf(String group) {
+      return SlotRange.ALL;
+    }
+
+    /** The cluster's rule. */
+    default SlotRule rule() {
+      return SlotRule.WHOLE_NAME;
+    }
   }
 
   /** A view that is open. */
-  private static final class Open {
-    final StorageSnapshot moment;
-    volatile long lastUseNanos;
-
-    Open(StorageSnapshot moment, long now) {
-      this.moment = moment;
-      this.lastUseNanos = now;
-    }
-  }
+  private record Open(String backup, String group, StorageSnapshot moment) {}
 
   /**
-   * Opens a view of {@code group}; everything acknowledged before this call is in it. Fails as
-   * {@link Source#hold}, and with {@link OverloadedException} when too many views are open.
+   * Admits {@code backup}, or keeps its views for another {@link #IDLE_MAX}.
+   *
+   * @return false if there are too many others
    */
-  public CompletableFuture<BackupView> begin(String group, Deadline deadline, Executor executor) {
-    if (taken.incrementAndGet() > VIEWS_MAX) {
-      taken.decrementAndGet();
-      return CompletableFuture.failedFuture(
-          new OverloadedException(VIEWS_MAX + " snapshots for backups are open"));
+  public synchronized boolean renew(String backup) {
+    if (!lastUseNanos.containsKey(backup) && lastUseNanos.size() >= BACKUPS_MAX) {
+      return false;
     }
-    return source
-        .hold(group, deadline, executor)
-        .thenApplyAsync(moment -> opened(group, moment), executor)
+    lastUseNanos.put(backup, nanoClock.getAsLong());
+    return true;
+  }
+
+  /** Opens a view that counts as a backup by itself. */
+  public CompletableFuture<BackupView> begin(String group, Deadline deadline, Executor executor) {
+    String id = ids.get();
+    return begin(id, id, group, deadline, executor)
         .whenComplete(
             (view, failure) -> {
               if (failure != null) {
-                taken.decrementAndGet();
+                end(id);
               }
             });
   }
 
-  private BackupView opened(String group, StorageSnapshot moment) {
-    Position position = Position.read(moment);
-    String id = ids.get();
-    open.put(id, new Open(moment, nanoClock.getAsLong()));
-    long items = archives.stream().mapToLong(archive -> archive.count(moment)).sum();
-    return new BackupView(id, group, position, items);
+  /**
+   * Opens a view of {@code group} in place of the one that {@code backup} has; everything
+   * acknowledged before this call is in it. Fails as {@link Source#hold}, and with {@link
+   * OverloadedException} when there are too many backups.
+   */
+  public CompletableFuture<BackupView> begin(
+      String backup, String group, Deadline deadline, Executor executor) {
+    return begin(ids.get(), backup, group, deadline, executor);
+  }
+
+  private CompletableFuture<BackupView> begin(
+      String id, String backup, String group, Deadline deadline, Executor executor) {
+    if (!renew(backup)) {
+      return CompletableFuture.failedFuture(
+          new OverloadedException(BACKUPS_MAX + " backups are in progress"));
+    }
+    // Asked first, so that the map is not newer than the view.
+    SlotRange mapped = source.slotsOf(group);
+    return source
+        .hold(group, deadline, executor)
+        .thenApplyAsync(
+            moment -> {
+              keep(id, new Open(backup, group, moment));
+              SlotRange slots = OwnershipRow.read(moment).slots().intersect(mapped);
+              return new BackupView(id, group, Position.read(moment), slots, source.rule());
+            },
+            executor);
+  }
+
+  private synchronized void keep(String id, Open view) {
+    if (!lastUseNanos.containsKey(view.backup)) {
+      view.moment.close();
+      throw new GroupUnavailableException("the backup has ended");
+    }
+    closeViews((other, was) -> was.backup.equals(view.backup) && was.group.equals(view.group));
+    open.put(id, view);
+  }
+
+  /** About how many items the view has, of all families; see {@link Archive#count}. */
+  public long count(String id) {
+    return read(id, view -> archives.stream().mapToLong(archive -> archive.count(view)).sum());
   }
 
   /**
@@ -108,25 +157,33 @@ public final class BackupViews implements AutoCloseable {
    * @throws io.raftwood.bytes.MalformedBytesException when the family or place is unknown
    */
   public ArchivePage page(String id, int family, Bytes after, int bytesMax) {
-    return read(id, view -> archive(family).page(view, after, bytesMax));
+    return metered(read(id, view -> archive(family).page(view, after, bytesMax)));
   }
 
   /** The same by {@link Archive#pageAsStored}. */
   public ArchivePage pageAsStored(String id, int family, Bytes after, int bytesMax) {
-    return read(id, view -> archive(family).pageAsStored(view, after, bytesMax));
+    return metered(read(id, view -> archive(family).pageAsStored(view, after, bytesMax)));
   }
 
-  private ArchivePage read(String id, Function<StorageSnapshot, ArchivePage> reader) {
+  private ArchivePage metered(ArchivePage page) {
+    bytesRead.addAndGet(page.items().stream().mapToLong(Bytes::length).sum());
+    return page;
+  }
+
+  private synchronized void used(Open view) {
+    lastUseNanos.replace(view.backup, nanoClock.getAsLong());
+  }
+
+  private <T> T read(String id, Function<StorageSnapshot, T> reader) {
     Open view = open.get(id);
     if (view == null) {
       throw new NoSuchViewException(id);
     }
-    view.lastUseNanos = nanoClock.getAsLong();
+    used(view);
     try {
-      ArchivePage page = reader.apply(view.moment);
-      bytesRead.addAndGet(page.items().stream().mapToLong(Bytes::length).sum());
-      view.lastUseNanos = nanoClock.getAsLong();
-      return page;
+      T result = reader.apply(view.moment);
+      used(view);
+      return result;
     } catch (IllegalStateException e) {
       // The replica has taken the moment back: it was replaced, or stops.
       end(id);
@@ -141,24 +198,33 @@ public final class BackupViews implements AutoCloseable {
         .orElseThrow(() -> new MalformedBytesException("no items of family " + family));
   }
 
-  /** Closes a view, if it is open. */
+  /** Closes the view {@code id}, or ends the backup {@code id} with all its views. */
   public void end(String id) {
-    Open view = open.remove(id);
-    if (view != null) {
-      view.moment.close();
-      taken.decrementAndGet();
+    synchronized (this) {
+      lastUseNanos.remove(id);
     }
+    closeViews((viewId, view) -> viewId.equals(id) || view.backup.equals(id));
   }
 
-  /** Closes views that wait for too long; called now and then. */
-  public void tick() {
-    long now = nanoClock.getAsLong();
+  private void closeViews(BiPredicate<String, Open> which) {
     open.forEach(
         (id, view) -> {
-          if (now - view.lastUseNanos > IDLE_MAX.toNanos()) {
-            end(id);
+          if (which.test(id, view) && open.remove(id, view)) {
+            view.moment.close();
           }
         });
+  }
+
+  /** Ends backups that were silent for too long; called now and then. */
+  public void tick() {
+    idleFor(IDLE_MAX).forEach(this::end);
+  }
+
+  private synchronized List<String> idleFor(Duration time) {
+    long now = nanoClock.getAsLong();
+    return lastUseNanos.keySet().stream()
+        .filter(backup -> now - lastUseNanos.get(backup) >= time.toNanos())
+        .toList();
   }
 
   /** Number of open views. */
@@ -174,6 +240,6 @@ public final class BackupViews implements AutoCloseable {
   /** Closes all. */
   @Override
   public void close() {
-    List.copyOf(open.keySet()).forEach(this::end);
+    idleFor(Duration.ZERO).forEach(this::end);
   }
 }

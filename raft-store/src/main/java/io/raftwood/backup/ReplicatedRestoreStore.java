@@ -4,14 +4,15 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.RequestOptions;
+import io.raftwood.raft.RoutingKey;
 import io.raftwood.raft.entry.KernelCommand;
 import io.raftwood.raft.failure.GroupUnavailableException;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import io.raftwood.raft.failure.SlotsMovedException;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** The restore port over replicated groups: splits by slot, encodes, sends to groups. */
 public final class ReplicatedRestoreStore implements RestoreStore {
@@ -35,8 +36,15 @@ public final class ReplicatedRestoreStore implements RestoreStore {
     /** The names of all groups with slots; empty while the cluster map is not known. */
     List<String> groups();
 
-    /** The group that owns {@code slot}; one of {@link #groups}. */
-    String groupOf(int slot);
+    /** The cluster's slot epoch, which grows whenever the groups or the rule change. */
+    int slotEpoch();
+
+    /**
+     * The group that owns {@code key}; one of {@link #groups}.
+     *
+     * @throws GroupUnavailableException if none does now
+     */
+    String groupOf(RoutingKey key);
 
     /** Carries out {@code command} in {@code group}. */
     CompletableFuture<Bytes> write(String group, Command command, RequestOptions options);
@@ -47,12 +55,28 @@ public final class ReplicatedRestoreStore implements RestoreStore {
       Bytes id, long revision, long clockMillis, RequestOptions options) {
     Command begin = command(new RestoreCommand.Begin(id));
     Command raise = new KernelCommand.Raise(revision, clockMillis).toCommand();
-    return inAllGroups(group -> send(group, begin, options))
+    return beginAll(begin, options)
         .thenCompose(
             begun ->
                 begun.status() == RestoreResult.Status.DONE
                     ? inAllGroups(group -> raised(group, raise, options))
                     : end(id, options).thenApply(ended -> begun));
+  }
+
+  /** A group that splits just before it is marked has a child that must be marked too. */
+  private CompletableFuture<RestoreResult> beginAll(Command begin, RequestOptions options) {
+    RequestOptions planned = options.plannedAt(client.slotEpoch());
+    return inAllGroups(group -> send(group, begin, planned))
+        .exceptionallyCompose(
+            failure ->
+                isOutdated(planned, failure)
+                    ? beginAll(begin, options)
+                    : CompletableFuture.failedFuture(failure));
+  }
+
+  private boolean isOutdated(RequestOptions planned, Throwable failure) {
+    return SlotsMovedException.isCauseOf(failure)
+        && client.slotEpoch() > planned.plannedAt().orElseThrow();
   }
 
   @Override
@@ -62,40 +86,63 @@ public final class ReplicatedRestoreStore implements RestoreStore {
     if (!archive.allows(rule)) {
       throw new MalformedBytesException("items of family " + family + " by " + rule);
     }
-    Map<String, Packer> packers = new LinkedHashMap<>();
-    boolean known = !client.groups().isEmpty();
-    Bytes commandId = rule == RestoreRule.RESTORE ? id : NO_ID;
-    for (Bytes item : items) {
-      int slot = archive.slotOf(item);
-      if (known) {
-        packers
-            .computeIfAbsent(
-                client.groupOf(slot), group -> new Packer(new Chunk(commandId, rule, family)))
-            .add(item);
-      }
-    }
-    if (!known) {
-      return unknownMap();
-    }
-    List<CompletableFuture<RestoreResult>> sent = new ArrayList<>();
-    packers.forEach((group, packer) -> sent.add(inTurn(group, packer.commands(), options)));
-    return sum(sent);
+    return divide(
+        new Chunk(rule == RestoreRule.RESTORE ? id : NO_ID, rule, family), items, options);
   }
 
-  /** One after the other: the end of a tree must not come before its parts. */
-  private CompletableFuture<RestoreResult> inTurn(
-      String group, List<Command> commands, RequestOptions options) {
-    CompletableFuture<RestoreResult> all =
-        CompletableFuture.completedFuture(RestoreResult.of(RestoreResult.Status.DONE));
-    for (Command command : commands) {
-      all =
-          all.thenCompose(
-              before ->
-                  before.status() == RestoreResult.Status.DONE
-                      ? send(group, command, options).thenApply(before::plus)
-                      : CompletableFuture.completedFuture(before));
+  private CompletableFuture<RestoreResult> divide(
+      Chunk chunk, List<Bytes> items, RequestOptions options) {
+    if (client.groups().isEmpty()) {
+      return unknownMap();
     }
-    return all;
+    RequestOptions planned = options.plannedAt(client.slotEpoch());
+
+    Archive archive = archive(chunk.family);
+    Map<String, List<Bytes>> byGroup =
+        items.stream()
+            .collect(
+                Collectors.groupingBy(item -> client.groupOf(rule -> archive.slotOf(item, rule))));
+    if (client.slotEpoch() != planned.plannedAt().orElseThrow()) {
+      // By two maps, the items of one list could be in two parts, and lose their order.
+      return divide(chunk, items, options);
+    }
+    return sum(
+        byGroup.entrySet().stream()
+            .map(part -> inTurn(part.getKey(), chunk, part.getValue(), planned))
+            .toList());
+  }
+
+  /**
+   * One command after the other: the end of a tree must not come before its parts. If the group has
+   * split, the items that are left are divided anew.
+   */
+  private CompletableFuture<RestoreResult> inTurn(
+      String group, Chunk chunk, List<Bytes> items, RequestOptions planned) {
+    int count = firstCommandItems(items);
+    List<Bytes> rest = items.subList(count, items.size());
+    return send(group, chunk.of(items.subList(0, count)), planned)
+        .<CompletableFuture<RestoreResult>>handle(
+            (first, failure) -> {
+              if (failure != null) {
+                return isOutdated(planned, failure)
+                    ? divide(chunk, items, planned)
+                    : CompletableFuture.failedFuture(failure);
+              }
+              return rest.isEmpty() || first.status() != RestoreResult.Status.DONE
+                  ? CompletableFuture.completedFuture(first)
+                  : inTurn(group, chunk, rest, planned).thenApply(first::plus);
+            })
+        .thenCompose(Function.identity());
+  }
+
+  private static int firstCommandItems(List<Bytes> items) {
+    int count = 0;
+    for (long bytes = 0;
+        bytes < COMMAND_BYTES && count < Math.min(items.size(), COMMAND_ITEMS);
+        count++) {
+      bytes += items.get(count).length();
+    }
+    return count;
   }
 
   @Override
@@ -151,39 +198,6 @@ public final class ReplicatedRestoreStore implements RestoreStore {
   private record Chunk(Bytes id, RestoreRule rule, int family) {
     Command of(List<Bytes> items) {
       return command(new RestoreCommand.Put(id, rule, family, items));
-    }
-  }
-
-  /** Packs the items of one group into commands. */
-  private static final class Packer {
-    private final Chunk chunk;
-    private final List<Command> commands = new ArrayList<>();
-    private final List<Bytes> items = new ArrayList<>();
-    private long bytes;
-
-    Packer(Chunk chunk) {
-      this.chunk = chunk;
-    }
-
-    void add(Bytes item) {
-      items.add(item);
-      bytes += item.length();
-      if (bytes >= COMMAND_BYTES || items.size() == COMMAND_ITEMS) {
-        flush();
-      }
-    }
-
-    List<Command> commands() {
-      if (!items.isEmpty()) {
-        flush();
-      }
-      return commands;
-    }
-
-    private void flush() {
-      commands.add(chunk.of(items));
-      items.clear();
-      bytes = 0;
     }
   }
 }

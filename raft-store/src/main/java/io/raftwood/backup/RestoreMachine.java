@@ -56,6 +56,12 @@ public final class RestoreMachine implements Machine {
     }
   }
 
+  /** A group does not split during a restore: its trees and objects are incomplete. */
+  @Override
+  public boolean isSettled(StorageView view) {
+    return mark(view).isEmpty();
+  }
+
   @Override
   public boolean adds(Bytes command) {
     return !RestoreCommand.removes(command);

@@ -8,6 +8,8 @@ import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.kv.KvCommand;
 import io.raftwood.kv.RecordId;
 import io.raftwood.raft.Deadline;
+import io.raftwood.raft.SlotRange;
+import io.raftwood.raft.SlotRule;
 import io.raftwood.raft.failure.OverloadedException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -77,7 +79,7 @@ class BackupViewsTest {
   @Test
   void areFewAtATime() {
     List<BackupView> open = new ArrayList<>();
-    for (int i = 0; i < BackupViews.VIEWS_MAX; i++) {
+    for (int i = 0; i < BackupViews.BACKUPS_MAX; i++) {
       open.add(begin());
     }
     assertThatThrownBy(this::begin)
@@ -85,6 +87,48 @@ class BackupViewsTest {
         .hasCauseExactlyInstanceOf(OverloadedException.class);
     views.end(open.get(0).id());
     begin();
+  }
+
+  private BackupView begin(String backup, String name) {
+    return views.begin(backup, name, Deadline.after(Duration.ofSeconds(9)), Runnable::run).join();
+  }
+
+  @Test
+  void aBackupCountsOnceAndHasOneViewOfEachGroup() {
+    for (int i = 0; i < 40; i++) {
+      begin("first", "data-" + i % 20);
+    }
+    assertThat(views.open()).isEqualTo(20);
+    for (int i = 1; i < BackupViews.BACKUPS_MAX; i++) {
+      begin();
+    }
+    assertThat(views.renew("another")).isFalse();
+    assertThat(views.renew("first")).isTrue();
+    views.end("first");
+    assertThat(views.open()).isEqualTo(BackupViews.BACKUPS_MAX - 1);
+    assertThat(views.renew("another")).isTrue();
+  }
+
+  @Test
+  void viewsWaitForTheirTurnWhileTheirBackupGoesOn() {
+    begin("renewed", "data-0");
+    begin("silent", "data-0");
+    begin("reading", "data-1");
+    BackupView read = begin("reading", "data-0");
+    for (int i = 0; i < 5; i++) {
+      nanos.addAndGet(Duration.ofSeconds(40).toNanos());
+      views.tick();
+      views.renew("renewed");
+      views.page(read.id(), 1, Bytes.EMPTY, 1);
+    }
+    assertThat(views.open()).isEqualTo(3);
+  }
+
+  @Test
+  void namesTheSlotsOfItsMoment() {
+    assertThat(begin().slots()).isEqualTo(SlotRange.ALL);
+    group.split(100, SlotRule.WHOLE_NAME);
+    assertThat(begin().slots()).isEqualTo(new SlotRange(0, 100));
   }
 
   @Test

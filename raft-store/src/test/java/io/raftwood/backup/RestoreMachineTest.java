@@ -15,6 +15,9 @@ import io.raftwood.kv.RecordId;
 import io.raftwood.kv.RecordItem;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.CorruptEntryException;
+import io.raftwood.raft.SlotRange;
+import io.raftwood.raft.SlotRule;
+import io.raftwood.raft.apply.OwnershipRow;
 import io.raftwood.raft.entry.KernelCommand;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -58,6 +61,16 @@ class RestoreMachineTest {
 
   private RestoreResult put(RestoreRule rule, List<Bytes> items) {
     return target.apply(new RestoreCommand.Put(ID, rule, 1, items));
+  }
+
+  @Test
+  void aSplitWaitsForTheEndOfARestore() {
+    begin();
+    target.split(100, SlotRule.WHOLE_NAME);
+    assertThat(OwnershipRow.read(target.tablet).slots()).isEqualTo(SlotRange.ALL);
+    target.apply(new RestoreCommand.End(ID));
+    target.split(100, SlotRule.WHOLE_NAME);
+    assertThat(OwnershipRow.read(target.tablet).slots().to()).isEqualTo(100);
   }
 
   @Test

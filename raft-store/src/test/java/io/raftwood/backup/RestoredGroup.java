@@ -9,8 +9,12 @@ import io.raftwood.kv.KvResultCodec;
 import io.raftwood.kv.machine.KvMachine;
 import io.raftwood.kv.machine.RecordArchive;
 import io.raftwood.raft.Command;
+import io.raftwood.raft.PeerId;
+import io.raftwood.raft.SlotRange;
+import io.raftwood.raft.SlotRule;
 import io.raftwood.raft.apply.EntryApplier;
 import io.raftwood.raft.entry.EntryCodec;
+import io.raftwood.raft.entry.KernelCommand;
 import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.StorageBatch;
 import io.raftwood.storage.StorageCursor;
@@ -43,6 +47,14 @@ final class RestoredGroup {
     Bytes result = applier.apply(batch, ++index, 1, entry).results().get(0);
     tablet.commit(batch);
     return result;
+  }
+
+  /** Gives up the slots from {@code cut} on, if it is ready to. */
+  void split(int cut, SlotRule rule) {
+    apply(new KernelCommand.PrepareSplit(SlotRange.ALL, rule, 0, cut).toCommand());
+    apply(
+        new KernelCommand.Split("data-1", cut, rule, 1, List.of(new PeerId("h", 1, 0)))
+            .toCommand());
   }
 
   /** All items, read in pages of {@code pageBytes}. */

@@ -26,8 +26,8 @@ import picocli.CommandLine.Parameters;
       "Saves and restores backups. A backup is one file with all records and trees, including"
           + " versions, revisions, expiry times and tree structure. It omits the cache, and lists"
           + " users and nodes by name only.",
-      "Each group is saved as a consistent snapshot that has every write acknowledged before the"
-          + " command began; different groups are saved at different times. Needs the admin role."
+      "It is a snapshot of all groups at one moment, with every write acknowledged before the"
+          + " command began. Needs the admin role."
     },
     footerHeading = "%nExamples:%n",
     footer = {
@@ -87,6 +87,7 @@ public final class BackupCommand extends CommandGroup {
       pace.end();
       out().print(manifest.encode().toUtf8());
       out().flush();
+      BackupRestore.requireAllSlots(manifest);
       return ExitCode.OK;
     } catch (IOException e) {
       throw failure("cannot read " + file, e);

@@ -7,9 +7,11 @@ import io.raftwood.cli.client.ApiRequest;
 import io.raftwood.cli.client.CommandSession;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
+import io.raftwood.cli.command.Plural;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.security.MessageDigest;
+import java.util.List;
 import java.util.Locale;
 
 /** {@code raftwood backup restore}. For one thread. */
@@ -20,6 +22,7 @@ final class BackupRestore {
   private final CommandSession session;
   private final TransferProgress pace;
   private final PrintWriter out;
+  private final KindConflicts conflicts = new KindConflicts();
   private long written;
   private long kept;
   private long expired;
@@ -55,7 +58,23 @@ final class BackupRestore {
       reader.read(part, (payload, items) -> put(id, part, payload, items));
     }
     session.send(request("end", id).withBody(NOTHING));
-    return report(cluster);
+    report(cluster);
+    if (refused > 0) {
+      throw incomplete(conflicts.find(reader, manifest));
+    }
+    requireAllSlots(manifest);
+    return ExitCode.OK;
+  }
+
+  /** An older command does not notice that a group splits while it saves. */
+  static void requireAllSlots(Manifest manifest) {
+    if (manifest.missingSlots() > 0) {
+      throw new CommandFailedException(
+          ExitCode.FAILED,
+          "the backup lacks the data of "
+              + Plural.of(manifest.missingSlots(), "slot")
+              + ": an older version of this command saved it while a group split");
+    }
   }
 
   /** The same for the same backup and cluster, so that a restore that was cut off can go on. */
@@ -77,10 +96,13 @@ final class BackupRestore {
     kept += counts.getLongValue("kept");
     expired += counts.getLongValue("expired");
     refused += counts.getLongValue("refused");
+    if (part.hasRecords() && counts.getLongValue("refused") > 0) {
+      conflicts.suspect(payload);
+    }
     pace.passed(part.content() + " of " + part.group(), payload.length() + 4L, items);
   }
 
-  private int report(ClusterSummary cluster) {
+  private void report(ClusterSummary cluster) {
     pace.end();
     out.printf(
         Locale.ROOT,
@@ -91,14 +113,17 @@ final class BackupRestore {
         expired,
         pace.seconds());
     out.flush();
-    if (refused > 0) {
-      throw new CommandFailedException(
-          ExitCode.FAILED,
-          refused
-              + " items were not restored: groups of the backup that are merged here have tables"
-              + " of the same name but different kinds, or a client created a table or tree of"
-              + " that name during the restore");
-    }
-    return ExitCode.OK;
+  }
+
+  private CommandFailedException incomplete(List<String> tables) {
+    return new CommandFailedException(
+        ExitCode.FAILED,
+        refused
+            + " items were not restored: "
+            + (tables.isEmpty()
+                ? "a client created a table or tree of the same name during the restore"
+                : "groups of the backup that are merged here have tables of the same name but different"
+                    + " kinds. A new cluster with the slot ranges of the backup takes them all\n  "
+                    + String.join("\n  ", tables)));
   }
 }

@@ -38,20 +38,32 @@ final class BackupSave {
       throw new CommandFailedException(
           ExitCode.FAILED, file + " already exists: choose another name");
     }
-    ClusterSummary cluster = ClusterSummary.ask(session);
+    try (BackupWriter writer = new BackupWriter(file)) {
+      ClusterReader.run(session, source -> report(file, save(source, writer)));
+    }
+    return ExitCode.OK;
+  }
+
+  private Manifest save(ClusterReader source, BackupWriter writer) throws IOException {
+    ClusterSummary cluster = source.cluster();
     JSONObject facts = facts(cluster);
     JSONArray views = new JSONArray();
     if (pace.isShown()) {
-      pace.expectItems(items(cluster));
+      pace.expectItems(pace.items() + items(cluster));
     }
-    try (BackupWriter writer = new BackupWriter(file)) {
-      for (ClusterSummary.Group group : cluster.groups()) {
-        views.add(group(cluster, group, writer));
-      }
-      facts.put("groups", views);
-      report(file, writer.finish(facts));
+    writer.rewind(0);
+    for (ClusterSummary.Group group : cluster.groups()) {
+      int before = writer.parts();
+      source.read(
+          group,
+          (node, reader) -> {
+            writer.rewind(before);
+            views.add(read(node, reader, group.name(), writer));
+          });
     }
-    return ExitCode.OK;
+    facts.put("pointInTime", source.isPointInTime());
+    facts.put("groups", views);
+    return writer.finish(facts);
   }
 
   private JSONObject facts(ClusterSummary cluster) {
@@ -80,42 +92,17 @@ final class BackupSave {
     return items;
   }
 
-  /** Reads a group from the first node that can be read to the end; what was read. */
-  private JSONObject group(ClusterSummary cluster, ClusterSummary.Group group, BackupWriter writer)
+  private JSONObject read(String node, GroupReader reader, String group, BackupWriter writer)
       throws IOException {
-    int before = writer.parts();
-    CommandFailedException last =
-        new CommandFailedException(ExitCode.UNAVAILABLE, group.name() + " has no voters");
-    for (String node : group.hosts()) {
-      try {
-        writer.rewind(before);
-        return read(node, cluster.addresses().get(node), group.name(), writer);
-      } catch (CommandFailedException e) {
-        if (e.exitCode() == ExitCode.USAGE) {
-          throw e;
-        }
-        session.warn("raftwood: " + group.name() + " on " + node + ": " + e.reason());
-        last = e;
-      } catch (UncheckedIOException e) {
-        throw e.getCause();
-      }
+    for (int family : Manifest.FAMILIES) {
+      reader.readAsStored(family, page -> write(writer, group, page));
+      writer.endPart(group, family);
     }
-    throw last;
-  }
-
-  private JSONObject read(String node, String endpoint, String group, BackupWriter writer)
-      throws IOException {
-    try (GroupReader reader = GroupReader.open(session, endpoint, group)) {
-      for (int family : Manifest.FAMILIES) {
-        reader.readAsStored(family, page -> write(writer, group, page));
-        writer.endPart(group, family);
-      }
-      JSONObject view = new JSONObject(reader.view());
-      view.remove("view");
-      view.remove("items");
-      view.put("node", node);
-      return view;
-    }
+    JSONObject view = new JSONObject(reader.view());
+    view.remove("view");
+    view.remove("items");
+    view.put("node", node);
+    return view;
   }
 
   private void write(BackupWriter writer, String group, ArchivePage page) {

@@ -10,12 +10,16 @@ import io.raftwood.cli.client.CommandSession;
 import io.raftwood.cli.client.Target;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
+import io.raftwood.raft.SlotRange;
+import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What a cluster says of itself in {@code /admin/status}.
@@ -29,8 +33,10 @@ public record ClusterSummary(
     String id, JSONObject map, List<Group> groups, Map<String, String> addresses) {
   private static final String STATUS = "raftwood admin status";
 
-  /** What nodes say of a replica whose node is down. */
-  private static final String DOWN = "DOWN";
+  /** How often to ask again for a group whose nodes are up: a new one is not reported at once. */
+  private static final int RETRIES = 10;
+
+  private static final Duration REPORT_INTERVAL = Duration.ofMillis(500);
 
   /** The cluster, for messages. */
   public static final Target CLUSTER = new Target("the cluster", STATUS, STATUS);
@@ -38,11 +44,14 @@ public record ClusterSummary(
   /**
    * A group.
    *
-   * @param hosts names of the nodes to read it from, the best first: voters that follow, then the
-   *     leader, then those that are down
+   * @param slots by the cluster map
+   * @param voting names of the nodes that report a voter of it, the leader last. During a move
+   *     these are not the voters of the map
+   * @param hosts names of the nodes to read it from, the best first: those, then the map's others
    */
-  public record Group(String name, List<String> hosts) {
+  public record Group(String name, SlotRange slots, List<String> voting, List<String> hosts) {
     public Group {
+      voting = List.copyOf(voting);
       hosts = List.copyOf(hosts);
     }
   }
@@ -54,6 +63,10 @@ public record ClusterSummary(
    *     majority of a group
    */
   public static ClusterSummary ask(CommandSession session) {
+    return ask(session, RETRIES);
+  }
+
+  private static ClusterSummary ask(CommandSession session, int retries) {
     ApiRequest request = ApiRequest.read("/admin/status", CLUSTER);
     JSONObject status = JSON.parseObject(session.status(request).body().toUtf8());
     JSONObject map = status == null ? null : status.getJSONObject("cluster");
@@ -63,49 +76,62 @@ public record ClusterSummary(
           "none of the nodes that responded belongs to a cluster: it has not formed yet, or"
               + " their disks are empty; give other nodes with --endpoints");
     }
-    return of(status, map, session);
-  }
 
-  private static ClusterSummary of(JSONObject status, JSONObject map, CommandSession session) {
     Map<String, String> known = new LinkedHashMap<>();
     for (JSONObject node : objects(map, "nodes")) {
       known.put(node.getString("name"), node.getString("http"));
     }
     Map<String, String> addresses = session.ofNodes(known);
-    Map<String, String> roles = new HashMap<>();
-    objects(status, "replicas").stream()
-        .filter(ClusterView::isCurrent)
-        .forEach(
-            replica ->
-                roles.put(
-                    replica.getString("group") + "@" + replica.getString("node"),
-                    String.valueOf(replica.getString("role"))));
+    List<JSONObject> replicas =
+        objects(status, "replicas").stream().filter(ClusterView::isCurrent).toList();
+    Set<String> up =
+        replicas.stream().map(replica -> replica.getString("node")).collect(Collectors.toSet());
     List<Group> groups = new ArrayList<>();
-    objects(map, "groups").stream()
-        .filter(group -> group.getIntValue("endSlot") > group.getIntValue("firstSlot"))
-        .filter(group -> !group.getString("name").startsWith("cache-"))
-        .sorted((a, b) -> a.getIntValue("firstSlot") - b.getIntValue("firstSlot"))
-        .forEach(group -> groups.add(group(group, roles, addresses)));
+    for (JSONObject group : dataGroups(map)) {
+      String name = group.getString("name");
+      List<String> voters = group.getList("voters", String.class);
+      List<String> leaders = nodes(replicas, name, Set.of("LEADER"));
+      List<String> followers = nodes(replicas, name, Set.of("FOLLOWER", "CANDIDATE"));
+      boolean lost = leaders.isEmpty() && 2 * followers.size() <= voters.size();
+      if (lost && retries > 0 && up.containsAll(voters)) {
+        TransferProgress.pause(REPORT_INTERVAL.toNanos());
+        return ask(session, retries - 1);
+      }
+      if (lost) {
+        throw lost(name, voters, followers, addresses);
+      }
+      List<String> voting =
+          Stream.concat(followers.stream(), leaders.stream())
+              .filter(addresses::containsKey)
+              .toList();
+      groups.add(
+          new Group(
+              name,
+              slotsOf(group),
+              voting,
+              Stream.concat(voting.stream(), voters.stream()).distinct().toList()));
+    }
     return new ClusterSummary(map.getString("id"), map, List.copyOf(groups), addresses);
   }
 
-  private static Group group(
-      JSONObject group, Map<String, String> roles, Map<String, String> addresses) {
-    String name = group.getString("name");
-    List<String> hosts = new ArrayList<>();
-    List<String> leaders = new ArrayList<>();
-    List<String> down = new ArrayList<>();
-    List<String> voters = group.getList("voters", String.class);
-    for (String voter : voters) {
-      String role = roles.getOrDefault(name + "@" + voter, DOWN);
-      (role.equals(DOWN) ? down : role.equals("LEADER") ? leaders : hosts).add(voter);
-    }
-    if (leaders.isEmpty() && 2 * hosts.size() <= voters.size()) {
-      throw lost(name, voters, hosts, addresses);
-    }
-    hosts.addAll(leaders);
-    hosts.addAll(down);
-    return new Group(name, hosts);
+  /** The slots that a group of the map, or a view, names. */
+  static SlotRange slotsOf(JSONObject group) {
+    return new SlotRange(group.getIntValue("firstSlot"), group.getIntValue("endSlot"));
+  }
+
+  private static List<JSONObject> dataGroups(JSONObject map) {
+    return objects(map, "groups").stream()
+        .filter(group -> !slotsOf(group).isEmpty() && !group.getString("name").startsWith("cache-"))
+        .sorted(Comparator.comparingInt(group -> slotsOf(group).from()))
+        .toList();
+  }
+
+  private static List<String> nodes(List<JSONObject> replicas, String group, Set<String> roles) {
+    return replicas.stream()
+        .filter(replica -> group.equals(replica.getString("group")))
+        .filter(replica -> roles.contains(String.valueOf(replica.getString("role"))))
+        .map(replica -> replica.getString("node"))
+        .toList();
   }
 
   private static CommandFailedException lost(

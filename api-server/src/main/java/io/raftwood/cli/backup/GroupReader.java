@@ -22,30 +22,34 @@ public final class GroupReader implements AutoCloseable {
   private static final int PAGE_BYTES = 256 * 1024;
 
   /** A request that is a POST must have a body, and these need none. */
-  private static final Bytes NOTHING = Bytes.of('\n');
+  static final Bytes NOTHING = Bytes.of('\n');
 
   private final CommandSession session;
   private final String endpoint;
   private final Target target;
   private final JSONObject view;
 
-  private GroupReader(CommandSession session, String endpoint, Target target, JSONObject view) {
+  /** Of a {@code view} that the node at {@code endpoint} has opened. */
+  GroupReader(CommandSession session, String endpoint, JSONObject view) {
     this.session = session;
     this.endpoint = endpoint;
-    this.target = target;
+    this.target = target(view.getString("group"));
     this.view = view;
   }
 
-  /** Opens a view of {@code group} on the node at {@code endpoint}, if that answers at all. */
-  public static GroupReader open(CommandSession session, String endpoint, String group) {
-    Target target = new Target("group " + group, "raftwood admin status", "raftwood admin status");
-    session.requireAlive(endpoint);
-    ApiRequest begin = ApiRequest.read("/admin/backup/begin", target).with("group", group);
-    Bytes body = session.sendTo(endpoint, begin.withBody(NOTHING)).body();
-    return new GroupReader(session, endpoint, target, JSON.parseObject(body.toUtf8()));
+  private static Target target(String group) {
+    return new Target("group " + group, "raftwood admin status", "raftwood admin status");
   }
 
-  /** What the node says of the view: group, index, term, revision, clockMillis. */
+  /** Opens a view of {@code group} on the node at {@code endpoint}, if that answers at all. */
+  static GroupReader open(CommandSession session, String endpoint, String group) {
+    session.requireAlive(endpoint);
+    ApiRequest begin = ApiRequest.read("/admin/backup/begin", target(group)).with("group", group);
+    Bytes body = session.sendTo(endpoint, begin.withBody(NOTHING)).body();
+    return new GroupReader(session, endpoint, JSON.parseObject(body.toUtf8()));
+  }
+
+  /** What the node says of the view: its group, position, slots and slot rule. */
   public JSONObject view() {
     return view;
   }

@@ -6,6 +6,7 @@ import com.alibaba.fastjson2.JSONException;
 import com.alibaba.fastjson2.JSONObject;
 import com.alibaba.fastjson2.JSONWriter;
 import io.raftwood.bytes.Bytes;
+import io.raftwood.raft.SlotRange;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -59,9 +60,13 @@ record Manifest(JSONObject json, List<Part> parts) {
       return json;
     }
 
+    boolean hasRecords() {
+      return family == FAMILIES.get(0);
+    }
+
     /** For people. */
     String content() {
-      return family == FAMILIES.get(0) ? "records" : "trees";
+      return hasRecords() ? "records" : "trees";
     }
   }
 
@@ -106,6 +111,22 @@ record Manifest(JSONObject json, List<Part> parts) {
   /** The views that it was read from, group by group. */
   List<JSONObject> views() {
     return json.getJSONArray("groups").toList(JSONObject.class);
+  }
+
+  /** Whether its cluster placed names by their hash tags. */
+  boolean hashTags() {
+    return views().stream().anyMatch(view -> view.getBooleanValue("hashTags"));
+  }
+
+  /** How many slots no view covers; 0 if a view is of a node that could not split. */
+  int missingSlots() {
+    return views().stream().allMatch(view -> view.containsKey("endSlot"))
+        ? SlotRange.ALL.to()
+            - views().stream()
+                .map(ClusterSummary::slotsOf)
+                .mapToInt(slots -> slots.to() - slots.from())
+                .sum()
+        : 0;
   }
 
   /** The largest number that the views have under {@code name}. */

@@ -61,7 +61,7 @@ public final class TransferProgress {
     }
   }
 
-  private static void pause(long nanos) {
+  static void pause(long nanos) {
     try {
       if (nanos > 0) {
         TimeUnit.NANOSECONDS.sleep(nanos);

@@ -7,6 +7,7 @@ import io.raftwood.cli.text.Cell;
 import io.raftwood.cli.text.Results;
 import java.io.PrintWriter;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -122,6 +123,22 @@ public final class CommandSession {
   /** As {@link #send}, asked of one node alone. */
   public ApiResponse sendTo(String endpoint, ApiRequest request) {
     return toNode(endpoint).send(request);
+  }
+
+  /**
+   * Asks all of {@code nodes} at the same time, each once. Thread-safe.
+   *
+   * @return the answers that came within {@code wait}, refusals too
+   */
+  public List<ApiResponse> sendToEach(
+      Collection<String> nodes, Duration wait, Function<String, ApiRequest> request) {
+    NodeHttpClient http = new NodeHttpClient(identity);
+    return ParallelRequests.ofAll(
+            nodes, wait, node -> () -> http.send(node, request.apply(node), wait))
+        .values()
+        .stream()
+        .flatMap(said -> said.answer().stream())
+        .toList();
   }
 
   /**

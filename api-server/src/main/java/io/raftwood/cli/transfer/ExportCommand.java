@@ -4,8 +4,8 @@ import io.raftwood.backup.ArchivePage;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.TextLines;
 import io.raftwood.cli.backup.BackupRefusals;
+import io.raftwood.cli.backup.ClusterReader;
 import io.raftwood.cli.backup.ClusterSummary;
-import io.raftwood.cli.backup.GroupReader;
 import io.raftwood.cli.backup.TransferProgress;
 import io.raftwood.cli.client.CommandSession;
 import io.raftwood.cli.client.RequestFlags;
@@ -15,10 +15,11 @@ import io.raftwood.cli.command.RateOption;
 import io.raftwood.cli.command.StandardStreams;
 import io.raftwood.tree.structure.TreeItem;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -35,9 +36,8 @@ import picocli.CommandLine.Spec;
     description = {
       "Writes all records and trees of a running cluster to FILE (- is standard output) as JSON"
           + " lines, one for each record, tree and tree entry. Needs the admin role.",
-      "Records and objects are ordered by slot, so clusters with the same data produce the same"
-          + " file whatever their layout. Each group is a consistent snapshot. Expired records"
-          + " that are not yet purged are included."
+      "Clusters with the same data produce the same lines whatever their layout. All groups are"
+          + " read at one moment. Expired records that are not yet purged are included."
     },
     footer = {
       "",
@@ -50,6 +50,8 @@ import picocli.CommandLine.Spec;
 public final class ExportCommand implements Callable<Integer> {
   private static final int RECORDS = 1;
   private static final int TREES = 4;
+  private static final String MIXED =
+      "raftwood: warning: resuming from a newer snapshot, so the lines are not all of one moment";
 
   private final StandardStreams streams;
   @Spec private CommandSpec spec;
@@ -62,6 +64,9 @@ public final class ExportCommand implements Callable<Integer> {
 
   @Parameters(paramLabel = "FILE")
   private String file;
+
+  /** Whether this process has written lines, which new views would not fit. */
+  private boolean written;
 
   private ExportCommand(StandardStreams streams) {
     this.streams = streams;
@@ -79,21 +84,33 @@ public final class ExportCommand implements Callable<Integer> {
     boolean terminal = streams.errTerminal().getAsBoolean();
     TransferProgress pace =
         new TransferProgress(spec.commandLine().getErr(), terminal, rate.mibPerSecond());
-    ClusterSummary cluster = ClusterSummary.ask(session);
+    try {
+      ClusterReader.run(session, source -> export(session, source, pace));
+      return ExitCode.OK;
+    } catch (IOException e) {
+      throw failure(e);
+
+    } finally {
+      pace.end();
+    }
+  }
+
+  private void export(CommandSession session, ClusterReader source, TransferProgress pace)
+      throws IOException {
+    if (written && file.equals("-")) {
+      throw new CommandFailedException(
+          ExitCode.UNAVAILABLE,
+          "the export is incomplete, and standard output cannot start over: run it again");
+    }
     try (ExportFile out =
-        file.equals("-") ? ExportFile.to(streams.out()) : ExportFile.to(Path.of(file), cluster)) {
-      new Run(session, cluster, pace, out).all();
+        file.equals("-")
+            ? ExportFile.to(streams.out())
+            : ExportFile.to(Path.of(file), source.cluster(), !written)) {
+      new Run(session, source, pace, out).all();
       out.done();
       pace.end();
       session.warn(
           String.format(Locale.ROOT, "raftwood: %d lines, %.1f s", out.lines(), pace.seconds()));
-      return ExitCode.OK;
-    } catch (IOException e) {
-      throw failure(e);
-    } catch (UncheckedIOException e) {
-      throw failure(e.getCause());
-    } finally {
-      pace.end();
     }
   }
 
@@ -105,14 +122,16 @@ public final class ExportCommand implements Callable<Integer> {
   /** One export. */
   private final class Run {
     private final CommandSession session;
+    private final ClusterReader source;
     private final ClusterSummary cluster;
     private final TransferProgress pace;
     private final ExportFile out;
     private final ItemLines lines = new ItemLines(structure);
 
-    Run(CommandSession session, ClusterSummary cluster, TransferProgress pace, ExportFile out) {
+    Run(CommandSession session, ClusterReader source, TransferProgress pace, ExportFile out) {
       this.session = session;
-      this.cluster = cluster;
+      this.source = source;
+      this.cluster = source.cluster();
       this.pace = pace;
       this.out = out;
     }
@@ -123,6 +142,9 @@ public final class ExportCommand implements Callable<Integer> {
           .flatMap(ExportFile.ResumePoint::tree)
           .ifPresent(t -> lines.named(t.getKey(), t.getValue()));
       boolean skips = begun.isPresent();
+      if (skips) {
+        session.warn(MIXED);
+      }
       for (ClusterSummary.Group group : cluster.groups()) {
         boolean here = skips && begun.get().group().equals(group.name());
         if (!skips || here) {
@@ -134,26 +156,22 @@ public final class ExportCommand implements Callable<Integer> {
 
     /** From the first node that can be read to the end; another one goes on where one stopped. */
     private void group(ClusterSummary.Group group, ExportFile.ResumePoint from) throws IOException {
-      ExportFile.ResumePoint place = from;
-      CommandFailedException last =
-          new CommandFailedException(ExitCode.UNAVAILABLE, group.name() + " has no voters");
-      for (String node : group.hosts()) {
-        try (GroupReader reader =
-            GroupReader.open(session, cluster.addresses().get(node), group.name())) {
-          if (place.family() == RECORDS) {
-            reader.read(RECORDS, place.after(), page -> write(group.name(), RECORDS, page));
-            place = new ExportFile.ResumePoint(group.name(), TREES, Bytes.EMPTY, Optional.empty());
-            out.reached(cluster.id(), place);
-          }
-          reader.read(TREES, place.after(), page -> write(group.name(), TREES, page));
-          return;
-        } catch (CommandFailedException e) {
-          session.warn("raftwood: " + group.name() + " on " + node + ": " + e.reason());
-          last = e;
-          place = out.last(group.name()).orElse(place);
-        }
-      }
-      throw last;
+      Set<Long> revisions = new HashSet<>();
+      source.read(
+          group,
+          (node, reader) -> {
+            if (revisions.add(reader.view().getLong("revision")) && revisions.size() > 1) {
+              session.warn(MIXED);
+            }
+            ExportFile.ResumePoint place = out.last(group.name()).orElse(from);
+            if (place.family() == RECORDS) {
+              reader.read(RECORDS, place.after(), page -> write(group.name(), RECORDS, page));
+              place =
+                  new ExportFile.ResumePoint(group.name(), TREES, Bytes.EMPTY, Optional.empty());
+              out.reached(cluster, place);
+            }
+            reader.read(TREES, place.after(), page -> write(group.name(), TREES, page));
+          });
     }
 
     private void write(String group, int family, ArchivePage page) {
@@ -163,14 +181,14 @@ public final class ExportCommand implements Callable<Integer> {
                 ? Optional.of(ItemLines.ofRecords(item))
                 : lines.of(TreeItem.decode(item));
         line.ifPresent(out::line);
+        written |= line.isPresent();
       }
       pace.passed(group, page.items().stream().mapToLong(Bytes::length).sum(), page.items().size());
       page.next()
           .ifPresent(
               after ->
                   out.reached(
-                      cluster.id(),
-                      new ExportFile.ResumePoint(group, family, after, lines.tree())));
+                      cluster, new ExportFile.ResumePoint(group, family, after, lines.tree())));
     }
   }
 }

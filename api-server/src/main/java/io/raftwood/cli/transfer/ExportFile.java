@@ -69,9 +69,9 @@ final class ExportFile implements AutoCloseable {
 
   /**
    * To {@code file}, which must not exist; behind what an earlier run has written of {@code
-   * cluster}.
+   * cluster}, if it {@code resumes} and no group has split since.
    */
-  static ExportFile to(Path file, ClusterSummary cluster) throws IOException {
+  static ExportFile to(Path file, ClusterSummary cluster, boolean resumes) throws IOException {
     Path partial = file.resolveSibling(file.getFileName() + ".partial");
     TransferState state = new TransferState(file.resolveSibling(file.getFileName() + ".progress"));
     JSONObject begun = state.load();
@@ -85,7 +85,7 @@ final class ExportFile implements AutoCloseable {
     }
     FileChannel channel =
         FileChannel.open(partial, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-    if (!isOf(begun, cluster) || channel.size() < begun.getLongValue("bytes")) {
+    if (!resumes || !isOf(begun, cluster) || channel.size() < begun.getLongValue("bytes")) {
       state.delete();
       begun = new JSONObject();
     }
@@ -98,6 +98,7 @@ final class ExportFile implements AutoCloseable {
 
   private static boolean isOf(JSONObject begun, ClusterSummary cluster) {
     return cluster.id().equals(begun.getString("cluster"))
+        && begun.getIntValue("groups", cluster.groups().size()) == cluster.groups().size()
         && cluster.groups().stream()
             .anyMatch(group -> group.name().equals(begun.getString("group")));
   }
@@ -138,7 +139,7 @@ final class ExportFile implements AutoCloseable {
   }
 
   /** All lines up to {@code place} are written. */
-  void reached(String cluster, ResumePoint place) {
+  void reached(ClusterSummary cluster, ResumePoint place) {
     last = Optional.of(place);
     if (target.isEmpty()) {
       return;
@@ -150,7 +151,8 @@ final class ExportFile implements AutoCloseable {
     }
     JSONObject reached = new JSONObject();
     reached.put(BESIDE, true);
-    reached.put("cluster", cluster);
+    reached.put("cluster", cluster.id());
+    reached.put("groups", cluster.groups().size());
     reached.put("group", place.group);
     reached.put("family", place.family);
     reached.put("after", place.after.toHex());

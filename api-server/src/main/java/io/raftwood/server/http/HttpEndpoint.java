@@ -149,7 +149,7 @@ public final class HttpEndpoint {
     routes.addAll(new ServiceHandler(admin, registry, draining::get).routes());
     routes.addAll(adminRoutes(admin));
     routes.addAll(new HistoryHandler(admin, longReads).routes());
-    routes.addAll(new BackupHandler(stores.backups().views(), longReads).routes());
+    routes.addAll(new BackupHandler(stores.backups(), longReads).routes());
     routes.addAll(new RestoreHandler(stores.backups().restores(), longReads).routes());
     routes.addAll(new ImportKeysHandler(stores.redis(), stores.groups(), longReads).routes());
     routes.addAll(new SlowLogHandler(admin.controls(), slow).routes());

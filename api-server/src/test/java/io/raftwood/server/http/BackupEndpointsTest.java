@@ -128,6 +128,14 @@ class BackupEndpointsTest {
   void whatIsMalformedIsRefused() throws IOException {
     String view = json("/admin/backup/begin?group=data-0", NOTHING).getString("view");
     String page = "/admin/backup/page?bytes=9&view=" + view;
+    refused(400, "malformed-parameter:backup", "/admin/backup/renew?backup=7", NOTHING);
+    refused(
+        400, "malformed-parameter:millis", "/admin/backup/hold?millis=3201&backup=" + ID, NOTHING);
+    refused(
+        400,
+        "malformed-parameter:groups",
+        "/admin/backup/open?millis=1&groups=a,a&backup=" + ID,
+        NOTHING);
     refused(400, "missing-parameter:group", "/admin/backup/begin", NOTHING);
     refused(400, "malformed-parameter:body", page + "&family=9", NOTHING);
     refused(400, "malformed-parameter:body", page + "&family=1", new byte[] {77});

@@ -5,18 +5,21 @@ import io.raftwood.backup.BackupViews;
 import io.raftwood.backup.Backups;
 import io.raftwood.backup.ReplicatedRestoreStore;
 import io.raftwood.backup.RestoreMachine;
+import io.raftwood.backup.WriteHolds;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.InMemoryTablet;
 import io.raftwood.kv.machine.KvMachine;
 import io.raftwood.kv.machine.RecordArchive;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.RequestOptions;
+import io.raftwood.raft.RoutingKey;
 import io.raftwood.raft.apply.EntryApplier;
 import io.raftwood.raft.entry.EntryCodec;
 import io.raftwood.storage.StorageBatch;
 import io.raftwood.tree.TreeArchive;
 import io.raftwood.tree.TreeMachine;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -38,7 +41,8 @@ final class FakeBackups implements ReplicatedRestoreStore.Client {
   private long index;
 
   Backups backups() {
-    return new Backups(views, new ReplicatedRestoreStore(this, ARCHIVES));
+    return new Backups(
+        views, new WriteHolds(end -> Map.of()), new ReplicatedRestoreStore(this, ARCHIVES));
   }
 
   /** Applies {@code command}; its result. */
@@ -56,7 +60,12 @@ final class FakeBackups implements ReplicatedRestoreStore.Client {
   }
 
   @Override
-  public String groupOf(int slot) {
+  public int slotEpoch() {
+    return 0;
+  }
+
+  @Override
+  public String groupOf(RoutingKey key) {
     return "data-0";
   }
 

@@ -18,6 +18,7 @@ import io.raftwood.kv.RecordKind;
 import io.raftwood.raft.Ownership;
 import io.raftwood.raft.Slot;
 import io.raftwood.raft.SlotRange;
+import io.raftwood.raft.SlotRule;
 import io.raftwood.raft.apply.OwnershipRow;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.storage.KeyRange;
@@ -196,11 +197,11 @@ public final class RecordArchive implements Archive {
   }
 
   @Override
-  public int slotOf(Bytes bytes) {
+  public int slotOf(Bytes bytes, SlotRule rule) {
     Bytes item = DatabaseItem.decode(bytes).item();
     return ElementItem.isOne(item)
-        ? Slot.of(ElementItem.decode(item).object())
-        : RecordItem.decode(item).id().slot();
+        ? rule.slotOf(ElementItem.decode(item).object())
+        : RecordItem.decode(item).id().placement(rule);
   }
 
   @Override

@@ -364,15 +364,28 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
    * @param executor where the future completes
    */
   public CompletableFuture<StorageSnapshot> hold(Deadline deadline, Executor executor) {
-    return reads.readIndex(deadline).thenApplyAsync(applied -> held(), executor);
+    return reads
+        .readIndex(deadline)
+        .thenApplyAsync(
+            applied -> {
+              try {
+                return state.hold();
+              } catch (TabletClosedException e) {
+                throw new GroupUnavailableException(spec.group() + ": stopped");
+              }
+            },
+            executor);
   }
 
-  private StorageSnapshot held() {
-    try {
-      return state.hold();
-    } catch (TabletClosedException e) {
-      throw new GroupUnavailableException(spec.group() + ": stopped");
-    }
+  /**
+   * Proposes nothing until {@code end} completes; commands wait meanwhile.
+   *
+   * @return the revision here once no entry is in flight, or else at the end
+   */
+  public CompletableFuture<Long> holdWrites(CompletableFuture<Void> end) {
+    CompletableFuture<Void> drained = proposals.pause();
+    end.whenComplete((done, failure) -> proposals.resume());
+    return drained.applyToEither(end, done -> state.applied().revision());
   }
 
   /** How long appending to the log took, the sync included. */

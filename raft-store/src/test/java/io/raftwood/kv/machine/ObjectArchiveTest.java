@@ -16,6 +16,7 @@ import io.raftwood.kv.ObjectType;
 import io.raftwood.kv.RecordId;
 import io.raftwood.kv.RecordItem;
 import io.raftwood.kv.ScoreValue;
+import io.raftwood.raft.SlotRule;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -70,7 +71,7 @@ class ObjectArchiveTest {
     fill();
     List<Bytes> all = items(source, 1 << 20);
     assertThat(all).hasSize(900).hasSize((int) archive.count(source.tablet));
-    assertThat(all).allMatch(item -> archive.slotOf(item) >= 0);
+    assertThat(all).allMatch(item -> archive.slotOf(item, SlotRule.WHOLE_NAME) >= 0);
     for (int pageBytes : new int[] {1, 100, 3000}) {
       assertThat(items(source, pageBytes)).isEqualTo(all);
     }

@@ -25,6 +25,7 @@ import io.raftwood.raft.GroupClient;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
+import io.raftwood.raft.SlotRule;
 import io.raftwood.raft.apply.LevelGate;
 import io.raftwood.raft.failure.LevelTooLowException;
 import io.raftwood.raft.machine.ApplyContext;
@@ -160,7 +161,8 @@ class DatabasesTest {
             Bytes.of(1, 5, 3),
             Bytes.of(1, 5, 3).concat(field),
             Bytes.of(1, 5, 3).concat(GOLDEN.get("item")))) {
-      assertThatThrownBy(() -> ARCHIVE.slotOf(item)).isInstanceOf(MalformedBytesException.class);
+      assertThatThrownBy(() -> ARCHIVE.slotOf(item, SlotRule.WHOLE_NAME))
+          .isInstanceOf(MalformedBytesException.class);
     }
   }
 
@@ -249,7 +251,11 @@ class DatabasesTest {
       call(database, "expire z 100");
     }
     assertThat(assertRestorable()).hasSize(6 * SOME.size());
-    assertThat(items(redis, false, 1).stream().map(ARCHIVE::slotOf).toList()).isSorted();
+    assertThat(
+            items(redis, false, 1).stream()
+                .map(item -> ARCHIVE.slotOf(item, SlotRule.WHOLE_NAME))
+                .toList())
+        .isSorted();
   }
 
   private List<Bytes> assertRestorable() {

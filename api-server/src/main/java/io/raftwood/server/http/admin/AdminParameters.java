@@ -39,6 +39,15 @@ final class AdminParameters {
                     .toUtf8());
   }
 
+  /** The id of a backup or a restore: 32 hexadecimal digits. */
+  static String id(ApiExchange call, String name) {
+    String text = required(call, name);
+    if (!text.matches("[0-9a-f]{32}")) {
+      throw new RequestRefusedException(Outcome.MALFORMED_PARAMETER, name);
+    }
+    return text;
+  }
+
   /** A whole number within 0..{@code most}. */
   static long number(ApiExchange call, String name, long most) {
     String text = required(call, name);

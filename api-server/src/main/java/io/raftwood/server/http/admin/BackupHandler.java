@@ -4,9 +4,14 @@ import com.alibaba.fastjson2.JSON;
 import io.raftwood.backup.ArchivePage;
 import io.raftwood.backup.BackupView;
 import io.raftwood.backup.BackupViews;
+import io.raftwood.backup.Backups;
 import io.raftwood.backup.NoSuchViewException;
+import io.raftwood.backup.WriteHolds;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
+import io.raftwood.raft.Deadline;
+import io.raftwood.raft.SlotRange;
+import io.raftwood.raft.SlotRule;
 import io.raftwood.raft.apply.Position;
 import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.LongReads;
@@ -15,11 +20,15 @@ import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.Reply;
 import io.raftwood.server.http.call.RequestRefusedException;
 import io.raftwood.server.http.call.Route;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Supplier;
 
 /**
@@ -31,11 +40,13 @@ public final class BackupHandler {
   private static final int PAGE_BYTES_MAX = 4 << 20;
 
   private final BackupViews views;
+  private final WriteHolds holds;
   private final LongReads reads;
 
-  /** Reads {@code views}. */
-  public BackupHandler(BackupViews views, LongReads reads) {
-    this.views = views;
+  /** Reads the views of {@code backups}. */
+  public BackupHandler(Backups backups, LongReads reads) {
+    this.views = backups.views();
+    this.holds = backups.holds();
     this.reads = reads;
   }
 
@@ -43,6 +54,10 @@ public final class BackupHandler {
   public List<Route> routes() {
     return List.of(
         Route.only("POST", "admin/backup/begin", OutcomeGroup.ADMIN, this::begin),
+        Route.only("POST", "admin/backup/renew", OutcomeGroup.ADMIN, this::renew),
+        Route.only("POST", "admin/backup/hold", OutcomeGroup.ADMIN, this::hold),
+        Route.only("POST", "admin/backup/open", OutcomeGroup.ADMIN, this::open),
+        Route.only("POST", "admin/backup/release", OutcomeGroup.ADMIN, this::release),
         Route.withBody("admin/backup/page", OutcomeGroup.ADMIN, this::page),
         Route.only("POST", "admin/backup/end", OutcomeGroup.ADMIN, this::end));
   }
@@ -51,13 +66,58 @@ public final class BackupHandler {
     String group = AdminParameters.required(call, "group");
     reads.answer(
         call,
-        () ->
-            views
-                .begin(group, call.deadline(), reads.executor())
-                .thenApply(BackupHandler::described));
+        () -> views.begin(group, call.deadline(), reads.executor()).thenApply(this::withCount));
   }
 
-  private static Reply described(BackupView view) {
+  private Reply withCount(BackupView view) {
+    Map<String, Object> fields = described(view);
+    fields.put("items", views.count(view.id()));
+    return json(fields);
+  }
+
+  private void renew(ApiExchange call) {
+    call.answer(Reply.of(views.renew(backup(call)) ? Outcome.OK : Outcome.OVERLOADED));
+  }
+
+  private void hold(ApiExchange call) {
+    call.answerWhen(holds.hold(backup(call), limit(call)), BackupHandler::json);
+  }
+
+  private void release(ApiExchange call) {
+    holds.release(backup(call));
+    call.answer(Reply.of(Outcome.OK));
+  }
+
+  /** Leaves out the groups that have no view here in time: other nodes have them too. */
+  private void open(ApiExchange call) {
+    String backup = backup(call);
+    Deadline deadline = Deadline.after(limit(call));
+    List<String> groups = List.of(AdminParameters.required(call, "groups").split(",", -1));
+    if (groups.size() > SlotRange.ALL.to() || Set.copyOf(groups).size() < groups.size()) {
+      throw new RequestRefusedException(Outcome.MALFORMED_PARAMETER, "groups");
+    }
+    reads.answer(
+        call,
+        () -> {
+          Queue<Map<String, Object>> opened = new ConcurrentLinkedQueue<>();
+          return CompletableFuture.allOf(
+                  groups.stream()
+                      .map(group -> views.begin(backup, group, deadline, reads.executor()))
+                      .map(view -> view.thenApply(BackupHandler::described).thenAccept(opened::add))
+                      .toArray(CompletableFuture<?>[]::new))
+              .handle((all, leftOut) -> json(List.copyOf(opened)));
+        });
+  }
+
+  private static String backup(ApiExchange call) {
+    return AdminParameters.id(call, "backup");
+  }
+
+  private static Duration limit(ApiExchange call) {
+    return Duration.ofMillis(AdminParameters.number(call, "millis", WriteHolds.LONGEST.toMillis()));
+  }
+
+  private static Map<String, Object> described(BackupView view) {
     Position position = view.position();
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("view", view.id());
@@ -66,8 +126,14 @@ public final class BackupHandler {
     fields.put("term", position.term());
     fields.put("revision", position.revision());
     fields.put("clockMillis", position.clockMillis());
-    fields.put("items", view.items());
-    Bytes json = Bytes.wrap(JSON.toJSONBytes(fields)).concat(Bytes.utf8("\n"));
+    fields.put("firstSlot", view.slots().from());
+    fields.put("endSlot", view.slots().to());
+    fields.put("hashTags", view.rule() == SlotRule.HASH_TAGS);
+    return fields;
+  }
+
+  private static Reply json(Object value) {
+    Bytes json = Bytes.wrap(JSON.toJSONBytes(value)).concat(Bytes.utf8("\n"));
     return Reply.body(Outcome.OK, json, "application/json");
   }
 

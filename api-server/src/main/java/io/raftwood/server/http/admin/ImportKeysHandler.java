@@ -5,9 +5,9 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.kv.KvGroups;
 import io.raftwood.kv.KvLimits;
-import io.raftwood.kv.RecordId;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.RequestOptions;
+import io.raftwood.raft.SlotRule;
 import io.raftwood.raft.failure.GroupUnavailableException;
 import io.raftwood.redis.InDatabase;
 import io.raftwood.redis.RedisCommand;
@@ -112,7 +112,12 @@ public final class ImportKeysHandler {
             parts.stream().anyMatch(part -> part.reply instanceof RedisReply.Error)
                 ? Reply.of(Outcome.PAGE_TOO_LARGE)
                 : reply.apply(parts);
-    reads.answer(call, () -> inGroups(names, command, options).thenApply(checked));
+    reads.answer(
+        call,
+        () ->
+            groups
+                .replanning(options, planned -> inGroups(names, command, planned))
+                .thenApply(checked));
   }
 
   private CompletableFuture<List<Part>> inGroups(
@@ -122,10 +127,11 @@ public final class ImportKeysHandler {
       return CompletableFuture.failedFuture(
           new GroupUnavailableException("this node does not know the cluster map yet"));
     }
+    SlotRule rule = groups.rule();
     List<CompletableFuture<Part>> parts = new ArrayList<>();
     for (KvGroups.Group group : all) {
       List<Bytes> own =
-          names.stream().filter(name -> group.slots().contains(RecordId.key(name).slot())).toList();
+          names.stream().filter(name -> group.slots().contains(rule.slotOf(name))).toList();
       if (!own.isEmpty()) {
         parts.add(
             store

@@ -118,11 +118,7 @@ public final class RestoreHandler {
   }
 
   private static Bytes id(ApiExchange call) {
-    String text = AdminParameters.required(call, "id");
-    if (!text.matches("[0-9a-f]{" + 2 * RestoreCommand.ID_BYTES + "}")) {
-      throw new RequestRefusedException(Outcome.MALFORMED_PARAMETER, "id");
-    }
-    return Bytes.fromHex(text);
+    return Bytes.fromHex(AdminParameters.id(call, "id"));
   }
 
   private RequestOptions options(ApiExchange call) {

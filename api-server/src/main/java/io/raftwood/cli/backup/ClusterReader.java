@@ -1,0 +1,165 @@
+package io.raftwood.cli.backup;
+
+import com.alibaba.fastjson2.JSONObject;
+import io.raftwood.cli.client.CommandSession;
+import io.raftwood.cli.command.CommandFailedException;
+import io.raftwood.cli.command.ExitCode;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * Reads each slot of a cluster once, and all groups at one moment. Methods throw {@link
+ * CommandFailedException}. For one thread.
+ */
+public final class ClusterReader {
+  private static final int LOSSES_MAX = 2;
+
+  /** The cluster map lists the new half of a split only once that has a leader. */
+  private static final int SPLIT_WAITS_MAX = 60;
+
+  private static final Duration PAUSE = Duration.ofSeconds(1);
+
+  private final CommandSession session;
+  private final ClusterSummary cluster;
+
+  /** Without it, a view is opened when its group is read. */
+  private final Optional<OpenBackup> backup;
+
+  private ClusterReader(
+      CommandSession session, ClusterSummary cluster, Optional<OpenBackup> backup) {
+    this.session = session;
+    this.cluster = cluster;
+    this.backup = backup;
+  }
+
+  /** Reads all groups. Each call starts over. */
+  @FunctionalInterface
+  public interface ClusterTask {
+    void run(ClusterReader reader) throws IOException;
+  }
+
+  /** Reads one group. If a node fails, it is called again with the next. */
+  @FunctionalInterface
+  public interface GroupTask {
+    void run(String node, GroupReader reader) throws IOException;
+  }
+
+  /** A view has other slots than the cluster map said. */
+  private static final class SplitException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    SplitException(String group) {
+      super(group + " is being split");
+    }
+  }
+
+  /** Runs {@code task}, and again if a group turns out to have split, or loses all its views. */
+  public static void run(CommandSession session, ClusterTask task) throws IOException {
+    int losses = 0;
+    int waits = 0;
+    while (true) {
+      try {
+        runOnce(session, task);
+        return;
+      } catch (ViewsLostException e) {
+        startOver(session, e.getMessage(), ++losses <= LOSSES_MAX);
+      } catch (SplitException e) {
+        startOver(session, e.getMessage(), ++waits <= SPLIT_WAITS_MAX);
+      } catch (UncheckedIOException e) {
+        throw e.getCause();
+      }
+    }
+  }
+
+  private static void startOver(CommandSession session, String why, boolean allowed) {
+    if (!allowed) {
+      throw new CommandFailedException(
+          ExitCode.UNAVAILABLE, why + "; see 'raftwood admin status', and run the command again");
+    }
+    session.warn("raftwood: " + why + "; starting over");
+    TransferProgress.pause(PAUSE.toNanos());
+  }
+
+  private static void runOnce(CommandSession session, ClusterTask task) throws IOException {
+    ClusterSummary cluster = ClusterSummary.ask(session);
+    if (cluster.groups().size() > 1) {
+      try (OpenBackup backup = new OpenBackup(session, cluster)) {
+        if (backup.open()) {
+          cluster
+              .groups()
+              .forEach(
+                  group ->
+                      backup
+                          .viewsOf(group.name())
+                          .values()
+                          .forEach(view -> requireSlots(group, view)));
+          task.run(new ClusterReader(session, cluster, Optional.of(backup)));
+          return;
+        }
+      }
+      session.warn(
+          "raftwood: warning: a node runs an older version, so the groups are read at different times");
+    }
+    task.run(new ClusterReader(session, cluster, Optional.empty()));
+  }
+
+  /** An older node names no slots, and cannot split. */
+  private static void requireSlots(ClusterSummary.Group group, JSONObject view) {
+    if (view.containsKey("endSlot") && !ClusterSummary.slotsOf(view).equals(group.slots())) {
+      throw new SplitException(group.name());
+    }
+  }
+
+  /** The groups to read, and their nodes. */
+  public ClusterSummary cluster() {
+    return cluster;
+  }
+
+  /** Whether all groups are read at one moment. */
+  boolean isPointInTime() {
+    return backup.isPresent() || cluster.groups().size() == 1;
+  }
+
+  /** Runs {@code task} on one node after another, until one can be read to the end. */
+  public void read(ClusterSummary.Group group, GroupTask task) throws IOException {
+    CommandFailedException last =
+        new CommandFailedException(ExitCode.UNAVAILABLE, group.name() + " has no voters");
+    boolean lost = backup.isPresent();
+    for (String node : group.hosts()) {
+      try {
+        if (readOn(node, group, task)) {
+          return;
+        }
+      } catch (CommandFailedException e) {
+        if (e.exitCode() == ExitCode.USAGE) {
+          throw e;
+        }
+        session.warn("raftwood: " + group.name() + " on " + node + ": " + e.reason());
+        lost |= e.token().equals(BackupRefusals.NO_SUCH_VIEW);
+        last = e;
+      }
+    }
+    throw lost ? new ViewsLostException("all views of " + group.name() + " are lost") : last;
+  }
+
+  private boolean readOn(String node, ClusterSummary.Group group, GroupTask task)
+      throws IOException {
+    String endpoint = cluster.addresses().get(node);
+    if (backup.isEmpty()) {
+      try (GroupReader reader = GroupReader.open(session, endpoint, group.name())) {
+        requireSlots(group, reader.view());
+        task.run(node, reader);
+        return true;
+      }
+    }
+    JSONObject view = backup.get().viewsOf(group.name()).get(endpoint);
+    if (view == null) {
+      return false;
+    }
+    task.run(node, new GroupReader(session, endpoint, view));
+    backup.get().end(group.name());
+    return true;
+  }
+}

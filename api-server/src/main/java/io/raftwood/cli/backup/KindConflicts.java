@@ -1,0 +1,76 @@
+package io.raftwood.cli.backup;
+
+import io.raftwood.backup.ArchivePage;
+import io.raftwood.bytes.Bytes;
+import io.raftwood.cli.command.Plural;
+import io.raftwood.kv.DatabaseItem;
+import io.raftwood.kv.ElementItem;
+import io.raftwood.kv.RecordId;
+import io.raftwood.kv.RecordItem;
+import io.raftwood.kv.RecordKind;
+import java.io.IOException;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Finds the tables that a restore could not take whole because the backup has them in several
+ * kinds. A table's kind holds within a group only. For one thread.
+ */
+final class KindConflicts {
+  private static final int TABLES_MAX = 100_000;
+  private static final int SHOWN_MAX = 20;
+
+  private final Map<Bytes, Map<RecordKind, Long>> suspects = new TreeMap<>();
+
+  /** Takes a page of records of which some were refused. */
+  void suspect(Bytes page) {
+    if (suspects.size() < TABLES_MAX) {
+      inTables(page)
+          .forEach(
+              id -> suspects.computeIfAbsent(id.table(), table -> new EnumMap<>(RecordKind.class)));
+    }
+  }
+
+  /** Reads the backup again; a line for each of the first tables that have several kinds. */
+  List<String> find(BackupReader reader, Manifest manifest) throws IOException {
+    for (Manifest.Part part : manifest.parts()) {
+      if (part.hasRecords() && !suspects.isEmpty()) {
+        reader.read(part, (page, items) -> count(page));
+      }
+    }
+    return suspects.entrySet().stream()
+        .filter(table -> table.getValue().size() > 1)
+        .limit(SHOWN_MAX)
+        .map(table -> "table " + table.getKey().toUtf8() + " has " + inWords(table.getValue()))
+        .toList();
+  }
+
+  private void count(Bytes page) {
+    inTables(page)
+        .filter(id -> suspects.containsKey(id.table()))
+        .forEach(id -> suspects.get(id.table()).merge(id.kind(), 1L, Long::sum));
+  }
+
+  private static String inWords(Map<RecordKind, Long> counts) {
+    return counts.entrySet().stream()
+        .map(
+            kind ->
+                Plural.of(
+                    kind.getValue(),
+                    kind.getKey().name().toLowerCase(Locale.ROOT).replace('_', ' ')))
+        .collect(Collectors.joining(" and "));
+  }
+
+  private static Stream<RecordId> inTables(Bytes page) {
+    return ArchivePage.decodeItems(page).stream()
+        .map(item -> DatabaseItem.decode(item).item())
+        .filter(item -> !ElementItem.isOne(item))
+        .map(item -> RecordItem.decode(item).id())
+        .filter(id -> id.kind().inTable());
+  }
+}

@@ -1,0 +1,70 @@
+package io.raftwood.cli.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.alibaba.fastjson2.JSONObject;
+import io.raftwood.backup.ArchivePage;
+import io.raftwood.bytes.Bytes;
+import io.raftwood.cli.CliRun;
+import io.raftwood.kv.RecordId;
+import io.raftwood.kv.RecordItem;
+import io.raftwood.kv.RecordKind;
+import io.raftwood.server.http.RunningEndpoint;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class BackupRestoreTest {
+  @TempDir Path directory;
+
+  @Test
+  void aTableOfTwoKindsIsNamedAndFailsTheRestoreAndTheImport() throws IOException {
+    Path file = directory.resolve("backup");
+    Bytes table = Bytes.utf8("both");
+    try (BackupWriter writer = new BackupWriter(file)) {
+      part(writer, "data-0", RecordId.field(table, Bytes.of('a')));
+      part(
+          writer,
+          "data-1",
+          RecordId.member(table, Bytes.of('b')),
+          RecordId.member(table, Bytes.of('c')),
+          RecordId.member(Bytes.utf8("plain"), Bytes.of('d')));
+      writer.finish(JSONObject.of("groups", List.of(Map.of("revision", 1))));
+    }
+    try (RunningEndpoint node = RunningEndpoint.start()) {
+      node.isListed();
+      CliRun restore = CliRun.of("backup", "restore", file.toString(), "-e", node.address());
+      assertThat(restore.exitCode()).isEqualTo(1);
+      assertThat(restore.out()).contains("2 written");
+      assertThat(restore.err())
+          .contains("2 items were not restored", "table both has 1 hash field and 2 set members")
+          .doesNotContain("plain");
+
+      Bytes line = Bytes.utf8("{\"kind\":\"member\",\"table\":\"both\",\"member\":\"b\"}");
+      CliRun imported = CliRun.withInput(line.toArray(), "import", "-", "-e", node.address());
+      assertThat(imported.exitCode()).isEqualTo(1);
+      assertThat(imported.err()).contains("rejected 1 record", "another kind");
+    }
+  }
+
+  private static void part(BackupWriter writer, String group, RecordId... ids) throws IOException {
+    List<Bytes> items =
+        Stream.of(ids)
+            .map(
+                id ->
+                    new RecordItem(
+                            id,
+                            1,
+                            1,
+                            0,
+                            id.kind() == RecordKind.HASH_FIELD ? id.name() : Bytes.EMPTY)
+                        .encode())
+            .toList();
+    writer.page(ArchivePage.encodeItems(items), items.size());
+    writer.endPart(group, 1);
+  }
+}

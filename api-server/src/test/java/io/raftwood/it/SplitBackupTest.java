@@ -1,0 +1,121 @@
+package io.raftwood.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.alibaba.fastjson2.JSON;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Backups and exports of a cluster whose groups split under writes. */
+@Tag("cluster")
+class SplitBackupTest {
+  @TempDir Path directory;
+
+  @Test
+  void aBackupTakenDuringASplitRestoresWholeIntoOneGroupAndIntoFour() throws Exception {
+    Path lines = directory.resolve("lines.jsonl");
+    long expires = System.currentTimeMillis() + Duration.ofDays(2).toMillis();
+    new ImportedLines(TestSettings.seed("split-backup"), expires).write(lines, 4_000, 500);
+    Path backup = directory.resolve("all.backup");
+    List<String> before;
+    long acknowledged;
+    try (Cluster source = cluster("source", 3, 1)) {
+      CommandsHere commands = new CommandsHere(source);
+      commands.run("import " + lines).ok();
+      commands.run("import -", taggedLines()).ok();
+      before = exported(commands);
+      try (BackupLoad load = new BackupLoad(source)) {
+        load.awaitWrites(20);
+        acknowledged = load.writes();
+        Splits splits = new Splits(source);
+        splits.begin(512);
+        Await.until(
+            "an export of both halves",
+            Cluster.READY_LIMIT,
+            () -> {
+              boolean split = source.leader("data-1").isPresent();
+              assertWhole(exported(commands), before, acknowledged);
+              return split;
+            });
+        splits.await(512);
+        splits.begin(768);
+        // The one that is kept has begun before the groups were cloned, or right after that.
+        Await.until(
+            "a backup of three groups",
+            Cluster.READY_LIMIT,
+            () -> {
+              Files.deleteIfExists(backup);
+              commands.run("backup save " + backup).ok();
+              return JSON.parseObject(commands.run("backup inspect " + backup).ok())
+                      .getJSONArray("groups")
+                      .size()
+                  == 3;
+            });
+      }
+    }
+    List<String> one = restored(backup, 1);
+    assertWhole(one, before, acknowledged);
+    assertThat(restored(backup, 4)).isEqualTo(one);
+  }
+
+  private static String taggedLines() {
+    String pair =
+        """
+    {"kind":"key","key":"{user%1$d}:name","value":"v"}
+    {"kind":"element","type":"set","key":"{user%1$d}:roles","element":"m"}
+    """;
+    return IntStream.range(0, 50).mapToObj(pair::formatted).collect(Collectors.joining());
+  }
+
+  /** The load writes a key, an entry and a member in turn, each once the last is acknowledged. */
+  private static void assertWhole(List<String> lines, List<String> before, long acknowledged) {
+    assertThat(lines.stream().filter(line -> !line.contains(BackupLoad.MARK)).toList())
+        .isEqualTo(before);
+    List<String> turns = List.of("key", "entry", "scored");
+    List<Integer> writes =
+        lines.stream()
+            .filter(line -> line.contains(BackupLoad.MARK))
+            .map(JSON::parseObject)
+            .filter(line -> turns.contains(line.getString("kind")))
+            .map(
+                line -> {
+                  String name = line.getString(line.containsKey("key") ? "key" : "member");
+                  return turns.size() * Integer.parseInt(name.replaceAll("\\D", ""))
+                      + turns.indexOf(line.getString("kind"));
+                })
+            .sorted()
+            .toList();
+    assertThat(writes)
+        .hasSizeGreaterThanOrEqualTo((int) acknowledged * turns.size())
+        .isEqualTo(IntStream.range(0, writes.size()).boxed().toList());
+  }
+
+  private List<String> restored(Path backup, int groups) throws IOException {
+    try (Cluster target = cluster("into-" + groups, 1, groups)) {
+      CommandsHere commands = new CommandsHere(target);
+      assertThat(commands.run("backup restore " + backup).ok()).contains(" 0 there already");
+      for (int i = 0; i < 50; i += 7) {
+        commands.run("kv get {user" + i + "}:name").ok();
+      }
+      return exported(commands);
+    }
+  }
+
+  private Cluster cluster(String name, int nodes, int groups) throws IOException {
+    return EmbeddedCluster.start(
+        ClusterSpec.calm().withNodes(nodes).withDataGroups(groups),
+        Files.createDirectory(directory.resolve(name)));
+  }
+
+  private static List<String> exported(CommandsHere commands) {
+    return commands.run("export - --structure").ok().lines().sorted().toList();
+  }
+}

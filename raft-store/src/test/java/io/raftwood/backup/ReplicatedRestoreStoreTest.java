@@ -1,0 +1,94 @@
+package io.raftwood.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.kv.RecordId;
+import io.raftwood.kv.RecordItem;
+import io.raftwood.raft.Command;
+import io.raftwood.raft.Deadline;
+import io.raftwood.raft.ReadConsistency;
+import io.raftwood.raft.RequestOptions;
+import io.raftwood.raft.RoutingKey;
+import io.raftwood.raft.SlotRule;
+import io.raftwood.raft.failure.SlotsMovedException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class ReplicatedRestoreStoreTest {
+  private static final Bytes ID = Bytes.wrap(new byte[RestoreCommand.ID_BYTES]);
+  private static final int CUT = 512;
+
+  private final RequestOptions options =
+      new RequestOptions(
+          ReadConsistency.LINEARIZABLE,
+          false,
+          Deadline.after(Duration.ofHours(1)),
+          Optional.empty(),
+          Runnable::run);
+
+  /** One group that splits before it takes a certain command. */
+  private static final class Splitting implements ReplicatedRestoreStore.Client {
+    final Map<String, RestoredGroup> groups =
+        Map.of("parent", new RestoredGroup(), "child", new RestoredGroup());
+    final RestoreStore store = new ReplicatedRestoreStore(this, List.of(RestoredGroup.ARCHIVE));
+    private int commandsLeft;
+
+    Splitting(int commandsBefore) {
+      commandsLeft = commandsBefore;
+    }
+
+    @Override
+    public List<String> groups() {
+      return List.of("parent", "child").subList(0, 1 + slotEpoch());
+    }
+
+    @Override
+    public int slotEpoch() {
+      return commandsLeft < 0 ? 1 : 0;
+    }
+
+    @Override
+    public String groupOf(RoutingKey key) {
+      return slotEpoch() > 0 && key.placement(SlotRule.HASH_TAGS) >= CUT ? "child" : "parent";
+    }
+
+    @Override
+    public CompletableFuture<Bytes> write(String group, Command command, RequestOptions sent) {
+      commandsLeft--;
+      return sent.plannedAt().orElse(1) < slotEpoch()
+          ? CompletableFuture.failedFuture(new SlotsMovedException(group))
+          : CompletableFuture.completedFuture(groups.get(group).apply(command));
+    }
+  }
+
+  private static List<Bytes> items(int count) {
+    return IntStream.range(0, count)
+        .mapToObj(i -> RecordId.key(Bytes.utf8("{up}" + i)))
+        .map(id -> new RecordItem(id, 1, 1, 0, Bytes.utf8("v")).encode())
+        .toList();
+  }
+
+  @Test
+  void theItemsThatAreLeftFollowTheirTagAcrossASplit() {
+    Splitting cluster = new Splitting(1);
+    List<Bytes> items = items(2500);
+    assertThat(cluster.store.put(ID, RestoreRule.IMPORT, 1, items, options).join())
+        .isEqualTo(new RestoreResult(RestoreResult.Status.DONE, 2500, 0, 0, 0));
+    assertThat(cluster.groups.get("parent").items(1 << 20)).hasSize(1000);
+    assertThat(cluster.groups.get("child").items(1 << 20)).hasSize(1500);
+  }
+
+  @Test
+  void aRestoreBeginsInBothHalvesOfASplitThatOvertakesIt() {
+    Splitting cluster = new Splitting(0);
+    cluster.store.begin(ID, 1, 1, options).join();
+    assertThat(cluster.store.put(ID, RestoreRule.RESTORE, 1, items(3), options).join().written())
+        .isEqualTo(3);
+  }
+}
