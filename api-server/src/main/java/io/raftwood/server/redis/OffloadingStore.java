@@ -54,6 +54,11 @@ record OffloadingStore(RedisStore store, LongReads threads, AdmissionBudget hand
         && read.keys().size() > RedisLimits.FEW_KEYS;
   }
 
+  /** Whether the work of {@code read} is bounded by its request and its reply. */
+  static boolean isShort(RedisCommand read) {
+    return !isOfAnySize(read) && !read.readsMoreThanItReplies();
+  }
+
   /** Whether it is a read whose work shows only when it runs. */
   private static boolean isOfAnySize(RedisCommand command) {
     return InDatabase.unwrap(command) instanceof RedisRead.OfObjects read && !read.isShort()

@@ -6,9 +6,10 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.raft.Bundle;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
-import io.raftwood.raft.entry.BundleCodec;
+import io.raftwood.raft.failure.GroupUnavailableException;
 import io.raftwood.raft.failure.LevelTooLowException;
 import io.raftwood.redis.CommandFlag;
+import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisErrors;
 import io.raftwood.redis.RedisListing;
 import io.raftwood.redis.RedisReply;
@@ -21,9 +22,7 @@ import io.raftwood.server.http.call.Outcome;
 import io.raftwood.server.redis.resp.Reply;
 import io.raftwood.server.redis.resp.ReplyWriter;
 import io.raftwood.server.redis.resp.Request;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -31,21 +30,13 @@ import java.util.concurrent.Executor;
 
 /**
  * The calls of one connection: carried out in the order in which they came, and answered in it.
- * Neighbouring writes travel together and share an entry of the log. Confined to the connection's
- * I/O thread.
+ * Neighbouring writes, and short reads between them, share an entry of the log. Confined to the
+ * connection's I/O thread.
  */
 final class RequestQueue {
-  /** Longest neighbours that travel together: no more than an entry of the log has room for. */
-  private static final int TOGETHER_BYTES_MAX = 128 << 10;
 
   /** Nothing more is read from the client while so much waits. */
   private static final int FULL_BYTES = 256 << 10;
-
-  /** What a call takes beside its request, about: a few bytes on the wire make one. */
-  private static final int CALL_OVERHEAD = 200;
-
-  /** More would gain little, and are looked at in vain when the next key is of another group. */
-  private static final int GETS_AT_ONCE = 16;
 
   private final RedisContext edge;
   private final Session session;
@@ -53,8 +44,7 @@ final class RequestQueue {
   private final OutputBufferAccount untaken;
   private final PendingResult result;
   private final BlockingRequests blocking;
-  private final Deque<ParsedRequest> waiting = new ArrayDeque<>();
-  private long waitingBytes;
+  private final Pipeline waiting;
 
   /** How to go on with calls that travelled together, if one of them has to be asked again. */
   private Optional<Runnable> rest = Optional.empty();
@@ -71,6 +61,7 @@ final class RequestQueue {
     this.edge = edge;
     this.session = session;
     this.out = out;
+    this.waiting = new Pipeline(session, edge.shared().answers());
     this.untaken = new OutputBufferAccount(out, edge.shared().answers());
     this.result = new PendingResult(session.executor(), goOn, session::end);
     session.subscriptions().onMessage(goOn);
@@ -80,7 +71,6 @@ final class RequestQueue {
   /** Takes a request. */
   void add(Request request, long nanos) {
     waiting.add(ParsedRequest.of(request, edge.commands(), nanos, session.database()));
-    waitingBytes += request.bytes() + CALL_OVERHEAD;
   }
 
   /** Takes note that nothing further can be understood: {@code error} is the last reply. */
@@ -97,12 +87,11 @@ final class RequestQueue {
     waiting.add(
         new ParsedRequest(
             "", nothing, nanos, 0, Optional.empty(), Optional.of(end), Optional.empty()));
-    waitingBytes += CALL_OVERHEAD;
   }
 
   /** Whether enough waits. */
   boolean isFull() {
-    return waitingBytes >= Math.min(FULL_BYTES, edge.share().callBytes());
+    return waiting.bytes() >= Math.min(FULL_BYTES, edge.share().callBytes());
   }
 
   /** Whether everything is answered that will be. */
@@ -125,7 +114,7 @@ final class RequestQueue {
     while (hasCall() && untaken.leaveRoom(edge.share().replyBytes())) {
       Optional<Runnable> next = rest;
       rest = Optional.empty();
-      next.ifPresentOrElse(Runnable::run, () -> carryOut(take()));
+      next.ifPresentOrElse(Runnable::run, () -> carryOut(waiting.take()));
     }
   }
 
@@ -198,12 +187,6 @@ final class RequestQueue {
     }
   }
 
-  private ParsedRequest take() {
-    ParsedRequest call = waiting.remove();
-    waitingBytes -= call.request().bytes() + CALL_OVERHEAD;
-    return call.in(session.database());
-  }
-
   private void runOwn(ParsedRequest call) {
     LocalCommand command = call.own().orElseThrow();
     if (!command.open()) {
@@ -250,8 +233,41 @@ final class RequestQueue {
     if (readsHere && first.getsKey().isPresent() && answerByLease(first)) {
       return;
     }
+    List<RedisCommand> run = waiting.peekMixedRun(first);
+    if (run.isEmpty()) {
+      askWithNeighbours(first);
+    } else {
+      CompletableFuture<Optional<List<RedisReply>>> replies = edge.store().executeRun(run, alone());
+      result.await(replies, () -> answerRun(first, run.size(), replies));
+    }
+  }
+
+  /** If nothing was done, the calls are sent as if they had not been neighbours. */
+  private void answerRun(
+      ParsedRequest first, int length, CompletableFuture<Optional<List<RedisReply>>> replies) {
+    Optional<Throwable> failure = failure(replies);
+    if (failure.isEmpty() && replies.join().isEmpty()) {
+      session.memory().work().release();
+      waiting.putBack(first);
+      return;
+    }
+    for (int i = 0; i < length; i++) {
+      ParsedRequest call = i == 0 ? first : waiting.take();
+      if (failure.isEmpty()) {
+        answer(call, replies.join().orElseThrow().get(i));
+      } else {
+        fail(
+            call,
+            call.writes()
+                ? failure.get()
+                : new GroupUnavailableException(failure.get().getMessage()));
+      }
+    }
+  }
+
+  private void askWithNeighbours(ParsedRequest first) {
     boolean alone = first.isAlone() || !first.writes() && readsHere;
-    List<ParsedRequest> calls = alone ? List.of(first) : neighbours(first);
+    List<ParsedRequest> calls = alone ? List.of(first) : waiting.takeNeighbours(first);
     if (calls.size() == 1) {
       ask(first);
     } else {
@@ -272,41 +288,12 @@ final class RequestQueue {
    * What allows the first allows all: no call between them can change the session.
    */
   private boolean answerByLease(ParsedRequest first) {
-    List<Bytes> keys = new ArrayList<>(Math.min(GETS_AT_ONCE, 1 + waiting.size()));
-    keys.add(first.getsKey().orElseThrow());
-    for (ParsedRequest next : waiting) {
-      if (keys.size() == GETS_AT_ONCE || next.getsKey().isEmpty()) {
-        break;
-      }
-      keys.add(next.getsKey().get());
-    }
+    List<Bytes> keys = waiting.peekGets(first);
     List<RedisReply> replies = edge.store().getByLease(keys);
     for (int i = 0; i < replies.size(); i++) {
-      answer(i == 0 ? first : take(), replies.get(i));
+      answer(i == 0 ? first : waiting.take(), replies.get(i));
     }
     return !replies.isEmpty();
-  }
-
-  private List<ParsedRequest> neighbours(ParsedRequest first) {
-    int most = first.writes() ? BundleCodec.COMMANDS_MAX : BundleCodec.QUERIES_MAX;
-    List<ParsedRequest> calls = new ArrayList<>(List.of(first));
-    long bytes = first.request().bytes();
-    while (calls.size() < most && !waiting.isEmpty() && joins(waiting.element(), first)) {
-      bytes += waiting.element().request().bytes();
-      if (bytes > TOGETHER_BYTES_MAX) {
-        break;
-      }
-      calls.add(take());
-    }
-    return calls;
-  }
-
-  /** What the user may not do is refused when its turn comes. */
-  private boolean joins(ParsedRequest queued, ParsedRequest first) {
-    ParsedRequest next = queued.in(session.database());
-    return next.joins(first)
-        && Refusals.isAllowed(session.user(), next)
-        && OutputBufferAccount.hasRoomFor(next, edge.shared().answers());
   }
 
   /** Listings take long, so they have threads of their own, and there are so many at a time. */
@@ -371,8 +358,7 @@ final class RequestQueue {
       }
     }
     while (calls.size() > answers.size()) {
-      waiting.addFirst(calls.remove(calls.size() - 1));
-      waitingBytes += waiting.element().request().bytes() + CALL_OVERHEAD;
+      waiting.putBack(calls.remove(calls.size() - 1));
     }
     bundle.send();
     CompletableFuture<Void> all =

@@ -46,4 +46,10 @@ public interface DelegatingRedisStore extends RedisStore {
   default void countTogether(String name, RedisCommand command) {
     store().countTogether(name, command);
   }
+
+  @Override
+  default CompletableFuture<Optional<List<RedisReply>>> executeRun(
+      List<RedisCommand> run, RequestOptions options) {
+    return store().executeRun(run, options);
+  }
 }

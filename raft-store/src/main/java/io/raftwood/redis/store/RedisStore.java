@@ -51,6 +51,17 @@ public interface RedisStore {
     return List.of();
   }
 
+  /**
+   * Carries out neighbours in a pipeline, reads among them, in one entry of the log.
+   *
+   * @return their replies; empty if nothing was done, as for keys of several groups or long
+   *     replies. Fails only if the outcome is unknown
+   */
+  default CompletableFuture<Optional<List<RedisReply>>> executeRun(
+      List<RedisCommand> run, RequestOptions options) {
+    return CompletableFuture.completedFuture(Optional.empty());
+  }
+
   /** Where blocking calls wait; without it they answer at once, as in a transaction. */
   default Optional<Blocking> blocking() {
     return Optional.empty();

@@ -12,6 +12,7 @@ import io.raftwood.raft.SlotRange;
 import io.raftwood.raft.SlotSpan;
 import io.raftwood.raft.failure.DiskFullException;
 import io.raftwood.raft.failure.GroupUnavailableException;
+import io.raftwood.raft.failure.ReplicationException;
 import io.raftwood.raft.failure.SlotsMovedException;
 import io.raftwood.raft.transaction.Transaction;
 import io.raftwood.raft.transaction.Transaction.Step;
@@ -132,6 +133,29 @@ public final class ReplicatedRedisStore implements RedisStore {
     return DividedCommand.of(command, route)
         .map(divided -> divided.run(part -> execute(part, options)))
         .orElseGet(() -> answered(apart(route.groupCount())));
+  }
+
+  /** As a transaction, which is undone whole if a reply does not fit: that keeps the order. */
+  @Override
+  public CompletableFuture<Optional<List<RedisReply>>> executeRun(
+      List<RedisCommand> run, RequestOptions options) {
+    RedisTransaction together = new RedisTransaction(Map.of(), run);
+    KeyRoute route = new KeyRoute(groups, together, RedisTransaction.keys(together));
+    if (route.slots().isEmpty()) {
+      return CompletableFuture.completedFuture(Optional.empty());
+    }
+    return send(together, route, route.slots().get(), options)
+        .thenApply(
+            done ->
+                Optional.of(done.value())
+                    .filter(RedisReply.Array.class::isInstance)
+                    .map(array -> ((RedisReply.Array) array).replies()))
+        .exceptionallyCompose(
+            failure ->
+                failure.getCause() instanceof ReplicationException known
+                        && known.certainlyNotApplied()
+                    ? CompletableFuture.completedFuture(Optional.empty())
+                    : CompletableFuture.failedFuture(failure));
   }
 
   @Override

@@ -15,6 +15,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
 
 /**
  * Strings of Redis' clients: registers that everybody sets and gets, and pipelines that read what
@@ -41,38 +42,76 @@ final class RedisStrings {
 
   /** Does one thing; false if the client was not told what happened. */
   boolean step(RedisSession session, int client, int node) {
-    String key = REGISTERS.get(session.random().nextInt(REGISTERS.size()));
-    return switch (session.random().nextInt(4)) {
+    String key = anyRegister(session);
+    return switch (session.random().nextInt(5)) {
       case 0 -> pipeline(session, client, node);
-      case 1 -> set(session, client, node, key);
+      case 1 -> send(session, node, List.of(set(client, key)));
+      case 2 ->
+          send(
+              session,
+              node,
+              List.of(
+                  set(client, key),
+                  get(client, anyRegister(session)),
+                  set(client, anyRegister(session))));
       default -> get(session, client, node, key);
     };
+  }
+
+  private static String anyRegister(RedisSession session) {
+    return REGISTERS.get(session.random().nextInt(REGISTERS.size()));
+  }
+
+  /**
+   * A call that is in the history; {@code complete} records its reply, and says if that is
+   * definite.
+   */
+  private record Invoked(String call, Predicate<Object> complete) {}
+
+  private static boolean send(RedisSession session, int node, List<Invoked> pipeline) {
+    List<Object> replies = session.askAll(node, pipeline.stream().map(Invoked::call).toList());
+    boolean told = true;
+    for (int i = 0; i < pipeline.size(); i++) {
+      // A broken connection has one reply for all.
+      told &= pipeline.get(i).complete().test(replies.get(Math.min(i, replies.size() - 1)));
+    }
+    return told;
   }
 
   /**
    * {@code SET} tells neither a version nor the old value, so it is recorded as a removal and an
    * insertion. That allows nothing more, because no read is recorded as finding nothing.
    */
-  private boolean set(RedisSession session, int client, int node, String key) {
+  private Invoked set(int client, String key) {
     String value = Long.toString(lastValue.incrementAndGet());
     List<HistoryRecorder.Invocation> halves =
         List.of(
             recorder.invoke(client, key, new Action.Remove(Optional.empty())),
             recorder.invoke(client, key, new Action.Insert(value)));
-    OperationOutcome outcome =
-        ObjectOperations.expect(session.ask(node, "SET " + key + " " + value), "OK");
-    halves.forEach(half -> half.complete(outcome));
-    return outcome.definite();
+    return new Invoked(
+        "SET " + key + " " + value,
+        reply -> {
+          OperationOutcome outcome = ObjectOperations.expect(reply, "OK");
+          halves.forEach(half -> half.complete(outcome));
+          return outcome.definite();
+        });
   }
 
   /** Reads a register. Nil is recorded as a value that nobody wrote. */
   boolean get(RedisSession session, int client, int node, String key) {
+    return send(session, node, List.of(get(client, key)));
+  }
+
+  private Invoked get(int client, String key) {
     HistoryRecorder.Invocation call = recorder.invoke(client, key, new Action.Get());
-    Object reply = session.ask(node, "GET " + key);
-    boolean told = !(reply instanceof Refusal);
-    call.complete(
-        told ? OperationOutcome.read(1, reply.toString()) : new OperationOutcome.Failed());
-    return told;
+    return new Invoked(
+        "GET " + key,
+        reply -> {
+          boolean told = !(reply instanceof Refusal);
+          call.complete(
+              told ? OperationOutcome.read(1, reply.toString()) : new OperationOutcome.Failed());
+          return told;
+        });
   }
 
   /** Calls that are sent at once, about a key that nobody else writes: every reply is known. */

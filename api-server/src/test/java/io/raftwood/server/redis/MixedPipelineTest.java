@@ -1,0 +1,149 @@
+package io.raftwood.server.redis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.fixtures.InMemoryRedis;
+import io.raftwood.raft.GroupClient;
+import io.raftwood.raft.Query;
+import io.raftwood.raft.Replicated;
+import io.raftwood.raft.RequestOptions;
+import io.raftwood.raft.apply.Position;
+import io.raftwood.raft.failure.DiskFullException;
+import io.raftwood.raft.failure.OutcomeUnknownException;
+import io.raftwood.raft.failure.ReplicationException;
+import io.raftwood.redis.RedisCommand;
+import io.raftwood.redis.store.RedisStore;
+import io.raftwood.redis.store.ReplicatedRedisStore;
+import io.raftwood.server.http.TestServer;
+import java.io.IOException;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Pipelines that read and write in turn, on the real state machines. */
+class MixedPipelineTest {
+  private final InMemoryRedis data = new InMemoryRedis();
+
+  @Test
+  void writesAndTheReadsBetweenThemShareALogEntry() throws IOException {
+    long before = entries();
+
+    String replies = replies(data, "INCR n\r\nGET n\r\n".repeat(9));
+
+    assertThat(replies)
+        .isEqualTo(
+            IntStream.rangeClosed(1, 9)
+                .mapToObj(n -> ":" + n + "\r\n$1\r\n" + n + "\r\n")
+                .collect(Collectors.joining()));
+    assertThat(entries() - before).isEqualTo(1);
+  }
+
+  @Test
+  void readsThatDoNotFitIntoAResultStillSeeNoLaterWrite() throws IOException {
+    String value = "v".repeat(5 << 20);
+    data.call("SET", "k", value);
+
+    String replies = replies(data, "INCR n\r\nGET k\r\nGET k\r\nDEL k\r\nGET k\r\nINCR n\r\n");
+
+    assertThat(replies.replace(value, "V"))
+        .isEqualTo(":1\r\n" + "$5242880\r\nV\r\n".repeat(2) + ":1\r\n$-1\r\n:2\r\n");
+  }
+
+  @Test
+  void aRefusedRunIsSentAgainCallByCall() throws IOException {
+    assertThat(replies(failing(new DiskFullException("full")), "DEL k\r\nGET k\r\nINCR k\r\n"))
+        .isEqualTo(":0\r\n$-1\r\n:1\r\n");
+  }
+
+  @Test
+  void aRunOfUnknownOutcomeIsNotSentAgain() throws IOException {
+    String replies =
+        replies(
+            failing(new OutcomeUnknownException("lost")), "INCR k\r\nGET k\r\nINCR k\r\nGET k\r\n");
+
+    assertThat(replies)
+        .matches(
+            "-ERR outcome unknown.*\r\n-CLUSTERDOWN .*\r\n-ERR outcome unknown.*\r\n\\$-1\r\n");
+  }
+
+  @Test
+  void randomPipelinesAreAnsweredAsTheirCallsAreOneByOne() throws IOException {
+    List<String> forms =
+        List.of(
+            "SET # 1",
+            "INCR #",
+            "GET #",
+            "MGET # k0",
+            "DEL #",
+            "HSET # f v",
+            "HGET # f",
+            "HGETALL #",
+            "RPUSH # e",
+            "LPOP #",
+            "LLEN #",
+            "GETDEL #",
+            "TYPE #",
+            "EXPIRE # 9",
+            "TTL #",
+            "SELECT 1",
+            "SELECT 0",
+            "GET",
+            "ZADD # 1 m",
+            "ZSCORE # m",
+            "RENAME # k1");
+    SplittableRandom random = new SplittableRandom(1);
+    List<String> calls =
+        Stream.generate(
+                () ->
+                    forms.get(random.nextInt(forms.size())).replace("#", "k" + random.nextInt(4))
+                        + "\r\n")
+            .limit(3_000)
+            .toList();
+    StringBuilder oneByOne = new StringBuilder();
+    try (TestRedis server = new TestRedis(TestServer.settings(), new InMemoryRedis());
+        RespClient client = server.connect()) {
+      for (String call : calls) {
+        oneByOne.append(client.send(call).reply());
+      }
+    }
+
+    assertThat(replies(data, String.join("", calls))).isEqualTo(oneByOne.toString());
+  }
+
+  /** A store whose transactions fail. */
+  private RedisStore failing(ReplicationException failure) {
+    GroupClient client =
+        new GroupClient() {
+          @Override
+          public CompletableFuture<Replicated<Bytes>> write(
+              int slot, int family, Bytes command, RequestOptions options) {
+            return family == RedisCommand.FAMILY
+                ? data.write(slot, family, command, options)
+                : CompletableFuture.failedFuture(failure);
+          }
+
+          @Override
+          public CompletableFuture<Replicated<Bytes>> read(
+              int slot, Query query, RequestOptions options) {
+            return data.read(slot, query, options);
+          }
+        };
+    return new ReplicatedRedisStore(client, data, database -> false);
+  }
+
+  private long entries() {
+    return Position.read(data.tablet()).index();
+  }
+
+  private static String replies(RedisStore store, String sent) throws IOException {
+    try (TestRedis server = new TestRedis(TestServer.settings(), store);
+        RespClient client = server.connect()) {
+      return client.send(sent).endInput().rest();
+    }
+  }
+}
