@@ -13,6 +13,8 @@ import io.raftwood.kv.machine.ExpiryPurger;
 import io.raftwood.membership.meta.ClusterDirectory;
 import io.raftwood.peer.PeerService;
 import io.raftwood.raft.Deadline;
+import io.raftwood.raft.Ownership;
+import io.raftwood.raft.apply.OwnershipRow;
 import io.raftwood.raft.jraft.JRaftGroup;
 import io.raftwood.raft.time.TimeKeeper.Lag;
 import io.raftwood.server.replica.ReplicaHost;
@@ -90,11 +92,14 @@ record GroupTimeService(ClusterDirectory cluster, ReplicaHost replicas, Executor
     long to = from + lag.millis();
     KeyRange ending =
         CacheRoster.names(group) ? CacheKeeper.ending(from, to) : ExpiryPurger.ending(from, to);
+    Ownership ownership = OwnershipRow.read(view);
+    long examined = 0;
     long count = 0;
     for (int database : Databases.used(view)) {
       try (StorageCursor cursor = Databases.in(database, view).scan(ending)) {
         while (cursor.next()) {
-          if (++count % COUNT_MIN == 0 && deadline.passed()) {
+          count += ExpiryPurger.isForeign(ownership, cursor.key()) ? 0 : 1;
+          if (++examined % COUNT_MIN == 0 && deadline.passed()) {
             return reply(lag, count, false);
           }
         }

@@ -4,6 +4,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.KvCommand;
 import io.raftwood.kv.KvCommandCodec;
 import io.raftwood.raft.Command;
+import io.raftwood.raft.Ownership;
 import io.raftwood.raft.machine.Housekeeper;
 import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.Keyspace;
@@ -39,6 +40,11 @@ public final class ExpiryPurger implements Housekeeper {
   public static KeyRange ending(long fromMillis, long toMillis) {
     return KeyRange.of(
         RowKeys.expiry(fromMillis + 1, Bytes.EMPTY), RowKeys.expiry(toMillis + 1, Bytes.EMPTY));
+  }
+
+  /** Whether a row of {@link #ending} is of another group since a split. */
+  public static boolean isForeign(Ownership ownership, Bytes expiryKey) {
+    return ownership.hasSplit() && ForeignRows.isForeign(ownership, RowKeys.expiringRow(expiryKey));
   }
 
   @Override

@@ -34,9 +34,7 @@ final class RecordSweeps {
               (ownership, key) -> ownership.isForeign(RowKeys.sortedSetOf(key))),
           RowSweep.deleting(Catalogue.TABLES, (ownership, key) -> true),
           Catalogues.CLEAR,
-          RowSweep.deleting(
-              Keyspace.EXPIRY.range(),
-              (ownership, key) -> ForeignRows.isForeign(ownership, RowKeys.expiringRow(key))),
+          RowSweep.deleting(Keyspace.EXPIRY.range(), ExpiryPurger::isForeign),
           new RowSweep(RowKeys.BY_NAME, RecordSweeps::trimRecord),
           new RowSweep(HEADS, RecordSweeps::trimObject),
           PoppedKeys.TRIM);
