@@ -3,6 +3,7 @@ package io.raftwood.server;
 import io.raftwood.admin.Alarm;
 import io.raftwood.admin.ClusterAdmin;
 import io.raftwood.admin.GroupCheck;
+import io.raftwood.admin.GrowthAdmin;
 import io.raftwood.admin.HealthCheck;
 import io.raftwood.admin.JobProgress;
 import io.raftwood.admin.LevelAdmin;
@@ -85,6 +86,7 @@ final class NodeAdmin implements ClusterAdmin {
    * What operators have done.
    *
    * @param changes of nodes, placement and leadership
+   * @param growth of the data groups
    * @param snapshots of replicas anywhere
    * @param controls of this process
    * @param time of the groups
@@ -92,6 +94,7 @@ final class NodeAdmin implements ClusterAdmin {
    */
   record Operations(
       OperatorChanges changes,
+      GrowthAdmin growth,
       SnapshotRequests snapshots,
       NodeControls controls,
       TimeAdmin time,
@@ -132,6 +135,11 @@ final class NodeAdmin implements ClusterAdmin {
   @Override
   public LevelAdmin levels() {
     return levels;
+  }
+
+  @Override
+  public GrowthAdmin growth() {
+    return operations.growth();
   }
 
   @Override

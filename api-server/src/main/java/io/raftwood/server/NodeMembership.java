@@ -1,5 +1,7 @@
 package io.raftwood.server;
 
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import io.raftwood.admin.GrowthAdmin;
 import io.raftwood.admin.NodeStats;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.ClusterMap;
@@ -24,6 +26,8 @@ import io.raftwood.membership.meta.ClusterMapFollower;
 import io.raftwood.membership.meta.MetaGroupAccess;
 import io.raftwood.membership.placement.CacheVoters;
 import io.raftwood.membership.placement.GroupObserver;
+import io.raftwood.membership.placement.GrowthExecutor;
+import io.raftwood.membership.placement.GrowthRequests;
 import io.raftwood.membership.placement.HostedReplica;
 import io.raftwood.membership.placement.LeaderPreference;
 import io.raftwood.membership.placement.LeadershipRequests;
@@ -33,6 +37,7 @@ import io.raftwood.membership.placement.OperatorChanges;
 import io.raftwood.membership.placement.PeerChangeRequests;
 import io.raftwood.membership.placement.PlacementExecutor;
 import io.raftwood.membership.placement.ReplicaRetirement;
+import io.raftwood.membership.placement.Surveyor;
 import io.raftwood.membership.report.NodeReport;
 import io.raftwood.membership.report.ReportSender;
 import io.raftwood.membership.report.ReportService;
@@ -45,6 +50,8 @@ import io.raftwood.raft.RaftGroup;
 import io.raftwood.raft.apply.StateHash;
 import io.raftwood.raft.jraft.JRaftGroup;
 import io.raftwood.raft.jraft.JRaftRuntime;
+import io.raftwood.server.growth.GrowthMetrics;
+import io.raftwood.server.growth.LocalUsage;
 import io.raftwood.server.replica.LifecycleThread;
 import io.raftwood.server.replica.NodeExits;
 import io.raftwood.server.replica.NodeTasks;
@@ -58,6 +65,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -138,6 +147,18 @@ final class NodeMembership implements AutoCloseable {
         meta::catchUp,
         meta::propose,
         new LeadershipRequests(cluster, groups, runtime.transport()));
+  }
+
+  /** Has this node take part in growth; to be called before the runtime starts. */
+  GrowthAdmin growth(IntSupplier level, Executor planning, PrometheusRegistry registry) {
+    LocalUsage local = new LocalUsage(cluster, replicas, () -> figures.get());
+    Surveyor surveyor = new Surveyor(observer(), runtime.transport(), level, planning);
+    GrowthExecutor executor =
+        new GrowthExecutor(replicas::leadsMeta, cluster, surveyor, replicas::tellMeta);
+    runtime.serve(PeerMessageKind.USAGE, Surveyor.service(local::usage));
+    alsoTick(executor::tick);
+    new GrowthMetrics(cluster, local, executor::isBlocked).register(registry);
+    return new GrowthRequests(cluster, surveyor, meta);
   }
 
   /** What clients of JRaft's {@code CliService} change of groups. */

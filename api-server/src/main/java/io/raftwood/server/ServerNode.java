@@ -307,6 +307,7 @@ public final class ServerNode implements AutoCloseable {
     membership.alsoTick(history::tick);
     return new NodeAdmin.Operations(
         membership.changes(),
+        membership.growth(levels::level, longQueries, registry),
         new SnapshotRequests(cluster, runtime.transport()),
         controls,
         new NodeTime(runtime, cluster, replicas, longQueries, registry),

@@ -221,12 +221,21 @@ final class PackageImports extends ArchCondition<JavaClass> {
               "raft",
               "raft.machine",
               "storage"),
-          row("cluster.placement", "cluster", "cluster.command", "cluster.formation"),
+          row("cluster.placement", "raft", "cluster", "cluster.command", "cluster.formation"),
+          row(
+              "cluster.growth",
+              "bytes",
+              "cluster",
+              "cluster.command",
+              "cluster.formation",
+              "cluster.placement",
+              "raft"),
           row("cluster.user", "bytes", "cluster", "javax.crypto."),
           // javax.crypto: hashes of passwords; at the edge also keyed hashes and RSA.
           row("cluster", "bytes", "peer", "raft"),
           row(
               "admin",
+              "cluster.growth",
               "bytes",
               "cluster",
               "cluster.command",
@@ -303,6 +312,7 @@ final class PackageImports extends ArchCondition<JavaClass> {
               "org.slf4j."),
           row(
               "membership.placement",
+              "cluster.growth",
               "admin",
               "bytes",
               "cluster",

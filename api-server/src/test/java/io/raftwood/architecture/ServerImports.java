@@ -11,6 +11,19 @@ final class ServerImports {
       Map.ofEntries(
           row("server.config", "bytes", "org.yaml.snakeyaml."),
           row("server.log", "server.config", "ch.qos.logback.", "org.slf4j."),
+          row(
+              "server.growth",
+              "admin",
+              "kv.machine",
+              "backup",
+              "cluster",
+              "cluster.growth",
+              "membership.meta",
+              "raft",
+              "raft.jraft",
+              "server.replica",
+              "storage",
+              "io.prometheus."),
           row("server.http.slow", "org.slf4j."),
           row("server.http.framing", "org.xnio."),
           row("server.http.settings", "cluster.user", "kv", "tls", "tree.model"),
@@ -103,6 +116,7 @@ final class ServerImports {
               "io.prometheus."),
           row(
               "server.http.admin",
+              "cluster.growth",
               "redis",
               "redis.store",
               "admin",
@@ -319,6 +333,8 @@ final class ServerImports {
               "org.slf4j."),
           row(
               "server",
+              "cluster.growth",
+              "server.growth",
               "admin",
               "backup",
               "bytes",

@@ -2,6 +2,7 @@ package io.raftwood.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.bench.client.HttpReply;
 import java.io.IOException;
@@ -86,7 +87,16 @@ class SlotTableIT {
       assertThat(apply(cluster, keys, shrunk)).isEqualTo("200 ");
       awaitPlaced(cluster, admin, List.of("n3", "n2"), List.of("n4", "n2"));
       String across = item(0, 256, cluster, 0, 1, "") + "," + item(256, 1024, cluster, 2, 3, "");
-      assertThat(apply(cluster, keys, across)).isEqualTo("400 3");
+      assertThat(apply(cluster, keys, across)).isEqualTo("200 ");
+      Await.until(
+          "the table's groups are made",
+          LIMIT,
+          () ->
+              JSON.parseObject(new PlainHttp(cluster).ask(0, "GET", "/admin/growth", "", "").text())
+                  .getBooleanValue("done"),
+          cluster::logs);
+      assertThat(PlacementAdmin.voters(admin.groups().get("data-2"))).startsWith("n3", "n4");
+      awaitPlaced(cluster, admin, List.of("n1", "n2"), List.of("n3", "n4"));
       TestSettings.say(NAME, admin.groups().values().toString());
     }
   }

@@ -34,6 +34,9 @@ public interface ClusterAdmin {
   /** The cluster's feature level. */
   LevelAdmin levels();
 
+  /** Splitting data groups and spreading them. */
+  GrowthAdmin growth();
+
   /** The replicated time of the groups. */
   TimeAdmin time();
 

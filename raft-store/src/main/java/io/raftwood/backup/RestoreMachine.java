@@ -147,6 +147,11 @@ public final class RestoreMachine implements Machine {
         .orElseThrow(() -> new MalformedBytesException("no items of family " + family));
   }
 
+  /** Whether a restore has begun in the group and not ended. */
+  public static boolean isMarked(StorageView view) {
+    return mark(view).isPresent();
+  }
+
   private static Optional<Bytes> mark(StorageView view) {
     return view.get(MARK).map(RestoreMachine::id);
   }

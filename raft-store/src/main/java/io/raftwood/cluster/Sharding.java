@@ -12,21 +12,27 @@ import java.util.stream.Stream;
  * @param rule what places a name in a slot
  * @param splits those that are done, oldest first
  * @param pending the one that is under way
+ * @param goal what further splits and moves are to lead to
  */
-public record Sharding(SlotRule rule, List<GroupSplit> splits, Optional<GroupSplit> pending) {
+public record Sharding(
+    SlotRule rule,
+    List<GroupSplit> splits,
+    Optional<GroupSplit> pending,
+    Optional<GrowthGoal> goal) {
   /** No split makes more data groups than this: each costs its hosts threads and memory. */
   public static final int DATA_GROUPS_MAX = 64;
 
   /** Of a cluster as it was formed. */
   public static final Sharding INITIAL =
-      new Sharding(SlotRule.WHOLE_NAME, List.of(), Optional.empty());
+      new Sharding(SlotRule.WHOLE_NAME, List.of(), Optional.empty(), Optional.empty());
 
   static final Layout<Sharding> LAYOUT =
       f ->
           new Sharding(
               f.oneOf(Sharding::rule, List.of(SlotRule.values())),
               f.list(Sharding::splits, GroupSplit.LAYOUT),
-              f.optional(Sharding::pending, GroupSplit.LAYOUT));
+              f.optional(Sharding::pending, GroupSplit.LAYOUT),
+              f.optional(Sharding::goal, GrowthGoal.LAYOUT));
 
   public Sharding {
     splits = List.copyOf(splits);
@@ -59,13 +65,23 @@ public record Sharding(SlotRule rule, List<GroupSplit> splits, Optional<GroupSpl
   }
 
   public Sharding withPending(Optional<GroupSplit> split) {
-    return new Sharding(rule, splits, split);
+    return new Sharding(rule, splits, split, goal);
+  }
+
+  public Sharding withGoal(Optional<GrowthGoal> next) {
+    return new Sharding(rule, splits, pending, next);
+  }
+
+  /** Whether a split is under way, or there is a goal. */
+  public boolean isGrowing() {
+    return pending.isPresent() || goal.isPresent();
   }
 
   Sharding afterSplit(long revision) {
     return new Sharding(
         rule,
         Stream.concat(splits.stream(), Stream.of(pending.orElseThrow().done(revision))).toList(),
-        Optional.empty());
+        Optional.empty(),
+        goal);
   }
 }

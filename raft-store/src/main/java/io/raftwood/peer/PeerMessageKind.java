@@ -32,6 +32,8 @@ public enum PeerMessageKind {
   WARMING(17),
   /** How far the sender's copies of snapshots are, and for which it has given up its log. */
   COPY_REPORT(24),
+  /** The sizes of the receiver's replicas, and its atomic requests across some cuts. */
+  USAGE(33),
   /** The history of metrics that the receiver keeps. */
   SAMPLES(30),
   /** The waits of blocked clients for a group's leader, and its wakes. */

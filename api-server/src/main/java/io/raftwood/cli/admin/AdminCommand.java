@@ -36,6 +36,7 @@ public final class AdminCommand extends CommandGroup {
     return new CommandLine(new AdminCommand(streams))
         .addSubcommand(new NodesCommand(streams))
         .addSubcommand(new GroupsCommand(streams))
+        .addSubcommand(new GrowCommand())
         .addSubcommand(new LeaderCommand(streams))
         .addSubcommand(new TableCommand(streams))
         .addSubcommand(new SnapshotCommand(streams))
@@ -70,6 +71,7 @@ public final class AdminCommand extends CommandGroup {
     out.println();
     out.print(report.replicaTable());
     report.copies().forEach(out::println);
+    GrowthReport.remarks(body, calls).forEach(out::println);
     LevelCommand.remarks(body, calls).forEach(out::println);
     report.alarms().forEach(alarm -> out.println("ALARM " + alarm));
     out.flush();

@@ -60,7 +60,10 @@ final class PlacementClient {
       print(JSON.parseObject(answer));
     }
     out().flush();
-    if (wait.wanted()) {
+    JSONObject accepted = JSON.parseObject(answer);
+    if (wait.wanted() && accepted.getBooleanValue("growing")) {
+      new GrowthWait(spec, options, calls).follow(accepted.getLongValue("epoch"), wait);
+    } else if (wait.wanted()) {
       follow(wait, open);
     }
     return ExitCode.OK;

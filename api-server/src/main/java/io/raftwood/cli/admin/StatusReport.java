@@ -214,7 +214,7 @@ public record StatusReport(
         + " left";
   }
 
-  private static String size(long bytes) {
+  static String size(long bytes) {
     double size = bytes;
     int unit = 0;
     while (size >= STEP && unit < UNITS.size() - 1) {
@@ -308,7 +308,7 @@ public record StatusReport(
     return text == null ? "-" : text;
   }
 
-  private static List<JSONObject> objects(JSONObject object, String key) {
+  static List<JSONObject> objects(JSONObject object, String key) {
     JSONArray array = object.getJSONArray(key);
     List<JSONObject> objects = new ArrayList<>();
     for (int i = 0; array != null && i < array.size(); i++) {

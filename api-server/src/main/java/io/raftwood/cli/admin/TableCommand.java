@@ -46,8 +46,8 @@ final class TableCommand extends CommandGroup {
       mixinStandardHelpOptions = true,
       description = {
         "Applies a slot table, as set_table does.",
-        "Accepts the plain, increase and decrease formats, and moves replicas to match. Ranges"
-            + " must begin and end at group boundaries."
+        "Accepts the plain, increase and decrease formats, and moves replicas to match. A group"
+            + " is split where its hosts differ."
       })
   int apply(
       @Parameters(paramLabel = "FILE", description = "- = standard input") Path file,

@@ -15,7 +15,8 @@ final class WaitOptions {
   @Option(
       names = "--wait-timeout",
       paramLabel = "SECONDS",
-      description = "How long to wait (default: 600, counted anew while a snapshot copy advances).")
+      description =
+          "How long to wait (default: 600, counted anew while a copy or growth advances).")
   private Integer seconds;
 
   /** Whether to wait at all. */

@@ -3,6 +3,7 @@ package io.raftwood.server.http;
 import io.raftwood.admin.Alarm;
 import io.raftwood.admin.ClusterAdmin;
 import io.raftwood.admin.GroupCheck;
+import io.raftwood.admin.GrowthAdmin;
 import io.raftwood.admin.HealthCheck;
 import io.raftwood.admin.JobProgress;
 import io.raftwood.admin.LevelAdmin;
@@ -98,6 +99,11 @@ final class FakeAdmin implements ClusterAdmin {
   /** From now on n2 holds the feature level back for this reason, or nobody if it is empty. */
   void holdLevelBack(String why) {
     obstacle = why;
+  }
+
+  @Override
+  public GrowthAdmin growth() {
+    throw new GroupUnavailableException("nodes on paper answer no survey");
   }
 
   @Override

@@ -3,13 +3,16 @@ package io.raftwood.cluster.command;
 import io.raftwood.cluster.CacheRoster;
 import io.raftwood.cluster.CacheVoter;
 import io.raftwood.cluster.ClusterFields;
+import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.GroupPreference;
+import io.raftwood.cluster.GrowthGoal;
 import io.raftwood.cluster.formation.Formation;
 import io.raftwood.cluster.user.PasswordHash;
 import io.raftwood.cluster.user.Role;
 import io.raftwood.cluster.user.UserRecord;
 import io.raftwood.peer.NodeAddress;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -344,6 +347,39 @@ public sealed interface ClusterCommand {
     }
   }
 
+  /**
+   * Sets or ends the goal of growth, and takes a step towards it. A refused step changes nothing.
+   *
+   * @param goal the goal from now on
+   * @param groups distinct groups with all their voters
+   * @param expectedEpoch the map's epoch that this was planned on
+   */
+  record ChangeGrowth(
+      Optional<GrowthGoal> goal,
+      List<GroupPreference> groups,
+      Optional<SplitStep> split,
+      long expectedEpoch)
+      implements ClusterCommand {
+    public ChangeGrowth {
+      groups = List.copyOf(groups);
+    }
+
+    /** Changes only the goal of {@code map}. */
+    public static ChangeGrowth of(ClusterMap map, Optional<GrowthGoal> goal) {
+      return new ChangeGrowth(goal, List.of(), Optional.empty(), map.epoch());
+    }
+
+    /** The same with a step of a split. */
+    public ChangeGrowth with(SplitStep step) {
+      return new ChangeGrowth(goal, groups, Optional.of(step), expectedEpoch);
+    }
+
+    @Override
+    public <R> R dispatch(Handler<R> handler) {
+      return handler.changeGrowth(this);
+    }
+  }
+
   /** One method for each command: a new command does not compile until everyone handles it. */
   interface Handler<R> {
     R formCluster(FormCluster command);
@@ -377,6 +413,8 @@ public sealed interface ClusterCommand {
     R beginCacheEpoch(BeginCacheEpoch command);
 
     R seatCacheVoters(RecordCacheVoters command);
+
+    R changeGrowth(ChangeGrowth command);
 
     R changeSplit(ChangeSplit command);
   }

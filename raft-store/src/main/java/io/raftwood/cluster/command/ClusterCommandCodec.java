@@ -13,8 +13,10 @@ import io.raftwood.bytes.Layout;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.bytes.Variants;
 import io.raftwood.cluster.GroupPreference;
+import io.raftwood.cluster.GrowthGoal;
 import io.raftwood.cluster.command.ClusterCommand.AddNode;
 import io.raftwood.cluster.command.ClusterCommand.BeginCacheEpoch;
+import io.raftwood.cluster.command.ClusterCommand.ChangeGrowth;
 import io.raftwood.cluster.command.ClusterCommand.ChangePlacement;
 import io.raftwood.cluster.command.ClusterCommand.ForgetNode;
 import io.raftwood.cluster.command.ClusterCommand.FormCluster;
@@ -155,6 +157,15 @@ public final class ClusterCommandCodec {
               f ->
                   new ClusterCommand.ChangeSplit(
                       f.field(ClusterCommand.ChangeSplit::step, SplitStep.LAYOUT)))
+          .add(
+              55,
+              ChangeGrowth.class,
+              f ->
+                  new ChangeGrowth(
+                      f.optional(ChangeGrowth::goal, GrowthGoal.LAYOUT),
+                      f.list(ChangeGrowth::groups, PREFERENCE),
+                      f.optional(ChangeGrowth::split, SplitStep.LAYOUT),
+                      f.counter(ChangeGrowth::expectedEpoch)))
           .exhaustive()
           .inFormat(1);
 

@@ -116,6 +116,11 @@ final class ClusterDecisions implements ClusterCommand.Handler<ClusterResult> {
   }
 
   @Override
+  public ClusterResult changeGrowth(ClusterCommand.ChangeGrowth command) {
+    return onMap(map -> new GrowthDecision(state, map).take(command));
+  }
+
+  @Override
   public ClusterResult changeSplit(ClusterCommand.ChangeSplit command) {
     return onMap(map -> new SplitDecisions(state, map).take(command.step()));
   }

@@ -14,6 +14,7 @@ import io.raftwood.cluster.formation.MetaVoters;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** What {@link ClusterCommand.RecoverCluster} does to the map. Apply thread only; deterministic. */
@@ -55,7 +56,7 @@ final class RecoveryDecision {
             nodes,
             MetaVoters.kept(nodes, groups),
             cache,
-            map.sharding());
+            map.sharding().withGoal(Optional.empty()));
     state.store(recovered);
     return new ClusterResult.Accepted(recovered.epoch(), true);
   }

@@ -12,6 +12,10 @@ import java.util.Set;
 
 /** Which wishes for the placement of groups a map admits, and what they make of it. Pure. */
 public final class PlacementRules {
+  /** Why another change has to wait. */
+  public static final String GROWING =
+      "the cluster is growing: wait until it is done, or use admin grow --cancel";
+
   private final ClusterMap map;
 
   public PlacementRules(ClusterMap map) {
@@ -51,6 +55,10 @@ public final class PlacementRules {
     }
     if (map.sharding().isCloning(wish.group()) && !wish.voters().equals(present)) {
       return Optional.of(wish.group() + " is being split: wait until that is done");
+    }
+    boolean moves = !group.get().slots().isEmpty() && !wanted.equals(new HashSet<>(present));
+    if (moves && map.sharding().goal().isPresent()) {
+      return Optional.of(GROWING);
     }
     return wish.voters().stream()
         .filter(name -> !present.contains(name))

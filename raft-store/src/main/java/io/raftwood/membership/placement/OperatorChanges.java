@@ -90,7 +90,7 @@ public final class OperatorChanges {
     }
   }
 
-  private static GroupUnavailableException noMember() {
+  static GroupUnavailableException noMember() {
     return new GroupUnavailableException("the node is not a member of a cluster yet");
   }
 

@@ -70,6 +70,10 @@ public final class AdminHandler {
     fields.put("featureLevel", admin.levels().level());
     fields.put("newestFeatureLevel", admin.levels().newest());
     fields.put("moves", admin.moves());
+    admin
+        .clusterMap()
+        .filter(map -> map.sharding().isGrowing())
+        .ifPresent(map -> fields.put("growing", true));
     fields.put("alarms", admin.alarms().stream().map(AdminHandler::fields).toList());
     List<ReplicaReport> replicas = admin.replicas();
     Set<String> down =

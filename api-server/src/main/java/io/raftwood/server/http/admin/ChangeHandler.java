@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /**
@@ -83,7 +84,7 @@ public final class ChangeHandler {
     call.answerWhen(admin.change(change, force(call), call.deadline()), ChangeHandler::reply);
   }
 
-  private static boolean force(ApiExchange call) {
+  static boolean force(ApiExchange call) {
     return call.query().first("force").filter("true"::equals).isPresent();
   }
 
@@ -117,7 +118,26 @@ public final class ChangeHandler {
     }
     try {
       SlotTable table = SlotTableJson.parse(call.body());
-      make(call, new NodeChange.Table(new SlotTableMap(map.get()).firsts(table)));
+      SlotTableMap groups = new SlotTableMap(map.get());
+      if (groups.needsGrowth(table)) {
+        CompletableFuture<Reply> grown =
+            admin
+                .growth()
+                .apply(newest -> new SlotTableMap(newest).targets(table), call.deadline())
+                .thenApply(
+                    survey ->
+                        AdminHandler.json(
+                            Map.of(
+                                "epoch",
+                                survey.map().epoch(),
+                                "groups",
+                                List.of(),
+                                "growing",
+                                true)));
+        call.answerWhen(GrowthHandler.orRefusal(grown, Outcome.INVALID_TABLE), reply -> reply);
+      } else {
+        make(call, new NodeChange.Table(groups.firsts(table)));
+      }
     } catch (InvalidTableException e) {
       call.answer(Reply.of(Outcome.INVALID_TABLE, e.getMessage()));
     }

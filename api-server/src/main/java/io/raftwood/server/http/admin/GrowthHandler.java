@@ -1,10 +1,16 @@
 package io.raftwood.server.http.admin;
 
 import io.raftwood.admin.ClusterAdmin;
+import io.raftwood.admin.ReplicaReport;
 import io.raftwood.cluster.ClusterMap;
-import io.raftwood.cluster.command.ClusterCommand;
-import io.raftwood.cluster.command.ClusterResult;
-import io.raftwood.cluster.command.SplitStep;
+import io.raftwood.cluster.GroupRecord;
+import io.raftwood.cluster.GroupSplit;
+import io.raftwood.cluster.GrowthGoal;
+import io.raftwood.cluster.growth.GrowthPath;
+import io.raftwood.cluster.growth.GrowthStep;
+import io.raftwood.cluster.growth.NodeUsage;
+import io.raftwood.cluster.growth.Survey;
+import io.raftwood.cluster.placement.PlanRefusedException;
 import io.raftwood.raft.Slot;
 import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.Outcome;
@@ -15,8 +21,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
-/** {@code admin/split} and {@code admin/growth}. Runs on I/O threads. */
+/**
+ * {@code admin/growth}, {@code admin/grow} and {@code admin/split}: docs/growth.md. All answer with
+ * the state of growth. Runs on I/O threads.
+ */
 public final class GrowthHandler {
   private final ClusterAdmin admin;
 
@@ -28,60 +41,123 @@ public final class GrowthHandler {
   /** The endpoints. */
   public List<Route> routes() {
     return List.of(
-        Route.only("GET", "admin/growth", OutcomeGroup.ADMIN, call -> call.answer(status())),
-        Route.only("POST", "admin/split", OutcomeGroup.ADMIN, this::split));
+        route("GET", "growth", call -> admin.growth().look()),
+        route(
+            "GET",
+            "plan/grow",
+            call -> admin.growth().plan(groups(call), ChangeHandler.force(call), call.deadline())),
+        route(
+            "POST",
+            "grow",
+            call -> admin.growth().grow(groups(call), ChangeHandler.force(call), call.deadline())),
+        route("POST", "grow/cancel", call -> admin.growth().cancel(call.deadline())),
+        route("POST", "split", this::split));
   }
 
-  private void split(ApiExchange call) {
-    var step =
-        new SplitStep.Begin(
-            AdminParameters.required(call, "group"),
-            (int) AdminParameters.number(call, "slot", Slot.COUNT));
-    call.answerWhen(
-        admin.propose(new ClusterCommand.ChangeSplit(step), call.deadline()),
-        result ->
-            result instanceof ClusterResult.InvalidPlacement invalid
-                ? Reply.of(Outcome.CHANGE_REFUSED, invalid.reason())
-                : status());
+  private Route route(
+      String method, String path, Function<ApiExchange, CompletableFuture<Survey>> request) {
+    return Route.only(
+        method,
+        "admin/" + path,
+        OutcomeGroup.ADMIN,
+        call ->
+            call.answerWhen(
+                orRefusal(request.apply(call).thenApply(this::status), Outcome.CHANGE_REFUSED),
+                reply -> reply));
   }
 
-  private Reply status() {
-    return admin.clusterMap().map(GrowthHandler::status).orElse(Reply.of(Outcome.NOT_READY));
+  /** Answers a refused plan with {@code outcome}. */
+  static CompletableFuture<Reply> orRefusal(CompletableFuture<Reply> reply, Outcome outcome) {
+    return reply.exceptionallyCompose(
+        failure -> {
+          Throwable cause = failure.getCause();
+          return cause instanceof PlanRefusedException || cause instanceof InvalidTableException
+              ? CompletableFuture.completedFuture(Reply.of(outcome, cause.getMessage()))
+              : reply;
+        });
   }
 
-  private static Reply status(ClusterMap map) {
+  /** An empty value is refused: a split cannot be undone. */
+  private static OptionalInt groups(ApiExchange call) {
+    return call.query().mentions("groups")
+        ? OptionalInt.of((int) AdminParameters.number(call, "groups", Integer.MAX_VALUE))
+        : OptionalInt.empty();
+  }
+
+  private CompletableFuture<Survey> split(ApiExchange call) {
+    String group = AdminParameters.required(call, "group");
+    int slot = (int) AdminParameters.number(call, "slot", Slot.COUNT);
+    return admin.growth().split(group, slot, ChangeHandler.force(call), call.deadline());
+  }
+
+  private Reply status(Survey survey) {
+    ClusterMap map = survey.map();
+    Optional<GrowthStep> next = GrowthStep.next(survey);
+    List<ReplicaReport> reports = admin.replicas();
     Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("done", map.sharding().pending().isEmpty());
-    fields.put(
-        "groups",
-        map.dataGroups().stream()
-            .map(
-                group ->
-                    Map.of(
-                        "name",
-                        group.name(),
-                        "firstSlot",
-                        group.firstSlot(),
-                        "endSlot",
-                        group.endSlot(),
-                        "voters",
-                        group.voters()))
-            .toList());
+    fields.put("epoch", map.epoch());
+    fields.put("done", next.isEmpty());
+    fields.put("blocked", next.filter(GrowthStep::blocked).isPresent());
+    next.ifPresent(step -> fields.put("waitingFor", step.text()));
+    fields.put("steps", GrowthPath.of(map).steps());
+    map.sharding().pending().ifPresent(split -> fields.put("split", fields(split)));
     map.sharding()
-        .pending()
+        .goal()
         .ifPresent(
-            split ->
+            goal ->
                 fields.put(
-                    "split",
-                    Map.of(
-                        "parent",
-                        split.parent(),
-                        "child",
-                        split.child(),
-                        "slot",
-                        split.cut(),
-                        "stage",
-                        split.stage().name().toLowerCase(Locale.ROOT))));
+                    "goal",
+                    goal.targets().stream().map(target -> fields(survey, target)).toList()));
+    fields.put(
+        "groups", map.dataGroups().stream().map(group -> fields(survey, group, reports)).toList());
     return AdminHandler.json(fields);
+  }
+
+  private static Map<String, Object> fields(GroupSplit split) {
+    Map<String, Object> fields = new LinkedHashMap<>();
+    fields.put("parent", split.parent());
+    fields.put("child", split.child());
+    fields.put("slot", split.cut());
+    fields.put("stage", split.stage().name().toLowerCase(Locale.ROOT));
+    return fields;
+  }
+
+  private static Map<String, Object> fields(Survey survey, GrowthGoal.Target target) {
+    Map<String, Object> fields = new LinkedHashMap<>();
+    fields.put("firstSlot", target.slots().from());
+    fields.put("endSlot", target.slots().to());
+    fields.put("voters", target.voters());
+    fields.put("bytes", survey.bytes(target));
+    return fields;
+  }
+
+  private static Map<String, Object> fields(
+      Survey survey, GroupRecord group, List<ReplicaReport> reports) {
+    Map<String, Object> fields = new LinkedHashMap<>();
+    fields.put("name", group.name());
+    fields.putAll(fields(survey, GrowthGoal.Target.of(group)));
+    fields.put("settled", survey.unsettled(group).isEmpty());
+    fields.put(
+        "replicas",
+        survey.replicas(group).entrySet().stream()
+            .map(one -> fields(one.getKey(), one.getValue(), reports))
+            .toList());
+    return fields;
+  }
+
+  private static Map<String, Object> fields(
+      String node, NodeUsage.Replica replica, List<ReplicaReport> reports) {
+    Map<String, Object> fields = new LinkedHashMap<>();
+    fields.put("node", node);
+    fields.put("bytes", replica.bytes());
+    fields.put("settled", replica.state() == NodeUsage.State.SETTLED);
+    fields.put("state", replica.state().word());
+    fields.put("sweptRows", replica.sweptRows());
+    reports.stream()
+        .filter(
+            report -> report.node().equals(node) && report.status().group().equals(replica.group()))
+        .flatMap(report -> report.copy().stream())
+        .forEach(copy -> fields.put("copy", AdminHandler.fields(copy)));
+    return fields;
   }
 }

@@ -20,9 +20,9 @@ import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.security.interfaces.RSAPublicKey;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import javax.crypto.Cipher;
 
@@ -118,13 +118,30 @@ public final class SlotTableHandler {
   }
 
   private CompletableFuture<Reply> spend(ApiExchange call, long id, RuntimeException why) {
+    return spend(
+        call,
+        id,
+        () -> CompletableFuture.completedFuture(Reply.of(Outcome.INVALID_TABLE, why.getMessage())));
+  }
+
+  private CompletableFuture<Reply> spend(
+      ApiExchange call, long id, Supplier<CompletableFuture<Reply>> then) {
     return admin
         .propose(new ClusterCommand.RedeemTableId(id, List.of(), 0), call.deadline())
-        .thenApply(
+        .thenCompose(
             result ->
                 result instanceof ClusterResult.Accepted
-                    ? Reply.of(Outcome.INVALID_TABLE, why.getMessage())
-                    : refusal(result));
+                    ? then.get()
+                    : CompletableFuture.completedFuture(refusal(result)));
+  }
+
+  private CompletableFuture<Reply> grow(ApiExchange call, SlotTable table) {
+    return GrowthHandler.orRefusal(
+        admin
+            .growth()
+            .apply(map -> new SlotTableMap(map).targets(table), call.deadline())
+            .thenApply(survey -> Reply.of(Outcome.OK)),
+        Outcome.INVALID_TABLE);
   }
 
   private CompletableFuture<Reply> redeem(
@@ -135,8 +152,11 @@ public final class SlotTableHandler {
     }
     List<GroupPreference> wish;
     try {
-      Map<String, List<String>> firsts = new SlotTableMap(map.get()).firsts(table);
-      wish = admin.planner(map.get()).lead(firsts).groups();
+      SlotTableMap groups = new SlotTableMap(map.get());
+      if (groups.needsGrowth(table)) {
+        return spend(call, id, () -> grow(call, table));
+      }
+      wish = admin.planner(map.get()).lead(groups.firsts(table)).groups();
     } catch (InvalidTableException | PlanRefusedException e) {
       return spend(call, id, e);
     }

@@ -2,22 +2,24 @@ package io.raftwood.server.http.admin;
 
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.GroupRecord;
+import io.raftwood.cluster.GrowthGoal.Target;
 import io.raftwood.cluster.NodeRecord;
+import io.raftwood.raft.SlotRange;
 import io.raftwood.server.http.admin.SlotTable.Item;
 import io.raftwood.server.http.admin.SlotTable.Range;
-import java.util.LinkedHashMap;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Between slot tables and the cluster map: master1 is a group's first voter, master2 its second.
  * Groups of fewer voters name the one they have twice. A table says what is wanted: replicas move
- * accordingly, but slots stay in their groups.
+ * accordingly, and a group is split where its hosts differ.
  */
 final class SlotTableMap {
   private static final Pattern SHOWN = Pattern.compile("[A-Za-z0-9_.:-]{1,80}");
-  private static final String DATA_PREFIX = "data-";
 
   private final ClusterMap map;
 
@@ -28,11 +30,7 @@ final class SlotTableMap {
 
   /** The table that {@code map} is, one element for each data group. */
   SlotTable table() {
-    return new SlotTable(dataGroups().stream().map(this::item).toList());
-  }
-
-  private List<GroupRecord> dataGroups() {
-    return map.groups().stream().filter(group -> group.name().startsWith(DATA_PREFIX)).toList();
+    return new SlotTable(map.dataGroups().stream().map(this::item).toList());
   }
 
   private Item item(GroupRecord group) {
@@ -45,13 +43,23 @@ final class SlotTableMap {
     return map.node(node).map(found -> found.http().toString()).orElse(node);
   }
 
+  /** Whether {@code table} cuts a group, or meets growth that is under way. */
+  boolean needsGrowth(SlotTable table) {
+    return targets(table).size() > map.dataGroups().size() || map.sharding().isGrowing();
+  }
+
+  /** Who is to lead each data group first and second, by a table that cuts none. */
+  Map<String, List<String>> firsts(SlotTable table) {
+    return targets(table).stream()
+        .collect(Collectors.toMap(target -> target.groupIn(map).name(), Target::voters));
+  }
+
   /**
-   * Who is to lead each data group first and second, as {@code table} says.
+   * The groups that {@code table} asks for, with their first two voters.
    *
-   * @return nodes by group
    * @throws InvalidTableException when the table breaks a rule, or asks for what cannot be done
    */
-  Map<String, List<String>> firsts(SlotTable table) {
+  List<Target> targets(SlotTable table) {
     table
         .check()
         .ifPresent(
@@ -61,11 +69,23 @@ final class SlotTableMap {
     for (String host : table.hosts()) {
       node(host);
     }
-    Map<String, List<String>> firsts = new LinkedHashMap<>();
-    for (GroupRecord group : dataGroups()) {
-      firsts.put(group.name(), firsts(group, table.effective()));
+    List<Range> ranges = table.effective();
+    return map.dataGroups().stream().flatMap(group -> targets(group, ranges).stream()).toList();
+  }
+
+  private List<Target> targets(GroupRecord group, List<Range> ranges) {
+    List<Target> targets = new ArrayList<>();
+    for (Range range : ranges) {
+      SlotRange slots = new SlotRange(range.start(), range.end()).intersect(group.slots());
+      if (!slots.isEmpty()) {
+        List<String> hosts = hosts(group, range);
+        int last = targets.size() - 1;
+        boolean continues = last >= 0 && targets.get(last).voters().equals(hosts);
+        int from = continues ? targets.remove(last).slots().from() : slots.from();
+        targets.add(new Target(new SlotRange(from, slots.to()), hosts));
+      }
     }
-    return firsts;
+    return targets;
   }
 
   private String node(String host) {
@@ -76,25 +96,7 @@ final class SlotTableMap {
         .orElseThrow(() -> new InvalidTableException("there is no node " + shown(host)));
   }
 
-  private List<String> firsts(GroupRecord group, List<Range> ranges) {
-    List<Range> own =
-        ranges.stream()
-            .filter(range -> range.start() < group.endSlot() && range.end() > group.firstSlot())
-            .toList();
-    Range range = own.get(0);
-    boolean alike =
-        own.stream()
-            .allMatch(
-                other ->
-                    other.first().equals(range.first()) && other.second().equals(range.second()));
-    if (!alike) {
-      throw new InvalidTableException(
-          "slots "
-              + group.firstSlot()
-              + ".."
-              + group.endSlot()
-              + " are one group and need the same hosts");
-    }
+  private List<String> hosts(GroupRecord group, Range range) {
     if (!range.first().equals(range.second())) {
       return List.of(node(range.first()), node(range.second()));
     }

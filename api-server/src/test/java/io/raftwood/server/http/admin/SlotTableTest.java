@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.GroupRecord;
+import io.raftwood.cluster.GrowthGoal;
 import io.raftwood.cluster.NodeRecord;
 import io.raftwood.peer.NodeAddress;
+import io.raftwood.raft.SlotRange;
 import io.raftwood.server.http.admin.SlotTable.Item;
 import io.raftwood.server.http.admin.SlotTable.Range;
 import java.util.List;
@@ -201,10 +203,14 @@ class SlotTableTest {
                     List.of(
                         Item.of(0, 100, B, A), Item.of(100, 900, B, A), Item.of(900, 1024, B, A)))))
         .isEqualTo(swapped);
-    assertThatThrownBy(
-            () ->
-                map.firsts(new SlotTable(List.of(Item.of(0, 256, A, B), Item.of(256, 1024, B, A)))))
-        .hasMessageContaining("slots 0..512 are one group");
+    SlotTable cutting = new SlotTable(List.of(Item.of(0, 256, A, B), Item.of(256, 1024, B, A)));
+    assertThat(map.needsGrowth(map.table())).isFalse();
+    assertThat(map.needsGrowth(cutting)).isTrue();
+    assertThat(map.targets(cutting))
+        .containsExactly(
+            target(0, 256, "n1", "n2"),
+            target(256, 512, "n2", "n1"),
+            target(512, 1024, "n2", "n1"));
   }
 
   @Test
@@ -213,11 +219,16 @@ class SlotTableTest {
         new SlotTableMap(cluster(4, List.of("n1", "n2", "n3"), List.of("n2", "n3", "n1")));
     assertThat(map.firsts(table("0,1024,h:1,h:2", "increase", "0,512,h:1,h:3", "512,1024,h:4,h:2")))
         .isEqualTo(Map.of("data-0", List.of("n1", "n3"), "data-1", List.of("n4", "n2")));
-    assertThatThrownBy(
-            () ->
-                map.firsts(
-                    table("0,1024,h:1,h:2", "increase", "0,256,h:1,h:3", "256,1024,h:4,h:2")))
-        .hasMessageContaining("slots 0..512 are one group");
+    assertThat(
+            map.targets(table("0,1024,h:1,h:2", "increase", "0,256,h:1,h:3", "256,1024,h:4,h:2")))
+        .containsExactly(
+            target(0, 256, "n1", "n3"),
+            target(256, 512, "n4", "n2"),
+            target(512, 1024, "n4", "n2"));
+  }
+
+  private static GrowthGoal.Target target(int from, int to, String... voters) {
+    return new GrowthGoal.Target(new SlotRange(from, to), List.of(voters));
   }
 
   @Test

@@ -1,0 +1,80 @@
+package io.raftwood.cli.admin;
+
+import io.raftwood.cli.command.CommandFailedException;
+import io.raftwood.cli.command.ExitCode;
+import java.io.PrintWriter;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** {@code raftwood admin grow}. */
+@Command(
+    name = "grow",
+    mixinStandardHelpOptions = true,
+    description = {
+      "Splits data groups and spreads them over all nodes by size, while the cluster serves.",
+      "The cluster carries out the plan by itself; repeat the command to see what is left. A split cannot be undone."
+    },
+    footerHeading = "%nExamples:%n",
+    footer = {
+      "  raftwood admin grow --dry-run",
+      "  raftwood admin grow --groups 4 --wait",
+      "  raftwood admin grow --cancel"
+    })
+final class GrowCommand implements Callable<Integer> {
+  @Spec private CommandSpec spec;
+
+  @Option(
+      names = "--groups",
+      paramLabel = "N",
+      description = "The number of data groups (default: as many as suit the nodes).")
+  private Integer groups;
+
+  @Option(names = "--dry-run", description = "Print the plan, and change nothing.")
+  private boolean dryRun;
+
+  @Option(
+      names = "--force",
+      description = "Split even where atomic requests reach across the cut. They will fail.")
+  private boolean force;
+
+  @Option(names = "--cancel", description = "Stop growing. Finished splits and moves stay.")
+  private boolean cancel;
+
+  @Mixin private WaitOptions wait;
+  @Mixin private AdminOptions options;
+
+  @Override
+  public Integer call() {
+    checkOptions();
+    AdminClient calls = new AdminClient(options);
+    String query = "?force=" + force + (groups == null ? "" : "&groups=" + groups);
+    String path =
+        cancel ? "/admin/grow/cancel" : (dryRun ? "/admin/plan/grow" : "/admin/grow") + query;
+    String body = calls.ask(dryRun ? "GET" : "POST", path, new byte[0]);
+    GrowthReport report = GrowthReport.parse(body);
+    PrintWriter out = spec.commandLine().getOut();
+    out.println(options.json() ? body.strip() : report.plan());
+    out.flush();
+    if (wait.wanted()) {
+      new GrowthWait(spec, options, calls).follow(report.epoch(), wait);
+    }
+    return ExitCode.OK;
+  }
+
+  private void checkOptions() {
+    if (cancel && (dryRun || force || groups != null)) {
+      throw CommandFailedException.usage(
+          "--cancel cannot be combined with --groups, --dry-run or --force");
+    }
+    if (dryRun && wait.wanted()) {
+      throw CommandFailedException.usage("--dry-run cannot be combined with --wait");
+    }
+    if (groups != null && groups < 1) {
+      throw CommandFailedException.usage("--groups must be at least 1");
+    }
+  }
+}

@@ -1,0 +1,105 @@
+package io.raftwood.cli.admin;
+
+import com.alibaba.fastjson2.JSON;
+import com.alibaba.fastjson2.JSONObject;
+import io.raftwood.cli.command.CommandFailedException;
+import io.raftwood.cli.command.ExitCode;
+import io.raftwood.cli.node.TextTable;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/** What {@code GET /admin/growth} says. */
+record GrowthReport(JSONObject json) {
+  static GrowthReport fetch(AdminClient calls) {
+    return parse(calls.ask("GET", "/admin/growth", new byte[0]));
+  }
+
+  static GrowthReport parse(String body) {
+    if (!JSON.isValidObject(body)) {
+      throw new CommandFailedException(ExitCode.FAILED, "the node's response is not JSON");
+    }
+    return new GrowthReport(JSON.parseObject(body));
+  }
+
+  /** The lines for {@code admin status}, whose response was {@code status}. */
+  static List<String> remarks(String status, AdminClient calls) {
+    if (!parse(status).json.getBooleanValue("growing")) {
+      return List.of();
+    }
+    try {
+      GrowthReport report = fetch(calls);
+      return Stream.concat(
+              Stream.of("growth: " + report.progress() + report.details()),
+              report.steps().stream().map(step -> "  " + step))
+          .toList();
+    } catch (CommandFailedException e) {
+      return List.of("growth: " + e.getMessage());
+    }
+  }
+
+  long epoch() {
+    return json.getLongValue("epoch");
+  }
+
+  boolean done() {
+    return json.getBooleanValue("done");
+  }
+
+  boolean blocked() {
+    return json.getBooleanValue("blocked");
+  }
+
+  /** The steps, and the groups that they lead to. */
+  String plan() {
+    TextTable table = new TextTable("SLOTS", "SIZE", "VOTERS");
+    for (JSONObject group :
+        StatusReport.objects(json, json.containsKey("goal") ? "goal" : "groups")) {
+      table.add(
+          group.getIntValue("firstSlot") + ".." + group.getIntValue("endSlot"),
+          StatusReport.size(group.getLongValue("bytes")),
+          PlacementClient.names(group, "voters"));
+    }
+    return table
+        + "\n"
+        + (steps().isEmpty() ? "no splits or moves are planned" : String.join("\n", steps()));
+  }
+
+  /** {@code 3 steps left; data-1 is trimming on n2}. */
+  String progress() {
+    int left = steps().size();
+    return done()
+        ? "done"
+        : left
+            + (left == 1 ? " step" : " steps")
+            + " left; "
+            + (blocked() ? "blocked: " : "")
+            + json.getString("waitingFor");
+  }
+
+  /** How far counts, trims and copies are, to be appended to {@link #progress}. */
+  String details() {
+    StringBuilder text = new StringBuilder();
+    for (JSONObject group : StatusReport.objects(json, "groups")) {
+      long rows = 0;
+      for (JSONObject replica : StatusReport.objects(group, "replicas")) {
+        rows = Math.max(rows, replica.getLongValue("sweptRows"));
+        if (replica.containsKey("copy")) {
+          text.append(
+              "; "
+                  + replica.getString("node")
+                  + " "
+                  + StatusReport.progress(replica.getJSONObject("copy")));
+        }
+      }
+      if (rows > 0) {
+        text.append("; " + group.getString("name") + " has examined " + rows + " rows");
+      }
+    }
+    return text.toString();
+  }
+
+  private List<String> steps() {
+    return Objects.requireNonNullElse(json.getList("steps", String.class), List.of());
+  }
+}

@@ -1,0 +1,68 @@
+package io.raftwood.server.growth;
+
+import io.raftwood.admin.NodeStats;
+import io.raftwood.backup.RestoreMachine;
+import io.raftwood.cluster.growth.NodeUsage;
+import io.raftwood.kv.machine.Sweeper;
+import io.raftwood.membership.meta.ClusterDirectory;
+import io.raftwood.raft.jraft.JRaftGroup;
+import io.raftwood.server.replica.ReplicaHost;
+import io.raftwood.storage.TabletClosedException;
+import io.raftwood.storage.TabletStats;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** What the data replicas of this node hold and are busy with. Thread-safe. */
+public record LocalUsage(ClusterDirectory cluster, ReplicaHost replicas, Supplier<NodeStats> disk) {
+  /** The answer to a survey about {@code cuts}. */
+  public NodeUsage usage(List<Integer> cuts) {
+    List<NodeUsage.Crossing> crossed = new ArrayList<>();
+    for (int cut : cuts) {
+      cluster
+          .crossings()
+          .across(cut)
+          .forEach((command, count) -> crossed.add(new NodeUsage.Crossing(cut, command, count)));
+    }
+    NodeStats stats = disk.get();
+    return new NodeUsage(
+        stats.diskFreeBytes(),
+        stats.room(),
+        hosted().flatMap(replica -> measure(replica).stream()).toList(),
+        crossed);
+  }
+
+  private Stream<JRaftGroup> hosted() {
+    return cluster.map().stream()
+        .flatMap(map -> map.dataGroups().stream())
+        .flatMap(group -> replicas.replica(group.name()).stream());
+  }
+
+  /** Empty while its tablet is being replaced. */
+  private Optional<NodeUsage.Replica> measure(JRaftGroup replica) {
+    try {
+      TabletStats size = replica.figures();
+      return Optional.of(
+          new NodeUsage.Replica(
+              replica.group(),
+              size.diskBytes() + size.memtableBytes(),
+              replica.ownership().epoch(),
+              state(replica),
+              replica.read(Sweeper::progress).map(Sweeper.Progress::rows).orElse(0L)));
+    } catch (TabletClosedException e) {
+      return Optional.empty();
+    }
+  }
+
+  private NodeUsage.State state(JRaftGroup replica) {
+    if (replica.read(RestoreMachine::isMarked)) {
+      return NodeUsage.State.RESTORING;
+    }
+    if (replica.ownership().isPreparing()) {
+      return NodeUsage.State.PREPARING;
+    }
+    return replica.isSettled() ? NodeUsage.State.SETTLED : NodeUsage.State.TRIMMING;
+  }
+}

@@ -1,0 +1,94 @@
+package io.raftwood.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.raftwood.cli.CliRun;
+import io.raftwood.cli.command.ExitCode;
+import java.nio.file.Path;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code raftwood admin grow} on one group and four nodes. */
+@Tag("cluster")
+class AdminGrowTest {
+  @Test
+  void growthIsRefusedPlannedAndOutlivesItsCoordinator(@TempDir Path directory) throws Exception {
+    try (Cluster cluster = EmbeddedCluster.start(ClusterSpec.calm().withNodes(4), directory)) {
+      PlainHttp http = new PlainHttp(cluster);
+      // Slots 97 and 832.
+      assertThat(http.ask(3, "POST", "/redis", "", "MSET a 1 zz 2").text()).startsWith("+OK");
+      Await.until(
+          "all nodes respond",
+          Cluster.READY_LIMIT,
+          () -> admin(cluster, "grow --dry-run").err().contains("MSET (1)"),
+          cluster::logs);
+      assertRefusals(cluster);
+      assertThat(admin(cluster, "grow --groups 2 --force --dry-run").out())
+          .contains("split data-1 off data-0 at slot 512", " to n4");
+      assertThat(admin(cluster, "status").out()).doesNotContain("growth");
+
+      new PlacementAdmin(cluster).change("grow?groups=2&force=true");
+      int coordinator = cluster.awaitLeader("meta");
+      cluster.stop(coordinator);
+      assertThat(admin(cluster, "status").out()).contains("steps left");
+      assertThat(admin(cluster, "grow --groups 3").err()).contains("the cluster is growing");
+      cluster.start(coordinator);
+      CliRun grown = admin(cluster, "grow --groups 2 --wait --wait-timeout 180");
+
+      assertThat(grown.out()).as(grown.err()).endsWith("done\n");
+      assertThat(admin(cluster, "grow --groups 2").out())
+          .contains("512..1024", "n4", "no splits or moves");
+      assertThat(admin(cluster, "grow --groups 1").err()).contains("cannot be merged");
+      assertThat(http.ask(3, "GET", "/get?key=zz", "", "").text()).isEqualTo("2");
+      cluster.awaitEqualReplicas();
+      cancelsASplitThatWaitsForAVoter(cluster);
+    }
+  }
+
+  private static void assertRefusals(Cluster cluster) throws Exception {
+    PlacementAdmin operator = new PlacementAdmin(cluster);
+    assertThat(admin(cluster, "grow").exitCode()).isEqualTo(ExitCode.CONFLICT);
+    assertThat(admin(cluster, "grow --groups 65").err()).contains("at most 64");
+    assertThat(admin(cluster, "grow --cancel --dry-run").err()).contains("cannot be combined");
+    assertThat(operator.answer("grow?groups=", "")).startsWith("400");
+    assertThat(operator.answer("split?group=data-0&slot=512", "")).contains("MSET (1)", "--force");
+    assertThat(operator.answer("split?group=data-0&slot=0", "")).contains("does not divide");
+    assertThat(operator.answer("split?group=meta&slot=5", "")).contains("no data group");
+    String item = "{\"item\":{\"key\":[%d,%d],\"val\":[\"%s\",\"%s\"]}}";
+    String low = item.formatted(0, 512, host(cluster, 0), host(cluster, 1));
+    String high = item.formatted(512, 1024, host(cluster, 2), host(cluster, 3));
+    assertThat(operator.answer("table/apply?force=true", "{\"table\":[" + low + "," + high + "]}"))
+        .contains("400 invalid-table", "MSET (1)");
+  }
+
+  private static void cancelsASplitThatWaitsForAVoter(Cluster cluster) throws Exception {
+    PlacementAdmin operator = new PlacementAdmin(cluster);
+    String voter = PlacementAdmin.voters(operator.groups().get("data-0")).get(2);
+    cluster.stop(cluster.indexOf(voter));
+    assertThat(admin(cluster, "grow").err()).contains("node " + voter + " is not up");
+    Await.until(
+        "the voter is missed",
+        Cluster.READY_LIMIT,
+        () -> operator.groups().get("data-0").getJSONArray("down").contains(voter),
+        cluster::logs);
+    operator.change("split?group=data-0&slot=9&force=true");
+    assertThat(admin(cluster, "status").out()).contains("blocked: node " + voter);
+    assertThat(admin(cluster, "grow --cancel").out()).contains("0..512", "no splits or moves");
+  }
+
+  private static CliRun admin(Cluster cluster, String words) {
+    String endpoints =
+        IntStream.range(0, cluster.size())
+            .filter(cluster::answering)
+            .mapToObj(node -> host(cluster, node))
+            .collect(Collectors.joining(","));
+    return CliRun.of(("admin " + words + " -e " + endpoints).split(" "));
+  }
+
+  private static String host(Cluster cluster, int node) {
+    return cluster.node(node).http().getHostString() + ":" + cluster.node(node).http().getPort();
+  }
+}

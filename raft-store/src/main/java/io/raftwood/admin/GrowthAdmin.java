@@ -1,0 +1,40 @@
+package io.raftwood.admin;
+
+import io.raftwood.cluster.ClusterMap;
+import io.raftwood.cluster.GrowthGoal;
+import io.raftwood.cluster.growth.Survey;
+import io.raftwood.raft.Deadline;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+
+/**
+ * Splitting data groups and spreading them. Thread-safe; no method blocks, and all can be repeated.
+ * A future completes when the change is in the cluster map, with the state of the cluster then. It
+ * fails with {@link io.raftwood.cluster.placement.PlanRefusedException} if the change is refused.
+ */
+public interface GrowthAdmin {
+  /** Changes nothing. */
+  CompletableFuture<Survey> look();
+
+  /** What {@link #grow} would return; changes nothing. */
+  CompletableFuture<Survey> plan(OptionalInt groups, boolean force, Deadline deadline);
+
+  /**
+   * Grows to that many data groups, or to as many as suit the nodes.
+   *
+   * @param force whether to split although atomic requests reach across a cut
+   */
+  CompletableFuture<Survey> grow(OptionalInt groups, boolean force, Deadline deadline);
+
+  /** Grows to the groups that {@code ranges} makes of a map; they name their first voters. */
+  CompletableFuture<Survey> apply(
+      Function<ClusterMap, List<GrowthGoal.Target>> ranges, Deadline deadline);
+
+  /** Splits one group, and moves nothing. With {@code force}, nodes may also be down. */
+  CompletableFuture<Survey> split(String group, int cut, boolean force, Deadline deadline);
+
+  /** Gives up the goal, and a split that is still being prepared. */
+  CompletableFuture<Survey> cancel(Deadline deadline);
+}

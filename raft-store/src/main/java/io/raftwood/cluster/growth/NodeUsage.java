@@ -1,0 +1,77 @@
+package io.raftwood.cluster.growth;
+
+import io.raftwood.bytes.Layout;
+import io.raftwood.raft.DiskSpace;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * What a node answers to a survey.
+ *
+ * @param freeBytes of its disk
+ * @param room what it makes of that
+ * @param replicas those of data groups
+ * @param crossings of the cuts that it was asked about
+ */
+public record NodeUsage(
+    long freeBytes, DiskSpace room, List<Replica> replicas, List<Crossing> crossings) {
+  private static final Layout<Replica> REPLICA =
+      f ->
+          new Replica(
+              f.text(Replica::group),
+              f.counter(Replica::bytes),
+              f.count(Replica::slotEpoch, 0, Integer.MAX_VALUE),
+              f.oneOf(Replica::state, List.of(State.values())),
+              f.counter(Replica::sweptRows));
+  private static final Layout<Crossing> CROSSING =
+      f ->
+          new Crossing(f.u16(Crossing::cut), f.text(Crossing::command), f.counter(Crossing::count));
+
+  public static final Layout<NodeUsage> LAYOUT =
+      Layout.inFormat(
+          1,
+          f ->
+              new NodeUsage(
+                  f.counter(NodeUsage::freeBytes),
+                  f.oneOf(NodeUsage::room, List.of(DiskSpace.values())),
+                  f.list(NodeUsage::replicas, REPLICA),
+                  f.list(NodeUsage::crossings, CROSSING)));
+
+  /** What a replica is busy with. */
+  public enum State {
+    SETTLED,
+    /** It counts what lies behind a cut. */
+    PREPARING,
+    /** It deletes the rows of slots that it has lost, or frees their disk space. */
+    TRIMMING,
+    /** A restore has begun and not ended. */
+    RESTORING;
+
+    /** The word shown to operators. */
+    public String word() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  /** A replica, with the size of its tablet and the rows that its count or trim has examined. */
+  public record Replica(String group, long bytes, int slotEpoch, State state, long sweptRows) {}
+
+  /** How many atomic requests of one kind had keys on both sides of {@code cut}. */
+  public record Crossing(int cut, String command, long count) {}
+
+  public NodeUsage {
+    replicas = List.copyOf(replicas);
+    crossings = List.copyOf(crossings);
+  }
+
+  /** Its replica of {@code group}, if it has one. */
+  public Optional<Replica> replica(String group) {
+    return replicas.stream().filter(replica -> replica.group().equals(group)).findFirst();
+  }
+
+  /** Whether it can take copies of that size. Compaction writes a second set of their files. */
+  boolean canReceive(long bytes) {
+    return room == DiskSpace.AMPLE && freeBytes / 2 >= bytes;
+  }
+}

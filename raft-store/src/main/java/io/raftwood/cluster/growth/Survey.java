@@ -1,0 +1,126 @@
+package io.raftwood.cluster.growth;
+
+import io.raftwood.cluster.ClusterMap;
+import io.raftwood.cluster.GroupRecord;
+import io.raftwood.cluster.GrowthGoal.Target;
+import io.raftwood.cluster.MemberState;
+import io.raftwood.cluster.NodeRecord;
+import io.raftwood.raft.Crossings;
+import io.raftwood.raft.DiskSpace;
+import io.raftwood.raft.SlotRange;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * The cluster as growth needs to know it. The methods that return a text tell what is in the way.
+ *
+ * @param nodes those that have responded, by name
+ * @param leaders nodes by group
+ * @param placed the groups whose configuration is as the map wants it
+ */
+public record Survey(
+    ClusterMap map, Map<String, NodeUsage> nodes, Map<String, String> leaders, Set<String> placed) {
+  /** The same observations with another map. */
+  public Survey on(ClusterMap other) {
+    return new Survey(other, nodes, leaders, placed);
+  }
+
+  /** The replicas of {@code group}, by node. */
+  public Map<String, NodeUsage.Replica> replicas(GroupRecord group) {
+    Map<String, NodeUsage.Replica> found = new TreeMap<>();
+    nodes.forEach(
+        (node, usage) -> usage.replica(group.name()).ifPresent(one -> found.put(node, one)));
+    return found;
+  }
+
+  /** The size of the largest replica of {@code group}. */
+  public long bytes(GroupRecord group) {
+    return replicas(group).values().stream().mapToLong(NodeUsage.Replica::bytes).max().orElse(0);
+  }
+
+  /** The size of {@code target}, if all slots of its group hold the same. */
+  public long bytes(Target target) {
+    GroupRecord group = target.groupIn(map);
+    return bytes(group) * width(target.slots()) / width(group.slots());
+  }
+
+  static int width(SlotRange slots) {
+    return slots.to() - slots.from();
+  }
+
+  /** What a voter of {@code group} that has responded is still busy with. */
+  public Optional<String> unsettled(GroupRecord group) {
+    int epoch = map.sharding().slotEpochOf(group.name());
+    for (String node : group.voters().stream().filter(nodes::containsKey).toList()) {
+      Optional<NodeUsage.State> state =
+          nodes
+              .get(node)
+              .replica(group.name())
+              .filter(one -> one.slotEpoch() >= epoch)
+              .map(NodeUsage.Replica::state);
+      if (!state.equals(Optional.of(NodeUsage.State.SETTLED))) {
+        return Optional.of(
+            group.name()
+                + " is "
+                + state.map(NodeUsage.State::word).orElse("catching up")
+                + " on "
+                + node);
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** An active node that has not responded: its disk and its requests are unknown. */
+  public Optional<String> absentNode() {
+    return map.nodes().stream()
+        .filter(node -> node.standing() == MemberState.ACTIVE && !nodes.containsKey(node.name()))
+        .map(node -> "node " + node.name() + " is not up: start it, or drain it")
+        .findFirst();
+  }
+
+  /** Why {@code group} must not be split at {@code cut} now. */
+  public Optional<String> splitObstacle(GroupRecord group, int cut, boolean forced) {
+    for (var replica : replicas(group).entrySet()) {
+      NodeUsage node = nodes.get(replica.getKey());
+      if (replica.getValue().state() == NodeUsage.State.RESTORING) {
+        return Optional.of("a restore into " + group.name() + " has not ended: finish it first");
+      }
+      long bytes = replica.getValue().bytes();
+      if (group.hostedBy(replica.getKey())
+          && (node.room().atMost(DiskSpace.FULL) || node.freeBytes() < bytes)) {
+        return Optional.of(shortage(replica.getKey(), "split " + group.name(), bytes));
+      }
+    }
+    return forced ? Optional.empty() : crossings(cut);
+  }
+
+  /** Why {@code node} cannot take copies of that size. */
+  Optional<String> copyObstacle(String node, long bytes) {
+    if (map.node(node).filter(NodeRecord::takesReplicas).isEmpty() || !nodes.containsKey(node)) {
+      return Optional.of("node " + node + " is not active, and takes no replicas");
+    }
+    return nodes.get(node).canReceive(bytes)
+        ? Optional.empty()
+        : Optional.of(shortage(node, "take replicas", 2 * bytes));
+  }
+
+  private String shortage(String node, String purpose, long needed) {
+    NodeUsage usage = nodes.get(node);
+    String detail =
+        usage.freeBytes() < needed
+            ? (usage.freeBytes() >> 20) + " MiB of " + ((needed >> 20) + 1) + " MiB"
+            : "its disk alarm is raised";
+    return "node " + node + " has too little free disk to " + purpose + ": " + detail;
+  }
+
+  private Optional<String> crossings(int cut) {
+    Map<String, Long> counts = new TreeMap<>();
+    nodes.values().stream()
+        .flatMap(node -> node.crossings().stream())
+        .filter(crossing -> crossing.cut() == cut)
+        .forEach(crossing -> counts.merge(crossing.command(), crossing.count(), Long::sum));
+    return counts.isEmpty() ? Optional.empty() : Optional.of(Crossings.refusal(cut, counts));
+  }
+}

@@ -1,0 +1,37 @@
+package io.raftwood.cluster.machine;
+
+import io.raftwood.cluster.ClusterMap;
+import io.raftwood.cluster.command.ClusterCommand;
+import io.raftwood.cluster.command.ClusterResult;
+import io.raftwood.cluster.placement.PlacementRules;
+import java.util.Optional;
+
+/** What {@link ClusterCommand.ChangeGrowth} does to the map. Apply thread only; deterministic. */
+record GrowthDecision(ClusterState state, ClusterMap map) {
+  ClusterResult take(ClusterCommand.ChangeGrowth command) {
+    if (command.expectedEpoch() != map.epoch()) {
+      return new ClusterResult.EpochMismatch(map.epoch());
+    }
+    // The rules keep everybody else from moving replicas while there is a goal.
+    PlacementRules rules = new PlacementRules(map.with(map.sharding().withGoal(Optional.empty())));
+    Optional<String> objection = rules.objection(command.groups());
+    if (objection.isPresent()) {
+      return new ClusterResult.InvalidPlacement(objection.get());
+    }
+    ClusterMap next =
+        new ClusterMap(
+            map.clusterId(),
+            map.epoch(),
+            map.nodes(),
+            rules.placed(command.groups()),
+            map.cache(),
+            map.sharding().withGoal(command.goal()));
+    ClusterResult unchanged = new ClusterResult.Accepted(map.epoch(), false);
+    ClusterResult result =
+        command.split().map(new SplitDecisions(state, next)::take).orElse(unchanged);
+    return result.equals(unchanged) && !next.equals(map)
+        ? new ClusterResult.Accepted(
+            state.storeChanged(next, next.nodes(), next.groups()).epoch(), true)
+        : result;
+  }
+}

@@ -1,0 +1,229 @@
+package io.raftwood.membership.placement;
+
+import io.raftwood.admin.GrowthAdmin;
+import io.raftwood.cluster.ClusterMap;
+import io.raftwood.cluster.GroupRecord;
+import io.raftwood.cluster.GroupSplit;
+import io.raftwood.cluster.GrowthGoal;
+import io.raftwood.cluster.GrowthGoal.Target;
+import io.raftwood.cluster.Sharding;
+import io.raftwood.cluster.command.ClusterCommand.ChangeGrowth;
+import io.raftwood.cluster.command.ClusterResult;
+import io.raftwood.cluster.command.SplitStep;
+import io.raftwood.cluster.growth.GrowthPlanner;
+import io.raftwood.cluster.growth.Survey;
+import io.raftwood.cluster.placement.PlacementRules;
+import io.raftwood.cluster.placement.PlanRefusedException;
+import io.raftwood.membership.meta.ClusterDirectory;
+import io.raftwood.membership.meta.MetaGroupAccess;
+import io.raftwood.raft.Deadline;
+import io.raftwood.raft.Ownership;
+import io.raftwood.raft.failure.GroupUnavailableException;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Makes an operator's request for growth a command for the meta group: plans it on the newest map,
+ * and again if the map has moved on meanwhile. Runs on any node.
+ */
+public record GrowthRequests(ClusterDirectory directory, Surveyor surveyor, MetaGroupAccess meta)
+    implements GrowthAdmin {
+  private static final int REPETITIONS_MAX = 5;
+
+  /** A command, and the survey that it rests on. */
+  private record Planned(Survey survey, ChangeGrowth command) {}
+
+  @Override
+  public CompletableFuture<Survey> look() {
+    return CompletableFuture.completedFuture(null).thenCompose(now -> surveyor.survey(map()));
+  }
+
+  @Override
+  public CompletableFuture<Survey> plan(OptionalInt groups, boolean force, Deadline deadline) {
+    return newest(deadline)
+        .thenCompose(map -> planGrowth(map, groups, force))
+        .thenApply(Planned::survey);
+  }
+
+  @Override
+  public CompletableFuture<Survey> grow(OptionalInt groups, boolean force, Deadline deadline) {
+    return make(map -> planGrowth(map, groups, force), deadline, REPETITIONS_MAX);
+  }
+
+  @Override
+  public CompletableFuture<Survey> apply(
+      Function<ClusterMap, List<Target>> ranges, Deadline deadline) {
+    return make(map -> planTable(map, ranges.apply(map)), deadline, REPETITIONS_MAX);
+  }
+
+  @Override
+  public CompletableFuture<Survey> split(String group, int cut, boolean force, Deadline deadline) {
+    return make(map -> planSplit(map, group, cut, force), deadline, REPETITIONS_MAX);
+  }
+
+  @Override
+  public CompletableFuture<Survey> cancel(Deadline deadline) {
+    return make(this::planCancel, deadline, REPETITIONS_MAX);
+  }
+
+  private CompletableFuture<Planned> planGrowth(ClusterMap map, OptionalInt groups, boolean force) {
+    return map.sharding()
+        .goal()
+        .filter(goal -> groups.isEmpty() || groups.getAsInt() == goal.targets().size())
+        .map(goal -> new GrowthGoal(goal.targets(), goal.estimated(), goal.forced() || force))
+        .map(goal -> withGoal(map, Optional.of(goal)))
+        .orElseGet(() -> planGoal(map, planner -> planner.grow(groups, force)));
+  }
+
+  /** hustdb's tools follow a table with {@code increase} by the plain one that it comes to. */
+  private CompletableFuture<Planned> planTable(ClusterMap map, List<Target> ranges) {
+    return map.sharding()
+            .goal()
+            .filter(goal -> ranges.stream().allMatch(range -> agrees(goal, range)))
+            .isPresent()
+        ? withGoal(map, map.sharding().goal())
+        : planGoal(map, planner -> planner.table(ranges));
+  }
+
+  private static boolean agrees(GrowthGoal goal, Target range) {
+    return !goal.estimated()
+        && goal.targets().stream()
+            .filter(target -> !target.slots().intersect(range.slots()).isEmpty())
+            .allMatch(target -> Collections.indexOfSubList(target.voters(), range.voters()) == 0);
+  }
+
+  /** The cuts follow from the first survey; the second asks what reaches across them. */
+  private CompletableFuture<Planned> planGoal(
+      ClusterMap map, Function<GrowthPlanner, GrowthGoal> choice) {
+    demandIdle(map);
+    return surveyor
+        .survey(map)
+        .thenApply(GrowthPlanner::new)
+        .thenApply(choice)
+        .thenCompose(
+            goal -> withGoal(map, goal.isMetBy(map) ? Optional.empty() : Optional.of(goal)))
+        .thenApply(
+            planned -> {
+              planned.command().goal().ifPresent(goal -> demandSplits(planned.survey(), goal));
+              return planned;
+            });
+  }
+
+  private static void demandSplits(Survey survey, GrowthGoal goal) {
+    GrowthPlanner.refuse(survey.absentNode());
+    for (GroupRecord group : survey.map().dataGroups()) {
+      goal.cutsOf(group)
+          .forEach(cut -> GrowthPlanner.refuse(survey.splitObstacle(group, cut, goal.forced())));
+    }
+  }
+
+  private CompletableFuture<Planned> planSplit(
+      ClusterMap map, String group, int cut, boolean force) {
+    Sharding sharding = map.sharding();
+    if (Stream.concat(sharding.splits().stream(), sharding.pending().stream())
+        .anyMatch(split -> split.parent().equals(group) && split.cut() == cut)) {
+      return withGoal(map, sharding.goal());
+    }
+    demandIdle(map);
+    GroupRecord parent =
+        map.group(group)
+            .filter(found -> !found.slots().isEmpty())
+            .orElseThrow(() -> new PlanRefusedException("there is no data group of that name"));
+    if (!parent.slots().canBeCutAt(cut)) {
+      throw new PlanRefusedException(
+          "slot "
+              + cut
+              + " does not divide "
+              + group
+              + ", which has "
+              + parent.firstSlot()
+              + ".."
+              + parent.endSlot());
+    }
+    return surveyor
+        .survey(map, List.of(cut))
+        .thenApply(
+            survey -> {
+              GrowthPlanner.refuse(survey.absentNode().filter(why -> !force));
+              GrowthPlanner.refuse(survey.splitObstacle(parent, cut, force));
+              return new Planned(
+                  survey,
+                  ChangeGrowth.of(map, Optional.empty()).with(new SplitStep.Begin(group, cut)));
+            });
+  }
+
+  private CompletableFuture<Planned> planCancel(ClusterMap map) {
+    ChangeGrowth end = ChangeGrowth.of(map, Optional.empty());
+    ChangeGrowth command =
+        map.sharding()
+            .pending()
+            .filter(split -> split.stage() == GroupSplit.Stage.PREPARING)
+            .map(split -> end.with(new SplitStep.Cancel(split.parent(), split.cut())))
+            .orElse(end);
+    return surveyor.survey(map).thenApply(survey -> new Planned(survey, command));
+  }
+
+  private CompletableFuture<Planned> withGoal(ClusterMap map, Optional<GrowthGoal> goal) {
+    return surveyor
+        .survey(map.with(map.sharding().withGoal(goal)))
+        .thenApply(survey -> new Planned(survey, ChangeGrowth.of(map, goal)));
+  }
+
+  private static void demandIdle(ClusterMap map) {
+    if (map.sharding().isGrowing()) {
+      throw new PlanRefusedException(PlacementRules.GROWING);
+    }
+  }
+
+  private CompletableFuture<Survey> make(
+      Function<ClusterMap, CompletableFuture<Planned>> planning,
+      Deadline deadline,
+      int repetitions) {
+    if (repetitions < 0) {
+      throw new GroupUnavailableException("the cluster map changes all the time");
+    }
+    return newest(deadline)
+        .thenCompose(planning)
+        .thenCompose(
+            planned -> propose(planned, deadline, () -> make(planning, deadline, repetitions - 1)));
+  }
+
+  private CompletableFuture<Survey> propose(
+      Planned planned, Deadline deadline, Supplier<CompletableFuture<Survey>> again) {
+    return meta.propose(planned.command(), deadline)
+        .thenCompose(
+            result -> {
+              if (result instanceof ClusterResult.InvalidPlacement invalid) {
+                throw new PlanRefusedException(invalid.reason());
+              }
+              return result instanceof ClusterResult.Accepted
+                  ? CompletableFuture.completedFuture(planned.survey().on(map()))
+                  : again.get();
+            });
+  }
+
+  private CompletableFuture<ClusterMap> newest(Deadline deadline) {
+    return meta.catchUp(deadline)
+        .thenApply(
+            done -> {
+              ClusterMap map = map();
+              if (surveyor.level().getAsInt() < Ownership.LEVEL) {
+                throw new PlanRefusedException(
+                    "splitting a group needs feature level "
+                        + Ownership.LEVEL
+                        + ": upgrade all nodes, then use admin level raise");
+              }
+              return map;
+            });
+  }
+
+  private ClusterMap map() {
+    return directory.map().orElseThrow(OperatorChanges::noMember);
+  }
+}

@@ -1,0 +1,84 @@
+package io.raftwood.membership.placement;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.bytes.Layout;
+import io.raftwood.cluster.ClusterMap;
+import io.raftwood.cluster.GroupRecord;
+import io.raftwood.cluster.GroupSplit;
+import io.raftwood.cluster.growth.GrowthPath;
+import io.raftwood.cluster.growth.NodeUsage;
+import io.raftwood.cluster.growth.Survey;
+import io.raftwood.peer.PeerMessageKind;
+import io.raftwood.peer.PeerService;
+import io.raftwood.peer.PeerTransport;
+import io.raftwood.raft.Ownership;
+import io.raftwood.raft.Slot;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+import java.util.function.IntSupplier;
+
+/**
+ * Asks all live nodes for their {@link NodeUsage}. Only on demand, so a cluster that does not grow
+ * sends nothing. Thread-safe; nothing blocks.
+ *
+ * @param level the cluster's feature level
+ * @param executor where surveys complete: planning is too much work for a network thread
+ */
+public record Surveyor(
+    GroupObserver groups, PeerTransport transport, IntSupplier level, Executor executor) {
+  private static final Duration TIMEOUT = Duration.ofSeconds(2);
+  private static final Layout<Integer> CUT = f -> f.count(Integer::longValue, 1, Slot.COUNT - 1);
+  private static final Layout<List<Integer>> CUTS =
+      Layout.inFormat(1, f -> f.list(cuts -> cuts, CUT, Slot.COUNT));
+
+  /** Answers with what {@code usage} makes of the cuts. */
+  public static PeerService service(Function<List<Integer>, NodeUsage> usage) {
+    return request ->
+        CompletableFuture.completedFuture(
+            NodeUsage.LAYOUT.encode(usage.apply(CUTS.decode(request))));
+  }
+
+  /** With the crossings of the cuts that {@code map} has ahead. */
+  CompletableFuture<Survey> survey(ClusterMap map) {
+    return survey(map, GrowthPath.of(map).splits().stream().map(GroupSplit::cut).toList());
+  }
+
+  CompletableFuture<Survey> survey(ClusterMap map, List<Integer> cuts) {
+    Set<String> asked = level.getAsInt() < Ownership.LEVEL ? Set.of() : groups.live(map);
+    Bytes request = CUTS.encode(cuts);
+    Map<String, NodeUsage> nodes = new ConcurrentHashMap<>();
+    CompletableFuture<?>[] calls =
+        map.nodes().stream()
+            .filter(node -> asked.contains(node.name()))
+            .map(
+                node ->
+                    transport
+                        .call(node.raft(), PeerMessageKind.USAGE, request, TIMEOUT)
+                        .thenAccept(
+                            reply -> nodes.put(node.name(), NodeUsage.LAYOUT.decode(reply))))
+            .toArray(CompletableFuture<?>[]::new);
+    // A node that fails to respond is missing from the survey.
+    return CompletableFuture.allOf(calls)
+        .handleAsync((done, failure) -> observed(map, nodes), executor);
+  }
+
+  private Survey observed(ClusterMap map, Map<String, NodeUsage> nodes) {
+    Map<String, String> leaders = new HashMap<>();
+    Set<String> placed = new HashSet<>();
+    for (GroupRecord group : map.dataGroups()) {
+      groups.leader(map, group.name()).ifPresent(node -> leaders.put(group.name(), node.name()));
+      if (groups.placed(map, group.name())) {
+        placed.add(group.name());
+      }
+    }
+    return new Survey(map, nodes, leaders, placed);
+  }
+}

@@ -1,0 +1,295 @@
+package io.raftwood.cluster.growth;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.cluster.ClusterMap;
+import io.raftwood.cluster.GroupPreference;
+import io.raftwood.cluster.GroupRecord;
+import io.raftwood.cluster.GroupSplit;
+import io.raftwood.cluster.GrowthGoal;
+import io.raftwood.cluster.GrowthGoal.Target;
+import io.raftwood.cluster.command.ClusterCommand;
+import io.raftwood.cluster.command.ClusterCommand.ChangeGrowth;
+import io.raftwood.cluster.command.ClusterCommandCodec;
+import io.raftwood.cluster.command.ClusterResult;
+import io.raftwood.cluster.command.ClusterResultCodec;
+import io.raftwood.cluster.command.SplitStep;
+import io.raftwood.cluster.machine.ClusterMachine;
+import io.raftwood.cluster.placement.PlacementRules;
+import io.raftwood.fixtures.Formations;
+import io.raftwood.fixtures.SortedMapView;
+import io.raftwood.raft.DiskSpace;
+import io.raftwood.raft.SlotRange;
+import io.raftwood.raft.machine.ApplyContext;
+import io.raftwood.raft.machine.QueryContext;
+import io.raftwood.storage.OverlayBatch;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** Plans and steps, on the meta group's machine and simulated nodes. */
+class GrowthTest {
+  private static final long MIB = 1 << 20;
+
+  private final SortedMapView store = new SortedMapView();
+  private final ClusterMachine machine = new ClusterMachine();
+  private final long[] slotBytes = new long[1024];
+  private final Map<String, Long> free = new HashMap<>();
+  private final Map<String, NodeUsage.State> states = new HashMap<>();
+  private final Set<String> moving = new HashSet<>();
+  private final List<NodeUsage.Crossing> crossings = new ArrayList<>();
+  private final Random random = new Random(55);
+
+  @Test
+  void oneGroupBecomesFourOnSixNodes() {
+    form(6);
+    run(plan());
+
+    assertThat(map().dataGroups())
+        .extracting(GroupRecord::firstSlot)
+        .containsExactly(0, 256, 512, 768);
+    assertThat(loads().values()).hasSize(6).containsOnly(512 * MIB);
+    assertThat(map().dataGroups())
+        .extracting(group -> group.voters().get(0))
+        .doesNotHaveDuplicates();
+  }
+
+  @Test
+  void growthBalancesAnyNumberOfNodesAndIsIdempotent() {
+    for (int nodes = 1; nodes <= 16; nodes++) {
+      form(nodes);
+      run(plan());
+
+      assertThat(loads()).hasSize(nodes);
+      assertThat(Collections.max(loads().values()))
+          .as("%d nodes", nodes)
+          .isLessThanOrEqualTo(Math.min(3, nodes) * 1024 * MIB * 6 / 5 / nodes);
+      assertThat(plan().isMetBy(map())).as("%d nodes", nodes).isTrue();
+    }
+  }
+
+  @Test
+  void placementFollowsTheMeasuredSizes() {
+    form(6);
+    slotBytes[700] = 513 * MIB;
+    run(plan());
+
+    assertThat(Collections.max(loads().values())).isEqualTo(768 * MIB);
+  }
+
+  @Test
+  void skewedClustersReachTheirGoal() {
+    for (int round = 0; round < 30; round++) {
+      form(3 + random.nextInt(7));
+      random.ints(5, 0, 1024).forEach(slot -> slotBytes[slot] = random.nextInt(900) * MIB);
+      int groups = 1 + random.nextInt(9);
+      run(new GrowthPlanner(survey()).grow(OptionalInt.of(groups), false));
+
+      assertThat(map().dataGroups()).hasSize(groups).allMatch(group -> group.voters().size() == 3);
+    }
+  }
+
+  @Test
+  void hustdbsTableForSixHostsHalvesTheOldNodes() {
+    form(6);
+    int[] borders = {0, 128, 256, 384, 512, 768, 1024};
+    List<Target> table =
+        IntStream.range(0, 6)
+            .mapToObj(
+                at ->
+                    new Target(
+                        new SlotRange(borders[at], borders[at + 1]),
+                        List.of("n" + (at + 1), "n" + ((at + 1) % 6 + 1))))
+            .toList();
+    run(new GrowthPlanner(survey()).table(table));
+
+    assertThat(map().dataGroups())
+        .map(group -> new Target(group.slots(), group.voters().subList(0, 2)))
+        .isEqualTo(table);
+    assertThat(loads().values()).containsOnly(512 * MIB);
+  }
+
+  @Test
+  void aNodeWithoutFreeDiskGetsNothing() {
+    form(5);
+    free.put("n5", MIB);
+    run(plan());
+    assertThat(loads()).containsOnlyKeys("n1", "n2", "n3", "n4");
+
+    form(4);
+    free.put("n4", MIB);
+    assertThatThrownBy(this::plan).hasMessageContaining("node n4 has too little free disk");
+  }
+
+  @Test
+  void obstaclesBlockTheNextSplit() {
+    form(6);
+    GrowthGoal goal = plan();
+    apply(ChangeGrowth.of(map(), Optional.of(goal)));
+
+    crossings.add(new NodeUsage.Crossing(512, "MSET", 2));
+    assertBlocked("MSET (12)");
+    apply(ChangeGrowth.of(map(), Optional.of(new GrowthGoal(goal.targets(), true, true))));
+    assertThat(GrowthStep.next(survey()).flatMap(GrowthStep::command)).isPresent();
+    free.put("n2", 1000 * MIB);
+    assertBlocked("node n2 has too little free disk to split data-0");
+    states.put("data-0", NodeUsage.State.RESTORING);
+    assertBlocked("data-0 is restoring");
+    free.remove("n6");
+    assertBlocked("node n6 is not up");
+  }
+
+  @Test
+  void aGoalKeepsOtherMovesOutUntilItIsCancelled() {
+    form(6);
+    apply(ChangeGrowth.of(map(), Optional.of(plan())));
+    ChangeGrowth late = GrowthStep.next(survey()).flatMap(GrowthStep::command).orElseThrow();
+    assertThat(place("n1", "n2", "n4"))
+        .isEqualTo(new ClusterResult.InvalidPlacement(PlacementRules.GROWING));
+
+    apply(ChangeGrowth.of(map(), Optional.empty()));
+    assertThat(apply(late)).isInstanceOf(ClusterResult.EpochMismatch.class);
+    assertThat(place("n1", "n2", "n4")).isInstanceOf(ClusterResult.Accepted.class);
+  }
+
+  @Test
+  void aGroupKeepsItsVotersWhileItIsCloned() {
+    form(4);
+    apply(new ClusterCommand.ChangeSplit(new SplitStep.Begin("data-0", 9)));
+    apply(
+        new ClusterCommand.ChangeSplit(new SplitStep.Clone("data-0", 9, map().votersOf("data-0"))));
+
+    assertThat(place("n1", "n2", "n4").toString()).contains("data-0 is being split");
+  }
+
+  private ClusterResult place(String... voters) {
+    return apply(
+        new ClusterCommand.ChangePlacement(
+            List.of(), List.of(new GroupPreference("data-0", List.of(voters))), 0));
+  }
+
+  private void assertBlocked(String why) {
+    GrowthStep step = GrowthStep.next(survey()).orElseThrow();
+    assertThat(step.blocked()).isTrue();
+    assertThat(step.text()).contains(why);
+  }
+
+  private void form(int nodes) {
+    store.rows().clear();
+    free.clear();
+    Arrays.fill(slotBytes, MIB);
+    apply(new ClusterCommand.FormCluster(Formations.of(nodes, 1)));
+    map().nodes().forEach(node -> free.put(node.name(), MIB * MIB));
+  }
+
+  private GrowthGoal plan() {
+    return new GrowthPlanner(survey()).grow(OptionalInt.empty(), false);
+  }
+
+  /** Trims and copies end at random. */
+  private void run(GrowthGoal goal) {
+    apply(ChangeGrowth.of(map(), Optional.of(goal)));
+    for (int tick = 0; map().sharding().isGrowing(); tick++) {
+      assertThat(tick).isLessThan(2_000);
+      GrowthStep.next(survey()).flatMap(GrowthStep::command).ifPresent(this::take);
+      states.keySet().removeIf(group -> random.nextInt(3) == 0);
+      moving.removeIf(group -> random.nextInt(3) == 0);
+    }
+    assertThat(GrowthStep.next(survey())).isEmpty();
+  }
+
+  private void take(ChangeGrowth command) {
+    for (GroupPreference wish : command.groups()) {
+      List<String> before = map().group(wish.group()).orElseThrow().voters();
+      assertThat(states).doesNotContainKey(wish.group());
+      assertThat(moving).doesNotContain(wish.group());
+      assertThat(before)
+          .as("the slot table names nodes with the data")
+          .containsAll(wish.voters().subList(0, 2));
+      if (!before.containsAll(wish.voters())) {
+        moving.add(wish.group());
+      }
+    }
+    assertThat(apply(command)).isInstanceOf(ClusterResult.Accepted.class);
+    assertThat(moving)
+        .map(group -> map().group(group).orElseThrow().voters().get(2))
+        .doesNotHaveDuplicates();
+    map().sharding().pending().ifPresent(this::split);
+  }
+
+  private void split(GroupSplit split) {
+    apply(
+        new ClusterCommand.ChangeSplit(
+            new SplitStep.Clone(split.parent(), split.cut(), map().votersOf(split.parent()))));
+    apply(new ClusterCommand.ChangeSplit(new SplitStep.Finish(split.parent(), split.cut(), 1)));
+    assertThat(states.put(split.parent(), NodeUsage.State.TRIMMING)).isNull();
+    states.put(split.child(), NodeUsage.State.TRIMMING);
+  }
+
+  private Survey survey() {
+    ClusterMap map = map();
+    Map<String, NodeUsage> nodes = new HashMap<>();
+    free.forEach(
+        (node, bytes) ->
+            nodes.put(node, new NodeUsage(bytes, DiskSpace.AMPLE, replicas(map, node), crossings)));
+    Map<String, String> leaders = new HashMap<>();
+    map.dataGroups().forEach(group -> leaders.put(group.name(), group.voters().get(0)));
+    Set<String> placed = new HashSet<>(leaders.keySet());
+    placed.removeAll(moving);
+    return new Survey(map, nodes, leaders, placed);
+  }
+
+  private List<NodeUsage.Replica> replicas(ClusterMap map, String node) {
+    return map.dataGroups().stream()
+        .filter(group -> group.hostedBy(node))
+        .map(
+            group ->
+                new NodeUsage.Replica(
+                    group.name(),
+                    bytes(group),
+                    map.sharding().slotEpochOf(group.name()),
+                    states.getOrDefault(group.name(), NodeUsage.State.SETTLED),
+                    0))
+        .toList();
+  }
+
+  private long bytes(GroupRecord group) {
+    return Arrays.stream(slotBytes, group.firstSlot(), group.endSlot()).sum();
+  }
+
+  private Map<String, Long> loads() {
+    Map<String, Long> loads = new TreeMap<>();
+    map()
+        .dataGroups()
+        .forEach(
+            group -> group.voters().forEach(node -> loads.merge(node, bytes(group), Long::sum)));
+    return loads;
+  }
+
+  private ClusterMap map() {
+    return ClusterMachine.decodeAnswer(
+            machine.query(new QueryContext(store, 0), ClusterMachine.mapQuery().payload()))
+        .orElseThrow();
+  }
+
+  private ClusterResult apply(ClusterCommand command) {
+    OverlayBatch batch = new OverlayBatch(store);
+    Bytes result =
+        machine.apply(new ApplyContext(batch, 1, 0), ClusterCommandCodec.encode(command));
+    store.commit(batch);
+    return ClusterResultCodec.decode(result);
+  }
+}
