@@ -11,6 +11,7 @@ import io.raftwood.membership.meta.MetaGroupAccess;
 import io.raftwood.membership.placement.GroupObserver;
 import io.raftwood.raft.Committed;
 import io.raftwood.raft.Deadline;
+import io.raftwood.raft.DiskSpace;
 import io.raftwood.raft.Ownership;
 import io.raftwood.raft.SlotRange;
 import io.raftwood.raft.SlotRule;
@@ -103,7 +104,7 @@ public final class SplitDriver {
                 new KernelCommand.PrepareSplit(
                     slots, rule, map.sharding().slotEpochOf(split.parent()), split.cut())));
       }
-    } else if (split.stage() == GroupSplit.Stage.CLONING && parent.isSettled()) {
+    } else if (split.stage() == GroupSplit.Stage.CLONING && canClone(parent)) {
       SplitEvent.CLONING.log(split.parent(), split.child());
       run(
           parent,
@@ -111,7 +112,7 @@ public final class SplitDriver {
               parent,
               new KernelCommand.Split(
                   split.child(), split.cut(), rule, split.slotEpoch(), split.founders())));
-    } else if (parent.isSettled() && groups.healthy(map, split.parent())) {
+    } else if (canClone(parent) && groups.healthy(map, split.parent())) {
       SplitEvent.PREPARED.log(split.parent(), split.child());
       // Clients wait while the seed is flushed and its files are hashed; a snapshot does most of
       // both before.
@@ -125,6 +126,11 @@ public final class SplitDriver {
                           new SplitStep.Clone(
                               split.parent(), split.cut(), map.votersOf(split.parent())))));
     }
+  }
+
+  /** A seed that finds no room is a fault, and would be one on all founders at once. */
+  private static boolean canClone(JRaftGroup parent) {
+    return parent.isSettled() && !parent.gate().room().atMost(DiskSpace.FULL);
   }
 
   private void finish(JRaftGroup child, GroupSplit split) {

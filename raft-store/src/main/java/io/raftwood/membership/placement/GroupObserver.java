@@ -42,11 +42,15 @@ public final class GroupObserver {
   }
 
   /**
-   * Whether {@code group} is placed as {@code map} wants it, and all its voters run and keep up.
+   * Whether {@code group} is placed as {@code map} wants it, and all its voters run, keep up and
+   * have room.
    */
   public boolean healthy(ClusterMap map, String group) {
     return asWanted(map, group)
-        .filter(seen -> seen.actual().voters().stream().allMatch(voter -> seen.caughtUp(voter, 0)))
+        .filter(
+            seen ->
+                seen.actual().voters().stream()
+                    .allMatch(voter -> seen.caughtUp(voter, 0) && !seen.full().contains(voter)))
         .isPresent();
   }
 

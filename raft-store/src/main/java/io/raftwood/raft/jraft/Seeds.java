@@ -96,6 +96,7 @@ public record Seeds(Path root) {
     try (Tablet tablet = tablets.install(group, root.resolve(group).resolve(TABLET))) {
       Origin origin =
           Origin.LAYOUT.decode(Bytes.wrap(Files.readAllBytes(root.resolve(group).resolve(ORIGIN))));
+      ReplicaDirectory parent = directories.apply(origin.parent());
       EntryApplier applier = new EntryApplier(machines);
       applier.load(tablet);
       StorageBatch batch = tablet.newBatch();
@@ -105,7 +106,11 @@ public record Seeds(Path root) {
           directory.snapshot(),
           tablet,
           Peers.configuration(origin.split().founders(), List.of()),
-          directories.apply(origin.parent()).lastSnapshot());
+          parent.lastSnapshot());
+      // A doubt about the state goes with it.
+      directory.set(
+          ReplicaDirectory.Mark.UNVERIFIED,
+          Stream.of(ReplicaDirectory.Mark.values()).anyMatch(parent::has));
       DurableFiles.sync(directory.path());
       DurableFiles.sync(directory.path().toAbsolutePath().getParent());
       return origin;
