@@ -35,6 +35,11 @@ record DataGroupClient(RequestRouter router, ClusterDirectory cluster)
   }
 
   @Override
+  public boolean isRuleChanging() {
+    return cluster.isRuleChanging();
+  }
+
+  @Override
   public int slotEpoch() {
     return cluster.slotEpoch();
   }

@@ -205,6 +205,9 @@ final class NodeAdmin implements ClusterAdmin {
   @Override
   public List<HealthCheck> readiness() {
     List<HealthCheck> checks = new ArrayList<>(readiness.get());
+    if (cluster.isRuleExpected()) {
+      checks.add(new HealthCheck("hash-tags", false, "the new cluster is about to turn them on"));
+    }
     if (levels.beginning()) {
       checks.add(new HealthCheck("feature-level", false, "the new cluster is about to be raised"));
     }

@@ -38,6 +38,9 @@ final class NodeLevels {
   /** A raise that takes longer is held back by something: nobody waits for that. */
   private static final Duration BEGINNING = Duration.ofSeconds(15);
 
+  /** How much longer a cluster counts as new. One that is raised later had older builds. */
+  private static final Duration FOUNDING = Duration.ofMinutes(5);
+
   private final DataDirectory data;
   private final ReplicaHost replicas;
   private final JoinLevelGuard newcomers;
@@ -106,6 +109,19 @@ final class NodeLevels {
         && data.level() == FeatureLevel.NEWEST
         && begun.filter(end -> !end.passed()).isPresent()
         && replicas.replicas().stream().anyMatch(group -> group.level() < FeatureLevel.NEWEST);
+  }
+
+  /** Whether this process has just founded the cluster, which has {@code level} or is about to. */
+  boolean hasJustFounded(int level) {
+    NodeIdentity self = data.current();
+    long overdueNanos = begun.map(end -> System.nanoTime() - end.nanoTime()).orElse(0L);
+    return self.starts() == 1
+        && self.formation()
+            .flatMap(formation -> formation.member(self.name()))
+            .filter(member -> member.incarnation().equals(self.incarnation()))
+            .isPresent()
+        && level <= FeatureLevel.NEWEST
+        && overdueNanos <= (level() >= level ? FOUNDING.toNanos() : 0);
   }
 
   private int highest() {

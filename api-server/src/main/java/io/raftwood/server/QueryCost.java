@@ -2,6 +2,7 @@ package io.raftwood.server;
 
 import io.raftwood.kv.KvCommand;
 import io.raftwood.kv.KvQueryCodec;
+import io.raftwood.kv.machine.SweepMachine;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.transaction.Transaction;
 import io.raftwood.raft.transaction.TransactionCodec;
@@ -18,6 +19,7 @@ final class QueryCost {
   /** Whether {@code query} may take milliseconds or more. */
   static boolean isLong(Query query) {
     return query.family() == KvCommand.FAMILY && KvQueryCodec.isLong(query.payload())
+        || query.family() == SweepMachine.FAMILY
         || query.family() == Transaction.FAMILY
             && TransactionCodec.isLong(query.payload(), QueryCost::areLong)
         || query.family() == RedisCommand.FAMILY && DatabaseCodec.isLong(query.payload())

@@ -25,6 +25,7 @@ import io.raftwood.peer.PeerMessageKind;
 import io.raftwood.pubsub.PubSub;
 import io.raftwood.raft.AdmissionBudget;
 import io.raftwood.raft.Deadline;
+import io.raftwood.raft.Ownership;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.ReplicaDiskSpace;
 import io.raftwood.raft.Replicated;
@@ -78,6 +79,7 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -282,14 +284,20 @@ public final class ServerNode implements AutoCloseable {
     runtime.serve(
         PeerMessageKind.FORWARD,
         new ForwardService(here, QueryCost::isLong, longQueries, runtime.peerThreads()));
-    return new RequestRouter(
-        new DirectoryLocator(config.node().name(), cluster, board),
-        replicas,
-        runtime.transport(),
-        runtime.ticker(),
-        ConfigTranslation.staleAfter(config),
-        ConfigTranslation.leaderSilence(config),
-        levels.rules(query -> !QueryCost.isLong(query)));
+    RequestRouter router =
+        new RequestRouter(
+            new DirectoryLocator(config.node().name(), cluster, board),
+            replicas,
+            runtime.transport(),
+            runtime.ticker(),
+            ConfigTranslation.staleAfter(config),
+            ConfigTranslation.leaderSilence(config),
+            levels.rules(query -> !QueryCost.isLong(query)));
+    BooleanSupplier tags =
+        () -> !config.hustdb().strict() && levels.hasJustFounded(Ownership.LEVEL);
+    new RuleDriver(cluster, replicas, membership.meta(), router, longQueries, tags)
+        .start(membership, runtime.ticker());
+    return router;
   }
 
   private static CacheService cacheService(

@@ -242,7 +242,8 @@ final class PackageImports extends ArchCondition<JavaClass> {
               "cluster.placement",
               "cluster.user",
               "peer",
-              "raft"),
+              "raft",
+              "raft.failure"),
           row(
               "routing",
               "bytes",

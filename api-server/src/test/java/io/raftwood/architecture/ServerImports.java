@@ -348,6 +348,7 @@ final class ServerImports {
               "cluster.user",
               "kv",
               "kv.compare",
+              "kv.machine",
               "membership.check",
               "membership.join",
               "membership.level",

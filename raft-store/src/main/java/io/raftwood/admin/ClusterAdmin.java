@@ -6,6 +6,7 @@ import io.raftwood.cluster.command.ClusterResult;
 import io.raftwood.cluster.placement.PlacementPlanner;
 import io.raftwood.cluster.user.Users;
 import io.raftwood.raft.Deadline;
+import io.raftwood.raft.SlotRule;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -58,6 +59,11 @@ public interface ClusterAdmin {
    * <p>Fails with a {@link io.raftwood.raft.failure.ReplicationException}.
    */
   CompletableFuture<List<GroupCheck>> check(JobProgress progress);
+
+  /** Changes the slot rule and waits for that; says why it was refused. Safe to repeat. */
+  default CompletableFuture<Optional<String>> setSlotRule(SlotRule rule, Deadline deadline) {
+    return new SlotRules(this).set(rule, deadline);
+  }
 
   /** Who may use the HTTP port, as this node knows it. */
   Users users();

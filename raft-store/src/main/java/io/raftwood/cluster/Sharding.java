@@ -10,12 +10,14 @@ import java.util.stream.Stream;
  * How names came to be divided among the data groups.
  *
  * @param rule what places a name in a slot
+ * @param ruleChange the state of the last change of that rule
  * @param splits those that are done, oldest first
  * @param pending the one that is under way
  * @param goal what further splits and moves are to lead to
  */
 public record Sharding(
     SlotRule rule,
+    RuleChange ruleChange,
     List<GroupSplit> splits,
     Optional<GroupSplit> pending,
     Optional<GrowthGoal> goal) {
@@ -24,12 +26,14 @@ public record Sharding(
 
   /** Of a cluster as it was formed. */
   public static final Sharding INITIAL =
-      new Sharding(SlotRule.WHOLE_NAME, List.of(), Optional.empty(), Optional.empty());
+      new Sharding(
+          SlotRule.WHOLE_NAME, RuleChange.NONE, List.of(), Optional.empty(), Optional.empty());
 
   static final Layout<Sharding> LAYOUT =
       f ->
           new Sharding(
               f.oneOf(Sharding::rule, List.of(SlotRule.values())),
+              f.field(Sharding::ruleChange, RuleChange.LAYOUT),
               f.list(Sharding::splits, GroupSplit.LAYOUT),
               f.optional(Sharding::pending, GroupSplit.LAYOUT),
               f.optional(Sharding::goal, GrowthGoal.LAYOUT));
@@ -40,7 +44,8 @@ public record Sharding(
 
   /** The cluster's slot epoch: the highest of any group. */
   public int slotEpoch() {
-    return splits.isEmpty() ? 0 : splits.get(splits.size() - 1).slotEpoch();
+    return Math.max(
+        ruleChange.slotEpoch(), splits.isEmpty() ? 0 : splits.get(splits.size() - 1).slotEpoch());
   }
 
   /** The slot epoch since which {@code group} has its slots. */
@@ -48,8 +53,7 @@ public record Sharding(
     return splits.stream()
         .filter(split -> split.parent().equals(group) || split.child().equals(group))
         .mapToInt(GroupSplit::slotEpoch)
-        .max()
-        .orElse(0);
+        .reduce(ruleChange.slotEpoch(), Math::max);
   }
 
   /** The split that has made {@code group}; empty for one that the cluster was formed with. */
@@ -65,11 +69,11 @@ public record Sharding(
   }
 
   public Sharding withPending(Optional<GroupSplit> split) {
-    return new Sharding(rule, splits, split, goal);
+    return new Sharding(rule, ruleChange, splits, split, goal);
   }
 
   public Sharding withGoal(Optional<GrowthGoal> next) {
-    return new Sharding(rule, splits, pending, next);
+    return new Sharding(rule, ruleChange, splits, pending, next);
   }
 
   /** Whether a split is under way, or there is a goal. */
@@ -77,9 +81,22 @@ public record Sharding(
     return pending.isPresent() || goal.isPresent();
   }
 
+  /** After a step of a change of the rule. The fence begins and ends with a new slot epoch. */
+  public Sharding withRule(SlotRule next, RuleChange.Stage stage, String obstacle) {
+    boolean fence = ruleChange.isFenced() || stage == RuleChange.Stage.FENCED;
+    int epoch = fence ? slotEpoch() + 1 : ruleChange.slotEpoch();
+    return new Sharding(
+        next,
+        new RuleChange(ruleChange.version() + 1, stage, epoch, obstacle),
+        splits,
+        pending,
+        goal);
+  }
+
   Sharding afterSplit(long revision) {
     return new Sharding(
         rule,
+        ruleChange,
         Stream.concat(splits.stream(), Stream.of(pending.orElseThrow().done(revision))).toList(),
         Optional.empty(),
         goal);

@@ -84,7 +84,7 @@ public final class KvLimits {
   public static final int LIST_ELEMENT_BYTES_MAX = 8_000_000;
 
   private static final String TABLE_CHARACTERS =
-      "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz_:.";
+      "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz_:.{}";
 
   /** The number of Redis databases. HTTP has the keys of database 0. */
   public static final int DATABASES = 16;

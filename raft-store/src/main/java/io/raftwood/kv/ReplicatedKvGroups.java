@@ -32,6 +32,11 @@ public final class ReplicatedKvGroups implements KvGroups {
       return SlotRule.WHOLE_NAME;
     }
 
+    /** As {@link KvGroups#isRuleChanging}. */
+    default boolean isRuleChanging() {
+      return false;
+    }
+
     /** As {@link KvGroups#nodes}. */
     List<String> nodes();
 
@@ -51,6 +56,11 @@ public final class ReplicatedKvGroups implements KvGroups {
   @Override
   public SlotRule rule() {
     return client.rule();
+  }
+
+  @Override
+  public boolean isRuleChanging() {
+    return client.isRuleChanging();
   }
 
   @Override

@@ -11,12 +11,19 @@ import java.util.List;
  * @param rule what places a name in a slot
  * @param epoch the slot epoch since which it has them; a request that was routed by another is
  *     rejected
- * @param revision the group's revision when that epoch began
+ * @param revision the group's revision at its last split
  * @param cut the first slot of the half that it prepares to split off; {@link #NO_CUT} if none
  * @param hasSplit whether it is one half of a split, and so may have rows of foreign slots
+ * @param fenced whether the rule is about to change
  */
 public record Ownership(
-    SlotRange slots, SlotRule rule, int epoch, long revision, int cut, boolean hasSplit) {
+    SlotRange slots,
+    SlotRule rule,
+    int epoch,
+    long revision,
+    int cut,
+    boolean hasSplit,
+    boolean fenced) {
   /** The feature level from which groups can split. */
   public static final int LEVEL = 6;
 
@@ -34,7 +41,21 @@ public record Ownership(
               f.count(Ownership::epoch, 0, Integer.MAX_VALUE),
               f.counter(Ownership::revision),
               f.u16(Ownership::cut),
-              f.flag(Ownership::hasSplit));
+              f.flag(Ownership::hasSplit),
+              f.flag(Ownership::fenced));
+
+  /** While the rule is not about to change. */
+  public Ownership(
+      SlotRange slots, SlotRule rule, int epoch, long revision, int cut, boolean hasSplit) {
+    this(slots, rule, epoch, revision, cut, hasSplit, false);
+  }
+
+  /**
+   * Whether a request may use {@code name}: it is the group's, and stays so if the rule changes.
+   */
+  public boolean admits(Bytes name) {
+    return owns(name) && (!fenced || slots.contains(rule.other().slotOf(name)));
+  }
 
   /** Whether the key or object {@code name} belongs to the group. */
   public boolean owns(Bytes name) {

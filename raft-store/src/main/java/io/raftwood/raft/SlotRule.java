@@ -13,6 +13,11 @@ public enum SlotRule {
   /** The name's hash tag if it has one, as in Redis Cluster. */
   HASH_TAGS;
 
+  /** The rule that a change leads to. */
+  public SlotRule other() {
+    return this == WHOLE_NAME ? HASH_TAGS : WHOLE_NAME;
+  }
+
   /** The slot that places the key or table {@code name}. */
   public int slotOf(Bytes name) {
     return Slot.of(tagOf(name).orElse(name));

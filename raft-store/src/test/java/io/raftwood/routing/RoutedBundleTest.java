@@ -13,9 +13,11 @@ import io.raftwood.raft.QueryResult;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
+import io.raftwood.raft.RoutingKey;
 import io.raftwood.raft.entry.BundleCodec;
 import io.raftwood.raft.failure.OutcomeUnknownException;
 import io.raftwood.raft.failure.OverloadedException;
+import io.raftwood.raft.failure.SlotsMovedException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -132,6 +134,20 @@ class RoutedBundleTest {
     network.group = Optional.of("data-1");
     write(1);
     assertThat(bundle.split()).contains("the commands belong to 2 groups");
+  }
+
+  @Test
+  void nothingOvertakesACommandWhoseKeysASplitHasParted() {
+    CompletableFuture<Replicated<Bytes>> before = write(1).get(0);
+    RoutingKey parted =
+        rule -> {
+          throw new SlotsMovedException("data-0");
+        };
+    router.write(parted, FAMILY, Bytes.EMPTY, options());
+    CompletableFuture<Replicated<Bytes>> after = write(1).get(0);
+    bundle.send();
+    assertThat(before.join().value()).isEqualTo(FakeGroup.RESULT);
+    assertThat(failure(after)).isInstanceOf(SlotsMovedException.class);
   }
 
   private List<CompletableFuture<Replicated<Bytes>>> write(int commands) {

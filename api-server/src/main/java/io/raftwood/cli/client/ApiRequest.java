@@ -48,9 +48,9 @@ public record ApiRequest(
     return with(name, Long.toString(value));
   }
 
-  /** With a parameter of which a node decodes nothing: all its characters are safe in a URL. */
+  /** With a parameter of which a node decodes only braces: the rest is safe in a URL. */
   public ApiRequest withPlain(String name, String value) {
-    String more = joined(query, name, value);
+    String more = joined(query, name, value.replace("{", "%7B").replace("}", "%7D"));
     return new ApiRequest(target, path, more, body, type, idempotencyKey);
   }
 

@@ -12,9 +12,9 @@ final class TableName {
    * @throws CommandFailedException (usage) when it will not
    */
   static String checked(String name) {
-    if (!name.matches("[A-Za-z0-9_:.]{1,64}")) {
+    if (!name.matches("[A-Za-z0-9_:.{}]{1,64}")) {
       throw CommandFailedException.usage(
-          "TABLE: '" + name + "' is not made of 1 to 64 letters, digits and _:.");
+          "TABLE: '" + name + "' is not made of 1 to 64 letters, digits and _:.{}");
     }
     return name;
   }

@@ -13,6 +13,7 @@ import io.raftwood.server.http.admin.BackupHandler;
 import io.raftwood.server.http.admin.CertificateHandler;
 import io.raftwood.server.http.admin.ChangeHandler;
 import io.raftwood.server.http.admin.GrowthHandler;
+import io.raftwood.server.http.admin.HashTagsHandler;
 import io.raftwood.server.http.admin.HealthHandler;
 import io.raftwood.server.http.admin.HistoryHandler;
 import io.raftwood.server.http.admin.ImportKeysHandler;
@@ -205,6 +206,7 @@ public final class HttpEndpoint {
     routes.addAll(new HealthHandler(admin).routes());
     routes.addAll(new AdminHandler(admin).routes());
     routes.addAll(new LevelHandler(admin.levels()).routes());
+    routes.addAll(new HashTagsHandler(admin).routes());
     routes.addAll(new TimeHandler(admin.time()).routes());
     routes.addAll(new PlacementHandler(admin).routes());
     routes.addAll(new ChangeHandler(admin).routes());

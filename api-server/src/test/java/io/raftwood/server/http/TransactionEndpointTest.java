@@ -117,6 +117,29 @@ class TransactionEndpointTest {
   }
 
   @Test
+  void aRepetitionGetsItsResultThoughASplitHasPartedTheRecords() throws IOException {
+    String lines = PUT + "\n{\"then\":\"put\",\"key\":\"zzz\",\"val\":\"1\"}";
+    String first = keyed("early", lines).text();
+    replica.secondGroupFrom = 98;
+    assertThat(keyed("early", lines).text()).isEqualTo(first);
+    assertRefused(keyed("late", lines), 400, "not-atomic:line 1 is in data-0, line 2 in data-1");
+    assertThat(keyed("late", PUT).text()).contains("\"version\":2");
+  }
+
+  private Response keyed(String key, String lines) throws IOException {
+    try (RawClient client = server.connect()) {
+      client.send(
+          "POST /txn HTTP/1.1\r\nHost: x\r\nIdempotency-Key: "
+              + key
+              + "\r\nContent-Length: "
+              + lines.length()
+              + "\r\n\r\n"
+              + lines);
+      return client.read(false).orElseThrow();
+    }
+  }
+
+  @Test
   void aRefusedCallUndoesTheOthersAndIsNamedByItsLine() throws IOException {
     assertRefused(
         post(

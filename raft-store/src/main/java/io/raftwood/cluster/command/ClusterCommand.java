@@ -11,6 +11,7 @@ import io.raftwood.cluster.user.PasswordHash;
 import io.raftwood.cluster.user.Role;
 import io.raftwood.cluster.user.UserRecord;
 import io.raftwood.peer.NodeAddress;
+import io.raftwood.raft.SlotRule;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -380,6 +381,30 @@ public sealed interface ClusterCommand {
     }
   }
 
+  /**
+   * Begins a change to {@code rule}, or cancels one away from it.
+   *
+   * @param initial whether it is a new cluster's default, which yields to any earlier choice
+   */
+  record SetRule(SlotRule rule, boolean initial) implements ClusterCommand {
+    @Override
+    public <R> R dispatch(Handler<R> handler) {
+      return handler.setRule(this);
+    }
+  }
+
+  /**
+   * All names were checked for the change of the rule at {@code version}.
+   *
+   * @param obstacle what forbids the change; empty if nothing does
+   */
+  record RuleChecked(long version, String obstacle) implements ClusterCommand {
+    @Override
+    public <R> R dispatch(Handler<R> handler) {
+      return handler.ruleChecked(this);
+    }
+  }
+
   /** One method for each command: a new command does not compile until everyone handles it. */
   interface Handler<R> {
     R formCluster(FormCluster command);
@@ -415,6 +440,10 @@ public sealed interface ClusterCommand {
     R seatCacheVoters(RecordCacheVoters command);
 
     R changeGrowth(ChangeGrowth command);
+
+    R setRule(SetRule command);
+
+    R ruleChecked(RuleChecked command);
 
     R changeSplit(ChangeSplit command);
   }

@@ -31,11 +31,14 @@ import io.raftwood.cluster.command.ClusterCommand.RegisterIncarnation;
 import io.raftwood.cluster.command.ClusterCommand.RemoveNode;
 import io.raftwood.cluster.command.ClusterCommand.RemoveUser;
 import io.raftwood.cluster.command.ClusterCommand.RevokeCertificates;
+import io.raftwood.cluster.command.ClusterCommand.RuleChecked;
+import io.raftwood.cluster.command.ClusterCommand.SetRule;
 import io.raftwood.cluster.command.ClusterCommand.UserRule;
 import io.raftwood.cluster.user.PasswordHash;
 import io.raftwood.cluster.user.Role;
 import io.raftwood.raft.FeatureLevel;
 import io.raftwood.raft.Ownership;
+import io.raftwood.raft.SlotRule;
 import java.util.List;
 
 /** Commands of the meta group, byte by byte in {@code docs/formats.md}. */
@@ -151,6 +154,16 @@ public final class ClusterCommandCodec {
                       f.text(RecordCacheVoters::group),
                       f.list(RecordCacheVoters::voters, SEAT),
                       f.flag(RecordCacheVoters::settled)))
+          .add(
+              51,
+              SetRule.class,
+              f ->
+                  new SetRule(
+                      f.oneOf(SetRule::rule, List.of(SlotRule.values())), f.flag(SetRule::initial)))
+          .add(
+              52,
+              RuleChecked.class,
+              f -> new RuleChecked(f.counter(RuleChecked::version), f.text(RuleChecked::obstacle)))
           .add(
               CHANGE_SPLIT,
               ClusterCommand.ChangeSplit.class,

@@ -121,6 +121,16 @@ final class ClusterDecisions implements ClusterCommand.Handler<ClusterResult> {
   }
 
   @Override
+  public ClusterResult setRule(ClusterCommand.SetRule command) {
+    return onMap(map -> new RuleDecisions(state, map).set(command));
+  }
+
+  @Override
+  public ClusterResult ruleChecked(ClusterCommand.RuleChecked command) {
+    return onMap(map -> new RuleDecisions(state, map).checked(command));
+  }
+
+  @Override
   public ClusterResult changeSplit(ClusterCommand.ChangeSplit command) {
     return onMap(map -> new SplitDecisions(state, map).take(command.step()));
   }

@@ -17,10 +17,12 @@ import java.util.Optional;
 public record PoppedKeys(StorageBatch batch) {
   private static final int MARK = 3;
 
+  /** All marks; the key follows this prefix. */
+  static final KeyRange MARKS = KeyRange.prefix(row(Bytes.EMPTY));
+
   /** Deletes the marks of foreign keys. */
   static final RowSweep TRIM =
-      RowSweep.deleting(
-          KeyRange.prefix(row(Bytes.EMPTY)), (ownership, key) -> ownership.isForeign(key.slice(2)));
+      RowSweep.deleting(MARKS, (ownership, key) -> ownership.isForeign(key.slice(2)));
 
   private static final Bytes FLUSHED = Bytes.of(Keyspace.RECEIPT.tag(), 4);
   private static final Layout<Long> REVISION = Layout.inFormat(1, f -> f.varint(n -> n));

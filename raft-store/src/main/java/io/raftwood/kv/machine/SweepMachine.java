@@ -12,6 +12,7 @@ import io.raftwood.raft.machine.Machine;
 import io.raftwood.raft.machine.QueryContext;
 import io.raftwood.raft.machine.RowSweep;
 import io.raftwood.storage.StorageBatch;
+import io.raftwood.storage.StorageSnapshot;
 import io.raftwood.storage.StorageView;
 import java.util.Comparator;
 import java.util.List;
@@ -20,7 +21,8 @@ import java.util.stream.Stream;
 
 /**
  * Does the work of a split that grows with the group, a page of rows for each command: before the
- * split it counts both halves, and after it deletes the foreign one. Stateless.
+ * split it counts both halves, and after it deletes the foreign one. Its only query is {@link
+ * RuleCheck}. Stateless.
  */
 public final class SweepMachine implements Machine {
   /** The family of sweeps in log entries. */
@@ -119,6 +121,13 @@ public final class SweepMachine implements Machine {
 
   @Override
   public Bytes query(QueryContext context, Bytes query) {
-    throw new MalformedBytesException("sweeps answer no queries");
+    try (StorageSnapshot moment = context.view().moment()) {
+      return RuleCheck.Page.LAYOUT.encode(RuleCheck.LAYOUT.decode(query).run(moment));
+    }
+  }
+
+  @Override
+  public int queryLevel(Bytes query) {
+    return Ownership.LEVEL;
   }
 }

@@ -11,6 +11,7 @@ import io.raftwood.raft.SlotRule;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
@@ -22,6 +23,7 @@ import java.util.function.Consumer;
 public final class ClusterDirectory {
   private final List<Consumer<ClusterMap>> listeners = new CopyOnWriteArrayList<>();
   private final Crossings crossings = new Crossings(this::rule, System::nanoTime);
+  private volatile boolean ruleExpected;
   private volatile Index index = new Index(Optional.empty(), 0);
 
   /** The map; empty before one was offered. */
@@ -67,10 +69,33 @@ public final class ClusterDirectory {
     return Optional.ofNullable(index.bySlot[slot]);
   }
 
-  /** The group of {@code key}; rule and slots are those of one map. */
+  /**
+   * The group of {@code key}; rule and slots are those of one map. Empty before a map was offered,
+   * and while it depends on a rule that is being changed.
+   */
   public Optional<GroupRecord> groupOf(RoutingKey key) {
+    boolean expected = ruleExpected;
     Index now = index;
-    return Optional.ofNullable(now.bySlot[key.placement(now.rule)]);
+    GroupRecord group = now.bySlot[key.placement(now.rule)];
+    return (expected || now.fenced)
+            && !Objects.equals(group, now.bySlot[key.placement(now.rule.other())])
+        ? Optional.empty()
+        : Optional.ofNullable(group);
+  }
+
+  /** Whether keys have no group for now if that depends on the rule. */
+  public boolean isRuleChanging() {
+    return ruleExpected || index.fenced;
+  }
+
+  /** See {@link #expectRule}. */
+  public boolean isRuleExpected() {
+    return ruleExpected;
+  }
+
+  /** Says whether this is a new cluster that is about to get its rule. */
+  public void expectRule(boolean expected) {
+    ruleExpected = expected;
   }
 
   /** What places names in slots; of no meaning before a map was offered. */
@@ -127,6 +152,7 @@ public final class ClusterDirectory {
     private final Optional<ClusterMap> routing;
     private final int slotEpoch;
     private final SlotRule rule;
+    private final boolean fenced;
     private final Map<String, Integer> slotEpochs = new HashMap<>();
     private final GroupRecord[] bySlot = new GroupRecord[InitialPlacement.SLOTS];
     private final Map<String, NodeRecord> byName = new HashMap<>();
@@ -145,6 +171,7 @@ public final class ClusterDirectory {
                       ? known.afterSplit(0)
                       : known);
       slotEpoch = routing.map(known -> known.sharding().slotEpoch()).orElse(0);
+      fenced = routing.filter(known -> known.sharding().ruleChange().isFenced()).isPresent();
       rule = routing.map(ClusterMap::sharding).orElse(Sharding.INITIAL).rule();
       routing.ifPresent(
           known -> {

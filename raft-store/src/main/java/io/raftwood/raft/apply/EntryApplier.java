@@ -442,6 +442,11 @@ public final class EntryApplier {
     }
 
     @Override
+    public AppliedEntry adoptRule(KernelCommand.AdoptRule command) {
+      return own(batch, next, OwnershipChanges.adopted(ownership, command));
+    }
+
+    @Override
     public AppliedEntry stepTime(KernelCommand.StepTime command) {
       long clock = Math.max(next.clockMillis(), command.toMillis());
       new TimeRow(command.lagMillis(), idempotency.step(clock - next.clockMillis())).write(batch);

@@ -31,6 +31,19 @@ record OwnershipChanges(MachineTable machines) {
         && isSettled(view);
   }
 
+  static Ownership adopted(Ownership now, KernelCommand.AdoptRule command) {
+    return command.epoch() > now.epoch()
+        ? new Ownership(
+            command.slots(),
+            command.rule(),
+            command.epoch(),
+            now.revision(),
+            Ownership.NO_CUT,
+            now.hasSplit(),
+            command.fenced())
+        : now;
+  }
+
   static Ownership ofParent(Ownership now, KernelCommand.Split command, long revision) {
     return half(new SlotRange(now.slots().from(), command.cut()), command, revision);
   }

@@ -17,8 +17,8 @@ import java.util.List;
 
 /**
  * The commands of family 0, which the kernel itself carries out. Format 1, tag 1 = barrier, tag 2 =
- * raise, tag 3 = raise level, tag 4 = step time, tag 5 = prepare split, tag 6 = split; tags are
- * never reused.
+ * raise, tag 3 = raise level, tag 4 = step time, tag 5 = prepare split, tag 6 = split, tag 7 =
+ * adopt rule; tags are never reused.
  */
 public sealed interface KernelCommand {
   /** The kernel's family. */
@@ -217,6 +217,32 @@ public sealed interface KernelCommand {
     }
   }
 
+  /**
+   * Follows a step of a change of the slot rule. Does nothing in a group that has reached {@code
+   * epoch}. All fields are those of the cluster map.
+   */
+  record AdoptRule(SlotRange slots, SlotRule rule, int epoch, boolean fenced)
+      implements KernelCommand {
+    private static final int TAG = 7;
+    private static final Layout<AdoptRule> LAYOUT =
+        f ->
+            new AdoptRule(
+                f.field(AdoptRule::slots, SlotRange.LAYOUT),
+                f.oneOf(AdoptRule::rule, List.of(SlotRule.values())),
+                f.count(AdoptRule::epoch, 1, Integer.MAX_VALUE),
+                f.flag(AdoptRule::fenced));
+
+    @Override
+    public <R> R dispatch(Handler<R> handler) {
+      return handler.adoptRule(this);
+    }
+
+    @Override
+    public Command toCommand() {
+      return Command.of(FAMILY, Bytes.of(FORMAT, TAG).concat(LAYOUT.encode(this)));
+    }
+  }
+
   /** One method for each command. */
   interface Handler<R> {
     R barrier(Barrier command);
@@ -230,6 +256,8 @@ public sealed interface KernelCommand {
     R prepareSplit(PrepareSplit command);
 
     R split(Split command);
+
+    R adoptRule(AdoptRule command);
   }
 
   /**
@@ -242,7 +270,7 @@ public sealed interface KernelCommand {
       ByteReader reader = new ByteReader(payload);
       int format = reader.u8();
       int tag = reader.u8();
-      if (format != FORMAT || tag < Barrier.TAG || tag > Split.TAG) {
+      if (format != FORMAT || tag < Barrier.TAG || tag > AdoptRule.TAG) {
         throw new CorruptEntryException(
             "kernel command of format " + format + ", tag " + tag + " is unknown");
       }
@@ -252,6 +280,7 @@ public sealed interface KernelCommand {
             case Raise.TAG -> new Raise(reader.u64(), reader.u64());
             case RaiseLevel.TAG -> new RaiseLevel(reader.u16());
             case PrepareSplit.TAG -> PrepareSplit.LAYOUT.decode(reader.rest());
+            case AdoptRule.TAG -> AdoptRule.LAYOUT.decode(reader.rest());
             case Split.TAG -> Split.LAYOUT.decode(reader.rest());
             default -> new StepTime(reader.u64(), reader.u64());
           };

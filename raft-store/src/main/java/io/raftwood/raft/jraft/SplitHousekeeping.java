@@ -44,7 +44,7 @@ final class SplitHousekeeping {
 
   /** Whether tablet and snapshot have let go of the other half. */
   boolean hasFreed() {
-    return freedEpoch == state.ownership().epoch();
+    return !state.ownership().hasSplit() || freedEpoch == state.ownership().epoch();
   }
 
   void run(JRaftGroup group) {
@@ -59,7 +59,7 @@ final class SplitHousekeeping {
         // A snapshot is being installed, so this replica leads no longer.
       }
     }
-    if (freedEpoch != epoch && freeing.isDone() && nextAttempt.passed() && mayFree(epoch)) {
+    if (!hasFreed() && freeing.isDone() && nextAttempt.passed() && mayFree(epoch)) {
       nextAttempt = Deadline.after(RETRY_PAUSE);
       // JRaft lets go of the log only at the second snapshot.
       freeing =

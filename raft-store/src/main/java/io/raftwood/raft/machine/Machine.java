@@ -53,8 +53,8 @@ public interface Machine {
 
   /**
    * Takes note that the group has the ownership of {@code context} from now on: it prepares a
-   * split, has given that up, or, at a new epoch, is one half of it. Deterministic, as {@link
-   * #apply}.
+   * split, has given that up, is one half of it, or follows a change of the slot rule.
+   * Deterministic, as {@link #apply}.
    */
   default void ownershipChanged(ApplyContext context, Ownership before) {}
 

@@ -178,7 +178,7 @@ final class CommandContext {
     touched.ifPresent(span -> span.add(RoutingKey.of(key)));
     Ownership own = reads.ownership();
     // At the first slot epoch a group does not know its slots, and several groups have no tags.
-    if (!(own.epoch() == 0 ? invocation.slots().contains(Slot.of(key)) : own.owns(key))) {
+    if (!(own.epoch() == 0 ? invocation.slots().contains(Slot.of(key)) : own.admits(key))) {
       throw new AbortedException(OTHER_GROUP);
     }
   }

@@ -14,6 +14,7 @@ import io.raftwood.fixtures.Formations;
 import io.raftwood.fixtures.SortedMapView;
 import io.raftwood.membership.meta.ClusterDirectory;
 import io.raftwood.raft.Ownership;
+import io.raftwood.raft.SlotRule;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.storage.OverlayBatch;
 import io.raftwood.storage.StorageBatch;
@@ -103,6 +104,36 @@ class SplitDecisionsTest {
     assertThat(directory.groupOfSlot(100).map(GroupRecord::name)).contains("data-2");
     assertThat(directory.slotEpochOf(PARENT)).isEqualTo(1);
     assertThat(directory.map().orElseThrow().group("data-2")).isEmpty();
+  }
+
+  @Test
+  void aSplitAndAChangeOfTheRuleExcludeEachOther() {
+    ClusterCommand on = new ClusterCommand.SetRule(SlotRule.HASH_TAGS, false);
+    take(new SplitStep.Begin(PARENT, 100));
+    assertThat(apply(on)).isInstanceOf(ClusterResult.InvalidPlacement.class);
+    steps(100).forEach(this::take);
+    apply(on);
+    assertRefused(new SplitStep.Begin(PARENT, 50));
+    apply(new ClusterCommand.RuleChecked(1, ""));
+    apply(new ClusterCommand.RuleChecked(1, ""));
+    assertThat(map().sharding().rule()).isEqualTo(SlotRule.WHOLE_NAME);
+    apply(new ClusterCommand.RuleChecked(2, ""));
+    assertThat(map().sharding().rule()).isEqualTo(SlotRule.HASH_TAGS);
+    steps(50).forEach(this::take);
+    assertThat(Stream.of(PARENT, "data-1", "data-2").map(map().sharding()::slotEpochOf))
+        .containsExactly(4, 3, 3);
+  }
+
+  @Test
+  void aCancelledChangeLiftsItsFenceAndOverridesTheDefault() {
+    apply(new ClusterCommand.SetRule(SlotRule.HASH_TAGS, true));
+    apply(new ClusterCommand.RuleChecked(1, ""));
+    apply(new ClusterCommand.SetRule(SlotRule.WHOLE_NAME, false));
+    apply(new ClusterCommand.RuleChecked(2, ""));
+    apply(new ClusterCommand.SetRule(SlotRule.HASH_TAGS, true));
+    assertThat(map().sharding().rule()).isEqualTo(SlotRule.WHOLE_NAME);
+    assertThat(map().sharding().ruleChange().isUnderWay()).isFalse();
+    assertThat(map().sharding().slotEpoch()).isEqualTo(2);
   }
 
   private List<SplitStep> steps(int cut) {

@@ -109,12 +109,18 @@ public final class RequestParameters {
     return yes;
   }
 
-  /** {@code tb}: 1..{@link KvLimits#TABLE_BYTES_MAX} letters, digits and {@code _:.}, undecoded. */
+  /**
+   * {@code tb}: 1..{@link KvLimits#TABLE_BYTES_MAX} letters, digits and {@code _:.}, undecoded.
+   * Unless strict, also the braces of a hash tag, which most clients percent-encode.
+   */
   public Bytes table(RawQuery query) {
     String text =
         raw(query, "tb")
             .orElseThrow(() -> new RequestRefusedException(Outcome.MISSING_PARAMETER, "tb"));
-    if (!KvLimits.isTable(text)) {
+    if (text.contains("%")) {
+      text = text.replaceAll("%7[Bb]", "{").replaceAll("%7[Dd]", "}");
+    }
+    if (!KvLimits.isTable(text) || dialect.strict() && (text.contains("{") || text.contains("}"))) {
       throw malformed("tb");
     }
     return PercentCode.raw(text);

@@ -11,7 +11,7 @@ import java.util.List;
  * A page of a listing as the original writes it: a JSON array without blanks, of objects with
  * {@code key} (base64), {@code val} (base64; the plain score in decimal of a sorted set's member),
  * {@code ver}, {@code tb} and {@code ty}, in this order; what is absent is left out. Table names
- * need no escaping: the endpoints allow letters, digits and {@code _:.} only.
+ * need no escaping: the endpoints allow letters, digits, braces and {@code _:.} only.
  */
 final class ListingJson {
   private static final String KEY = "{\"key\":\"";

@@ -1,0 +1,55 @@
+package io.raftwood.server.http.admin;
+
+import io.raftwood.admin.ClusterAdmin;
+import io.raftwood.admin.SlotRules;
+import io.raftwood.cluster.RuleChange;
+import io.raftwood.cluster.Sharding;
+import io.raftwood.raft.SlotRule;
+import io.raftwood.server.http.call.Outcome;
+import io.raftwood.server.http.call.OutcomeGroup;
+import io.raftwood.server.http.call.Reply;
+import io.raftwood.server.http.call.Route;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** {@code admin/hash-tags}: whether hash tags place keys, and the switch. Runs on I/O threads. */
+public record HashTagsHandler(ClusterAdmin admin) {
+  /** The endpoints. */
+  public List<Route> routes() {
+    return List.of(
+        Route.only("GET", "admin/hash-tags", OutcomeGroup.ADMIN, call -> call.answer(status())),
+        change("admin/hash-tags/on", SlotRule.HASH_TAGS),
+        change("admin/hash-tags/off", SlotRule.WHOLE_NAME));
+  }
+
+  private Route change(String path, SlotRule rule) {
+    return Route.only(
+        "POST",
+        path,
+        OutcomeGroup.ADMIN,
+        call ->
+            call.answerWhen(
+                new SlotRules(admin).begin(rule, call.deadline()),
+                refusal ->
+                    refusal
+                        .map(why -> Reply.of(Outcome.CHANGE_REFUSED, why))
+                        .orElseGet(this::status)));
+  }
+
+  private Reply status() {
+    return admin.clusterMap().map(map -> json(map.sharding())).orElse(Reply.of(Outcome.NOT_READY));
+  }
+
+  private static Reply json(Sharding sharding) {
+    RuleChange change = sharding.ruleChange();
+    Map<String, Object> fields = new LinkedHashMap<>();
+    fields.put("enabled", sharding.rule() == SlotRule.HASH_TAGS);
+    fields.put("changing", change.isUnderWay());
+    fields.put("version", change.version());
+    if (!change.obstacle().isEmpty()) {
+      fields.put("obstacle", change.obstacle());
+    }
+    return AdminHandler.json(fields);
+  }
+}

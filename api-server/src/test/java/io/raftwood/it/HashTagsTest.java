@@ -1,0 +1,104 @@
+package io.raftwood.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.raftwood.cli.CliRun;
+import io.raftwood.fixtures.FreePorts;
+import io.raftwood.server.redis.RespClient;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Hash tags in a new cluster of two groups. The name {zz}1 has the slot 399, and its tag 832. */
+@Tag("cluster")
+class HashTagsTest {
+  private static Cluster cluster;
+  private static RespClient redis;
+
+  @BeforeAll
+  static void start(@TempDir Path directory) throws IOException {
+    int port = FreePorts.take(1).get(0);
+    cluster =
+        EmbeddedCluster.start(
+            ClusterSpec.calm()
+                .withDataGroups(2)
+                .withEnvironment(2, Map.of("RAFTWOOD_REDIS_PORT", "" + port)),
+            directory);
+    redis = new RespClient(new Socket(InetAddress.getLoopbackAddress(), port));
+    assertThat(redis.ask("MSET", "zz", "1", "{zz}1", "2")).isEqualTo("+OK\r\n");
+  }
+
+  @AfterAll
+  static void stop() throws IOException {
+    cluster.close();
+    redis.close();
+  }
+
+  @AfterEach
+  void clear() throws IOException {
+    redis.ask("DEL", "a", "zz", "{zz}1");
+    assertThat(run("admin hash-tags on").out()).isEqualTo("hash tags are on\n");
+  }
+
+  @Test
+  void theRuleChangesOnlyIfNoNameChangesItsGroup() throws IOException {
+    redis.ask("SET", "{zz}1", "v");
+    CliRun refused = run("admin hash-tags off");
+    assertThat(refused.exitCode()).isEqualTo(5);
+    assertThat(refused.err()).contains("hash tags stay on: data-1: the key '{zz}1'");
+    assertThat(redis.ask("RENAME", "{zz}1", "zz")).isEqualTo("+OK\r\n");
+    assertThat(run("admin hash-tags off").out()).isEqualTo("hash tags are off\n");
+    assertThat(redis.ask("RENAME", "zz", "{zz}1")).startsWith("-CROSSSLOT");
+  }
+
+  @Test
+  void noWriteIsLostWhileTheRuleChanges() throws IOException {
+    redis.ask("DEL", "{zz}1");
+    CompletableFuture<Void> changes =
+        CompletableFuture.runAsync(
+            () -> {
+              for (int i = 0; i < 6; i++) {
+                run("admin hash-tags off");
+                run("admin hash-tags on");
+              }
+            });
+    while (!changes.isDone()) {
+      assertThat(redis.ask("INCR", "{zz}1")).isEqualTo(":1\r\n");
+      assertThat(redis.ask("DEL", "{zz}1")).isEqualTo(":1\r\n");
+      assertThat(redis.ask("MSET", "a", "1", "b", "1")).isEqualTo("+OK\r\n");
+    }
+    changes.join();
+  }
+
+  @Test
+  void aPipelineKeepsItsOrderAroundDividedCommands() throws IOException {
+    redis.ask("DEL", "a", "zz");
+    redis.send(
+        "INCR a\r\nINCR zz\r\nDEL zz a\r\nINCR zz\r\nEXISTS a\r\nMGET a zz\r\nDEL zz\r\n"
+            .repeat(5));
+    String replies = ":1\r\n:1\r\n:2\r\n:1\r\n:0\r\n*2\r\n$-1\r\n$1\r\n1\r\n:1\r\n".repeat(5);
+    assertThat(redis.bytes(replies.length())).isEqualTo(replies);
+  }
+
+  @Test
+  void aTaggedTableIsWithTheKeysOfItsTag() throws IOException {
+    String lines =
+        "{'then':'hset','tb':'{zz}t','key':'a','val':'v'}\n{'then':'put','key':'zz','val':'v'}";
+    assertThat(new PlainHttp(cluster).status(0, "POST", "/txn", "", lines.replace('\'', '"')))
+        .isEqualTo(200);
+    assertThat(run("kv hash del {zz}t a").exitCode()).isZero();
+  }
+
+  private static CliRun run(String command) {
+    return CliRun.of((command + " -e 127.0.0.1:" + cluster.node(2).http().getPort()).split(" "));
+  }
+}

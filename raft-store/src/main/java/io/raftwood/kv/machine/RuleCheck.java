@@ -1,0 +1,127 @@
+package io.raftwood.kv.machine;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.bytes.Layout;
+import io.raftwood.kv.RecordId;
+import io.raftwood.raft.Query;
+import io.raftwood.raft.SlotRange;
+import io.raftwood.raft.SlotRule;
+import io.raftwood.storage.KeyRange;
+import io.raftwood.storage.Keyspace;
+import io.raftwood.storage.StorageCursor;
+import io.raftwood.storage.StorageView;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A query for one page of the search for a name that another slot rule would place in another
+ * group.
+ *
+ * @param slots the group's
+ * @param rule the new one
+ * @param from the first row to examine; empty at the start
+ */
+public record RuleCheck(SlotRange slots, SlotRule rule, Bytes from) {
+  static final Layout<RuleCheck> LAYOUT =
+      Layout.inFormat(
+          1,
+          f ->
+              new RuleCheck(
+                  f.field(RuleCheck::slots, SlotRange.LAYOUT),
+                  f.oneOf(RuleCheck::rule, List.of(SlotRule.values())),
+                  f.sized(RuleCheck::from)));
+
+  private static final int PAGE_BYTES = 1 << 20;
+  private static final int ROW_OVERHEAD = 64;
+  private static final int SHOWN_BYTES = 64;
+
+  /** Every name has a row in one of these; in ascending order. */
+  private static final List<KeyRange> NAMES =
+      Stream.of(
+              RowKeys.POINTERS,
+              Keyspace.SORTED_SET.range(),
+              ObjectKeys.heads(SlotRange.ALL),
+              PoppedKeys.MARKS)
+          .sorted(Comparator.comparing(KeyRange::from))
+          .toList();
+
+  /**
+   * The result.
+   *
+   * @param obstacle what forbids the rule; empty if this page has nothing
+   * @param next where the next page begins; empty if the search is over
+   */
+  public record Page(String obstacle, Bytes next) {
+    public static final Layout<Page> LAYOUT =
+        Layout.inFormat(1, f -> new Page(f.text(Page::obstacle), f.sized(Page::next)));
+  }
+
+  public Query toQuery() {
+    return new Query(SweepMachine.FAMILY, LAYOUT.encode(this));
+  }
+
+  /** A position is the number of a database, followed by the key of a row in it. */
+  Page run(StorageView group) {
+    if (Sweeper.progress(group).filter(Sweeper.Progress::trimming).isPresent()) {
+      return new Page("it is still trimming after a split", Bytes.EMPTY);
+    }
+    int database = from.isEmpty() ? 0 : from.at(0);
+    return search(Databases.in(database, group), database)
+        .orElseGet(
+            () ->
+                new Page(
+                    "",
+                    Databases.used(group).stream()
+                        .filter(later -> later > database)
+                        .findFirst()
+                        .map(later -> Bytes.of(later))
+                        .orElse(Bytes.EMPTY)));
+  }
+
+  /** Empty at the end of the database. */
+  private Optional<Page> search(StorageView rows, int database) {
+    Bytes first = from.isEmpty() ? from : from.slice(1);
+    long bytes = 0;
+    for (KeyRange range : NAMES) {
+      try (StorageCursor cursor =
+          rows.scan(range.from().compareTo(first) < 0 ? new KeyRange(first, range.to()) : range)) {
+        while (cursor.next()) {
+          Bytes row = cursor.key();
+          if (bytes > PAGE_BYTES) {
+            return Optional.of(new Page("", Bytes.of(database).concat(row)));
+          }
+          bytes += row.length() + ROW_OVERHEAD;
+          Optional<RecordId> moving = named(row).filter(id -> !slots.contains(id.placement(rule)));
+          if (moving.isPresent()) {
+            return Optional.of(new Page(describe(moving.get(), database), Bytes.EMPTY));
+          }
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static Optional<RecordId> named(Bytes row) {
+    if (ObjectKeys.isHead(row)) {
+      return Optional.of(RecordId.key(ObjectKeys.name(row)));
+    }
+    if (PoppedKeys.MARKS.contains(row)) {
+      return Optional.of(RecordId.key(row.slice(PoppedKeys.MARKS.from().length())));
+    }
+    return row.at(0) == Keyspace.SORTED_SET.tag() && !RowKeys.isByMember(row)
+        ? Optional.empty()
+        : Optional.of(RowKeys.recordId(row));
+  }
+
+  private static String describe(RecordId id, int database) {
+    Bytes name = id.kind().inTable() ? id.table() : id.name();
+    String shown =
+        name.slice(0, Math.min(SHOWN_BYTES, name.length())).toUtf8().replaceAll("[^ -~]", "?");
+    return (id.kind().inTable() ? "the table '" : "the key '")
+        + shown
+        + (database == 0 ? "'" : "' of database " + database)
+        + " would belong to another group";
+  }
+}
