@@ -1,4 +1,7 @@
 package io.raftwood.redis.blocking;
+import io.raftwood.raft.SlotRule;
+import java.util.function.Predicate;
+import io.raftwood.raft.SlotRange;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.KvGroups;
@@ -60,15 +63,16 @@ public record BlockingHost(
     void missed();
   }
 
-  /** The group that has all of {@code keys}, if one does; the cluster map must be known. */
+  /** The group that has all of {@code keys}, if one does. */
   Optional<String> groupOf(List<Bytes> keys) {
-    List<String> owners =
-        keys.stream()
-            .map(key -> locator.groupOf(RoutingKey.of(key)).orElseThrow())
-            .distinct()
-            .toList();
-    return owners.size() == 1 ? Optional.of(owners.get(0)) : Optional.empty();
-  }
+    return groups.groupOf(RoutingKey.of(keys.get(0))).filter(group -> keys.stream().allMatch(ownedBy(group))).map(KvGroups.Group::name);
+}
+
+/** Tests whether a key lies in {@code group}. */
+Predicate<Bytes> ownedBy(KvGroups.Group group) {
+SlotRule rule = groups.rule();
+return key -> group.slots().equals(SlotRange.ALL) || group.slots().contains(rule.slotOf(key));
+}
 
   /** The leader of {@code group}, as far as this node knows. */
   Optional<String> leaderOf(String group) {

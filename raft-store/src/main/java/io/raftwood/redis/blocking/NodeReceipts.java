@@ -111,9 +111,7 @@ final class NodeReceipts {
   }
 
   private void settle(KvGroups.Group group, int slotEpoch) {
-    SlotRule rule = host.groups().rule();
-    Predicate<Bytes> owned =
-        key -> group.slots().equals(SlotRange.ALL) || group.slots().contains(rule.slotOf(key));
+    Predicate<Bytes> owned = host.ownedBy(group);
     next(group.name(), owned)
         .ifPresent(
             settle -> {

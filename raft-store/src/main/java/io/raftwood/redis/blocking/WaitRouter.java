@@ -55,7 +55,7 @@ final class WaitRouter {
   }
 
   void tick() {
-    int now = host.locator().slotEpoch();
+    int now = host.groups().slotEpoch();
     if (now != slotEpoch) {
       slotEpoch = now;
       for (Placed placed : List.copyOf(waits.values())) {
