@@ -2,8 +2,14 @@ package io.raftwood.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.alibaba.fastjson2.JSON;
+import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.FreePorts;
+import io.raftwood.raft.Slot;
+import io.raftwood.server.redis.RespClient;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -58,6 +64,33 @@ class SplitTest {
       workloads.stopAndVerify();
     }
     assertThat(cluster.awaitEqualReplicas()).hasSize(5);
+  }
+
+  @Test
+  @Order(5)
+  void watchersSubscribersAndBlockedClientsFollowTheirKey() throws Exception {
+    String key = "zz";
+    PlainHttp http = new PlainHttp(cluster);
+    String watch = "/watch?kind=object&key=" + key;
+    String cursor =
+        JSON.parseObject(http.ask(0, "GET", watch + "&wait=0s", "", "").text()).getString("cursor");
+    try (RespClient producer = redisAt(0);
+        RespClient subscriber = redisAt(1);
+        RespClient worker = redisAt(2)) {
+      subscriber.ask("SUBSCRIBE", "__keyspace@0__:" + key);
+      worker.send(RespClient.request("BLPOP", key, "0"));
+      splits.at(Slot.of(Bytes.utf8(key)));
+      producer.ask("RPUSH", key, "job");
+      assertThat(worker.reply()).isEqualTo(RespClient.request(key, "job"));
+      assertThat(subscriber.reply()).contains("rpush");
+      assertThat(subscriber.reply()).contains("lpop");
+    }
+    assertThat(http.ask(1, "GET", watch + "&wait=1m&from=" + cursor, "", "").text())
+        .containsOnlyOnce("rpush");
+  }
+
+  private static RespClient redisAt(int node) throws IOException {
+    return new RespClient(new Socket(InetAddress.getLoopbackAddress(), redisPorts.get(node)));
   }
 
   @Test

@@ -263,6 +263,11 @@ public final class NodeChanges implements ChangeFeed, AutoCloseable {
     if (walk.isPresent()) {
       return CompletableFuture.completedFuture(ChangePages.any(walk.get(), filter, until));
     }
+    if (isOrigin(group, from)
+        && !others.any(group)
+        && ring(group).filter(here -> here.walk(from).isEmpty()).isPresent()) {
+      return CompletableFuture.completedFuture(true);
+    }
     return others
         .ask(new ChangeRequest.Read(group, from, filter, 0), reply -> passes(reply, from))
         .thenCompose(

@@ -228,7 +228,7 @@ class WatchGroupsTest {
     return Slot.of(name) < HALF ? "data-0" : "data-1";
   }
 
-  private static Stores in(Stores usual, KvGroups groups, NodeChanges changes) {
+  static Stores in(Stores usual, KvGroups groups, NodeChanges changes) {
     return new Stores(
         usual.records(),
         usual.compare(),

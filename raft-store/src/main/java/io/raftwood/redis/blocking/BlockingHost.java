@@ -1,7 +1,4 @@
 package io.raftwood.redis.blocking;
-import io.raftwood.raft.SlotRule;
-import java.util.function.Predicate;
-import io.raftwood.raft.SlotRange;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.KvGroups;
@@ -14,6 +11,8 @@ import io.raftwood.raft.RaftGroup;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.RoutingKey;
+import io.raftwood.raft.SlotRange;
+import io.raftwood.raft.SlotRule;
 import io.raftwood.redis.GenericCommand;
 import io.raftwood.redis.Invocation;
 import io.raftwood.redis.RedisCommand;
@@ -28,6 +27,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * What blocking calls need of their node. Nothing here blocks.
@@ -65,14 +65,17 @@ public record BlockingHost(
 
   /** The group that has all of {@code keys}, if one does. */
   Optional<String> groupOf(List<Bytes> keys) {
-    return groups.groupOf(RoutingKey.of(keys.get(0))).filter(group -> keys.stream().allMatch(ownedBy(group))).map(KvGroups.Group::name);
-}
+    return groups
+        .groupOf(RoutingKey.of(keys.get(0)))
+        .filter(group -> keys.stream().allMatch(ownedBy(group)))
+        .map(KvGroups.Group::name);
+  }
 
-/** Tests whether a key lies in {@code group}. */
-Predicate<Bytes> ownedBy(KvGroups.Group group) {
-SlotRule rule = groups.rule();
-return key -> group.slots().equals(SlotRange.ALL) || group.slots().contains(rule.slotOf(key));
-}
+  /** Tests whether a key lies in {@code group}. */
+  Predicate<Bytes> ownedBy(KvGroups.Group group) {
+    SlotRule rule = groups.rule();
+    return key -> group.slots().equals(SlotRange.ALL) || group.slots().contains(rule.slotOf(key));
+  }
 
   /** The leader of {@code group}, as far as this node knows. */
   Optional<String> leaderOf(String group) {

@@ -2,8 +2,6 @@ package io.raftwood.redis.blocking;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.KvGroups;
-import io.raftwood.raft.SlotRange;
-import io.raftwood.raft.SlotRule;
 import io.raftwood.redis.InternalCommand;
 import io.raftwood.redis.ReceiptOwner;
 import java.util.ArrayList;

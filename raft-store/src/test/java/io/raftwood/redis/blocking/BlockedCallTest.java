@@ -8,6 +8,7 @@ import io.raftwood.fixtures.Await;
 import io.raftwood.fixtures.InMemoryBlocking;
 import io.raftwood.fixtures.TestOptions;
 import io.raftwood.raft.Replicated;
+import io.raftwood.raft.Slot;
 import io.raftwood.raft.failure.OutcomeUnknownException;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisReply;
@@ -26,10 +27,15 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Blocking calls at three nodes, while leaders change, answers get lost and nodes die. */
 class BlockedCallTest {
   private static final Duration LIMIT = Duration.ofMinutes(1);
+
+  /** Puts the key {@code q} into the child, and leaves {@code p} in the parent. */
+  private static final int CUT = Slot.of(Bytes.utf8("q"));
 
   private final ExecutorService ioThread = Executors.newSingleThreadExecutor();
   private InMemoryBlocking cluster = new InMemoryBlocking(true);
@@ -90,6 +96,9 @@ class BlockedCallTest {
     if (reply instanceof RedisReply.Array array) {
       return array.replies().stream().map(BlockedCallTest::text).collect(Collectors.joining(" "));
     }
+    if (reply instanceof RedisReply.Shaped shaped) {
+      return text(new RedisReply.Array(shaped.replies()));
+    }
     return reply instanceof RedisReply.Bulk bulk ? bulk.value().toUtf8() : reply.toString();
   }
 
@@ -114,6 +123,57 @@ class BlockedCallTest {
     awaitSettled("");
     assertThat(clients.get(3).call.isBlocked()).isTrue();
     assertThat(cluster.takes()).isEqualTo(3);
+  }
+
+  @Test
+  void waitsFollowTheirKeysAcrossSplits() {
+    cluster.call("xgroup create s g $ mkstream");
+    List<Client> clients =
+        Stream.of(
+                "blpop p 0",
+                "blpop q 0",
+                "blmove q r left left 0",
+                "bzpopmin z 0",
+                "xread block 0 streams s $",
+                "xreadgroup group g c block 0 streams s >")
+            .map(call -> new Client("n2", call).blocked())
+            .toList();
+    Client parted = new Client("n3", "blpop a y 0").blocked();
+    cluster.split(CUT);
+    cluster.split(CUT + 2);
+    assertThat(parted.reply()).contains("CROSSSLOT");
+    Stream.of("rpush p a", "rpush q b c", "zadd z 1 d", "xadd s 1-1 e f").forEach(cluster::call);
+    assertThat(clients)
+        .map(Client::reply)
+        .zipSatisfy(
+            List.of("p a", "q b", "c", "z d", "s 1-1 e f", "s 1-1 e f"),
+            (reply, expected) -> assertThat(reply).startsWith(expected));
+    awaitSettled("");
+  }
+
+  @Test
+  void receiptsFromBeforeASplitAreSettledWhereTheirKeyIs() {
+    cluster.call("rpush q a b c");
+    Client delivered = new Client("n2", "blpop p q 0");
+    delivered.answer.join();
+    Answer undelivered = new Client("n2", "blpop p q 0").answer.join();
+    cluster.split(CUT);
+    assertThat(new Client("n2", "blpop q 0").reply()).isEqualTo("q c");
+    Await.until(LIMIT, () -> "the last pop is settled", () -> cluster.receipts() == 2);
+    assertThat(delivered.reply()).isEqualTo("q a");
+    undelivered.receipt().orElseThrow().putBack();
+    awaitSettled("b");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"blpop q 0, q a, b", "blpop p q 0, CROSSSLOT, a b"})
+  void aSplitDuringAnUnknownOutcomeLosesNoElement(String call, String reply, String left) {
+    cluster.call("rpush q a b");
+    cluster.nextTake(
+        write ->
+            () -> write.get().thenRun(() -> cluster.split(CUT)).thenCompose(done -> unknown()));
+    assertThat(new Client("n2", call).reply()).contains(reply);
+    awaitSettled(left);
   }
 
   @Test

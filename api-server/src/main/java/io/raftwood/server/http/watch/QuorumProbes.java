@@ -70,7 +70,7 @@ final class QuorumProbes {
 
       @Override
       public Contact apply(List<String> groups) {
-        if (!known.containsAll(groups)) {
+        if (!known.equals(groups)) {
           // Nobody may have probed a new group before.
           known = groups;
           sinceNanos = System.nanoTime();
