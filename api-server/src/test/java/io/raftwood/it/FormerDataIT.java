@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * What users have stored with an earlier build opens whole, and is listed in the same order: a data
  * directory, a backup and an export of one cluster, and answers that it gave. {@code
- * src/test/former/make-data} makes them.
+ * src/test/former/make-data} makes them. The same holds after a split.
  *
  * <p>Records of the fixtures expire, so the node's wall clock is set to when they were made.
  */
@@ -90,6 +90,11 @@ class FormerDataIT {
       assertRepliesStay(fixture, true);
       // From here on rows may change their form, which nobody must see.
       commands.run("admin level raise" + ada).ok();
+      assertAnswersStay(commit, new PlainHttp(cluster));
+      assertRepliesStay(fixture, true);
+      assertThat(exported(commands, ada)).isEqualTo(lines(commit, UnaryOperator.identity()));
+      commands.run("admin grow --groups 3 --wait" + ada).ok();
+      assertThat(commands.run("admin status" + ada).ok()).contains("data-2");
       assertAnswersStay(commit, new PlainHttp(cluster));
       assertRepliesStay(fixture, true);
       assertThat(exported(commands, ada)).isEqualTo(lines(commit, UnaryOperator.identity()));
@@ -152,6 +157,12 @@ class FormerDataIT {
       pid = cluster.process(0).pid();
       CommandsHere commands = new CommandsHere(cluster);
       commands.run("backup restore " + backup).ok();
+      assertThat(exported(commands, "")).isEqualTo(lines(commit, UnaryOperator.identity()));
+      assertRepliesStay(fixture, false);
+      assertThat(new PlainHttp(cluster).ask(0, "GET", "/admin/hash-tags", "", "").text())
+          .contains("\"enabled\":false");
+      commands.run("admin hash-tags on").ok();
+      new Splits(cluster).at(512);
       assertThat(exported(commands, "")).isEqualTo(lines(commit, UnaryOperator.identity()));
       assertRepliesStay(fixture, false);
     }

@@ -101,7 +101,10 @@ class SplitBackupTest {
   private List<String> restored(Path backup, int groups) throws IOException {
     try (Cluster target = cluster("into-" + groups, 1, groups)) {
       CommandsHere commands = new CommandsHere(target);
+      commands.run("admin hash-tags off").ok();
       assertThat(commands.run("backup restore " + backup).ok()).contains(" 0 there already");
+      assertThat(new PlainHttp(target).ask(0, "GET", "/admin/hash-tags", "", "").text())
+          .contains("\"enabled\":true");
       for (int i = 0; i < 50; i += 7) {
         commands.run("kv get {user" + i + "}:name").ok();
       }

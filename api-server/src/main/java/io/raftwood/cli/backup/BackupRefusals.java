@@ -23,6 +23,10 @@ public final class BackupRefusals implements ApiRefusals {
       case "not-empty":
         return "it is not empty, or another restore is in progress: a backup can only be"
             + " restored into a new cluster; nothing was changed";
+      case "change-refused":
+        return "it cannot take over the backup's setting for hash tags now ("
+            + reply.error()
+            + "); run the restore again when that is resolved";
       case "no-such-restore":
         return "the restore is no longer in progress; run it again";
       case "no-such-tree":

@@ -52,6 +52,7 @@ final class BackupRestore {
         request("begin", id)
             .with("revision", manifest.highest("revision"))
             .with("clock", manifest.highest("clockMillis"))
+            .with("hash-tags", String.valueOf(manifest.hashTags()))
             .withBody(NOTHING));
     pace.expect(reader.size());
     for (Manifest.Part part : manifest.parts()) {

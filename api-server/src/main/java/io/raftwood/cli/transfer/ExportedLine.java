@@ -226,7 +226,7 @@ final class ExportedLine {
       throw new MalformedJsonException(
           "invalid table name '"
               + PrintableBytes.escaped(table)
-              + "': a table's name has letters, digits, '_', ':' and '.'");
+              + "': a table's name has letters, digits, '_', ':', '.' and braces");
     }
     return table;
   }

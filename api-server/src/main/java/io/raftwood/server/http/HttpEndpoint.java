@@ -151,7 +151,7 @@ public final class HttpEndpoint {
     routes.addAll(adminRoutes(admin));
     routes.addAll(new HistoryHandler(admin, longReads).routes());
     routes.addAll(new BackupHandler(stores.backups(), longReads).routes());
-    routes.addAll(new RestoreHandler(stores.backups().restores(), longReads).routes());
+    routes.addAll(new RestoreHandler(stores.backups().restores(), admin, longReads).routes());
     routes.addAll(new ImportKeysHandler(stores.redis(), stores.groups(), longReads).routes());
     routes.addAll(new SlowLogHandler(admin.controls(), slow).routes());
     AccessSettings access = settings.access();

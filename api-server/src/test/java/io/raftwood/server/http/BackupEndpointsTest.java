@@ -136,6 +136,9 @@ class BackupEndpointsTest {
         "malformed-parameter:groups",
         "/admin/backup/open?millis=1&groups=a,a&backup=" + ID,
         NOTHING);
+    refused(400, "malformed-parameter:hash-tags", RESTORE + "&hash-tags=on", NOTHING);
+    refused(
+        503, "level-too-low:hash tags need feature level 6", RESTORE + "&hash-tags=true", NOTHING);
     refused(400, "missing-parameter:group", "/admin/backup/begin", NOTHING);
     refused(400, "malformed-parameter:body", page + "&family=9", NOTHING);
     refused(400, "malformed-parameter:body", page + "&family=1", new byte[] {77});

@@ -1,6 +1,7 @@
 package io.raftwood.server.http.admin;
 
 import com.alibaba.fastjson2.JSON;
+import io.raftwood.admin.ClusterAdmin;
 import io.raftwood.backup.ArchivePage;
 import io.raftwood.backup.RestoreCommand;
 import io.raftwood.backup.RestoreResult;
@@ -13,8 +14,10 @@ import io.raftwood.kv.ElementItem;
 import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.RecordId;
 import io.raftwood.kv.RecordItem;
+import io.raftwood.raft.Ownership;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.RequestOptions;
+import io.raftwood.raft.SlotRule;
 import io.raftwood.raft.entry.EntryCodec;
 import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.LongReads;
@@ -43,10 +46,12 @@ public final class RestoreHandler {
   private static final Bytes NO_ID = Bytes.wrap(new byte[RestoreCommand.ID_BYTES]);
 
   private final RestoreStore restores;
+  private final ClusterAdmin admin;
   private final LongReads reads;
 
   /** Puts into {@code restores}. */
-  public RestoreHandler(RestoreStore restores, LongReads reads) {
+  public RestoreHandler(RestoreStore restores, ClusterAdmin admin, LongReads reads) {
+    this.admin = admin;
     this.restores = restores;
     this.reads = reads;
   }
@@ -68,7 +73,47 @@ public final class RestoreHandler {
     Bytes id = id(call);
     long revision = AdminParameters.number(call, "revision", REVISION_MAX);
     long clock = AdminParameters.number(call, "clock", EntryCodec.STAMP_MILLIS_MAX);
-    answer(call, () -> restores.begin(id, revision, clock, options(call)));
+    SlotRule rule = slotRule(call);
+    // The rule changes only once the cluster has proved empty.
+    reads.answer(
+        call,
+        () ->
+            restores
+                .begin(id, revision, clock, options(call))
+                .thenCompose(
+                    begun ->
+                        begun.status() == RestoreResult.Status.DONE
+                            ? adopt(rule, id, call)
+                            : CompletableFuture.completedFuture(reply(begun))));
+  }
+
+  private SlotRule slotRule(ApiExchange call) {
+    String tags = call.query().first("hash-tags").orElse("false");
+    if (tags.equals("false")) {
+      return SlotRule.WHOLE_NAME;
+    }
+    if (!tags.equals("true")) {
+      throw new RequestRefusedException(Outcome.MALFORMED_PARAMETER, "hash-tags");
+    }
+    if (admin.levels().level() < Ownership.LEVEL) {
+      throw new RequestRefusedException(
+          Outcome.LEVEL_TOO_LOW, "hash tags need feature level " + Ownership.LEVEL);
+    }
+    return SlotRule.HASH_TAGS;
+  }
+
+  /** A refusal ends the restore: a split that forbids the change would wait for it for ever. */
+  private CompletableFuture<Reply> adopt(SlotRule rule, Bytes id, ApiExchange call) {
+    return admin
+        .setSlotRule(rule, call.deadline())
+        .thenCompose(
+            refusal ->
+                refusal.isPresent()
+                    ? restores
+                        .end(id, options(call))
+                        .thenApply(ended -> Reply.of(Outcome.CHANGE_REFUSED, refusal.get()))
+                    : CompletableFuture.completedFuture(
+                        reply(RestoreResult.of(RestoreResult.Status.DONE))));
   }
 
   private void put(ApiExchange call) {
