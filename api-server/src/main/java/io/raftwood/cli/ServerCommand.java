@@ -4,6 +4,8 @@ import io.raftwood.cli.node.CliContext;
 import io.raftwood.cli.node.ConfigOptions;
 import io.raftwood.server.config.LoadedConfig;
 import io.raftwood.server.log.Logging;
+import java.security.Security;
+import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -35,6 +37,10 @@ final class ServerCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
+    // A peer may return at another address; Java would remember the old one for 30 s.
+    for (String ttl : List.of("networkaddress.cache.ttl", "networkaddress.cache.negative.ttl")) {
+      Security.setProperty(ttl, "2");
+    }
     LoadedConfig config = options.load(context.environment());
     Logging.configure(config.config().log());
     return context.runner().run(config);

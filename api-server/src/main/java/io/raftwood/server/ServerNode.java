@@ -352,15 +352,16 @@ public final class ServerNode implements AutoCloseable {
       PrometheusRegistry registry) {
     WarmUpStatus warmth = warmth(config.node().name(), cluster, board);
     warmth.register(registry);
+    var meta = membership.meta();
+    FirstUser firstUser = new FirstUser(config, meta::users, meta::propose, longQueries);
+    membership.alsoTick(firstUser::tick);
     Readiness readiness =
         new Readiness(
             config.node().name(),
             cluster,
             board,
             group -> replicas.replica(group).map(JRaftGroup::status),
-            new Readiness.Meta(
-                membership::startRecorded,
-                () -> !config.auth().enabled() || membership.meta().users().confirmed()),
+            new Readiness.Meta(membership::startRecorded, firstUser::ready),
             new Readiness.Cache(cache.takesPart(), cache::awaited),
             NodeTls.checks(config));
     return () -> warmth.addTo(readiness.checks());

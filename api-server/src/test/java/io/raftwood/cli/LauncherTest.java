@@ -64,6 +64,38 @@ class LauncherTest {
   }
 
   @Test
+  void theHeapIsAQuarterOfTheMemoryLimitUnlessItIsSet() throws IOException {
+    String calls =
+        """
+        export RAFTWOOD_JAVA_OPTS=-XX:+PrintCommandLineFlags
+        RAFTWOOD_MEMORY_LIMIT=$((4 << 30)) bash raftwood server x
+        RAFTWOOD_MEMORY_LIMIT=$((1 << 30)) RAFTWOOD_HEAP=512m bash raftwood server x
+        RAFTWOOD_MEMORY_LIMIT=much bash raftwood server x
+        """;
+    assertThat(said(calls))
+        .containsSubsequence(
+            "MaxHeapSize=1073741824",
+            "the memory limit is 1024 MiB",
+            "MaxHeapSize=536870912",
+            "'much' is neither");
+  }
+
+  @Test
+  void followsSymbolicLinksWithoutGnuTools() throws IOException {
+    String calls =
+        """
+        mkdir -p a/b tools
+        ln -s ../../raftwood a/b/first
+        ln -s a/b short
+        ln -s "$PWD/short/first" second
+        readlink() { [[ $1 != -* ]] && command -p readlink "$1"; }
+        export -f readlink
+        PATH=$PWD/tools "$BASH" second found lib
+        """;
+    assertThat(said(calls)).endsWith("found true");
+  }
+
+  @Test
   void worksBelowAnyNameWithAnyCharactersWhateverTheLocale() throws IOException {
     assertThat(said(CALLS.replace("$1", "'Mü ller 中文'")).lines())
         .filteredOn(line -> !line.contains("setlocale"))

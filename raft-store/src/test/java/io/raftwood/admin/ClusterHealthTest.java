@@ -53,6 +53,22 @@ class ClusterHealthTest {
   }
 
   @Test
+  void aNodeWithANewDiskIsAVoterOnlyUnderItsNewPeerId() {
+    ClusterMap map = nodes(3);
+    report(map, "n2", NOW, COMMIT);
+    assertThat(VoterChecks.of("n2", map, reports)).hasSize(2).allMatch(HealthCheck::passed);
+
+    List<NodeRecord> nodes = new ArrayList<>(map.nodes());
+    nodes.set(1, nodes.get(1).withLife(Formations.incarnation(9), 1, 1));
+    ClusterMap wiped = new ClusterMap(map.clusterId(), 2, nodes, map.groups(), map.cache());
+    assertThat(VoterChecks.of("n2", wiped, reports)).hasSize(2).noneMatch(HealthCheck::passed);
+
+    reports.clear();
+    report(wiped, "n2", NOW, COMMIT);
+    assertThat(VoterChecks.of("n2", wiped, reports)).hasSize(2).allMatch(HealthCheck::passed);
+  }
+
+  @Test
   void oneOfThreeMayFailUntilOneDoes() {
     ClusterMap map = nodes(3);
     report(map, "n1", NOW, COMMIT);

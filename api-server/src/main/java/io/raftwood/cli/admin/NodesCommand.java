@@ -8,11 +8,13 @@ import io.raftwood.cli.command.CommandGroup;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.command.StandardStreams;
 import io.raftwood.cli.node.TextTable;
+import io.raftwood.server.config.InitialNode;
 import io.raftwood.tls.BadCertificateException;
 import io.raftwood.tls.CertificateNames;
 import io.raftwood.tls.PemFile;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -140,6 +142,34 @@ final class NodesCommand extends CommandGroup {
     PlacementClient calls = calls(options);
     String path = "/admin/nodes/remove?" + parameter("node", node);
     return calls.change(path, NO_BODY, wait, () -> calls.listed(node));
+  }
+
+  @Command(
+      name = "reconcile",
+      mixinStandardHelpOptions = true,
+      description = {
+        "Adds and removes nodes so that the cluster has exactly the given ones.",
+        "Changes nothing if a node that would be removed has not been drained.",
+        "For tools that declare the members, such as the Helm chart."
+      })
+  int reconcile(
+      @Parameters(
+              paramLabel = "NODE",
+              arity = "1..*",
+              split = ",",
+              description = "NAME=HTTP-HOST:PORT/RAFT-HOST:PORT")
+          List<String> nodes,
+      @Mixin WaitOptions wait,
+      @Mixin AdminOptions options) {
+    NodeDifference difference = NodeDifference.of(nodes, calls(options).list("/admin/nodes"));
+    for (String node : difference.surplus()) {
+      remove(node, wait, options);
+    }
+    for (InitialNode node : difference.missing()) {
+      // Not waited for: the node starts only after this command.
+      add(node.name(), node.http().toString(), node.raft().toString(), new WaitOptions(), options);
+    }
+    return ExitCode.OK;
   }
 
   @Command(

@@ -11,6 +11,7 @@ import io.raftwood.cli.text.ProgressLine;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.time.Instant;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -70,6 +71,32 @@ public final class BackupCommand extends CommandGroup {
       throw failure("cannot write " + file, e);
     } finally {
       pace.end();
+    }
+  }
+
+  @Command(
+      name = "rotate",
+      mixinStandardHelpOptions = true,
+      description =
+          "Saves a backup as DIR/raftwood-TIME.backup, then deletes the oldest such files.")
+  int rotate(
+      @Mixin RequestFlags options,
+      @Mixin RateOption rate,
+      @Option(
+              names = "--keep",
+              required = true,
+              paramLabel = "N",
+              description = "How many backups stay, including the new one.")
+          int keep,
+      @Parameters(paramLabel = "DIR") Path directory) {
+    if (keep < 1) {
+      throw CommandFailedException.usage("--keep: at least 1");
+    }
+    try {
+      return BackupRotation.run(
+          directory, Instant.now(), keep, file -> save(options, rate, false, file));
+    } catch (IOException e) {
+      throw failure("cannot delete old backups in " + directory, e);
     }
   }
 

@@ -1,5 +1,8 @@
 package io.raftwood.server.config;
 
+import java.nio.file.Path;
+import java.util.Optional;
+
 /** Users of the HTTP port. */
 public record AuthConfig(SettingValues values) {
   static final SettingSection SECTION = new SettingSection();
@@ -24,5 +27,19 @@ public record AuthConfig(SettingValues values) {
 
   public int iterations() {
     return values.get(ITERATIONS);
+  }
+
+  public static final Setting<Optional<Path>> ADMIN_PASSWORD_FILE =
+      SECTION.add(
+          "auth.admin-password-file",
+          SettingTypes.optionalPath(),
+          "",
+          "With auth.enabled, a cluster without users creates the user admin with the first"
+              + " line of this file as password. A single node generates a missing file."
+              + " Ignored once there is a user.");
+
+  /** Empty if an operator creates the first user, or if none is needed. */
+  public Optional<Path> adminPasswordFile() {
+    return values.get(ADMIN_PASSWORD_FILE).filter(file -> enabled());
   }
 }

@@ -17,6 +17,8 @@ import java.util.TreeMap;
  * alone.
  */
 public final class ConfigLoader {
+  private static final String MEMORY_LIMIT = "RAFTWOOD_MEMORY_LIMIT";
+
   private final Map<String, GivenValue> given = new LinkedHashMap<>();
   private SettingValues values = SettingValues.DEFAULTS;
 
@@ -33,10 +35,21 @@ public final class ConfigLoader {
   public static LoadedConfig load(
       Optional<Path> file, Map<String, String> environment, List<String> flags) {
     ConfigLoader loader = new ConfigLoader();
+    loader.addMemoryLimit(environment.getOrDefault(MEMORY_LIMIT, ""));
     file.ifPresent(loader::addFile);
     loader.addEnvironment(environment);
     flags.forEach(loader::addFlag);
     return loader.resolve();
+  }
+
+  /** The launcher has turned the limit into bytes, and given a quarter of them to the heap. */
+  private void addMemoryLimit(String bytes) {
+    if (bytes.matches("[0-9]{1,13}")) {
+      long share = (Long.parseLong(bytes) - Units.GIB) / 4 / Units.MIB;
+      String size = Math.min(Math.max(share, 64), 1 << 20) + "MiB";
+      given.put(
+          StorageConfig.BLOCK_CACHE.key(), new GivenValue(size, "environment " + MEMORY_LIMIT));
+    }
   }
 
   private void addFile(Path file) {

@@ -92,7 +92,8 @@ public final class ConfigTranslation {
             config.auth().enabled(),
             config.auth().iterations(),
             config.hustdb().publicPem().map(PublicPem::read),
-            names(config)),
+            names(config),
+            config.auth().adminPasswordFile().isPresent()),
         config.log().slowRequests(),
         identity
             .filter(own -> config.https().port() > 0)

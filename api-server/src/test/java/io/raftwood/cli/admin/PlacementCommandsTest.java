@@ -89,6 +89,25 @@ class PlacementCommandsTest {
   }
 
   @Test
+  void reconcileAddsMissingNodesAndRemovesOnlyUnusedOnes() {
+    answers.put("/admin/nodes", NODES.replace("never-started", "down"));
+    assertThat(run("nodes", "reconcile", "n1=h:1/r:1,n5=h:5/r:5").err())
+        .contains("n4 is not drained");
+    answers.put("/admin/nodes", NODES);
+    assertThat(run("nodes", "reconcile", "n4=h:4/r:4").err()).contains("n1 is not drained");
+    assertThat(run("nodes", "reconcile", "n1=h:1/r:2").exitCode()).isEqualTo(5);
+    assertThat(run("nodes", "reconcile", "n1=h:1/r:1", "n1=h:2/r:2").exitCode()).isEqualTo(2);
+    assertThat(run("nodes", "reconcile", "n1=h:1/r:1,n4=h:4/r:4").exitCode()).isZero();
+    assertThat(asked).containsOnly("GET /admin/nodes");
+
+    assertThat(run("nodes", "reconcile", "n1=h:1/r:1,n5=h:5/r:5").exitCode()).isZero();
+    assertThat(asked)
+        .endsWith(
+            "POST /admin/nodes/remove?node=n4",
+            "POST /admin/nodes/add?node=n5&http=h%3A5&raft=r%3A5");
+  }
+
+  @Test
   void everyChangeIsOneRequest() throws IOException {
     Path table = Files.writeString(directory.resolve("table"), "\ufeff{}\r\n");
     run("nodes", "add", "n4", "--http", "h:4", "--raft", "r:4");

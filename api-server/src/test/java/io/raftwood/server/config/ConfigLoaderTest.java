@@ -20,6 +20,18 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ConfigLoaderTest {
   @TempDir private Path dir;
 
+  @ParameterizedTest
+  @CsvSource({"512,64", "2048,256", "8192,1792"})
+  void aMemoryLimitSizesTheBlockCacheUnlessThatIsSet(long limitMib, long cacheMib) {
+    Map<String, String> limit = Map.of("RAFTWOOD_MEMORY_LIMIT", Long.toString(limitMib << 20));
+    assertThat(
+            ConfigLoader.load(Optional.empty(), limit, List.of()).config().storage().blockCache())
+        .isEqualTo(cacheMib << 20);
+    List<String> set = List.of("storage.block-cache=1MiB");
+    assertThat(ConfigLoader.load(Optional.empty(), limit, set).config().storage().blockCache())
+        .isEqualTo(1 << 20);
+  }
+
   @Test
   void defaultsAreThoseOfTheTable() {
     ServerConfig config = load().config();

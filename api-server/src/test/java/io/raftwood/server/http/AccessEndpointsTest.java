@@ -39,6 +39,16 @@ class AccessEndpointsTest {
   }
 
   @Test
+  void noLocalClientGetsAheadOfAConfiguredFirstUser() throws IOException {
+    AccessSettings access = new AccessSettings(true, 1_000, Optional.empty(), Set.of(), true);
+    try (TestServer configured = new TestServer(TestServer.settings().with(access))) {
+      assertThat(configured.ask("GET", "/admin/users").status()).isEqualTo(401);
+      assertThat(configured.ask("POST", "/admin/users/put?name=a&roles=admin").status())
+          .isEqualTo(401);
+    }
+  }
+
+  @Test
   void withoutCredentialsOnlyProbesVersionAndUnknownPathsAnswer() throws IOException {
     for (String free : List.of("/version", "/status.html", "/livez", "/readyz")) {
       assertThat(server.ask("GET", free).status()).as(free).isEqualTo(200);

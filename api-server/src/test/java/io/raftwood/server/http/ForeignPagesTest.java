@@ -30,7 +30,8 @@ class ForeignPagesTest {
   @BeforeAll
   void start() throws IOException {
     AccessSettings access =
-        new AccessSettings(false, 1_000, Optional.empty(), Set.of("KV.example", "127.0.0.1"));
+        new AccessSettings(
+            false, 1_000, Optional.empty(), Set.of("KV.example", "127.0.0.1"), false);
     server = new TestServer(TestServer.settings().with(access));
     server.store.record(Bytes.utf8("a"), Bytes.utf8("value"), 7);
   }

@@ -5,6 +5,7 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.raftwood.admin.Alarm;
 import io.raftwood.admin.ClusterAdmin;
 import io.raftwood.admin.HealthCheck;
+import io.raftwood.admin.VoterChecks;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.server.http.call.Access;
 import io.raftwood.server.http.call.ApiExchange;
@@ -46,6 +47,12 @@ public final class ServiceHandler {
 
   private void readiness(ApiExchange call) {
     List<HealthCheck> checks = new ArrayList<>(admin.readiness());
+    if (call.query().mentions("voter")) {
+      String self = admin.controls().node();
+      admin
+          .clusterMap()
+          .ifPresent(map -> checks.addAll(VoterChecks.of(self, map, admin.replicas())));
+    }
     checks.add(new HealthCheck("draining", !draining.getAsBoolean(), "the node is shutting down"));
     boolean ready = checks.stream().allMatch(HealthCheck::passed);
     StringBuilder text = new StringBuilder();

@@ -50,12 +50,13 @@ public final class UserHandler {
 
   /** The endpoints. */
   public List<Route> routes() {
+    Access first = settings.firstUserConfigured() ? Access.ADMIN : Access.FIRST_USER;
     return List.of(
         Route.only("GET", "admin/users", OutcomeGroup.ADMIN, call -> call.answer(list()))
-            .with(Access.FIRST_USER),
+            .with(first),
         new Route(
                 "/admin/users/put", "admin/users/put", OutcomeGroup.ADMIN, true, "POST", this::put)
-            .with(Access.FIRST_USER),
+            .with(first),
         Route.only("POST", "admin/users/remove", OutcomeGroup.ADMIN, this::remove));
   }
 

@@ -12,9 +12,14 @@ import java.util.Set;
  * @param iterations of the hash of new passwords
  * @param tableKey what the ids of {@code set_table} are encrypted with; absent = there are none
  * @param names under which browsers reach the node, beside its addresses and {@code localhost}
+ * @param firstUserConfigured whether the node creates the first user, so that no client may
  */
 public record AccessSettings(
-    boolean authentication, int iterations, Optional<RSAPublicKey> tableKey, Set<String> names) {
+    boolean authentication,
+    int iterations,
+    Optional<RSAPublicKey> tableKey,
+    Set<String> names,
+    boolean firstUserConfigured) {
   /** No passwords, no key. */
   public static final AccessSettings OPEN = new AccessSettings(false, 600_000, Optional.empty());
 
@@ -26,6 +31,6 @@ public record AccessSettings(
 
   /** Without names. */
   public AccessSettings(boolean authentication, int iterations, Optional<RSAPublicKey> tableKey) {
-    this(authentication, iterations, tableKey, Set.of());
+    this(authentication, iterations, tableKey, Set.of(), false);
   }
 }

@@ -1,6 +1,7 @@
 package io.raftwood.raft.jraft.patch;
 
 import com.alipay.remoting.Connection;
+import com.alipay.remoting.ConnectionEventType;
 import com.alipay.remoting.Url;
 import com.alipay.remoting.config.BoltClientOption;
 import com.alipay.remoting.exception.RemotingException;
@@ -8,6 +9,7 @@ import com.alipay.remoting.rpc.RpcClient;
 import io.raftwood.peer.tls.PeerRefusedException;
 import io.raftwood.peer.tls.PeerTls;
 import io.raftwood.raft.TestFault;
+import java.net.InetSocketAddress;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -47,6 +49,16 @@ public final class PeerClient extends RpcClient {
   /** A client that is not started yet. */
   public PeerClient() {
     setAddressParser(new PeerAddresses());
+    addConnectionEventProcessor(ConnectionEventType.CONNECT, (remote, made) -> watchName(made));
+  }
+
+  private static void watchName(Connection connection) {
+    String host = connection.getUrl().getIp();
+    InetSocketAddress remote = connection.getRemoteAddress();
+    if (remote != null && !remote.getAddress().getHostAddress().equals(host)) {
+      MovedPeers.watch(
+          connection.getChannel(), remote.getAddress(), () -> MovedPeers.resolve(host), DIALERS);
+    }
   }
 
   /** Has {@code tls} stand before each connection; before the client is started. */
@@ -148,6 +160,10 @@ public final class PeerClient extends RpcClient {
   private void connectNow(String address, int millis)
       throws RemotingException, InterruptedException {
     Url url = getAddressParser().parse(address);
+    if (getConnectionManager().get(address) == null) {
+      // Into the JVM's cache: netty would wait for DNS on a thread that other connections need.
+      MovedPeers.resolve(url.getIp());
+    }
     try {
       if (getConnection(url, millis) == null) {
         DeadPools.forget(getConnectionManager(), url);

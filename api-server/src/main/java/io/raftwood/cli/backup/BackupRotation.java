@@ -1,0 +1,55 @@
+package io.raftwood.cli.backup;
+
+import io.raftwood.cli.command.ExitCode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.ToIntFunction;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** {@code raftwood backup rotate}: a directory of the newest backups, named by their time. */
+final class BackupRotation {
+  private static final DateTimeFormatter NAME =
+      DateTimeFormatter.ofPattern("'raftwood-'yyyyMMdd'T'HHmmss'Z.backup'", Locale.ROOT)
+          .withZone(ZoneOffset.UTC);
+  private static final Pattern OWN =
+      Pattern.compile("raftwood-[0-9]{8}T[0-9]{6}Z\\.backup(\\.partial)?");
+
+  private BackupRotation() {}
+
+  /** Returns the exit code of {@code save}. Nothing is deleted unless that has succeeded. */
+  static int run(Path directory, Instant now, int keep, ToIntFunction<Path> save)
+      throws IOException {
+    Path newest = directory.resolve(NAME.format(now));
+    int code = save.applyAsInt(newest);
+    if (code != ExitCode.OK) {
+      return code;
+    }
+    int kept = 1;
+    for (Path file : olderThan(newest, directory)) {
+      if (kept < keep && file.toString().endsWith(".backup")) {
+        kept++;
+      } else {
+        Files.deleteIfExists(file);
+      }
+    }
+    return code;
+  }
+
+  private static List<Path> olderThan(Path newest, Path directory) throws IOException {
+    try (Stream<Path> files = Files.list(directory)) {
+      return files
+          .filter(file -> OWN.matcher(file.getFileName().toString()).matches())
+          .filter(file -> file.compareTo(newest) < 0)
+          .sorted(Comparator.reverseOrder())
+          .toList();
+    }
+  }
+}
