@@ -310,29 +310,3 @@ check_package() {
   ' </dev/null >"$work/package.log" 2>&1 || { cat "$work/package.log" >&2 && fail "the package"; }
   grep -v '^(Reading' "$work/package.log"
 }
-
-# The Dockerfile is built by podman, and the image runs as it is: one node on the loopback of a network of its own.
-check_image() {
-  local store=(--root "$work/image/store" --runroot "$work/image/run" --storage-driver overlay --log-level fatal)
-  # Debian's other runtime, crun, refuses hosts that have both kinds of cgroups.
-  local podman=(podman "${store[@]}" --runtime runc --cgroup-manager cgroupfs)
-  if ! command -v podman >/dev/null || ! command -v runc >/dev/null; then
-    say "no podman with runc (Debian: podman runc): left out"
-    return 0
-  fi
-  # No registry is asked: what debootstrap has made stands for the image that the Dockerfile begins with.
-  tar -C "$base" --one-file-system -c . | "${podman[@]}" import -q - docker.io/library/debian:bookworm-slim >/dev/null
-  "${podman[@]}" build --isolation chroot --pull=never --format docker -t raftwood -f "$repo/deploy/dist/Dockerfile" \
-    "$(dirname "$tarball")" >"$work/image.log" 2>&1 || { cat "$work/image.log" >&2 && fail "the image cannot be built"; }
-  grep '^STEP' "$work/image.log" | tail -n 1
-  "${podman[@]}" run -d --name one --network none --health-interval disable --stop-timeout 45 \
-    --ulimit nofile=4096:4096 --ulimit nproc=4096:4096 raftwood >/dev/null || fail "the image does not start"
-  await 60 "the image's health check passes" "${podman[@]}" healthcheck run one
-  "${podman[@]}" exec one raftwood kv put greeting hello
-  [[ $("${podman[@]}" exec one raftwood kv get greeting) = hello ]] || fail "get in the container"
-  "${podman[@]}" stop one >/dev/null
-  "${podman[@]}" logs one 2>&1 | grep 'ServerMain: stopped' || fail "it did not stop by itself"
-  "${podman[@]}" rm -f one >/dev/null
-  "${podman[@]}" rmi -af >/dev/null
-  say "the image was built, served, and stopped"
-}

@@ -3,8 +3,8 @@
   ansible.builtin.assert:
     that:
       - ansible_service_mgr == 'systemd'
-      - ansible_architecture == 'x86_64'
-    fail_msg: Raftwood's archive is for systemd on x86_64.
+      - ansible_architecture == ('aarch64' if 'aarch64' in raftwood_tarball | basename else 'x86_64')
+    fail_msg: The host needs systemd, and the architecture of raftwood_tarball (x86_64 or aarch64).
     quiet: true
 
 - name: Check that the addresses are allowed

@@ -18,7 +18,7 @@
 - name: Name the release
   ansible.builtin.set_fact:
     raftwood_release: >-
-      {{ raftwood_tarball | basename | regex_replace('^raftwood-(.*)-linux-x86_64[.]tar[.]gz$', '\1')
+      {{ raftwood_tarball | basename | regex_replace('^raftwood-(.*)-linux-(x86_64|aarch64)[.]tar[.]gz$', '\1')
       }}-{{ raftwood_archive.stat.checksum[:12] }}
 
 - name: Name its directory

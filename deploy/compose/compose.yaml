@@ -1,0 +1,44 @@
+# Three nodes on one machine, for trying and development (docs/containers.md). Build the image first: deploy/dist/image
+# There are no passwords and no TLS, so the ports are published on loopback only.
+name: raftwood
+
+x-node: &node
+  image: ${RAFTWOOD_IMAGE:-raftwood:1.0.0}
+  read_only: true
+  cap_drop: [ALL]
+  security_opt: ["no-new-privileges:true"]
+  mem_limit: 2g
+  # For the cache: three times cache.max-bytes, and 128 MiB.
+  shm_size: 320m
+  stop_grace_period: 45s
+  restart: unless-stopped
+
+x-settings: &settings
+  RAFTWOOD_CLUSTER_INITIAL_NODES: n1=n1:8082/n1:9082,n2=n2:8082/n2:9082,n3=n3:8082/n3:9082
+  RAFTWOOD_AUTH_ENABLED: "false"
+  RAFTWOOD_INSECURE: "true"
+
+services:
+  n1:
+    <<: *node
+    hostname: n1
+    environment: {<<: *settings, RAFTWOOD_NODE_NAME: n1, RAFTWOOD_RAFT_HOST: n1}
+    ports: ["127.0.0.1:8082:8082", "127.0.0.1:6379:6379"]
+    volumes: ["n1:/var/lib/raftwood"]
+  n2:
+    <<: *node
+    hostname: n2
+    environment: {<<: *settings, RAFTWOOD_NODE_NAME: n2, RAFTWOOD_RAFT_HOST: n2}
+    ports: ["127.0.0.1:8083:8082", "127.0.0.1:6380:6379"]
+    volumes: ["n2:/var/lib/raftwood"]
+  n3:
+    <<: *node
+    hostname: n3
+    environment: {<<: *settings, RAFTWOOD_NODE_NAME: n3, RAFTWOOD_RAFT_HOST: n3}
+    ports: ["127.0.0.1:8084:8082", "127.0.0.1:6381:6379"]
+    volumes: ["n3:/var/lib/raftwood"]
+
+volumes:
+  n1:
+  n2:
+  n3:

@@ -1,0 +1,18 @@
+# What the scripts of this directory share.
+# shellcheck shell=bash disable=SC2034 # they use the variables
+repo=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
+target=${RAFTWOOD_DIST_TARGET:-$repo/deploy/dist/target}
+
+pom_value() { sed -n "s:.*<$1>\(.*\)</$1>.*:\1:p" "$repo/pom.xml" | head -n 1; }
+version=$(pom_value version)
+
+# The name that Debian and OCI images have for the architecture $1.
+debian_architecture() {
+  case $1 in
+    x86_64) echo amd64 ;;
+    aarch64) echo arm64 ;;
+    *) echo "unsupported architecture '$1'; allowed: x86_64, aarch64" >&2 && return 2 ;;
+  esac
+}
+
+write_checksums() { (cd "$target" && sha256sum raftwood* | tee SHA256SUMS); }

@@ -1,0 +1,31 @@
+{{- if .Values.scaleGuard }}
+{{- $name := printf "%s.%s.raftwood-scale" .Release.Name .Release.Namespace }}
+# "kubectl scale" and autoscalers would bypass the membership hook. Stopping all nodes is harmless.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: {{ $name }}
+  labels: {{- include "raftwood.labels" . | nindent 4 }}
+spec:
+  matchConstraints:
+    namespaceSelector:
+      matchLabels: {kubernetes.io/metadata.name: {{ quote .Release.Namespace }}}
+    resourceRules:
+      - apiGroups: [apps]
+        apiVersions: [v1]
+        operations: [UPDATE]
+        resources: [statefulsets/scale]
+        resourceNames: [{{ quote .Release.Name }}]
+  validations:
+    - expression: "!has(object.spec.replicas) || object.spec.replicas in [0, {{ .Values.replicas }}]"
+      message: "change the number of nodes with: helm upgrade --set replicas=N"
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: {{ $name }}
+  labels: {{- include "raftwood.labels" . | nindent 4 }}
+spec:
+  policyName: {{ $name }}
+  validationActions: [Deny]
+{{- end }}

@@ -1,0 +1,27 @@
+apiVersion: v1
+kind: Service
+metadata:
+  name: {{ .Release.Name }}-nodes
+  labels: {{- include "raftwood.nodeLabels" . | nindent 4 }}
+spec:
+  clusterIP: None
+  # Nodes must find each other in order to become ready.
+  publishNotReadyAddresses: true
+  selector: {{- include "raftwood.nodeLabels" . | nindent 4 }}
+  ports:
+    - {name: http, port: {{ include "raftwood.httpPort" . }}, appProtocol: {{ include "raftwood.scheme" . }}}
+    - {name: raft, port: 9082}
+{{- range $name, $port := dict "http" (include "raftwood.httpPort" .) "redis" 6379 }}
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: {{ $.Release.Name }}-{{ $name }}
+  labels: {{- include "raftwood.labels" $ | nindent 4 }}
+  annotations: {{ toJson $.Values.service.annotations }}
+spec:
+  type: {{ $.Values.service.type }}
+  selector: {{- include "raftwood.nodeLabels" $ | nindent 4 }}
+  ports:
+    - {port: {{ $port }}, targetPort: {{ $name }}}
+{{- end }}

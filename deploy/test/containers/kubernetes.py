@@ -1,0 +1,157 @@
+"""Kubernetes' own control plane, and a stand-in for scheduler and kubelet that runs its pods in the lab."""
+
+import base64
+import json
+import os
+import re
+import secrets
+import shutil
+import ssl
+import subprocess
+import threading
+import time
+import urllib.error
+import urllib.request
+from pathlib import Path
+from typing import Any
+
+from runtime import GATEWAY, Container, Lab, attempt, run, until
+
+Json = dict[str, Any]
+SERVER = "https://127.0.0.1:6443"
+TOKEN = secrets.token_hex()
+# As a kubelet's probes, it verifies no certificate.
+UNVERIFIED = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+UNVERIFIED.check_hostname = False
+UNVERIFIED.verify_mode = ssl.CERT_NONE
+
+
+def start_control_plane(work: Path) -> None:
+    (work / "tokens").write_text(f"{TOKEN},admin,admin,system:masters\n")
+    run("openssl", "genrsa", "-out", work / "accounts.key", 2048)
+    os.environ.update(KUBECONFIG=f"{work}/kubeconfig", KUBECACHEDIR=f"{work}/cache")
+    run("kubectl", "config", "set-cluster", "lab", "--server", SERVER, "--insecure-skip-tls-verify")
+    run("kubectl", "config", "set-credentials", "lab", "--token", TOKEN)
+    run("kubectl", "config", "set-context", "lab", "--cluster=lab", "--user=lab")
+    run("kubectl", "config", "use-context", "lab")
+
+    def start(command: str) -> None:
+        with (work / f"{command.split()[0]}.log").open("w") as log:
+            subprocess.Popen(command.split(), cwd=work, stdout=log, stderr=log)
+
+    start("etcd --data-dir etcd")
+    start(f"""kube-apiserver --etcd-servers http://127.0.0.1:2379 --cert-dir certificates --token-auth-file tokens
+        --bind-address 127.0.0.1 --advertise-address {GATEWAY} --service-cluster-ip-range 10.59.0.0/24
+        --service-account-issuer lab --service-account-key-file accounts.key
+        --service-account-signing-key-file accounts.key""")
+    until("the API server is ready", lambda: attempt("kubectl", "get", "--raw", "/readyz").returncode == 0)
+    start("""kube-controller-manager --kubeconfig kubeconfig --leader-elect=false --secure-port 0
+        --controllers statefulset,job,serviceaccount,garbagecollector,pvc-protection""")
+    run("kubectl", "label", "namespace", "default", "pod-security.kubernetes.io/enforce=restricted")
+
+
+def api(path: str, patch: Json | None = None) -> Json:
+    """Reads or patches an object; empty if it does not exist."""
+    headers = {"Authorization": f"Bearer {TOKEN}", "Content-Type": "application/merge-patch+json"}
+    request = urllib.request.Request(f"{SERVER}/api/v1/namespaces/default/{path}", headers=headers)
+    if patch:
+        request.method, request.data = "PATCH", json.dumps(patch).encode()
+    try:
+        return json.load(urllib.request.urlopen(request, context=UNVERIFIED))
+    except urllib.error.HTTPError as error:
+        if error.code == 404:
+            return {}
+        raise
+
+
+def size(quantity: str) -> int:
+    return int(quantity[:-2]) << {"Mi": 20, "Gi": 30}[quantity[-2:]]
+
+
+def files(volume: Json) -> dict[str, bytes]:
+    if "configMap" in volume:
+        return {name: text.encode() for name, text in api(f"configmaps/{volume['configMap']['name']}")["data"].items()}
+    found = {}
+    for source in volume["projected"]["sources"]:
+        data = api(f"secrets/{source['secret']['name']}")["data"]
+        for item in source["secret"].get("items") or [{"key": key, "path": key} for key in data]:
+            found[item["path"]] = base64.b64decode(data[item["key"]])
+    return found
+
+
+class Pod:
+    """Every pod gets a new address. A container that exits is not restarted, so no crash goes unnoticed."""
+
+    def __init__(self, lab: Lab, pod: Json) -> None:
+        self.name, self.uid, spec = pod["metadata"]["name"], pod["metadata"]["uid"], pod["spec"]
+        (self.spec,) = spec["containers"]
+        self.is_job = spec["restartPolicy"] == "Never"
+        self.reported: Json = {}
+        env: dict[str, str] = {}
+        for variable in self.spec["env"]:
+            if "valueFrom" in variable:
+                section, field = variable["valueFrom"]["fieldRef"]["fieldPath"].split(".")
+                env[variable["name"]] = pod[section][field]
+            else:
+                env[variable["name"]] = re.sub(r"\$\((\w+)\)", lambda found: env[found[1]], variable["value"])
+        self.volumes = {volume["name"]: self.volume(lab, volume) for volume in spec["volumes"]}
+        mounts = {mount["mountPath"]: self.volumes[mount["name"]] for mount in self.spec["volumeMounts"]}
+        name = self.name if self.is_job else f"{spec['hostname']}.{spec['subdomain']}.default.svc.cluster.local"
+        self.container = Container(lab, name, env, mounts, size(self.spec["resources"]["limits"]["memory"]))
+        self.container.start(self.spec.get("args"))
+
+    def volume(self, lab: Lab, volume: Json) -> Path:
+        if "persistentVolumeClaim" in volume:
+            return lab.volume(volume["persistentVolumeClaim"]["claimName"])
+        if "emptyDir" in volume:
+            return lab.volume(f"{self.uid}/{volume['name']}", size(volume["emptyDir"]["sizeLimit"]))
+        directory = lab.volume(f"{self.uid}/{volume['name']}")
+        for name, content in files(volume).items():
+            (directory / name).write_bytes(content)
+            (directory / name).chmod((volume.get("projected") or volume["configMap"])["defaultMode"])
+            shutil.chown(directory / name, group=directory.stat().st_gid)
+        return directory
+
+    def probe(self, kind: str) -> bool:
+        get = self.spec[kind]["httpGet"]
+        (port,) = (port["containerPort"] for port in self.spec["ports"] if port["name"] == get["port"])
+        url = f"{get['scheme']}://{self.container.address}:{port}{get['path']}"
+        try:
+            with urllib.request.urlopen(url, timeout=self.spec[kind]["timeoutSeconds"], context=UNVERIFIED):
+                return True
+        except OSError:
+            return False
+
+    def ready(self) -> bool:
+        return not self.is_job and all(map(self.probe, ("startupProbe", "livenessProbe", "readinessProbe")))
+
+    def report(self) -> None:
+        status: Json = {"phase": "Running", "conditions": [{"type": "Ready", "status": str(self.ready())}]}
+        code = self.container.process.poll()
+        if self.is_job and code is not None:
+            status["phase"] = "Failed" if code else "Succeeded"
+            status["containerStatuses"] = [{"name": self.spec["name"], "state": {"terminated": {"exitCode": code}}}]
+        if status != self.reported:
+            api(f"pods/{self.name}/status", {"status": status})
+            self.reported = status
+
+
+class Kubelet(threading.Thread):
+    def __init__(self, lab: Lab) -> None:
+        super().__init__(daemon=True)
+        self.lab = lab
+        self.pods: dict[str, Pod] = {}
+
+    def run(self) -> None:
+        while True:
+            wanted = {pod["metadata"]["uid"]: pod for pod in api("pods")["items"]}
+            for gone in [pod for pod in self.pods.values() if pod.uid not in wanted]:
+                gone.container.stop()
+                run("ip", "netns", "delete", gone.container.address)
+                del self.pods[gone.name]
+            for pod in wanted.values():
+                name = pod["metadata"]["name"]
+                if name not in self.pods:
+                    self.pods[name] = Pod(self.lab, pod)
+                self.pods[name].report()
+            time.sleep(1)
