@@ -75,6 +75,7 @@ class ArchitectureTest {
       confined(
           "org.rocksdb..",
           "io.raftwood.storage.rocksdb",
+          "io.raftwood.bench.torture.disk",
           "io.raftwood.raft.jraft",
           "io.raftwood.bench.floor");
 

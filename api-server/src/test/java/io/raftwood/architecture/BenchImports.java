@@ -74,7 +74,12 @@ final class BenchImports {
               "picocli."),
           row("bench.torture.machine"),
           row("bench.torture.network", "bench.torture.machine"),
-          row("bench.torture.disk", "bench.torture.machine", "bench.torture.timeline"),
+          row(
+              "bench.torture.disk",
+              "bench.torture.check",
+              "bench.torture.machine",
+              "bench.torture.timeline",
+              "org.rocksdb."),
           row("bench.torture.timeline"),
           row("bench.torture.check", "bench.json"),
           row(

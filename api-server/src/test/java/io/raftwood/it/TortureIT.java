@@ -30,7 +30,11 @@ class TortureIT {
   private static final Set<FaultKind.Means> LEFT_OUT =
       Set.of(FaultKind.Means.FILES, FaultKind.Means.CLOCKS, FaultKind.Means.SEQUENCE);
   private static final Set<FaultKind> TOO_LONG =
-      Set.of(FaultKind.MEMBERSHIP, FaultKind.SPLIT_CHANGE, FaultKind.LARGE_VALUES);
+      Set.of(
+          FaultKind.MEMBERSHIP,
+          FaultKind.SPLIT_CHANGE,
+          FaultKind.LARGE_VALUES,
+          FaultKind.PLAIN_SPLIT);
   private static final String NAME = "torture";
   private static final String NO_CUTS = "SKIPPED fault power-cut";
   private static final int SEEDS = 1_000_000;

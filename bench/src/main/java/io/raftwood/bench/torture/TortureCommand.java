@@ -81,8 +81,9 @@ public final class TortureCommand implements Callable<Integer> {
       paramLabel = "NAME",
       description =
           "register, counter, set, sorted-set, tree, bank (default: all these); range; transfer;"
-              + " txn; level; redis; objects; scripts; watch; append; large;"
-              + " writes (default with --power-cuts)")
+              + " txn; level; redis; objects; scripts; queues; pubsub; groups; watch; append; large;"
+              + " census, backup (default with splits);"
+              + " writes (default with --power-cuts); or 'all' but level and large")
   private List<String> workloads = new ArrayList<>();
 
   @Option(
@@ -285,6 +286,9 @@ public final class TortureCommand implements Callable<Integer> {
   }
 
   private List<String> workloadNames() {
+    if (workloads.equals(List.of("all"))) {
+      return Workloads.COMBINABLE;
+    }
     for (String name : workloads) {
       if (!Workloads.NAMES.contains(name)) {
         throw new IllegalArgumentException(
@@ -295,8 +299,13 @@ public final class TortureCommand implements Callable<Integer> {
             "'level' begins at feature level 1, and '" + name + "' needs a higher one");
       }
     }
-    List<String> usual = diskOptions.cuts > 0 ? List.of(Workloads.WRITES) : Workloads.USUAL;
-    return workloads.isEmpty() ? usual : workloads;
+    if (!workloads.isEmpty()) {
+      return workloads;
+    }
+    if (kinds().stream().anyMatch(FaultKind::splits)) {
+      return Workloads.USUAL_WITH_SPLITS;
+    }
+    return diskOptions.cuts > 0 ? List.of(Workloads.WRITES) : Workloads.USUAL;
   }
 
   private List<FaultKind> kinds() {

@@ -99,6 +99,9 @@ record TorturePlan(
     if (workloads.contains(Workloads.LEVEL)) {
       names.add("founded-at-first-level");
     }
+    if (faults.stream().anyMatch(FaultKind::splits)) {
+      names.add("slow-splits");
+    }
     return names.isEmpty()
         ? List.of()
         : List.of("-Draftwood.test-faults=" + String.join(",", names));

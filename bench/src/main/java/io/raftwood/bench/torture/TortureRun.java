@@ -21,6 +21,7 @@ import io.raftwood.bench.torture.network.Networks;
 import io.raftwood.bench.torture.report.RunReport;
 import io.raftwood.bench.torture.timeline.Timeline;
 import io.raftwood.bench.torture.timeline.Waits;
+import io.raftwood.bench.torture.workload.BackupWorkload;
 import io.raftwood.bench.torture.workload.Endpoints;
 import io.raftwood.bench.torture.workload.Workload;
 import io.raftwood.bench.torture.workload.Workloads;
@@ -151,7 +152,11 @@ final class TortureRun {
       throws IOException, InterruptedException {
     List<Workload> workloads =
         plan.workloads().stream()
-            .map(name -> Workloads.named(name, settings.servers(), plan.cacheForgets()))
+            .map(
+                name ->
+                    name.equals(Workloads.BACKUP)
+                        ? new BackupWorkload(cluster::backup)
+                        : Workloads.named(name, settings.servers(), plan.cacheForgets()))
             .toList();
     Endpoints endpoints =
         new Endpoints(
@@ -221,12 +226,13 @@ final class TortureRun {
     results.add(
         placed
             ? CheckResult.passed(name, "every group has the voters that it had at first")
-            : CheckResult.failed(name, "voters are missing: " + cluster.placements().text()));
+            : CheckResult.failed(name, "not settled: " + cluster.placements().text()));
   }
 
   private void judge(
       TortureCluster cluster, List<Workload> workloads, Endpoints endpoints, boolean whole) {
     progress.accept("last looks");
+    results.addAll(cluster.splits().results());
     List<String> surprises = cluster.processes().surprises();
     results.add(
         surprises.isEmpty()

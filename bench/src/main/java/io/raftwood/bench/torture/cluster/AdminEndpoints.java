@@ -93,6 +93,11 @@ final class AdminEndpoints {
     ask("POST", "/admin/groups/place?" + query, TIMEOUT);
   }
 
+  /** Begins a split; refusals and failures are failures. */
+  void split(String group, int cut) throws IOException {
+    ask("POST", "/admin/split?group=" + group + "&slot=" + cut + "&force=true", TIMEOUT);
+  }
+
   /** Has every replica take a snapshot. */
   void snapshot() throws IOException {
     ask("POST", "/admin/snapshot", SNAPSHOT_TIMEOUT);
@@ -102,7 +107,12 @@ final class AdminEndpoints {
     try (HustdbClient client = new HustdbClient(address.http(), timeout)) {
       HttpReply reply = client.request(method, target, NO_BODY);
       if (reply.status() != 200) {
-        throw new IOException(target + " answered " + reply.status() + " " + reply.text());
+        throw new IOException(
+            target
+                + " answered "
+                + reply.status()
+                + " "
+                + reply.header("Error").orElseGet(reply::text));
       }
       return reply.text();
     }

@@ -2,10 +2,12 @@ package io.raftwood.bench.torture.cluster;
 
 import io.raftwood.bench.client.HustdbClient;
 import io.raftwood.bench.client.KvResponse;
+import io.raftwood.bench.torture.check.SlotNames;
 import io.raftwood.bench.torture.network.NodePorts;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Puts values that are larger than what other clients write, up to the largest that there may be.
@@ -15,15 +17,13 @@ public final class LargePuts {
   public static final int BYTES_MAX = (32 << 20) - 1;
 
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
-  private static final int SLOTS = 1024;
-  private static final String DATA = "data-";
 
   private final List<NodePorts> nodes;
-  private final int groups;
+  private final Placements placements;
 
-  LargePuts(List<NodePorts> nodes, int groups) {
+  LargePuts(List<NodePorts> nodes, Placements placements) {
     this.nodes = List.copyOf(nodes);
-    this.groups = groups;
+    this.placements = placements;
   }
 
   /**
@@ -35,21 +35,25 @@ public final class LargePuts {
    * @return whether the answer was success
    */
   public boolean put(int asked, String group, int number, int bytes) {
+    Optional<ObservedPlacement> slots =
+        placements.dataGroups().stream().filter(one -> one.group().equals(group)).findFirst();
+    if (slots.isEmpty()) {
+      return false;
+    }
     byte[] value = new byte[bytes];
     Arrays.fill(value, (byte) ('a' + number));
     try (HustdbClient client = new HustdbClient(nodes.get(asked).http(), TIMEOUT)) {
-      String target = "/put?key=" + key(Integer.parseInt(group.substring(DATA.length())), number);
+      String target = "/put?key=" + key(slots.get(), number);
       KvResponse answer = client.ask("POST", target, List.of(), value, true);
       return answer.meaning() == KvResponse.Meaning.OK;
     }
   }
 
-  /** The key's slot is its hash, as Java computes it, and each group has as many slots. */
-  String key(int group, int number) {
+  static String key(ObservedPlacement group, int number) {
     int found = -1;
     for (int i = 0; ; i++) {
       String key = "large-" + i;
-      found += (key.hashCode() & (SLOTS - 1)) * groups / SLOTS == group ? 1 : 0;
+      found += group.owns(SlotNames.slot(key)) ? 1 : 0;
       if (found == number) {
         return key;
       }

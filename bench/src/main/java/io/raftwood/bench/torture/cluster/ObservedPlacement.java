@@ -2,13 +2,18 @@ package io.raftwood.bench.torture.cluster;
 
 import com.alibaba.fastjson2.JSONArray;
 import com.alibaba.fastjson2.JSONObject;
+import io.raftwood.bench.torture.check.SlotNames;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /**
  * Where the replicas of a group should be and are.
  *
  * @param group its name
+ * @param firstSlot the first of its slots
+ * @param endSlot the one behind its last
  * @param settled whether they are where they should be
  * @param wanted voters, the first of which is to lead
  * @param actual voters, as the leader knows them; empty if no leader is known
@@ -16,6 +21,8 @@ import java.util.Set;
  */
 public record ObservedPlacement(
     String group,
+    int firstSlot,
+    int endSlot,
     boolean settled,
     List<String> wanted,
     List<String> actual,
@@ -30,6 +37,8 @@ public record ObservedPlacement(
   static ObservedPlacement parse(JSONObject group) {
     return new ObservedPlacement(
         group.getString("name"),
+        group.getIntValue("firstSlot"),
+        group.getIntValue("endSlot"),
         group.getBooleanValue("settled"),
         nodes(group.getJSONObject("wanted"), "voters"),
         nodes(group.getJSONObject("actual"), "voters"),
@@ -39,6 +48,23 @@ public record ObservedPlacement(
   private static List<String> nodes(JSONObject hosts, String which) {
     JSONArray nodes = hosts == null ? null : hosts.getJSONArray(which);
     return nodes == null ? List.of() : nodes.toList(String.class);
+  }
+
+  /** The data groups among {@code groups}, in the order of their slots. */
+  static List<ObservedPlacement> ofData(List<ObservedPlacement> groups) {
+    return groups.stream()
+        .filter(one -> one.group.startsWith("data-"))
+        .sorted(Comparator.comparingInt(ObservedPlacement::firstSlot))
+        .toList();
+  }
+
+  static boolean coverEachSlotOnce(List<ObservedPlacement> groups) {
+    return IntStream.range(0, SlotNames.SLOTS)
+        .allMatch(slot -> groups.stream().filter(group -> group.owns(slot)).count() == 1);
+  }
+
+  boolean owns(int slot) {
+    return firstSlot <= slot && slot < endSlot;
   }
 
   /** Whether every voter that is wanted is one, and nobody else. */

@@ -15,6 +15,7 @@ public final class Placements {
   private final List<AdminEndpoints> admin;
   private final IntPredicate answering;
   private final Map<String, List<String>> first = new LinkedHashMap<>();
+  private List<ObservedPlacement> dataGroups = List.of();
 
   /**
    * Of the nodes that {@code admin} asks, by their numbers.
@@ -39,7 +40,32 @@ public final class Placements {
 
   /** Where the replicas of all groups should be and are, as one node knows. */
   public List<ObservedPlacement> groups(int asked) throws IOException {
-    return admin.get(asked).groups();
+    List<ObservedPlacement> groups = admin.get(asked).groups();
+    noteSplits(ObservedPlacement.ofData(groups));
+    return groups;
+  }
+
+  /** A new group belongs on the first voters of the group that had its slots. */
+  synchronized void noteSplits(List<ObservedPlacement> now) {
+    if (now.size() <= dataGroups.size()) {
+      return;
+    }
+    for (ObservedPlacement parent : dataGroups) {
+      now.stream()
+          .filter(child -> parent.owns(child.firstSlot()))
+          .forEach(child -> first.putIfAbsent(child.group(), firstVoters(parent.group())));
+    }
+    dataGroups = now;
+  }
+
+  /** The data groups after the last split that was seen, in the order of their slots. */
+  public synchronized List<ObservedPlacement> dataGroups() {
+    return dataGroups;
+  }
+
+  /** Asks one node to split the slots from {@code cut} on off {@code group}. */
+  public void split(int asked, String group, int cut) throws IOException {
+    admin.get(asked).split(group, cut);
   }
 
   /** The same for people. */

@@ -7,18 +7,23 @@ import io.raftwood.bench.torture.network.Network;
 import io.raftwood.bench.torture.timeline.Waits;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** A cluster of server processes. Nodes are numbered from 0. Thread-safe. */
 public final class TortureCluster implements AutoCloseable {
   /** How long a node may take to get ready on a busy machine. */
   public static final Duration READY_LIMIT = Duration.ofSeconds(90);
+
+  private static final Duration BACKUP_LIMIT = Duration.ofSeconds(40);
 
   private final ProgramCommand program;
   private final ClusterShape shape;
@@ -29,6 +34,7 @@ public final class TortureCluster implements AutoCloseable {
   private final NodeProcesses processes;
   private final NodeDisks disks;
   private final LargePuts largePuts;
+  private final SplitChecks splits = new SplitChecks(this);
 
   /**
    * A cluster that does not run yet, with its files below {@code directory}.
@@ -55,8 +61,7 @@ public final class TortureCluster implements AutoCloseable {
     this.processes = new NodeProcesses(commands, preloads);
     this.disks = new NodeDisks(disks, processes, nodes);
     this.placements = new Placements(admin, processes::answering);
-    this.largePuts =
-        new LargePuts(nodes.stream().map(TortureNode::address).toList(), shape.groups());
+    this.largePuts = new LargePuts(nodes.stream().map(TortureNode::address).toList(), placements);
   }
 
   /**
@@ -78,7 +83,7 @@ public final class TortureCluster implements AutoCloseable {
     if (!awaitReady(READY_LIMIT)) {
       throw new IOException("the cluster does not get ready\n" + logs());
     }
-    Waits.until(READY_LIMIT, () -> placements.remember(groups() + 1));
+    Waits.until(READY_LIMIT, () -> placements.remember(shape.groups() + 1));
   }
 
   /** Number of nodes. */
@@ -86,9 +91,9 @@ public final class TortureCluster implements AutoCloseable {
     return nodes.size();
   }
 
-  /** Number of data groups. */
+  /** Number of data groups, which splits raise. */
   public int groups() {
-    return shape.groups();
+    return placements.dataGroups().size();
   }
 
   /** The nodes' names. */
@@ -149,14 +154,45 @@ public final class TortureCluster implements AutoCloseable {
     return admin.get(node).ready();
   }
 
-  /** Whether all nodes are ready and all replicas where they were at first; asks for the latter. */
+  /**
+   * Whether all nodes are ready, all splits finished and all replicas where they were at first;
+   * asks for the latter.
+   */
   public boolean whole() throws IOException {
-    return awaitReady(Duration.ZERO) && placements.restored();
+    return awaitReady(Duration.ZERO) && splits.finished() && placements.restored();
   }
 
   /** Who votes in which group. */
   public Placements placements() {
     return placements;
+  }
+
+  /** What is checked of splits. */
+  public SplitChecks splits() {
+    return splits;
+  }
+
+  /** What a node logs from now on. */
+  public NodeLog logFromNow(int node) {
+    Path log = nodes.get(node).log();
+    return new NodeLog(log, log.toFile().length());
+  }
+
+  /** Runs {@code raftwood backup save}, one at a time; the content of its file. */
+  public byte[] backup() throws IOException {
+    Path file = directory.resolve("last.backup");
+    Files.deleteIfExists(file);
+    String endpoints =
+        nodes.stream().map(node -> node.address().httpText()).collect(Collectors.joining(","));
+    List<String> words =
+        program.words(
+            List.of("-XX:TieredStopAtLevel=1"),
+            List.of("backup", "save", file.toString(), "-e", endpoints));
+    NodeProcess save = NodeProcess.start(words, directory.resolve("backup.log"), Map.of());
+    Waits.until(BACKUP_LIMIT, () -> !save.server().running());
+    save.kill();
+    // Only a complete backup gets this name.
+    return Files.readAllBytes(file);
   }
 
   /** Writes much at once. */

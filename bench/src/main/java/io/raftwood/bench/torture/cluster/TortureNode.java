@@ -2,9 +2,6 @@ package io.raftwood.bench.torture.cluster;
 
 import io.raftwood.bench.torture.network.NodePorts;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.channels.Channels;
-import java.nio.channels.SeekableByteChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -85,17 +82,8 @@ record TortureNode(String name, NodePorts address, Path directory, Path disk) {
 
   /** The last line of its log behind {@code start} that has {@code what}, from there on. */
   Optional<String> lastLine(Pattern what, long start) {
-    try (SeekableByteChannel log = Files.newByteChannel(log())) {
-      InputStream tail = Channels.newInputStream(log.position(start));
-      String text = new String(tail.readAllBytes(), StandardCharsets.ISO_8859_1);
-      return text.lines()
-          .map(what::matcher)
-          .filter(Matcher::find)
-          .map(found -> found.group())
-          .reduce((first, second) -> second);
-    } catch (IOException e) {
-      return Optional.empty();
-    }
+    return new NodeLog(log(), start)
+        .find(what).stream().map(MatchResult::group).reduce((first, second) -> second);
   }
 
   /** The last lines of its log, with a heading. */

@@ -89,7 +89,9 @@ final class DamageFaults {
     } else if (!end.get().explained()) {
       cluster.processes().surprise(victim, "was damaged, and " + end.get());
     }
-    return end.map(one -> "which " + one).orElse("which did not end") + "; " + replaced();
+    return end.map(one -> "which " + one).orElse("which did not end")
+        + "; "
+        + replace(cluster, victim);
   }
 
   private boolean takeSnapshot() throws IOException {
@@ -103,7 +105,8 @@ final class DamageFaults {
     return ReplicaComparison.everyReplicaHashed(cluster, victim);
   }
 
-  private String replaced() throws IOException {
+  /** Wipes a node that does not run, and waits until it votes again; what became of it. */
+  static String replace(TortureCluster cluster, int victim) throws IOException {
     long start = System.nanoTime();
     Optional<String> problem = cluster.processes().wipe(victim, VERDICT_LIMIT);
     cluster.processes().launch(victim);

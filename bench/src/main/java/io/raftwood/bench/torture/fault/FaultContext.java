@@ -1,6 +1,7 @@
 package io.raftwood.bench.torture.fault;
 
 import io.raftwood.bench.torture.check.FailoverCheck;
+import io.raftwood.bench.torture.cluster.ObservedPlacement;
 import io.raftwood.bench.torture.cluster.ObservedReplica;
 import io.raftwood.bench.torture.cluster.TortureCluster;
 import io.raftwood.bench.torture.network.Links;
@@ -56,7 +57,8 @@ record FaultContext(
 
   /** One of the data groups. */
   String anyGroup() {
-    return "data-" + random.nextInt(cluster.groups());
+    List<ObservedPlacement> groups = cluster.placements().dataGroups();
+    return groups.get(random.nextInt(groups.size())).group();
   }
 
   /** The data group with the longest log: clients notice most of what happens there. */

@@ -85,7 +85,11 @@ public enum FaultKind {
   /** All nodes are killed, and those that return first have much to catch up and to apply. */
   RESTART_UNAPPLIED(Means.SEQUENCE),
   /** A restarted learner becomes a voter, and then only it can lead. */
-  PROMOTE_RESTARTED(Means.SEQUENCE);
+  PROMOTE_RESTARTED(Means.SEQUENCE),
+  /** A data group splits, and between two steps nodes are killed, paused, cut off or wiped. */
+  SPLIT(Means.SEQUENCE),
+  /** A data group splits, whatever else happens meanwhile. */
+  PLAIN_SPLIT(Means.REQUESTS);
 
   private static final int VOTERS = 3;
 
@@ -131,6 +135,11 @@ public enum FaultKind {
   /** How many nodes there must be: groups have three voters, and some faults need a spare node. */
   public int nodes() {
     return this == SPLIT_CHANGE ? VOTERS + 1 : VOTERS;
+  }
+
+  /** Whether it adds a data group. */
+  public boolean splits() {
+    return this == SPLIT || this == PLAIN_SPLIT;
   }
 
   /** What people call it: in lower case with dashes. */

@@ -20,6 +20,11 @@ public final class Links {
     this.network = network;
   }
 
+  /** Whether this machine can hinder packets. */
+  public boolean canBeCut() {
+    return network.limitation().isEmpty();
+  }
+
   /** Lets nothing pass in these directions any more. */
   public synchronized void cut(Collection<Link> links) throws IOException {
     cut.addAll(links);

@@ -26,6 +26,7 @@ public final class QueuesWorkload implements Workload {
   private static final String PLAIN = "queue:plain";
   private static final String ABANDONED = "queue:abandoned";
   private static final String MOVED = "queue:moved";
+  private static final String DESTINATION = "{" + MOVED + "}:done";
   private static final List<String> QUEUES = List.of(PLAIN, ABANDONED, MOVED);
 
   /** Workers are quick and slow in turn, so that queues are sometimes empty and sometimes long. */
@@ -40,24 +41,10 @@ public final class QueuesWorkload implements Workload {
   private final Queue<Pop> moves = new ConcurrentLinkedQueue<>();
   private List<Pop> leftOver = List.of();
   private List<String> moved = List.of();
-  private String destination = "";
 
   @Override
   public String name() {
     return Workloads.QUEUES;
-  }
-
-  /** Finds a destination in the data group of its source. */
-  @Override
-  public void prepare(Endpoints endpoints) throws IOException {
-    try (RedisSession session = endpoints.redisSession(name(), 98)) {
-      FinalReads.require(
-          "a key in the group of " + MOVED,
-          () -> {
-            destination = "queue:done:" + session.random().nextInt(1_000_000);
-            return session.ask(0, "EXISTS " + MOVED + " " + destination) instanceof Long;
-          });
-    }
   }
 
   @Override
@@ -82,7 +69,7 @@ public final class QueuesWorkload implements Workload {
 
   private boolean readMoved(RedisSession session, int node) {
     long start = session.now();
-    List<String> reads = List.of("LRANGE " + destination + " 0 -1", "LRANGE " + MOVED + " 0 -1");
+    List<String> reads = List.of("LRANGE " + DESTINATION + " 0 -1", "LRANGE " + MOVED + " 0 -1");
     if (!(session.transaction(node, reads) instanceof List<?> both)) {
       return false;
     }
@@ -173,7 +160,7 @@ public final class QueuesWorkload implements Workload {
           consumer.begin(
               key,
               key.equals(MOVED)
-                  ? "BLMOVE " + key + " " + destination + " LEFT RIGHT 0.2"
+                  ? "BLMOVE " + key + " " + DESTINATION + " LEFT RIGHT 0.2"
                   : "BLPOP " + key + " 0.2");
         }
         if (session.random().nextInt(20) == 0) {

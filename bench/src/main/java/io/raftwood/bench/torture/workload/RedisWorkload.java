@@ -48,7 +48,7 @@ public final class RedisWorkload implements Workload {
   public void prepare(Endpoints endpoints) throws IOException {
     StringBuilder opening = new StringBuilder("MSET");
     for (int account = 0; account < ACCOUNTS; account++) {
-      opening.append(" account:").append(account).append(' ').append(BALANCE);
+      opening.append(" {account}:").append(account).append(' ').append(BALANCE);
     }
     try (RedisSession session = endpoints.redisSession(name(), 98)) {
       FinalReads.require("MSET", () -> session.ask(0, opening.toString()).equals("OK"));
@@ -143,9 +143,8 @@ public final class RedisWorkload implements Workload {
       session.close();
     }
 
-    /** Names that differ in the last letter only lie in one group. */
     private String transfers() {
-      return "account:" + (char) ('a' + number);
+      return "{account}:" + (char) ('a' + number);
     }
 
     private boolean raise(int node, Counter counter) {
@@ -176,8 +175,8 @@ public final class RedisWorkload implements Workload {
 
     private boolean transfer(int node) {
       int from = session.random().nextInt(ACCOUNTS);
-      String payer = "account:" + from;
-      String payee = "account:" + (from + 1 + session.random().nextInt(ACCOUNTS - 1)) % ACCOUNTS;
+      String payer = "{account}:" + from;
+      String payee = "{account}:" + (from + 1 + session.random().nextInt(ACCOUNTS - 1)) % ACCOUNTS;
       List<Object> before =
           session.watch(node, payer + " " + payee, List.of("GET " + payer, "GET " + payee));
       if (before.isEmpty()) {
@@ -209,7 +208,7 @@ public final class RedisWorkload implements Workload {
     boolean look(int node) {
       List<String> calls = new ArrayList<>();
       for (int account = 0; account < ACCOUNTS; account++) {
-        calls.add("GET account:" + account);
+        calls.add("GET {account}:" + account);
       }
       if (!(session.transaction(node, calls) instanceof List<?> balances)) {
         return false;

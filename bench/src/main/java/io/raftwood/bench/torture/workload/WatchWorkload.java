@@ -168,7 +168,8 @@ public final class WatchWorkload implements Workload {
   private boolean allowed(WatchReader.Forgotten one) {
     return one.reason().endsWith("too-old")
         && faults.stream()
-            .filter(fault -> FORGETTING.contains(fault.name()))
+            .filter(
+                fault -> FORGETTING.contains(fault.name()) || fault.detail().contains("kill-all"))
             .anyMatch(fault -> fault.start() <= one.until() && fault.end() >= one.since());
   }
 

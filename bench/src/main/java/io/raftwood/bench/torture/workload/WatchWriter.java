@@ -2,6 +2,7 @@ package io.raftwood.bench.torture.workload;
 
 import io.raftwood.bench.client.KvResponse;
 import io.raftwood.bench.torture.check.OwnChanges;
+import io.raftwood.bench.torture.check.SlotNames;
 import io.raftwood.bench.torture.check.WatchedChange;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -16,7 +17,6 @@ import java.util.function.Supplier;
  * so in one group: their changes have one order.
  */
 final class WatchWriter implements Workload.Client {
-  private static final int SLOTS = 1024;
   private static final int NAMES = 12;
   private static final int SECONDS_MAX = 4;
   private static final int ONE_OF_TEN = 10;
@@ -62,7 +62,7 @@ final class WatchWriter implements Workload.Client {
     this.session = session;
     this.changes = changes;
     this.prefix = prefix;
-    this.slot = slot(prefix);
+    this.slot = SlotNames.slot(prefix);
     this.table = newName();
     for (int at = 0; at < NAMES; at++) {
       names.add(newName());
@@ -198,13 +198,8 @@ final class WatchWriter implements Workload.Client {
     do {
       named++;
       name = prefix + named;
-    } while (slot(name) != slot);
+    } while (SlotNames.slot(name) != slot);
     return name;
-  }
-
-  private static int slot(String name) {
-    // As the servers count it, for ASCII.
-    return name.hashCode() & (SLOTS - 1);
   }
 
   @Override

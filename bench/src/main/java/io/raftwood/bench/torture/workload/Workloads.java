@@ -53,13 +53,24 @@ public final class Workloads {
   /** Values of up to 32 MiB, which leave no time for others either. */
   public static final String LARGE = "large";
 
+  /** Counts and walks across all groups, which need feature level 6. */
+  public static final String CENSUS = "census";
+
+  /** Backups of one moment, which need the same. */
+  public static final String BACKUP = "backup";
+
+  /** Those that a run in which groups split has unless others are named. */
+  public static final List<String> USUAL_WITH_SPLITS =
+      Stream.concat(USUAL.stream(), Stream.of(CENSUS, BACKUP)).toList();
+
   /** Those whose clients speak the Redis protocol. */
   public static final List<String> OF_REDIS =
       List.of(REDIS, OBJECTS, SCRIPTS, QUEUES, PUBSUB, GROUPS);
 
   /** Those that cannot begin at the first feature level. */
   public static final List<String> OF_LATER_LEVELS =
-      Stream.concat(Stream.of(RANGE, TRANSFER, TXN, LARGE), OF_REDIS.stream()).toList();
+      Stream.concat(Stream.of(RANGE, TRANSFER, TXN, LARGE, CENSUS, BACKUP), OF_REDIS.stream())
+          .toList();
 
   /** All names. */
   public static final List<String> NAMES =
@@ -67,14 +78,18 @@ public final class Workloads {
               USUAL,
               List.of(RANGE, TRANSFER, TXN, LEVEL),
               OF_REDIS,
-              List.of(WATCH, APPEND, LARGE, WRITES))
+              List.of(WATCH, APPEND, LARGE, WRITES, CENSUS, BACKUP))
           .flatMap(List::stream)
           .toList();
+
+  /** All that can share a run. */
+  public static final List<String> COMBINABLE =
+      NAMES.stream().filter(name -> !name.equals(LEVEL) && !name.equals(LARGE)).toList();
 
   private Workloads() {}
 
   /**
-   * A new workload.
+   * A new workload, other than {@link BackupWorkload}, which needs more than requests.
    *
    * @param settings of the servers, by dotted names
    * @param cacheForgets why the cache may forget everything; empty = it may not
@@ -90,6 +105,7 @@ public final class Workloads {
       case WATCH -> new WatchWorkload();
       case APPEND -> new AppendWorkload(cacheForgets);
       case LARGE -> new LargeWorkload();
+      case CENSUS -> new CensusWorkload();
       case WRITES -> new WritesWorkload();
       default -> ofRedis(name).orElseGet(() -> usual(name, settings));
     };
