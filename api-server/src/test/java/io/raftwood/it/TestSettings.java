@@ -13,8 +13,8 @@ package io.raftwood.it;
  * random test (50,000), {@code expiring} records (100,000), {@code cache-schedules} (4), {@code
  * limits} to try (three) and {@code limits-nodes} (3) and {@code limits-connections} (16), {@code
  * jobs} of each library while nodes die (400) and those {@code job-libraries} (CELERY,BULLMQ),
- * {@code lib} with the jars to run (those of this JVM), {@code jvm-options} of the servers ({@code
- * -XX:+UseG1GC -Xmx512m}).
+ * {@code growth-records} (4,400) and {@code growth-by} (grow, or table), {@code lib} with the jars
+ * to run (those of this JVM), {@code jvm-options} of the servers ({@code -XX:+UseG1GC -Xmx512m}).
  */
 final class TestSettings {
   private static final String PREFIX = "raftwood.it.";
