@@ -134,7 +134,11 @@ public enum FaultKind {
 
   /** How many nodes there must be: groups have three voters, and some faults need a spare node. */
   public int nodes() {
-    return this == SPLIT_CHANGE ? VOTERS + 1 : VOTERS;
+    return switch (this) {
+      case PLAIN_SPLIT -> 1;
+      case SPLIT_CHANGE -> VOTERS + 1;
+      default -> VOTERS;
+    };
   }
 
   /** Whether it adds a data group. */
