@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -225,6 +226,37 @@ class TortureIT {
             "--workload scripts,queues,groups --fault none --duration 8".split(" "));
     assertThat(ending.text())
         .contains("FAILED scripts: ", "FAILED queues: no element lost", "FAILED groups: new once");
+  }
+
+  @Test
+  void aDisturbedSplitFinishesAndLeavesNothingBehind() throws Exception {
+    String[] options =
+        "--seed 3 --workload census,backup,register,redis,watch --fault split --duration 3"
+            .split(" ");
+    TortureProcess.Ending ending = judged(() -> TortureProcess.run(directory, options));
+    TestSettings.say(NAME, ending.text());
+    assertThat(ending.exitCode()).as(ending.text()).isZero();
+    assertThat(ending.text())
+        .contains(
+            "PASSED split: finished",
+            "PASSED split: no foreign row left",
+            "PASSED census: counts exact",
+            "PASSED census: walks",
+            "PASSED backup: of one moment");
+  }
+
+  /** Negative controls: without them a green run says nothing about splits. One node shows each. */
+  @ParameterizedTest
+  @CsvSource({
+    "no-slot-epoch, writes, none missing",
+    "late-seed, writes, none missing",
+    "trim-reports, watch, every change once"
+  })
+  void aDefectiveSplitIsNoticed(String testFault, String workload, String check) throws Exception {
+    String options =
+        "--fault plain-split --duration 3 --nodes 1 --groups 1 --network loopback --workload ";
+    assertThat(defective(testFault, (options + workload).split(" ")).text())
+        .contains("FAILED " + workload + ": " + check);
   }
 
   /** Negative control: without it a green run says nothing about who can be elected. */

@@ -98,6 +98,11 @@ final class AdminEndpoints {
     ask("POST", "/admin/split?group=" + group + "&slot=" + cut + "&force=true", TIMEOUT);
   }
 
+  /** Whether no group is splitting, trimming or moving. */
+  boolean growthDone() throws IOException {
+    return JSON.parseObject(ask("GET", "/admin/growth", SNAPSHOT_TIMEOUT)).getBooleanValue("done");
+  }
+
   /** Has every replica take a snapshot. */
   void snapshot() throws IOException {
     ask("POST", "/admin/snapshot", SNAPSHOT_TIMEOUT);

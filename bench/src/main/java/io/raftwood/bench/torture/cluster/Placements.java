@@ -68,7 +68,11 @@ public final class Placements {
     admin.get(asked).split(group, cut);
   }
 
-  /** The same for people. */
+  boolean growthDone() throws IOException {
+    return admin.get(0).growthDone();
+  }
+
+  /** Where all replicas should be and are, for people. */
   public String text() {
     try {
       return groups(0).toString();

@@ -74,9 +74,9 @@ public final class SplitChecks {
     if (cuts.isEmpty()) {
       return List.of();
     }
-    String name = "split: finished";
+    String name = "split: finished and trimmed";
     String detail = "cuts at " + new TreeSet<>(cuts);
-    if (!Waits.until(BETWEEN_READS, this::finished)) {
+    if (!Waits.until(CLEAN_LIMIT, () -> finished() && cluster.placements().growthDone())) {
       return List.of(CheckResult.failed(name, detail), owners.result(), hashes.result());
     }
     return List.of(
