@@ -206,7 +206,7 @@ final class NodeAdmin implements ClusterAdmin {
   public List<HealthCheck> readiness() {
     List<HealthCheck> checks = new ArrayList<>(readiness.get());
     if (cluster.isRuleExpected()) {
-      checks.add(new HealthCheck("hash-tags", false, "the new cluster is about to turn them on"));
+      checks.add(new HealthCheck("hash-tags", false, "waiting to learn whether they are on"));
     }
     if (levels.beginning()) {
       checks.add(new HealthCheck("feature-level", false, "the new cluster is about to be raised"));

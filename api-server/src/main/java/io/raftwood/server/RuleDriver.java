@@ -26,7 +26,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,24 +44,27 @@ final class RuleDriver {
   private final MetaGroupAccess meta;
   private final RequestRouter router;
   private final Executor longQueries;
-  private final BooleanSupplier wantsTags;
+  private final NodeLevels levels;
+  private final boolean strict;
   private final Set<String> busy = ConcurrentHashMap.newKeySet();
   private boolean decided;
 
-  /** {@code wantsTags} says whether this node has just founded a cluster that is to have tags. */
+  /** A cluster that this node founds gets hash tags unless the node is {@code strict}. */
   RuleDriver(
       ClusterDirectory cluster,
       ReplicaHost replicas,
       MetaGroupAccess meta,
       RequestRouter router,
       Executor longQueries,
-      BooleanSupplier wantsTags) {
+      NodeLevels levels,
+      boolean strict) {
     this.cluster = cluster;
     this.replicas = replicas;
     this.meta = meta;
     this.router = router;
     this.longQueries = longQueries;
-    this.wantsTags = wantsTags;
+    this.levels = levels;
+    this.strict = strict;
   }
 
   /** Acts at each of the node's ticks, and at once on a new map: requests wait for its groups. */
@@ -82,19 +84,20 @@ final class RuleDriver {
   private synchronized void expect() {
     RuleChange change = cluster.map().orElseThrow().sharding().ruleChange();
     decided |= change.version() > 0 && !change.isUnderWay();
-    cluster.expectRule(!decided && wantsTags.getAsBoolean());
+    // After a crash the map can be older than the rule; by it, tagged keys would seem to be apart.
+    boolean replaying = levels.level() < Ownership.LEVEL && levels.likelyLevel() >= Ownership.LEVEL;
+    cluster.expectRule(!decided && (replaying || wantsTags()));
+  }
+
+  private boolean wantsTags() {
+    return !strict && levels.hasJustFounded(Ownership.LEVEL);
   }
 
   private void tick() {
     expect();
     ClusterMap map = cluster.map().orElseThrow();
     RuleChange change = map.sharding().ruleChange();
-    boolean raised =
-        replicas
-            .find(ClusterMap.META_GROUP)
-            .filter(group -> group.level() >= Ownership.LEVEL)
-            .isPresent();
-    if (change.version() == 0 && cluster.isRuleExpected() && raised) {
+    if (change.version() == 0 && wantsTags() && levels.level() >= Ownership.LEVEL) {
       once("default", () -> tell(new ClusterCommand.SetRule(SlotRule.HASH_TAGS, true)));
     }
     for (GroupRecord group : map.dataGroups()) {

@@ -25,7 +25,6 @@ import io.raftwood.peer.PeerMessageKind;
 import io.raftwood.pubsub.PubSub;
 import io.raftwood.raft.AdmissionBudget;
 import io.raftwood.raft.Deadline;
-import io.raftwood.raft.Ownership;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.ReplicaDiskSpace;
 import io.raftwood.raft.Replicated;
@@ -79,7 +78,6 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -293,9 +291,8 @@ public final class ServerNode implements AutoCloseable {
             ConfigTranslation.staleAfter(config),
             ConfigTranslation.leaderSilence(config),
             levels.rules(query -> !QueryCost.isLong(query)));
-    BooleanSupplier tags =
-        () -> !config.hustdb().strict() && levels.hasJustFounded(Ownership.LEVEL);
-    new RuleDriver(cluster, replicas, membership.meta(), router, longQueries, tags)
+    boolean strict = config.hustdb().strict();
+    new RuleDriver(cluster, replicas, membership.meta(), router, longQueries, levels, strict)
         .start(membership, runtime.ticker());
     return router;
   }

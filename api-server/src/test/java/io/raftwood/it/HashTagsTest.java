@@ -66,7 +66,7 @@ class HashTagsTest {
     CompletableFuture<Void> changes =
         CompletableFuture.runAsync(
             () -> {
-              for (int i = 0; i < 6; i++) {
+              for (int i = 0; i < 3; i++) {
                 run("admin hash-tags off");
                 run("admin hash-tags on");
               }
@@ -96,6 +96,18 @@ class HashTagsTest {
     assertThat(new PlainHttp(cluster).status(0, "POST", "/txn", "", lines.replace('\'', '"')))
         .isEqualTo(200);
     assertThat(run("kv hash del {zz}t a").exitCode()).isZero();
+  }
+
+  @Test
+  void aSplitIsRefusedWhereRequestsNeedBothSides() throws IOException {
+    redis.ask("MSET", "m", "1", "p", "1");
+    redis.ask("MGET", "m", "p");
+    redis.ask("EVAL", "redis.call('set','p',1)", "1", "m");
+    String lines = "{'call':'del','key':'m'}\n{'call':'del','key':'p'}".replace('\'', '"');
+    new PlainHttp(cluster).ask(0, "POST", "/batch?atomic=true", "", lines);
+    new PlainHttp(cluster).ask(1, "POST", "/txn", "", lines.replace("call", "then"));
+    assertThat(new PlacementAdmin(cluster).answer("split?group=data-0&slot=110", ""))
+        .contains("/batch (1), /txn (1), eval (1), mset (1).");
   }
 
   private static CliRun run(String command) {

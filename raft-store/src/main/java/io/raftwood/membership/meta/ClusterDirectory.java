@@ -93,7 +93,7 @@ public final class ClusterDirectory {
     return ruleExpected;
   }
 
-  /** Says whether this is a new cluster that is about to get its rule. */
+  /** Says whether this node is about to learn the cluster's rule. */
   public void expectRule(boolean expected) {
     ruleExpected = expected;
   }
