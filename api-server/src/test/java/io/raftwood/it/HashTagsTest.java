@@ -23,10 +23,11 @@ import org.junit.jupiter.api.io.TempDir;
 class HashTagsTest {
   private static Cluster cluster;
   private static RespClient redis;
+  private static int port;
 
   @BeforeAll
   static void start(@TempDir Path directory) throws IOException {
-    int port = FreePorts.take(1).get(0);
+    port = FreePorts.take(1).get(0);
     cluster =
         EmbeddedCluster.start(
             ClusterSpec.calm()
@@ -108,6 +109,22 @@ class HashTagsTest {
     new PlainHttp(cluster).ask(1, "POST", "/txn", "", lines.replace("call", "then"));
     assertThat(new PlacementAdmin(cluster).answer("split?group=data-0&slot=110", ""))
         .contains("/batch (1), /txn (1), eval (1), mset (1).");
+  }
+
+  @Test
+  void aBlockedClientFollowsItsKeyToAnotherGroup() throws IOException {
+    redis.ask("DEL", "{zz}1");
+    try (RespClient worker = new RespClient(new Socket(InetAddress.getLoopbackAddress(), port))) {
+      worker.send("BLPOP {zz}1 0\r\n");
+      Await.until(
+          "it is blocked",
+          Cluster.READY_LIMIT,
+          () -> redis.ask("CLIENT", "LIST").contains("flags=b"),
+          cluster::logs);
+      assertThat(run("admin hash-tags off").exitCode()).isZero();
+      redis.ask("RPUSH", "{zz}1", "job");
+      assertThat(worker.reply()).endsWith("job\r\n");
+    }
   }
 
   private static CliRun run(String command) {

@@ -3,9 +3,15 @@ package io.raftwood.membership.join;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.cluster.ClusterMap;
+import io.raftwood.cluster.ClusterMapCodec;
+import io.raftwood.cluster.RuleChange;
+import io.raftwood.cluster.Sharding;
 import io.raftwood.cluster.formation.Formation;
 import io.raftwood.cluster.formation.FormationPlan;
+import io.raftwood.cluster.formation.InitialPlacement;
 import io.raftwood.fixtures.Formations;
+import io.raftwood.raft.SlotRule;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
@@ -50,6 +56,17 @@ class OldBuildAdviceTest {
     assertThat(answer(NEWCOMER).identity()).isEqualTo(MEMBER);
     tooOld.add("n1");
     assertThat(answer(MEMBER).identity()).as("a member").isEqualTo(MEMBER);
+  }
+
+  @Test
+  void aNewcomerGetsAMapThatEveryBuildDecodes() {
+    ClusterMap map =
+        InitialPlacement.of(FORMATION)
+            .with(Sharding.INITIAL.withRule(SlotRule.HASH_TAGS, RuleChange.Stage.IDLE, ""));
+    assertThat(ClusterMapCodec.encode(HelloService.shownTo(NEWCOMER, map)).at(0)).isOne();
+    assertThat(HelloService.shownTo(MEMBER, map)).isEqualTo(map);
+    assertThat(HelloService.shownTo(NodeIdentity.fresh("n1", MEMBER.incarnation(), 1), map))
+        .isEqualTo(map);
   }
 
   private HelloResponse answer(NodeIdentity asking) {
