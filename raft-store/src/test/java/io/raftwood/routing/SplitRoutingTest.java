@@ -102,6 +102,7 @@ class SplitRoutingTest {
             answer ->
                 assertThatThrownBy(answer::join).hasCauseInstanceOf(SlotsMovedException.class));
     assertThat(applied).isEmpty();
+    assertThat(bundle.split()).contains("the commands belong to 2 groups");
   }
 
   private List<CompletableFuture<Replicated<Bytes>>> send(int... slots) {
