@@ -70,7 +70,7 @@ class PubSubClusterTest {
         assertThat(listener.reply()).isEqualTo(request("message", "news", key));
       }
     }
-    assertThat(publisher.ask("MGET", KEY_OF_EACH_GROUP.get(0), KEY_OF_EACH_GROUP.get(1)))
+    assertThat(publisher.ask("SINTER", KEY_OF_EACH_GROUP.get(0), KEY_OF_EACH_GROUP.get(1)))
         .startsWith("-CROSSSLOT");
   }
 
