@@ -168,7 +168,7 @@ class GrowthIT {
           JSONObject growth = JSON.parseObject(get("/admin/growth"));
           return growth.getBooleanValue("done") && growth.getJSONArray("groups").size() == GROUPS;
         });
-    say("grown:\n" + new CommandsHere(cluster).run("admin groups").ok());
+    say("grown:\n" + new CommandsHere(cluster).run("admin groups list").ok());
   }
 
   private void report(GrowthLoad load) {
