@@ -35,6 +35,11 @@ final class DirectoryLocator implements GroupLocator {
   }
 
   @Override
+  public boolean isRuleChanging() {
+    return cluster.isRuleChanging() && cluster.map().isPresent();
+  }
+
+  @Override
   public void together(String command, SlotSpan span) {
     cluster.crossings().count(command, span);
   }

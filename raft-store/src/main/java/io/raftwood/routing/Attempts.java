@@ -126,7 +126,7 @@ abstract class Attempts {
   private void ask() {
     Optional<String> group = route();
     if (group.isEmpty()) {
-      retry(new GroupUnavailableException("this node does not know the cluster map yet"));
+      retry(router.noGroup());
       return;
     }
     Optional<CompletableFuture<Replicated<Bytes>>> fallback = fallback(group.get());

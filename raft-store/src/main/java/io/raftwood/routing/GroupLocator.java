@@ -17,6 +17,11 @@ public interface GroupLocator {
     return groupOf(key.placement(SlotRule.WHOLE_NAME));
   }
 
+  /** Whether keys have no group for now if that depends on the slot rule. */
+  default boolean isRuleChanging() {
+    return false;
+  }
+
   /** The cluster's slot epoch: the highest of any group. */
   default int slotEpoch() {
     return 0;

@@ -10,6 +10,7 @@ import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.RoutingKey;
 import io.raftwood.raft.SlotSpan;
+import io.raftwood.raft.failure.GroupUnavailableException;
 import io.raftwood.raft.failure.ReplicationException;
 import io.raftwood.raft.failure.SlotsMovedException;
 import io.raftwood.raft.transaction.Transaction;
@@ -218,6 +219,14 @@ public final class RequestRouter implements GroupClient, Transactions {
       throw new SlotsMovedException(group);
     }
     return epoch;
+  }
+
+  /** Why a request has no group for now. */
+  GroupUnavailableException noGroup() {
+    return new GroupUnavailableException(
+        locator.isRuleChanging()
+            ? "hash tags are being turned on or off"
+            : "this node does not know the cluster map yet");
   }
 
   GroupLocator locator() {

@@ -37,7 +37,7 @@ final class RoutedBundle implements Bundle {
   /** A bundle fills one log entry at most, unless its first command alone does. */
   private static final int BYTES_MAX = ProposalQueue.BYTES_PER_ENTRY;
 
-  /** The group of what has none as long as this node does not know the cluster map. */
+  /** The group of what has none before the cluster map is known, or while the rule changes. */
   private static final String UNKNOWN = "";
 
   private final RequestRouter router;
@@ -131,7 +131,8 @@ final class RoutedBundle implements Bundle {
     }
     atomic = true;
     if (commands.containsKey(UNKNOWN)) {
-      return Optional.of("the groups are not known yet");
+      // The batch may be valid, so it fails with a retryable error when it is sent.
+      return Optional.empty();
     }
     if (commands.size() > 1) {
       return Optional.of("the commands belong to " + commands.size() + " groups");
@@ -153,6 +154,9 @@ final class RoutedBundle implements Bundle {
     if (router.locator().slotEpoch() != slotEpoch) {
       // Two commands on one key may have been gathered for different groups.
       resend(inOrder, queries.values().stream().flatMap(List::stream).toList());
+    } else if (atomic && commands.containsKey(UNKNOWN)) {
+      fail(inOrder, router.noGroup());
+      queries.values().forEach(reads -> fail(reads, router.noGroup()));
     } else {
       if (atomic) {
         router.countTogether("/batch", inOrder.stream().map(Asked::owner).toList());
@@ -176,7 +180,7 @@ final class RoutedBundle implements Bundle {
     writes.forEach(again::gatherCommand);
     reads.forEach(again::gatherQuery);
     if (atomic && again.split().isPresent()) {
-      again.split().filter(why -> !again.commands.containsKey(UNKNOWN)).ifPresent(parted::set);
+      again.split().ifPresent(parted::set);
       SlotsMovedException apart = new SlotsMovedException("the batch's group");
       fail(writes, apart);
       fail(reads, apart);

@@ -29,6 +29,7 @@ final class FakeNetwork implements PeerTransport, GroupLocator {
   /** From 1 on, the upper half of the slots belongs to {@code data-1}. */
   volatile int slotEpoch;
 
+  volatile boolean ruleChanging;
   volatile Optional<String> leader = Optional.empty();
   volatile List<String> hosts = List.of("node1", "node2", "node3");
 
@@ -77,6 +78,11 @@ final class FakeNetwork implements PeerTransport, GroupLocator {
   @Override
   public Optional<String> groupOf(int slot) {
     return slotEpoch > 0 && slot >= Slot.COUNT / 2 ? Optional.of("data-1") : group;
+  }
+
+  @Override
+  public boolean isRuleChanging() {
+    return ruleChanging;
   }
 
   @Override

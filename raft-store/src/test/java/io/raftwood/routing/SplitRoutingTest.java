@@ -12,6 +12,7 @@ import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.entry.BundleCodec;
+import io.raftwood.raft.failure.GroupUnavailableException;
 import io.raftwood.raft.failure.SlotsMovedException;
 import java.time.Duration;
 import java.util.List;
@@ -103,6 +104,46 @@ class SplitRoutingTest {
                 assertThatThrownBy(answer::join).hasCauseInstanceOf(SlotsMovedException.class));
     assertThat(applied).isEmpty();
     assertThat(bundle.split()).contains("the commands belong to 2 groups");
+  }
+
+  @Test
+  void aRequestThatTimesOutOnTheFenceSaysSo() {
+    fenceLowerHalf();
+    RequestOptions due =
+        new RequestOptions(
+            ReadConsistency.LEASE,
+            false,
+            Deadline.after(Duration.ZERO),
+            Optional.empty(),
+            Runnable::run);
+
+    assertFenced(write(3, due));
+  }
+
+  @Test
+  void anAtomicBundleThatMeetsTheFenceCanBeRetried() {
+    fenceLowerHalf();
+    List<CompletableFuture<Replicated<Bytes>>> answers =
+        List.of(write(900, options()), write(3, options()));
+
+    assertThat(bundle.split()).isEmpty();
+    bundle.send();
+
+    answers.forEach(SplitRoutingTest::assertFenced);
+    assertThat(bundle.split()).isEmpty();
+    assertThat(applied).isEmpty();
+  }
+
+  private void fenceLowerHalf() {
+    network.slotEpoch = 1;
+    network.ruleChanging = true;
+    network.group = Optional.empty();
+  }
+
+  private static void assertFenced(CompletableFuture<?> answer) {
+    assertThatThrownBy(answer::join)
+        .hasCauseInstanceOf(GroupUnavailableException.class)
+        .hasMessageContaining("hash tags are being turned on or off");
   }
 
   private List<CompletableFuture<Replicated<Bytes>>> send(int... slots) {
