@@ -4,6 +4,8 @@ import io.raftwood.raft.Command;
 import io.raftwood.raft.Committed;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.DiskSpace;
+import io.raftwood.raft.Ownership;
+import io.raftwood.raft.SlotRange;
 import io.raftwood.raft.apply.ReplicaState;
 import io.raftwood.raft.machine.Housekeeper;
 import io.raftwood.storage.TabletClosedException;
@@ -26,7 +28,7 @@ final class SplitHousekeeping {
   private final LongConsumer runAgain;
   private CompletableFuture<Void> freeing = CompletableFuture.completedFuture(null);
   private Deadline nextAttempt = Deadline.after(Duration.ZERO);
-  private volatile int freedEpoch;
+  private volatile SlotRange slotsOnDisk;
 
   /** {@code runAgain} has {@link #run} called after so many nanoseconds. */
   SplitHousekeeping(
@@ -39,16 +41,18 @@ final class SplitHousekeeping {
             spec.housekeepers().stream().filter(Housekeeper::isBulk).toList(),
             contained,
             System::nanoTime);
-    freedEpoch = state.isSettled() ? state.ownership().epoch() : 0;
+    Ownership own = state.ownership();
+    slotsOnDisk = own.isPreparing() || state.isSettled() ? own.slots() : SlotRange.ALL;
   }
 
   /** Whether tablet and snapshot have let go of the other half. */
   boolean hasFreed() {
-    return !state.ownership().hasSplit() || freedEpoch == state.ownership().epoch();
+    return !state.ownership().hasSplit() || slotsOnDisk.equals(state.ownership().slots());
   }
 
   void run(JRaftGroup group) {
-    int epoch = state.ownership().epoch();
+    Ownership own = state.ownership();
+    int epoch = own.epoch();
     if (group.leads()) {
       try {
         keepers.propose(
@@ -66,7 +70,7 @@ final class SplitHousekeeping {
           group
               .freeSpace()
               .thenCompose(first -> group.freeSpace())
-              .thenRun(() -> freedEpoch = epoch);
+              .thenRun(() -> slotsOnDisk = own.slots());
     }
   }
 
