@@ -7,6 +7,7 @@ import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.raft.SlotRange;
 import io.raftwood.redis.Invocation;
 import io.raftwood.redis.Invocation.Mode;
+import io.raftwood.redis.Invocation.Route;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -43,6 +44,9 @@ public final class InvocationCodec {
             .u64(invocation.seed())
             .varint(arguments.size());
     arguments.forEach(writer::sized);
+    if (!invocation.route().equals(Route.FIRST_SLOT)) {
+      writer.u16(invocation.route().byName()).u16(invocation.route().byTag());
+    }
     return writer.toBytes();
   }
 
@@ -75,10 +79,12 @@ public final class InvocationCodec {
       while (arguments.size() < Math.min(count, maxArguments)) {
         arguments.add(reader.sized());
       }
-      if (count <= maxArguments) {
+      Route route = Route.FIRST_SLOT;
+      if (count <= maxArguments && reader.remaining() > 0) {
+        route = new Route(reader.u16(), reader.u16());
         reader.expectEnd();
       }
-      return new Invocation(arguments, database, slots, seed, mode);
+      return new Invocation(arguments, database, slots, seed, mode, route);
     } catch (IllegalArgumentException e) {
       throw new MalformedBytesException("an invocation: " + e.getMessage());
     }

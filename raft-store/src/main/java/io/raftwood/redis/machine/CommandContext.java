@@ -97,12 +97,12 @@ final class CommandContext {
     }
   }
 
-  /** The declared keys route the command; without any it goes to the group of slot 0. */
+  /** The declared keys route the command; without any it goes where its transaction does. */
   private SlotSpan withDeclared(CommandSpec spec, SlotSpan span) {
     List<Bytes> declared = spec.keyFinder().apply(invocation.arguments());
     declared.forEach(key -> span.add(RoutingKey.of(key)));
     if (declared.isEmpty()) {
-      span.add(rule -> 0);
+      span.add(invocation.route());
     }
     return span;
   }

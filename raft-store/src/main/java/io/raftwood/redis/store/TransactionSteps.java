@@ -8,8 +8,10 @@ import io.raftwood.raft.transaction.Transaction;
 import io.raftwood.raft.transaction.Transaction.Condition;
 import io.raftwood.raft.transaction.Transaction.Step;
 import io.raftwood.raft.transaction.TransactionResult;
+import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.GenericCommand;
 import io.raftwood.redis.InDatabase;
+import io.raftwood.redis.Invocation.Route;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisErrors;
 import io.raftwood.redis.RedisRead;
@@ -73,11 +75,24 @@ final class TransactionSteps {
 
   /** Many commands, for the group that owns {@code slots}. */
   static Transaction together(RedisTransaction calls, SlotRange slots) {
+    Route route =
+        calls.calls().stream().anyMatch(TransactionSteps::isScriptWithoutKeys)
+            ? RedisTransaction.keys(calls).stream()
+                .findFirst()
+                .map(Route::of)
+                .orElse(Route.FIRST_SLOT)
+            : Route.FIRST_SLOT;
     return Transaction.large(
         calls.watched().entrySet().stream()
             .map(watched -> unchanged(watched.getKey(), watched.getValue()))
             .toList(),
-        calls.calls().stream().map(call -> step(call, slots)).toList());
+        calls.calls().stream()
+            .map(call -> step(call, slots, isScriptWithoutKeys(call) ? route : Route.FIRST_SLOT))
+            .toList());
+  }
+
+  private static boolean isScriptWithoutKeys(RedisCommand call) {
+    return call.has(CommandFlag.SCRIPT) && RedisTransaction.keys(call).isEmpty();
   }
 
   /** The same, paid for by the {@link WorkerAllowance}. */
@@ -101,22 +116,28 @@ final class TransactionSteps {
             OptionalLong.empty(),
             OptionalLong.empty());
     return new Condition(
-        true, new Query(RedisCommand.FAMILY, payload(key.revision(), SlotRange.ALL)), same);
+        true,
+        new Query(RedisCommand.FAMILY, payload(key.revision(), SlotRange.ALL, Route.FIRST_SLOT)),
+        same);
   }
 
   /** {@code command} encoded for the group that owns {@code slots}. */
   static Step step(RedisCommand command, SlotRange slots) {
-    return new Step(command.writes(), RedisCommand.FAMILY, payload(command, slots));
+    return step(command, slots, Route.FIRST_SLOT);
   }
 
-  private static Bytes payload(RedisCommand command, SlotRange slots) {
+  private static Step step(RedisCommand command, SlotRange slots, Route route) {
+    return new Step(command.writes(), RedisCommand.FAMILY, payload(command, slots, route));
+  }
+
+  private static Bytes payload(RedisCommand command, SlotRange slots, Route route) {
     if (command instanceof InDatabase wrapper) {
       return DatabaseCodec.wrap(
-          wrapper.database(), RedisCommand.FAMILY, payload(wrapper.command(), slots));
+          wrapper.database(), RedisCommand.FAMILY, payload(wrapper.command(), slots, route));
     }
     if (command instanceof GenericCommand generic) {
       long seed = ThreadLocalRandom.current().nextLong();
-      return InvocationCodec.encode(generic.invocation().routed(slots, seed));
+      return InvocationCodec.encode(generic.invocation().routed(slots, seed, route));
     }
     return command instanceof RedisWrite write
         ? RedisWriteCodec.encode(write)

@@ -33,6 +33,16 @@ class GenericCommandTest {
   }
 
   @Test
+  void aRouteFollowsTheArguments() {
+    Invocation routed = INVOCATION.routed(INVOCATION.slots(), -2, new Invocation.Route(1, 1023));
+
+    assertThat(InvocationCodec.encode(routed)).isEqualTo(PAYLOAD.concat(Bytes.fromHex("000103ff")));
+    assertThat(InvocationCodec.decode(InvocationCodec.encode(routed))).isEqualTo(routed);
+    assertThatThrownBy(() -> InvocationCodec.decode(PAYLOAD.concat(Bytes.fromHex("00010400"))))
+        .isInstanceOf(MalformedBytesException.class);
+  }
+
+  @Test
   void aTruncatedPayloadIsMalformed() {
     for (int length = 0; length < PAYLOAD.length(); length++) {
       Bytes truncated = PAYLOAD.slice(0, length);

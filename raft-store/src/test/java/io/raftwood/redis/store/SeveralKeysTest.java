@@ -4,17 +4,27 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.fixtures.InMemoryRedis;
 import io.raftwood.fixtures.InMemoryShards;
+import io.raftwood.fixtures.InMemoryTablet;
 import io.raftwood.fixtures.TestOptions;
+import io.raftwood.raft.Command;
 import io.raftwood.raft.Crossings;
+import io.raftwood.raft.Slot;
+import io.raftwood.raft.SlotRange;
 import io.raftwood.raft.SlotRule;
+import io.raftwood.raft.apply.EntryApplier;
+import io.raftwood.raft.entry.EntryCodec;
 import io.raftwood.raft.failure.GroupUnavailableException;
 import io.raftwood.raft.failure.OutcomeUnknownException;
+import io.raftwood.raft.transaction.Transaction;
+import io.raftwood.raft.transaction.TransactionCodec;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisErrors;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisTransaction;
 import io.raftwood.redis.machine.CommandTable;
+import io.raftwood.redis.machine.RedisMachine;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -140,6 +150,31 @@ class SeveralKeysTest {
     dividing.countTogether("multi", multi("sinter a b", "get zz"));
     assertThat(crossings.across(512)).isEqualTo(Map.of("rename", 1L));
     assertThat(crossings.across(98)).isEqualTo(Map.of("rename", 1L, "multi", 1L));
+  }
+
+  @Test
+  void aScriptWithoutKeysIsCountedWithTheKeyThatRoutesItsTransaction() {
+    assertThat(cutsThatBreak("get {zz}1", "eval redis.call('get','zz') 0")).isEmpty();
+    assertThat(cutsThatBreak("eval_ro redis.call('get','a') 0", "get b")).containsExactly(98);
+    assertThat(cutsThatBreak("eval redis.call('get','a') 0")).startsWith(1).endsWith(97);
+  }
+
+  /** By what the replica counts of a transaction. */
+  private static List<Integer> cutsThatBreak(String... calls) {
+    Crossings counted = new Crossings(() -> SlotRule.HASH_TAGS, () -> 0);
+    InMemoryTablet tablet = new InMemoryRedis().tablet();
+    EntryApplier applier = new EntryApplier(List.of(new RedisMachine(counted::count)));
+    applier.load(tablet);
+    Bytes steps = TransactionCodec.encode(TransactionSteps.together(multi(calls), SlotRange.ALL));
+    applier.apply(
+        tablet.newBatch(),
+        2,
+        1,
+        EntryCodec.encode(0, List.of(Command.of(Transaction.FAMILY, steps))));
+    return IntStream.range(1, Slot.COUNT)
+        .filter(cut -> !counted.across(cut).isEmpty())
+        .boxed()
+        .toList();
   }
 
   private RedisReply run(String call) {
