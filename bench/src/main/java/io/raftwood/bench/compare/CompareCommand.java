@@ -57,7 +57,9 @@ public final class CompareCommand implements Callable<Integer> {
       description = {
         "any of put, get-linearizable, get-plain, range (default: these four);",
         "range-plain: the consistency of get-plain; put-range: nine puts per range-plain;",
-        "put-16, get-16: each operation is a pipeline of 16 Redis commands"
+        "put-16, get-16: each operation is a pipeline of 16 Redis commands;",
+        "mget, hset, hgetall, zadd, zrange, set-get, zset-queue, list-queue, script:"
+            + " what applications send to Redis"
       })
   private List<ComparedWorkload> workloads;
 
@@ -235,7 +237,8 @@ public final class CompareCommand implements Callable<Integer> {
                       "'"
                           + text
                           + "' is not put, get-linearizable, get-plain or range,"
-                          + " nor range-plain, put-range, put-16 or get-16"));
+                          + " nor range-plain, put-range, put-16 or get-16,"
+                          + " nor another workload that --help lists"));
     }
   }
 }

@@ -6,6 +6,7 @@ import io.raftwood.bench.load.LoadReport;
 import io.raftwood.bench.load.LoadRun;
 import io.raftwood.bench.servers.ComparedWorkload;
 import io.raftwood.bench.servers.Peer;
+import io.raftwood.bench.wire.RedisLoad;
 import io.raftwood.bench.wire.RequestShape;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -16,6 +17,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -25,6 +27,7 @@ import java.util.function.Consumer;
  */
 final class CompareRun {
   private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(5);
+  private static final int PRELOAD_CONNECTIONS = 64;
 
   /** Shorter parts of a warm-up would be spent on connecting. */
   private static final Duration PART_MIN = Duration.ofMillis(250);
@@ -116,6 +119,9 @@ final class CompareRun {
         List<LoadReport> rounds = reports.computeIfAbsent(cell, key -> new ArrayList<>());
         int round = rounds.size() + 1;
         String what = workload.word() + " of " + peer.name() + ", round " + round + ": ";
+        if (first && workload.redisLoad().isPresent()) {
+          preload(peer, workload.redisLoad().get(), what);
+        }
         if (first && peer.compilesItself()) {
           warmUp(peer, cell, what);
         }
@@ -140,6 +146,29 @@ final class CompareRun {
     }
   }
 
+  /** In a run of its own, since its requests have other replies than those of {@code load}. */
+  private void preload(Peer peer, RedisLoad load, String what)
+      throws IOException, InterruptedException {
+    RequestShape shape =
+        new RequestShape(
+            Optional.empty(),
+            settings.keys(),
+            settings.valueBytes(),
+            seed,
+            1,
+            Optional.of(load.preloading()));
+    LoadPlan plan =
+        new LoadPlan(
+            peer.asked(settings.toLeader()),
+            PRELOAD_CONNECTIONS,
+            1,
+            1,
+            new LoadPlan.Workload(
+                ComparedWorkload.PUT.mix(), shape, KeyDistribution.uniform, true, peer.dialect()),
+            new LoadPlan.Timing(Duration.ZERO, LoadPlan.Timing.DURATION_MIN, REQUEST_TIMEOUT, 0));
+    new LoadRun(plan, peer.processes(), line -> progress.accept(what + line)).run();
+  }
+
   private LoadPlan plan(Peer peer, Cell cell, long draw, Duration unmeasured, Duration measured)
       throws IOException {
     ComparedWorkload what = cell.workload();
@@ -147,9 +176,16 @@ final class CompareRun {
         new LoadPlan.Workload(
             what.mix(),
             new RequestShape(
-                peer.consistency(what), settings.keys(), settings.valueBytes(), draw, what.calls()),
+                peer.consistency(what),
+                settings.keys(),
+                settings.valueBytes(),
+                draw,
+                what.calls(),
+                what.redisLoad()),
             KeyDistribution.uniform,
-            peer.offers(ComparedWorkload.PUT) && loaded.add(peer.endpoints()),
+            what.redisLoad().isEmpty()
+                && peer.offers(ComparedWorkload.PUT)
+                && loaded.add(peer.endpoints()),
             peer.dialect());
     return new LoadPlan(
         peer.asked(settings.toLeader()),

@@ -42,7 +42,7 @@ final class RaftwoodOptions {
       return Optional.of("--tls measures HTTP and HTTPS: leave out --redis");
     }
     return workloads.stream()
-        .filter(workload -> workload.calls() > 1 && !byRedis)
+        .filter(workload -> workload.needsRedis() && !byRedis)
         .findFirst()
         .map(workload -> workload.word() + " needs --redis")
         .or(

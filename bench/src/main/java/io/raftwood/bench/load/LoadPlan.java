@@ -52,7 +52,8 @@ public record LoadPlan(
   LoadPlan withSeed(long seed) {
     RequestShape old = workload.shape();
     RequestShape shape =
-        new RequestShape(old.consistency(), old.keys(), old.valueBytes(), seed, old.calls());
+        new RequestShape(
+            old.consistency(), old.keys(), old.valueBytes(), seed, old.calls(), old.redisLoad());
     Workload drawn =
         new Workload(
             workload.mix(), shape, workload.distribution(), workload.preload(), workload.dialect());

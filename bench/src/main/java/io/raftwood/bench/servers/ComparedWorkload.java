@@ -2,6 +2,7 @@ package io.raftwood.bench.servers;
 
 import io.raftwood.bench.wire.LoadMix;
 import io.raftwood.bench.wire.LoadOperation;
+import io.raftwood.bench.wire.RedisLoad;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
@@ -27,10 +28,51 @@ public enum ComparedWorkload {
   /** Sixteen of {@link #PUT} that a client of Redis sends at once. */
   PUT_16,
   /** The same of {@link #GET_PLAIN}. */
-  GET_16;
+  GET_16,
+
+  /** See {@link RedisLoad#MGET}. */
+  MGET,
+
+  /** See {@link RedisLoad#HSET}. */
+  HSET,
+
+  /** See {@link RedisLoad#HGETALL}. */
+  HGETALL,
+
+  /** See {@link RedisLoad#SCORE}. */
+  ZADD,
+
+  /** See {@link RedisLoad#PAGE}. */
+  ZRANGE,
+
+  /** See {@link RedisLoad#SET_GET}. */
+  SET_GET,
+
+  /** See {@link RedisLoad#ZSET_QUEUE}. */
+  ZSET_QUEUE,
+
+  /** See {@link RedisLoad#LIST_QUEUE}. */
+  LIST_QUEUE,
+
+  /** See {@link RedisLoad#SCRIPT}. */
+  SCRIPT;
 
   /** What clients of Redis can ask for. */
-  static final Set<ComparedWorkload> OF_REDIS = Set.of(PUT, GET_PLAIN, PUT_16, GET_16);
+  static final Set<ComparedWorkload> OF_REDIS =
+      Set.of(
+          PUT,
+          GET_PLAIN,
+          PUT_16,
+          GET_16,
+          MGET,
+          HSET,
+          HGETALL,
+          ZADD,
+          ZRANGE,
+          SET_GET,
+          ZSET_QUEUE,
+          LIST_QUEUE,
+          SCRIPT);
 
   /** What Raftwood can be asked for over HTTP, which has no pipelines. */
   static final Set<ComparedWorkload> OF_HTTP =
@@ -41,11 +83,32 @@ public enum ComparedWorkload {
     return this == PUT_16 || this == GET_16 ? 16 : 1;
   }
 
+  /** Whether only clients of Redis can ask for it. */
+  public boolean needsRedis() {
+    return !OF_HTTP.contains(this);
+  }
+
+  /** Its commands, unless they are plain puts, gets or scans. */
+  public Optional<RedisLoad> redisLoad() {
+    return switch (this) {
+      case MGET -> Optional.of(RedisLoad.MGET);
+      case HSET -> Optional.of(RedisLoad.HSET);
+      case HGETALL -> Optional.of(RedisLoad.HGETALL);
+      case ZADD -> Optional.of(RedisLoad.SCORE);
+      case ZRANGE -> Optional.of(RedisLoad.PAGE);
+      case SET_GET -> Optional.of(RedisLoad.SET_GET);
+      case ZSET_QUEUE -> Optional.of(RedisLoad.ZSET_QUEUE);
+      case LIST_QUEUE -> Optional.of(RedisLoad.LIST_QUEUE);
+      case SCRIPT -> Optional.of(RedisLoad.SCRIPT);
+      default -> Optional.empty();
+    };
+  }
+
   /** What is done. */
   public LoadMix mix() {
     return switch (this) {
-      case PUT, PUT_16 -> LoadMix.records(100);
-      case GET_LINEARIZABLE, GET_PLAIN, GET_16 -> LoadMix.records(0);
+      case PUT, PUT_16, HSET, ZADD, SET_GET, ZSET_QUEUE, LIST_QUEUE, SCRIPT -> LoadMix.records(100);
+      case GET_LINEARIZABLE, GET_PLAIN, GET_16, MGET, HGETALL, ZRANGE -> LoadMix.records(0);
       case RANGE, RANGE_PLAIN -> LoadMix.only(LoadOperation.RANGE);
       case PUT_RANGE -> LoadMix.PUT_RANGE;
     };

@@ -56,24 +56,24 @@ public enum Dialect {
   RAFTWOOD_REDIS {
     @Override
     public Requests requests(InetSocketAddress endpoint, RequestShape shape) {
-      return new RedisRequests(shape, false);
+      return RedisRequests.of(shape, false);
     }
 
     @Override
     public ResponseFramer answers(RequestShape shape) {
-      return new RedisResponses(shape.calls(), false);
+      return new RedisResponses(shape, false);
     }
   },
   /** RESP to Redis and Valkey, which must be told to wait for a replica. */
   REDIS {
     @Override
     public Requests requests(InetSocketAddress endpoint, RequestShape shape) {
-      return new RedisRequests(shape, true);
+      return RedisRequests.of(shape, true);
     }
 
     @Override
     public ResponseFramer answers(RequestShape shape) {
-      return new RedisResponses(shape.calls(), true);
+      return new RedisResponses(shape, true);
     }
   },
   /** NATS, to a key-value bucket of JetStream. */

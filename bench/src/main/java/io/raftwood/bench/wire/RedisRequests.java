@@ -21,7 +21,14 @@ final class RedisRequests implements Requests {
   private final RandomPayloads noise;
 
   /** If it {@code waits}, one {@code WAIT 1} follows the writes: a replica has them, too. */
-  RedisRequests(RequestShape shape, boolean waits) {
+  static Requests of(RequestShape shape, boolean waits) {
+    return shape
+        .redisLoad()
+        .<Requests>map(load -> new RedisLoadRequests(load, shape, waits))
+        .orElseGet(() -> new RedisRequests(shape, waits));
+  }
+
+  private RedisRequests(RequestShape shape, boolean waits) {
     this.shape = shape;
     this.waits = waits;
     length = Ascii.bytes("\r\n$" + shape.valueBytes() + "\r\n");

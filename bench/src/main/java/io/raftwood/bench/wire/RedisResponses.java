@@ -2,22 +2,27 @@ package io.raftwood.bench.wire;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Optional;
 
 /**
  * The answers to {@link RedisRequests}: {@code +OK} for each {@code SET}, then the number of
- * replicas if it was waited for them; a string for each {@code GET}.
+ * replicas if it was waited for them; a string for each {@code GET}. Those to a {@link RedisLoad}
+ * may be numbers and arrays, too. A nil counts as a failure.
  */
 final class RedisResponses implements ResponseFramer {
   private static final int LINE_END = 2;
 
   private final int calls;
+  private final Optional<RedisLoad> load;
   private final boolean waits;
   private int repliesLeft;
   private int status;
+  private boolean endsWithWait;
   private long bodyLeft;
 
-  RedisResponses(int calls, boolean waits) {
-    this.calls = calls;
+  RedisResponses(RequestShape shape, boolean waits) {
+    this.calls = shape.calls();
+    this.load = shape.redisLoad();
     this.waits = waits;
   }
 
@@ -59,21 +64,30 @@ final class RedisResponses implements ResponseFramer {
     input.position(end + 1);
     byte type = input.get(start);
     if (repliesLeft == 0) {
-      repliesLeft = waits && type == '+' ? calls + 1 : calls;
-      status = OK;
+      begin(type);
     }
     boolean done =
         switch (type) {
           case '+' -> true;
-          case ':' -> Ascii.number(input, start + 1, end) > 0;
-          case '$' -> input.get(start + 1) != '-';
+          case ':' -> !endsWithWait || repliesLeft > 1 || Ascii.number(input, start + 1, end) > 0;
+          case '$', '*' -> input.get(start + 1) != '-';
           default -> throw new IOException("Redis: " + Ascii.text(input, start, end));
         };
     if (!done) {
       status = FAILED;
     } else if (type == '$') {
       bodyLeft = Ascii.number(input, start + 1, end) + LINE_END;
+    } else if (type == '*') {
+      repliesLeft += (int) Ascii.number(input, start + 1, end);
     }
     return true;
+  }
+
+  /** Begins an answer whose first reply is of {@code type}. */
+  private void begin(byte type) {
+    endsWithWait = waits && (load.isPresent() ? load.get().writes() : type == '+');
+    repliesLeft =
+        (load.isPresent() ? load.get().commands().size() : calls) + (endsWithWait ? 1 : 0);
+    status = OK;
   }
 }

@@ -10,9 +10,15 @@ import java.util.Optional;
  * @param valueBytes size of every value
  * @param seed of keys and values
  * @param calls that a client of Redis sends at once, as one request; other protocols have 1
+ * @param redisLoad what such a client sends instead of puts and gets
  */
 public record RequestShape(
-    Optional<String> consistency, int keys, int valueBytes, long seed, int calls) {
+    Optional<String> consistency,
+    int keys,
+    int valueBytes,
+    long seed,
+    int calls,
+    Optional<RedisLoad> redisLoad) {
   private static final int KEYS_MAX = 99_999_999;
   private static final int VALUE_BYTES_MAX = 32 << 20;
 
@@ -23,7 +29,7 @@ public record RequestShape(
 
   /** One call in each request. */
   public RequestShape(Optional<String> consistency, int keys, int valueBytes, long seed) {
-    this(consistency, keys, valueBytes, seed, 1);
+    this(consistency, keys, valueBytes, seed, 1, Optional.empty());
   }
 
   private static void require(boolean condition, String message) {

@@ -156,6 +156,7 @@ class CompareCommandTest {
   @ParameterizedTest
   @CsvSource({
     "--workloads=get-16, get-16 needs --redis",
+    "--workloads=list-queue, list-queue needs --redis",
     "--duration=0s, --duration: at least 10ms",
     "--other-build=., . is not executable",
     "--also-leader --to-leader, the same twice",

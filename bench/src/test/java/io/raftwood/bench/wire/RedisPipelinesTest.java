@@ -14,7 +14,8 @@ import org.junit.jupiter.api.Test;
 
 /** Several calls of Redis as one request. */
 class RedisPipelinesTest {
-  private static final RequestShape THREE = new RequestShape(Optional.empty(), 10, 2, 1, 3);
+  private static final RequestShape THREE =
+      new RequestShape(Optional.empty(), 10, 2, 1, 3, Optional.empty());
 
   @Test
   void onlyRedisIsToldToWaitAndOnlyOnce() {
@@ -41,12 +42,40 @@ class RedisPipelinesTest {
         .containsExactly(200, 500, 200);
   }
 
+  @Test
+  void loadsOfApplicationsHaveTheirKeysFilledIn() {
+    assertThat(lines(Dialect.REDIS, LoadOperation.GET, shape(RedisLoad.HGETALL)))
+        .containsExactly("*2", "$7", "HGETALL", "$15", "user:0000000009");
+    assertThat(lines(Dialect.REDIS, LoadOperation.PUT, shape(RedisLoad.PAGE.preloading())))
+        .containsSubsequence("ZADD", "member:0000000009", "WAIT");
+    assertThat(lines(Dialect.REDIS, LoadOperation.GET, shape(RedisLoad.MGET)))
+        .filteredOn(line -> line.matches("bench:0{9}[0-9]"))
+        .hasSize(100);
+  }
+
+  @Test
+  void arraysAreReadWholeAndZeroFailsOnlyAWait() throws IOException {
+    String job = ":0\r\n*2\r\n$1\r\nj\r\n$1\r\n7\r\n";
+    ResponseFramer answers = Dialect.REDIS.answers(shape(RedisLoad.ZSET_QUEUE));
+    assertThat(statuses(answers, job + ":1\r\n" + job + ":0\r\n:1\r\n*-1\r\n:1\r\n" + job))
+        .containsExactly(200, 500, 500);
+  }
+
+  private static RequestShape shape(RedisLoad load) {
+    return new RequestShape(Optional.empty(), 10, 2, 1, 1, Optional.of(load));
+  }
+
   private static Stream<String> commands(Dialect dialect, LoadOperation operation) {
     return lines(dialect, operation).filter(line -> line.matches("[A-Z]{3,}"));
   }
 
   private static Stream<String> lines(Dialect dialect, LoadOperation operation) {
-    Requests requests = dialect.requests(new InetSocketAddress(0), THREE);
+    return lines(dialect, operation, THREE);
+  }
+
+  private static Stream<String> lines(
+      Dialect dialect, LoadOperation operation, RequestShape shape) {
+    Requests requests = dialect.requests(new InetSocketAddress(0), shape);
     ByteBuffer bytes = ByteBuffer.allocate(requests.requestBytesMax(operation));
     requests.render(bytes, operation, 9, 0);
     return StandardCharsets.ISO_8859_1.decode(bytes.flip()).toString().lines();
@@ -54,7 +83,10 @@ class RedisPipelinesTest {
 
   /** The replies arrive byte by byte. */
   private static List<Integer> statuses(Dialect dialect, String replies) throws IOException {
-    ResponseFramer answers = dialect.answers(THREE);
+    return statuses(dialect.answers(THREE), replies);
+  }
+
+  private static List<Integer> statuses(ResponseFramer answers, String replies) throws IOException {
     ByteBuffer input = ByteBuffer.allocate(100);
     List<Integer> statuses = new ArrayList<>();
     for (byte next : Ascii.bytes(replies)) {
