@@ -80,6 +80,13 @@ public final class ByteReader {
     return bytes;
   }
 
+  /** Passes over exactly {@code count} bytes. */
+  public ByteReader skip(int count) {
+    need(count);
+    position += count;
+    return this;
+  }
+
   /** Reads a varint length, then that many bytes. */
   public Bytes sized() {
     return raw(count(remaining()));

@@ -32,4 +32,10 @@ public record KeyRange(Bytes from, Optional<Bytes> to) {
   public boolean contains(Bytes key) {
     return key.compareTo(from) >= 0 && (to.isEmpty() || key.compareTo(to.get()) < 0);
   }
+
+  /** Whether both bounds of {@code other} lie within those of this range. */
+  public boolean encloses(KeyRange other) {
+    return from.compareTo(other.from) <= 0
+        && (to.isEmpty() || other.to.isPresent() && other.to.get().compareTo(to.get()) <= 0);
+  }
 }

@@ -44,6 +44,9 @@ public final class OverlayBatch implements StorageBatch, ChangedRows {
   private long bytesKept;
   private long removedPassed;
 
+  /** The base has no rows here. */
+  private KeyRange unused = KeyRange.of(Bytes.EMPTY, Bytes.EMPTY);
+
   /** A row as the batch shows it; without a value it is absent. */
   private static final class Row {
     private final Bytes key;
@@ -96,6 +99,20 @@ public final class OverlayBatch implements StorageBatch, ChangedRows {
     return this::rollBack;
   }
 
+  @Override
+  public void assumeUnused(KeyRange range) {
+    if (!unused.encloses(range)) {
+      unused = range;
+    }
+  }
+
+  /** Before a commit: a row that the base never had needs no tombstone. */
+  public void dropNeedlessDeletions() {
+    if (!unused.isEmpty()) {
+      changes.removeIf(row -> row.value.isEmpty() && unused.contains(row.key));
+    }
+  }
+
   private void rollBack() {
     overwritten.forEach(old -> old.row().value = old.value());
     List<Row> later = changes.subList(changesAtSavepoint, changes.size());
@@ -133,6 +150,9 @@ public final class OverlayBatch implements StorageBatch, ChangedRows {
     if (row != null) {
       return row.value;
     }
+    if (unused.contains(key)) {
+      return Optional.empty();
+    }
     Optional<Bytes> found = base.get(key);
     int length = found.map(Bytes::length).orElse(0);
     if (length <= KEPT_BYTES_MAX && bytesKept < ALL_KEPT_BYTES_MAX) {
@@ -158,12 +178,13 @@ public final class OverlayBatch implements StorageBatch, ChangedRows {
 
   @Override
   public StorageCursor scan(KeyRange range) {
-    return new MergedCursor(base.scan(range), range, false);
+    return new MergedCursor(unused.encloses(range) ? new NoRows() : base.scan(range), range, false);
   }
 
   @Override
   public StorageCursor scanBackward(KeyRange range) {
-    return new MergedCursor(base.scanBackward(range), range, true);
+    return new MergedCursor(
+        unused.encloses(range) ? new NoRows() : base.scanBackward(range), range, true);
   }
 
   /**
@@ -271,6 +292,28 @@ public final class OverlayBatch implements StorageBatch, ChangedRows {
     @Override
     public void close() {
       base.close();
+    }
+  }
+
+  private static final class NoRows implements StorageCursor {
+    @Override
+    public boolean next() {
+      return false;
+    }
+
+    @Override
+    public Bytes key() {
+      return Bytes.EMPTY;
+    }
+
+    @Override
+    public Bytes value() {
+      return Bytes.EMPTY;
+    }
+
+    @Override
+    public void close() {
+      // It holds nothing.
     }
   }
 }

@@ -19,7 +19,7 @@ sealed class PrefixedView implements StorageView {
     return prefix.concat(key);
   }
 
-  private KeyRange whole(KeyRange range) {
+  final KeyRange whole(KeyRange range) {
     return new KeyRange(whole(range.from()), range.to().map(this::whole).or(prefix::behindPrefix));
   }
 
@@ -111,6 +111,11 @@ sealed class PrefixedView implements StorageView {
     @Override
     public void delete(Bytes key) {
       batch.delete(whole(key));
+    }
+
+    @Override
+    public void assumeUnused(KeyRange range) {
+      batch.assumeUnused(whole(range));
     }
 
     @Override

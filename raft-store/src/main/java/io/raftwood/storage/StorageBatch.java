@@ -35,4 +35,10 @@ public interface StorageBatch extends StorageView {
   default StorageBatch within(Bytes prefix) {
     return new PrefixedView.Batch(this, prefix);
   }
+
+  /**
+   * Says that {@code range} had no rows when the batch began, so that none is looked for. Changes
+   * nothing but what reads and deletions there cost.
+   */
+  default void assumeUnused(KeyRange range) {}
 }

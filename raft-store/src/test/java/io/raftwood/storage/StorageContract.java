@@ -311,6 +311,30 @@ public abstract class StorageContract {
   }
 
   @Test
+  void aRangeThatWasUnusedShowsItsChangesAndHidesNothingBesideIt() {
+    put(Bytes.of(1), Bytes.of(1));
+    put(Bytes.of(5), Bytes.of(5));
+    StorageBatch batch = tablet.newBatch();
+    KeyRange unused = KeyRange.of(Bytes.of(2), Bytes.of(5));
+    batch.assumeUnused(unused);
+    batch.put(Bytes.of(2), Bytes.of(2));
+    batch.put(Bytes.of(3), Bytes.of(3));
+    batch.delete(Bytes.of(3));
+    batch.delete(Bytes.of(1));
+    try (StorageCursor within = batch.scanBackward(unused)) {
+      assertThat(within.next()).isTrue();
+      assertThat(within.key()).isEqualTo(Bytes.of(2));
+      assertThat(within.next()).isFalse();
+    }
+    assertThat(batch.get(Bytes.of(5))).contains(Bytes.of(5));
+    List<String> expected =
+        List.of(entry(Bytes.of(2), Bytes.of(2)), entry(Bytes.of(5), Bytes.of(5)));
+    assertThat(entries(batch)).isEqualTo(expected);
+    tablet.commit(batch);
+    assertThat(entries(tablet)).isEqualTo(expected);
+  }
+
+  @Test
   void checkpointIsAnExactCopyOfItsMoment() {
     for (int i = 0; i < 50; i++) {
       put(Bytes.of(i), Bytes.of(i, i));

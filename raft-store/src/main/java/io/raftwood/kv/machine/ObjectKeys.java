@@ -83,6 +83,11 @@ final class ObjectKeys {
     return KeyRange.prefix(start(number, 0).toBytes());
   }
 
+  /** The same of all objects from {@code number} on. */
+  static KeyRange rowsFrom(long number) {
+    return new KeyRange(start(number, 0).toBytes(), Keyspace.ELEMENT.range().to());
+  }
+
   /** The key of one of those rows, for the object {@code number}. */
   static Bytes renumbered(Bytes key, long number) {
     return start(number, key.length()).raw(key.slice(1 + Long.BYTES)).toBytes();

@@ -5,8 +5,12 @@ import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.storage.StorageException;
+import java.util.AbstractList;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
+import java.util.RandomAccess;
 
 /**
  * A row of a {@link RankTree}, format 1, byte by byte in {@code docs/formats.md}. Immutable.
@@ -43,18 +47,18 @@ record RankBranch(int level, List<Part> parts) {
         throw new StorageException("counts of format " + format + ": " + row);
       }
       int level = reader.u8();
-      List<Part> parts = new ArrayList<>(PARTS_MAX + 1);
-      while (reader.remaining() > 0) {
-        Bytes separator = reader.sized();
-        parts.add(new Part(separator, level > 1 ? reader.varint() : 0, reader.varint()));
-      }
-      return new RankBranch(level, parts);
+      List<Part> parts = EncodedParts.read(row, reader, level > 1);
+      // Each change would copy a long row, and a command may bring many.
+      return new RankBranch(level, row.length() <= LONG_BYTES ? parts : List.copyOf(parts));
     } catch (MalformedBytesException e) {
       throw new StorageException("not counts: " + row, e);
     }
   }
 
   Bytes encode() {
+    if (parts instanceof EncodedParts encoded) {
+      return encoded.row;
+    }
     ByteWriter writer = new ByteWriter(2 + separatorBytes() + parts.size() * PART_BYTES);
     writer.u8(FORMAT).u8(level);
     for (Part part : parts) {
@@ -84,7 +88,8 @@ record RankBranch(int level, List<Part> parts) {
   }
 
   boolean isFull() {
-    return parts.size() > PARTS_MAX || parts.size() >= PARTS_MIN && separatorBytes() > LONG_BYTES;
+    boolean mayBeLong = parts.size() >= PARTS_MIN && !(parts instanceof EncodedParts);
+    return parts.size() > PARTS_MAX || mayBeLong && separatorBytes() > LONG_BYTES;
   }
 
   /** How many rows there are in all parts. */
@@ -126,12 +131,18 @@ record RankBranch(int level, List<Part> parts) {
 
   /** With so many more rows in a part; a part without rows is gone. */
   RankBranch plus(int at, long more) {
-    List<Part> changed = new ArrayList<>(parts);
     Part part = parts.get(at);
-    if (part.rows() + more == 0) {
+    long rows = part.rows() + more;
+    if (parts instanceof EncodedParts encoded
+        && rows > 0
+        && ByteWriter.varintLength(rows) == ByteWriter.varintLength(part.rows())) {
+      return new RankBranch(level, encoded.withRows(at, rows));
+    }
+    List<Part> changed = new ArrayList<>(parts);
+    if (rows == 0) {
       changed.remove(at);
     } else {
-      changed.set(at, new Part(part.separator(), part.branch(), part.rows() + more));
+      changed.set(at, new Part(part.separator(), part.branch(), rows));
     }
     return new RankBranch(level, begun(changed));
   }
@@ -186,5 +197,57 @@ record RankBranch(int level, List<Part> parts) {
       changed.set(0, new Part(Bytes.EMPTY, first.branch(), first.rows()));
     }
     return changed;
+  }
+
+  /** Parts that are decoded on demand: most changes look at a few, and alter one count. */
+  private static final class EncodedParts extends AbstractList<Part> implements RandomAccess {
+    private final Bytes row;
+    private final boolean hasBranches;
+
+    /** Where each part begins, and then where the last one ends. */
+    private final int[] starts;
+
+    private EncodedParts(Bytes row, boolean hasBranches, int[] starts) {
+      this.row = row;
+      this.hasBranches = hasBranches;
+      this.starts = starts;
+    }
+
+    /** Those that {@code reader} has left of {@code row}. */
+    static EncodedParts read(Bytes row, ByteReader reader, boolean hasBranches) {
+      int[] starts = new int[PARTS_MAX + 1];
+      int count = 0;
+      while (reader.remaining() > 0) {
+        starts = count < starts.length ? starts : Arrays.copyOf(starts, 2 * count);
+        starts[count++] = row.length() - reader.remaining();
+        reader.skip(reader.count(reader.remaining())).varint();
+        if (hasBranches) {
+          reader.varint();
+        }
+      }
+      starts = Arrays.copyOf(starts, count + 1);
+      starts[count] = row.length();
+      return new EncodedParts(row, hasBranches, starts);
+    }
+
+    /** With another count in a part, which takes as many bytes as the old one. */
+    EncodedParts withRows(int at, long rows) {
+      byte[] count =
+          new ByteWriter(ByteWriter.varintLength(rows)).varint(rows).toBytes().unsafeArray();
+      byte[] changed = row.toArray();
+      System.arraycopy(count, 0, changed, starts[at + 1] - count.length, count.length);
+      return new EncodedParts(Bytes.wrap(changed), hasBranches, starts);
+    }
+
+    @Override
+    public Part get(int at) {
+      ByteReader reader = new ByteReader(row).skip(starts[Objects.checkIndex(at, size())]);
+      return new Part(reader.sized(), hasBranches ? reader.varint() : 0, reader.varint());
+    }
+
+    @Override
+    public int size() {
+      return starts.length - 1;
+    }
   }
 }

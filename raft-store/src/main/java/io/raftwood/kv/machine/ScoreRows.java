@@ -104,4 +104,9 @@ final class ScoreRows {
   Bytes place(Bytes key) {
     return key.slice(prefix.length());
   }
+
+  /** The member in the key of a row. */
+  Bytes member(Bytes key) {
+    return key.slice(prefix.length() + Double.BYTES);
+  }
 }

@@ -26,7 +26,7 @@ public final class ScoredMembers implements AutoCloseable {
 
   /** The present member. */
   public Bytes member() {
-    return rows.place(cursor.key()).slice(Double.BYTES);
+    return rows.member(cursor.key());
   }
 
   @Override

@@ -119,6 +119,7 @@ public final class StoredObject {
   /** A number that no object of the group has had. */
   static long nextNumber(StorageBatch batch) {
     long number = batch.get(ObjectKeys.LAST_NUMBER).map(StoredObject::number).orElse(0L) + 1;
+    batch.assumeUnused(ObjectKeys.rowsFrom(number));
     batch.put(
         ObjectKeys.LAST_NUMBER, new ByteWriter(1 + Long.BYTES).u8(FORMAT).u64(number).toBytes());
     return number;

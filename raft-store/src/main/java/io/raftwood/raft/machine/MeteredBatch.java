@@ -2,6 +2,7 @@ package io.raftwood.raft.machine;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.raft.WorkAccount;
+import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.OverlayBatch;
 import io.raftwood.storage.StorageBatch;
 import java.util.function.LongSupplier;
@@ -74,5 +75,10 @@ public final class MeteredBatch extends MeteredView implements StorageBatch {
   @Override
   public long changedBytes() {
     return batch.changedBytes();
+  }
+
+  @Override
+  public void assumeUnused(KeyRange range) {
+    batch.assumeUnused(range);
   }
 }

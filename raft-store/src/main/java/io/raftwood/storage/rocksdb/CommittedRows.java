@@ -255,21 +255,18 @@ final class CommittedRows {
     long reading = commits.readLock();
     try {
       return UnwrittenStart.read(range, backward, least, leaving, unwritten)
-          .map(start -> above(walk(start.covered(), backward, stored), start, backward));
+          .map(
+              start ->
+                  shared
+                      .ranges()
+                      .open(
+                          new RangeCache.Scan(storedState, start.covered(), backward),
+                          least,
+                          start.rows(),
+                          () -> stored.apply(start.covered())));
     } finally {
       commits.unlockRead(reading);
     }
-  }
-
-  private StorageCursor walk(
-      KeyRange range, boolean backward, Function<KeyRange, StorageCursor> stored) {
-    return shared
-        .ranges()
-        .open(new RangeCache.Scan(storedState, range, backward), () -> stored.apply(range));
-  }
-
-  private static StorageCursor above(StorageCursor walk, UnwrittenStart start, boolean backward) {
-    return start.rows().isEmpty() ? walk : new OverlaidCursor(walk, start.rows(), backward);
   }
 
   private void write(ChangedRows changes, long bytes) throws RocksDBException {

@@ -1,20 +1,25 @@
 package io.raftwood.storage.rocksdb;
 
+import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.StorageCursor;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
 /**
  * Short ranges of all tablets of a node, as RocksDB has them. Clients list the same prefixes again
  * and again, and RocksDB takes a microsecond for each row: it merges its memtables and files, and
  * passes the row's older versions.
+ *
+ * <p>Of a walk that ended early, such as a page of a sorted set, the beginning is kept. The
+ * smallest ranges, such as hashes, are many: each lies in the {@link RowCache}, as one row.
  *
  * <p>Nothing here is ever corrected. A range belongs to one state of one RocksDB, and after a write
  * nobody asks for that state any more. Thread-safe.
@@ -30,42 +35,117 @@ final class RangeCache {
   private static final int ENTRY_BYTES = 256;
 
   private static final int REMEMBERED_MISSES = 1024;
+  private static final int REMEMBERED_SMALL_MISSES = 1 << 15;
+
+  /** Most that a range in the row cache takes, and most rows that may be asked of it. */
+  private static final int SMALL_BYTES_MAX = 4096;
+
+  private static final int SMALL_ROWS_MAX = 64;
+
+  /** What is kept begins with where its last row is, or with this if the range ends there. */
+  private static final int WHOLE = 0;
+
+  private static final int ROWS_AT = Integer.BYTES;
 
   private final Map<Scan, byte[]> ranges = new ConcurrentHashMap<>();
-  private final AtomicLong states = new AtomicLong();
+  private final RowCache small;
 
   /** Hashes of walks that were not here. Threads may overwrite each other's. */
   private final int[] misses = new int[REMEMBERED_MISSES];
 
+  private final int[] smallMisses = new int[REMEMBERED_SMALL_MISSES];
   private long bytes;
+
+  /** Keeps its smallest ranges in {@code small}. */
+  RangeCache(RowCache small) {
+    this.small = small;
+  }
 
   /**
    * What is asked for.
    *
    * @param state from {@link #newState}
    */
-  record Scan(long state, KeyRange range, boolean backward) {}
+  record Scan(long state, KeyRange range, boolean backward) {
+    /** Tells it from the other walks of its state. */
+    Bytes key() {
+      Bytes to = range.to().orElse(Bytes.EMPTY);
+      return new ByteWriter(1 + ByteWriter.sizedLength(range.from()) + to.length())
+          .u8((backward ? 1 : 0) | (range.to().isPresent() ? 2 : 0))
+          .sized(range.from())
+          .raw(to)
+          .toBytes();
+    }
+  }
 
   /** A number for what a RocksDB has now, after it was opened or written to. */
   long newState() {
-    return states.incrementAndGet();
+    return small.owner();
   }
 
-  /** The entries of {@code walk}, from here or from {@code stored}. */
-  StorageCursor open(Scan walk, Supplier<StorageCursor> stored) {
-    byte[] kept = ranges.get(walk);
-    if (kept != null) {
-      return new Replay(kept);
+  /**
+   * The first entries of {@code walk}, from here or from {@code stored}.
+   *
+   * @param least as for {@link io.raftwood.storage.StorageView#first}
+   * @param unwritten the changes in the range, which are laid over them
+   */
+  StorageCursor open(
+      Scan walk, int least, List<UnwrittenStart.Row> unwritten, Supplier<StorageCursor> stored) {
+    Bytes key = walk.key();
+    boolean few = least <= SMALL_ROWS_MAX;
+    Optional<Bytes> inRow = few ? small.peek(walk.state(), key) : Optional.empty();
+    Optional<StorageCursor> kept =
+        inRow
+            .flatMap(rows -> replay(rows.unsafeArray(), walk, least, unwritten))
+            .or(
+                () ->
+                    Optional.ofNullable(ranges.get(walk))
+                        .flatMap(rows -> replay(rows, walk, least, unwritten)));
+    if (kept.isPresent()) {
+      return kept.get();
     }
-    return missedBefore(walk) ? new Recording(walk, stored.get()) : stored.get();
+    int hash = PackedRow.hash(key) + Long.hashCode(walk.state());
+    boolean smallAgain = few && missedBefore(smallMisses, hash);
+    boolean again = missedBefore(misses, hash);
+    StorageCursor cursor =
+        again || smallAgain
+            ? new Recording(walk, stored.get(), few, again ? RANGE_BYTES_MAX : SMALL_BYTES_MAX)
+            : stored.get();
+    return overlaid(cursor, walk, unwritten);
+  }
+
+  /** Empty if {@code rows} are only the beginning of the range, and too few. */
+  private static Optional<StorageCursor> replay(
+      byte[] rows, Scan walk, int least, List<UnwrittenStart.Row> unwritten) {
+    int lastAt = ByteBuffer.wrap(rows).getInt();
+    if (lastAt == WHOLE) {
+      return Optional.of(overlaid(new Replay(rows), walk, unwritten));
+    }
+    // Changes behind the last row would be shown without RocksDB's rows between them.
+    KeyRange known =
+        UnwrittenStart.upTo(walk.range(), walk.backward(), PackedRow.key(rows, lastAt));
+    List<UnwrittenStart.Row> within =
+        unwritten.stream().filter(row -> known.contains(row.key())).toList();
+    try (StorageCursor trial = overlaid(new Replay(rows), walk, within)) {
+      for (int left = least; left > 0; left--) {
+        if (!trial.next()) {
+          return Optional.empty();
+        }
+      }
+    }
+    return Optional.of(overlaid(new Replay(rows), walk, within));
+  }
+
+  private static StorageCursor overlaid(
+      StorageCursor stored, Scan walk, List<UnwrittenStart.Row> unwritten) {
+    return unwritten.isEmpty() ? stored : new OverlaidCursor(stored, unwritten, walk.backward());
   }
 
   /** Who pages once through a large store must not pay for copies that nobody reads. */
-  private boolean missedBefore(Scan walk) {
-    int hash = walk.hashCode();
-    int place = PackedRow.mix(hash) & REMEMBERED_MISSES - 1;
-    boolean again = misses[place] == hash;
-    misses[place] = hash;
+  private static boolean missedBefore(int[] missed, int hash) {
+    int place = hash & missed.length - 1;
+    boolean again = missed[place] == hash;
+    missed[place] = hash;
     return again;
   }
 
@@ -77,9 +157,8 @@ final class RangeCache {
       ranges.clear();
       bytes = 0;
     }
-    if (ranges.put(walk, rows) == null) {
-      bytes += needed;
-    }
+    byte[] old = ranges.put(walk, rows);
+    bytes += old == null ? needed : rows.length - old.length;
   }
 
   /** What has been taken of the heap. */
@@ -87,17 +166,21 @@ final class RangeCache {
     return bytes;
   }
 
-  /** Notes what a walk over RocksDB finds, and keeps that if the walk gets to its end. */
+  /** Notes what a walk over RocksDB finds, and keeps that when the walk ends. */
   private final class Recording implements StorageCursor {
     private final Scan walk;
     private final StorageCursor stored;
     private final List<Map.Entry<Bytes, Bytes>> entries = new ArrayList<>();
-    private int length;
+    private final boolean few;
+    private final int bytesMax;
+    private int length = ROWS_AT;
     private boolean recording = true;
     private Bytes key = Bytes.EMPTY;
     private Bytes value = Bytes.EMPTY;
 
-    Recording(Scan walk, StorageCursor stored) {
+    Recording(Scan walk, StorageCursor stored, boolean few, int bytesMax) {
+      this.few = few;
+      this.bytesMax = bytesMax;
       this.walk = walk;
       this.stored = stored;
     }
@@ -110,8 +193,7 @@ final class RangeCache {
         value = stored.value();
         note();
       } else if (recording) {
-        recording = false;
-        keep(walk, packed());
+        finish(true);
       }
       return found;
     }
@@ -120,18 +202,26 @@ final class RangeCache {
       if (recording) {
         entries.add(Map.entry(key, value));
         length += PackedRow.bytes(key, Optional.of(value));
-        recording = length <= RANGE_BYTES_MAX;
+        recording = length <= bytesMax;
       }
     }
 
-    private byte[] packed() {
+    private void finish(boolean whole) {
+      recording = false;
       byte[] rows = new byte[length];
-      int at = 0;
+      int at = ROWS_AT;
+      int lastAt = at;
       for (Map.Entry<Bytes, Bytes> entry : entries) {
         PackedRow.write(rows, at, entry.getKey(), Optional.of(entry.getValue()));
+        lastAt = at;
         at = PackedRow.end(rows, at);
       }
-      return rows;
+      ByteBuffer.wrap(rows).putInt(whole ? WHOLE : lastAt);
+      if (few && length <= SMALL_BYTES_MAX) {
+        small.changed(walk.state(), walk.key(), Optional.of(Bytes.wrap(rows)));
+      } else {
+        keep(walk, rows);
+      }
     }
 
     @Override
@@ -146,9 +236,12 @@ final class RangeCache {
 
     @Override
     public void close() {
+      stored.close();
+      if (recording && !entries.isEmpty()) {
+        finish(false);
+      }
       // A closed cursor finds no more entries, which must not be taken for the end of the range.
       recording = false;
-      stored.close();
     }
   }
 
@@ -156,8 +249,7 @@ final class RangeCache {
   private static final class Replay implements StorageCursor {
     private final byte[] rows;
     private int at;
-    private int end;
-    private Bytes key = Bytes.EMPTY;
+    private int end = ROWS_AT;
 
     Replay(byte[] rows) {
       this.rows = rows;
@@ -170,18 +262,18 @@ final class RangeCache {
       }
       at = end;
       end = PackedRow.end(rows, at);
-      key = PackedRow.key(rows, at);
       return true;
     }
 
     @Override
     public Bytes key() {
-      return key;
+      return PackedRow.key(rows, at);
     }
 
     @Override
     public Bytes value() {
-      return PackedRow.value(rows, at, key).orElseThrow();
+      int from = at + PackedRow.KEY_AT + PackedRow.keyLength(rows, at);
+      return from == end ? Bytes.EMPTY : Bytes.wrap(Arrays.copyOfRange(rows, from, end));
     }
 
     @Override

@@ -150,13 +150,14 @@ final class RocksDbTablet implements Tablet {
 
   @Override
   public void commit(StorageBatch batch) {
-    if (!(batch instanceof OverlayBatch)) {
+    if (!(batch instanceof OverlayBatch overlay)) {
       throw new IllegalArgumentException("the batch is not one that newBatch() made");
     }
     using(
         "write to",
         () -> {
-          rows.commit((OverlayBatch) batch);
+          overlay.dropNeedlessDeletions();
+          rows.commit(overlay);
           return true;
         });
   }

@@ -50,6 +50,12 @@ final class RowCache {
     return ring(hash).get(place(hash), owner, key, source);
   }
 
+  /** The value under {@code key} of {@code owner}, if it is here. */
+  Optional<Bytes> peek(long owner, Bytes key) {
+    int hash = PackedRow.hash(key);
+    return ring(hash).peek(place(hash), owner, key);
+  }
+
   /**
    * Brings the rows that are here into the processor's cache. A lookup waits for memory two or
    * three times, each for what the one before it brought; the same step for many keys is waited for

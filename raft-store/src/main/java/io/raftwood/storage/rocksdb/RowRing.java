@@ -86,6 +86,15 @@ final class RowRing {
     return found;
   }
 
+  /** The value under {@code key} of {@code owner}, if it is here. */
+  Optional<Bytes> peek(int place, long owner, Bytes key) {
+    long untouched = lock.tryOptimisticRead();
+    int at = untouched == 0 ? NOWHERE : findInBoth(place, owner, key);
+    Optional<Bytes> kept =
+        at == NOWHERE ? Optional.empty() : PackedRow.value(piece(at), offset(at) + ROW_AT, key);
+    return lock.validate(untouched) ? kept : Optional.empty();
+  }
+
   /**
    * Reads a little of a row, to have it in the processor's cache.
    *

@@ -84,7 +84,7 @@ final class SharedResources implements AutoCloseable {
   private final FlushOptions relieving;
   private final RocksDbSettings settings;
   private final RowCache rows = new RowCache();
-  private final RangeCache ranges = new RangeCache();
+  private final RangeCache ranges = new RangeCache(rows);
   private final RowMemory unwritten = new RowMemory();
 
   SharedResources(RocksDbSettings settings) {

@@ -64,7 +64,8 @@ record UnwrittenStart(KeyRange covered, List<Row> rows) {
     return backward ? other.key().compareTo(one.key()) : one.key().compareTo(other.key());
   }
 
-  private static KeyRange upTo(KeyRange range, boolean backward, Bytes end) {
+  /** The part of {@code range} that a walk passes up to {@code end}, which is included. */
+  static KeyRange upTo(KeyRange range, boolean backward, Bytes end) {
     return backward
         ? new KeyRange(end, range.to())
         : new KeyRange(range.from(), Optional.of(end.concat(Bytes.of(0))));

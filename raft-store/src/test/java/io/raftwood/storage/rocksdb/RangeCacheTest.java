@@ -14,10 +14,13 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Ranges that are asked for again come from memory, and never show an earlier state. */
 class RangeCacheTest {
@@ -25,7 +28,7 @@ class RangeCacheTest {
   private static final int KEYS_PER_PREFIX = 12;
   private static final KeyRange SEVENS = KeyRange.prefix(Bytes.of(7));
 
-  private final RangeCache cache = new RangeCache();
+  private final RangeCache cache = new RangeCache(new RowCache());
   private RocksDbTabletStore store;
   private Tablet tablet;
   private Tablet other;
@@ -113,6 +116,38 @@ class RangeCacheTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {2, 100})
+  void theBeginningOfARangeServesThoseWhoNeedNoMore(int page) {
+    IntStream.range(0, 2 * page).forEach(number -> put(number, 10));
+    for (int i = 0; i < 5; i++) {
+      assertThat(take(walk(1, page), page)).hasSize(page);
+    }
+    assertThat(walks).isEqualTo(2);
+    assertThat(take(walk(1, page + 1), page + 1)).hasSize(page + 1);
+  }
+
+  @Test
+  void pagesUnderChangesAreLongEnoughAndHaveNoGaps() {
+    Random random = new Random(1);
+    NavigableMap<Bytes, Bytes> model = new TreeMap<>();
+    for (int round = 0; round < 30_000; round++) {
+      if (random.nextInt(8) == 0) {
+        change(random, tablet, model);
+      }
+      boolean backward = random.nextBoolean();
+      int least = 1 + random.nextInt(8);
+      List<Map.Entry<Bytes, Bytes>> all =
+          List.copyOf((backward ? model.descendingMap() : model).entrySet());
+      List<Map.Entry<Bytes, Bytes>> page =
+          take(tablet.first(KeyRange.ALL, backward, least), least + random.nextInt(3));
+      assertThat(page)
+          .as("round %d", round)
+          .hasSizeGreaterThanOrEqualTo(Math.min(least, all.size()))
+          .isEqualTo(all.subList(0, page.size()));
+    }
+  }
+
   /** A row waits in memory, or reaches RocksDB by a scan, or at once because it is large. */
   private static void change(Random random, Tablet changed, Map<Bytes, Bytes> model) {
     Bytes key = Bytes.of(random.nextInt(PREFIXES), random.nextInt(KEYS_PER_PREFIX));
@@ -141,8 +176,14 @@ class RangeCacheTest {
   }
 
   private StorageCursor walk(long state) {
+    return walk(state, 3);
+  }
+
+  private StorageCursor walk(long state, int least) {
     return cache.open(
         new RangeCache.Scan(state, SEVENS, false),
+        least,
+        List.of(),
         () -> {
           walks++;
           return tablet.scan(SEVENS);
@@ -150,9 +191,13 @@ class RangeCacheTest {
   }
 
   private static List<Map.Entry<Bytes, Bytes>> drain(StorageCursor cursor) {
+    return take(cursor, Integer.MAX_VALUE);
+  }
+
+  private static List<Map.Entry<Bytes, Bytes>> take(StorageCursor cursor, int most) {
     List<Map.Entry<Bytes, Bytes>> entries = new ArrayList<>();
     try (cursor) {
-      while (cursor.next()) {
+      while (entries.size() < most && cursor.next()) {
         entries.add(Map.entry(cursor.key(), cursor.value()));
       }
     }

@@ -227,4 +227,15 @@ class RowCacheTest {
   private Optional<Bytes> read(long tablet, Optional<Bytes> stored) {
     return cache.get(tablet, KEY, key -> stored);
   }
+
+  @Test
+  void keysThatDifferInABinaryCounterDoNotDriveEachOtherOut() {
+    RowCache rows = new RowCache();
+    List<Bytes> keys =
+        IntStream.range(0, 20_000)
+            .mapToObj(number -> new ByteWriter().u8(9).u64(number).text("field").toBytes())
+            .toList();
+    keys.forEach(key -> rows.changed(1, key, Optional.of(key)));
+    assertThat(keys.stream().filter(key -> rows.peek(1, key).isEmpty()).count()).isLessThan(100);
+  }
 }
