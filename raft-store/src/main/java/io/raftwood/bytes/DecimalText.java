@@ -10,15 +10,22 @@ public final class DecimalText {
   /** {@code number} without padding; a minus sign if negative. */
   public static Bytes format(long number) {
     byte[] text = new byte[length(number)];
+    write(number, text, 0);
+    return Bytes.wrap(text);
+  }
+
+  /** Writes the same into {@code target} at {@code start}; returns where it ends. */
+  public static int write(long number, byte[] target, int start) {
+    int end = start + length(number);
     long rest = number;
-    for (int at = text.length - 1; at >= 0; at--) {
-      text[at] = (byte) ('0' + Math.abs(rest % 10));
+    for (int at = end - 1; at >= start; at--) {
+      target[at] = (byte) ('0' + Math.abs(rest % 10));
       rest /= 10;
     }
     if (number < 0) {
-      text[0] = '-';
+      target[start] = '-';
     }
-    return Bytes.wrap(text);
+    return end;
   }
 
   /** How many bytes {@link #format} makes. */

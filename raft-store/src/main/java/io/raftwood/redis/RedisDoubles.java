@@ -63,6 +63,9 @@ public final class RedisDoubles {
       return Optional.empty();
     }
     String text = new String(word.unsafeArray(), StandardCharsets.ISO_8859_1);
+    if (isPlain(text)) {
+      return Optional.of(said(text, text));
+    }
     if (INFINITE.matcher(text).matches()) {
       boolean negative = text.charAt(0) == '-';
       return Optional.of(
@@ -79,6 +82,17 @@ public final class RedisDoubles {
     // C may leave out the exponent, Java may not.
     boolean whole = hexadecimal.group("exponent") == null;
     return Optional.of(said(whole ? text + "p0" : text, hexadecimal.group("digits")));
+  }
+
+  /** Whether it is digits with at most one point among them, as nearly all scores are. */
+  private static boolean isPlain(String text) {
+    int point = text.indexOf('.');
+    for (int i = 0; i < text.length(); i++) {
+      if (i != point && (text.charAt(i) < '0' || text.charAt(i) > '9')) {
+        return false;
+      }
+    }
+    return text.length() > (point < 0 ? 0 : 1);
   }
 
   private static Said said(String text, String digits) {

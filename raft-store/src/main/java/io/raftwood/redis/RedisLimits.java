@@ -19,6 +19,9 @@ public final class RedisLimits {
   /** So many keys are looked at in a moment: nobody waits long for that. */
   public static final int FEW_KEYS = 64;
 
+  /** So many keys are read without a snapshot, which would bypass the row cache. */
+  public static final int PINNED_KEYS_MAX = 256;
+
   /** What a word has beside its bytes, at most. */
   private static final int WORD_BYTES = 8;
 

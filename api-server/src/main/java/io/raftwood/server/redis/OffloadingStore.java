@@ -1,6 +1,7 @@
 package io.raftwood.server.redis;
 
 import io.raftwood.raft.AdmissionBudget;
+import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.failure.OverloadedException;
@@ -16,6 +17,7 @@ import io.raftwood.redis.RedisTransaction;
 import io.raftwood.redis.store.DelegatingRedisStore;
 import io.raftwood.redis.store.RedisStore;
 import io.raftwood.server.http.call.LongReads;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
@@ -38,6 +40,15 @@ record OffloadingStore(RedisStore store, LongReads threads, AdmissionBudget hand
   @Override
   public CompletableFuture<Replicated<RedisReply>> execute(
       RedisCommand command, RequestOptions options) {
+    if (options.consistency() == ReadConsistency.LEASE
+        && options.bundle().isEmpty()
+        && InDatabase.unwrap(command) instanceof RedisRead) {
+      Optional<RedisReply> reply =
+          store.readByLease(isOfAnySize(command) ? brief(command) : command);
+      if (reply.isPresent()) {
+        return answerOf(command, new Replicated<>(reply.get(), -1, false), options);
+      }
+    }
     if (hasManyKeys(command) || command instanceof RedisTransaction calls && mayBeLong(calls)) {
       return executeApart(command, options);
     }

@@ -92,7 +92,11 @@ final class OutputBufferAccount {
   }
 
   private static long length(List<RedisReply> replies) {
-    return replies.stream().mapToLong(OutputBufferAccount::length).sum();
+    long bytes = 0;
+    for (RedisReply reply : replies) {
+      bytes += length(reply);
+    }
+    return bytes;
   }
 
   /** Whether there may be one more; up to {@code share} bytes every client may leave. */

@@ -4,16 +4,22 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.GroupRecord;
 import io.raftwood.membership.meta.ClusterDirectory;
 import io.raftwood.raft.RoutingKey;
+import io.raftwood.raft.machine.QueryContext;
+import io.raftwood.redis.GenericCommand;
+import io.raftwood.redis.InDatabase;
+import io.raftwood.redis.RedisCommand;
+import io.raftwood.redis.RedisRead;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.machine.RedisMachine;
 import io.raftwood.redis.store.DelegatingRedisStore;
 import io.raftwood.redis.store.RedisStore;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 
 /**
- * Reads strings straight from the replicas that lead on this node. A pipeline of {@code GET} then
- * looks at the lease once, and neither its calls nor their answers are encoded.
+ * Reads strings and small objects straight from the replicas that lead on this node. A pipeline of
+ * {@code GET} then looks at the lease once, and neither its calls nor their answers are encoded.
  *
  * @param store carries out everything else
  */
@@ -24,6 +30,31 @@ public record LeaderRedisStore(RedisStore store, ClusterDirectory cluster, Repli
 
   @Override
   public List<RedisReply> getByLease(List<Bytes> keys) {
+    return byLease(keys, (state, own) -> Optional.of(RedisMachine.get(state, own, BYTES_AT_ONCE)))
+        .orElse(List.of());
+  }
+
+  @Override
+  public Optional<RedisReply> readByLease(RedisCommand command) {
+    if (!(InDatabase.unwrap(command) instanceof RedisRead read)
+        || !RedisMachine.isShort(read)
+        || read.keys().isEmpty()) {
+      return Optional.empty();
+    }
+    int database = command instanceof InDatabase wrapper ? wrapper.database() : 0;
+    List<Bytes> keys = read.keys();
+    // Below that level some reads are refused, by a gate that looks at their encoding.
+    return byLease(
+        keys,
+        (state, own) ->
+            own.size() == keys.size() && state.level() >= GenericCommand.FIRST_LEVEL
+                ? Optional.of(RedisMachine.readBriefly(state, database, read))
+                : Optional.empty());
+  }
+
+  /** Gives {@code reader} the group of the first key, and the keys up to one of another group. */
+  private <T> Optional<T> byLease(
+      List<Bytes> keys, BiFunction<QueryContext, List<Bytes>, Optional<T>> reader) {
     int epoch = cluster.slotEpoch();
     Optional<GroupRecord> group = groupOf(keys.get(0));
     return group
@@ -33,9 +64,9 @@ public record LeaderRedisStore(RedisStore store, ClusterDirectory cluster, Repli
                 replica.queryByLease(
                     state ->
                         state.ownership().epoch() > epoch
-                            ? List.<RedisReply>of()
-                            : RedisMachine.get(state, firstIn(group, keys), BYTES_AT_ONCE)))
-        .orElse(List.of());
+                            ? Optional.<T>empty()
+                            : reader.apply(state, firstIn(group, keys))))
+        .flatMap(answer -> answer);
   }
 
   private List<Bytes> firstIn(Optional<GroupRecord> group, List<Bytes> keys) {

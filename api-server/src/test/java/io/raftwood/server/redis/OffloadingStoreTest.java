@@ -15,6 +15,7 @@ import io.raftwood.redis.RedisRead;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisTransaction;
 import io.raftwood.redis.RedisTransaction.Watched;
+import io.raftwood.redis.store.DelegatingRedisStore;
 import io.raftwood.redis.store.RedisStore;
 import io.raftwood.redis.syntax.RedisSyntax;
 import io.raftwood.server.http.call.LongReads;
@@ -127,5 +128,27 @@ class OffloadingStoreTest {
       assertThat(ask(call)).isEqualTo(RedisReply.OK);
     }
     assertThat(asked).hasSize(4).containsOnly("whole " + here);
+  }
+
+  @Test
+  void theLeaderReadsOnTheSpotUnlessThatTakesLong() {
+    record Leading(RedisStore store) implements DelegatingRedisStore {
+      @Override
+      public Optional<RedisReply> readByLease(RedisCommand command) {
+        return Optional.of(
+            RedisTransaction.keys(command).contains(Bytes.utf8("long"))
+                ? RedisErrors.LONG
+                : RedisReply.NIL);
+      }
+    }
+    RedisStore leading =
+        new OffloadingStore(new Leading(((OffloadingStore) store).store()), threads);
+    for (String call : List.of("hgetall", "mget" + " k".repeat(100))) {
+      assertThat(leading.execute(command(call + " short"), OPTIONS).join().value())
+          .isEqualTo(RedisReply.NIL);
+      assertThat(leading.execute(command(call + " long"), OPTIONS).join().value())
+          .isEqualTo(RedisReply.OK);
+    }
+    assertThat(asked).hasSize(2).containsOnly("whole http-listing");
   }
 }

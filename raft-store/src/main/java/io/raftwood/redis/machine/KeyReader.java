@@ -3,6 +3,7 @@ package io.raftwood.redis.machine;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.machine.FoundKey;
 import io.raftwood.kv.machine.FoundObject;
+import io.raftwood.kv.machine.StoredKey;
 import io.raftwood.raft.machine.QueryContext;
 import io.raftwood.redis.ObjectRead;
 import io.raftwood.redis.RedisErrors;
@@ -35,6 +36,15 @@ record KeyReader(QueryContext context) implements RedisRead.Handler<RedisReply> 
     return new FoundNames(context);
   }
 
+  /** Says that the strings {@code keys} are about to be read. */
+  void prefetch(List<Bytes> keys) {
+    if (keys.size() > 1 && keys.size() <= RedisLimits.PINNED_KEYS_MAX) {
+      List<Bytes> rows = new ArrayList<>(keys.size());
+      keys.forEach(key -> rows.add(StoredKey.row(key, context.level())));
+      context.view().prefetch(rows);
+    }
+  }
+
   /** The key for a query about its value; refuses an object. */
   private Optional<FoundKey> find(Bytes key) {
     return names().key(key);
@@ -49,6 +59,7 @@ record KeyReader(QueryContext context) implements RedisRead.Handler<RedisReply> 
 
   @Override
   public RedisReply getMany(RedisRead.GetMany query) {
+    prefetch(query.keys());
     List<RedisReply> values = new ArrayList<>(query.keys().size());
     long bytes = 0;
     for (Bytes key : query.keys()) {

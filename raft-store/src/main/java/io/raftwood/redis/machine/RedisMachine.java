@@ -257,12 +257,8 @@ public final class RedisMachine implements TransactionalMachine {
     if (context.level() < RedisCommand.LEVEL) {
       return List.of();
     }
-    if (keys.size() > 1) {
-      List<Bytes> rows = new ArrayList<>(keys.size());
-      keys.forEach(key -> rows.add(StoredKey.row(key, context.level())));
-      context.view().prefetch(rows);
-    }
     KeyReader reader = new KeyReader(context);
+    reader.prefetch(keys);
     List<RedisReply> replies = new ArrayList<>(keys.size());
     long bytes = 0;
     while (replies.size() < keys.size() && bytes < bytesEnough) {
@@ -274,10 +270,19 @@ public final class RedisMachine implements TransactionalMachine {
     return replies;
   }
 
+  /**
+   * The reply to a read of few rows on an I/O thread, without codecs; {@link RedisErrors#LONG} if
+   * it needs more work than such a thread allows.
+   */
+  public static RedisReply readBriefly(QueryContext context, int database, RedisRead read) {
+    boolean brief = read instanceof RedisRead.IfShort || read.keys().size() > RedisLimits.FEW_KEYS;
+    return answerMetered(Databases.in(database, context), true, brief, view -> answer(view, read));
+  }
+
   /** Whether it looks at few rows, so that it may be answered twice if they change meanwhile. */
-  private static boolean isShort(RedisRead read) {
+  public static boolean isShort(RedisRead read) {
     if (read instanceof RedisRead.GetMany || read instanceof RedisRead.Exists) {
-      return read.keys().size() <= RedisLimits.FEW_KEYS;
+      return read.keys().size() <= RedisLimits.PINNED_KEYS_MAX;
     }
     return read instanceof RedisRead.IfShort
         || read instanceof RedisRead.OfObjects ofObjects && ofObjects.isShort();

@@ -38,6 +38,11 @@ public interface DelegatingRedisStore extends RedisStore {
   }
 
   @Override
+  default Optional<RedisReply> readByLease(RedisCommand command) {
+    return store().readByLease(command);
+  }
+
+  @Override
   default Optional<Blocking> blocking() {
     return store().blocking();
   }

@@ -52,6 +52,15 @@ public interface RedisStore {
   }
 
   /**
+   * The reply to {@code command}, if it is a read of few rows that this node can answer on the spot
+   * by its lease. It is {@link io.raftwood.redis.RedisErrors#LONG} if they turn out to be too many
+   * or long.
+   */
+  default Optional<RedisReply> readByLease(RedisCommand command) {
+    return Optional.empty();
+  }
+
+  /**
    * Carries out neighbours in a pipeline, reads among them, in one entry of the log.
    *
    * @return their replies; empty if nothing was done, as for keys of several groups or long

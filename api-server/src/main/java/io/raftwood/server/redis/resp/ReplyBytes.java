@@ -1,6 +1,7 @@
 package io.raftwood.server.redis.resp;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.bytes.DecimalText;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.GatheringByteChannel;
@@ -15,6 +16,9 @@ final class ReplyBytes {
   private static final int CHUNK_MIN = 64;
   private static final int CHUNK_MAX = 16 << 10;
   private static final int COPIED_MAX = 4096;
+
+  /** The line of any number; also enough for all that surrounds a copied string. */
+  private static final int HEADER_MAX = 23;
 
   /**
    * G1 gives an array of half a region or more whole regions, and never moves it. Hundreds of such
@@ -70,6 +74,42 @@ final class ReplyBytes {
       room(bytes.length).put(bytes);
     }
     length += bytes.length;
+  }
+
+  /** Puts a line of {@code kind} and {@code number}. */
+  void putHeader(char kind, long number) {
+    byte[] chunk = room(HEADER_MAX).array();
+    filled(header(kind, number, chunk));
+  }
+
+  /** Puts a bulk string; a short one in one step, since a reply may have hundreds. */
+  void putBulk(byte[] value) {
+    if (value.length > COPIED_MAX) {
+      putHeader('$', value.length);
+      put(value);
+      filled(lineEnd(room(2).array(), open.position()));
+      return;
+    }
+    byte[] chunk = room(HEADER_MAX + value.length).array();
+    int at = header('$', value.length, chunk);
+    System.arraycopy(value, 0, chunk, at, value.length);
+    filled(lineEnd(chunk, at + value.length));
+  }
+
+  private int header(char kind, long number, byte[] chunk) {
+    chunk[open.position()] = (byte) kind;
+    return lineEnd(chunk, DecimalText.write(number, chunk, open.position() + 1));
+  }
+
+  private static int lineEnd(byte[] chunk, int at) {
+    chunk[at] = '\r';
+    chunk[at + 1] = '\n';
+    return at + 2;
+  }
+
+  private void filled(int end) {
+    length += end - open.position();
+    open.position(end);
   }
 
   private void putLong(byte[] bytes) {

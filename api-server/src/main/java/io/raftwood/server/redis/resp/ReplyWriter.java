@@ -1,7 +1,6 @@
 package io.raftwood.server.redis.resp;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.bytes.DecimalText;
 import io.raftwood.redis.RedisDoubles;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisReply.Shape;
@@ -115,9 +114,7 @@ public final class ReplyWriter {
 
   /** A string of any bytes. */
   public void bulk(Bytes value) {
-    header('$', value.length());
-    bytes.put(value);
-    bytes.put(LINE_END);
+    bytes.putBulk(value.unsafeArray());
   }
 
   /** A string. */
@@ -172,9 +169,7 @@ public final class ReplyWriter {
   }
 
   private void header(char kind, long number) {
-    bytes.put((byte) kind);
-    bytes.put(DecimalText.format(number));
-    bytes.put(LINE_END);
+    bytes.putHeader(kind, number);
   }
 
   private void line(char kind, String text) {
