@@ -136,6 +136,12 @@ class RedisIT {
         assertThat(client.reply()).isEqualTo("$-1\r\n");
         assertThat(client.reply()).startsWith("-WRONGTYPE");
       }
+      client.send(
+          "MGET" + " long absent object".repeat(40) + "\r\nHGETALL object\r\nHGETALL long\r\n");
+      assertThat(client.reply())
+          .isEqualTo("*120\r\n" + ("$10000\r\n" + value + "\r\n$-1\r\n$-1\r\n").repeat(40));
+      assertThat(client.reply()).isEqualTo("*2\r\n$1\r\nf\r\n$1\r\nv\r\n");
+      assertThat(client.reply()).startsWith("-WRONGTYPE");
     }
   }
 
