@@ -1,9 +1,11 @@
 ---
 # Adds a host to the cluster and gives it its share of replicas and leaders:  ansible-playbook add-node.yml -e node=n4
-# The host stands at the end of the inventory already. Safe to repeat. The other nodes learn its address from the cluster;
+# Or several hosts, and splits the data groups to fill them:                   ... -e node=n4,n5,n6 -e grow=true
+# grow_groups=N and grow_force=true are --groups and --force of raftwood admin grow.
+# The host is at the end of the inventory already. Safe to repeat. The other nodes learn its address from the cluster;
 # their configuration files follow with the next site.yml.
 - name: Announce the node
-  hosts: raftwood:!{{ node | default('') }}
+  hosts: raftwood:!{{ node | default('') | replace(',', ':!') }}
   become: true
   module_defaults:
     ansible.builtin.setup:
@@ -12,7 +14,7 @@
   tasks:
     - name: Check that the name is in the inventory
       ansible.builtin.assert:
-        that: node | default('') in groups['raftwood']
+        that: (node | default('')).split(',') is subset(groups['raftwood'])
         fail_msg: "-e node=NAME: {{ node | default('') }} is not in the inventory. Add it at the end of the hosts."
         quiet: true
 
@@ -45,8 +47,10 @@
       changed_when: true
       run_once: true
       when: new.name not in raftwood_members
-      vars:
-        new: "{{ raftwood_nodes | selectattr('host', 'equalto', node) | first }}"
+      loop: "{{ raftwood_nodes | selectattr('host', 'in', node.split(',')) }}"
+      loop_control:
+        loop_var: new
+        label: "{{ new.name }}"
 
 - name: Start the node
   hosts: "{{ node | default('nobody') }}"
@@ -75,6 +79,20 @@
           - "{{ raftwood_endpoints }}"
       environment: "{{ raftwood_environment }}"
       changed_when: true
+      run_once: true
+      when: not grow | default(false) | bool
+
+    - name: Split the data groups and spread them by size
+      ansible.builtin.command:
+        argv: >-
+          {{ [raftwood_program, 'admin', 'grow', '--wait', '-e', raftwood_endpoints]
+          + (['--groups', grow_groups | string] if grow_groups is defined else [])
+          + (['--force'] if grow_force | default(false) | bool else []) }}
+      environment: "{{ raftwood_environment }}"
+      register: growth
+      changed_when: "'no splits or moves are planned' not in growth.stdout"
+      run_once: true
+      when: grow | default(false) | bool
 
     - name: Wait until all replicas have caught up
       ansible.builtin.include_role:
@@ -94,3 +112,4 @@
     - name: Show the cluster
       ansible.builtin.debug:
         var: raftwood_member_lines
+      run_once: true

@@ -184,12 +184,7 @@ check_disk() {
 
 # A fourth host comes and goes while clients work.
 check_grow() {
-  make_host n4
-  power_on n4
-  hosts=(n1 n2 n3 n4)
-  write_ssh_config
-  write_inventory
-  await 90 "n4 answers" on n4 true
+  add_hosts n4
   start_load
   must_play add-node -e node=n4
   sed -n '/Show the cluster/,/^PLAY/p' "$work/play.log"
@@ -280,6 +275,31 @@ check_backup() {
   [[ $(call n3 "/get?key=backup") = kept ]] || fail "get after restore"
   say "the restored cluster exports the same"
 }
+
+# The last check of the cluster: a split cannot be undone.
+check_split() {
+  local before
+  seq 300 | awk '{ print "SET split:s" $1, $1 "\nHSET split:h" $1, "f", $1 "\nRPUSH split:l" $1, "a b" }' >"$work/keys"
+  call n1 /redis --data-binary "@$work/keys" >/dev/null || fail "loading"
+  before=$(split_keys n1)
+  (($(wc -l <<<"$before") >= 900)) || fail "the export lacks keys"
+  add_hosts n5 n6 n7
+  start_load
+  must_play add-node -e node=n5,n6,n7 -e grow=true
+  sed -n '/Show the cluster/,/^PLAY/p' "$work/play.log"
+  call n7 /admin/growth >"$work/growth.json"
+  python3 - "$work/growth.json" <<'PY' || fail "not four groups, with two replicas on each host"
+import collections, json, sys
+groups = json.load(open(sys.argv[1]))["groups"]
+hosts = collections.Counter(replica["node"] for group in groups for replica in group["replicas"])
+sys.exit(0 if len(groups) == 4 and list(hosts.values()) == [2] * 6 else 1)
+PY
+  all_equal
+  [[ $(split_keys n7) = "$before" ]] || fail "the grown cluster exports other keys"
+  say "four groups on six hosts export the same"
+  end_load || fail "the load saw failures"
+}
+split_keys() { on "$1" "$credentials" raftwood export - -e "$(endpoints)" | grep '"split:' | sort; }
 
 # The Debian package on a system of its own that is never booted.
 check_package() {

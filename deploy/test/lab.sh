@@ -107,6 +107,19 @@ bring_up() {
   say "three hosts are up"
 }
 
+# Starts further hosts, and puts them into the inventory.
+add_hosts() {
+  local host
+  hosts+=("$@")
+  for host; do
+    make_host "$host"
+    power_on "$host"
+  done
+  write_ssh_config
+  write_inventory
+  for host; do await 90 "$host answers" on "$host" true; done
+}
+
 write_inventory() {
   mkdir -p "$work/inventory"
   {

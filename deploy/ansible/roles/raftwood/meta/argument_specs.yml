@@ -24,7 +24,7 @@ argument_specs:
         description: A name for people; destroy.yml asks for it.
       raftwood_data_groups:
         type: int
-        description: Raft groups that the slots are divided into; decided once, at the cluster's birth.
+        description: Raft groups that the slots are divided into when the cluster is created. Keep it when the cluster grows.
       raftwood_insecure:
         type: bool
         description: >-
