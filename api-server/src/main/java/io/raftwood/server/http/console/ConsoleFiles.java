@@ -32,6 +32,7 @@ public final class ConsoleFiles {
           "command.js",
           "dom.js",
           "groups.js",
+          "growth.js",
           "hierarchy.js",
           "history.js",
           "keys.js",

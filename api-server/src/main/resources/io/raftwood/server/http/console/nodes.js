@@ -1,5 +1,6 @@
 import { ask, command, curl, json, mayChange, Refusal, session } from './api.js';
 import { button, commands, el, failure, fill, mark, renew, table } from './dom.js';
+import { planned, progress } from './growth.js';
 import { health, nodeLink, state } from './overview.js';
 import { howToChange, repeatedly } from './screen.js';
 
@@ -20,6 +21,7 @@ import { howToChange, repeatedly } from './screen.js';
  */
 export function nodes(screen) {
   const live = el('div');
+  const growing = el('div');
   const panel = el('section', { class: 'plan', 'aria-live': 'polite', tabindex: -1 });
   const choose = (/** @type {Change} */ change) => plan(panel, change);
   fill(
@@ -28,6 +30,7 @@ export function nodes(screen) {
     howToChange('admin', 'drain a node or choose a leader'),
     panel,
     live,
+    growing,
     commands(command('admin nodes list'), command('admin groups list'), command('admin nodes add n4 --http HOST:PORT --raft HOST:PORT')),
   );
   void repeatedly(screen, 2, live, async () => {
@@ -35,6 +38,14 @@ export function nodes(screen) {
     const placed = session.roles.includes('admin') ? await json({ path: '/admin/groups', signal }) : [];
     renew(live, ...tables(await health(signal), placed, choose));
   });
+  const stop = () => ask({ method: 'POST', path: '/admin/grow/cancel' }).catch((error) => fill(panel, failure(error)));
+  if (session.roles.includes('admin')) {
+    void repeatedly(screen, 2, growing, async () => {
+      const growth = await json({ path: '/admin/growth', signal: screen.signal });
+      const action = growth.steps.length ? button('Stop growing', stop) : button(GROW.title, () => choose(GROW));
+      renew(growing, progress(growth), mayChange('admin') && el('p', { class: 'bar' }, action));
+    });
+  }
 }
 
 /**
@@ -137,6 +148,11 @@ function lead(group, node) {
 const SPREAD = { title: 'Rebalance replicas', call: 'groups/spread', query: {}, words: 'admin nodes spread' };
 
 /** @type {Change} */
+const GROW = { title: 'Grow', call: 'grow', query: {}, words: 'admin grow' };
+
+const IRREVERSIBLE = '! A split cannot be undone, and transactions cannot span groups.';
+
+/** @type {Change} */
 const BALANCE = { title: 'Rebalance leaders', call: 'leader/balance', query: {}, words: 'admin leader balance' };
 
 /**
@@ -165,17 +181,13 @@ async function plan(panel, change) {
   fill(panel, title);
   panel.focus();
   try {
-    const { groups } = await json({ path: '/admin/plan/' + change.call, query: change.query });
-    const now = await json({ path: '/admin/groups' });
-    const rows = groups.map((/** @type {{name: string, voters: string[]}} */ { name, voters }) => {
-      const before = now.find((/** @type {Placed} */ group) => group.name === name);
-      return [name, before?.wanted.voters.join(', ') ?? '', voters.join(', ')];
-    });
+    const answer = await json({ path: '/admin/plan/' + change.call, query: change.query });
+    const parts = change === GROW ? [...planned(answer), el('p', { class: 'warn' }, IRREVERSIBLE)] : [await moves(answer.groups)];
     if (change.query.force) {
       show(el('p', { class: 'warn' }, '! Fewer voters tolerate fewer failures. Two voters tolerate none.'));
     }
     show(
-      table(['Group', 'Current voters', 'New voters (preferred leader first)'], rows, 'No replica moves.'),
+      ...parts,
       el('p', { class: 'bar' }, button('Apply', carryOut, 'main'), close),
       commands(command(change.words), curl(post)),
     );
@@ -187,6 +199,17 @@ async function plan(panel, change) {
       el('p', { class: 'bar' }, noHeir && button('Plan with fewer voters', () => plan(panel, forced)), close),
     );
   }
+}
+
+/** @param {{name: string, voters: string[]}[]} groups */
+async function moves(groups) {
+  /** @type {Placed[]} */
+  const now = await json({ path: '/admin/groups' });
+  const rows = groups.map(({ name, voters }) => {
+    const before = now.find((group) => group.name === name);
+    return [name, before?.wanted.voters.join(', ') ?? '', voters.join(', ')];
+  });
+  return table(['Group', 'Current voters', 'New voters (preferred leader first)'], rows, 'No replica moves.');
 }
 
 /** Force would also override a change that is under way, which the reader has not asked for. */
