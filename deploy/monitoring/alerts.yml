@@ -237,6 +237,32 @@ groups:
           summary: "The time of {{ $labels.group }} is {{ humanizeDuration $value }} behind"
           runbook: docs/runbook.md#raftwoodtimelags
 
+      - alert: RaftwoodGroupLarge
+        expr: max by (group) (raftwood_store_disk_bytes{group=~"data-.*"}) > 64 * 2^30
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.group }} holds {{ humanize1024 $value }}B and should be split"
+          runbook: docs/runbook.md#raftwoodgrouplarge
+
+      - alert: RaftwoodSplitStuck
+        expr: >-
+          max((raftwood_split_stage == 2 and changes(raftwood_data_groups[5m]) == 0)
+          or min_over_time(raftwood_split_stage[6h]) == 1 and raftwood_split_stage offset 6h == 1)
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "A split does not finish"
+          runbook: docs/runbook.md#raftwoodsplitstuck
+
+      - alert: RaftwoodGrowthBlocked
+        expr: max(raftwood_growth_blocked) == 1
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "The cluster cannot go on growing"
+          runbook: docs/runbook.md#raftwoodgrowthblocked
+
       - alert: RaftwoodRestarts
         expr: changes(process_start_time_seconds{job="raftwood"}[15m]) > 2
         labels: {severity: critical}

@@ -23,7 +23,7 @@ class AdminGrowTest {
       Await.until(
           "all nodes respond",
           Cluster.READY_LIMIT,
-          () -> admin(cluster, "grow --dry-run").err().contains("MSET (1)"),
+          () -> admin(cluster, "grow --dry-run").err().contains("would break"),
           cluster::logs);
       assertRefusals(cluster);
       assertThat(admin(cluster, "grow --groups 2 --force --dry-run").out())
@@ -54,14 +54,14 @@ class AdminGrowTest {
     assertThat(admin(cluster, "grow --groups 65").err()).contains("at most 64");
     assertThat(admin(cluster, "grow --cancel --dry-run").err()).contains("cannot be combined");
     assertThat(operator.answer("grow?groups=", "")).startsWith("400");
-    assertThat(operator.answer("split?group=data-0&slot=512", "")).contains("MSET (1)", "--force");
+    assertThat(operator.answer("split?group=data-0&slot=512", "")).contains("mset (1)", "--force");
     assertThat(operator.answer("split?group=data-0&slot=0", "")).contains("does not divide");
     assertThat(operator.answer("split?group=meta&slot=5", "")).contains("no data group");
     String item = "{\"item\":{\"key\":[%d,%d],\"val\":[\"%s\",\"%s\"]}}";
     String low = item.formatted(0, 512, host(cluster, 0), host(cluster, 1));
     String high = item.formatted(512, 1024, host(cluster, 2), host(cluster, 3));
     assertThat(operator.answer("table/apply?force=true", "{\"table\":[" + low + "," + high + "]}"))
-        .contains("400 invalid-table", "MSET (1)");
+        .contains("400 invalid-table", "mset (1)");
   }
 
   private static void cancelsASplitThatWaitsForAVoter(Cluster cluster) throws Exception {

@@ -1,0 +1,62 @@
+# Like alerts-test.yml, for alerts that take hours: evaluating those every 15 s would take promtool a minute.
+rule_files: [alerts.yml]
+evaluation_interval: 10m
+tests:
+  - name: a large group and a small one
+    interval: 1m
+    input_series:
+      - {series: 'raftwood_store_disk_bytes{instance="a", group="data-0"}', values: "107374182400x70"}
+      - {series: 'raftwood_store_disk_bytes{instance="a", group="data-1"}', values: "1073741824x70"}
+    alert_rule_test:
+      - {alertname: RaftwoodGroupLarge, eval_time: 30m, exp_alerts: []}
+      - alertname: RaftwoodGroupLarge
+        eval_time: 65m
+        exp_alerts:
+          - exp_labels: {severity: warning, group: data-0}
+            exp_annotations:
+              summary: data-0 holds 100GiB and should be split
+              runbook: docs/runbook.md#raftwoodgrouplarge
+
+  - name: splits follow each other, until one stays cloning
+    interval: 1m
+    input_series:
+      - {series: 'raftwood_split_stage{instance="a"}', values: "2x30"}
+      - {series: 'raftwood_data_groups{instance="a"}', values: "1+1x10 11x19"}
+    alert_rule_test:
+      - {alertname: RaftwoodSplitStuck, eval_time: 10m, exp_alerts: []}
+      - alertname: RaftwoodSplitStuck
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations:
+              summary: A split does not finish
+              runbook: docs/runbook.md#raftwoodsplitstuck
+
+  - name: a split is prepared for hours
+    interval: 1m
+    input_series:
+      - {series: 'raftwood_split_stage{instance="a"}', values: "1x370"}
+    alert_rule_test:
+      - {alertname: RaftwoodSplitStuck, eval_time: 5h, exp_alerts: []}
+      - alertname: RaftwoodSplitStuck
+        eval_time: 370m
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations:
+              summary: A split does not finish
+              runbook: docs/runbook.md#raftwoodsplitstuck
+
+  - name: growth waits for a node
+    interval: 1m
+    input_series:
+      - {series: 'raftwood_growth_blocked{instance="a"}', values: "1x20"}
+      - {series: 'raftwood_growth_blocked{instance="b"}', values: "0x20"}
+    alert_rule_test:
+      - {alertname: RaftwoodGrowthBlocked, eval_time: 10m, exp_alerts: []}
+      - alertname: RaftwoodGrowthBlocked
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations:
+              summary: The cluster cannot go on growing
+              runbook: docs/runbook.md#raftwoodgrowthblocked
