@@ -43,7 +43,7 @@ class AdminGrowTest {
           .contains("512..1024", "n4", "no splits or moves");
       assertThat(admin(cluster, "grow --groups 1").err()).contains("cannot be merged");
       assertThat(http.ask(3, "GET", "/get?key=zz", "", "").text()).isEqualTo("2");
-      cluster.awaitEqualReplicas();
+      assertThat(admin(cluster, "check").exitCode()).isZero();
       cancelsASplitThatWaitsForAVoter(cluster);
     }
   }
