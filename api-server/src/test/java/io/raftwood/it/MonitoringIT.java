@@ -42,7 +42,7 @@ class MonitoringIT {
     assertThat(scraped).containsAll(found(METRIC, 0, read("alerts.yml")));
     assertThat(scraped).containsAll(found(METRIC, 0, read("dashboard.json")));
     // What the staged faults are made of is also what a node would show.
-    assertThat(labels(scrape)).containsAll(labels(read("alerts-test.yml")));
+    assertThat(labels(scrape)).containsAll(labels(stagedFaults()));
     assertPromtoolAccepts(scrape);
   }
 
@@ -69,7 +69,7 @@ class MonitoringIT {
 
   @Test
   void everyAlertIsStaged() throws Exception {
-    Set<String> staged = found(Pattern.compile("alertname: (\\w+)"), 1, read("alerts-test.yml"));
+    Set<String> staged = found(Pattern.compile("alertname: (\\w+)"), 1, stagedFaults());
 
     assertThat(staged).containsAll(found(ALERT, 1, read("alerts.yml")));
   }
@@ -96,6 +96,10 @@ class MonitoringIT {
     }
     labels.removeIf(label -> label.endsWith(" job") || label.endsWith(" instance"));
     return labels;
+  }
+
+  private static String stagedFaults() throws Exception {
+    return read("alerts-test.yml") + read("alerts-growth-test.yml");
   }
 
   private static String read(String name) throws Exception {
