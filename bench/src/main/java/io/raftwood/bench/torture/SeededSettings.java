@@ -14,6 +14,8 @@ import java.util.TreeMap;
  */
 record SeededSettings(Map<String, String> servers, Duration timeout) {
   private static final String ELECTION = "raft.election-timeout";
+  private static final int FEW_WORKLOADS = 8;
+  private static final Duration LONGEST_TIMEOUT = Duration.ofSeconds(3);
 
   /** The choice of {@code seed}. */
   static SeededSettings of(long seed) {
@@ -33,6 +35,14 @@ record SeededSettings(Map<String, String> servers, Duration timeout) {
     // Seldom and short: a run has many starts, and each warm-up takes a processor.
     servers.put("node.warm-up", one(random, "0s", "0s", "0s", "2s"));
     return new SeededSettings(servers, timeout);
+  }
+
+  /**
+   * The same for so many workloads. Clients that give up early add requests faster than a node that
+   * has just started serves them; with many, it never catches up on a small machine.
+   */
+  SeededSettings forWorkloads(int workloads) {
+    return workloads > FEW_WORKLOADS ? new SeededSettings(servers, LONGEST_TIMEOUT) : this;
   }
 
   /** How long servers wait for a silent leader. */

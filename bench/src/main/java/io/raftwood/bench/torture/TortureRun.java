@@ -70,7 +70,7 @@ final class TortureRun {
       Consumer<String> progress) {
     this.plan = plan;
     this.seed = seed;
-    this.settings = SeededSettings.of(seed);
+    this.settings = SeededSettings.of(seed).forWorkloads(plan.workloads().size());
     this.failovers = new FailoverCheck(settings.electionTimeout());
     this.command = command;
     this.directory = directory;

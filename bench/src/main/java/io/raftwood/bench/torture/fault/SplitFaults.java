@@ -33,7 +33,7 @@ final class SplitFaults {
           "done");
   private static final Pattern STEP = Pattern.compile("split of \\S+ into \\S+: (\\w+)");
   private static final Pattern COPY =
-      Pattern.compile("(data-\\d+): copies the snapshot at index \\d+");
+      Pattern.compile("(data-\\d+)\\S*: copies the snapshot at index \\d+");
 
   /** Bounds the number of groups in a long run: each costs threads and memory. */
   private static final int SLOTS_MIN = 128;

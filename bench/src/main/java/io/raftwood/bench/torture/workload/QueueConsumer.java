@@ -16,7 +16,7 @@ import java.util.function.Consumer;
  * loss could be blamed on the servers. Not thread-safe.
  */
 final class QueueConsumer implements AutoCloseable {
-  private static final Duration LAST_REPLY = Duration.ofSeconds(15);
+  private static final Duration LAST_REPLY = Duration.ofSeconds(45);
 
   private final RedisConnection connection;
   private final Timeline timeline;
