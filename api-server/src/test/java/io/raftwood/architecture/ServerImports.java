@@ -395,6 +395,9 @@ final class ServerImports {
               "org.slf4j."),
           row(
               "server.recovery",
+              "raft.apply",
+              "raft.entry",
+              "raft.machine",
               "bytes",
               "change",
               "cluster",

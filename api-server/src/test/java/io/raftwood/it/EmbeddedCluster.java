@@ -48,7 +48,7 @@ final class EmbeddedCluster implements Cluster {
     return cluster;
   }
 
-  private LoadedConfig config(int i) {
+  LoadedConfig config(int i) {
     return ConfigLoader.load(
         Optional.of(node(i).config()),
         spec.environments().getOrDefault(i, Map.of()),

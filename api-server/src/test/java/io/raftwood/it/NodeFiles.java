@@ -142,7 +142,7 @@ record NodeFiles(String name, Path directory, int httpPort, int raftPort) {
     copy(source, data());
   }
 
-  private static void copy(Path from, Path to) throws IOException {
+  static void copy(Path from, Path to) throws IOException {
     try (Stream<Path> files = Files.walk(from)) {
       for (Path file : files.toList()) {
         Files.copy(file, to.resolve(from.relativize(file).toString()));

@@ -5,12 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Two of three nodes are lost for good: the third goes on alone, and the cluster grows again. */
+/**
+ * Two of three nodes are lost for good in the middle of a split: the third goes on alone, and the
+ * cluster grows again.
+ */
 class UnsafeRecoveryIT {
   private static final Duration LIMIT = Duration.ofSeconds(120);
   private static final int WRITES = 500;
@@ -24,13 +28,15 @@ class UnsafeRecoveryIT {
   @Test
   void aSurvivorGoesOnWithAllThatItHas() throws Exception {
     ClusterSpec spec = ClusterSpec.threeNodes().withDataGroups(2);
-    try (ProcessCluster started = ProcessCluster.start(spec, directory)) {
+    List<String> slow = new ArrayList<>(PackagedProgram.javaOptions());
+    slow.add(0, "-Draftwood.test-faults=slow-splits");
+    try (ProcessCluster started = ProcessCluster.start(spec, directory, slow)) {
       cluster = started;
       AcknowledgedWrites writes = new AcknowledgedWrites("u");
       writes.write(cluster, 0, () -> writes.count() >= WRITES);
       cluster.awaitEqualReplicas();
       String former = cluster.status(2).clusterId();
-      cluster.kill(2);
+      killSurvivorAtItsSeed();
       assertThat(recover("--confirm", "lose n1 n2")).isEqualTo(EXIT_FAILED);
       assertThat(said()).anyMatch(line -> line.contains("runs at 127.0.0.1"));
       cluster.kill(0);
@@ -45,7 +51,8 @@ class UnsafeRecoveryIT {
           .contains(
               "meta is recovered on this node",
               "data-0 is recovered on this node",
-              "data-1 is recovered on this node");
+              "data-1 is recovered on this node",
+              "data-2 is recovered on this node");
       cluster.start(2);
       writes.assertAllReadable(cluster, 2);
       assertThat(cluster.status(2).clusterId()).isNotEqualTo(former);
@@ -53,6 +60,16 @@ class UnsafeRecoveryIT {
       lostNodesAreRefused();
       growsAgain(writes);
     }
+  }
+
+  private void killSurvivorAtItsSeed() throws Exception {
+    new Splits(cluster).begin(256);
+    Await.until(
+        "a seed on n3",
+        LIMIT,
+        () -> said().stream().anyMatch(line -> line.endsWith("into data-2: seeded")),
+        cluster::logs);
+    cluster.kill(2);
   }
 
   /** One comes back with its disk, one with an empty one. */

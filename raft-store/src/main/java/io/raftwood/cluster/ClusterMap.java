@@ -3,6 +3,7 @@ package io.raftwood.cluster;
 import io.raftwood.raft.PeerId;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The nodes and groups of a cluster, and the wanted placement: the state of the meta group.
@@ -105,5 +106,20 @@ public record ClusterMap(
     List<GroupRecord> divided =
         groups.stream().flatMap(sharding.pending().orElseThrow()::divide).toList();
     return new ClusterMap(clusterId, epoch, nodes, divided, cache, sharding.afterSplit(revision));
+  }
+
+  /** This map with {@code later}, and with the groups that its further splits have made. */
+  public ClusterMap caughtUpWith(Sharding later) {
+    List<GroupRecord> divided = groups;
+    for (GroupSplit split : later.splits()) {
+      if (group(split.child()).isEmpty()) {
+        divided =
+            divided.stream()
+                .flatMap(
+                    one -> one.slots().canBeCutAt(split.cut()) ? split.divide(one) : Stream.of(one))
+                .toList();
+      }
+    }
+    return new ClusterMap(clusterId, epoch, nodes, divided, cache, later);
   }
 }

@@ -29,7 +29,7 @@ public record Sharding(
       new Sharding(
           SlotRule.WHOLE_NAME, RuleChange.NONE, List.of(), Optional.empty(), Optional.empty());
 
-  static final Layout<Sharding> LAYOUT =
+  public static final Layout<Sharding> LAYOUT =
       f ->
           new Sharding(
               f.oneOf(Sharding::rule, List.of(SlotRule.values())),

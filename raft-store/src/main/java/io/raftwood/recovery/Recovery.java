@@ -8,7 +8,7 @@ import java.util.function.Consumer;
 /**
  * Carries a plan out. In an order that can be interrupted anywhere and repeated: first every
  * survivor belongs to the new cluster, where nothing has a leader yet; then the meta group goes on,
- * then the others.
+ * then the others. Replicas are discarded last.
  */
 public final class Recovery {
   private final RecoveryPlan plan;
@@ -34,15 +34,19 @@ public final class Recovery {
     plan.groups().stream()
         .filter(choice -> !choice.group().equals(ClusterMap.META_GROUP))
         .forEach(inOrder::add);
-    for (RecoveryPlan.Choice choice : inOrder) {
-      survivors.stream()
-          .filter(survivor -> survivor.facts().node().equals(choice.node()))
-          .forEach(survivor -> carryOut(survivor, RecoveryStep.lead(choice.group())));
-    }
+    inOrder.forEach(choice -> carryOut(choice.node(), RecoveryStep.lead(choice.group())));
+    plan.discarded()
+        .forEach(replica -> carryOut(replica.node(), RecoveryStep.discard(replica.group())));
     survivors.forEach(survivor -> carryOut(survivor, RecoveryStep.FINISH));
   }
 
   private void carryOut(Survivor survivor, RecoveryStep step) {
     account.accept(survivor.facts().node() + ": " + survivor.carryOut(step, plan));
+  }
+
+  private void carryOut(String node, RecoveryStep step) {
+    survivors.stream()
+        .filter(survivor -> survivor.facts().node().equals(node))
+        .forEach(survivor -> carryOut(survivor, step));
   }
 }

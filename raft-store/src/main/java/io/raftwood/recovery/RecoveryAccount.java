@@ -23,20 +23,37 @@ public final class RecoveryAccount {
     for (RecoveryPlan.Choice choice : plan.groups()) {
       lines.add(
           choice.group()
-              + ": the log of "
-              + choice.node()
-              + ", last entry "
-              + choice.lastTerm()
-              + "/"
-              + choice.lastIndex()
-              + " (term/index)"
+              + ": "
+              + source(choice, plan)
               + listed("; voters dropped: ", choice.dropped())
-              + listed("; other logs: ", choice.others()));
+              + listed("; other logs: ", choice.others())
+              + listed("; deleted, to be copied again: ", discarded(choice.group(), plan)));
     }
+    plan.intact().forEach(group -> lines.add(group + ": has all its voters, and stays as it is"));
     return lines;
   }
 
   private static String listed(String title, List<String> names) {
     return names.isEmpty() ? "" : title + String.join(", ", names);
+  }
+
+  private static String source(RecoveryPlan.Choice choice, RecoveryPlan plan) {
+    return plan.sharding()
+        .flatMap(sharding -> sharding.originOf(choice.group()))
+        .filter(split -> choice.lastIndex() == 0)
+        .map(
+            split ->
+                "no log is left; starts from %s on %s, WITHOUT ANY WRITE SINCE THE SPLIT"
+                    .formatted(split.parent(), choice.node()))
+        .orElse(
+            "the log of %s, last entry %s/%s (term/index)"
+                .formatted(choice.node(), choice.lastTerm(), choice.lastIndex()));
+  }
+
+  private static List<String> discarded(String group, RecoveryPlan plan) {
+    return plan.discarded().stream()
+        .filter(replica -> replica.group().equals(group))
+        .map(RecoveryPlan.Replica::node)
+        .toList();
   }
 }

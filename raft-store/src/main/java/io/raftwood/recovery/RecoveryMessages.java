@@ -8,13 +8,22 @@ import static io.raftwood.cluster.ClusterMapCodec.MAP_OR_NONE;
 import static io.raftwood.cluster.formation.FormationCodec.FORMATION;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.bytes.Fields;
 import io.raftwood.bytes.Layout;
+import io.raftwood.bytes.Variants;
+import io.raftwood.cluster.Sharding;
+import io.raftwood.raft.Ownership;
 import io.raftwood.raft.StoredReplicaState;
 import io.raftwood.recovery.RecoveryPlan.Choice;
+import java.util.List;
+import java.util.Optional;
 
 /** The messages between survivors as bytes ({@code docs/formats.md}). Decoding is total. */
 public final class RecoveryMessages {
   private static final int FORMAT = 1;
+
+  /** Only where its fields are needed, so that earlier builds can take part otherwise. */
+  private static final int EXTENDED_FORMAT = 2;
 
   private static final Layout<StoredReplicaState> REMAINS =
       f ->
@@ -25,17 +34,15 @@ public final class RecoveryMessages {
               f.list(StoredReplicaState::voters, PEER),
               f.list(StoredReplicaState::formerVoters, PEER));
 
+  private static final Layout<SurvivorState.Slots> SLOTS =
+      f ->
+          new SurvivorState.Slots(
+              f.text(SurvivorState.Slots::group),
+              f.field(SurvivorState.Slots::ownership, Ownership.LAYOUT));
   private static final Layout<SurvivorState> FACTS =
-      Layout.inFormat(
-          FORMAT,
-          f ->
-              new SurvivorState(
-                  f.field(SurvivorState::node, NAME),
-                  f.field(SurvivorState::incarnation, ID),
-                  f.field(SurvivorState::peer, PEER),
-                  f.field(SurvivorState::formation, FORMATION),
-                  f.field(SurvivorState::map, MAP_OR_NONE),
-                  f.list(SurvivorState::replicas, REMAINS)));
+      Variants.of(SurvivorState.class)
+          .add(FORMAT, SurvivorState.class, facts -> facts.slots().isEmpty(), f -> facts(f, false))
+          .add(EXTENDED_FORMAT, SurvivorState.class, f -> facts(f, true));
 
   private static final Layout<Choice> CHOICE =
       f ->
@@ -47,13 +54,10 @@ public final class RecoveryMessages {
               f.list(Choice::dropped, TEXT),
               f.list(Choice::others, TEXT));
 
-  private static final Layout<RecoveryPlan> RECOVERY_PLAN =
+  private static final Layout<RecoveryPlan.Replica> REPLICA =
       f ->
-          new RecoveryPlan(
-              f.field(RecoveryPlan::formerClusterId, ID),
-              f.field(RecoveryPlan::formation, FORMATION),
-              f.list(RecoveryPlan::lost, TEXT),
-              f.list(RecoveryPlan::groups, CHOICE));
+          new RecoveryPlan.Replica(
+              f.text(RecoveryPlan.Replica::group), f.text(RecoveryPlan.Replica::node));
 
   private static final Layout<RecoveryStep> STEP =
       f ->
@@ -61,8 +65,9 @@ public final class RecoveryMessages {
               RecoveryStep.Kind.of(f.u8(step -> step.kind().tag())), f.text(RecoveryStep::group));
 
   private static final Layout<Order> ORDER =
-      Layout.inFormat(
-          FORMAT, f -> new Order(f.field(Order::step, STEP), f.field(Order::plan, RECOVERY_PLAN)));
+      Variants.of(Order.class)
+          .add(FORMAT, Order.class, order -> isPlain(order.plan()), f -> order(f, false))
+          .add(EXTENDED_FORMAT, Order.class, f -> order(f, true));
 
   /** A step and the plan that it belongs to. */
   public record Order(RecoveryStep step, RecoveryPlan plan) {}
@@ -88,5 +93,36 @@ public final class RecoveryMessages {
 
   public static Order decodeStep(Bytes bytes) {
     return ORDER.decode(bytes);
+  }
+
+  private static SurvivorState facts(Fields<SurvivorState> f, boolean extended) {
+    return new SurvivorState(
+        f.field(SurvivorState::node, NAME),
+        f.field(SurvivorState::incarnation, ID),
+        f.field(SurvivorState::peer, PEER),
+        f.field(SurvivorState::formation, FORMATION),
+        f.field(SurvivorState::map, MAP_OR_NONE),
+        f.list(SurvivorState::replicas, REMAINS),
+        extended ? f.list(SurvivorState::slots, SLOTS) : List.of());
+  }
+
+  private static boolean isPlain(RecoveryPlan plan) {
+    return plan.intact().isEmpty() && plan.discarded().isEmpty() && plan.sharding().isEmpty();
+  }
+
+  private static Order order(Fields<Order> f, boolean extended) {
+    return new Order(
+        f.field(Order::step, STEP), f.field(Order::plan, plan -> plan(plan, extended)));
+  }
+
+  private static RecoveryPlan plan(Fields<RecoveryPlan> f, boolean extended) {
+    return new RecoveryPlan(
+        f.field(RecoveryPlan::formerClusterId, ID),
+        f.field(RecoveryPlan::formation, FORMATION),
+        f.list(RecoveryPlan::lost, TEXT),
+        f.list(RecoveryPlan::groups, CHOICE),
+        extended ? f.list(RecoveryPlan::intact, TEXT) : List.of(),
+        extended ? f.list(RecoveryPlan::discarded, REPLICA) : List.of(),
+        extended ? f.optional(RecoveryPlan::sharding, Sharding.LAYOUT) : Optional.empty());
   }
 }

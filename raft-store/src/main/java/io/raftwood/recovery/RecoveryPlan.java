@@ -1,6 +1,7 @@
 package io.raftwood.recovery;
 
 import io.raftwood.cluster.GroupPreference;
+import io.raftwood.cluster.Sharding;
 import io.raftwood.cluster.command.ClusterCommand;
 import io.raftwood.cluster.formation.Formation;
 import java.util.List;
@@ -13,14 +14,28 @@ import java.util.Optional;
  * @param formation of the cluster of the survivors. No survivor has the incarnation that it lists,
  *     so that nobody ever founds a group by it
  * @param lost the names of the nodes that are given up
- * @param groups the meta group first
+ * @param groups the meta group first, and each parent before its children
+ * @param intact the data groups that have lost no voter, and stay as they are
+ * @param discarded replicas that are deleted, and later copied from the chosen one
+ * @param sharding what the map and all groups are brought to; empty if they are as they were formed
  */
 public record RecoveryPlan(
-    String formerClusterId, Formation formation, List<String> lost, List<Choice> groups) {
+    String formerClusterId,
+    Formation formation,
+    List<String> lost,
+    List<Choice> groups,
+    List<String> intact,
+    List<Replica> discarded,
+    Optional<Sharding> sharding) {
   public RecoveryPlan {
     lost = List.copyOf(lost);
     groups = List.copyOf(groups);
+    intact = List.copyOf(intact);
+    discarded = List.copyOf(discarded);
   }
+
+  /** The replica or seed of {@code group} on {@code node}. */
+  public record Replica(String group, String node) {}
 
   /**
    * Whose log a group goes on with.
@@ -28,7 +43,7 @@ public record RecoveryPlan(
    * @param group the group's name
    * @param node the survivor with the longest log
    * @param lastTerm the term of that log's last entry
-   * @param lastIndex the log index of that entry
+   * @param lastIndex the log index of that entry; 0 if the group starts from its parent's data
    * @param dropped the voters that are lost, by node name where it is known
    * @param others where the logs of the other survivors end: {@code n4 at 3/120}
    */
@@ -55,12 +70,18 @@ public record RecoveryPlan(
     return groups.stream().filter(choice -> choice.group().equals(group)).findFirst();
   }
 
+  /** Whether {@code group} goes on with what {@code node} has. */
+  public boolean isChosen(String group, String node) {
+    return choice(group).filter(choice -> choice.node().equals(node)).isPresent();
+  }
+
   /** What is told to the meta group. */
   public ClusterCommand.RecoverCluster command() {
     return new ClusterCommand.RecoverCluster(
         formation,
         groups.stream()
             .map(choice -> new GroupPreference(choice.group(), List.of(choice.node())))
-            .toList());
+            .toList(),
+        sharding);
   }
 }

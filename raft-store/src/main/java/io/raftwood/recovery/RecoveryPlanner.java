@@ -3,9 +3,11 @@ package io.raftwood.recovery;
 import io.raftwood.cluster.CacheRoster;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.GroupRecord;
+import io.raftwood.cluster.GroupSplit;
 import io.raftwood.cluster.NodeRecord;
 import io.raftwood.cluster.formation.Formation;
 import io.raftwood.raft.PeerId;
+import io.raftwood.raft.SlotRange;
 import io.raftwood.raft.StoredReplicaState;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -14,11 +16,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Chooses for each group the survivor with the longest log: the highest term of the last entry, of
  * these the highest index. By Raft's rules that log holds everything that any survivor has applied.
- * Pure.
+ * A group of which nothing is left is split off again, if its parent's replica is from before the
+ * split. Pure.
  */
 public final class RecoveryPlanner {
   private static final String ASSIST = "raftwood admin unsafe-recover --assist --config FILE";
@@ -38,7 +42,16 @@ public final class RecoveryPlanner {
   }
 
   /** A survivor and what it has of one group. */
-  private record Candidate(SurvivorState survivor, StoredReplicaState remains) {}
+  private record Candidate(SurvivorState survivor, StoredReplicaState remains) {
+    /** The slots whose data it has, at most. */
+    SlotRange slots() {
+      return survivor.ownership(remains.group()).slots();
+    }
+
+    boolean isSeed() {
+      return remains.lastIndex() == 0;
+    }
+  }
 
   /**
    * The plan for {@code survivors}, distinct nodes that do not run.
@@ -47,24 +60,35 @@ public final class RecoveryPlanner {
    * @throws RecoveryRefusedException when it is not needed or cannot be made
    */
   public static RecoveryPlan plan(List<SurvivorState> survivors, Supplier<String> randomIds) {
-    ClusterMap map = newestMap(survivors);
+    ClusterMap map = SplitHistory.completed(newestMap(survivors), survivors);
     RecoveryPlanner planner = new RecoveryPlanner(survivors, map);
     planner.requireMembers();
     List<GroupRecord> groups =
-        map.groups().stream().filter(group -> !CacheRoster.names(group.name())).toList();
+        map.groups().stream()
+            .filter(group -> !CacheRoster.names(group.name()))
+            .sorted(
+                Comparator.comparingInt(
+                    group ->
+                        map.sharding().originOf(group.name()).map(GroupSplit::slotEpoch).orElse(0)))
+            .toList();
     planner.requireAllGroups(groups);
-    boolean needed = groups.stream().anyMatch(group -> !planner.electable(group.name()));
-    if (!needed) {
+    groups.forEach(planner::requireAllSlots);
+    if (groups.stream().noneMatch(planner::needsRecovery)) {
       throw new RecoveryRefusedException(
           "every group still has a majority: no recovery is needed; start "
               + planner.names()
               + " as usual");
     }
+    List<GroupRecord> recovered =
+        groups.stream().filter(group -> !planner.isIntact(group)).toList();
     return new RecoveryPlan(
         survivors.get(0).formation().clusterId(),
         planner.formation(randomIds),
         planner.lost(),
-        groups.stream().map(planner::choice).toList());
+        recovered.stream().map(planner::choice).toList(),
+        groups.stream().filter(planner::isIntact).map(GroupRecord::name).toList(),
+        recovered.stream().flatMap(group -> planner.discarded(group.name())).toList(),
+        Optional.of(map.sharding()).filter(sharding -> sharding.slotEpoch() > 0));
   }
 
   private static ClusterMap newestMap(List<SurvivorState> survivors) {
@@ -116,6 +140,23 @@ public final class RecoveryPlanner {
     }
   }
 
+  private void requireAllSlots(GroupRecord group) {
+    int end = longest(group.name()).slots().to();
+    if (end < group.endSlot()) {
+      throw nothingLeftOf("slots %s to %s".formatted(end, group.endSlot() - 1));
+    }
+  }
+
+  /** For a part of the data that a split has moved to a group that no survivor's map lists. */
+  static RecoveryRefusedException nothingLeftOf(String part) {
+    return new RecoveryRefusedException(
+        "no survivor has anything of "
+            + part
+            + ", split off after the survivors' cluster map. If another disk has survived, run '"
+            + ASSIST
+            + "' there first, then this again; else restore a backup");
+  }
+
   private List<Candidate> candidates(String group) {
     List<Candidate> candidates = new ArrayList<>();
     for (SurvivorState survivor : survivors) {
@@ -123,20 +164,76 @@ public final class RecoveryPlanner {
           .replica(group)
           .ifPresent(remains -> candidates.add(new Candidate(survivor, remains)));
     }
-    return candidates;
+    return candidates.isEmpty()
+        ? map.sharding().originOf(group).flatMap(this::comingSeed).stream().toList()
+        : candidates;
   }
 
+  /** The seed that the recovery of the parent is going to leave, if that has not split yet. */
+  private Optional<Candidate> comingSeed(GroupSplit split) {
+    return candidates(split.parent()).stream()
+        .max(LONGEST)
+        .filter(parent -> parent.slots().contains(split.cut()))
+        .map(
+            parent ->
+                new Candidate(
+                    parent.survivor(),
+                    new StoredReplicaState(
+                        split.child(), 0, 0, parent.remains().voters(), List.of())));
+  }
+
+  /** The first of equals: survivors come in a fixed order. */
   private Candidate longest(String group) {
-    // The first of equals: survivors come in a fixed order.
-    Candidate best = candidates(group).get(0);
-    for (Candidate candidate : candidates(group)) {
-      best = LONGEST.compare(candidate, best) > 0 ? candidate : best;
-    }
-    return best;
+    return candidates(group).stream().max(LONGEST).orElseThrow();
   }
 
-  private boolean electable(String group) {
-    return longest(group).remains().electable(peers);
+  /** A sole voter with work left to do is the trace of an interrupted recovery. */
+  private boolean needsRecovery(GroupRecord group) {
+    Candidate best = longest(group.name());
+    boolean alone = best.remains().voters().equals(List.of(best.survivor().peer()));
+    return !best.remains().electable(peers)
+        || (alone
+            && (best.isSeed()
+                || hasToSplit(best)
+                || discarded(group.name()).findAny().isPresent()));
+  }
+
+  private boolean hasToSplit(Candidate candidate) {
+    return map.sharding().splits().stream()
+        .anyMatch(
+            split ->
+                split.parent().equals(candidate.remains().group())
+                    && candidate.slots().contains(split.cut()));
+  }
+
+  /** Whether the group would lose replicas by a recovery that it does not need. */
+  private boolean isIntact(GroupRecord group) {
+    List<Candidate> all = candidates(group.name());
+    Set<PeerId> voters = Set.copyOf(map.votersOf(group.name()));
+    int epoch = map.sharding().slotEpochOf(group.name());
+    return !group.name().equals(ClusterMap.META_GROUP)
+        && discarded(group.name()).findAny().isPresent()
+        && all.stream().map(one -> one.survivor().peer()).toList().containsAll(voters)
+        && all.stream()
+            .allMatch(
+                one ->
+                    !one.isSeed()
+                        && one.remains().electable(peers)
+                        && voters.equals(Set.copyOf(one.remains().voters()))
+                        && one.survivor().ownership(group.name()).epoch() == epoch);
+  }
+
+  /**
+   * The chosen replica becomes the only voter, so others that have a majority without it would
+   * elect a second leader. Other seeds need not be of the same log.
+   */
+  private Stream<RecoveryPlan.Replica> discarded(String group) {
+    Candidate best = longest(group);
+    List<PeerId> others =
+        peers.stream().filter(peer -> !peer.equals(best.survivor().peer())).toList();
+    return candidates(group).stream()
+        .filter(one -> !one.equals(best) && (one.isSeed() || one.remains().electable(others)))
+        .map(one -> new RecoveryPlan.Replica(group, one.survivor().node()));
   }
 
   private RecoveryPlan.Choice choice(GroupRecord group) {

@@ -18,6 +18,11 @@ public record RecoveryStep(Kind kind, String group) {
     return new RecoveryStep(Kind.LEAD, group);
   }
 
+  /** To delete what is here of {@code group}. */
+  public static RecoveryStep discard(String group) {
+    return new RecoveryStep(Kind.DISCARD, group);
+  }
+
   /** What a step does. */
   public enum Kind {
     /** Writes the new cluster into the identity. */
@@ -25,7 +30,9 @@ public record RecoveryStep(Kind kind, String group) {
     /** Makes the replica here the group's only voter. */
     LEAD(2),
     /** Writes the account and ends. */
-    FINISH(3);
+    FINISH(3),
+    /** Deletes the replica or seed here. */
+    DISCARD(4);
 
     private final int tag;
 

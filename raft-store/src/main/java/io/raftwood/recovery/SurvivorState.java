@@ -2,8 +2,12 @@ package io.raftwood.recovery;
 
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.formation.Formation;
+import io.raftwood.raft.Ownership;
 import io.raftwood.raft.PeerId;
+import io.raftwood.raft.Slot;
+import io.raftwood.raft.SlotRange;
 import io.raftwood.raft.StoredReplicaState;
+import io.raftwood.raft.entry.KernelCommand;
 import java.util.List;
 import java.util.Optional;
 
@@ -15,7 +19,9 @@ import java.util.Optional;
  * @param peer the peer id of its replicas
  * @param formation of the cluster that it belongs to
  * @param map the cluster map that follows from all of its log of the meta group
- * @param replicas what is left of each
+ * @param replicas what is left of each; a seed counts as a log that ends at index 0
+ * @param slots those of the replicas and seeds, then those that entries in the logs bring; empty if
+ *     all are {@link Ownership#INITIAL}
  */
 public record SurvivorState(
     String node,
@@ -23,9 +29,62 @@ public record SurvivorState(
     PeerId peer,
     Formation formation,
     Optional<ClusterMap> map,
-    List<StoredReplicaState> replicas) {
+    List<StoredReplicaState> replicas,
+    List<Slots> slots) {
   public SurvivorState {
     replicas = List.copyOf(replicas);
+    slots = List.copyOf(slots);
+  }
+
+  /** In a cluster whose groups are as they were formed. */
+  public SurvivorState(
+      String node,
+      String incarnation,
+      PeerId peer,
+      Formation formation,
+      Optional<ClusterMap> map,
+      List<StoredReplicaState> replicas) {
+    this(node, incarnation, peer, formation, map, replicas, List.of());
+  }
+
+  /** What a group serves by its own state. */
+  public record Slots(String group, Ownership ownership) {
+    /** Of the child of {@code split}, which does not say where the slots end. */
+    public static Slots ofChild(KernelCommand.Split split) {
+      return new Slots(
+          split.child(),
+          new Ownership(
+              new SlotRange(split.cut(), Slot.COUNT),
+              split.rule(),
+              split.epoch(),
+              0,
+              Ownership.NO_CUT,
+              true,
+              false));
+    }
+
+    /** Of {@code group} once it has applied {@code adopt}. */
+    public static Slots after(String group, KernelCommand.AdoptRule adopt) {
+      return new Slots(
+          group,
+          new Ownership(
+              adopt.slots(),
+              adopt.rule(),
+              adopt.epoch(),
+              0,
+              Ownership.NO_CUT,
+              false,
+              adopt.fenced()));
+    }
+  }
+
+  /** What the replica of {@code group} serves before its log is applied. */
+  public Ownership ownership(String group) {
+    return slots.stream()
+        .filter(one -> one.group().equals(group))
+        .map(Slots::ownership)
+        .findFirst()
+        .orElse(Ownership.INITIAL);
   }
 
   /** What is left of the replica of {@code group}. */

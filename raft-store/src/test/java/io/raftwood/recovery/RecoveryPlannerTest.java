@@ -6,11 +6,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.cluster.ClusterMap;
+import io.raftwood.cluster.GroupRecord;
+import io.raftwood.cluster.Sharding;
 import io.raftwood.cluster.formation.Formation;
 import io.raftwood.cluster.formation.InitialPlacement;
 import io.raftwood.fixtures.Formations;
 import io.raftwood.raft.PeerId;
+import io.raftwood.raft.SlotRule;
 import io.raftwood.raft.StoredReplicaState;
+import io.raftwood.raft.entry.KernelCommand;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -165,6 +169,82 @@ class RecoveryPlannerTest {
       assertThatThrownBy(() -> RecoveryMessages.decodeStep(cut))
           .isInstanceOf(MalformedBytesException.class);
     }
+  }
+
+  @Test
+  void aSplitThatIsOnlyInTheParentsLogIsDoneWhereThatLogIs() {
+    SurvivorState facts = withChild(facts(3, formedLogs()), SlotRule.WHOLE_NAME, 1);
+    RecoveryPlan plan = plan(facts);
+
+    assertThat(plan.groups())
+        .extracting(RecoveryPlan.Choice::group)
+        .containsExactly("meta", "data-0", "data-1", "data-2");
+    assertThat(MAP.caughtUpWith(plan.sharding().orElseThrow()).dataGroups())
+        .extracting(GroupRecord::firstSlot)
+        .containsExactly(0, 100, 512);
+    assertThat(RecoveryAccount.lines(plan))
+        .anyMatch(line -> line.startsWith("data-2: no log is left; starts from data-0 on n3"));
+    assertThat(RecoveryMessages.decodeFacts(RecoveryMessages.encode(facts))).isEqualTo(facts);
+    assertThat(
+            RecoveryMessages.decodeStep(
+                    RecoveryMessages.encode(RecoveryStep.discard("data-2"), plan))
+                .plan())
+        .isEqualTo(plan);
+  }
+
+  @Test
+  void aChildsLogWinsOverItsSeedAndItsSeedOverTheParent() {
+    SurvivorState parent = facts(3, formedLogs());
+    SurvivorState seed = withChild(facts(1, log("data-2", 0, 0, 1, 2, 3)), SlotRule.WHOLE_NAME, 1);
+    assertThat(plan(parent, seed).isChosen("data-2", "n1")).isTrue();
+
+    RecoveryPlan plan = plan(parent, seed, facts(5, log("data-2", 2, 9, 2, 4, 5)));
+    assertThat(plan.isChosen("data-2", "n5")).isTrue();
+    assertThat(plan.discarded()).containsExactly(new RecoveryPlan.Replica("data-2", "n1"));
+  }
+
+  @Test
+  void replicasThatCouldElectASecondLeaderAreDiscardedAlsoAfterAnInterruption() {
+    List<StoredReplicaState> led =
+        List.of(log("meta", 2, 5, 3), log("data-0", 2, 5, 3), log("data-1", 2, 5, 3));
+    StoredReplicaState former = log("data-0", 1, 1, 1, 2, 3);
+
+    assertThat(plan(facts(3, led), facts(1, former), facts(2, former)).discarded())
+        .containsExactly(
+            new RecoveryPlan.Replica("data-0", "n1"), new RecoveryPlan.Replica("data-0", "n2"));
+  }
+
+  @Test
+  void aRuleThatOnlyTheGroupsKnowComesWithANewSlotEpoch() {
+    Sharding sharding =
+        plan(withChild(facts(3, formedLogs()), SlotRule.HASH_TAGS, 3)).sharding().orElseThrow();
+
+    assertThat(sharding.rule()).isEqualTo(SlotRule.HASH_TAGS);
+    assertThat(sharding.ruleChange().isUnderWay()).isFalse();
+    assertThat(sharding.slotEpochOf("data-1"))
+        .isEqualTo(sharding.slotEpochOf("data-2"))
+        .isGreaterThan(3);
+  }
+
+  private static List<StoredReplicaState> formedLogs() {
+    return List.of(
+        log("meta", 1, 1, 1, 2, 3, 4, 5),
+        log("data-0", 1, 1, 1, 2, 3),
+        log("data-1", 1, 1, 2, 3, 4));
+  }
+
+  /** With a trace of data-2, split off at slot 100. */
+  private static SurvivorState withChild(SurvivorState facts, SlotRule rule, int slotEpoch) {
+    KernelCommand.Split split =
+        new KernelCommand.Split("data-2", 100, rule, slotEpoch, List.of(peer(3)));
+    return new SurvivorState(
+        facts.node(),
+        facts.incarnation(),
+        facts.peer(),
+        FORMATION,
+        facts.map(),
+        facts.replicas(),
+        List.of(SurvivorState.Slots.ofChild(split)));
   }
 
   private RecoveryPlan plan(SurvivorState... survivors) {

@@ -60,8 +60,7 @@ public final class ClusterCli extends CommandGroup {
         names = "--groups",
         paramLabel = "N",
         defaultValue = "1",
-        description =
-            "Number of data groups; it cannot be changed later (default: ${DEFAULT-VALUE}).")
+        description = "Number of data groups to begin with (default: ${DEFAULT-VALUE}).")
     private int dataGroups;
 
     @Option(

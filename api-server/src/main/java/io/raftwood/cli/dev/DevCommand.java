@@ -65,7 +65,7 @@ public final class DevCommand implements Runnable {
   @Option(
       names = "--groups",
       paramLabel = "G",
-      description = "Number of data groups, 1..64 (default: 1).")
+      description = "Number of data groups to begin with, 1..64 (default: 1).")
   private Optional<Integer> groups = Optional.empty();
 
   @Option(

@@ -39,8 +39,8 @@ public record ClusterConfig(SettingValues values) {
           "cluster.data-groups",
           SettingTypes.integer(1, 64),
           "1",
-          "Number of Raft groups that share the 1024 slots. It is fixed when the cluster is"
-              + " created.");
+          "Number of Raft groups that share the 1024 slots in a new cluster. Splits add more;"
+              + " the setting has no effect then.");
 
   public int dataGroups() {
     return values.get(DATA_GROUPS);

@@ -2,25 +2,19 @@ package io.raftwood.server.recovery;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.raftwood.change.SharedRoom;
-import io.raftwood.cluster.ClusterMap;
-import io.raftwood.cluster.command.ClusterCommand;
-import io.raftwood.cluster.command.ClusterResult;
-import io.raftwood.cluster.command.ClusterResultCodec;
-import io.raftwood.cluster.machine.ClusterMachine;
 import io.raftwood.membership.join.DataDirectory;
 import io.raftwood.membership.join.JoinOutcome;
 import io.raftwood.membership.join.NodeIdentity;
 import io.raftwood.membership.meta.ClusterDirectory;
 import io.raftwood.raft.AdmissionBudget;
-import io.raftwood.raft.Deadline;
 import io.raftwood.raft.FaultHandler;
 import io.raftwood.raft.PeerId;
 import io.raftwood.raft.ReplicaDiskSpace;
 import io.raftwood.raft.ReplicaStatus;
+import io.raftwood.raft.StoredReplicaState;
 import io.raftwood.raft.jraft.JRaftGroup;
 import io.raftwood.raft.jraft.JRaftGroupSettings;
 import io.raftwood.raft.jraft.JRaftRuntime;
-import io.raftwood.recovery.LostEntries;
 import io.raftwood.recovery.RecoveryPlan;
 import io.raftwood.recovery.RecoveryRefusedException;
 import io.raftwood.recovery.RecoveryStep;
@@ -37,11 +31,8 @@ import io.raftwood.server.settings.StartFailedException;
 import io.raftwood.storage.rocksdb.RocksDbTabletStore;
 import io.raftwood.tls.TlsIdentity;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 
 /**
  * This node's disk while it is being recovered: its Raft port is open, it serves no data, and a
@@ -49,13 +40,14 @@ import java.util.concurrent.TimeoutException;
  */
 final class RecoveryNode implements Survivor, AutoCloseable {
   private static final Duration ELECTION_TIMEOUT = Duration.ofMillis(500);
-  private static final Duration LEAD_TIME = Duration.ofSeconds(60);
-  private static final long POLL_MILLIS = 50;
 
   private final DataDirectory data;
   private final RocksDbTabletStore tablets;
   private final JRaftRuntime runtime;
   private final ReplicaHost replicas;
+  private final GroupMachines machines =
+      new GroupMachines(new TreeMetrics(new PrometheusRegistry()), holder -> false);
+  private final StoredSplits splits;
   private final SurvivorState facts;
 
   /**
@@ -88,10 +80,13 @@ final class RecoveryNode implements Survivor, AutoCloseable {
                 group -> ReplicaDiskSpace.AMPLE,
                 0,
                 new SharedRoom(0)),
-            new GroupMachines(new TreeMetrics(new PrometheusRegistry()), holder -> false),
+            machines,
             new ClusterDirectory(),
             new AdmissionBudget(config.raft().queueBytesMax()),
             faults);
+    replicas.seeds().allowAllSnapshots();
+    splits =
+        new StoredSplits(data.path().resolve(ServerNode.RAFT), tablets, replicas.seeds().stored());
     facts = look();
     facts.map().ifPresent(known::offer);
     try {
@@ -126,13 +121,15 @@ final class RecoveryNode implements Survivor, AutoCloseable {
   private SurvivorState look() {
     NodeIdentity self = data.current();
     var address = runtime.address();
+    List<StoredReplicaState> remains = replicas.remains();
     return new SurvivorState(
         self.name(),
         self.incarnation(),
         new PeerId(address.host(), address.port(), self.index()),
         self.formation().orElseThrow(),
         replicas.mapToCome(),
-        replicas.remains());
+        splits.withSeeds(remains),
+        splits.slots(remains));
   }
 
   /** Messages to and from the other survivors. */
@@ -147,14 +144,12 @@ final class RecoveryNode implements Survivor, AutoCloseable {
 
   @Override
   public String carryOut(RecoveryStep step, RecoveryPlan plan) {
-    switch (step.kind()) {
-      case ADOPT:
-        return adopt(plan);
-      case LEAD:
-        return lead(step.group(), plan);
-      default:
-        return "done; start it as usual";
-    }
+    return switch (step.kind()) {
+      case ADOPT -> adopt(plan);
+      case LEAD -> lead(step.group(), plan);
+      case DISCARD -> discard(step.group(), plan);
+      case FINISH -> "done; start it as usual";
+    };
   }
 
   private String adopt(RecoveryPlan plan) {
@@ -166,27 +161,38 @@ final class RecoveryNode implements Survivor, AutoCloseable {
     return "belongs to cluster " + plan.formation().clusterId();
   }
 
+  private boolean hasAdopted(RecoveryPlan plan) {
+    return data.current().clusterId().equals(Optional.of(plan.formation().clusterId()));
+  }
+
+  private String discard(String group, RecoveryPlan plan) {
+    if (!plan.discarded().contains(new RecoveryPlan.Replica(group, facts.node()))
+        || !hasAdopted(plan)) {
+      throw new RecoveryRefusedException(
+          "nobody planned that " + facts.node() + " deletes " + group);
+    }
+    splits.seeds().discard(group);
+    if (replicas.dataGroups().contains(group)) {
+      replicas.retire(group);
+    }
+    return group + " is deleted on this node";
+  }
+
   private String lead(String group, RecoveryPlan plan) {
-    boolean planned =
-        plan.choice(group).filter(choice -> choice.node().equals(facts.node())).isPresent();
-    boolean adopted = data.current().clusterId().equals(Optional.of(plan.formation().clusterId()));
-    if (!planned || !adopted) {
+    if (!plan.isChosen(group, facts.node()) || !hasAdopted(plan)) {
       throw new RecoveryRefusedException("nobody planned that " + facts.node() + " leads " + group);
     }
+    splits.requireData(group);
     replicas.start(group, new JoinOutcome.Joined(data.current(), Optional.empty()));
     try {
       JRaftGroup replica = replicas.replica(group).orElseThrow();
-      done(replica.control().voteAlone(), group);
-      awaitLeader(replica);
-      boolean lost = LostEntries.pass(replica, Deadline.after(LEAD_TIME));
-      if (group.equals(ClusterMap.META_GROUP)) {
-        tell(replica, plan.command());
-      }
-      finished(replica.control().snapshot(), group);
-      if (lost) {
-        // The second snapshot lets the log go that the first one replaces.
-        finished(replica.control().snapshot(), group);
-      }
+      new SoleVoter(replica, facts.peer(), machines.machines(group)).recover(plan);
+      splits.seeds().groups().stream()
+          .filter(
+              child ->
+                  splits.seeds().origin(child).parent().equals(group)
+                      && !plan.isChosen(child, facts.node()))
+          .forEach(splits.seeds()::discard);
       ReplicaStatus status = replica.status();
       return group
           + " is recovered on this node in term "
@@ -197,56 +203,6 @@ final class RecoveryNode implements Survivor, AutoCloseable {
           + status.revision();
     } finally {
       replicas.stop(group);
-    }
-  }
-
-  /** A replica leads once it has applied its log, so the time counts from its last progress. */
-  private static void awaitLeader(JRaftGroup replica) {
-    Deadline deadline = Deadline.after(LEAD_TIME);
-    long applied = 0;
-    while (replica.status().role() != ReplicaStatus.Role.LEADER) {
-      if (replica.status().appliedIndex() > applied) {
-        applied = replica.status().appliedIndex();
-        deadline = Deadline.after(LEAD_TIME);
-      } else if (deadline.passed()) {
-        throw new RecoveryRefusedException(
-            replica.group() + " elected no leader within " + LEAD_TIME.toSeconds() + " s");
-      }
-      try {
-        TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-        throw new RecoveryRefusedException("interrupted");
-      }
-    }
-  }
-
-  private static void tell(JRaftGroup meta, ClusterCommand command) {
-    ClusterResult result =
-        ClusterResultCodec.decode(
-            done(
-                    meta.propose(
-                        ClusterMachine.command(command, Optional.empty()),
-                        Deadline.after(LEAD_TIME)),
-                    ClusterMap.META_GROUP)
-                .result());
-    if (!(result instanceof ClusterResult.Accepted)) {
-      throw new RecoveryRefusedException("the meta group refused: " + result);
-    }
-  }
-
-  private static <T> T done(CompletableFuture<T> work, String group) {
-    return finished(work.orTimeout(LEAD_TIME.toSeconds(), TimeUnit.SECONDS), group);
-  }
-
-  /** Without a time limit, for local work that grows with the group. */
-  private static <T> T finished(CompletableFuture<T> work, String group) {
-    try {
-      return work.join();
-    } catch (CompletionException e) {
-      boolean late = e.getCause() instanceof TimeoutException;
-      throw new RecoveryRefusedException(
-          group + ": " + (late ? "not done in time" : e.getCause().getMessage()));
     }
   }
 

@@ -70,7 +70,7 @@ public record GroupMachines(
   }
 
   /** The machines of {@code group}. */
-  List<Machine> machines(String group) {
+  public List<Machine> machines(String group) {
     return group.equals(ClusterMap.META_GROUP)
         ? List.of(new ClusterMachine())
         : List.of(

@@ -16,6 +16,7 @@ public final class NodeSeeds implements SplitHost {
   private final Seeds seeds;
   private final ClusterDirectory cluster;
   private volatile Runnable onSeed = () -> {};
+  private volatile boolean recovering;
 
   /** Beside {@code raft}, the directory of the Raft state. */
   NodeSeeds(Path raft, ClusterDirectory cluster) {
@@ -44,5 +45,15 @@ public final class NodeSeeds implements SplitHost {
   @Override
   public boolean isFinished(int slotEpoch) {
     return slotEpoch <= cluster.map().map(map -> map.sharding().slotEpoch()).orElse(0);
+  }
+
+  /** For a recovery, in which a child has one founder, and no other replica needs a seed. */
+  public void allowAllSnapshots() {
+    recovering = true;
+  }
+
+  @Override
+  public boolean allowsSnapshot(int slotEpoch) {
+    return recovering || isFinished(slotEpoch);
   }
 }

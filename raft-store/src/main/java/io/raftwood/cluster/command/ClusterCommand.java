@@ -6,6 +6,7 @@ import io.raftwood.cluster.ClusterFields;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.GroupPreference;
 import io.raftwood.cluster.GrowthGoal;
+import io.raftwood.cluster.Sharding;
 import io.raftwood.cluster.formation.Formation;
 import io.raftwood.cluster.user.PasswordHash;
 import io.raftwood.cluster.user.Role;
@@ -182,11 +183,18 @@ public sealed interface ClusterCommand {
    *
    * @param formation the survivors; gives the new cluster id
    * @param leaders for each group that has a log, the survivor whose log it goes on with
+   * @param sharding replaces that of the map, whose log may lack splits; from feature level 6
    */
-  record RecoverCluster(Formation formation, List<GroupPreference> leaders)
+  record RecoverCluster(
+      Formation formation, List<GroupPreference> leaders, Optional<Sharding> sharding)
       implements ClusterCommand {
     public RecoverCluster {
       leaders = List.copyOf(leaders);
+    }
+
+    /** With the groups of the map. */
+    public RecoverCluster(Formation formation, List<GroupPreference> leaders) {
+      this(formation, leaders, Optional.empty());
     }
 
     @Override

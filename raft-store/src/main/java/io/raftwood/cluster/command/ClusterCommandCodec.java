@@ -9,11 +9,13 @@ import static io.raftwood.cluster.ClusterFields.TEXT;
 import static io.raftwood.cluster.formation.FormationCodec.FORMATION;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.bytes.Fields;
 import io.raftwood.bytes.Layout;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.bytes.Variants;
 import io.raftwood.cluster.GroupPreference;
 import io.raftwood.cluster.GrowthGoal;
+import io.raftwood.cluster.Sharding;
 import io.raftwood.cluster.command.ClusterCommand.AddNode;
 import io.raftwood.cluster.command.ClusterCommand.BeginCacheEpoch;
 import io.raftwood.cluster.command.ClusterCommand.ChangeGrowth;
@@ -40,6 +42,7 @@ import io.raftwood.raft.FeatureLevel;
 import io.raftwood.raft.Ownership;
 import io.raftwood.raft.SlotRule;
 import java.util.List;
+import java.util.Optional;
 
 /** Commands of the meta group, byte by byte in {@code docs/formats.md}. */
 public final class ClusterCommandCodec {
@@ -122,10 +125,9 @@ public final class ClusterCommandCodec {
           .add(
               27,
               RecoverCluster.class,
-              f ->
-                  new RecoverCluster(
-                      f.field(RecoverCluster::formation, FORMATION),
-                      f.list(RecoverCluster::leaders, PREFERENCE)))
+              command -> command.sharding().isEmpty(),
+              f -> recovery(f, false))
+          .add(60, RecoverCluster.class, f -> recovery(f, true))
           .add(
               REVOKE_CERTIFICATES,
               RevokeCertificates.class,
@@ -200,5 +202,14 @@ public final class ClusterCommandCodec {
       return Ownership.LEVEL;
     }
     return tag == REVOKE_CERTIFICATES ? CERTIFICATES_LEVEL : FeatureLevel.FIRST;
+  }
+
+  private static RecoverCluster recovery(Fields<RecoverCluster> f, boolean withSharding) {
+    return new RecoverCluster(
+        f.field(RecoverCluster::formation, FORMATION),
+        f.list(RecoverCluster::leaders, PREFERENCE),
+        withSharding
+            ? Optional.of(f.field(command -> command.sharding().orElseThrow(), Sharding.LAYOUT))
+            : Optional.empty());
   }
 }

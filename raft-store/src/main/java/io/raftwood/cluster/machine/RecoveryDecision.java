@@ -29,7 +29,9 @@ final class RecoveryDecision {
 
   ClusterResult recover(ClusterCommand.RecoverCluster command) {
     Formation formation = command.formation();
-    if (map.clusterId().equals(formation.clusterId())) {
+    ClusterMap divided = command.sharding().map(map::caughtUpWith).orElse(map);
+    if (map.clusterId().equals(formation.clusterId())
+        && divided.sharding().slotEpoch() <= map.sharding().slotEpoch()) {
       return new ClusterResult.Accepted(map.epoch(), false);
     }
     for (Formation.Member member : formation.members()) {
@@ -48,7 +50,7 @@ final class RecoveryDecision {
         cache = cache.without(node.name());
       }
     }
-    List<GroupRecord> groups = groups(nodes, command.leaders());
+    List<GroupRecord> groups = groups(divided, nodes, command.leaders());
     ClusterMap recovered =
         new ClusterMap(
             formation.clusterId(),
@@ -56,12 +58,13 @@ final class RecoveryDecision {
             nodes,
             MetaVoters.kept(nodes, groups),
             cache,
-            map.sharding().withGoal(Optional.empty()));
+            divided.sharding().withGoal(Optional.empty()));
     state.store(recovered);
     return new ClusterResult.Accepted(recovered.epoch(), true);
   }
 
-  private List<GroupRecord> groups(List<NodeRecord> nodes, List<GroupPreference> leaders) {
+  private static List<GroupRecord> groups(
+      ClusterMap map, List<NodeRecord> nodes, List<GroupPreference> leaders) {
     List<String> names = nodes.stream().map(NodeRecord::name).toList();
     Map<String, List<String>> firsts =
         leaders.stream().collect(Collectors.toMap(GroupPreference::group, GroupPreference::voters));

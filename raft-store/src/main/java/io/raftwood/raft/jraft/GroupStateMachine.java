@@ -99,7 +99,7 @@ final class GroupStateMachine extends StateMachineAdapter {
 
   @Override
   public void onSnapshotSave(SnapshotWriter writer, Closure done) {
-    if (spec.splits().isFinished(state.ownership().epoch())) {
+    if (spec.splits().allowsSnapshot(state.ownership().epoch())) {
       snapshots.save(state, writer, done);
     } else {
       done.run(new Status(RaftError.EBUSY, "the group is being split"));

@@ -23,6 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.LongUnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -227,12 +228,22 @@ public record ReplicaDirectory(Path path) {
    * @throws StorageException when there is a gap, or the log cannot be read
    */
   public void read(String group, long after, EntryReader reader) {
+    read(group, first -> after, reader);
+  }
+
+  /** As {@link #read}, from the log's first entry on if that is later. */
+  public void readRemaining(String group, long after, EntryReader reader) {
+    read(group, first -> Math.max(after, first - 1), reader);
+  }
+
+  private void read(String group, LongUnaryOperator startByFirstIndex, EntryReader reader) {
     if (!Files.isDirectory(log())) {
       return;
     }
     DurableLogStorage storage = openLog(group, new ConfigurationManager());
     try {
       long last = storage.getLastLogIndex();
+      long after = startByFirstIndex.applyAsLong(storage.getFirstLogIndex());
       if (last > after && storage.getFirstLogIndex() > after + 1) {
         throw new StorageException(
             log() + " begins at " + storage.getFirstLogIndex() + ", not behind " + after);

@@ -64,6 +64,16 @@ public record Seeds(Path root) {
     return Files.isDirectory(root.resolve(group));
   }
 
+  /** Where the seed of {@code group} comes from. */
+  public Origin origin(String group) {
+    try {
+      return Origin.LAYOUT.decode(
+          Bytes.wrap(Files.readAllBytes(root.resolve(group).resolve(ORIGIN))));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
   /** The groups that have one. */
   public List<String> groups() {
     return names().stream().filter(name -> !name.startsWith(PARTIAL)).toList();
@@ -94,8 +104,7 @@ public record Seeds(Path root) {
     ReplicaDirectory directory = directories.apply(group);
     tablets.destroy(group);
     try (Tablet tablet = tablets.install(group, root.resolve(group).resolve(TABLET))) {
-      Origin origin =
-          Origin.LAYOUT.decode(Bytes.wrap(Files.readAllBytes(root.resolve(group).resolve(ORIGIN))));
+      Origin origin = origin(group);
       ReplicaDirectory parent = directories.apply(origin.parent());
       EntryApplier applier = new EntryApplier(machines);
       applier.load(tablet);
@@ -123,6 +132,18 @@ public record Seeds(Path root) {
   public void delete(String group, ReplicaDirectory directory) {
     try {
       DurableFiles.sync(directory.path());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    discard(group);
+  }
+
+  /** Deletes the seed of {@code group}, if there is one. */
+  public void discard(String group) {
+    if (!has(group)) {
+      return;
+    }
+    try {
       Path doomed = root.resolve(PARTIAL + "deleting-" + group);
       DurableFiles.rename(root.resolve(group), doomed);
       DurableFiles.deleteTree(doomed);

@@ -19,4 +19,9 @@ public interface SplitHost {
   default boolean isFinished(int slotEpoch) {
     return true;
   }
+
+  /** Whether a replica at {@code slotEpoch} may take a snapshot. */
+  default boolean allowsSnapshot(int slotEpoch) {
+    return isFinished(slotEpoch);
+  }
 }
