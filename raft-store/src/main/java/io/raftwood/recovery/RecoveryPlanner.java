@@ -29,7 +29,9 @@ public final class RecoveryPlanner {
 
   private static final Comparator<Candidate> LONGEST =
       Comparator.<Candidate>comparingLong(candidate -> candidate.remains().lastTerm())
-          .thenComparingLong(candidate -> candidate.remains().lastIndex());
+          .thenComparingLong(candidate -> candidate.remains().lastIndex())
+          // A seed that a recovery took has one founder, and may be older than that of the split.
+          .thenComparingInt(one -> one.isSeed() ? one.remains().voters().size() : 0);
 
   private final List<SurvivorState> survivors;
   private final ClusterMap map;

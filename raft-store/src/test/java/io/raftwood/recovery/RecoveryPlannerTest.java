@@ -204,6 +204,21 @@ class RecoveryPlannerTest {
   }
 
   @Test
+  void theSeedOfTheSplitWinsOverOneThatAnInterruptedRecoveryTookFromAnOlderParent() {
+    SurvivorState interrupted =
+        facts(
+            3,
+            log("meta", 2, 5, 3),
+            log("data-0", 2, 5, 3),
+            log("data-1", 1, 1, 2, 3, 4),
+            log("data-2", 0, 0, 3));
+    SurvivorState seed = withChild(facts(1, log("data-2", 0, 0, 1, 2, 3)), SlotRule.WHOLE_NAME, 1);
+    RecoveryPlan plan = plan(withChild(interrupted, SlotRule.WHOLE_NAME, 1), seed);
+    assertThat(plan.discarded()).containsExactly(new RecoveryPlan.Replica("data-2", "n3"));
+    assertThat(plan.isChosen("data-2", "n1")).isTrue();
+  }
+
+  @Test
   void replicasThatCouldElectASecondLeaderAreDiscardedAlsoAfterAnInterruption() {
     List<StoredReplicaState> led =
         List.of(log("meta", 2, 5, 3), log("data-0", 2, 5, 3), log("data-1", 2, 5, 3));
