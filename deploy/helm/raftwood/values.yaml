@@ -42,6 +42,7 @@ tolerations: []
 podAnnotations: {}
 
 service:
+  # Other types need TLS.
   type: ClusterIP
   annotations: {}
 # Lets only the nodes reach the Raft port. Without TLS nothing else protects it.

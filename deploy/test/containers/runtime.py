@@ -42,9 +42,13 @@ class Lab:
         self.work = work
         self.names = {"localhost": "127.0.0.1"}
         self.numbers = itertools.count(2)
-        run("skopeo", "copy", "--dest-oci-accept-uncompressed-layers", f"docker-archive:{archive}", f"oci:{work}/oci:x")
-        run("umoci", "raw", "unpack", "--image", f"{work}/oci:x", work / "root")
-        self.config = json.loads(run("skopeo", "inspect", "--config", "--raw", f"docker-archive:{archive}"))["config"]
+        run("tar", "-xf", archive, "-C", work)
+        (manifest,) = json.loads((work / "manifest.json").read_text())
+        self.config = json.loads((work / manifest["Config"]).read_text())["config"]
+        (work / "root").mkdir()
+        # No layer deletes a file, so tar is enough.
+        for layer in manifest["Layers"]:
+            run("tar", "--numeric-owner", "-xf", work / layer, "-C", work / "root")
         run("mount", "-t", "tmpfs", "tmpfs", "/run")
         run("ip", "-batch", "-", stdin=f"""
             link set lo up

@@ -10,6 +10,8 @@ spec:
   jobTemplate:
     spec:
       backoffLimit: 2
+      # A pod that never starts would hold up all later backups.
+      activeDeadlineSeconds: 82800
       template:
         {{- $args := list "backup" "rotate" "/backups" "--keep" (toString .Values.backup.keep) }}
         {{- include "raftwood.jobPod" (dict "root" . "args" $args "claim" .Values.backup.claim) | nindent 8 }}

@@ -9,6 +9,8 @@ metadata:
     helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
 spec:
   backoffLimit: 2
+  # Less than Helm's default timeout, so that no member changes after Helm has given up.
+  activeDeadlineSeconds: 270
   podFailurePolicy:
     rules: [{action: FailJob, onExitCodes: {operator: In, values: [5]}}]
   template:

@@ -1,3 +1,6 @@
+{{- if and (ne .Values.service.type "ClusterIP") (not (include "raftwood.tls" .)) }}
+{{- fail "a service.type other than ClusterIP needs TLS: passwords would leave the cluster unencrypted" }}
+{{- end }}
 apiVersion: v1
 kind: Service
 metadata:
