@@ -34,7 +34,7 @@ class Writer(threading.Thread):
 
     def run(self) -> None:
         for number in range(WRITES_MAX):
-            if self.done.wait(0.1):
+            if self.done.wait(0.3):
                 return
             try:
                 self.call(HOSTS[number % 3], f"/put?key={number}&val={number}")
@@ -96,10 +96,11 @@ class Release:
         run("kubectl", "create", "secret", "generic", "db-tls", f"--from-file={self.ca}", *files)
 
     def install(self) -> None:
-        values = []
+        # Both only save CPU time.
+        values = ["--set", "settings.auth.iterations=1000,settings.node.warm-up=0s"]
         if self.ca:
             self.create_certificates()
-            values = ["--set", "tls.secret=db-tls"]
+            values += ["--set", "tls.secret=db-tls"]
         run("helm", "lint", "--strict", CHART, *values)
         rendered = run("helm", "template", "db", CHART, *values)
         run("kubectl", "apply", "--dry-run=server", "--validate=strict", "-f", "-", stdin=rendered)
@@ -108,7 +109,7 @@ class Release:
 
     def roll(self) -> None:
         before = dict(self.kubelet.pods)
-        self.upgrade("settings.node.warm-up=0s,backup.claim=backups")
+        self.upgrade("settings.log.slow-requests=5s,backup.claim=backups")
         for name, old in before.items():
             assert old.container.process.returncode == 143
             assert self.kubelet.pods[name].container.address != old.container.address

@@ -40,10 +40,11 @@ def start_control_plane(work: Path) -> None:
             subprocess.Popen(command.split(), cwd=work, stdout=log, stderr=log)
 
     start("etcd --data-dir etcd")
+    # The watch cache needs a newer etcd than conda-forge has.
     start(f"""kube-apiserver --etcd-servers http://127.0.0.1:2379 --cert-dir certificates --token-auth-file tokens
         --bind-address 127.0.0.1 --advertise-address {GATEWAY} --service-cluster-ip-range 10.59.0.0/24
         --service-account-issuer lab --service-account-key-file accounts.key
-        --service-account-signing-key-file accounts.key""")
+        --service-account-signing-key-file accounts.key --watch-cache=false""")
     until("the API server is ready", lambda: attempt("kubectl", "get", "--raw", "/readyz").returncode == 0)
     start("""kube-controller-manager --kubeconfig kubeconfig --leader-elect=false --secure-port 0
         --controllers statefulset,job,serviceaccount,garbagecollector,pvc-protection""")
