@@ -148,7 +148,8 @@ class GrowthIT {
     String id = key.id(http.ask(2, "POST", "/set_table", "", "").body());
     HttpReply reply = http.ask(0, "POST", "/set_table?id=" + id, "", table);
     assertThat(reply.status()).as("%s", reply.header("Error")).isEqualTo(200);
-    await("get_table shows " + table, () -> get("/get_table").replaceAll("\\s", "").equals(table));
+    await(
+        "get_table shows " + table, () -> JSON.parse(get("/get_table")).equals(JSON.parse(table)));
   }
 
   private String quarter(int number, int master1, int master2) {
