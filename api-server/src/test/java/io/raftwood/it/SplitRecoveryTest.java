@@ -125,9 +125,7 @@ class SplitRecoveryTest {
 
   private static void stopAll() throws InterruptedException {
     for (int i = cluster.size() - 1; i >= 0; i--) {
-      if (cluster.running(i)) {
-        cluster.stop(i);
-      }
+      cluster.stop(i);
     }
   }
 

@@ -83,8 +83,13 @@ final class JoinRules {
 
   /** What the cluster has recorded of our name's incarnation and starts. */
   private Optional<JoinStep> lived() {
+    // The first map records nothing: a node without a replica of meta derives it from the
+    // formation, and that of a recovery has made-up incarnations.
     Optional<NodeRecord> recorded =
-        self.clusterId().flatMap(facts::newestMap).flatMap(map -> map.node(self.name()));
+        self.clusterId()
+            .flatMap(facts::newestMap)
+            .filter(map -> map.epoch() > InitialPlacement.FIRST_EPOCH)
+            .flatMap(map -> map.node(self.name()));
     // A lower index than ours is only a map that is behind.
     if (recorded.isEmpty() || recorded.get().index() < self.index()) {
       return Optional.empty();
