@@ -15,17 +15,22 @@ final class ElectionTimer {
   private static final PrivateField<RepeatedTimer> ELECTIONS =
       new PrivateField<>(NodeImpl.class, "voteTimer");
 
+  /** Between the attempts of a voter that only waits for the other founders to start. */
+  private static final int HURRIED_MILLIS = 20;
+
   private final NodeImpl node;
   private final int timeoutMillis;
   private final long patienceNanos;
   private long ledNanos = System.nanoTime();
   private boolean slow;
+  private boolean hurried;
 
   /** For {@code node}, which has started with {@code options}. */
   ElectionTimer(NodeImpl node, NodeOptions options) {
     this.node = node;
     timeoutMillis = options.getElectionTimeoutMs();
     patienceNanos = 2_000_000L * timeoutMillis;
+    hurried = FirstElection.standsAtOnce(node, options);
     set();
   }
 
@@ -49,14 +54,18 @@ final class ElectionTimer {
       ledNanos = now;
     }
     boolean nowSlow = now - ledNanos > patienceNanos;
-    if (nowSlow != slow) {
+    if (nowSlow != slow || hurried && led) {
+      hurried = false;
       slow = nowSlow;
       set();
     }
   }
 
   private void set() {
-    LOOKS.of(node).reset(slow ? timeoutMillis : timeoutMillis / 20);
+    int lookMillis = slow ? timeoutMillis : timeoutMillis / 20;
+    node.getRaftOptions()
+        .setMaxElectionDelayMs(hurried ? HURRIED_MILLIS : randomMillis(timeoutMillis));
+    LOOKS.of(node).reset(hurried ? HURRIED_MILLIS : lookMillis);
     ELECTIONS.of(node).reset(slow ? timeoutMillis : electionMillis(timeoutMillis));
   }
 }

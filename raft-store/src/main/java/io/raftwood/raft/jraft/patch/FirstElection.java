@@ -23,8 +23,15 @@ final class FirstElection {
     List<PeerId> founders = options.getInitialConf().getPeers();
     if (TERM.of(node) == 0 && founders.indexOf(node.getServerId()) > 0) {
       SILENT_SINCE.set(node, SILENT_SINCE.of(node) + options.getElectionTimeoutMs());
-    } else if (TERM.of(node) == 0 && !founders.isEmpty() && node.getLastAppliedLogIndex() > 0) {
+    } else if (standsAtOnce(node, options)) {
       SILENT_SINCE.set(node, SILENT_SINCE.of(node) - options.getElectionTimeoutMs());
     }
+  }
+
+  /** Whether {@code node} is the first voter of a group that has just been split off. */
+  static boolean standsAtOnce(NodeImpl node, NodeOptions options) {
+    return TERM.of(node) == 0
+        && options.getInitialConf().getPeers().indexOf(node.getServerId()) == 0
+        && node.getLastAppliedLogIndex() > 0;
   }
 }
