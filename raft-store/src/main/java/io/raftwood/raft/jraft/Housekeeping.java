@@ -126,7 +126,7 @@ final class Housekeeping {
     boolean paused = now - snapshotNanos < FREEING_PAUSE.toNanos();
     if (snapshots.isWasteful() && roomToFree && !paused) {
       snapshotNanos = now;
-      group.freeSpace(); // whether it came to anything shows at the next look
+      group.freeSpace(Cleanup.THOROUGH); // whether it came to anything shows at the next look
       return true;
     }
     if (snapshotDue(group, now) || flushDue && spec.room().here().get() == DiskSpace.FULL) {

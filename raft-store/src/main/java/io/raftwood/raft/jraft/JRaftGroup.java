@@ -310,8 +310,8 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
   }
 
   /** Begins to free what deletes have left on disk; does not block. */
-  CompletableFuture<Void> freeSpace() {
-    return control.snapshot(Cleanup.THOROUGH);
+  CompletableFuture<Void> freeSpace(Cleanup effort) {
+    return control.snapshot(effort);
   }
 
   /** The other voters that have answered this leader lately; empty on other replicas. */

@@ -7,6 +7,7 @@ import io.raftwood.raft.DiskSpace;
 import io.raftwood.raft.Ownership;
 import io.raftwood.raft.SlotRange;
 import io.raftwood.raft.apply.ReplicaState;
+import io.raftwood.raft.jraft.snapshot.SnapshotTaker.Cleanup;
 import io.raftwood.raft.machine.Housekeeper;
 import io.raftwood.storage.TabletClosedException;
 import java.time.Duration;
@@ -27,6 +28,10 @@ final class SplitHousekeeping {
   private final Housekeepers keepers;
   private final LongConsumer runAgain;
   private CompletableFuture<Void> freeing = CompletableFuture.completedFuture(null);
+
+  /** Whether the rows were deleted here; a copy of a trimmed group needs no compaction. */
+  private boolean trimmedHere;
+
   private Deadline nextAttempt = Deadline.after(Duration.ZERO);
   private volatile SlotRange slotsOnDisk;
 
@@ -63,13 +68,14 @@ final class SplitHousekeeping {
         // A snapshot is being installed, so this replica leads no longer.
       }
     }
+    trimmedHere = !hasFreed() && (trimmedHere || !state.isSettled());
     if (!hasFreed() && freeing.isDone() && nextAttempt.passed() && mayFree(epoch)) {
       nextAttempt = Deadline.after(RETRY_PAUSE);
       // JRaft lets go of the log only at the second snapshot.
       freeing =
           group
-              .freeSpace()
-              .thenCompose(first -> group.freeSpace())
+              .freeSpace(trimmedHere ? Cleanup.COMPLETE : Cleanup.THOROUGH)
+              .thenCompose(first -> group.freeSpace(Cleanup.THOROUGH))
               .thenRun(() -> slotsOnDisk = own.slots());
     }
   }

@@ -63,6 +63,11 @@ class SnapshotTransferIT {
       assertThat(get(cluster, follower, "k599", ReadConsistency.LINEARIZABLE)).isEqualTo("v599");
       assertThat(get(cluster, follower, "k300", ReadConsistency.LINEARIZABLE)).isEqualTo("v300");
       assertThat(Set.copyOf(hashes(cluster, leader, 7))).hasSize(1);
+
+      Path copied = cluster.replica(follower).directory().lastSnapshot();
+      assertThat(copied).exists();
+      cluster.replica(follower).control().snapshot().join();
+      assertThat(copied).as("once there is a newer snapshot").doesNotExist();
       assertThat(cluster.faults).isEmpty();
     }
   }

@@ -1,9 +1,12 @@
 package io.raftwood.raft.jraft.snapshot;
 
+import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
+import com.alipay.sofa.jraft.util.Utils;
 import io.raftwood.raft.CopyProgress;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 
 /** What a replica's successive downloads share: their rate and their progress. Thread-safe. */
 public final class IncomingSnapshot {
@@ -11,6 +14,7 @@ public final class IncomingSnapshot {
   private final long bytesPerSecond;
   private final AtomicLong receivedBytes = new AtomicLong();
   private final AtomicLong verifiedIndex = new AtomicLong();
+  private final AtomicReference<SnapshotReader> unloaded = new AtomicReference<>();
   private volatile Optional<CopyProgress> progress = Optional.empty();
 
   /** The node's replicas share {@code limiter}. */
@@ -62,5 +66,18 @@ public final class IncomingSnapshot {
   /** Whether that was said of {@code index}; true only once. */
   boolean takeVerified(long index) {
     return verifiedIndex.getAndSet(0) == index;
+  }
+
+  /** Notes that JRaft gets {@code reader} to load the copy. */
+  SnapshotReader opened(SnapshotReader reader) {
+    unloaded.set(reader);
+    return reader;
+  }
+
+  /** JRaft never closes the reader of a copy, whose files would then stay until a restart. */
+  void loaded(SnapshotReader reader) {
+    if (unloaded.compareAndSet(reader, null)) {
+      Utils.closeQuietly(reader);
+    }
   }
 }

@@ -67,7 +67,7 @@ final class SnapshotDownload extends SnapshotCopier {
     if (isOk() && source.isCancelled()) {
       setError(RaftError.ECANCELED, "the copy was cancelled");
     }
-    return isOk() ? storage.open() : null;
+    return isOk() ? incoming.opened(storage.open()) : null;
   }
 
   @Override

@@ -153,6 +153,11 @@ public final class SnapshotFiles {
    * @throws DamagedSnapshotException when the files do not match the manifest
    */
   public void load(ReplicaState state, SnapshotReader reader) {
+    installIfNewer(state, reader);
+    incoming.loaded(reader);
+  }
+
+  private void installIfNewer(ReplicaState state, SnapshotReader reader) {
     boolean verified = incoming.takeVerified(reader.load().getLastIncludedIndex());
     if (state.applied().index() >= reader.load().getLastIncludedIndex()) {
       return; // whatever has become of its files

@@ -47,7 +47,9 @@ public final class SnapshotTaker {
     /** Once anything worth mentioning is. */
     THOROUGH(USELESS_BYTES_MIN, 20),
     /** The same for somebody who waits: what would take long is left for later. */
-    PROMPT(USELESS_BYTES_MIN, 20);
+    PROMPT(USELESS_BYTES_MIN, 20),
+    /** Whatever the estimate says: its sample can miss many small deleted rows. */
+    COMPLETE(0, 1);
 
     private final long bytesMin;
     private final int part;
@@ -58,7 +60,7 @@ public final class SnapshotTaker {
     }
 
     private boolean pays(long useless, long all) {
-      return useless >= bytesMin && useless * part >= all;
+      return this == COMPLETE || useless >= bytesMin && useless * part >= all;
     }
   }
 

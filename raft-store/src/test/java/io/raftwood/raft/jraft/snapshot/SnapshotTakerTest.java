@@ -58,6 +58,16 @@ class SnapshotTakerTest {
   }
 
   @Test
+  void aCompleteCleanupNeedsNoEstimate() {
+    disk = 1000 * MIB;
+    useless = 0;
+
+    taker(() -> steps.add("flush")).take(Cleanup.COMPLETE, this::answered);
+
+    assertThat(steps).containsExactly("flush", "free", "snapshot");
+  }
+
+  @Test
   void whatOnlyTheLastSnapshotKeepsIsWasteToo() {
     SnapshotTaker taker = taker(() -> {});
     stored = 130 * MIB;
