@@ -2,6 +2,7 @@ package io.raftwood.raft.jraft.patch;
 
 import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.option.NodeOptions;
+import com.alipay.sofa.jraft.option.RaftOptions;
 import com.alipay.sofa.jraft.util.RepeatedTimer;
 
 /**
@@ -19,6 +20,7 @@ final class ElectionTimer {
   private static final int HURRIED_MILLIS = 20;
 
   private final NodeImpl node;
+  private final RaftOptions raft;
   private final int timeoutMillis;
   private final long patienceNanos;
   private long ledNanos = System.nanoTime();
@@ -28,6 +30,7 @@ final class ElectionTimer {
   /** For {@code node}, which has started with {@code options}. */
   ElectionTimer(NodeImpl node, NodeOptions options) {
     this.node = node;
+    raft = options.getRaftOptions();
     timeoutMillis = options.getElectionTimeoutMs();
     patienceNanos = 2_000_000L * timeoutMillis;
     hurried = FirstElection.standsAtOnce(node, options);
@@ -63,8 +66,7 @@ final class ElectionTimer {
 
   private void set() {
     int lookMillis = slow ? timeoutMillis : timeoutMillis / 20;
-    node.getRaftOptions()
-        .setMaxElectionDelayMs(hurried ? HURRIED_MILLIS : randomMillis(timeoutMillis));
+    raft.setMaxElectionDelayMs(hurried ? HURRIED_MILLIS : randomMillis(timeoutMillis));
     LOOKS.of(node).reset(hurried ? HURRIED_MILLIS : lookMillis);
     ELECTIONS.of(node).reset(slow ? timeoutMillis : electionMillis(timeoutMillis));
   }

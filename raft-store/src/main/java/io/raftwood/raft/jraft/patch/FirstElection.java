@@ -32,6 +32,7 @@ final class FirstElection {
   static boolean standsAtOnce(NodeImpl node, NodeOptions options) {
     return TERM.of(node) == 0
         && options.getInitialConf().getPeers().indexOf(node.getServerId()) == 0
+        && node.getNodeState().isActive()
         && node.getLastAppliedLogIndex() > 0;
   }
 }
