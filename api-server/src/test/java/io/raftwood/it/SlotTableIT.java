@@ -49,7 +49,7 @@ class SlotTableIT {
         assertThat(http.ask(2, "GET", "/get_table", "", "").text())
             .containsSubsequence(host(cluster, 1), host(cluster, 0));
         cluster.kill(1);
-        int heir = awaitAnotherLeader(cluster, 1);
+        int heir = cluster.awaitLeader(GROUP, 1);
         assertThat(heir).isNotEqualTo(1);
         long killed = System.nanoTime();
         cluster.start(1);
@@ -162,15 +162,6 @@ class SlotTableIT {
         LIMIT,
         () -> cluster.leader(GROUP).filter(leader -> leader == node).isPresent(),
         cluster::logs);
-  }
-
-  private static int awaitAnotherLeader(ProcessCluster cluster, int node) {
-    Await.until(
-        "another node leads",
-        LIMIT,
-        () -> cluster.leader(GROUP).filter(leader -> leader != node).isPresent(),
-        cluster::logs);
-    return cluster.leader(GROUP).orElseThrow();
   }
 
   /** Asks one node for an id and redeems it at another. */
