@@ -54,10 +54,10 @@ final class CommittedRows {
   private volatile ReadMemo memo = new ReadMemo();
 
   /**
-   * Names what RocksDB has, for the {@link RangeCache}; guarded by the lock of commits. While rows
-   * are leaving, a walk may find them in RocksDB or not: they are laid over it either way.
+   * Counts the writes to RocksDB, for the {@link RangeCache}; guarded by the lock of commits. While
+   * rows are leaving, a walk may find them in RocksDB or not: they are laid over it either way.
    */
-  private long storedState;
+  private long writes;
 
   /**
    * Those of {@code db}, which was just opened; {@code garbage} is told of deletes, {@code blobs}
@@ -73,7 +73,6 @@ final class CommittedRows {
     unwritten = new UnwrittenRows(shared.unwritten());
     none = new UnwrittenRows(shared.unwritten());
     leaving = none;
-    storedState = shared.ranges().newState();
   }
 
   /** The row under {@code key} after the last commit. */
@@ -169,7 +168,7 @@ final class CommittedRows {
         write(changes, bytes);
       } finally {
         memo = new ReadMemo();
-        storedState = shared.ranges().newState();
+        writes++;
         commits.unlockWrite(stamp);
         passing = false;
       }
@@ -227,7 +226,7 @@ final class CommittedRows {
     // Whoever still reads them has to notice: their memory will be another tablet's.
     long stamp = commits.writeLock();
     leaving = none;
-    storedState = shared.ranges().newState();
+    writes++;
     boolean complete = unwritten.changes() == 0;
     long now = commits.tryConvertToOptimisticRead(stamp);
     written.release();
@@ -260,7 +259,7 @@ final class CommittedRows {
                   shared
                       .ranges()
                       .open(
-                          new RangeCache.Scan(storedState, start.covered(), backward),
+                          shared.ranges().scan(owner, writes, start.covered(), backward),
                           least,
                           start.rows(),
                           () -> stored.apply(start.covered())));
@@ -273,7 +272,11 @@ final class CommittedRows {
     try (WriteBatch batch = new WriteBatch(encode(changes, bytes).unsafeArray())) {
       db.write(shared.writing(), batch);
     }
-    changes.forEach((key, value) -> cache.changed(owner, key, value));
+    changes.forEach(
+        (key, value) -> {
+          cache.changed(owner, key, value);
+          shared.ranges().written(key);
+        });
     if (shared.memtablesOverspent()) {
       relieve();
     }

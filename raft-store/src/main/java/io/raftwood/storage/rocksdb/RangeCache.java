@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.Supplier;
 
 /**
@@ -21,8 +22,9 @@ import java.util.function.Supplier;
  * <p>Of a walk that ended early, such as a page of a sorted set, the beginning is kept. The
  * smallest ranges, such as hashes, are many: each lies in the {@link RowCache}, as one row.
  *
- * <p>Nothing here is ever corrected. A range belongs to one state of one RocksDB, and after a write
- * nobody asks for that state any more. Thread-safe.
+ * <p>Nothing here is ever corrected. A range is kept under a version, and after a write nobody asks
+ * for that version any more. The ranges of an object have its version, which writes of most other
+ * rows leave alone. Thread-safe.
  */
 final class RangeCache {
   /** What a node gives to it, of its heap. When that is spent, it begins empty again. */
@@ -35,7 +37,7 @@ final class RangeCache {
   private static final int ENTRY_BYTES = 256;
 
   private static final int REMEMBERED_MISSES = 1024;
-  private static final int REMEMBERED_SMALL_MISSES = 1 << 15;
+  private static final int OBJECT_VERSIONS = 1 << 16;
 
   /** Most that a range in the row cache takes, and most rows that may be asked of it. */
   private static final int SMALL_BYTES_MAX = 4096;
@@ -53,7 +55,9 @@ final class RangeCache {
   /** Hashes of walks that were not here. Threads may overwrite each other's. */
   private final int[] misses = new int[REMEMBERED_MISSES];
 
-  private final int[] smallMisses = new int[REMEMBERED_SMALL_MISSES];
+  /** By the hash of an object's prefix. Objects that share one invalidate each other. */
+  private final AtomicLongArray objectVersions = new AtomicLongArray(OBJECT_VERSIONS);
+
   private long bytes;
 
   /** Keeps its smallest ranges in {@code small}. */
@@ -64,13 +68,21 @@ final class RangeCache {
   /**
    * What is asked for.
    *
-   * @param state from {@link #newState}
+   * @param tablet its {@link RowCache#owner}
+   * @param version from 0; rises whenever RocksDB gets a row in the range
+   * @param ofObject whether the range lies within one object
    */
-  record Scan(long state, KeyRange range, boolean backward) {
-    /** Tells it from the other walks of its state. */
+  record Scan(long tablet, long version, boolean ofObject, KeyRange range, boolean backward) {
+    /** For the row cache: negative, unlike that of any tablet. */
+    long owner() {
+      return ~version;
+    }
+
+    /** Tells it from the other walks of its version. */
     Bytes key() {
       Bytes to = range.to().orElse(Bytes.EMPTY);
-      return new ByteWriter(1 + ByteWriter.sizedLength(range.from()) + to.length())
+      return new ByteWriter(Long.BYTES + 1 + ByteWriter.sizedLength(range.from()) + to.length())
+          .u64(tablet)
           .u8((backward ? 1 : 0) | (range.to().isPresent() ? 2 : 0))
           .sized(range.from())
           .raw(to)
@@ -78,9 +90,20 @@ final class RangeCache {
     }
   }
 
-  /** A number for what a RocksDB has now, after it was opened or written to. */
-  long newState() {
-    return small.owner();
+  /** A walk over what a tablet's RocksDB has now, after so many {@code writes}. */
+  Scan scan(long tablet, long writes, KeyRange range, boolean backward) {
+    Optional<Bytes> object = KeySections.object(range);
+    long version = object.isPresent() ? objectVersions.get(versionAt(object.get())) : writes;
+    return new Scan(tablet, version, object.isPresent(), range, backward);
+  }
+
+  /** To be called after RocksDB has got a row, while walks still have that row laid over it. */
+  void written(Bytes key) {
+    KeySections.object(key).ifPresent(object -> objectVersions.incrementAndGet(versionAt(object)));
+  }
+
+  private static int versionAt(Bytes object) {
+    return PackedRow.hash(object) & OBJECT_VERSIONS - 1;
   }
 
   /**
@@ -93,7 +116,7 @@ final class RangeCache {
       Scan walk, int least, List<UnwrittenStart.Row> unwritten, Supplier<StorageCursor> stored) {
     Bytes key = walk.key();
     boolean few = least <= SMALL_ROWS_MAX;
-    Optional<Bytes> inRow = few ? small.peek(walk.state(), key) : Optional.empty();
+    Optional<Bytes> inRow = few ? small.peek(walk.owner(), key) : Optional.empty();
     Optional<StorageCursor> kept =
         inRow
             .flatMap(rows -> replay(rows.unsafeArray(), walk, least, unwritten))
@@ -104,11 +127,10 @@ final class RangeCache {
     if (kept.isPresent()) {
       return kept.get();
     }
-    int hash = PackedRow.hash(key) + Long.hashCode(walk.state());
-    boolean smallAgain = few && missedBefore(smallMisses, hash);
-    boolean again = missedBefore(misses, hash);
+    boolean again = missedBefore(PackedRow.hash(key) + Long.hashCode(walk.version()));
+    // A small object is kept at its first read, as a row is.
     StorageCursor cursor =
-        again || smallAgain
+        again || few && walk.ofObject()
             ? new Recording(walk, stored.get(), few, again ? RANGE_BYTES_MAX : SMALL_BYTES_MAX)
             : stored.get();
     return overlaid(cursor, walk, unwritten);
@@ -142,10 +164,10 @@ final class RangeCache {
   }
 
   /** Who pages once through a large store must not pay for copies that nobody reads. */
-  private static boolean missedBefore(int[] missed, int hash) {
-    int place = hash & missed.length - 1;
-    boolean again = missed[place] == hash;
-    missed[place] = hash;
+  private boolean missedBefore(int hash) {
+    int place = hash & misses.length - 1;
+    boolean again = misses[place] == hash;
+    misses[place] = hash;
     return again;
   }
 
@@ -218,7 +240,7 @@ final class RangeCache {
       }
       ByteBuffer.wrap(rows).putInt(whole ? WHOLE : lastAt);
       if (few && length <= SMALL_BYTES_MAX) {
-        small.changed(walk.state(), walk.key(), Optional.of(Bytes.wrap(rows)));
+        small.changed(walk.owner(), walk.key(), Optional.of(Bytes.wrap(rows)));
       } else {
         keep(walk, rows);
       }

@@ -3,9 +3,13 @@ package io.raftwood.storage.rocksdb;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
+import java.util.Properties;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.BloomFilter;
+import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.CompressionType;
+import org.rocksdb.DBOptions;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.IndexType;
 import org.rocksdb.InfoLogLevel;
@@ -36,6 +40,9 @@ final class SharedResources implements AutoCloseable {
 
   /** The size of a piece of an index or a filter. */
   private static final long METADATA_BYTES = 4096;
+
+  /** RocksDB looks for the blocks of a deleted file until hardly any of them is cached. */
+  private static final int UNCACHE_AGGRESSIVENESS = 500;
 
   private static final int TABLE_FORMAT_VERSION = 7;
 
@@ -100,7 +107,7 @@ final class SharedResources implements AutoCloseable {
     memtableAccount = own(new LRUCache(settings.writeBufferBytes()));
     WriteBufferManager writeBuffers =
         own(new WriteBufferManager(settings.writeBufferBytes(), memtableAccount));
-    opening = own(new Options());
+    opening = own(new Options(own(new DBOptions()), own(uncachingDeletedFiles())));
     setMemory(opening, settings, writeBuffers);
     setTables(opening, settings);
     setSafety(opening);
@@ -113,6 +120,16 @@ final class SharedResources implements AutoCloseable {
     flushing = own(new FlushOptions()).setWaitForFlush(true).setAllowWriteStall(true);
     relieving = own(new FlushOptions()).setWaitForFlush(false).setAllowWriteStall(true);
     this.settings = settings;
+  }
+
+  /**
+   * Else the blocks of compacted files stay until the cache is full, however small the data is. The
+   * Java binding has no setter for this option.
+   */
+  private static ColumnFamilyOptions uncachingDeletedFiles() {
+    Properties properties = new Properties();
+    properties.setProperty("uncache_aggressiveness", Integer.toString(UNCACHE_AGGRESSIVENESS));
+    return Objects.requireNonNull(ColumnFamilyOptions.getColumnFamilyOptionsFromProps(properties));
   }
 
   private static int shardBits(long cacheBytes) {

@@ -8,9 +8,10 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.BitSet;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.function.BiConsumer;
 
 /**
@@ -79,8 +80,8 @@ final class UnwrittenRows implements ChangedRows {
   /** How much of the last piece has been filled. */
   private int filled = RowMemory.PIECE_BYTES;
 
-  /** With what bytes the keys begin, counted from 1; 0 stands for the empty key. */
-  private final BitSet beginnings = new BitSet();
+  /** The {@link KeySections#section} of each key. */
+  private final NavigableSet<Bytes> sections = new TreeSet<>();
 
   /** Where each row lay at first, in the order in which they came; its key still lies there. */
   private int[] begun = new int[PLACES_FIRST];
@@ -152,7 +153,7 @@ final class UnwrittenRows implements ChangedRows {
     boolean isNew = at == NOWHERE;
     if (isNew) {
       rows++;
-      beginnings.set(key.isEmpty() ? 0 : key.at(0) + 1);
+      sections.add(KeySections.section(key));
     } else {
       repetitions++;
     }
@@ -310,11 +311,8 @@ final class UnwrittenRows implements ChangedRows {
 
   /** Whether a key in {@code range} may be here. */
   boolean mayHave(KeyRange range) {
-    int beginning = range.from().isEmpty() ? 0 : range.from().at(0) + 1;
-    int first = beginnings.nextSetBit(beginning);
-    return first == 0
-        || first > 0
-            && (range.to().isEmpty() || Bytes.of(first - 1).compareTo(range.to().get()) < 0);
+    Bytes first = sections.ceiling(KeySections.section(range.from()));
+    return first != null && (range.to().isEmpty() || first.compareTo(range.to().get()) < 0);
   }
 
   /** Whether it is time to write them: waiting for more would save little, or take too much. */

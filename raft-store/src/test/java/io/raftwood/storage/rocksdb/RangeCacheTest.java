@@ -2,8 +2,10 @@ package io.raftwood.storage.rocksdb;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.storage.KeyRange;
+import io.raftwood.storage.Keyspace;
 import io.raftwood.storage.StorageBatch;
 import io.raftwood.storage.StorageCursor;
 import io.raftwood.storage.Tablet;
@@ -24,7 +26,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Ranges that are asked for again come from memory, and never show an earlier state. */
 class RangeCacheTest {
-  private static final int PREFIXES = 3;
+  private static final List<Bytes> PREFIXES =
+      List.of(
+          Bytes.of(0),
+          Bytes.of(1),
+          Bytes.of(Keyspace.OBJECT.tag(), 2),
+          object(255),
+          object(256),
+          Bytes.of(Keyspace.DATABASE.tag(), 1).concat(object(255)));
   private static final int KEYS_PER_PREFIX = 12;
   private static final KeyRange SEVENS = KeyRange.prefix(Bytes.of(7));
 
@@ -106,7 +115,7 @@ class RangeCacheTest {
       if (random.nextInt(8) == 0) {
         change(random, tablets.get(which), model);
       }
-      KeyRange range = KeyRange.prefix(Bytes.of(random.nextInt(PREFIXES)));
+      KeyRange range = KeyRange.prefix(prefix(random));
       boolean backward = random.nextBoolean();
       NavigableMap<Bytes, Bytes> part =
           model.subMap(range.from(), true, range.to().orElseThrow(), false);
@@ -148,9 +157,37 @@ class RangeCacheTest {
     }
   }
 
+  @Test
+  void aSmallObjectIsKeptFromItsFirstReadUntilOneOfItsRowsIsWritten() {
+    KeyRange elements = KeyRange.prefix(object(1));
+    drain(walk(cache.scan(1, 0, elements, false), 3));
+    cache.written(Bytes.of(7, 1));
+    cache.written(object(2).concat(Bytes.of(0)));
+    drain(walk(cache.scan(1, 1, elements, false), 3));
+    assertThat(walks).isEqualTo(1);
+
+    cache.written(object(1).concat(Bytes.of(0)));
+    drain(walk(cache.scan(1, 2, elements, false), 3));
+    assertThat(walks).isEqualTo(2);
+  }
+
+  @Test
+  void aRangeOfSeveralObjectsIsInvalidatedByEveryWrite() {
+    KeyRange both = KeyRange.of(object(1), object(3));
+    assertThat(cache.scan(1, 1, both, false)).isNotEqualTo(cache.scan(1, 0, both, false));
+  }
+
+  private static Bytes object(long number) {
+    return new ByteWriter(9).u8(Keyspace.ELEMENT.tag()).u64(number).toBytes();
+  }
+
+  private static Bytes prefix(Random random) {
+    return PREFIXES.get(random.nextInt(PREFIXES.size()));
+  }
+
   /** A row waits in memory, or reaches RocksDB by a scan, or at once because it is large. */
   private static void change(Random random, Tablet changed, Map<Bytes, Bytes> model) {
-    Bytes key = Bytes.of(random.nextInt(PREFIXES), random.nextInt(KEYS_PER_PREFIX));
+    Bytes key = prefix(random).concat(Bytes.of(random.nextInt(KEYS_PER_PREFIX)));
     StorageBatch batch = changed.newBatch();
     if (random.nextInt(3) == 0) {
       batch.delete(key);
@@ -180,13 +217,17 @@ class RangeCacheTest {
   }
 
   private StorageCursor walk(long state, int least) {
+    return walk(new RangeCache.Scan(1, state, false, SEVENS, false), least);
+  }
+
+  private StorageCursor walk(RangeCache.Scan scan, int least) {
     return cache.open(
-        new RangeCache.Scan(state, SEVENS, false),
+        scan,
         least,
         List.of(),
         () -> {
           walks++;
-          return tablet.scan(SEVENS);
+          return tablet.scan(scan.range());
         });
   }
 

@@ -3,8 +3,10 @@ package io.raftwood.storage.rocksdb;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.fixtures.Await;
 import io.raftwood.storage.KeyRange;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -77,6 +79,25 @@ class SharedResourcesTest {
         assertThat(walk.onEntry()).isFalse();
       }
       assertThat(shared.blockCacheUsage()).isGreaterThan(32 << 20);
+    }
+  }
+
+  @Test
+  void theBlocksOfCompactedFilesLeaveTheCache() throws RocksDBException {
+    RocksDbLibrary.load(directory.resolve("native"));
+    try (SharedResources shared = new SharedResources(RocksDbSettings.DEFAULT);
+        RocksDB db = RocksDB.open(shared.creating(), directory.resolve("db").toString())) {
+      db.put(shared.writing(), new byte[] {1}, new byte[4 << 20]);
+      db.flush(shared.flushing());
+      assertThat(db.get(new byte[] {1})).hasSize(4 << 20);
+      assertThat(shared.blockCacheUsage()).isGreaterThan(4 << 20);
+
+      db.put(shared.writing(), new byte[] {1}, new byte[1]);
+      db.compactRange();
+      Await.until(
+          Duration.ofSeconds(30),
+          () -> shared.blockCacheUsage() + " bytes",
+          () -> shared.blockCacheUsage() < 1 << 20);
     }
   }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.storage.KeyRange;
+import io.raftwood.storage.Keyspace;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -144,6 +145,19 @@ class UnwrittenRowsTest {
     rows.change(Bytes.EMPTY, VALUE);
     assertThat(rows.mayHave(KeyRange.of(Bytes.EMPTY, Bytes.of(0)))).isTrue();
     assertThat(rows.mayHave(KeyRange.prefix(Bytes.of(5)))).isFalse();
+  }
+
+  @Test
+  void tellsDatabasesApartAndTheHeadsOfObjectsFromDroppedOnes() {
+    int database = Keyspace.DATABASE.tag();
+    int object = Keyspace.OBJECT.tag();
+    rows.change(Bytes.of(database, 3, object, 1, 9), VALUE);
+
+    assertThat(rows.mayHave(Keyspace.DATABASE.range())).isTrue();
+    assertThat(rows.mayHave(KeyRange.prefix(Bytes.of(database, 3, object, 1, 9)))).isTrue();
+    assertThat(rows.mayHave(KeyRange.prefix(Bytes.of(database, 3, object, 2)))).isFalse();
+    assertThat(rows.mayHave(KeyRange.prefix(Bytes.of(database, 3, 6)))).isFalse();
+    assertThat(rows.mayHave(KeyRange.prefix(Bytes.of(database, 4)))).isFalse();
   }
 
   @Test

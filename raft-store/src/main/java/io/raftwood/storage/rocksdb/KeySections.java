@@ -1,0 +1,48 @@
+package io.raftwood.storage.rocksdb;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.storage.KeyRange;
+import io.raftwood.storage.Keyspace;
+import java.util.Optional;
+
+/**
+ * The prefixes by which rows belong together, so that a write disturbs only the scans that it
+ * concerns. Pure functions.
+ */
+final class KeySections {
+  private static final int DATABASE_BYTES = 2;
+
+  private KeySections() {}
+
+  /**
+   * The prefix that says what kind of row this is. The leader polls for dropped objects, which
+   * share a key space with the heads, so there the second byte counts too. A greater key never has
+   * a smaller section.
+   */
+  static Bytes section(Bytes key) {
+    int at = keyspaceAt(key);
+    return key.slice(0, Math.min(key.length(), at + (isTag(key, at, Keyspace.OBJECT) ? 2 : 1)));
+  }
+
+  /** The prefix of all elements of the object that has this row; empty for other rows. */
+  static Optional<Bytes> object(Bytes key) {
+    int at = keyspaceAt(key);
+    int end = at + 1 + Long.BYTES;
+    return end <= key.length() && isTag(key, at, Keyspace.ELEMENT)
+        ? Optional.of(key.slice(0, end))
+        : Optional.empty();
+  }
+
+  /** That prefix, if every key in {@code range} has it. */
+  static Optional<Bytes> object(KeyRange range) {
+    return object(range.from()).filter(prefix -> KeyRange.prefix(prefix).encloses(range));
+  }
+
+  private static int keyspaceAt(Bytes key) {
+    return isTag(key, 0, Keyspace.DATABASE) ? DATABASE_BYTES : 0;
+  }
+
+  private static boolean isTag(Bytes key, int at, Keyspace space) {
+    return at < key.length() && key.at(at) == space.tag();
+  }
+}
