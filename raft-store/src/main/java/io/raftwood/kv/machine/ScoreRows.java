@@ -90,6 +90,13 @@ final class ScoreRows {
 
   /** The closest bounds around the members, of which there is one at least. */
   Tombstones ends(StorageView view) {
+    // The ends of a leaderboard rarely move, and a scan would flush the tablet's buffered rows.
+    if (bounds
+        .lastPlace()
+        .filter(last -> has(view, bounds.floor()) && has(view, last))
+        .isPresent()) {
+      return bounds;
+    }
     KeyRange all = rows(Bytes.EMPTY, Optional.empty());
     try (StorageCursor first = view.first(first(1), false, 1);
         StorageCursor last = view.first(all, true, 1)) {
@@ -98,6 +105,10 @@ final class ScoreRows {
       }
       return bounds.around(place(first.key()), place(last.key()));
     }
+  }
+
+  private boolean has(StorageView view, Bytes place) {
+    return view.get(prefix.concat(place)).isPresent();
   }
 
   /** The place in the key of a row. */

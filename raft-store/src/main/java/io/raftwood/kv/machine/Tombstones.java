@@ -3,6 +3,7 @@ package io.raftwood.kv.machine;
 import io.raftwood.bytes.ByteReader;
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
+import java.util.Optional;
 
 /**
  * What the head of an object says about its removed rows. RocksDB keeps a tombstone for each until
@@ -59,6 +60,12 @@ record Tombstones(long removals, Bytes floor, Bytes ceiling) {
         above ? behind(place, BOUND_BYTES) : ceiling);
   }
 
+  /** The greatest place below the ceiling; empty if that is unknown or was shortened. */
+  Optional<Bytes> lastPlace() {
+    int end = ceiling.length() - 1;
+    return end >= 0 && ceiling.at(end) == 0 ? Optional.of(ceiling.slice(0, end)) : Optional.empty();
+  }
+
   /** With {@code place} as the floor, unless that is higher already. */
   Tombstones raisedTo(Bytes place) {
     return place.compareTo(floor) > 0 ? new Tombstones(removals, place, ceiling) : this;
@@ -69,6 +76,9 @@ record Tombstones(long removals, Bytes floor, Bytes ceiling) {
   }
 
   private static Bytes behind(Bytes place, int bytes) {
+    if (place.length() < bytes) {
+      return place.concat(Bytes.of(0));
+    }
     // No score is all ones, so there is a place behind every prefix.
     return shortened(place, bytes).behindPrefix().orElseThrow();
   }

@@ -6,6 +6,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.raft.Committed;
 import io.raftwood.raft.RetryKey;
 import io.raftwood.raft.entry.BundleCodec;
+import io.raftwood.raft.transaction.Transaction;
 import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.Keyspace;
 import io.raftwood.storage.StorageBatch;
@@ -21,8 +22,8 @@ import java.util.Optional;
  * <p>Their expiries are in replicated time less all time steps: a client could not retry during an
  * outage.
  *
- * <p>Used on the apply thread only. All that decides is in the rows; {@link #earliest} merely
- * spares the search for rows that cannot be there.
+ * <p>Used on the apply thread only. All that decides is in the rows; {@link #earliest} and {@link
+ * #hasTransactions} merely spare the search for rows that cannot be there.
  */
 final class IdempotencyTable {
   private static final Bytes EXPIRY_PREFIX =
@@ -38,6 +39,12 @@ final class IdempotencyTable {
   /** A lower bound of all expiries; the largest long when there is no row at all. */
   private long earliest = Long.MAX_VALUE;
 
+  /**
+   * Whether a transaction may have a result under a key of its own. Redis' transactions have none,
+   * and looking for it would miss every cache.
+   */
+  private boolean hasTransactions = true;
+
   private long steppedMillis;
 
   /** Takes over the rows of {@code view}. */
@@ -45,6 +52,10 @@ final class IdempotencyTable {
     steppedMillis = TimeRow.read(view).map(TimeRow::steppedMillis).orElse(0L);
     try (StorageCursor cursor = view.scan(EXPIRIES)) {
       earliest = cursor.next() ? expiryOf(cursor.key()) : Long.MAX_VALUE;
+    }
+    try (StorageCursor cursor =
+        view.scan(KeyRange.prefix(resultKey(Transaction.FAMILY, Bytes.EMPTY)))) {
+      hasTransactions = cursor.next();
     }
   }
 
@@ -62,6 +73,9 @@ final class IdempotencyTable {
    * The result remembered for the command's key, unless its time has come; then it is forgotten.
    */
   Optional<Bytes> find(StorageBatch batch, int family, Bytes key, long clockMillis) {
+    if (family == Transaction.FAMILY && !hasTransactions) {
+      return Optional.empty();
+    }
     Bytes rowKey = resultKey(family, key);
     Optional<Bytes> row = batch.get(rowKey);
     if (row.isEmpty()) {
@@ -87,6 +101,7 @@ final class IdempotencyTable {
         resultKey(family, key),
         new ByteWriter(Long.BYTES + result.length()).u64(expiry).raw(result).toBytes());
     expireAt(batch, expiry, family, key);
+    hasTransactions |= family == Transaction.FAMILY;
   }
 
   /** The result for a copy of the writer's latest command or of an earlier one. */

@@ -80,6 +80,17 @@ class TombstonesTest {
     assertThat(tombstonesPassedBy(call)).isZero();
   }
 
+  @Test
+  void behindAMemberThatOthersBeginWith() {
+    redis.call("zadd", "z", "1", "m");
+    call("zadd z", 0, MEMBERS, i -> "0 low" + i);
+    redis.call("zpopmin", "z", "64");
+    call("zadd z", 0, 2000, i -> "1 m" + i);
+    redis.call("zpopmax", "z", "1000");
+
+    assertThat(tombstonesPassedBy("zpopmax z")).isZero();
+  }
+
   /** Urgent members stand before all that were popped, and so before their tombstones. */
   @Test
   void inAQueueWithPriorities() {
