@@ -39,11 +39,8 @@ public record GenericCommand(Invocation invocation, List<Bytes> keys, Set<Comman
 
   /** The same command under another restriction. */
   public GenericCommand inMode(Invocation.Mode mode) {
-    Invocation old = invocation;
-    return new GenericCommand(
-        new Invocation(old.arguments(), old.database(), old.slots(), old.seed(), mode),
-        keys,
-        flags);
+
+    return new GenericCommand(invocation.inMode(mode), keys, flags);
   }
 
   /** Whether the command {@code name} can use keys that its arguments do not name. */

@@ -70,6 +70,11 @@ public record Invocation(
     return new Invocation(arguments, other, slots, seed, mode, route);
   }
 
+  /** The same under another restriction. */
+  public Invocation inMode(Mode other) {
+    return new Invocation(arguments, database, slots, seed, other, route);
+  }
+
   /** The same as it is sent to the group that owns {@code owned}. */
   public Invocation routed(SlotRange owned, long drawnSeed, Route by) {
     return new Invocation(arguments, database, owned, drawnSeed, mode, by);

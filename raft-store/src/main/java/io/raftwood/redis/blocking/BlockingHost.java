@@ -16,6 +16,7 @@ import io.raftwood.raft.SlotRule;
 import io.raftwood.redis.GenericCommand;
 import io.raftwood.redis.Invocation;
 import io.raftwood.redis.RedisCommand;
+import io.raftwood.redis.RedisErrors;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.codec.InvocationCodec;
 import io.raftwood.redis.codec.RedisReplyCodec;
@@ -126,6 +127,13 @@ public record BlockingHost(
 
   /** What {@code replica} answers from its own rows; empty if it is stopping. */
   static Optional<RedisReply> read(RaftGroup replica, Invocation query, Executor executor) {
+    // A brief query needs no snapshot, for which the tablet would flush its buffered rows.
+    return ask(replica, query.inMode(Invocation.Mode.BRIEF), executor)
+        .filter(reply -> !reply.equals(RedisErrors.LONG))
+        .or(() -> ask(replica, query, executor));
+  }
+
+  private static Optional<RedisReply> ask(RaftGroup replica, Invocation query, Executor executor) {
     return replica
         .query(
             new Query(RedisCommand.FAMILY, InvocationCodec.encode(query))
