@@ -118,6 +118,7 @@ public final class ServerMain {
             Runtime.getRuntime().maxMemory(),
             config.config().watch().memory() + config.config().watch().eventMemory())
         .ifPresent(LOG::warn);
+    GarbageLimit.start();
     return new ServerNode(config, endings);
   }
 

@@ -81,6 +81,21 @@ class LauncherTest {
   }
 
   @Test
+  void aSmallLimitGetsTheCollectorThatLeavesMostOfTheHeapUntouched() throws IOException {
+    String calls =
+        """
+        export RAFTWOOD_JAVA_OPTS=-XX:+PrintCommandLineFlags
+        RAFTWOOD_MEMORY_LIMIT=$((512 << 20)) bash raftwood server x
+        """;
+    assertThat(said(calls))
+        .contains(
+            "MaxHeapSize=" + (464 << 20),
+            "+UseG1GC",
+            "+ExplicitGCInvokesConcurrent",
+            "server false");
+  }
+
+  @Test
   void followsSymbolicLinksWithoutGnuTools() throws IOException {
     String calls =
         """

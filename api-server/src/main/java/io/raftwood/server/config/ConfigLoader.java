@@ -45,11 +45,15 @@ public final class ConfigLoader {
   /** The launcher has turned the limit into bytes, and given a quarter of them to the heap. */
   private void addMemoryLimit(String bytes) {
     if (bytes.matches("[0-9]{1,13}")) {
-      long share = (Long.parseLong(bytes) - Units.GIB) / 4 / Units.MIB;
-      String size = Math.min(Math.max(share, 64), 1 << 20) + "MiB";
-      given.put(
-          StorageConfig.BLOCK_CACHE.key(), new GivenValue(size, "environment " + MEMORY_LIMIT));
+      long limitMib = Long.parseLong(bytes) / Units.MIB;
+      addShare(StorageConfig.BLOCK_CACHE, (limitMib - 1024) / 4, 64, 1 << 20);
+      addShare(WatchConfig.MEMORY, (limitMib - 384) / 16, 8, 32);
     }
+  }
+
+  private void addShare(Setting<Long> setting, long mib, long least, long most) {
+    String size = Math.min(Math.max(mib, least), most) + "MiB";
+    given.put(setting.key(), new GivenValue(size, "environment " + MEMORY_LIMIT));
   }
 
   private void addFile(Path file) {

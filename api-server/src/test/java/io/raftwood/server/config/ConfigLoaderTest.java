@@ -32,6 +32,13 @@ class ConfigLoaderTest {
         .isEqualTo(1 << 20);
   }
 
+  @ParameterizedTest
+  @CsvSource({"256,8", "512,8", "768,24", "8192,32"})
+  void aSmallMemoryLimitShortensTheWatchHistory(long limitMib, long historyMib) {
+    Map<String, String> limit = Map.of("RAFTWOOD_MEMORY_LIMIT", Long.toString(limitMib << 20));
+    assertThat(load(limit).config().watch().memory()).isEqualTo(historyMib << 20);
+  }
+
   @Test
   void defaultsAreThoseOfTheTable() {
     ServerConfig config = load().config();
