@@ -333,6 +333,7 @@ final class ServerImports {
               "org.slf4j."),
           row(
               "server",
+              "com.sun.management.",
               "cluster.growth",
               "server.growth",
               "admin",

@@ -39,7 +39,6 @@ public record GenericCommand(Invocation invocation, List<Bytes> keys, Set<Comman
 
   /** The same command under another restriction. */
   public GenericCommand inMode(Invocation.Mode mode) {
-
     return new GenericCommand(invocation.inMode(mode), keys, flags);
   }
 
