@@ -6,6 +6,7 @@ import io.raftwood.storage.StorageException;
 import io.raftwood.storage.StorageSnapshot;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +26,12 @@ public final class BarrierHashes {
   /** A hash that nobody has asked for in this time is abandoned, such as one of a replayed log. */
   static final Duration IDLE_MAX = Duration.ofMinutes(1);
 
+  /**
+   * A hash waits if another was asked for this much later: its check has probably timed out. If it
+   * kept its share, each retry of that check would be slower than the one before.
+   */
+  static final Duration POLL_GAP_MAX = Duration.ofMillis(500);
+
   static final int SLICE_BYTES = 2 << 20;
 
   /** Barriers remembered; older ones are asked for again with a new barrier. */
@@ -34,6 +41,9 @@ public final class BarrierHashes {
   private final Consumer<RuntimeException> failed;
   private final LongSupplier nanoClock;
   private final Map<Long, Task> byBarrier = new LinkedHashMap<>();
+  // Guarded by byBarrier.
+  private boolean working;
+  private long slices;
 
   /** Hashes run on {@code background}. */
   public BarrierHashes(Executor background) {
@@ -59,7 +69,62 @@ public final class BarrierHashes {
       }
     }
     forgotten.forEach(Task::cancel);
-    task.schedule();
+    schedule();
+  }
+
+  private void schedule() {
+    synchronized (byBarrier) {
+      if (working || unfinished().isEmpty()) {
+        return;
+      }
+      working = true;
+    }
+    try {
+      background.execute(this::work);
+    } catch (RejectedExecutionException e) {
+      // A replica that is being stopped has no background any more; that must not be a fault.
+      stopWorking();
+      cancelAll();
+    }
+  }
+
+  private void work() {
+    try {
+      long now = nanoClock.getAsLong();
+      unfinished().stream()
+          .filter(task -> now - task.askedNanos > IDLE_MAX.toNanos())
+          .forEach(Task::cancel);
+      next(now).ifPresent(Task::run);
+    } finally {
+      stopWorking();
+    }
+    schedule();
+  }
+
+  private void stopWorking() {
+    synchronized (byBarrier) {
+      working = false;
+    }
+  }
+
+  /** Round robin among the hashes that are being polled. */
+  private Optional<Task> next(long now) {
+    synchronized (byBarrier) {
+      List<Task> tasks = unfinished();
+      long leastIdle = tasks.stream().mapToLong(task -> now - task.askedNanos).min().orElse(0);
+      Optional<Task> next =
+          tasks.stream()
+              .filter(task -> now - task.askedNanos <= leastIdle + POLL_GAP_MAX.toNanos())
+              .min(Comparator.comparingLong(task -> task.lastSlice));
+      next.ifPresent(task -> task.lastSlice = ++slices);
+      return next;
+    }
+  }
+
+  private List<Task> unfinished() {
+    synchronized (byBarrier) {
+      return byBarrier.values().stream().filter(task -> !task.hash.isDone()).toList();
+    }
   }
 
   /**
@@ -85,11 +150,7 @@ public final class BarrierHashes {
 
   /** Abandons the hashes under way, so that their tablet can close. Waits for one slice of each. */
   void cancelAll() {
-    List<Task> tasks;
-    synchronized (byBarrier) {
-      tasks = List.copyOf(byBarrier.values());
-    }
-    tasks.forEach(Task::cancel);
+    unfinished().forEach(Task::cancel);
   }
 
   private final class Task {
@@ -98,6 +159,8 @@ public final class BarrierHashes {
     private final StateHash.Digest digest = new StateHash.Digest();
     private Optional<StorageCursor> cursor = Optional.empty();
     private boolean released;
+    private long lastSlice;
+
     private volatile boolean cancelled;
     private volatile long askedNanos = nanoClock.getAsLong();
     private volatile long bytes;
@@ -106,21 +169,12 @@ public final class BarrierHashes {
       this.snapshot = snapshot;
     }
 
-    /** A replica that is being stopped has no background any more; that must not be a fault. */
-    void schedule() {
+    void run() {
       try {
-        background.execute(this::run);
-      } catch (RejectedExecutionException e) {
-        cancel();
-      }
-    }
-
-    private void run() {
-      try {
-        if (cancelled || nanoClock.getAsLong() - askedNanos > IDLE_MAX.toNanos()) {
+        if (cancelled) {
           cancel();
-        } else if (slice()) {
-          schedule();
+        } else {
+          slice();
         }
       } catch (RuntimeException e) {
         release();
@@ -131,10 +185,9 @@ public final class BarrierHashes {
       }
     }
 
-    /** Returns whether another one is needed. */
-    private synchronized boolean slice() {
+    private synchronized void slice() {
       if (released) {
-        return false;
+        return;
       }
       cursor = cursor.or(() -> Optional.of(snapshot.scan(KeyRange.ALL)));
       boolean more = digest.read(cursor.orElseThrow(), bytes + SLICE_BYTES);
@@ -143,7 +196,6 @@ public final class BarrierHashes {
         release();
         hash.complete(digest.finish());
       }
-      return more;
     }
 
     void cancel() {

@@ -44,7 +44,9 @@ class BarrierHashesTest {
     assertThat(hashes.find(1)).isEmpty();
     assertThat(hashes.find(2)).isPresent();
     assertThat(hashes.find(9)).isPresent();
-    background.forEach(Runnable::run);
+    while (!background.isEmpty()) {
+      background.remove().run();
+    }
     tablet.close();
   }
 
@@ -84,6 +86,39 @@ class BarrierHashesTest {
     background.remove().run();
     assertThat(background).isEmpty();
     assertThat(hashes.find(1).orElseThrow()).isCompletedExceptionally();
+    tablet.close();
+  }
+
+  @Test
+  void aRetriedCheckDoesNotShareItsTimeWithTheOnesThatTimedOut() {
+    fill(3);
+    for (long barrier = 1; barrier <= 3; barrier++) {
+      nanos.addAndGet(2 * BarrierHashes.POLL_GAP_MAX.toNanos());
+      hashes.take(barrier, tablet.snapshot());
+    }
+    // A caller that was merely silent for a while still gets its hash.
+    for (long barrier : new long[] {3, 1, 2}) {
+      nanos.addAndGet(2 * BarrierHashes.POLL_GAP_MAX.toNanos());
+      var hash = hashes.find(barrier).orElseThrow();
+      for (int slice = 0; slice <= 3; slice++) {
+        background.remove().run();
+      }
+      assertThat(hash).isCompletedWithValue(StateHash.of(tablet));
+    }
+    assertThat(background).isEmpty();
+    tablet.close();
+  }
+
+  @Test
+  void concurrentChecksTakeTurns() {
+    fill(3);
+    hashes.take(1, tablet.snapshot());
+    nanos.incrementAndGet();
+    hashes.take(2, tablet.snapshot());
+    background.remove().run();
+    background.remove().run();
+    assertThat(hashes.hashedBytes(1)).isPositive().isEqualTo(hashes.hashedBytes(2));
+    hashes.cancelAll();
     tablet.close();
   }
 
