@@ -158,6 +158,8 @@ class ConsoleIT extends ConsoleOnCluster {
                 .formatted(chart("Latency"))
             + ".test(mark.textContent))");
     browser.await("/^Keys[1-9]/.test(document.querySelector('.tiles').textContent)");
+    // The sample with the connection may have been taken before the SET was counted.
+    browser.await(legend("Connections") + ".startsWith('Redis 0')");
     JSONObject history =
         JSON.parseObject(
             new PlainHttp(cluster).ask(HERE, "GET", "/metrics/history", "", "").text());
