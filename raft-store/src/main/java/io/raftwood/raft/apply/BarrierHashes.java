@@ -97,8 +97,8 @@ public final class BarrierHashes {
       next(now).ifPresent(Task::run);
     } finally {
       stopWorking();
+      schedule();
     }
-    schedule();
   }
 
   private void stopWorking() {
@@ -170,11 +170,11 @@ public final class BarrierHashes {
     }
 
     void run() {
+      boolean resumable = false;
       try {
-        if (cancelled) {
-          cancel();
-        } else {
+        if (!cancelled) {
           slice();
+          resumable = true;
         }
       } catch (RuntimeException e) {
         release();
@@ -182,6 +182,11 @@ public final class BarrierHashes {
           failed.accept(e);
         }
         hash.completeExceptionally(e);
+      } finally {
+        // An OutOfMemoryError can leave half a row in the digest: going on would give a wrong hash.
+        if (!resumable) {
+          cancel();
+        }
       }
     }
 

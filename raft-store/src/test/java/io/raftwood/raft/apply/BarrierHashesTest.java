@@ -1,10 +1,15 @@
 package io.raftwood.raft.apply;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.InMemoryTablet;
 import io.raftwood.storage.StorageBatch;
+import io.raftwood.storage.StorageCursor;
+import io.raftwood.storage.StorageSnapshot;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.RejectedExecutionException;
@@ -133,6 +138,46 @@ class BarrierHashesTest {
     background.forEach(Runnable::run);
     assertThat(hashes.find(1).orElseThrow()).isCompletedExceptionally();
     assertThat(hashes.find(2).orElseThrow()).isCompletedExceptionally();
+  }
+
+  @Test
+  void aHashIsNotResumedAfterAnErrorWithinARow() {
+    put("a");
+    hashes.take(1, outOfMemory(StorageSnapshot.class, tablet.snapshot()));
+    assertThatThrownBy(background.remove()::run).isInstanceOf(OutOfMemoryError.class);
+    hashes.take(2, tablet.snapshot());
+    while (!background.isEmpty()) {
+      background.remove().run();
+    }
+    assertThat(hashes.find(1).orElseThrow()).isCompletedExceptionally();
+    tablet.close();
+  }
+
+  @Test
+  void anErrorInOneHashDoesNotStopTheOthers() {
+    put("a");
+    hashes.take(1, outOfMemory(StorageSnapshot.class, tablet.snapshot()));
+    hashes.take(2, tablet.snapshot());
+    assertThatThrownBy(background.remove()::run).isInstanceOf(OutOfMemoryError.class);
+    assertThat(background).hasSize(1);
+    background.remove().run();
+    assertThat(hashes.find(2).orElseThrow()).isCompletedWithValue(StateHash.of(tablet));
+    tablet.close();
+  }
+
+  /** A snapshot or cursor that finds no memory for any value. */
+  private static <T> T outOfMemory(Class<T> type, T real) {
+    InvocationHandler handler =
+        (proxy, method, arguments) -> {
+          if (method.getName().equals("value")) {
+            throw new OutOfMemoryError("planted");
+          }
+          Object result = method.invoke(real, arguments);
+          return result instanceof StorageCursor cursor
+              ? outOfMemory(StorageCursor.class, cursor)
+              : result;
+        };
+    return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
   }
 
   private void fill(int slices) {
