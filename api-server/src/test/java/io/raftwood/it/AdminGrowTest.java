@@ -33,7 +33,12 @@ class AdminGrowTest {
       new PlacementAdmin(cluster).change("grow?groups=2&force=true");
       int coordinator = cluster.awaitLeader("meta");
       cluster.stop(coordinator);
-      assertThat(admin(cluster, "status").out()).contains("steps left");
+      // The node that took the request may be gone, and the others' maps follow.
+      Await.until(
+          "the status shows the growth",
+          Cluster.READY_LIMIT,
+          () -> admin(cluster, "status").out().contains("steps left"),
+          cluster::logs);
       assertThat(admin(cluster, "grow --groups 3").err()).contains("the cluster is growing");
       cluster.start(coordinator);
       CliRun grown = admin(cluster, "grow --groups 2 --wait --wait-timeout 180");

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.raftwood.bench.client.HttpReply;
 import io.raftwood.bench.client.HustdbClient;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -81,8 +82,18 @@ class MonitoringIT {
       client.request("POST", "/cache/put?key=a", "v".getBytes(StandardCharsets.UTF_8));
       client.request(
           "POST", "/dt/create", List.of(FORM), "tree_id=t".getBytes(StandardCharsets.UTF_8));
-      return client.request("GET", "/metrics", new byte[0]).text();
+      // A leader stores it some time after the feature level is raised; readiness does not wait.
+      Await.until(
+          "the time lag is stored",
+          Cluster.READY_LIMIT,
+          () -> scrape(client).contains("raftwood_time_lag_seconds{"),
+          cluster::logs);
+      return scrape(client);
     }
+  }
+
+  private static String scrape(HustdbClient client) throws IOException {
+    return client.request("GET", "/metrics", new byte[0]).text();
   }
 
   /** Each metric with each of its labels, but for those that Prometheus adds. */
