@@ -15,10 +15,13 @@ import io.raftwood.raft.failure.GroupUnavailableException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
@@ -33,11 +36,29 @@ public final class HashCheck {
   private static final Duration BARRIER_TIMEOUT = Duration.ofSeconds(10);
   private static final Duration ASK_TIMEOUT = Duration.ofSeconds(2);
 
+  /** Short, so that an unrelated request does not get the result of an old barrier. */
+  private static final Duration RESUME_WITHIN = Duration.ofSeconds(10);
+
   private final ClusterDirectory directory;
   private final BarrierPort barriers;
   private final PeerTransport transport;
   private final ScheduledExecutorService scheduler;
   private final LongSupplier ids;
+  private final AtomicReference<TimedOut> timedOut = new AtomicReference<>();
+
+  /** A check that reached its deadline while a replica was hashing. */
+  private record TimedOut(Map<String, StateHashRequest> requests, Deadline expires) {}
+
+  /** One call's state. */
+  private static final class Run {
+    private final JobProgress progress;
+    private final Map<String, StateHashRequest> requests = new ConcurrentHashMap<>();
+    private volatile boolean stillHashing;
+
+    Run(JobProgress progress) {
+      this.progress = progress;
+    }
+  }
 
   /**
    * Checks the cluster of {@code directory}.
@@ -60,7 +81,10 @@ public final class HashCheck {
   /**
    * Checks all groups. A replica that cannot be reached, or that {@code progress} gives up, is
    * reported without hash. Fails with a {@link io.raftwood.raft.failure.ReplicationException} when
-   * a group takes no barrier.
+   * a group takes no barrier. *
+   *
+   * <p>A check with a deadline resumes one that has just timed out while hashing. With new barriers
+   * no retry could ever finish a large group.
    */
   public CompletableFuture<List<GroupCheck>> check(JobProgress progress) {
     Optional<ClusterMap> map = directory.map();
@@ -68,11 +92,16 @@ public final class HashCheck {
       return CompletableFuture.failedFuture(
           new GroupUnavailableException("this node knows no cluster map yet"));
     }
+    Run run = new Run(progress);
+    TimedOut earlier = progress.isOpenEnded() ? null : timedOut.getAndSet(null);
+    if (earlier != null && !earlier.expires.passed()) {
+      run.requests.putAll(earlier.requests);
+    }
     CompletableFuture<List<GroupCheck>> all = CompletableFuture.completedFuture(List.of());
     CompletableFuture<List<GroupCheck>> firstFailure = new CompletableFuture<>();
     for (GroupRecord group : map.get().begunGroups()) {
       // All at once: one slow replica must not use up the other groups' time.
-      CompletableFuture<GroupCheck> one = check(map.get(), group, progress);
+      CompletableFuture<GroupCheck> one = check(map.get(), group, run, 1);
       var unused =
           one.exceptionally(
               failure -> {
@@ -81,7 +110,14 @@ public final class HashCheck {
               });
       all = all.thenCombine(one, HashCheck::append);
     }
-    return all.applyToEither(firstFailure, checks -> checks);
+    return all.applyToEither(
+        firstFailure,
+        checks -> {
+          if (run.stillHashing && !progress.isOpenEnded()) {
+            timedOut.set(new TimedOut(run.requests, Deadline.after(RESUME_WITHIN)));
+          }
+          return checks;
+        });
   }
 
   /** Has every replica of {@code group} compare itself with the others when it gets there. */
@@ -92,18 +128,17 @@ public final class HashCheck {
   /** As {@link #check(JobProgress)}, for one group of {@code map}. */
   public CompletableFuture<GroupCheck> check(
       ClusterMap map, GroupRecord group, JobProgress progress) {
-    return check(map, group, progress, 1);
+    return check(map, group, new Run(progress), 1);
   }
 
   private CompletableFuture<GroupCheck> check(
-      ClusterMap map, GroupRecord group, JobProgress progress, int attempt) {
-    long id = ids.getAsLong();
-    Deadline deadline =
-        progress.isOpenEnded() ? Deadline.after(BARRIER_TIMEOUT) : progress.nextDeadline();
-    return barriers
-        .barrier(group.name(), id, deadline)
-        .thenCompose(
-            index -> hashes(map, group, new StateHashRequest(group.name(), id, index), progress))
+      ClusterMap map, GroupRecord group, Run run, int attempt) {
+    JobProgress progress = run.progress;
+    return Optional.ofNullable(run.requests.get(group.name()))
+        .filter(resumed -> attempt == 1)
+        .map(CompletableFuture::completedFuture)
+        .orElseGet(() -> barrier(group.name(), progress))
+        .thenCompose(request -> hashes(map, group, request, run))
         .thenCompose(
             check -> {
               boolean again =
@@ -112,13 +147,23 @@ public final class HashCheck {
                       && !progress.nextDeadline().passed()
                       && !progress.isCancelled();
               return again
-                  ? check(map, group, progress, attempt + 1)
+                  ? check(map, group, run, attempt + 1)
                   : CompletableFuture.completedFuture(check);
             });
   }
 
+  private CompletableFuture<StateHashRequest> barrier(String group, JobProgress progress) {
+    long id = ids.getAsLong();
+    Deadline deadline =
+        progress.isOpenEnded() ? Deadline.after(BARRIER_TIMEOUT) : progress.nextDeadline();
+    return barriers
+        .barrier(group, id, deadline)
+        .thenApply(index -> new StateHashRequest(group, id, index));
+  }
+
   private CompletableFuture<GroupCheck> hashes(
-      ClusterMap map, GroupRecord group, StateHashRequest request, JobProgress progress) {
+      ClusterMap map, GroupRecord group, StateHashRequest request, Run run) {
+    run.requests.put(group.name(), request);
     CompletableFuture<List<ReplicaHash>> all = CompletableFuture.completedFuture(List.of());
     List<NodeRecord> nodes =
         Stream.concat(group.voters().stream(), group.learners().stream())
@@ -128,7 +173,7 @@ public final class HashCheck {
             .toList();
     for (NodeRecord node : nodes) {
       // Started here, for all nodes at once; only gathered one after the other.
-      Poll poll = new Poll(node, request, progress);
+      Poll poll = new Poll(node, request, run);
       poll.send();
       all = all.thenCombine(poll.done, HashCheck::append);
     }
@@ -139,15 +184,18 @@ public final class HashCheck {
   private final class Poll {
     private final NodeRecord node;
     private final StateHashRequest request;
+    private final Run run;
+
     private final JobProgress progress;
     private final CompletableFuture<ReplicaHash> done = new CompletableFuture<>();
     private Deadline deadline;
     private long bytes;
 
-    Poll(NodeRecord node, StateHashRequest request, JobProgress progress) {
+    Poll(NodeRecord node, StateHashRequest request, Run run) {
       this.node = node;
       this.request = request;
-      this.progress = progress;
+      this.run = run;
+      progress = run.progress;
       deadline = progress.nextDeadline();
     }
 
@@ -177,6 +225,9 @@ public final class HashCheck {
 
     private void retryOr(String detail, boolean worthIt) {
       if (!worthIt || deadline.passed() || progress.isCancelled()) {
+        if (worthIt && bytes > 0) {
+          run.stillHashing = true;
+        }
         finish(without(node, detail));
       } else {
         var unused = scheduler.schedule(this::send, ASK_AGAIN.toMillis(), TimeUnit.MILLISECONDS);

@@ -125,6 +125,45 @@ class HashCheckTest {
         .hasCauseInstanceOf(GroupUnavailableException.class);
   }
 
+  @Test
+  void aRetryResumesACheckThatTimedOutWhileHashing() throws Exception {
+    FakeReplica slow = timeOutAfterHashing(100);
+    slow.hashes.get(1L).complete(new StateHash("aa", 7));
+    List<GroupCheck> resumed = run();
+    assertThat(resumed).extracting(GroupCheck::index).containsExactly(11L, 12L);
+    assertThat(resumed.get(0).replicas().get(0).hash()).contains("aa");
+    assertThat(run()).extracting(GroupCheck::index).containsExactly(13L, 14L);
+  }
+
+  @Test
+  void aCheckThatTimedOutOnReplicationLagIsNotResumed() throws Exception {
+    timeOutAfterHashing(0);
+    assertThat(run()).extracting(GroupCheck::index).containsExactly(13L, 14L);
+  }
+
+  @Test
+  void aJobResumesNothing() {
+    timeOutAfterHashing(100);
+    assertThat(check.check(JobProgress.whileAdvancing(Duration.ofDays(1))).join())
+        .extracting(GroupCheck::index)
+        .containsExactly(13L, 14L);
+  }
+
+  @Test
+  void aResumedCheckGetsANewBarrierIfAReplicaHasForgottenItsHash() throws Exception {
+    timeOutAfterHashing(100).hashes.clear();
+    assertThat(run()).extracting(GroupCheck::index).containsExactly(13L, 12L);
+  }
+
+  private FakeReplica timeOutAfterHashing(long bytes) {
+    FakeReplica slow = replicaThatHashesSlowly();
+    slow.hashedBytes = () -> bytes;
+    List<GroupCheck> checks = check.check(JobProgress.until(Deadline.after(Duration.ZERO))).join();
+    assertThat(checks.get(0).replicas().get(0).detail()).startsWith("retry: not hashed");
+    slow.applied = 11;
+    return slow;
+  }
+
   /** Each poll finds more hashed, but all of them take far longer than the timeout. */
   @Test
   void aJobWaitsForAReplicaThatAdvances() {
