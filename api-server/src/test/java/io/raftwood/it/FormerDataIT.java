@@ -101,6 +101,11 @@ class FormerDataIT {
       String again = "kv hash incr counts once 5 --idempotency-key once" + ada;
       assertThat(commands.run(again).ok().strip()).isEqualTo("5");
       assertThat(commands.run("kv hash get counts once" + ada).ok().strip()).isEqualTo("7");
+      if (fixture.redis()) {
+        try (RespClient client = connect(true)) {
+          new FormerObjects(client).assertChangeable();
+        }
+      }
     }
   }
 
@@ -123,14 +128,18 @@ class FormerDataIT {
     }
     Path requests = copy(fixture.commit() + "/redis-requests.txt");
     Path replies = copy(fixture.commit() + "/redis-replies.resp");
-    try (RespClient client =
-        new RespClient(new Socket(InetAddress.getLoopbackAddress(), redisPort))) {
-      if (logIn) {
-        assertThat(client.ask("AUTH", "ada", PASSWORD)).isEqualTo("+OK\r\n");
-      }
+    try (RespClient client = connect(logIn)) {
       assertThat(client.send(Files.readString(requests) + "QUIT\n").rest())
           .isEqualTo(Files.readString(replies, StandardCharsets.ISO_8859_1));
     }
+  }
+
+  private RespClient connect(boolean logIn) throws IOException {
+    RespClient client = new RespClient(new Socket(InetAddress.getLoopbackAddress(), redisPort));
+    if (logIn) {
+      assertThat(client.ask("AUTH", "ada", PASSWORD)).isEqualTo("+OK\r\n");
+    }
+    return client;
   }
 
   /** Old cursors go on where they were; new ones may look different. */
