@@ -81,7 +81,7 @@ public final class HashCheck {
   /**
    * Checks all groups. A replica that cannot be reached, or that {@code progress} gives up, is
    * reported without hash. Fails with a {@link io.raftwood.raft.failure.ReplicationException} when
-   * a group takes no barrier. *
+   * a group takes no barrier.
    *
    * <p>A check with a deadline resumes one that has just timed out while hashing. With new barriers
    * no retry could ever finish a large group.
@@ -185,7 +185,6 @@ public final class HashCheck {
     private final NodeRecord node;
     private final StateHashRequest request;
     private final Run run;
-
     private final JobProgress progress;
     private final CompletableFuture<ReplicaHash> done = new CompletableFuture<>();
     private Deadline deadline;
