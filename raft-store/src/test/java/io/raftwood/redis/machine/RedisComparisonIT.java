@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -203,10 +204,13 @@ class RedisComparisonIT {
       }
       RedisReply here = comparable(call, ours.callIn(database, sent(call)));
       RedisReply there = comparable(call, theirs.get(i));
+      int selected = database;
       boolean same =
           exact
               ? isSameOrDistance(call, here, there)
-              : isSameOrSum(call, here, there) || isSameTime(here, there);
+              : here.equals(there)
+                  || isSameTime(here, there)
+                  || adoptsSum(more -> ours.callIn(selected, more), call, here, there);
       if (!same && !isEarlier(call, here, there) && !isLeastRank(call, here)) {
         return Optional.of(new Difference(List.copyOf(calls.subList(0, i + 1)), here, there));
       }
@@ -235,26 +239,35 @@ class RedisComparisonIT {
         && Math.abs(ours.number() - theirs.number()) <= MILLIS_APART;
   }
 
-  /** Redis adds binary fractions, and shows what they lack. So it is with scores here, too. */
-  private static boolean isSameSum(List<Bytes> call, RedisReply here, RedisReply there) {
-    if (call.get(0).at(0) == 'z') {
+  /**
+   * Redis adds in {@code long double} and Raftwood in decimal. If two sums differ by that rounding
+   * and ours was stored, it is replaced by theirs, so that all later replies have to be equal.
+   */
+  private static boolean adoptsSum(
+      Function<List<Bytes>, RedisReply> ours, List<Bytes> call, RedisReply here, RedisReply there) {
+    String name = call.get(0).toUtf8();
+    if (!name.endsWith("incrbyfloat") || !isSameSum(here, there)) {
       return false;
     }
-    if (here instanceof RedisReply.Array ours && there instanceof RedisReply.Array theirs) {
-      List<RedisReply> parts = theirs.replies();
-      return ours.replies().size() == parts.size()
-          && IntStream.range(0, parts.size())
-              .allMatch(i -> isSameOrSum(call, ours.replies().get(i), parts.get(i)));
+    Bytes key = call.get(1);
+    if (name.equals("incrbyfloat")) {
+      return here.equals(
+          ours.apply(
+              List.of(
+                  Bytes.utf8("set"), key, value(there), Bytes.utf8("keepttl"), Bytes.utf8("get"))));
     }
+    return here.equals(ours.apply(List.of(Bytes.utf8("hget"), key, call.get(2))))
+        && ours.apply(List.of(Bytes.utf8("hset"), key, call.get(2), value(there)))
+            .equals(new RedisReply.Number(0));
+  }
+
+  private static boolean isSameSum(RedisReply here, RedisReply there) {
     Optional<BigDecimal> ours = StrictNumbers.decimal(value(here));
     Optional<BigDecimal> theirs = StrictNumbers.decimal(value(there));
     return ours.isPresent()
         && theirs.isPresent()
-        && ours.get().subtract(theirs.get()).abs().compareTo(BigDecimal.ONE) < 0;
-  }
-
-  private static boolean isSameOrSum(List<Bytes> call, RedisReply here, RedisReply there) {
-    return here.equals(there) || isSameSum(call, here, there);
+        && ours.get().subtract(theirs.get()).abs().doubleValue()
+            < Math.min(1, 1e-12 + theirs.get().abs().doubleValue() * 1e-18);
   }
 
   /** The last digits of a stored distance depend on the C library's trigonometry. */
