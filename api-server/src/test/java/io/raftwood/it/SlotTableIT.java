@@ -46,8 +46,7 @@ class SlotTableIT {
         assertThat(set(cluster, http, keys, 1, 0)).isEqualTo(200);
         awaitLeader(cluster, 1);
         say("the table's leader leads after", before);
-        assertThat(http.ask(2, "GET", "/get_table", "", "").text())
-            .containsSubsequence(host(cluster, 1), host(cluster, 0));
+        awaitTable(cluster, 2, host(cluster, 1), host(cluster, 0));
         cluster.kill(1);
         int heir = cluster.awaitLeader(GROUP, 1);
         assertThat(heir).isNotEqualTo(1);
@@ -115,7 +114,13 @@ class SlotTableIT {
         Stream.concat(low.stream(), high.stream())
             .map(name -> host(cluster, cluster.indexOf(name)))
             .toArray(String[]::new);
-    // Each node answers from its own copy of the map, which follows.
+    awaitTable(cluster, 1, hosts);
+    admin.awaitSettled(low + " " + high);
+    admin.awaitPreferredLeaders();
+  }
+
+  /** Each node answers from its own copy of the map, which follows. */
+  private static void awaitTable(ProcessCluster cluster, int node, String... hosts) {
     Pattern inOrder =
         Pattern.compile(
             Stream.of(hosts).map(Pattern::quote).collect(Collectors.joining(".*")), Pattern.DOTALL);
@@ -123,12 +128,10 @@ class SlotTableIT {
         "get_table names " + List.of(hosts),
         LIMIT,
         () -> {
-          HttpReply table = new PlainHttp(cluster).ask(1, "GET", "/get_table", "", "");
+          HttpReply table = new PlainHttp(cluster).ask(node, "GET", "/get_table", "", "");
           return inOrder.matcher(table.text()).find();
         },
         cluster::logs);
-    admin.awaitSettled(low + " " + high);
-    admin.awaitPreferredLeaders();
   }
 
   /** The answer's status and error code to a table of {@code items}. */
