@@ -13,6 +13,9 @@ import java.util.concurrent.CompletableFuture;
  * ReplicaStatus} shows it.
  */
 public interface GroupControl {
+  /** In the message of a failure that changed nothing, because a like operation is under way. */
+  String BUSY = "(EBUSY)";
+
   /** Adds a replica that follows without a vote. */
   CompletableFuture<Void> addLearner(PeerId peer);
 

@@ -19,13 +19,13 @@ import io.raftwood.raft.SlotRule;
 import io.raftwood.raft.entry.KernelCommand;
 import io.raftwood.raft.jraft.JRaftGroup;
 import io.raftwood.raft.machine.Machine;
+import io.raftwood.recovery.BusyReplica;
 import io.raftwood.recovery.LostEntries;
 import io.raftwood.recovery.RecoveryPlan;
 import io.raftwood.recovery.RecoveryRefusedException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -41,7 +41,7 @@ record SoleVoter(JRaftGroup replica, PeerId self, List<Machine> machines) {
 
   /** Takes the lead, and brings the group to what {@code plan} says. */
   void recover(RecoveryPlan plan) {
-    done(replica.control().voteAlone());
+    BusyReplica.whenFree(replica.control()::voteAlone);
     await(() -> replica.status().role() == ReplicaStatus.Role.LEADER, "elected no leader");
     boolean lost = LostEntries.pass(replica, Deadline.after(STEP_TIME));
     if (plan.sharding().isPresent()) {
@@ -52,11 +52,11 @@ record SoleVoter(JRaftGroup replica, PeerId self, List<Machine> machines) {
     } else {
       catchUp(InitialPlacement.of(plan.formation()), plan.sharding().orElse(Sharding.INITIAL));
     }
-    finished(replica.control().snapshot());
+    BusyReplica.whenFree(replica.control()::snapshot);
     if (lost || plan.sharding().isPresent()) {
       // The second snapshot lets the log go that the first one replaces. No other replica must take
       // a seed from a split in it.
-      finished(replica.control().snapshot());
+      BusyReplica.whenFree(replica.control()::snapshot);
     }
   }
 
@@ -131,17 +131,12 @@ record SoleVoter(JRaftGroup replica, PeerId self, List<Machine> machines) {
   }
 
   private Bytes propose(Command command) {
-    return done(replica.propose(command, Deadline.after(STEP_TIME))).result();
-  }
-
-  private <T> T done(CompletableFuture<T> work) {
-    return finished(work.orTimeout(STEP_TIME.toSeconds(), TimeUnit.SECONDS));
-  }
-
-  /** Without a time limit, for local work that grows with the group. */
-  private <T> T finished(CompletableFuture<T> work) {
     try {
-      return work.join();
+      return replica
+          .propose(command, Deadline.after(STEP_TIME))
+          .orTimeout(STEP_TIME.toSeconds(), TimeUnit.SECONDS)
+          .join()
+          .result();
     } catch (CompletionException e) {
       boolean late = e.getCause() instanceof TimeoutException;
       throw new RecoveryRefusedException(

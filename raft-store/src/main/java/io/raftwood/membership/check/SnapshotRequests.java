@@ -12,6 +12,7 @@ import io.raftwood.peer.LongCall;
 import io.raftwood.peer.PeerMessageKind;
 import io.raftwood.peer.PeerTransport;
 import io.raftwood.raft.Deadline;
+import io.raftwood.raft.GroupControl;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,9 +24,6 @@ import java.util.concurrent.TimeUnit;
 /** Has replicas on any node take snapshots. Thread-safe; nothing blocks. */
 public final class SnapshotRequests {
   private static final Duration PAUSE = Duration.ofSeconds(1);
-
-  /** In the detail of a replica that is taking or receiving another snapshot. */
-  private static final String BUSY = "(EBUSY)";
 
   private final ClusterDirectory directory;
   private final PeerTransport transport;
@@ -68,7 +66,7 @@ public final class SnapshotRequests {
             report -> {
               CompletableFuture<SnapshotReport> last = CompletableFuture.completedFuture(report);
               boolean again =
-                  report.detail().contains(BUSY)
+                  report.detail().contains(GroupControl.BUSY)
                       && progress.isOpenEnded()
                       && !deadline.passed()
                       && !progress.isCancelled();

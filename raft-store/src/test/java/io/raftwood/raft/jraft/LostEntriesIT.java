@@ -4,6 +4,7 @@ import static io.raftwood.raft.jraft.ReplicaCalls.applied;
 import static io.raftwood.raft.jraft.ReplicaCalls.get;
 import static io.raftwood.raft.jraft.ReplicaCalls.put;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.alipay.sofa.jraft.conf.ConfigurationManager;
 import com.alipay.sofa.jraft.entity.codec.v2.LogEntryV2CodecFactory;
@@ -14,9 +15,13 @@ import io.raftwood.fixtures.InProcessCluster;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.ReplicaStatus.Role;
+import io.raftwood.raft.failure.GroupUnavailableException;
 import io.raftwood.raft.jraft.log.DurableLogStorage;
+import io.raftwood.recovery.BusyReplica;
 import io.raftwood.recovery.LostEntries;
+import io.raftwood.recovery.RecoveryRefusedException;
 import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -62,6 +67,40 @@ class LostEntriesIT {
       assertThat(get(cluster, 3, "k19", ReadConsistency.LOCAL)).isEqualTo("v19");
       assertThat(cluster.faults).isEmpty();
     }
+  }
+
+  @Test
+  void aSoleVoterIsRecoveredWhileItElectsItself() {
+    try (InProcessCluster cluster = new InProcessCluster(directory, 1, JRaftGroupIT.SETTINGS)) {
+      put(cluster, cluster.awaitLeader(), "k", "v");
+      for (int i = 0; i < 10; i++) {
+        cluster.stop(0);
+        JRaftGroup replica = cluster.start(0);
+        BusyReplica.whenFree(replica.control()::voteAlone);
+      }
+      assertThat(get(cluster, cluster.awaitLeader(), "k", ReadConsistency.LINEARIZABLE))
+          .isEqualTo("v");
+    }
+  }
+
+  @Test
+  void aSnapshotWaitsForAnother() {
+    try (InProcessCluster cluster = new InProcessCluster(directory, 1, JRaftGroupIT.SETTINGS)) {
+      JRaftGroup replica = cluster.replica(cluster.awaitLeader());
+      put(cluster, 0, "k", "v");
+      long written = applied(cluster, 0);
+      replica.node().snapshot(status -> {});
+      BusyReplica.whenFree(replica.control()::snapshot);
+      assertThat(replica.status().snapshotIndex()).isGreaterThanOrEqualTo(written);
+    }
+  }
+
+  @Test
+  void otherFailuresOfAStepAreNotRetried() {
+    Exception failure = new GroupUnavailableException("data-0: cannot write (EIO)");
+    assertThatThrownBy(() -> BusyReplica.whenFree(() -> CompletableFuture.failedFuture(failure)))
+        .isInstanceOf(RecoveryRefusedException.class)
+        .hasMessage(failure.getMessage());
   }
 
   @Test
