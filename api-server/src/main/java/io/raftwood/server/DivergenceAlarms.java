@@ -66,16 +66,18 @@ final class DivergenceAlarms implements DivergenceListener {
     counter.labelValues(found.group()).inc();
     String first = found.first().node();
     String second = found.second().node();
-    Open alarm = new Open(found.group(), first, incarnation(first), second, incarnation(second));
+    long index = Math.max(found.first().observed().index(), found.second().observed().index());
+    Open alarm =
+        new Open(found.group(), index, first, incarnation(first), second, incarnation(second));
     if (open.size() < RECORDS_MAX) {
       open.put(key(found.group(), id), alarm);
     }
     log(id, found);
   }
 
-  /** The replicas of {@code group} were found equal in all that they hold. */
-  void equal(String group) {
-    open.values().removeIf(alarm -> alarm.group().equals(group));
+  /** The replicas of {@code group} were equal at the log index {@code index}. */
+  void equal(String group, long index) {
+    open.values().removeIf(alarm -> alarm.group().equals(group) && alarm.index() <= index);
   }
 
   /** One alarm for each group and pair of nodes. */
@@ -175,6 +177,7 @@ final class DivergenceAlarms implements DivergenceListener {
   /** One record's copies that were found to differ, on nodes of these incarnations. */
   private record Open(
       String group,
+      long index,
       String first,
       String firstIncarnation,
       String second,

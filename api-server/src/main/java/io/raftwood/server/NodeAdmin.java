@@ -222,7 +222,7 @@ final class NodeAdmin implements ClusterAdmin {
             checks -> {
               checks.stream()
                   .filter(GroupCheck::equal)
-                  .forEach(check -> alarms.equal(check.group()));
+                  .forEach(check -> alarms.equal(check.group(), check.index()));
               return checks;
             });
   }

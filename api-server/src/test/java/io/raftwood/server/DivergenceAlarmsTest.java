@@ -54,10 +54,17 @@ class DivergenceAlarmsTest {
   @Test
   void standUntilACheckFindsTheGroupEqual() {
     alarms.diverged(ONE, found());
-    alarms.equal("data-1");
+    alarms.equal("data-1", 10);
     assertThat(alarms.alarms()).hasSize(1);
-    alarms.equal(GROUP);
+    alarms.equal(GROUP, 9);
     assertThat(alarms.alarms()).isEmpty();
+  }
+
+  @Test
+  void outlastACheckOfAnEarlierState() {
+    alarms.diverged(ONE, found());
+    alarms.equal(GROUP, 8);
+    assertThat(alarms.alarms()).hasSize(1);
   }
 
   @Test
