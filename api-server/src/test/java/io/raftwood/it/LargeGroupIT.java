@@ -175,6 +175,8 @@ class LargeGroupIT {
     cpu = cpuSeconds(leader) + cpuSeconds(follower) - cpu;
     say("CPU of both nodes for %d MiB without writes: %.1f s", left >> 20, cpu);
     awaitVote(copy);
+    // A running node may replace its snapshot while it is read.
+    cluster.stop(follower);
     Path snapshots = cluster.node(follower).data().resolve("raft/" + GROUP + "/snapshot");
     String script = "TIMEFORMAT='%U s user, %S s system'; time sha256sum \"$0\"/snap*/tablet/*";
     Process sum =
@@ -184,9 +186,8 @@ class LargeGroupIT {
     say("CPU of sha256sum, run once: %s", sum.errorReader().readLine());
     assertThat(sum.waitFor()).isZero();
     long began = System.nanoTime();
-    cluster.stop(follower);
     cluster.start(follower);
-    say("restart of a follower until it is ready: %.1f s", secondsSince(began));
+    say("start of a stopped follower until it is ready: %.1f s", secondsSince(began));
   }
 
   /** Ends the cluster, and leaves a new one with the restored data in its place. */
