@@ -34,6 +34,8 @@ class HashTagsTest {
                 .withDataGroups(2)
                 .withEnvironment(2, Map.of("RAFTWOOD_REDIS_PORT", "" + port)),
             directory);
+    // A script that is applied during a change of leader may be counted twice, or not at all.
+    new PlacementAdmin(cluster).awaitPreferredLeaders();
     redis = new RespClient(new Socket(InetAddress.getLoopbackAddress(), port));
     assertThat(redis.ask("MSET", "zz", "1", "{zz}1", "2")).isEqualTo("+OK\r\n");
   }

@@ -48,6 +48,7 @@ final class RoutedBundle implements Bundle {
   private final int slotEpoch;
   private boolean atomic;
   private boolean sent;
+  private boolean counted;
 
   /** Why a split has made an atomic bundle fail; shared with the bundles that repeat it. */
   private final AtomicReference<String> parted;
@@ -158,7 +159,8 @@ final class RoutedBundle implements Bundle {
       fail(inOrder, router.noGroup());
       queries.values().forEach(reads -> fail(reads, router.noGroup()));
     } else {
-      if (atomic) {
+      if (atomic && !counted) {
+        counted = true;
         router.countTogether("/batch", inOrder.stream().map(Asked::owner).toList());
       }
       commands.forEach(
@@ -177,6 +179,7 @@ final class RoutedBundle implements Bundle {
 
   private void resend(List<Asked<Command>> writes, List<Asked<Query>> reads) {
     RoutedBundle again = new RoutedBundle(router, parted);
+    again.counted = counted;
     writes.forEach(again::gatherCommand);
     reads.forEach(again::gatherQuery);
     if (atomic && again.split().isPresent()) {

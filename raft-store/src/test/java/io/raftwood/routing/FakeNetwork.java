@@ -6,6 +6,7 @@ import io.raftwood.peer.PeerException;
 import io.raftwood.peer.PeerMessageKind;
 import io.raftwood.peer.PeerTransport;
 import io.raftwood.raft.Slot;
+import io.raftwood.raft.SlotSpan;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +24,9 @@ final class FakeNetwork implements PeerTransport, GroupLocator {
 
   /** Every request that was sent. */
   final List<ForwardRequest> requests = new CopyOnWriteArrayList<>();
+
+  /** The requests that were counted as atomic. */
+  final List<String> counted = new CopyOnWriteArrayList<>();
 
   volatile Optional<String> group = Optional.of(FakeGroup.NAME);
 
@@ -78,6 +82,11 @@ final class FakeNetwork implements PeerTransport, GroupLocator {
   @Override
   public Optional<String> groupOf(int slot) {
     return slotEpoch > 0 && slot >= Slot.COUNT / 2 ? Optional.of("data-1") : group;
+  }
+
+  @Override
+  public void together(String command, SlotSpan span) {
+    counted.add(command);
   }
 
   @Override

@@ -95,6 +95,13 @@ class SplitRoutingTest {
   }
 
   @Test
+  void anAtomicBundleThatFollowsASplitIsCountedOnce() {
+    assertThat(bundle.split()).isEmpty();
+    send(900, 901).forEach(CompletableFuture::join);
+    assertThat(network.counted).containsExactly("/batch");
+  }
+
+  @Test
   void anAtomicBundleIsNeverDivided() {
     assertThat(bundle.split()).isEmpty();
 
