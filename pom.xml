@@ -76,8 +76,8 @@
     <google-java-format.version>1.28.0</google-java-format.version>
 
     <!--
-      Where a module is built, below the module. The launcher's build (-Dfast) leaves out the checks and has a directory
-      of its own, or else "verify" would find its classes up to date and never run Error Prone on them.
+      Where a module is built, below the module. The static checks (-Dchecks) and the launcher (-Dfast) have directories
+      of their own: Error Prone never sees a class that is up to date, and neither may replace one under a running test.
     -->
     <raftwood.target>target</raftwood.target>
     <errorprone.errors>
@@ -100,9 +100,10 @@
       junit.jupiter.execution.timeout.threaddump.enabled=true
       junit.jupiter.testclass.order.default=org.junit.jupiter.api.ClassOrderer$OrderAnnotation
     </junit.parameters>
-    <!-- Tags that "test" leaves out and "verify" runs: models, replays and the architecture; embedded clusters. -->
-    <raftwood.long-tests>long</raftwood.long-tests>
-    <raftwood.cluster-tests>cluster</raftwood.cluster-tests>
+    <!-- The tags of the tests that run: docs/developing.md. Profiles choose others. -->
+    <raftwood.unit-tests>!cluster &amp; !long &amp; !compute</raftwood.unit-tests>
+    <raftwood.cluster-tests>cluster &amp; !long</raftwood.cluster-tests>
+    <raftwood.integration-tests>!release</raftwood.integration-tests>
     <!-- JVMs that run unit tests side by side. -->
     <raftwood.forks>2</raftwood.forks>
     <!-- A short test ends before the optimizing compiler has paid for the CPU that it takes from the other fork. -->
@@ -406,7 +407,7 @@
           </configuration>
         </plugin>
         <plugin>
-          <!-- *Test, the first tier: needs only a JDK. -->
+          <!-- *Test: needs only a JDK. -->
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
           <version>${maven-surefire-plugin.version}</version>
@@ -414,7 +415,8 @@
             <includes>
               <include>**/*Test.java</include>
             </includes>
-            <argLine>${raftwood.jvm.args}</argLine>
+            <groups>${raftwood.unit-tests}</groups>
+            <argLine>${raftwood.jvm.args} ${raftwood.quick.jvm.args}</argLine>
             <forkCount>${raftwood.forks}</forkCount>
             <systemPropertyVariables>
               <!-- Gives each fork its own range of ports. -->
@@ -435,7 +437,7 @@
           </configuration>
         </plugin>
         <plugin>
-          <!-- *IT, the second tier: see the profile "integration". -->
+          <!-- *IT: see the profile "integration". -->
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>${maven-surefire-plugin.version}</version>
@@ -443,7 +445,12 @@
             <includes>
               <include>**/*IT.java</include>
             </includes>
+            <groups>${raftwood.integration-tests}</groups>
             <argLine>${raftwood.jvm.args} ${raftwood.it.jvm.args}</argLine>
+            <forkCount>${raftwood.forks}</forkCount>
+            <systemPropertyVariables>
+              <raftwood.it.fork>${surefire.forkNumber}</raftwood.it.fork>
+            </systemPropertyVariables>
             <environmentVariables>
               <LC_ALL>C.UTF-8</LC_ALL>
             </environmentVariables>
@@ -503,31 +510,6 @@
         </plugin>
       </plugins>
     </pluginManagement>
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>default-test</id>
-            <configuration>
-              <excludedGroups>${raftwood.long-tests},${raftwood.cluster-tests}</excludedGroups>
-              <argLine>${raftwood.jvm.args} ${raftwood.quick.jvm.args}</argLine>
-            </configuration>
-          </execution>
-          <execution>
-            <id>long-tests</id>
-            <phase>integration-test</phase>
-            <goals>
-              <goal>test</goal>
-            </goals>
-            <configuration>
-              <groups>${raftwood.long-tests}</groups>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
   </build>
 
   <profiles>
@@ -540,28 +522,51 @@
         </property>
       </activation>
       <properties>
-        <raftwood.long-tests>none</raftwood.long-tests>
+        <raftwood.unit-tests>any() | none()</raftwood.unit-tests>
         <raftwood.cluster-tests>none</raftwood.cluster-tests>
         <raftwood.forks>1</raftwood.forks>
         <raftwood.quick.jvm.args></raftwood.quick.jvm.args>
       </properties>
     </profile>
     <profile>
-      <!--
-        "./mvnw verify -Pintegration": the second tier, without the tests and style checks of the first. "-Dit.test=SomeIT"
-        implies it. The compiler's checks stay on, or else the first tier would take unchecked classes for checked ones.
-      -->
-      <id>integration</id>
+      <!-- "./mvnw verify -Plong": the *Test classes that are too slow for every build. -->
+      <id>long</id>
+      <properties>
+        <raftwood.unit-tests>long &amp; !cluster</raftwood.unit-tests>
+        <raftwood.cluster-tests>long &amp; cluster</raftwood.cluster-tests>
+        <!-- Some look for data races, which show in optimized code. -->
+        <raftwood.quick.jvm.args></raftwood.quick.jvm.args>
+      </properties>
+    </profile>
+    <profile>
+      <!-- "./mvnw test -Pcompute": the tests that have no deadline, so that CI can give them the idle CPU. -->
+      <id>compute</id>
+      <properties>
+        <raftwood.unit-tests>compute</raftwood.unit-tests>
+        <raftwood.cluster-tests>none</raftwood.cluster-tests>
+        <raftwood.quick.jvm.args>-XX:+UseSerialGC</raftwood.quick.jvm.args>
+      </properties>
+    </profile>
+    <profile>
+      <!-- "-Dit.test=SomeIT" runs it whatever its tags, and implies the next profile. -->
+      <id>integration-by-name</id>
       <activation>
         <property>
           <name>it.test</name>
         </property>
       </activation>
       <properties>
-        <checkstyle.skip>true</checkstyle.skip>
-        <enforcer.skip>true</enforcer.skip>
-        <spotless.check.skip>true</spotless.check.skip>
+        <raftwood.integration-tests>any() | none()</raftwood.integration-tests>
       </properties>
+    </profile>
+    <profile>
+      <!-- "./mvnw verify -Pintegration": the *IT classes instead of the *Test classes. -->
+      <id>integration</id>
+      <activation>
+        <property>
+          <name>it.test</name>
+        </property>
+      </activation>
       <build>
         <plugins>
           <plugin>
@@ -587,13 +592,16 @@
       </build>
     </profile>
     <profile>
-      <!-- Always on, but for the launcher's build. -->
+      <!-- "./mvnw test-compile -Dchecks": the static checks, which take several times as long as the compiler alone. -->
       <id>checks</id>
       <activation>
         <property>
-          <name>!fast</name>
+          <name>checks</name>
         </property>
       </activation>
+      <properties>
+        <raftwood.target>target/checks</raftwood.target>
+      </properties>
       <build>
         <plugins>
           <plugin>
@@ -665,9 +673,8 @@
             <artifactId>maven-checkstyle-plugin</artifactId>
             <executions>
               <execution>
-                <!-- After the unit tests, before the long ones: neither in the way of "test" nor late. -->
                 <id>check-size-budget</id>
-                <phase>prepare-package</phase>
+                <phase>test-compile</phase>
                 <goals>
                   <goal>check</goal>
                 </goals>
@@ -686,7 +693,7 @@
       <activation>
         <jdk>[17,18)</jdk>
         <property>
-          <name>!fast</name>
+          <name>checks</name>
         </property>
       </activation>
       <build>
@@ -706,7 +713,7 @@
             <executions>
               <execution>
                 <id>check-format</id>
-                <phase>prepare-package</phase>
+                <phase>test-compile</phase>
                 <goals>
                   <goal>check</goal>
                 </goals>
@@ -717,7 +724,7 @@
       </build>
     </profile>
     <profile>
-      <!-- The launcher's build: main code only, nothing checked, nothing a user would have to download for it. -->
+      <!-- The launcher's build: main code only, and nothing that a user would have to download for tests. -->
       <id>fast</id>
       <activation>
         <property>

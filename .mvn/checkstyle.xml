@@ -34,12 +34,12 @@
   </module>
 
   <module name="SuppressionSingleFilter">
-    <property name="id" value="noSkipInFirstTier"/>
+    <property name="id" value="noSkipInUnitTests"/>
     <property name="files" value="(?&lt;!Test)\.java$"/>
   </module>
   <module name="TreeWalker">
     <module name="RegexpSinglelineJava">
-      <property name="id" value="noSkipInFirstTier"/>
+      <property name="id" value="noSkipInUnitTests"/>
       <property name="format" value="^import .*\.(Assumptions|Disabled|TestAbortedException|api\.condition)\b"/>
       <property name="message" value="A *Test needs only a JDK and is never skipped: move this test to an *IT."/>
     </module>

@@ -163,7 +163,6 @@
           <forkCount>1</forkCount>
           <systemPropertyVariables>
             <raftwood.it.lib>${raftwood.lib}</raftwood.it.lib>
-            <raftwood.it.fork>${surefire.forkNumber}</raftwood.it.fork>
           </systemPropertyVariables>
         </configuration>
       </plugin>

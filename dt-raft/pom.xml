@@ -38,7 +38,7 @@
       <id>checks</id>
       <activation>
         <property>
-          <name>!fast</name>
+          <name>checks</name>
         </property>
       </activation>
       <build>

@@ -115,7 +115,7 @@
       <id>checks</id>
       <activation>
         <property>
-          <name>!fast</name>
+          <name>checks</name>
         </property>
       </activation>
       <build>

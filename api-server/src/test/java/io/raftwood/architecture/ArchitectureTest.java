@@ -34,8 +34,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The rules between packages. This module sees all others, so they are checked here. */
-@Tag("long")
-@ArchTag("long")
+@Tag("compute")
+@ArchTag("compute")
 @AnalyzeClasses(
     packages = "io.raftwood",
     importOptions = {ImportOption.DoNotIncludeTests.class, ArchitectureTest.NoTestJars.class})

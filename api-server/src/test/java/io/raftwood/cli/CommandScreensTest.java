@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What holds for the help of every command. */
-@Tag("long")
+@Tag("compute")
 class CommandScreensTest {
   private static final Pattern OPTION = Pattern.compile("--([a-z][a-z-]+)=");
   private static final Pattern SECTION =

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code raftwood admin grow} on one group and four nodes. */
 @Tag("cluster")
+@Tag("long")
 class AdminGrowTest {
   @Test
   void growthIsRefusedPlannedAndOutlivesItsCoordinator(@TempDir Path directory) throws Exception {

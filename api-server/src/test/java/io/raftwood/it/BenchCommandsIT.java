@@ -9,10 +9,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The commands of {@code bench} that start nodes; what they measure is not judged. */
+@Tag("release")
 class BenchCommandsIT {
   private static final Duration LIMIT = Duration.ofMinutes(5);
 

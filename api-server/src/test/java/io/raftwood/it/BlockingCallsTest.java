@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Blocking calls through all nodes of a cluster with two groups. */
 @Tag("cluster")
+@Tag("long")
 class BlockingCallsTest {
   private static final Duration LIMIT = Duration.ofMinutes(1);
 

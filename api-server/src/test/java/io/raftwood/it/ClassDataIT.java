@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  * it another way than the oldest does; that one makes what all the other tests run with.
  */
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
+@Tag("release")
 class ClassDataIT {
   private static final Path INSTALLED = Path.of("/usr/lib/jvm");
   private static final int TRIED_JAVA = 25;

@@ -24,6 +24,8 @@ interface Cluster extends AutoCloseable {
   Duration STATUS_TIMEOUT = Duration.ofSeconds(3);
   Duration CHECK_TIMEOUT = Duration.ofSeconds(60);
 
+  ClusterSpec spec();
+
   int size();
 
   NodeFiles node(int i);
@@ -64,8 +66,19 @@ interface Cluster extends AutoCloseable {
     awaitReady(i);
   }
 
-  /** Starts all nodes, then waits until all are ready. */
+  /** Starts all nodes, then waits until the cluster is settled. */
   default void startAll() throws IOException {
+    startAllUntilReady();
+    awaitSettled();
+  }
+
+  /** See {@link Settling#awaitSettled}; {@code /readyz} promises less. */
+  default void awaitSettled() {
+    new Settling(this).awaitSettled();
+  }
+
+  /** Starts all nodes, and waits no longer than a load balancer would. */
+  default void startAllUntilReady() throws IOException {
     for (int i = 0; i < size(); i++) {
       launch(i);
     }

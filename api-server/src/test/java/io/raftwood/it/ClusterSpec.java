@@ -41,6 +41,11 @@ record ClusterSpec(
         .with("http.stale-fallback-after", "10s");
   }
 
+  /** Whether leadership returns to the first voter of a group. */
+  boolean prefersLeaders() {
+    return !"false".equals(settings.get("raft.prefer-leader"));
+  }
+
   /** The same with another number of nodes. */
   ClusterSpec withNodes(int number) {
     return new ClusterSpec(number, dataGroups, settings, environments, optimized);

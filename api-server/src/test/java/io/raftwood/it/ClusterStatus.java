@@ -26,6 +26,30 @@ final class ClusterStatus {
     return json.getJSONObject("cluster").getString("id");
   }
 
+  /** The epoch of the node's cluster map; 0 while it has none. */
+  long epoch() {
+    return json.containsKey("cluster") ? json.getJSONObject("cluster").getLongValue("epoch") : 0;
+  }
+
+  /** The cluster's feature level; a build that knows no levels has the first. */
+  int featureLevel() {
+    return json.getIntValue("featureLevel", 1);
+  }
+
+  /** Whether the cluster map has {@code node}. */
+  boolean hasMember(String node) {
+    return json.getJSONObject("cluster").getList("nodes", JSONObject.class).stream()
+        .anyMatch(one -> one.getString("name").equals(node));
+  }
+
+  /** The groups of which {@code node} has a replica. */
+  List<String> groupsOn(String node) {
+    return json.getList("replicas", JSONObject.class).stream()
+        .filter(one -> one.getString("node").equals(node))
+        .map(one -> one.getString("group"))
+        .toList();
+  }
+
   /** The replicas of {@code group}, as far as the node that was asked knows them. */
   List<Replica> replicas(String group) {
     List<Replica> replicas = new ArrayList<>();

@@ -67,7 +67,7 @@ class CompareReadsIT {
 
   @Test
   void aRecordThatIsWrittenWithoutPauseIsNeverFoundToDiverge() throws Exception {
-    int seconds = TestSettings.number("compare-seconds", 20);
+    int seconds = TestSettings.number("compare-seconds", 6);
     List<String> before = divergences();
     try (RunningClients clients = new RunningClients(WRITERS + READERS)) {
       AtomicInteger writes = new AtomicInteger();

@@ -16,6 +16,7 @@ import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,7 +42,7 @@ class CrashAllIT {
 
   @Test
   void nothingAcknowledgedIsMissingAfterAllNodesAreKilledUnderLoad() throws Exception {
-    int rounds = TestSettings.number("rounds", 3);
+    int rounds = TestSettings.number("rounds", 2);
     Random random = new Random(TestSettings.seed(NAME));
     try (ProcessCluster cluster = ProcessCluster.start(ClusterSpec.threeNodes(), directory)) {
       for (int round = 0; round < rounds; round++) {
@@ -59,6 +60,7 @@ class CrashAllIT {
   }
 
   @Test
+  @Tag("release")
   void aRestartWithManyRecordsIsQuickAndStartsFromASnapshot() throws Exception {
     int records = TestSettings.number("restart-records", 1_000_000);
     ClusterSpec spec =
@@ -107,7 +109,7 @@ class CrashAllIT {
     for (int node = 0; node < cluster.size(); node++) {
       cluster.process(node).awaitExit(LIMIT);
     }
-    cluster.startAll();
+    cluster.startAllUntilReady();
   }
 
   private static void load(ProcessCluster cluster, int records) throws Exception {

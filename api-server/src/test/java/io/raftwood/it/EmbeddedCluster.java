@@ -33,7 +33,7 @@ final class EmbeddedCluster implements Cluster {
     this.files = files;
   }
 
-  /** Stops the shared cluster, starts all nodes and waits until they are ready. */
+  /** Stops the shared cluster, starts all nodes and waits until they are settled. */
   static EmbeddedCluster start(ClusterSpec spec, Path directory) throws IOException {
     SharedCluster.stop();
     List<NodeFiles> files = NodeFiles.configure(spec, directory, FreePorts.take(2 * spec.nodes()));
@@ -53,6 +53,11 @@ final class EmbeddedCluster implements Cluster {
         Optional.of(node(i).config()),
         spec.environments().getOrDefault(i, Map.of()),
         List.of("node.warm-up=0s", "log.file=" + node(0).log()));
+  }
+
+  @Override
+  public ClusterSpec spec() {
+    return spec;
   }
 
   @Override

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -35,6 +36,7 @@ final class ExpiringRecords {
   private final long[] acknowledged;
   private final int[] ttlSeconds;
   private final boolean[] gone;
+  private final AtomicInteger expired = new AtomicInteger();
   private final AtomicLong lastWrite = new AtomicLong(System.nanoTime());
 
   ExpiringRecords(Cluster cluster, int count, int ttlSecondsMin, int ttlSecondsMax) {
@@ -73,6 +75,11 @@ final class ExpiringRecords {
     }
   }
 
+  /** How many records no client has found expired yet. */
+  int left() {
+    return count - expired.get();
+  }
+
   private void write(List<HustdbClient> nodes, SplittableRandom random, int i) {
     ttlSeconds[i] = random.nextInt(ttlSecondsMin, ttlSecondsMax + 1);
     RequestDetails options =
@@ -99,6 +106,7 @@ final class ExpiringRecords {
         left++;
       } else if (!answer.stale() && answer.meaning() == KvResponse.Meaning.ABSENT) {
         checkNotEarly(i, now);
+        expired.addAndGet(gone[i] ? 0 : 1);
         gone[i] = true;
       } else {
         left++;

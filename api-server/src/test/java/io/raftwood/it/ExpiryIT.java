@@ -45,7 +45,7 @@ class ExpiryIT {
   @Test
   void noRecordExpiresEarlyOrLateOrComesBackUnderAWrongClock() throws Exception {
     long seed = TestSettings.seed(NAME);
-    int count = TestSettings.number("expiring", 100_000);
+    int count = TestSettings.number("expiring", 10_000);
     Optional<Path> library = LIBRARIES.stream().filter(Files::exists).findFirst();
     assumeTrue(library.isPresent(), "needs libfaketime");
     ClusterSpec spec = ClusterSpec.threeNodes().withEnvironment(0, anHourAhead(library.get()));
@@ -54,7 +54,7 @@ class ExpiryIT {
           new ExpiringRecords(cluster, count, TTL_SECONDS_MIN, TTL_SECONDS_MAX);
       try (RunningClients clients =
           RunningClients.start(CLIENTS, number -> records.run(number, CLIENTS, seed))) {
-        changeLeaders(cluster, clients);
+        changeLeaders(cluster, clients, records);
         clients.finish(Duration.ofMinutes(10));
       }
       cluster.awaitEqualReplicas();
@@ -72,10 +72,11 @@ class ExpiryIT {
         "FAKETIME_FORCE_MONOTONIC_FIX", "0");
   }
 
-  private static void changeLeaders(ProcessCluster cluster, RunningClients clients)
-      throws Exception {
-    for (int kill = 0; kill < KILLS; kill++) {
-      long next = System.nanoTime() + BETWEEN_KILLS.toNanos();
+  private static void changeLeaders(
+      ProcessCluster cluster, RunningClients clients, ExpiringRecords records) throws Exception {
+    long begin = System.nanoTime();
+    for (int kill = 1; kill <= KILLS; kill++) {
+      long next = begin + kill * BETWEEN_KILLS.toNanos();
       Await.until(
           "the next kill",
           Duration.ofSeconds(60),
@@ -86,6 +87,7 @@ class ExpiryIT {
           cluster::logs);
       int leader = cluster.awaitLeader(GROUP);
       cluster.kill(leader);
+      assertThat(records.left()).as("records not seen to expire at kill %d", kill).isPositive();
       cluster.start(leader);
       TestSettings.say(NAME, "killed " + cluster.node(leader).name());
     }

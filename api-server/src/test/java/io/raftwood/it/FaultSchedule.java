@@ -34,7 +34,7 @@ final class FaultSchedule {
   void injectEach(Fault... faults) throws IOException, InterruptedException {
     for (Fault fault : faults) {
       Await.pause((500 + random.nextInt(2500)) * MILLI);
-      inject(fault);
+      inject(fault, target(fault));
     }
   }
 
@@ -43,16 +43,19 @@ final class FaultSchedule {
     injectEach(Fault.values()[random.nextInt(Fault.values().length)]);
   }
 
-  /** Injects {@code fault} and heals it. The leaders of the data groups take turns. */
-  void inject(Fault fault) throws IOException, InterruptedException {
+  /** Waits until the cluster can take {@code fault}; its node. The data groups take turns. */
+  int target(Fault fault) {
     // The cache is lost if a second node fails before the first has its copy again.
     new CacheWrites(cluster).awaitWhole();
-    int node =
-        switch (fault) {
-          case KILL_LEADER, PAUSE_LEADER, STOP_LEADER ->
-              cluster.awaitLeader("data-" + done.size() % dataGroups);
-          default -> random.nextInt(cluster.size());
-        };
+    return switch (fault) {
+      case KILL_LEADER, PAUSE_LEADER, STOP_LEADER ->
+          cluster.awaitLeader("data-" + done.size() % dataGroups);
+      default -> random.nextInt(cluster.size());
+    };
+  }
+
+  /** Injects {@code fault} at {@code node}, and heals it. */
+  void inject(Fault fault, int node) throws IOException, InterruptedException {
     done.add(fault + " " + cluster.node(node).name());
     switch (fault) {
       case PAUSE_LEADER, PAUSE_ANY -> {

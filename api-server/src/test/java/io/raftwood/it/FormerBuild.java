@@ -1,27 +1,50 @@
 package io.raftwood.it;
 
+import io.raftwood.raft.FeatureLevel;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** The program of an earlier commit, built from the history by {@code src/test/former/build}. */
-final class FormerBuild {
+/** The programs of the releases, oldest first, built from the history by {@code former/build}. */
+enum FormerBuild {
+  /** The first whose data and messages every later one understands. */
+  FIRST("5ab5262", 1),
+  WITH_REDIS("c4524c9c", 5),
+  V1_0_0("ffdbfc6a", 6);
+
   private static final int NO_SUCH_COMMIT = 77;
   private static final int LIMIT_MINUTES = 15;
 
-  private FormerBuild() {}
+  final String commit;
+
+  /** The newest feature level that it knows. */
+  final int level;
+
+  FormerBuild(String commit, int level) {
+    this.commit = commit;
+    this.level = level;
+  }
+
+  /** The newest release from which an upgrade raises the feature level. */
+  static FormerBuild upgradedInCi() {
+    return Arrays.stream(values())
+        .filter(build -> build.level < FeatureLevel.NEWEST)
+        .max(Comparator.naturalOrder())
+        .orElseThrow();
+  }
 
   /**
-   * What comes behind {@code java} and before the main class, for the program of {@code commit};
-   * nothing if the history does not have it.
+   * What comes behind {@code java} and before the main class, for this program; nothing if the
+   * history does not have it.
    *
    * @param directory for what the build prints
    */
-  static Optional<List<String>> javaOptions(String commit, Path directory)
-      throws IOException, InterruptedException {
+  Optional<List<String>> javaOptions(Path directory) throws IOException, InterruptedException {
     Path home = directory.resolve("former-home");
     Path log = directory.resolve("former-build.log");
     // Surefire and failsafe run tests in the directory of the module.

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Hash tags in a new cluster of two groups. The name {zz}1 has the slot 399, and its tag 832. */
 @Tag("cluster")
+@Tag("long")
 class HashTagsTest {
   private static Cluster cluster;
   private static RespClient redis;
@@ -35,7 +36,6 @@ class HashTagsTest {
                 .withEnvironment(2, Map.of("RAFTWOOD_REDIS_PORT", "" + port)),
             directory);
     // A script that is applied during a change of leader may be counted twice, or not at all.
-    new PlacementAdmin(cluster).awaitPreferredLeaders();
     redis = new RespClient(new Socket(InetAddress.getLoopbackAddress(), port));
     assertThat(redis.ask("MSET", "zz", "1", "{zz}1", "2")).isEqualTo("+OK\r\n");
   }

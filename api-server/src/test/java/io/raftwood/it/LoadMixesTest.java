@@ -17,6 +17,7 @@ import picocli.CommandLine;
 
 /** What {@code raftwood bench} sends is answered, whatever was sent to the cluster before. */
 @Tag("cluster")
+@Tag("long")
 class LoadMixesTest {
   private static final List<String> MIXES =
       List.of(

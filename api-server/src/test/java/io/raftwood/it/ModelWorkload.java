@@ -3,7 +3,7 @@ package io.raftwood.it;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.Optional;
 
 /**
  * Random operations of all families, the cache and the comparisons among them: each response, and
@@ -16,11 +16,12 @@ final class ModelWorkload implements Workload {
   private final Cluster cluster;
   private final int operationsEach;
   private final List<ModelClient> clients = new ArrayList<>();
-  private final AtomicInteger done = new AtomicInteger();
+  private final Progress progress;
 
   ModelWorkload(Cluster cluster, int dataGroups, int operations, long seed) {
     this.cluster = cluster;
     this.operationsEach = operations / CLIENTS;
+    this.progress = new Progress(CLIENTS * operationsEach);
     for (int i = 0; i < CLIENTS; i++) {
       clients.add(new ModelClient(i, cluster, dataGroups, seed));
     }
@@ -33,8 +34,7 @@ final class ModelWorkload implements Workload {
         number -> {
           try (ModelClient client = clients.get(number)) {
             for (int i = 0; i < operationsEach; i++) {
-              client.run(1);
-              done.incrementAndGet();
+              progress.run(() -> client.run(1));
             }
           }
         });
@@ -46,8 +46,8 @@ final class ModelWorkload implements Workload {
   }
 
   @Override
-  public double progress() {
-    return (double) done.get() / (CLIENTS * operationsEach);
+  public Optional<Progress> progress() {
+    return Optional.of(progress);
   }
 
   @Override
@@ -58,6 +58,6 @@ final class ModelWorkload implements Workload {
     TestSettings.say(
         "model",
         "%d operations, %d requests retried, %d records equal on each node"
-            .formatted(done.get(), repeated, records));
+            .formatted(progress.done(), repeated, records));
   }
 }

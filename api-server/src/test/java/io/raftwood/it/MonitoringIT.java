@@ -82,12 +82,6 @@ class MonitoringIT {
       client.request("POST", "/cache/put?key=a", "v".getBytes(StandardCharsets.UTF_8));
       client.request(
           "POST", "/dt/create", List.of(FORM), "tree_id=t".getBytes(StandardCharsets.UTF_8));
-      // A leader stores it some time after the feature level is raised; readiness does not wait.
-      Await.until(
-          "the time lag is stored",
-          Cluster.READY_LIMIT,
-          () -> scrape(client).contains("raftwood_time_lag_seconds{"),
-          cluster::logs);
       return scrape(client);
     }
   }

@@ -36,13 +36,6 @@ class OutageIT {
       cluster = started;
       write("hour", Duration.ofHours(1));
       write("day", Duration.ofDays(1));
-      for (String group : new String[] {"data-0", "cache"}) {
-        Await.until(
-            "the lag of " + group + " is stored",
-            PATIENCE,
-            () -> get("/metrics").contains("raftwood_time_lag_seconds{group=\"" + group),
-            cluster::logs);
-      }
 
       restartAfter(Duration.ofHours(2));
       assertExists("hour", 404);

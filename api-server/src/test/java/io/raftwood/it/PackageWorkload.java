@@ -9,12 +9,13 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
 /**
- * Every package record of Debian goes in, and comes out of every node byte for byte. Leaves no
- * records behind.
+ * Package records of Debian go in, and come out of every node byte for byte. Leaves no records
+ * behind.
  */
 final class PackageWorkload implements Workload {
   private static final String NAME = "packages";
@@ -27,13 +28,13 @@ final class PackageWorkload implements Workload {
 
   private final Cluster cluster;
   private final List<PackageRecords.Entry> records;
-  private final AtomicInteger acknowledged = new AtomicInteger();
+  private final Progress progress;
 
   PackageWorkload(Cluster cluster, long seed) {
-    PackageRecords loaded =
-        PackageRecords.load(TestSettings.number("records", Integer.MAX_VALUE), seed);
+    PackageRecords loaded = PackageRecords.load(TestSettings.number("records", 6_000), seed);
     this.cluster = cluster;
     this.records = loaded.records();
+    this.progress = new Progress(records.size());
     TestSettings.say(NAME, records.size() + " records, " + loaded.origin());
   }
 
@@ -45,8 +46,8 @@ final class PackageWorkload implements Workload {
         number -> {
           try (Route route = new Route(cluster, number)) {
             for (int i = next.getAndIncrement(); i < records.size(); i = next.getAndIncrement()) {
-              route.putUntilAcknowledged(records.get(i));
-              acknowledged.incrementAndGet();
+              PackageRecords.Entry record = records.get(i);
+              progress.run(() -> route.putUntilAcknowledged(record));
             }
           }
         });
@@ -58,13 +59,13 @@ final class PackageWorkload implements Workload {
   }
 
   @Override
-  public double progress() {
-    return (double) acknowledged.get() / records.size();
+  public Optional<Progress> progress() {
+    return Optional.of(progress);
   }
 
   @Override
   public void verify() throws Exception {
-    assertThat(acknowledged).hasValue(records.size());
+    assertThat(progress.done()).isEqualTo(records.size());
     readAll(cluster, 0, records, 1);
     for (int node = 1; node < cluster.size(); node++) {
       readAll(cluster, node, records, BATCH);

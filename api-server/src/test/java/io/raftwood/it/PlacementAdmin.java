@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
 
 /** An operator who changes nodes and placement of a cluster, by any node that answers. */
 final class PlacementAdmin {
@@ -21,7 +22,10 @@ final class PlacementAdmin {
     this.http = new PlainHttp(cluster);
   }
 
-  /** Asks for a change until a node takes it; a refusal fails, unless a node seems to be down. */
+  /**
+   * Asks for a change until a node takes it, and waits until all nodes know it. A refusal fails,
+   * unless a node seems to be down.
+   */
   void change(String path) {
     change(path, "");
   }
@@ -29,6 +33,7 @@ final class PlacementAdmin {
   /** The same with a body. */
   void change(String path, String body) {
     StringBuilder said = new StringBuilder();
+    AtomicReference<HttpReply> accepted = new AtomicReference<>();
     Await.until(
         path,
         LIMIT,
@@ -39,9 +44,11 @@ final class PlacementAdmin {
           if (error(answer).startsWith("change-refused") && !error(answer).contains("is not up")) {
             throw new AssertionError(path + ": " + error(answer));
           }
+          accepted.set(answer);
           return answer.status() == 200;
         },
         said::toString);
+    new Settling(cluster).awaitEpoch(JSON.parseObject(accepted.get().text()).getLong("epoch"));
   }
 
   /** How a change is answered by the first node that answers: status and error. */

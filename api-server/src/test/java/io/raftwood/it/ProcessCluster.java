@@ -30,7 +30,7 @@ final class ProcessCluster implements Cluster {
   }
 
   /**
-   * Starts all nodes below {@code directory} and waits until they are ready. The shared cluster
+   * Starts all nodes below {@code directory} and waits until they are settled. The shared cluster
    * ends.
    */
   static ProcessCluster start(ClusterSpec spec, Path directory) throws IOException {
@@ -101,6 +101,11 @@ final class ProcessCluster implements Cluster {
   @Override
   public boolean answering(int i) {
     return processes.get(i) != null && processes.get(i).answering();
+  }
+
+  @Override
+  public ClusterSpec spec() {
+    return spec;
   }
 
   @Override

@@ -28,12 +28,8 @@ class ProtocolsTest {
                 new TreeWorkload(cluster),
                 new RedisWorkload(redisPorts),
                 new ModelWorkload(cluster, 1, OPERATIONS, seed))) {
-      FaultSchedule faults = new FaultSchedule(cluster, 1, seed);
-      workloads.start();
-      for (double part : new double[] {0.2, 0.6}) {
-        workloads.awaitProgress(part);
-        faults.inject(FaultSchedule.Fault.STOP_LEADER);
-      }
+      workloads.startAndInjectTwice(
+          new FaultSchedule(cluster, 1, seed), FaultSchedule.Fault.STOP_LEADER);
       workloads.stopAndVerify();
     }
   }

@@ -13,12 +13,15 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Messages across three nodes and two data groups, while the leader stops and starts again. */
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
+@Tag("cluster")
+@Tag("long")
 class PubSubClusterTest {
   private static final Duration LIMIT = Duration.ofSeconds(60);
   private static final String EXPIRED = "__keyevent@0__:expired";

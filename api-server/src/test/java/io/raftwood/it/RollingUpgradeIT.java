@@ -17,9 +17,12 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Three nodes of an earlier build are upgraded one after another, go back, and are upgraded again,
@@ -29,13 +32,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(value = 55, unit = TimeUnit.MINUTES)
 class RollingUpgradeIT {
   private static final String NAME = "rolling-upgrade";
-
-  /** The first build whose data and messages every later one understands. */
-  private static final String FORMER = "5ab5262";
-
-  /** The first release with a Redis port; it knows feature level 5. */
-  private static final String WITH_REDIS = "c4524c9c";
-
   private static final int CLIENTS = 4;
   private static final int STEPS = 20;
   private static final long PACE_NANOS = 50_000_000;
@@ -56,27 +52,40 @@ class RollingUpgradeIT {
   private final AtomicInteger rounds = new AtomicInteger();
   private int entries;
 
-  @Test
-  void nothingIsLostByAnUpgradeTheWayBackAndAnother() throws Exception {
-    List<String> former = program(FORMER);
-    try (ProcessCluster cluster = ProcessCluster.start(SPEC, directory, former);
+  @ParameterizedTest
+  @EnumSource(names = {"FIRST", "V1_0_0"})
+  @Tag("release")
+  void nothingIsLostByAnUpgradeTheWayBackAndAnother(FormerBuild release) throws Exception {
+    List<String> former = program(release);
+    // The first release has no warm-up, and refuses the setting.
+    ClusterSpec spec = SPEC;
+    for (int node = 0; node < SPEC.nodes() && release != FormerBuild.FIRST; node++) {
+      spec = spec.withEnvironment(node, Map.of(PackagedProgram.WARM_UP, "0s"));
+    }
+    try (ProcessCluster cluster = ProcessCluster.start(spec, directory, former);
         RunningClients running = new RunningClients(CLIENTS + 1)) {
       startClients(cluster, running);
       List<String> present = PackagedProgram.javaOptions();
       awaitWhole(cluster, running);
       for (List<String> program : List.of(present, former, present)) {
-        restartEach(cluster, running, program);
+        for (int node = 0; node < cluster.size(); node++) {
+          restart(cluster, running, node, program);
+        }
       }
       running.stop(LIMIT);
       assertNothingIsLost(cluster);
-      raiseLevel(cluster);
-      assertNoWayBack(cluster, former);
+      if (release.level < FeatureLevel.NEWEST) {
+        raiseLevel(cluster);
+        assertNoWayBack(cluster, former);
+      }
     }
   }
 
   @Test
   void redisClientsLoseNothingByAnUpgradeAndARaiseOfTheLevel() throws Exception {
-    List<String> former = program(WITH_REDIS);
+    FormerBuild release =
+        FormerBuild.valueOf(TestSettings.text("upgrade-from", FormerBuild.upgradedInCi().name()));
+    List<String> former = program(release);
     List<Integer> ports = FreePorts.take(SPEC.nodes());
     ClusterSpec spec = SPEC.with("raft.snapshot-interval", "1h");
     for (int node = 0; node < ports.size(); node++) {
@@ -90,10 +99,16 @@ class RollingUpgradeIT {
         RunningClients running = new RunningClients(CLIENTS + 1 + ports.size())) {
       startClients(cluster, running);
       upgradeBySnapshots(cluster, running);
-      String tooLow = "-ERR nothing was done: needs feature level 6";
-      awaitReply(cluster, ports, tooLow, "EVAL", "return 1 + 1", "0");
-      awaitReply(cluster, ports, tooLow, "BITCOUNT", "absent");
-      awaitReply(cluster, ports, "-ERR DB index is out of range: database 1 needs", "SELECT", "1");
+      int leader = cluster.awaitLeader("data-0");
+      restart(cluster, running, leader, former);
+      restart(cluster, running, leader, PackagedProgram.javaOptions());
+      if (release == FormerBuild.WITH_REDIS) {
+        String tooLow = "-ERR nothing was done: needs feature level 6";
+        awaitReply(cluster, ports, tooLow, "EVAL", "return 1 + 1", "0");
+        awaitReply(cluster, ports, tooLow, "BITCOUNT", "absent");
+        String noDatabase = "-ERR DB index is out of range: database 1 needs";
+        awaitReply(cluster, ports, noDatabase, "SELECT", "1");
+      }
       raiseLevel(cluster);
       awaitReply(cluster, ports, ":2\r\n", "EVAL", "return 1 + 1", "0");
       awaitReply(cluster, ports, ":0\r\n", "BITCOUNT", "absent");
@@ -113,8 +128,9 @@ class RollingUpgradeIT {
     clients.forEach(ModelClient::close);
   }
 
-  private List<String> program(String commit) throws Exception {
-    Optional<List<String>> former = FormerBuild.javaOptions(commit, directory);
+  private List<String> program(FormerBuild release) throws Exception {
+    String commit = release.commit;
+    Optional<List<String>> former = release.javaOptions(directory);
     if (former.isEmpty()) {
       TestSettings.say(NAME, "SKIPPED: THE HISTORY HAS NO COMMIT " + commit + " TO UPGRADE FROM");
     }
@@ -220,16 +236,15 @@ class RollingUpgradeIT {
     return String.format("%06d", number);
   }
 
-  private void restartEach(ProcessCluster cluster, RunningClients running, List<String> program)
+  private void restart(
+      ProcessCluster cluster, RunningClients running, int node, List<String> program)
       throws Exception {
     cluster.install(program);
-    for (int node = 0; node < cluster.size(); node++) {
-      cluster.stop(node);
-      cluster.start(node);
-      awaitWhole(cluster, running);
-      String name = cluster.node(node).name();
-      TestSettings.say(NAME, name + " is back, " + rounds.get() * STEPS + " operations so far");
-    }
+    cluster.stop(node);
+    cluster.start(node);
+    awaitWhole(cluster, running);
+    String name = cluster.node(node).name();
+    TestSettings.say(NAME, name + " is back, " + rounds.get() * STEPS + " operations so far");
   }
 
   /** What an operator waits for before the next node: all replicas are there and equal. */

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Backups and exports of a cluster whose groups split under writes. */
 @Tag("cluster")
+@Tag("long")
 class SplitBackupTest {
   @TempDir Path directory;
 

@@ -33,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
  * disks, on which some groups may be from before the splits.
  */
 @Tag("cluster")
+@Tag("long")
 class SplitRecoveryTest {
   private static final int KEYS = 64;
 

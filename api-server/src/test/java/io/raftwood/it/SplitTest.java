@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Groups split while they serve. The tests share a cluster, and each cuts at slots of its own. */
 @Tag("cluster")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("long")
 class SplitTest {
   private static final int OPERATIONS = 4_000;
 
@@ -57,9 +58,10 @@ class SplitTest {
             new TreeWorkload(cluster),
             new ModelWorkload(
                 cluster, RecordSteps.SPLITTING, OPERATIONS, TestSettings.seed("split")))) {
-      workloads.start();
-      workloads.awaitProgress(0.1);
+      workloads.start(0.1);
+      workloads.continueTo(0.55);
       splits.at(512);
+      workloads.continueTo(1);
       splits.at(768);
       workloads.stopAndVerify();
     }

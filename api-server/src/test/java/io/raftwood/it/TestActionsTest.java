@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The original's test actions pass through each of three nodes, without users and with them. */
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 @Tag("cluster")
+@Tag("long")
 class TestActionsTest {
   private static final String NAME = "test-actions";
   private static final Duration TIMEOUT = Duration.ofSeconds(15);

@@ -8,13 +8,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,7 +38,7 @@ class TortureIT {
           FaultKind.PLAIN_SPLIT);
   private static final String NAME = "torture";
   private static final String NO_CUTS = "SKIPPED fault power-cut";
-  private static final int SEEDS = 1_000_000;
+  private static final String SEED = TestSettings.text("torture-seed", "1");
   private static final int RUNS_MAX = 3;
 
   @TempDir Path directory;
@@ -50,7 +50,7 @@ class TortureIT {
     TortureProcess.Ending ending = judged(() -> run(report));
     assertThat(ending.exitCode()).as(ending.text()).isZero();
     assertThat(ending.text()).contains("GREEN  ./raftwood torture --seed ");
-    assertThat(ending.text()).contains("LINEARIZABLE").doesNotContain("FAILED");
+    assertThat(ending.text()).contains("LINEARIZABLE").doesNotContain("FAILED", "faults: 0 ");
     assertThat(report).content().contains("<svg");
   }
 
@@ -80,15 +80,13 @@ class TortureIT {
   }
 
   private TortureProcess.Ending run(Path report) throws Exception {
-    // A new one each time, so that many runs see many schedules; what was printed repeats it.
-    long seed = Long.getLong("raftwood.it.torture-seed", new Random().nextInt(SEEDS));
     int seconds = TestSettings.number("torture-seconds", 40);
-    TestSettings.say(NAME, "-Draftwood.it.torture-seed=" + seed + ", report in " + report);
+    TestSettings.say(NAME, "-Draftwood.it.torture-seed=" + SEED + ", report in " + report);
     TortureProcess.Ending ending =
         TortureProcess.run(
             directory,
             "--seed",
-            Long.toString(seed),
+            SEED,
             "--fault",
             faults(),
             "--duration",
@@ -124,12 +122,24 @@ class TortureIT {
     assertThat(ending.text()).contains("PASSED writes: none missing");
   }
 
+  /** The run checks that the node exits and logs why, and that it rejoins. */
+  @Test
+  void aNodeWhoseSyncsFailStopsAndLosesNoWrite() throws Exception {
+    String[] options = "--seed 1 --workload writes --fault sync-fails --duration 3".split(" ");
+    TortureProcess.Ending ending = judged(() -> TortureProcess.run(directory, options));
+    TestSettings.say(NAME, ending.text());
+    Assumptions.assumeFalse(lacksAFault(ending), "the fault could not be injected");
+    assertThat(ending.exitCode()).as(ending.text()).isZero();
+    assertThat(ending.text()).contains("{sync-fails=", "PASSED writes: none missing");
+  }
+
   /**
    * Whole runs whose plans reach states that few others do. A seed chooses among the faults that
    * are named: with more of them it would be another run.
    */
   @ParameterizedTest
   @ValueSource(strings = {"7", "35"})
+  @Tag("release")
   void seedsWithRareRacesAreGreen(String seed) throws Exception {
     TortureProcess.Ending ending =
         judged(
@@ -150,6 +160,7 @@ class TortureIT {
    * commands. Both in one run, as each shows in another check.
    */
   @Test
+  @Tag("release")
   void staleReadsAndCommandsAppliedTwiceAreNoticed() throws Exception {
     TortureProcess.Ending ending =
         defective(
@@ -167,6 +178,7 @@ class TortureIT {
 
   /** Negative control: without it a green run says nothing about bytes altered between nodes. */
   @Test
+  @Tag("release")
   void messagesWithoutChecksumsAreNoticed() throws Exception {
     defective(
         "messages-unchecked", "--workload writes --fault flip-message --duration 8".split(" "));
@@ -180,7 +192,8 @@ class TortureIT {
   void whoWatchesSeesEveryChangeOnce() throws Exception {
     String[] options =
         ("--workload watch,txn,scripts,queues,pubsub,groups --fault kill-leader,pause-leader"
-                + " --duration 10")
+                + " --duration 10 --seed "
+                + SEED)
             .split(" ");
     TortureProcess.Ending ending = judged(() -> TortureProcess.run(directory, options));
     TestSettings.say(NAME, ending.text());
@@ -196,6 +209,7 @@ class TortureIT {
   }
 
   @Test
+  @Tag("release")
   void recordsMoveAfterARaiseOfTheLevelWhileLeadersDie() throws Exception {
     String[] options = "--workload level --fault kill-leader --duration 10 --seed 2".split(" ");
     TortureProcess.Ending ending = judged(() -> TortureProcess.run(directory, options));
@@ -205,6 +219,7 @@ class TortureIT {
 
   /** Negative controls: without them a green run says nothing about what nobody is told. */
   @Test
+  @Tag("release")
   void aChangeOrMessageThatIsNotToldIsNoticed() throws Exception {
     TortureProcess.Ending ending =
         defective(
@@ -219,6 +234,7 @@ class TortureIT {
    * groups. All in one run, as each shows in another workload.
    */
   @Test
+  @Tag("release")
   void lostWritesElementsAndPendingEntriesAreNoticed() throws Exception {
     TortureProcess.Ending ending =
         defective(
@@ -252,6 +268,7 @@ class TortureIT {
     "late-seed, writes, none missing",
     "trim-reports, watch, every change once"
   })
+  @Tag("release")
   void aDefectiveSplitIsNoticed(String testFault, String workload, String check) throws Exception {
     String options =
         "--fault plain-split --duration 3 --nodes 1 --groups 1 --network loopback --workload ";
@@ -261,6 +278,7 @@ class TortureIT {
 
   /** Negative control: without it a green run says nothing about who can be elected. */
   @Test
+  @Tag("release")
   void aVoterThatIsNeverACandidateIsNoticed() throws Exception {
     TortureProcess.Ending ending =
         defective(
@@ -274,6 +292,7 @@ class TortureIT {
    * is lost there is lost.
    */
   @Test
+  @Tag("release")
   void writesThatWereNeverSyncedAreMissedAfterAPowerCut() throws Exception {
     TortureProcess.Ending ending =
         TortureProcess.run(

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Two of three nodes are lost for good in the middle of a split: the third goes on alone, and the
  * cluster grows again.
  */
+@Tag("release")
 class UnsafeRecoveryIT {
   private static final Duration LIMIT = Duration.ofSeconds(120);
   private static final int WRITES = 500;

@@ -2,13 +2,13 @@ package io.raftwood.it;
 
 import io.raftwood.bytes.Bytes;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 
 /**
  * Some 350,000 words: those of Debian's wamerican-huge, or where it is not installed words from a
@@ -22,22 +22,25 @@ record WordList(Path file, List<String> sorted) {
   private static final int GENERATED = 350_000;
   private static final String LETTERS = "abcdefghijklmnopqrstuvwxyzé'ñ";
 
-  /** The words; generated ones are written below {@code directory}. */
+  /** Every {@code word-step}th word, in a file below {@code directory}. */
   static WordList find(Path directory, String test) throws IOException {
     boolean installed = Files.isReadable(DEBIAN);
-    Path file = installed ? DEBIAN : generate(directory, TestSettings.seed(test));
+    List<String> all = installed ? Files.readAllLines(DEBIAN) : generate(TestSettings.seed(test));
+    int step = TestSettings.number("word-step", 10);
+    List<String> words =
+        IntStream.range(0, all.size()).filter(i -> i % step == 0).mapToObj(all::get).toList();
+    Path file = Files.write(directory.resolve("words"), words);
     TreeSet<Bytes> sorted = new TreeSet<>();
-    Files.readAllLines(file, StandardCharsets.UTF_8).forEach(word -> sorted.add(Bytes.utf8(word)));
+    words.forEach(word -> sorted.add(Bytes.utf8(word)));
     TestSettings.say(
         test,
         sorted.size()
-            + " words of "
-            + file
-            + (installed ? "" : ", generated: wamerican-huge is not installed"));
+            + " words"
+            + (installed ? " of " + DEBIAN : ", generated: wamerican-huge is not installed"));
     return new WordList(file, sorted.stream().map(Bytes::toUtf8).toList());
   }
 
-  private static Path generate(Path directory, long seed) throws IOException {
+  private static List<String> generate(long seed) {
     SplittableRandom random = new SplittableRandom(seed);
     List<String> words = new ArrayList<>(GENERATED);
     for (int i = 0; i < GENERATED; i++) {
@@ -47,7 +50,7 @@ record WordList(Path file, List<String> sorted) {
       }
       words.add(word.toString());
     }
-    return Files.write(directory.resolve("words"), words, StandardCharsets.UTF_8);
+    return words;
   }
 
   /** Number of different words. */

@@ -1,6 +1,7 @@
 package io.raftwood.it;
 
 import java.time.Duration;
+import java.util.Optional;
 
 /** Clients on keys of their own, and the checks of what they saw. See {@link Workloads}. */
 interface Workload {
@@ -10,9 +11,9 @@ interface Workload {
   /** How long the clients may take to end. */
   Duration limit();
 
-  /** The part of a fixed amount of work that is done, from 0 to 1; 0 if it runs until stopped. */
-  default double progress() {
-    return 0;
+  /** Its fixed amount of work; empty if it runs until it is stopped. */
+  default Optional<Progress> progress() {
+    return Optional.empty();
   }
 
   /** Checks the outcome on a healthy, idle cluster. */

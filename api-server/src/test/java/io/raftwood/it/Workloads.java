@@ -1,10 +1,11 @@
 package io.raftwood.it;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
-import java.util.stream.DoubleStream;
 
 /**
  * Workloads that run together, so that one cluster and one schedule of faults serve them all. They
@@ -15,26 +16,56 @@ final class Workloads implements AutoCloseable {
 
   private final Cluster cluster;
   private final List<Workload> workloads;
+  private final List<Progress> fixed;
   private final List<RunningClients> clients = new ArrayList<>();
 
   Workloads(Cluster cluster, Workload... workloads) {
     this.cluster = cluster;
     this.workloads = List.of(workloads);
+    this.fixed = this.workloads.stream().flatMap(one -> one.progress().stream()).toList();
   }
 
   void start() throws Exception {
+    start(1);
+  }
+
+  /** Starts the workloads, and lets them do this part of their fixed amounts of work. */
+  void start(double part) throws Exception {
+    fixed.forEach(progress -> progress.allow(part));
     for (Workload workload : workloads) {
       clients.add(workload.start());
     }
   }
 
-  /** Waits until one of them has done this part of its work. */
-  void awaitProgress(double part) {
-    await(part + " of the work", () -> progress().anyMatch(done -> done >= part));
+  /**
+   * Waits for the work that is allowed, allows more, and returns while that is under way: so what
+   * the caller does next falls within the load, however small that is.
+   */
+  void continueTo(double part) {
+    awaitIdle();
+    int before = done();
+    fixed.forEach(progress -> progress.allow(part));
+    await("more work", () -> done() > before);
+    assertThat(fixed).as("loads under way").noneMatch(Progress::idle);
   }
 
-  private DoubleStream progress() {
-    return workloads.stream().mapToDouble(Workload::progress);
+  /** Starts the workloads, and injects {@code fault} after 20 and after 60 % of their work. */
+  void startAndInjectTwice(FaultSchedule faults, FaultSchedule.Fault fault) throws Exception {
+    start(0.2);
+    for (double part : new double[] {0.6, 1}) {
+      awaitIdle();
+      int node = faults.target(fault);
+      continueTo(part);
+      faults.inject(fault, node);
+    }
+  }
+
+  private void awaitIdle() {
+    await("the allowed work", () -> fixed.stream().allMatch(Progress::idle));
+  }
+
+  private int done() {
+    return fixed.stream().mapToInt(Progress::done).sum();
   }
 
   private void await(String what, BooleanSupplier done) {

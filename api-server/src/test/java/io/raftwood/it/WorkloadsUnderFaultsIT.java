@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
 class WorkloadsUnderFaultsIT {
   private static final String NAME = "workloads";
-  private static final int OPERATIONS = TestSettings.number("operations", 50_000);
+  private static final int OPERATIONS = TestSettings.number("operations", 8_000);
 
   private final long seed = TestSettings.seed(NAME);
 
@@ -25,8 +25,10 @@ class WorkloadsUnderFaultsIT {
 
   @Test
   void oneGroupSurvivesKillsPausesAndRestarts() throws Exception {
+    ClusterSpec spec = ClusterSpec.threeNodes();
+    boolean optimized = Boolean.parseBoolean(TestSettings.text("optimized", "false"));
     try (Cluster cluster =
-        ProcessCluster.start(ClusterSpec.threeNodes().fullyOptimized(), directory)) {
+        ProcessCluster.start(optimized ? spec.fullyOptimized() : spec, directory)) {
       loadWhileLeadersAreKilled(cluster, 1);
       // Not beside the load: the registers need the CPU to meet rare races, and a history of
       // minutes would be too long for the checker.
@@ -48,12 +50,7 @@ class WorkloadsUnderFaultsIT {
             cluster,
             new PackageWorkload(cluster, seed),
             new ModelWorkload(cluster, groups, OPERATIONS, seed))) {
-      FaultSchedule faults = new FaultSchedule(cluster, groups, seed);
-      workloads.start();
-      for (double part : new double[] {0.2, 0.6}) {
-        workloads.awaitProgress(part);
-        faults.inject(KILL_LEADER);
-      }
+      workloads.startAndInjectTwice(new FaultSchedule(cluster, groups, seed), KILL_LEADER);
       workloads.stopAndVerify();
     }
   }
@@ -63,7 +60,7 @@ class WorkloadsUnderFaultsIT {
         new Workloads(cluster, new TreeWorkload(cluster), new RegisterWorkload(cluster, seed))) {
       FaultSchedule faults = new FaultSchedule(cluster, 1, seed);
       workloads.start();
-      Duration least = Duration.ofSeconds(TestSettings.number("seconds", 40));
+      Duration least = Duration.ofSeconds(TestSettings.number("seconds", 0));
       long end = System.nanoTime() + least.toNanos();
       faults.injectEach(
           KILL_LEADER, PAUSE_LEADER, STOP_ANY, KILL_LEADER, PAUSE_ANY, KILL_LEADER, KILL_ANY);

@@ -43,7 +43,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Whatever items a node accepts, the machine puts: without an exception, within its bound. Records
  * and objects can be changed, purged and backed up afterwards.
  */
-@Tag("long")
+@Tag("compute")
 class RestoreMachinePropertyTest {
   private static final int ROWS_PER_RECORD = 100;
   private static final Bytes ID = Bytes.wrap(new byte[RestoreCommand.ID_BYTES]);

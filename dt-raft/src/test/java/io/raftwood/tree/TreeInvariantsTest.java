@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * over random steps of its own seeds: more than 10^6 steps in all. The rows are checked after every
  * step ({@link TreeRun}, {@link RowChecker}); what a client can see is checked now and then.
  */
-@Tag("long")
+@Tag("compute")
 class TreeInvariantsTest {
   private static final Fanout FOUR = new Fanout(4, 4);
   private static final int SMALL = 40;

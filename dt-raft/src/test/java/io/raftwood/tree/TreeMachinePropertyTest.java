@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Whatever the codecs take, the machine carries out: without an exception, within its bound. */
-@Tag("long")
+@Tag("compute")
 class TreeMachinePropertyTest {
   /** The way down, and a split or merge on each level of it. */
   private static final int ROWS_PER_RECORD = 60;

@@ -6,6 +6,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.InMemoryTablet;
 import io.raftwood.fixtures.InMemoryTablets;
 import io.raftwood.fixtures.LocalReplica;
+import io.raftwood.fixtures.Seeds;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.machine.QueryContext;
@@ -39,7 +40,7 @@ class TreeMomentsTest {
 
   @Test
   void everyMomentNamesTheLeavesItHad() {
-    long seed = new SplittableRandom().nextLong();
+    long seed = Seeds.chosen();
     SplittableRandom random = new SplittableRandom(seed);
     replica.apply(new TreeCommand.Create(TREE, new Fanout(4, 4)));
     List<Moment> moments = new ArrayList<>();

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * it is split into batches, wherever the process dies, and whether a replica replays or takes a
  * snapshot, rows and results are the same; and what stands between two batches is sound.
  */
-@Tag("long")
+@Tag("compute")
 class TreeReplayTest {
   private static final long TERM = 3;
 

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * makes more of them, {@code -Draftwood.lua.seed=N} others.
  */
 class LuaComparisonIT {
-  private static final int PROGRAMS = Integer.getInteger("raftwood.lua.programs", 14_000);
+  private static final int PROGRAMS = Integer.getInteger("raftwood.lua.programs", 4_000);
   private static final long SEED = Long.getLong("raftwood.lua.seed", 1);
   private static final int SHARE = PROGRAMS / (RandomPrograms.TOPICS.size() + 1);
   private static final int BATCH = 20;

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Objects beside strings, for whoever looks at all names. */
-@Tag("long")
+@Tag("compute")
 class ObjectNamesTest {
   private static final int NAMES = 3000;
 

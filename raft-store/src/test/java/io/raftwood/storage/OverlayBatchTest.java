@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.InMemoryTablet;
+import io.raftwood.fixtures.Seeds;
 import io.raftwood.fixtures.WatchedView;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -19,7 +20,7 @@ class OverlayBatchTest {
 
   @Test
   void agreesWithASortedMapUnderRandomChangesAndScansBothWays() {
-    long seed = new Random().nextLong();
+    long seed = Seeds.chosen();
     Random random = new Random(seed);
     for (int round = 0; round < 300; round++) {
       NavigableMap<Bytes, Bytes> model = new TreeMap<>();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.fixtures.Seeds;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -54,7 +55,7 @@ public abstract class StorageContract {
 
   @Test
   void findsTheNeighboursOfAnyPointInAnyRange() {
-    long seed = new Random().nextLong();
+    long seed = Seeds.chosen();
     Random random = new Random(seed);
     TreeSet<Bytes> keys = new TreeSet<>();
     StorageBatch batch = tablet.newBatch();
@@ -240,7 +241,7 @@ public abstract class StorageContract {
 
   @Test
   void agreesWithASortedMapUnderRandomBatches() {
-    long seed = new Random().nextLong();
+    long seed = Seeds.chosen();
     Random random = new Random(seed);
     NavigableMap<Bytes, Bytes> model = new TreeMap<>();
     for (int round = 0; round < 200; round++) {
@@ -276,7 +277,7 @@ public abstract class StorageContract {
 
   @Test
   void theFirstEntriesOfARangeAreAllOrAtLeastAsManyAsWanted() {
-    long seed = new Random().nextLong();
+    long seed = Seeds.chosen();
     Random random = new Random(seed);
     NavigableMap<Bytes, Bytes> model = new TreeMap<>();
     for (int round = 0; round < 300; round++) {

@@ -45,7 +45,7 @@ import org.junit.jupiter.api.Test;
  * One log, applied in many ways: however it is split into batches and wherever the process dies,
  * rows, results and hashes are the same.
  */
-@Tag("long")
+@Tag("compute")
 class EntryApplierReplayTest {
   private static final long TERM = 3;
 

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
  * The machine against plain maps that know nothing of rows, batches or indexes: in a group of the
  * first feature level, while its records are moved into the order of their names, and afterwards.
  */
-@Tag("long")
+@Tag("compute")
 class KvMachineModelTest {
   private static final long SEED = 20261121;
   private static final int STEPS = 100_000;

@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Whatever the codecs take, the machine carries out: without an exception, within its bound. */
-@Tag("long")
+@Tag("compute")
 class KvMachinePropertyTest {
   /** Mostly for a sorted set's member, which moves in the rank tree. */
   private static final int ROWS_PER_RECORD = 300;

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The counted order against a sorted set of the JDK, and its levels against a recount. */
-@Tag("long")
+@Tag("compute")
 class ScoreIndexTest {
   private static final long SEED = 20261122;
   private static final Bytes TABLE = Bytes.utf8("zt");

@@ -29,12 +29,14 @@ import java.util.stream.IntStream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Who may talk to whom between nodes, and what the others are told. */
+@Tag("long")
 class PeerTlsTest {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 

@@ -6,6 +6,7 @@ import io.raftwood.bytes.ByteReader;
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.Await;
+import io.raftwood.fixtures.Seeds;
 import io.raftwood.raft.AdmissionBudget;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Deadline;
@@ -69,14 +70,14 @@ class ProposalQueueStressTest {
 
   @Test
   void shortDeadlinesNeverLoseOrDoubleACommand() {
-    long seed = System.nanoTime();
+    long seed = Seeds.chosen();
     submitAll(Duration.ofMillis(2), new SplittableRandom(seed), queue::tick);
     assertNoLieAndNoDoubt(seed);
   }
 
   @Test
   void failingWhatWaitsWhileOthersPackLosesNothing() {
-    long seed = System.nanoTime();
+    long seed = Seeds.chosen();
     submitAll(
         Duration.ofMinutes(10),
         new SplittableRandom(seed),

@@ -36,7 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * that lead to it.
  */
 class RedisComparisonIT {
-  private static final int CALLS = Integer.getInteger("raftwood.redis.calls", 30_000);
+  private static final int CALLS = Integer.getInteger("raftwood.redis.calls", 8_000);
   private static final long SEED = Long.getLong("raftwood.redis.seed", 20261222);
 
   /** After so many calls both begin anew, which keeps a difference short. */

@@ -36,6 +36,7 @@ import java.util.SplittableRandom;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -46,6 +47,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * its account does not know. Nothing is contained here, so an exception at apply fails the test.
  * {@code -Draftwood.redis.rounds=N} makes more calls, {@code -Draftwood.redis.seed=N} others.
  */
+@Tag("compute")
 class RedisMachinePropertyTest {
   private static final long SEED = Long.getLong("raftwood.redis.seed", 20261227);
   private static final int ROUNDS = Integer.getInteger("raftwood.redis.rounds", 40);

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
  * The machine against a plain map, while time passes and keys are written, deleted and purged as by
  * HTTP, too.
  */
-@Tag("long")
+@Tag("compute")
 class RedisModelTest {
   private static final long SEED = 35;
   private static final int STEPS = 60_000;

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
  * Sorted sets of some thousand members against a sorted list. Small ones, and what is wrong, are
  * compared with Redis itself.
  */
-@Tag("long")
+@Tag("compute")
 class SortedSetModelTest {
   private static final long SEED = 35;
   private static final int STEPS = 1_500;

@@ -35,7 +35,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a call costs, and what becomes of one that costs too much. */
-@Tag("long")
+@Tag("compute")
 class WorkTest {
   private static final String LONG = "a".repeat(2 << 20);
 

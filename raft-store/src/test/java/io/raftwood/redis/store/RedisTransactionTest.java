@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Calls that are carried out as one. */
-@Tag("long")
+@Tag("compute")
 class RedisTransactionTest {
   private static final Bytes K = Bytes.utf8("k");
   private static final Watched WATCHED = new Watched(0, K);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.raftwood.bytes.ByteReader;
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
+import io.raftwood.fixtures.Seeds;
 import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.StorageBatch;
 import io.raftwood.storage.Tablet;
@@ -80,7 +81,7 @@ class GetsUnderCommitsTest {
   }
 
   private long readUntilEnd(Tablet tablet) {
-    Random random = new Random();
+    Random random = new Random(Seeds.chosen() + Thread.currentThread().getId());
     long reads = 0;
     while (!ended.get()) {
       int number = random.nextInt(KEYS);

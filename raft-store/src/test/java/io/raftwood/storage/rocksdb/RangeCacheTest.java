@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
+import io.raftwood.fixtures.Seeds;
 import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.Keyspace;
 import io.raftwood.storage.StorageBatch;
@@ -105,7 +106,7 @@ class RangeCacheTest {
 
   @Test
   void tabletsThatListTheSamePrefixesAgainAndAgainAgreeWithSortedMaps() {
-    long seed = new Random().nextLong();
+    long seed = Seeds.chosen();
     Random random = new Random(seed);
     List<Tablet> tablets = List.of(tablet, other);
     List<NavigableMap<Bytes, Bytes>> models = List.of(new TreeMap<>(), new TreeMap<>());

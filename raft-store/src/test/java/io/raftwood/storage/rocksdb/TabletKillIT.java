@@ -2,6 +2,7 @@ package io.raftwood.storage.rocksdb;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftwood.fixtures.Seeds;
 import io.raftwood.storage.Tablet;
 import io.raftwood.storage.TabletStore;
 import java.nio.file.Files;
@@ -23,7 +24,7 @@ class TabletKillIT {
 
   @Test
   void killedAtAnyMomentATabletReopensAtAnExactPrefixNotBelowTheLastFlush() throws Exception {
-    long seed = new Random().nextLong();
+    long seed = Seeds.chosen();
     Random random = new Random(seed);
     Path root = directory.resolve("killed");
     List<String> seen = new ArrayList<>();
@@ -50,7 +51,7 @@ class TabletKillIT {
 
   @Test
   void killedAtAnyMomentAnInstallationLeavesOneWholeGeneration() throws Exception {
-    long seed = new Random().nextLong();
+    long seed = Seeds.chosen();
     Random random = new Random(seed);
     Path root = directory.resolve("installed");
     String even = checkpoint("even", 20).toString();
