@@ -63,14 +63,24 @@ class FormerDataIT {
    * The files of one commit.
    *
    * @param made a moment just after they were written
-   * @param redis whether the build had a Redis port
+   * @param level the feature level of the build
    */
-  record Fixture(String commit, Instant made, boolean redis) {}
+  record Fixture(String commit, Instant made, int level) {
+    boolean redis() {
+      return level >= 4;
+    }
+
+    /** Whether it has all of Redis' types, databases, hash tags, scripts and a split group. */
+    boolean allTypes() {
+      return level >= 6;
+    }
+  }
 
   static List<Fixture> fixtures() {
     return List.of(
-        new Fixture("5ab5262", Instant.parse("2026-12-22T05:36:00Z"), false),
-        new Fixture("c4524c9c", Instant.parse("2026-12-27T06:10:00Z"), true));
+        new Fixture("5ab5262", Instant.parse("2026-12-22T05:36:00Z"), 1),
+        new Fixture("c4524c9c", Instant.parse("2026-12-27T06:10:00Z"), 5),
+        new Fixture("ffdbfc6a", Instant.parse("2026-12-30T02:09:35Z"), 6));
   }
 
   @ParameterizedTest
@@ -88,6 +98,9 @@ class FormerDataIT {
       assertThat(exported(commands, ada)).isEqualTo(lines(commit, UnaryOperator.identity()));
       assertAnswersStay(commit, new PlainHttp(cluster));
       assertRepliesStay(fixture, true);
+      if (fixture.allTypes()) {
+        assertLogsReplayed(new PlainHttp(cluster));
+      }
       // From here on rows may change their form, which nobody must see.
       commands.run("admin level raise" + ada).ok();
       assertAnswersStay(commit, new PlainHttp(cluster));
@@ -103,8 +116,33 @@ class FormerDataIT {
       assertThat(commands.run("kv hash get counts once" + ada).ok().strip()).isEqualTo("7");
       if (fixture.redis()) {
         try (RespClient client = connect(true)) {
-          new FormerObjects(client).assertChangeable();
+          FormerObjects objects = new FormerObjects(client);
+          objects.assertChangeable();
+          if (fixture.allTypes()) {
+            objects.assertScriptStored();
+          }
         }
+      }
+      assertTaggedChangeable(fixture, true);
+    }
+  }
+
+  /**
+   * The first command after each group's snapshot creates a tree. If this process has applied it,
+   * the tablet had none of the later scripts and transactions either.
+   */
+  private static void assertLogsReplayed(PlainHttp http) throws IOException {
+    String metrics = http.ask(0, "GET", "/metrics", "ada:" + PASSWORD, "").text();
+    String once =
+        "raftwood_tree_commands_total{command=\"create\",group=\"%s\",result=\"created\"} 1.0";
+    assertThat(metrics.lines().filter(line -> line.contains("{command=\"create\",")))
+        .containsExactlyInAnyOrder(once.formatted("data-0"), once.formatted("data-1"));
+  }
+
+  private void assertTaggedChangeable(Fixture fixture, boolean logIn) throws IOException {
+    if (fixture.allTypes()) {
+      try (RespClient client = connect(logIn)) {
+        new FormerObjects(client).assertTaggedChangeable();
       }
     }
   }
@@ -169,11 +207,12 @@ class FormerDataIT {
       assertThat(exported(commands, "")).isEqualTo(lines(commit, UnaryOperator.identity()));
       assertRepliesStay(fixture, false);
       assertThat(new PlainHttp(cluster).ask(0, "GET", "/admin/hash-tags", "", "").text())
-          .contains("\"enabled\":false");
+          .contains("\"enabled\":" + fixture.allTypes());
       commands.run("admin hash-tags on").ok();
       new Splits(cluster).at(512);
       assertThat(exported(commands, "")).isEqualTo(lines(commit, UnaryOperator.identity()));
       assertRepliesStay(fixture, false);
+      assertTaggedChangeable(fixture, false);
     }
   }
 
@@ -189,6 +228,7 @@ class FormerDataIT {
       assertThat(exported(commands, "").stream().map(AS_IMPORTED).toList())
           .isEqualTo(lines(commit, AS_IMPORTED));
       assertRepliesStay(fixture, false);
+      assertTaggedChangeable(fixture, false);
     }
   }
 

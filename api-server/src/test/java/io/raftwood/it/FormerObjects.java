@@ -9,10 +9,13 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Changes the hashes, sets and sorted sets of the fixtures of {@link FormerDataIT}. */
+/** Changes the Redis keys of the fixtures of {@link FormerDataIT}. */
 final class FormerObjects {
   /** Enough to outgrow what is read inline and cached in one piece. */
   private static final int ADDED = 1200;
+
+  /** One in each of the two groups. */
+  private static final List<String> TAGS = List.of("{a}", "{user:1001}");
 
   private final RespClient redis;
 
@@ -25,6 +28,61 @@ final class FormerObjects {
     scanWhileResizing("SSCAN set:0", "SADD set:0", " new-%d", "SREM set:0");
     scanWhileResizing("ZSCAN queue", "ZADD queue", " 77.5 new-%d", "ZREM queue");
     popFromBothEnds();
+  }
+
+  /** The script was loaded before any split, and this build has never been sent its text. */
+  void assertScriptStored() throws IOException {
+    String sha = ask("GET enqueue-sha").get(0);
+    assertThat(ask("SCRIPT EXISTS " + sha)).containsExactly(":1");
+    for (String tag : TAGS) {
+      assertThat(ask("EVALSHA %s 2 %s:jobs %s:job-count new".formatted(sha, tag, tag)))
+          .containsExactly(":3");
+      assertThat(ask("LRANGE " + tag + ":jobs 0 -1"))
+          .containsExactly("2 in a transaction", "3 new");
+    }
+  }
+
+  /** The types of feature level 6 go on where they were. */
+  void assertTaggedChangeable() throws IOException {
+    for (String tag : TAGS) {
+      drainList(tag + ":list");
+      consumeStream(tag + ":stream");
+      assertThat(ask("SETBIT " + tag + ":bits 37 0")).containsExactly(":1");
+      assertThat(ask("BITCOUNT " + tag + ":bits")).containsExactly(":35");
+      assertThat(ask("PFADD " + tag + ":visitors visitor-1 guest-36")).containsExactly(":0");
+      assertThat(ask("PFADD " + tag + ":visitors new")).containsExactly(":1");
+      assertThat(ask("GEOADD " + tag + ":places 7.7 47.5 new")).containsExactly(":1");
+      assertThat(ask("GEOSEARCH " + tag + ":places FROMMEMBER new BYRADIUS 1 km"))
+          .containsExactlyInAnyOrder("new", "place-7");
+      assertThat(ask("SELECT 15")).containsExactly("+OK");
+      assertThat(ask("MOVE " + tag + ":moved-late 0")).containsExactly(":1");
+      assertThat(ask("SELECT 0")).containsExactly("+OK");
+      assertThat(ask("LRANGE " + tag + ":moved-late 0 -1")).containsExactly("x", "y", "z");
+    }
+    assertThat(ask("PFADD dense 1 2500")).containsExactly(":0");
+  }
+
+  private void drainList(String list) throws IOException {
+    List<String> expected = new ArrayList<>(ask("LRANGE " + list + " 0 -1"));
+    expected.add(0, "head");
+    assertThat(ask("LPUSH " + list + " head")).containsExactly(":" + expected.size());
+    expected.add("tail");
+    assertThat(ask("RPUSH " + list + " tail")).containsExactly(":" + expected.size());
+    expected.add(expected.indexOf("item-10"), "middle");
+    assertThat(ask("LINSERT " + list + " BEFORE item-10 middle"))
+        .containsExactly(":" + expected.size());
+    assertThat(ask("LPOP " + list + " 1000")).isEqualTo(expected);
+    assertThat(ask("EXISTS " + list)).containsExactly(":0");
+  }
+
+  /** Entries up to 18-1 were delivered. Of those pending, 1-1 was trimmed and 5-1 deleted. */
+  private void consumeStream(String stream) throws IOException {
+    assertThat(ask("XADD " + stream + " 36-* item new")).containsExactly("36-2");
+    assertThat(ask("XREADGROUP GROUP group-1 cy COUNT 1 STREAMS " + stream + " >"))
+        .startsWith(stream, "19-1", "item", "19");
+    assertThat(ask("XACK " + stream + " group-1 2-1 3-1 4-1")).containsExactly(":2");
+    assertThat(ask("XAUTOCLAIM " + stream + " group-1 cy 0 0 COUNT 4 JUSTID"))
+        .containsExactly("8-1", "6-1", "7-1", "1-1", "5-1");
   }
 
   /** A scan returns each element that is there throughout exactly once. */
