@@ -2,13 +2,12 @@ package io.raftwood.raft.jraft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.alipay.sofa.jraft.core.NodeImpl;
+import com.alipay.sofa.jraft.entity.PeerId;
 import io.raftwood.change.ChangeRing;
 import io.raftwood.change.Event;
 import io.raftwood.fixtures.Await;
 import io.raftwood.fixtures.InProcessCluster;
 import io.raftwood.raft.entry.KernelCommand;
-import java.lang.reflect.Method;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.stream.IntStream;
@@ -20,12 +19,10 @@ class CommitNoticesIT {
 
   /** Regular heartbeats are further apart than the test waits. */
   @Test
-  void bothFollowersLearnOfAnAwaitedEventWithoutAHeartbeat() throws ReflectiveOperationException {
+  void bothFollowersLearnOfAnAwaitedEventWithoutAHeartbeat() {
     JRaftGroupSettings slow = JRaftGroupIT.settings(Duration.ofHours(2));
     try (InProcessCluster cluster = new InProcessCluster(directory, 3, slow)) {
-      Method elect = NodeImpl.class.getDeclaredMethod("tryElectSelf");
-      elect.setAccessible(true);
-      elect.invoke(cluster.replica(0).node());
+      reachLastFounder(cluster);
       JRaftGroup leader = cluster.replica(cluster.awaitLeader());
       leader
           .propose(new KernelCommand.RaiseLevel(Event.LEVEL).toCommand(), ReplicaCalls.deadline())
@@ -48,5 +45,14 @@ class CommitNoticesIT {
       }
       assertThat(cluster.faults).isEmpty();
     }
+  }
+
+  /** It may start after the election, and the leader would try again only in an hour. */
+  private static void reachLastFounder(InProcessCluster cluster) {
+    ReplicaNode first = cluster.replica(0).node();
+    Await.until(InProcessCluster.PATIENCE, cluster::describe, first::isLeader);
+    PeerId last = Peers.toJRaft(cluster.peer(2));
+    assertThat(first.getRpcService().connect(last.getEndpoint())).isTrue();
+    first.renewReplicator(last);
   }
 }

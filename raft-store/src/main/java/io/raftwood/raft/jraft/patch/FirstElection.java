@@ -6,10 +6,10 @@ import com.alipay.sofa.jraft.option.NodeOptions;
 import java.util.List;
 
 /**
- * JRaft 1.4.1 can prefer a voter only by priorities, which slow every failover. Here the other
- * founders of a new group wait one election timeout longer, once. So the first voter usually leads
- * from the beginning, and the first clients meet no hand-over to it. In a group that is split off
- * another, clients are waiting: its first voter stands at once.
+ * JRaft 1.4.1 lets a new group wait an election timeout for a leader that it never had, and can
+ * prefer a voter only by priorities, which slow every failover. Here the first voter of a new group
+ * stands at once, and the other founders wait one election timeout longer, once. So the first voter
+ * usually leads from the beginning, and the first clients meet no hand-over to it.
  */
 final class FirstElection {
   private static final PrivateField<Long> TERM = new PrivateField<>(NodeImpl.class, "currTerm");
@@ -28,11 +28,13 @@ final class FirstElection {
     }
   }
 
-  /** Whether {@code node} is the first voter of a group that has just been split off. */
+  /**
+   * Whether {@code node} is the first founder of its group and has never acknowledged a leader: it
+   * would have stored that leader's term first, so no lease rests on it. A node that has lost its
+   * disk comes back as another peer, which is no founder.
+   */
   static boolean standsAtOnce(NodeImpl node, NodeOptions options) {
     return TERM.of(node) == 0
-        && options.getInitialConf().getPeers().indexOf(node.getServerId()) == 0
-        && node.getNodeState().isActive()
-        && node.getLastAppliedLogIndex() > 0;
+        && options.getInitialConf().getPeers().indexOf(node.getServerId()) == 0;
   }
 }
