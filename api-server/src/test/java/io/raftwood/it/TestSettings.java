@@ -1,20 +1,25 @@
 package io.raftwood.it;
 
 /**
- * Sizes of the cluster tests, from system properties {@code raftwood.it.*}: {@code
- * console-elements} (2,000), {@code seed} (1), {@code patience} (1; how many times as long to wait
- * for anything on a busy machine), {@code seconds} of faults under several workloads (40), {@code
- * compare-seconds} of the hammered record (20), {@code records} of the package test (all), {@code
- * rounds} of the crash test (3), {@code restart-records} (1,000,000), {@code word-seeks} of the
- * word list test (20,000; 0 = each word both ways), {@code torture-seconds} (40) and {@code
- * torture-seed} (a new one), {@code backup-records} (8,000) and {@code backup-entries} (35 % of
- * them), {@code import-records} (12,000), {@code upgrade-nodes} (3), {@code redis-clients} with the
- * large clients of Redis (none), {@code unread-seconds} of a watcher (0), {@code operations} of the
- * random test (50,000), {@code expiring} records (100,000), {@code cache-schedules} (4), {@code
- * limits} to try (three) and {@code limits-nodes} (3) and {@code limits-connections} (16), {@code
- * jobs} of each library while nodes die (400) and those {@code job-libraries} (CELERY,BULLMQ),
- * {@code growth-records} (4,400) and {@code growth-by} (grow, or table), {@code lib} with the jars
- * to run (those of this JVM), {@code jvm-options} of the servers ({@code -XX:+UseG1GC -Xmx512m}).
+ * Seeds and sizes of the cluster tests, from system properties {@code raftwood.it.*}. The defaults
+ * are those of CI; {@code .ci/release} has the full sizes.
+ *
+ * <ul>
+ *   <li>All tests: {@code seed}; {@code patience}, how many times as long to wait for anything;
+ *       {@code lib} with the jars to run; {@code jvm-options} of the servers.
+ *   <li>Workloads: {@code operations}, package {@code records}, {@code seconds} of further faults,
+ *       {@code optimized} servers.
+ *   <li>Faults: {@code torture-seed}, {@code torture-seconds}, {@code rounds} of crashes, {@code
+ *       restart-records}, {@code cache-schedules}, {@code expiring} records, {@code
+ *       compare-seconds}, {@code unread-seconds} of a watcher.
+ *   <li>Data: {@code word-step}, {@code word-seeks} (0 = each word both ways), {@code
+ *       backup-records}, {@code backup-entries}, {@code import-records}, {@code console-elements},
+ *       {@code group-mib}, {@code group-value-kib}.
+ *   <li>Operations: {@code upgrade-from} (a {@link FormerBuild}), {@code upgrade-nodes}, {@code
+ *       growth-records}, {@code growth-by} (grow or table), {@code limits}, {@code limits-nodes},
+ *       {@code limits-connections}.
+ *   <li>Applications: {@code jobs}, {@code job-libraries}, the large {@code redis-clients}.
+ * </ul>
  */
 final class TestSettings {
   private static final String PREFIX = "raftwood.it.";
