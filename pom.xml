@@ -447,7 +447,6 @@
             </includes>
             <groups>${raftwood.integration-tests}</groups>
             <argLine>${raftwood.jvm.args} ${raftwood.it.jvm.args}</argLine>
-            <forkCount>${raftwood.forks}</forkCount>
             <systemPropertyVariables>
               <raftwood.it.fork>${surefire.forkNumber}</raftwood.it.fork>
             </systemPropertyVariables>

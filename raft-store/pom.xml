@@ -95,6 +95,14 @@
   <build>
     <plugins>
       <plugin>
+        <!-- Its replicas mostly wait for election timeouts, so the comparisons with Redis run beside them. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-failsafe-plugin</artifactId>
+        <configuration>
+          <forkCount>${raftwood.forks}</forkCount>
+        </configuration>
+      </plugin>
+      <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>

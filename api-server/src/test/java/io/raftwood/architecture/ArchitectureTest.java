@@ -36,9 +36,7 @@ import org.junit.jupiter.api.Test;
 /** The rules between packages. This module sees all others, so they are checked here. */
 @Tag("compute")
 @ArchTag("compute")
-@AnalyzeClasses(
-    packages = "io.raftwood",
-    importOptions = {ImportOption.DoNotIncludeTests.class, ArchitectureTest.NoTestJars.class})
+@AnalyzeClasses(packages = "io.raftwood", importOptions = ArchitectureTest.NoTests.class)
 class ArchitectureTest {
   private static final int INSTANCE_FIELDS_MAX = 15;
 
@@ -222,11 +220,11 @@ class ArchitectureTest {
         target -> target.getOwner().getPackageName().equals(packageName));
   }
 
-  /** Leaves out what other modules publish for tests. */
-  static final class NoTestJars implements ImportOption {
+  /** Leaves out test classes, in any build directory, and what modules publish for tests. */
+  static final class NoTests implements ImportOption {
     @Override
     public boolean includes(Location location) {
-      return !location.contains("-tests.jar");
+      return !location.contains("/test-classes/") && !location.contains("-tests.jar");
     }
   }
 

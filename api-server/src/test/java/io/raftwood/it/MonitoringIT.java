@@ -47,7 +47,7 @@ class MonitoringIT {
     assertPromtoolAccepts(scrape);
   }
 
-  /** The rules, their staged faults, and the names and types of the metrics. */
+  /** The rules, and the names and types of the metrics. {@code .ci/lint} stages the faults. */
   private void assertPromtoolAccepts(String scrape) throws Exception {
     Path file = Files.writeString(directory.resolve("scrape"), scrape);
     Process check =

@@ -8,7 +8,7 @@ package io.raftwood.it;
  *   <li>All tests: {@code seed}; {@code patience}, how many times as long to wait for anything;
  *       {@code lib} with the jars to run; {@code jvm-options} of the servers.
  *   <li>Workloads: {@code operations}, package {@code records}, {@code seconds} of further faults,
- *       {@code optimized} servers.
+ *       {@code optimized} servers, {@code request-rounds}.
  *   <li>Faults: {@code torture-seed}, {@code torture-seconds}, {@code rounds} of crashes, {@code
  *       restart-records}, {@code cache-schedules}, {@code expiring} records, {@code
  *       compare-seconds}, {@code unread-seconds} of a watcher.

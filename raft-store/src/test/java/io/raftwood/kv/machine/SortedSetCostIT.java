@@ -24,12 +24,14 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.LongSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * What pages of a large sorted set cost, anywhere in it; a million members by {@code -Dmembers}.
  */
+@Tag("release")
 class SortedSetCostIT {
   private static final int MEMBERS = Integer.getInteger("members", 200_000);
   private static final int PER_COMMIT = 500;
