@@ -28,6 +28,8 @@ import java.util.concurrent.TimeoutException;
  *   <li>Each connection that cannot be made in the background is logged with a stack trace. Here
  *       {@link Reachability} speaks.
  *   <li>A peer that hangs up at once is not dialed for ten minutes, see {@link DeadPools}.
+ *   <li>If another thread closes a connection that the peer has just closed, its requests are not
+ *       failed. One without a timeout, such as a snapshot, is then awaited for ever.
  *   <li>A timer wakes a hundred times a second, see {@link LoopRemoting}.
  * </ul>
  */
@@ -50,6 +52,11 @@ public final class PeerClient extends RpcClient {
   public PeerClient() {
     setAddressParser(new PeerAddresses());
     addConnectionEventProcessor(ConnectionEventType.CONNECT, (remote, made) -> watchName(made));
+    addConnectionEventProcessor(ConnectionEventType.CONNECT, (remote, made) -> watchClose(made));
+  }
+
+  private static void watchClose(Connection connection) {
+    connection.getChannel().closeFuture().addListener(closed -> connection.onClose());
   }
 
   private static void watchName(Connection connection) {
