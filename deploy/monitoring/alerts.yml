@@ -10,7 +10,7 @@
 # ca.crt is the certificate of the cluster's authority; "raftwood user add prometheus --role read" makes the user. Without
 # TLS and passwords the port is 8082, and the last three lines are left out.
 #
-# Checked by deploy/monitoring/check: every metric exists, every alert has an entry in docs/runbook.md, and
+# Checked by deploy/monitoring/check: every metric exists, and every alert has an entry in docs/runbook.md.
 # alerts-test.yml shows when each fires. The free space of disks and the clocks are the host's: alerts-host.yml.
 groups:
   - name: raftwood

@@ -39,12 +39,14 @@ class SplitRecoveryTest {
 
   private static EmbeddedCluster cluster;
   private static Path copies;
+  private static String formerClusterId;
 
   @BeforeAll
   static void split(@TempDir Path directory) throws Exception {
     copies = Files.createDirectory(directory.resolve("copies"));
     cluster = EmbeddedCluster.start(ClusterSpec.threeNodes().withNodes(5), directory);
     putAll("old");
+    formerClusterId = cluster.status(2).clusterId();
 
     cluster.stop(2);
     cluster.node(2).copyData(copies.resolve("before"));
@@ -81,6 +83,7 @@ class SplitRecoveryTest {
     assertThat(recover()).noneMatch(line -> line.startsWith("data-1"));
     cluster.start(2);
     assertValues(slot -> "old");
+    assertThat(cluster.status(2).clusterId()).isNotEqualTo(formerClusterId);
   }
 
   @Test

@@ -42,7 +42,8 @@ public final class CacheEpochs {
    * Acts while {@code leadsMeta}, on what directory and board show.
    *
    * @param propose proposes to the meta group; does not block and may fail silently
-   * @param electionTimeout how long a quorum has been lost before the next epoch begins
+   * @param electionTimeout how long a quorum has been lost before the next epoch begins, so that
+   *     the old leader's lease has ended
    */
   public CacheEpochs(
       BooleanSupplier leadsMeta,
