@@ -20,17 +20,19 @@ final class PackageImports extends ArchCondition<JavaClass> {
   private static final Map<String, List<String>> ALLOWED =
       Map.ofEntries(
           row("bytes"),
-          row("storage", "bytes"),
+          row("memory"),
+          row("storage", "bytes", "memory"),
           row("storage.log", "storage", "net.jpountz."),
           // slf4j-api: RocksDB's own log is handed to it.
-          row("storage.rocksdb", "storage", "bytes", "org.rocksdb.", "org.slf4j."),
-          row("change", "bytes"),
+          row("storage.rocksdb", "storage", "bytes", "memory", "org.rocksdb.", "org.slf4j."),
+          row("change", "bytes", "memory"),
           row("lua"),
           row("lua.library", "lua"),
           row(
               "raft.apply",
               "bytes",
               "change",
+              "memory",
               "raft",
               "raft.entry",
               "raft.failure",
@@ -39,8 +41,8 @@ final class PackageImports extends ArchCondition<JavaClass> {
               "storage"),
           row("raft.entry", "bytes", "raft"),
           row("raft.failure"),
-          row("raft.machine", "bytes", "change", "raft", "raft.transaction", "storage"),
-          row("raft.queue", "bytes", "raft", "raft.entry", "raft.failure"),
+          row("raft.machine", "bytes", "change", "memory", "raft", "raft.transaction", "storage"),
+          row("raft.queue", "bytes", "memory", "raft", "raft.entry", "raft.failure"),
           row(
               "raft.time",
               "bytes",
@@ -58,6 +60,7 @@ final class PackageImports extends ArchCondition<JavaClass> {
           row("tls", "javax.net.ssl.", "javax.security.auth.", "org.slf4j."),
           row(
               "raft.jraft.patch",
+              "memory",
               "peer.tls",
               "raft",
               "com.alipay.",
@@ -98,6 +101,7 @@ final class PackageImports extends ArchCondition<JavaClass> {
               "raft.jraft",
               "bytes",
               "change",
+              "memory",
               "peer",
               "peer.tls",
               "raft",
@@ -153,7 +157,7 @@ final class PackageImports extends ArchCondition<JavaClass> {
               "raft.machine",
               "redis",
               "storage"),
-          row("redis.script", "bytes", "lua", "lua.library", "redis", "org.slf4j."),
+          row("redis.script", "bytes", "lua", "lua.library", "memory", "redis", "org.slf4j."),
           row("redis.syntax", "bytes", "kv", "raft", "redis", "redis.script"),
           row("redis.codec", "bytes", "kv", "raft", "redis"),
           row(
@@ -197,6 +201,7 @@ final class PackageImports extends ArchCondition<JavaClass> {
               "pubsub",
               "pubsub.machine",
               "lua",
+              "memory",
               "storage"),
           row("cache", "raft", "raft.failure", "bytes"),
           row("cache.machine", "bytes", "cache", "change", "raft", "raft.machine", "storage"),

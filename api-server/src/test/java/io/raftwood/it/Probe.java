@@ -8,8 +8,10 @@ import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -21,7 +23,7 @@ import java.util.regex.Pattern;
  * @param commands how many Redis is to reply to; 0 = HTTP
  * @param setup what must have been done before
  */
-record Probe(byte[] request, int commands, List<Probe> setup) {
+record Probe(List<byte[]> request, int commands, List<Probe> setup) {
   /** The outcome of what has succeeded in all its parts. */
   static final String OK = "succeeded";
 
@@ -40,7 +42,7 @@ record Probe(byte[] request, int commands, List<Probe> setup) {
     head.append("Content-Type: application/x-www-form-urlencoded\r\nConnection: close\r\n");
     head.append("Content-Length: ").append(body.length()).append("\r\n");
     List.of(headers).forEach(header -> head.append(header).append("\r\n"));
-    return new Probe(bytes(head + "\r\n" + body), 0, List.of());
+    return new Probe(List.of(bytes(head + "\r\n" + body)), 0, List.of());
   }
 
   /** A command of Redis. */
@@ -50,7 +52,16 @@ record Probe(byte[] request, int commands, List<Probe> setup) {
 
   /** So many commands of Redis. */
   static Probe pipeline(int commands, String text) {
-    return new Probe(bytes(text), commands, List.of());
+    return inParts(commands, List.of(text));
+  }
+
+  /** So many commands of Redis; equal {@code parts} are kept once. */
+  static Probe inParts(int commands, List<String> parts) {
+    Map<String, byte[]> encoded = new HashMap<>();
+    return new Probe(
+        parts.stream().map(part -> encoded.computeIfAbsent(part, Probe::bytes)).toList(),
+        commands,
+        List.of());
   }
 
   private static byte[] bytes(String text) {
@@ -79,7 +90,9 @@ record Probe(byte[] request, int commands, List<Probe> setup) {
 
   private void send(Socket socket) {
     try {
-      socket.getOutputStream().write(request);
+      for (byte[] part : request) {
+        socket.getOutputStream().write(part);
+      }
     } catch (IOException e) {
       // A node may refuse before the end; the reply, or that there is none, tells.
     }

@@ -115,7 +115,7 @@ final class StatedHttpLimits {
   }
 
   private static Probe head(int bytes) {
-    int others = http("/put?key=k", "v", "Padding: ").request().length - 1;
+    int others = http("/put?key=k", "v", "Padding: ").request().get(0).length - 1;
     return http("/put?key=k", "v", "Padding: " + text(bytes - others));
   }
 

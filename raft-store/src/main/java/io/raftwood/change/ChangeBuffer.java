@@ -1,5 +1,6 @@
 package io.raftwood.change;
 
+import io.raftwood.memory.MemoryMeter;
 import java.nio.ByteBuffer;
 
 /** Changes on their way into one ring, one behind the other. Not thread-safe. */
@@ -10,7 +11,7 @@ final class ChangeBuffer {
   private static final int BYTES_MAX = 32 << 20;
 
   /** A buffer that a restore has made larger is not kept. */
-  private static final int KEPT_ROOM_MAX = 1 << 20;
+  private static final int KEPT_ROOM_MAX = 128 << 10;
 
   /** The {@link #mark} when there are too many already. */
   private static final int TOO_MANY = -1;
@@ -36,7 +37,9 @@ final class ChangeBuffer {
     }
     if (buffer.capacity() - length < more) {
       int doubled = Math.min(BYTES_MAX, Math.max(ROOM, 2 * buffer.capacity()));
-      ByteBuffer larger = ByteBuffer.allocate(Math.max(doubled, length + more + ROOM));
+      int capacity = Math.max(doubled, length + more + ROOM);
+      MemoryMeter.keep(capacity);
+      ByteBuffer larger = ByteBuffer.allocate(capacity);
       larger.put(0, buffer, 0, length);
       buffer = larger;
     }

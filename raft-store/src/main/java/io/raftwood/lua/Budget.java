@@ -1,5 +1,7 @@
 package io.raftwood.lua;
 
+import java.util.function.LongConsumer;
+
 /**
  * Counts the steps and the allocated bytes of one run. Work is counted before it is done, and
  * memory is never given back, so the counts do not depend on a garbage collector.
@@ -9,14 +11,17 @@ public final class Budget {
   public static final long MAX_BYTES = 64 << 20;
 
   private static final int STRING_BYTES = 32;
+  private static final int RESERVE_STEP_BYTES = 16 << 10;
   private static final int SCANNED_BYTES_PER_STEP = 64;
   private static final int MOVED_VALUES_PER_STEP = 16;
   private static final int FRACTION_STEPS = 16;
 
   private final long maxSteps;
   private final long maxBytes;
+  private LongConsumer reserve = more -> {};
   private long steps;
   private long bytes;
+  private long reserved;
 
   public Budget(long maxSteps, long maxBytes) {
     this.maxSteps = maxSteps;
@@ -30,6 +35,12 @@ public final class Budget {
   /** For building the tables that runs share. */
   public static Budget unlimited() {
     return new Budget(Long.MAX_VALUE, Long.MAX_VALUE);
+  }
+
+  /** Has {@code memory} told of further bytes before they are allocated. It may block or throw. */
+  public Budget reserving(LongConsumer memory) {
+    reserve = memory;
+    return this;
   }
 
   /** The steps so far; never more than the limit. */
@@ -56,6 +67,10 @@ public final class Budget {
       throw new LimitExceededException(LimitExceededException.Limit.BYTES, maxBytes);
     }
     bytes += count;
+    if (bytes > reserved) {
+      reserve.accept(bytes + RESERVE_STEP_BYTES - reserved);
+      reserved = bytes + RESERVE_STEP_BYTES;
+    }
   }
 
   /** Counts comparing or searching so many bytes. */

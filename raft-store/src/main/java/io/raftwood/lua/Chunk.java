@@ -5,12 +5,17 @@ public final class Chunk {
   /** Time and memory of compiling are linear in the source, so this bounds both. */
   public static final int MAX_SOURCE_BYTES = 1 << 20;
 
-  private final Prototype main;
-  private final int sourceBytes;
+  /**
+   * The most that a token takes once it is compiled, beside its text; a token has a byte or more.
+   */
+  public static final int TOKEN_HEAP_BYTES = 64;
 
-  private Chunk(Prototype main, int sourceBytes) {
+  private final Prototype main;
+  private final long heapBytes;
+
+  private Chunk(Prototype main, long heapBytes) {
     this.main = main;
-    this.sourceBytes = sourceBytes;
+    this.heapBytes = heapBytes;
   }
 
   /**
@@ -30,12 +35,14 @@ public final class Chunk {
       throw new LuaError(
           chunkName.syntaxPosition(1) + "chunk is longer than " + MAX_SOURCE_BYTES + " bytes");
     }
-    Parser parser = new Parser(new Lexer(source, chunkName), nesting);
-    return new Chunk(new StatementParser(parser).chunk(), source.length());
+    Lexer lexer = new Lexer(source, chunkName);
+    Prototype main = new StatementParser(new Parser(lexer, nesting)).chunk();
+    return new Chunk(main, source.length() + (long) TOKEN_HEAP_BYTES * lexer.tokens());
   }
 
-  public int sourceBytes() {
-    return sourceBytes;
+  /** What it takes on the heap, at most. */
+  public long heapBytes() {
+    return heapBytes;
   }
 
   Closure instantiate() {

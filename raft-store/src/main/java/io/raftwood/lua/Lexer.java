@@ -19,6 +19,7 @@ final class Lexer {
   private final ChunkName chunkName;
   private int position;
   private int line = 1;
+  private int tokens;
 
   Lexer(String source, ChunkName chunkName) {
     this.source = source;
@@ -42,7 +43,13 @@ final class Lexer {
     return error(message + " near '" + Values.beforeNul(near) + "'");
   }
 
+  /** How many tokens have been read. */
+  int tokens() {
+    return tokens;
+  }
+
   Token next() {
+    tokens++;
     skipSpaceAndComments();
     int c = peek(0);
     if (c == END) {

@@ -14,6 +14,9 @@ public record ProposalSettings(int entriesInFlightMax, int fullEntryCommands, in
   /** Most commands in one entry. */
   public static final int COMMANDS_PER_ENTRY_MAX = 512;
 
+  /** An entry is not filled beyond this many payload bytes; a larger command goes alone. */
+  public static final int ENTRY_BYTES = 256 * 1024;
+
   /** Two entries in flight, without waiting for full ones. */
   public static final ProposalSettings DEFAULT = new ProposalSettings(2, 1, 65_536);
 

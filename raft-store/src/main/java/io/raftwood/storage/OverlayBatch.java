@@ -1,6 +1,7 @@
 package io.raftwood.storage;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.memory.MemoryMeter;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -24,6 +25,9 @@ public final class OverlayBatch implements StorageBatch, ChangedRows {
   /** Nor are more than so many bytes: one command may look at a hundred thousand rows. */
   private static final long ALL_KEPT_BYTES_MAX = 16 << 20;
 
+  /** What a row takes on the heap beside its bytes. */
+  private static final int ROW_OVERHEAD = 200;
+
   private final StorageView base;
 
   /** What was changed, and what was read and is kept. */
@@ -43,6 +47,9 @@ public final class OverlayBatch implements StorageBatch, ChangedRows {
   private long changedBytes;
   private long bytesKept;
   private long removedPassed;
+
+  /** Null if cursors pass all removed rows. */
+  private Gaps gaps;
 
   /** The base has no rows here. */
   private KeyRange unused = KeyRange.of(Bytes.EMPTY, Bytes.EMPTY);
@@ -68,8 +75,25 @@ public final class OverlayBatch implements StorageBatch, ChangedRows {
     this.base = base;
   }
 
+  /**
+   * An empty batch whose cursors pass a run of removed rows only once. {@link #removedPassed} then
+   * depends on earlier scans, so it must not be charged.
+   */
+  public static OverlayBatch withGaps(StorageView base) {
+    OverlayBatch batch = new OverlayBatch(base);
+    batch.gaps = new Gaps();
+    return batch;
+  }
+
+  private void mayHaveRow(Bytes key) {
+    if (gaps != null) {
+      gaps.putting(key);
+    }
+  }
+
   @Override
   public void put(Bytes key, Bytes value) {
+    mayHaveRow(key);
     change(key, Optional.of(value));
   }
 
@@ -79,7 +103,10 @@ public final class OverlayBatch implements StorageBatch, ChangedRows {
   }
 
   private void change(Bytes key, Optional<Bytes> value) {
-    changedBytes += key.length() + (long) value.map(Bytes::length).orElse(0);
+    long bytes = key.length() + (long) value.map(Bytes::length).orElse(0);
+    // The commit copies the row, and cannot wait for memory.
+    MemoryMeter.keep(ROW_OVERHEAD + 2 * MemoryMeter.footprint(bytes));
+    changedBytes += bytes;
     Row row = rows.computeIfAbsent(key, absent -> new Row(absent, value));
     if (row.savepoint == 0) {
       changes.add(row);
@@ -114,10 +141,14 @@ public final class OverlayBatch implements StorageBatch, ChangedRows {
   }
 
   private void rollBack() {
-    overwritten.forEach(old -> old.row().value = old.value());
+    for (Overwritten old : overwritten) {
+      old.row().value = old.value();
+      mayHaveRow(old.row().key);
+    }
     List<Row> later = changes.subList(changesAtSavepoint, changes.size());
     for (Row row : later) {
       rows.remove(row.key);
+      mayHaveRow(row.key);
       sorted.ifPresent(byKey -> byKey.remove(row.key));
     }
     later.clear();
@@ -156,7 +187,8 @@ public final class OverlayBatch implements StorageBatch, ChangedRows {
     Optional<Bytes> found = base.get(key);
     int length = found.map(Bytes::length).orElse(0);
     if (length <= KEPT_BYTES_MAX && bytesKept < ALL_KEPT_BYTES_MAX) {
-      bytesKept += key.length() + length;
+      MemoryMeter.keep((long) ROW_OVERHEAD + key.length() + length);
+      bytesKept += (long) ROW_OVERHEAD + key.length() + length;
       rows.put(key, new Row(key, found));
     }
     return found;
@@ -178,13 +210,63 @@ public final class OverlayBatch implements StorageBatch, ChangedRows {
 
   @Override
   public StorageCursor scan(KeyRange range) {
-    return new MergedCursor(unused.encloses(range) ? new NoRows() : base.scan(range), range, false);
+    return cursor(range, false);
   }
 
   @Override
   public StorageCursor scanBackward(KeyRange range) {
+    return cursor(range, true);
+  }
+
+  private StorageCursor cursor(KeyRange range, boolean backward) {
+    return gaps == null || changes.size() < GapCursor.TOMBSTONES_MIN
+        ? merged(range, backward)
+        : new GapCursor(new Segments(), range, backward);
+  }
+
+  private StorageCursor merged(KeyRange range, boolean backward) {
+    if (unused.encloses(range)) {
+      return new MergedCursor(new NoRows(), range, backward);
+    }
     return new MergedCursor(
-        unused.encloses(range) ? new NoRows() : base.scanBackward(range), range, true);
+        backward ? base.scanBackward(range) : base.scan(range), range, backward);
+  }
+
+  /** The batch for one {@link GapCursor}. */
+  private final class Segments implements GapCursor.Source {
+    private long reported = removedPassed;
+
+    @Override
+    public boolean isOfOneMoment() {
+      return false;
+    }
+
+    @Override
+    public Optional<KeyRange> firstGap(KeyRange range, boolean backward) {
+      return gaps.first(range, backward);
+    }
+
+    @Override
+    public StorageCursor open(KeyRange range, boolean backward) {
+      return merged(range, backward);
+    }
+
+    @Override
+    public long tombstonesPassed() {
+      long before = reported;
+      reported = removedPassed;
+      return reported - before;
+    }
+
+    @Override
+    public void found(KeyRange gap, long tombstones) {
+      gaps.found(gap, gaps.stamp(), tombstones);
+    }
+
+    @Override
+    public void close() {
+      // It holds nothing.
+    }
   }
 
   /**

@@ -129,7 +129,7 @@ class ScriptLimitsTest {
   void aSourceHasALargestSize() {
     String largest = " ".repeat(Chunk.MAX_SOURCE_BYTES);
 
-    assertThat(Chunk.compile(largest, "@p").sourceBytes()).isEqualTo(largest.length());
+    assertThat(Chunk.compile(largest, "@p").heapBytes()).isGreaterThanOrEqualTo(largest.length());
     assertThatThrownBy(() -> Chunk.compile(largest + " ", "@p"))
         .hasMessage("p:1: chunk is longer than 1048576 bytes");
   }

@@ -1,6 +1,7 @@
 package io.raftwood.server.http;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.memory.MemoryMeter;
 import io.raftwood.raft.Bundle;
 import io.raftwood.raft.Deadline;
 import io.raftwood.server.http.call.Access;
@@ -195,7 +196,7 @@ final class OpenRequest
     try {
       // Whatever a body says is copied once at least, into a command.
       if (body().length() > ByteBudget.SHORT_BYTES) {
-        memory().add(ByteBudget.footprint(body().length()));
+        memory().add(MemoryMeter.footprint(body().length()));
       }
       route.handler().accept(this);
       boolean copied = route.family() == OutcomeGroup.PUT || route.family() == OutcomeGroup.BATCH;

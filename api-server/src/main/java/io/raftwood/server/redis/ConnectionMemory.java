@@ -1,5 +1,6 @@
 package io.raftwood.server.redis;
 
+import io.raftwood.memory.MemoryMeter;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.server.http.SharedServerContext;
 import io.raftwood.server.http.access.ConnectionUser;
@@ -82,7 +83,7 @@ final class ConnectionMemory implements RequestMemory {
 
   @Override
   public long footprint(long bytes) {
-    return ByteBudget.footprint(bytes);
+    return MemoryMeter.footprint(bytes);
   }
 
   @Override

@@ -66,6 +66,11 @@ public final class ClusterMachine implements Machine {
 
   /** Who compares replicas, and takes one out of service, relies on the cluster map. */
   @Override
+  public boolean isMetered() {
+    return false;
+  }
+
+  @Override
   public boolean failsFatally() {
     return true;
   }

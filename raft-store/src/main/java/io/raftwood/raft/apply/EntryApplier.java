@@ -3,6 +3,7 @@ package io.raftwood.raft.apply;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.change.ChangeSink;
 import io.raftwood.change.PendingChanges;
+import io.raftwood.memory.MemoryMeter;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Committed;
 import io.raftwood.raft.CorruptEntryException;
@@ -273,10 +274,14 @@ public final class EntryApplier {
 
     private Bytes applyOne(Command command) {
       commands++;
-      Optional<Bytes> known = remembered(command);
-      if (known.isPresent()) {
-        return known.get();
-      }
+      long memory = MemoryMeter.mark();
+      Bytes result = remembered(command).orElseGet(() -> contained(command));
+      MemoryMeter.reset(memory);
+      MemoryMeter.keep(result.length());
+      return result;
+    }
+
+    private Bytes contained(Command command) {
       Runnable rollBack = batch.savepoint();
       long reported = changes.mark();
       long before = revision;

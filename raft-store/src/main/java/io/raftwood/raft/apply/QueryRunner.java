@@ -4,6 +4,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.change.ChangeSink;
 import io.raftwood.change.PendingChanges;
+import io.raftwood.memory.MemoryMeter;
 import io.raftwood.raft.CorruptEntryException;
 import io.raftwood.raft.FeatureLevel;
 import io.raftwood.raft.Query;
@@ -68,7 +69,10 @@ public final class QueryRunner {
       if (bytes >= BundleCodec.ANSWERS_BYTES_MAX) {
         break;
       }
+      long memory = MemoryMeter.mark();
       Bytes answer = reads.read(context -> one(context, part));
+      MemoryMeter.reset(memory);
+      MemoryMeter.useValue(answer.length());
       answers.add(answer);
       bytes += answer.length();
     }

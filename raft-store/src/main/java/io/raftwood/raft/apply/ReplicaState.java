@@ -4,6 +4,8 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.change.ChangePosition;
 import io.raftwood.change.ChangeRing;
 import io.raftwood.change.PendingChanges;
+import io.raftwood.memory.MemoryMeter;
+import io.raftwood.memory.WorkingMemory;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.FeatureLevel;
 import io.raftwood.raft.Ownership;
@@ -30,17 +32,21 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
  * A replica's applied state: its tablet, and what turns entries into it. Entries come from one
  * thread (the apply thread), queries from any.
  */
 public final class ReplicaState implements AutoCloseable {
-  /** A round's changes are committed in pieces of about this many rows, so that none grows huge. */
-  private static final int CHANGES_PER_COMMIT = 20_000;
+  /**
+   * A round's changes are committed in pieces that take about this much working memory: after a
+   * restart one round may have all that is in the log.
+   */
+  private static final long BYTES_PER_COMMIT = 2 << 20;
 
-  /** And of so many bytes: after a restart one round may have all that is in the log. */
-  private static final long BYTES_PER_COMMIT = 16 << 20;
+  /** An entry is held as it is stored, decoded, as its commands, and as their arguments. */
+  private static final int ENTRY_COPIES = 4;
 
   /** And of so many bytes of events: messages are in no row. */
   private static final int EVENT_BYTES_PER_COMMIT = 1 << 20;
@@ -59,6 +65,7 @@ public final class ReplicaState implements AutoCloseable {
   private final ChangeRing ring;
   private final ChangeRing events;
 
+  private final WorkingMemory memory;
   private volatile View view;
   private long urgentIndex;
 
@@ -107,6 +114,10 @@ public final class ReplicaState implements AutoCloseable {
     this.queries = new QueryRunner(machines);
     this.levels = new LevelGate(group, machines);
     this.hashes = hashes;
+    memory =
+        machines.stream().allMatch(Machine::isMetered)
+            ? WorkingMemory.OF_PROCESS
+            : WorkingMemory.UNBOUNDED;
     Tablet tablet = store.open(group);
     applier.load(tablet);
     publish(tablet);
@@ -150,6 +161,11 @@ public final class ReplicaState implements AutoCloseable {
   /** Why {@code command} must not enter the log yet, if its feature level is above the group's. */
   public Optional<LevelTooLowException> tooEarly(Command command) {
     return levels.refusal(command, view.level);
+  }
+
+  /** What bounds the memory of this group's work. */
+  public WorkingMemory memory() {
+    return memory;
   }
 
   /** The present tablet, for figures and checkpoints. */
@@ -342,8 +358,10 @@ public final class ReplicaState implements AutoCloseable {
   private record View(Tablet tablet, Position position, int level, Ownership ownership) {}
 
   /** The entries that JRaft hands over at once: one batch, unless it grows large. */
-  public final class Round {
+  public final class Round implements AutoCloseable {
     private final Tablet tablet = view.tablet;
+    private final MemoryMeter meter =
+        MemoryMeter.waiting(memory.grant(WorkingMemory.Purpose.APPLY));
     private StorageBatch batch = tablet.newBatch();
 
     /** The split that the entry would carry out if it were applied next. */
@@ -351,14 +369,30 @@ public final class ReplicaState implements AutoCloseable {
       return applier.splitBy(batch, index, entry);
     }
 
-    /** Applies one entry to the round's batch; visible to queries after {@link #commit}. */
+    /**
+     * Applies one entry to the round's batch; visible to queries after {@link #commit}. Waits if it
+     * needs more working memory than is free.
+     */
     public AppliedEntry apply(long index, long term, Bytes entry) {
-      AppliedEntry result = applier.apply(batch, index, term, entry);
+      return apply(index, term, entry.length(), () -> entry);
+    }
+
+    /** As the other {@code apply}, for an entry of {@code length} bytes that is not loaded yet. */
+    public AppliedEntry apply(long index, long term, int length, Supplier<Bytes> entry) {
+      if (index <= applier.position().index()) {
+        return AppliedEntry.SKIPPED;
+      }
+      AppliedEntry result =
+          meter.run(
+              () -> {
+                MemoryMeter.use(ENTRY_COPIES * MemoryMeter.footprint(length));
+                return applier.apply(batch, index, term, entry.get());
+              });
       if (result.barrier().isPresent()) {
         commit();
         hashes.take(result.barrier().getAsLong(), tablet.snapshot());
-      } else if (batch.changes() >= CHANGES_PER_COMMIT
-          || batch.changedBytes() >= BYTES_PER_COMMIT
+      } else if (meter.hasSlot()
+          || meter.keptBytes() >= BYTES_PER_COMMIT
           || changes.eventBytes() >= EVENT_BYTES_PER_COMMIT
           || applier.level() != view.level
           || !applier.ownership().equals(view.ownership)) {
@@ -378,6 +412,18 @@ public final class ReplicaState implements AutoCloseable {
       }
       publish(tablet);
       show(changes);
+      meter.release();
+    }
+
+    /** Whether all entries so far are visible. */
+    public boolean isCommitted() {
+      return view.position.index() == applier.position().index();
+    }
+
+    /** Gives the working memory back, also if an entry has failed. */
+    @Override
+    public void close() {
+      meter.release();
     }
   }
 }

@@ -2,6 +2,7 @@ package io.raftwood.raft.apply;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.change.PendingChanges;
+import io.raftwood.memory.MemoryMeter;
 import io.raftwood.raft.CorruptEntryException;
 import io.raftwood.raft.Ownership;
 import io.raftwood.raft.WorkAccount;
@@ -27,6 +28,9 @@ import java.util.Optional;
  * when all of it is done: the batch holds other commands, too, and cannot be thrown away.
  */
 final class TransactionRun {
+  /** What a step and its result take on the heap beside their bytes. */
+  private static final int STEP_BYTES = 128;
+
   private final MachineTable machines;
   private final StorageBatch batch;
   private final OverlayBatch changes;
@@ -120,8 +124,12 @@ final class TransactionRun {
     List<Bytes> results = new ArrayList<>(steps.size());
     int most = Math.min(bytesMax, transaction.resultsBytesMax());
     long bytes = 0;
+    MemoryMeter.use((long) STEP_BYTES * steps.size());
     for (Step step : steps) {
+      long memory = MemoryMeter.mark();
       Bytes result = carryOut(step);
+      MemoryMeter.reset(memory);
+      MemoryMeter.useValue(result.length());
       if (step.writes() && machine(step.family()).isRefusal(step.payload(), result)) {
         return new TransactionResult.Refused(unmet, results.size() + 1, result);
       }

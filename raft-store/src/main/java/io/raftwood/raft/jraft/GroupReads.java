@@ -43,6 +43,7 @@ final class GroupReads {
   private final LeaderLease lease;
   private final ReadTime time;
   private final ReadIndexQueue readIndexes;
+  private final QueryMemory memory;
   private final Durations readIndexTimes = new Durations();
   private final AtomicBoolean renewing = new AtomicBoolean();
 
@@ -64,13 +65,15 @@ final class GroupReads {
     this.node = node;
     this.lease = lease;
     this.time = time;
+    memory = new QueryMemory(state.memory());
     readIndexes = queue.apply(this::startReadIndex);
     node.tells(this::clockForFollowers);
   }
 
   /** From the state as it stands, which is said to be of {@code consistency}. */
-  CompletableFuture<QueryResult> local(Query query, ReadConsistency consistency) {
-    return answer(query, consistency, QueryClock.APPLIED_ONLY);
+  CompletableFuture<QueryResult> local(
+      Query query, ReadConsistency consistency, Deadline deadline, Executor executor) {
+    return answer(query, consistency, QueryClock.APPLIED_ONLY, deadline, executor);
   }
 
   /** By the lease of {@code term} if it holds, else as {@link #linearizable}. */
@@ -84,7 +87,9 @@ final class GroupReads {
   /** See {@link JRaftGroup#queryByLease}. */
   <T> Optional<T> byLease(Function<QueryContext, T> reader) {
     try {
-      return usesLease(role.leaderTerm()) ? state.query(reader, time) : Optional.empty();
+      return usesLease(role.leaderTerm())
+          ? memory.tryRun(() -> state.query(reader, time)).flatMap(result -> result)
+          : Optional.empty();
     } catch (TabletClosedException | StorageException e) {
       return Optional.empty();
     }
@@ -97,7 +102,8 @@ final class GroupReads {
             applied ->
                 role.leaderTerm() >= 0
                     ? current(query, ReadConsistency.LINEARIZABLE, deadline, executor)
-                    : answer(query, ReadConsistency.LINEARIZABLE, () -> toldMillis),
+                    : answer(
+                        query, ReadConsistency.LINEARIZABLE, () -> toldMillis, deadline, executor),
             executor);
   }
 
@@ -112,16 +118,30 @@ final class GroupReads {
    */
   private CompletableFuture<QueryResult> current(
       Query query, ReadConsistency consistency, Deadline deadline, Executor executor) {
-    return answer(query, consistency, time)
+    return answer(query, consistency, time, deadline, executor)
         .thenCompose(
             first ->
                 first.consistency() == consistency
                     ? CompletableFuture.completedFuture(first)
                     : time.advance(deadline)
-                        .thenComposeAsync(moved -> local(query, consistency), executor));
+                        .thenComposeAsync(
+                            moved -> local(query, consistency, deadline, executor), executor));
   }
 
+  /**
+   * A query that waits for memory needs no new lease or read index: it reads a later state, which
+   * has only entries that were committed meanwhile.
+   */
   private CompletableFuture<QueryResult> answer(
+      Query query,
+      ReadConsistency consistency,
+      LongSupplier leaderMillis,
+      Deadline deadline,
+      Executor executor) {
+    return memory.run(() -> read(query, consistency, leaderMillis), deadline, executor);
+  }
+
+  private CompletableFuture<QueryResult> read(
       Query query, ReadConsistency consistency, LongSupplier leaderMillis) {
     try {
       return CompletableFuture.completedFuture(state.query(query, consistency, leaderMillis));

@@ -6,6 +6,7 @@ import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.conf.Configuration;
 import com.alipay.sofa.jraft.core.StateMachineAdapter;
 import com.alipay.sofa.jraft.entity.LeaderChangeContext;
+import com.alipay.sofa.jraft.entity.LogEntry;
 import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.error.RaftException;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
@@ -15,12 +16,14 @@ import io.raftwood.raft.TestFault;
 import io.raftwood.raft.apply.AppliedEntry;
 import io.raftwood.raft.apply.ReplicaState;
 import io.raftwood.raft.entry.KernelCommand;
+import io.raftwood.raft.jraft.patch.LargeEntries;
 import io.raftwood.raft.jraft.snapshot.SnapshotFiles;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongConsumer;
+import java.util.function.LongFunction;
 
 /**
  * What JRaft calls, on its apply thread: applies entries to the {@link ReplicaState} and reports
@@ -32,14 +35,20 @@ final class GroupStateMachine extends StateMachineAdapter {
   private final SnapshotFiles snapshots;
   private final ReplicaRole role;
   private final LongConsumer announce;
+  private final LongFunction<Optional<LogEntry>> log;
 
-  /** {@code announce} gets the index of a commit that followers are to learn of at once. */
+  /**
+   * {@code announce} gets the index of a commit that followers are to learn of at once; {@code log}
+   * loads a large entry.
+   */
   GroupStateMachine(
       ReplicaSpec spec,
       ReplicaState state,
       SnapshotFiles snapshots,
       ReplicaRole role,
-      LongConsumer announce) {
+      LongConsumer announce,
+      LongFunction<Optional<LogEntry>> log) {
+    this.log = log;
     this.spec = spec;
     this.announce = announce;
     this.state = state;
@@ -51,16 +60,23 @@ final class GroupStateMachine extends StateMachineAdapter {
   public void onApply(Iterator entries) {
     List<Runnable> answers = new ArrayList<>();
     long bytes = 0;
-    try {
-      ReplicaState.Round round = state.beginRound();
+    try (ReplicaState.Round round = state.beginRound()) {
       while (entries.hasNext()) {
-        Bytes entry = toBytes(entries.getData());
-        bytes += entry.length();
+        int hidden = LargeEntries.hiddenBytes(entries.getData());
+        bytes += Math.max(hidden, entries.getData().remaining());
         long index = entries.getIndex();
-        AppliedEntry result = apply(round, index, entries.getTerm(), entry);
+        AppliedEntry result =
+            hidden > 0
+                ? round.apply(index, entries.getTerm(), hidden, () -> load(index))
+                : apply(round, index, entries.getTerm(), toBytes(entries.getData()));
         if (entries.done() instanceof EntryClosure) {
           EntryClosure closure = (EntryClosure) entries.done();
           answers.add(() -> closure.applied(result.results(), index));
+        }
+        if (round.isCommitted()) {
+          // Results are working memory too, and the next entry may have to wait for some.
+          answer(answers, bytes);
+          bytes = 0;
         }
         entries.next();
       }
@@ -70,9 +86,18 @@ final class GroupStateMachine extends StateMachineAdapter {
       role.faulted("cannot apply entry " + entries.getIndex(), e);
       return;
     }
+    answer(answers, bytes);
+  }
+
+  private void answer(List<Runnable> answers, long appliedBytes) {
     announce.accept(state.urgentIndex());
-    role.applied(bytes);
+    role.applied(appliedBytes);
     answers.forEach(Runnable::run);
+    answers.clear();
+  }
+
+  private Bytes load(long index) {
+    return toBytes(log.apply(index).orElseThrow().getData());
   }
 
   /**

@@ -103,6 +103,7 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
             spec.group(),
             settings.proposals(),
             spec.budget(),
+            state.memory(),
             clock,
             this::append,
             BatchDelay.ofAll(System::nanoTime, alarm));
@@ -112,7 +113,9 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
             spec.group(), settings.timeStepMax(), state, clock, walls, proposals, this::append);
     role = new ReplicaRole(spec, state, clock, time);
     gate = new DiskSpaceGate(spec.group(), spec.machines(), spec.room().group());
-    handle = JRaftNodeHandle.start(runtime, spec, settings, state, role, lease);
+    handle =
+        JRaftNodeHandle.start(
+            runtime, spec, settings, state, role, lease, proposals::largeEntryWritten);
     Duration lostAfter = settings.electionTimeout().multipliedBy(2);
     BatchDelay returning = BatchDelay.ofReturning(System::nanoTime, alarm);
     reads =
@@ -231,7 +234,7 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
   public CompletableFuture<QueryResult> query(
       Query query, ReadConsistency consistency, Deadline deadline, Executor executor) {
     if (consistency == ReadConsistency.LOCAL || TestFault.STALE_READS.active()) {
-      return reads.local(query, consistency);
+      return reads.local(query, consistency, deadline, executor);
     }
     if (consistency == ReadConsistency.LINEARIZABLE) {
       return reads.linearizable(query, deadline, executor);

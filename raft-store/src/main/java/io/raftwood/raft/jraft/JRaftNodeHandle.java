@@ -38,7 +38,8 @@ final class JRaftNodeHandle {
       JRaftGroupSettings settings,
       ReplicaState state,
       ReplicaRole role,
-      LeaderLease lease) {
+      LeaderLease lease,
+      Runnable largeEntryWritten) {
     snapshotIndex = spec.directory().lastSnapshotIndex();
     boolean hasPast = spec.directory().exists();
     createDirectory(spec);
@@ -61,13 +62,15 @@ final class JRaftNodeHandle {
             damage -> spec.faults().fault(spec.group() + ": its tablet is damaged", damage));
     node = new ReplicaNode(groupId, self, role.time()::settled);
     NodeOptionsFactory factory = new NodeOptionsFactory(node, runtime.tls(), incoming);
+    factory.onLargeEntryWritten(largeEntryWritten);
     node.start(
         factory.options(
             spec,
             settings,
-            new GroupStateMachine(spec, state, files, role, node::announce),
+            new GroupStateMachine(spec, state, files, role, node::announce, factory::load),
             runtime.servesCli()),
-        guard);
+        guard,
+        factory::load);
     log = factory.log();
     snapshots = factory.snapshots();
     snapshotTaker =
@@ -86,8 +89,9 @@ final class JRaftNodeHandle {
       JRaftGroupSettings settings,
       ReplicaState state,
       ReplicaRole role,
-      LeaderLease lease) {
-    return new JRaftNodeHandle(runtime, spec, settings, state, role, lease);
+      LeaderLease lease,
+      Runnable largeEntryWritten) {
+    return new JRaftNodeHandle(runtime, spec, settings, state, role, lease, largeEntryWritten);
   }
 
   /** The group's name on the wire: replicas of another cluster do not find it. */

@@ -3,6 +3,7 @@ package io.raftwood.raft.jraft;
 import com.alipay.sofa.jraft.StateMachine;
 import com.alipay.sofa.jraft.core.DefaultJRaftServiceFactory;
 import com.alipay.sofa.jraft.core.NodeImpl;
+import com.alipay.sofa.jraft.entity.LogEntry;
 import com.alipay.sofa.jraft.option.NodeOptions;
 import com.alipay.sofa.jraft.option.RaftOptions;
 import com.alipay.sofa.jraft.storage.LogStorage;
@@ -14,10 +15,12 @@ import io.raftwood.raft.TestFault;
 import io.raftwood.raft.jraft.log.ChecksummedVote;
 import io.raftwood.raft.jraft.log.DurableLogStorage;
 import io.raftwood.raft.jraft.patch.AppendLimits;
+import io.raftwood.raft.jraft.patch.LargeEntries;
 import io.raftwood.raft.jraft.patch.PatchedLog;
 import io.raftwood.raft.jraft.snapshot.ChecksummedSnapshots;
 import io.raftwood.raft.jraft.snapshot.IncomingSnapshot;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 
@@ -40,6 +43,8 @@ final class NodeOptionsFactory {
   private final Optional<PeerTls> tls;
   private final IncomingSnapshot incoming;
   private final AtomicReference<DurableLogStorage> log = new AtomicReference<>();
+  private volatile PatchedLog mended;
+  private volatile Runnable onLargeEntryWritten = () -> {};
   private final AtomicReference<ChecksummedSnapshots> snapshots = new AtomicReference<>();
 
   /** For {@code node}, which has not been started and will talk to others as {@code tls} says. */
@@ -54,7 +59,22 @@ final class NodeOptionsFactory {
     return log.get();
   }
 
-  /** The same for its snapshots. */
+  /** The entry at {@code index} with its data, however large; once the log has been opened. */
+  Optional<LogEntry> load(long index) {
+    return mended.load(index, log.get()::load);
+  }
+
+  /** Runs {@code task} on the log's thread whenever a large entry has been written. */
+  void onLargeEntryWritten(Runnable task) {
+    onLargeEntryWritten = task;
+  }
+
+  private void written(List<LogEntry> entries) {
+    mended.written(entries.get(entries.size() - 1).getId());
+    entries.stream().filter(LargeEntries::isLarge).forEach(large -> onLargeEntryWritten.run());
+  }
+
+  /** The storage of snapshots that JRaft opened with these options. */
   ChecksummedSnapshots snapshots() {
     return snapshots.get();
   }
@@ -131,7 +151,7 @@ final class NodeOptionsFactory {
 
     @Override
     public RaftMetaStorage createRaftMetaStorage(String uri, RaftOptions raftOptions) {
-      PatchedLog.mend(node, log.get().cuts());
+      mended = PatchedLog.mend(node, log.get().cuts());
       return new ChecksummedVote(
           Path.of(uri),
           damage -> spec.faults().fault(spec.group() + ": its term and vote are damaged", damage));
@@ -145,6 +165,7 @@ final class NodeOptionsFactory {
               raftOptions,
               damage -> spec.faults().fault(spec.group() + ": its log is damaged", damage),
               () -> spec.room().here().get().atMost(DiskSpace.SHORT));
+      storage.serve(NodeOptionsFactory.this::written);
       log.set(storage);
       return storage;
     }

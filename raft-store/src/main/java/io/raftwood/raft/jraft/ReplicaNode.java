@@ -4,6 +4,7 @@ import com.alipay.sofa.jraft.ReplicatorGroup;
 import com.alipay.sofa.jraft.conf.Configuration;
 import com.alipay.sofa.jraft.core.Replicator;
 import com.alipay.sofa.jraft.core.ReplicatorType;
+import com.alipay.sofa.jraft.entity.LogEntry;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.option.NodeOptions;
 import com.alipay.sofa.jraft.rpc.impl.AbstractClientService;
@@ -15,6 +16,7 @@ import io.raftwood.raft.jraft.snapshot.LogRetention;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongFunction;
 import java.util.function.Supplier;
 
 /**
@@ -39,11 +41,12 @@ final class ReplicaNode extends PatchedNode implements ReadIndexClock.Source {
    *
    * @throws IllegalStateException when it cannot start; the log says why
    */
-  void start(NodeOptions options, ElectionGuard guard) {
+  void start(NodeOptions options, ElectionGuard guard, LongFunction<Optional<LogEntry>> log) {
     if (!init(options)) {
       throw new IllegalStateException("JRaft's node " + getNodeId() + " does not start; see above");
     }
     client = (ReplicationClient) ((AbstractClientService) getRpcService()).getRpcClient();
+    client.loadsFrom(log);
     client.stands(guard::mayStand);
     CommitNotices made = new CommitNotices(this, client);
     client.afterEntries(made::look);
@@ -161,6 +164,7 @@ final class ReplicaNode extends PatchedNode implements ReadIndexClock.Source {
   /** Whether {@code follower} is connected and is not just installing a snapshot. */
   boolean expectsEntries(PeerId follower) {
     return client.checkConnection(follower.getEndpoint())
+        && !client.holdsEntries(follower.getEndpoint())
         && !client.installing(follower.getEndpoint());
   }
 

@@ -2,6 +2,7 @@ package io.raftwood.raft.jraft;
 
 import com.alipay.remoting.ConnectionEventType;
 import com.alipay.sofa.jraft.ReplicatorGroup;
+import com.alipay.sofa.jraft.entity.LogEntry;
 import com.alipay.sofa.jraft.error.RemotingException;
 import com.alipay.sofa.jraft.option.NodeOptions;
 import com.alipay.sofa.jraft.option.RpcOptions;
@@ -28,12 +29,15 @@ import io.raftwood.raft.jraft.snapshot.LogRetention;
 import io.raftwood.raft.jraft.snapshot.SnapshotSource;
 import io.raftwood.raft.machine.QueryClock;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongFunction;
 import java.util.function.Predicate;
 
 /**
@@ -47,7 +51,7 @@ import java.util.function.Predicate;
 final class ReplicationClient extends BoltRpcClient {
   private final Set<Install> installs = ConcurrentHashMap.newKeySet();
   private final Map<Endpoint, Endpoint> bulk = new ConcurrentHashMap<>();
-  private final SendQueue sends = new SendQueue();
+  private final Map<Endpoint, OutgoingEntries> outgoing = new ConcurrentHashMap<>();
   private final AtomicLong toldCommitted = new AtomicLong();
   private volatile AtomicLong toldClock = new AtomicLong(QueryClock.UNKNOWN);
   private volatile ReplicatorGroup replicators;
@@ -55,6 +59,8 @@ final class ReplicationClient extends BoltRpcClient {
   private volatile LogRetention retention;
   private volatile Runnable afterEntries = () -> {};
   private volatile AppendLimits limits = new AppendLimits();
+
+  private volatile LongFunction<Optional<LogEntry>> log = index -> Optional.empty();
 
   ReplicationClient() {
     super(new PeerClient());
@@ -74,6 +80,16 @@ final class ReplicationClient extends BoltRpcClient {
   /** Who says whether the replica may stand for election; until then it may not. */
   void stands(Predicate<RequestVoteRequest> allowed) {
     mayStand = allowed;
+  }
+
+  /** Where large entries are loaded from; until then none can be sent. */
+  void loadsFrom(LongFunction<Optional<LogEntry>> entries) {
+    log = entries;
+  }
+
+  /** Whether entries for {@code follower} wait to be sent. */
+  boolean holdsEntries(Endpoint follower) {
+    return outgoing.containsKey(follower) && outgoing.get(follower).isBusy();
   }
 
   /** Runs {@code task} whenever JRaft has taken a follower's answer to entries. */
@@ -245,21 +261,9 @@ final class ReplicationClient extends BoltRpcClient {
       // To make one here would hold up the heartbeats: the replicator is locked.
       throw new RemotingException("not connected yet");
     }
-    int bytes = request.getData().size();
-    Entries entries = new Entries(bytes, callback);
-    sends.add(
-        bytes,
-        () -> {
-          try {
-            super.invokeAsync(
-                bulk(endpoint), request, context, entries, timeoutMillis + entries.moreMillis);
-          } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            entries.fail(e);
-          } catch (RemotingException | RuntimeException e) {
-            entries.fail(e);
-          }
-        });
+    outgoing
+        .computeIfAbsent(endpoint, peer -> new OutgoingEntries(peer, index -> log.apply(index)))
+        .add(request, new Entries(bulk(endpoint), context, callback, timeoutMillis));
   }
 
   private void install(
@@ -406,20 +410,42 @@ final class ReplicationClient extends BoltRpcClient {
     }
   }
 
-  /** The answer to entries. */
-  private final class Entries extends Awaited {
-    private final long bytes;
-    private final long moreMillis;
+  /** A message of entries, and its answer. */
+  private final class Entries extends Awaited implements OutgoingEntries.Message {
+    private final Endpoint follower;
+    private final InvokeContext context;
+    private final long timeoutMillis;
+    private final AtomicReference<Runnable> whenOver = new AtomicReference<>(() -> {});
 
-    Entries(long bytes, InvokeCallback callback) {
+    Entries(Endpoint follower, InvokeContext context, InvokeCallback callback, long timeoutMillis) {
       super(callback);
-      this.bytes = bytes;
-      moreMillis = limits.sending(bytes);
+      this.follower = follower;
+      this.context = context;
+      this.timeoutMillis = timeoutMillis;
+    }
+
+    @Override
+    public void send(AppendEntriesRequest request, Runnable over) {
+      long bytes = request.getData().size();
+      long millis = timeoutMillis + limits.sending(bytes);
+      whenOver.set(
+          () -> {
+            limits.sent(bytes);
+            over.run();
+          });
+      try {
+        ReplicationClient.super.invokeAsync(follower, request, context, this, millis);
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        fail(e);
+      } catch (RemotingException | RuntimeException e) {
+        fail(e);
+      }
     }
 
     @Override
     void over() {
-      limits.sent(bytes);
+      whenOver.getAndSet(() -> {}).run();
     }
 
     @Override
@@ -429,7 +455,8 @@ final class ReplicationClient extends BoltRpcClient {
     }
 
     /** On JRaft's thread for answers: whoever sends has locked the replicator. */
-    void fail(Exception failure) {
+    @Override
+    public void fail(Exception failure) {
       try {
         executor().execute(() -> complete(null, failure));
       } catch (RejectedExecutionException e) {

@@ -38,6 +38,14 @@ public interface Machine {
     return false;
   }
 
+  /**
+   * Whether its work counts against the node's working memory. A machine that the node itself
+   * depends on says no, and never waits behind heavy requests.
+   */
+  default boolean isMetered() {
+    return true;
+  }
+
   /** Whether the node must stop when {@link #apply} throws, instead of undoing the command. */
   default boolean failsFatally() {
     return false;

@@ -1,6 +1,7 @@
 package io.raftwood.raft.machine;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.memory.MemoryMeter;
 import io.raftwood.raft.WorkAccount;
 import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.StorageCursor;
@@ -13,6 +14,8 @@ import java.util.Optional;
  * throws. The view below does not change while it is read. For one thread.
  */
 public sealed class MeteredView implements StorageView permits MeteredBatch {
+  private static final int ROW_OVERHEAD = 100;
+
   private final StorageView view;
   private final WorkAccount account;
 
@@ -34,6 +37,8 @@ public sealed class MeteredView implements StorageView permits MeteredBatch {
 
   void charge(int keyBytes, int valueBytes) {
     account.row(keyBytes, valueBytes);
+    // A command may keep every row for its reply, and encode it there.
+    MemoryMeter.use(ROW_OVERHEAD + 2L * (keyBytes + valueBytes));
   }
 
   @Override

@@ -1,6 +1,10 @@
 package io.raftwood.raft.queue;
 
+import io.raftwood.memory.WorkingMemory;
 import io.raftwood.raft.Deadline;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
@@ -10,6 +14,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class LargeCommandThrottle {
   private static final int LARGE_BYTES = 1 << 20;
 
+  /** A command's entry, and that entry's encoding for the log. */
+  private static final int COPIES = 2;
+
   /** What one takes before any was measured: 20 MB a second. */
   private static final double FIRST_NANOS_PER_BYTE = 50;
 
@@ -17,8 +24,18 @@ final class LargeCommandThrottle {
   private static final long NANOS_MAX = 5_000_000_000L;
 
   private final AtomicInteger inFlight = new AtomicInteger();
+  private final WorkingMemory memory;
+  private final Queue<Unwritten> unwritten = new ConcurrentLinkedQueue<>();
+  private volatile boolean awaitsMemory;
   private volatile boolean lastFilledItsEntry;
   private volatile double nanosPerByte = FIRST_NANOS_PER_BYTE;
+
+  /** An entry that has working memory until it is in the log. */
+  private record Unwritten(Object entry, WorkingMemory.Grant grant) {}
+
+  LargeCommandThrottle(WorkingMemory memory) {
+    this.memory = memory;
+  }
 
   static boolean isLarge(long bytes) {
     return bytes > LARGE_BYTES;
@@ -27,6 +44,44 @@ final class LargeCommandThrottle {
   /** Whether a command of so many bytes must wait for another one. */
   boolean waits(long bytes) {
     return isLarge(bytes) && inFlight.get() > 0;
+  }
+
+  /**
+   * Runs {@code propose} for an {@code entry} of so many bytes when it has working memory, and then
+   * {@code afterwards}. Meanwhile the queue {@link #awaitsMemory}, so that entries keep their
+   * order.
+   */
+  void withMemory(Object entry, long bytes, Runnable propose, Runnable afterwards) {
+    WorkingMemory.Grant grant = memory.grant(WorkingMemory.Purpose.REPLICATION);
+    awaitsMemory = true;
+    var unused =
+        grant
+            .grow(COPIES * bytes)
+            .thenRun(
+                () -> {
+                  unwritten.add(new Unwritten(entry, grant));
+                  propose.run();
+                  awaitsMemory = false;
+                  afterwards.run();
+                });
+  }
+
+  boolean awaitsMemory() {
+    return awaitsMemory;
+  }
+
+  /** The oldest entry that has working memory is in the log. */
+  void written() {
+    Optional.ofNullable(unwritten.poll()).ifPresent(oldest -> oldest.grant().release());
+  }
+
+  /** {@code entry} has its outcome, written or not. */
+  void ended(Object entry) {
+    for (Unwritten held : unwritten) {
+      if (held.entry().equals(entry) && unwritten.remove(held)) {
+        held.grant().release();
+      }
+    }
   }
 
   /** Whether a command of so many bytes lets shorter ones go first. */

@@ -1,6 +1,7 @@
 package io.raftwood.raft.queue;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.memory.WorkingMemory;
 import io.raftwood.raft.AdmissionBudget;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Committed;
@@ -38,7 +39,7 @@ import java.util.function.Supplier;
  */
 public final class ProposalQueue {
   /** An entry is not filled beyond this many payload bytes. */
-  public static final int BYTES_PER_ENTRY = 256 * 1024;
+  public static final int BYTES_PER_ENTRY = ProposalSettings.ENTRY_BYTES;
 
   /** Accounted for each command beside its payload. */
   private static final int COMMAND_OVERHEAD_BYTES = 64;
@@ -55,7 +56,7 @@ public final class ProposalQueue {
   private final AtomicInteger commands = new AtomicInteger();
   private final AtomicInteger inFlight = new AtomicInteger();
   private final AtomicInteger inFlightCommands = new AtomicInteger();
-  private final LargeCommandThrottle large = new LargeCommandThrottle();
+  private final LargeCommandThrottle large;
   private final AtomicInteger pumpRequests = new AtomicInteger();
   private final AtomicInteger pauses = new AtomicInteger();
   private final Queue<CompletableFuture<Void>> awaitingEmptyFlight = new ConcurrentLinkedQueue<>();
@@ -65,6 +66,7 @@ public final class ProposalQueue {
       String group,
       ProposalSettings settings,
       AdmissionBudget budget,
+      WorkingMemory memory,
       ClusterClock clock,
       EntrySink sink,
       BatchDelay delay) {
@@ -74,6 +76,7 @@ public final class ProposalQueue {
     this.clock = clock;
     this.sink = sink;
     this.delay = delay;
+    large = new LargeCommandThrottle(memory);
   }
 
   /** Proposes a command, see {@link RaftGroup#propose}. */
@@ -119,6 +122,11 @@ public final class ProposalQueue {
   public void resume() {
     pauses.decrementAndGet();
     pump();
+  }
+
+  /** A large entry is in this replica's log, and so needs its working memory no longer. */
+  public void largeEntryWritten() {
+    large.written();
   }
 
   /** Fails everything that still waits; nothing of it was proposed. */
@@ -167,7 +175,10 @@ public final class ProposalQueue {
   }
 
   private void sendAll() {
-    while (pauses.get() == 0 && inFlight.get() < settings.entriesInFlightMax() && worthAnEntry()) {
+    while (pauses.get() == 0
+        && !large.awaitsMemory()
+        && inFlight.get() < settings.entriesInFlightMax()
+        && worthAnEntry()) {
       List<Pending> batch = nextBatch();
       if (batch.isEmpty()) {
         return;
@@ -177,7 +188,11 @@ public final class ProposalQueue {
       Batch flying = new Batch(batch);
       large.proposed(flying.firstBytes());
       inFlightBatches.add(flying);
-      send(flying);
+      if (batch.get(0).command.payload().length() > BYTES_PER_ENTRY) {
+        large.withMemory(flying, flying.firstBytes(), () -> send(flying), this::pump);
+      } else {
+        send(flying);
+      }
     }
     // Only this thread sends, so that an empty flight stays empty while there is a pause.
     if (pauses.get() > 0 && inFlight.get() == 0) {
@@ -196,11 +211,12 @@ public final class ProposalQueue {
   private void send(Batch flying) {
     Bytes entry;
     try {
-      entry = EntryCodec.encode(clock.stamp(), flying.commands());
+      entry = EntryCodec.encode(clock.stamp(), flying.takeCommands());
     } catch (RuntimeException e) {
       flying.failed(new GroupUnavailableException(group + ": not proposed: " + e.getMessage()));
       return;
     }
+
     try {
       sink.append(entry, flying);
     } catch (RuntimeException e) {
@@ -285,14 +301,23 @@ public final class ProposalQueue {
 
   /** One command on its way. */
   private static final class Pending {
-    final Command command;
     final Deadline deadline;
+    private final long bytes;
+    private final int slotEpoch;
+    private final boolean alone;
+
+    /** Null once it is in its entry: a large one would stay in memory until it is applied. */
+    private Command command;
+
     final CompletableFuture<Committed> future = new CompletableFuture<>();
     private final AtomicBoolean claimed = new AtomicBoolean();
 
     Pending(Command command, Deadline deadline) {
       this.command = command;
       this.deadline = deadline;
+      bytes = (long) command.payload().length() + COMMAND_OVERHEAD_BYTES;
+      slotEpoch = command.slotEpoch();
+      alone = command.family() == 0;
     }
 
     /**
@@ -305,18 +330,16 @@ public final class ProposalQueue {
 
     /** The kernel's own commands (barriers) never share an entry. */
     boolean alone() {
-      return command.family() == 0;
+      return alone;
     }
 
     /** Whether it fits into an entry of {@code packed} bytes that begins with {@code first}. */
     boolean mayJoin(Pending first, long packed) {
-      return !alone()
-          && packed + bytes() <= BYTES_PER_ENTRY
-          && command.slotEpoch() == first.command.slotEpoch();
+      return !alone() && packed + bytes() <= BYTES_PER_ENTRY && slotEpoch == first.slotEpoch;
     }
 
     long bytes() {
-      return (long) command.payload().length() + COMMAND_OVERHEAD_BYTES;
+      return bytes;
     }
   }
 
@@ -335,10 +358,11 @@ public final class ProposalQueue {
       return batch.get(0).bytes();
     }
 
-    List<Command> commands() {
+    List<Command> takeCommands() {
       List<Command> packed = new ArrayList<>(batch.size());
       for (Pending pending : batch) {
         packed.add(pending.command);
+        pending.command = null;
       }
       return packed;
     }
@@ -395,6 +419,7 @@ public final class ProposalQueue {
       delay.answered(sentNanos, batch.size(), waits);
       large.answered(firstBytes(), delay.now() - sentNanos);
       inFlight.decrementAndGet();
+      large.ended(this);
       pump();
       return true;
     }

@@ -4,6 +4,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.change.EventName;
 import io.raftwood.kv.machine.FoundKey;
 import io.raftwood.kv.machine.StoredKey;
+import io.raftwood.memory.MemoryMeter;
 import io.raftwood.redis.RedisLimits;
 import io.raftwood.redis.RedisNumbers;
 import io.raftwood.redis.RedisReply;
@@ -120,6 +121,7 @@ final class BitfieldCommands {
     }
     StoredKey key = context.stored().key(name);
     byte[] old = key.found().map(FoundKey::value).orElse(Bytes.EMPTY).unsafeArray();
+    MemoryMeter.useValue(length);
     byte[] value = Arrays.copyOf(old, Math.max(old.length, length));
     List<RedisReply> replies = new ArrayList<>(operations.size());
     // As in Redis, a write counts even if a later one undoes it, and not if it has failed.

@@ -5,6 +5,7 @@ import io.raftwood.change.EventName;
 import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.machine.FoundKey;
 import io.raftwood.kv.machine.StoredKey;
+import io.raftwood.memory.MemoryMeter;
 import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.RedisNumbers;
 import io.raftwood.redis.RedisReply;
@@ -83,6 +84,7 @@ final class BitmapCommands {
     StoredKey key = context.stored().key(name);
     Bytes old = key.found().map(FoundKey::value).orElse(Bytes.EMPTY);
     int index = (int) (offset / Byte.SIZE);
+    MemoryMeter.useValue(index);
     byte[] value = Arrays.copyOf(old.unsafeArray(), Math.max(old.length(), index + 1));
     value[index] = (byte) (bit == 1 ? value[index] | mask(offset) : value[index] & ~mask(offset));
     key.write(Bytes.wrap(value), key.found().map(FoundKey::expiryMillis).orElse(0L));

@@ -8,6 +8,7 @@ import io.raftwood.change.EventName;
 import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.machine.FoundKey;
 import io.raftwood.kv.machine.StoredKey;
+import io.raftwood.memory.MemoryMeter;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.redis.Expiry;
 import io.raftwood.redis.ObjectWrite;
@@ -147,6 +148,7 @@ record KeyWriter(ApplyContext context) implements RedisWrite.Handler<RedisReply>
     Bytes old = key.found().map(FoundKey::value).orElse(Bytes.EMPTY);
     int offset = command.offset();
     int end = offset + command.part().length();
+    MemoryMeter.useValue(end);
     ByteWriter changed = new ByteWriter(Math.max(end, old.length()));
     changed.raw(old.slice(0, Math.min(offset, old.length())));
     changed.raw(new byte[Math.max(0, offset - old.length())]);

@@ -2,6 +2,7 @@ package io.raftwood.redis.machine;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.machine.FoundKey;
+import io.raftwood.memory.MemoryMeter;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisSyntaxException;
 import io.raftwood.redis.syntax.Arguments;
@@ -65,6 +66,8 @@ final class LcsCommand {
       return TOO_LARGE;
     }
     context.account().steps(cells);
+    // A bit for each cell, and a row of lengths.
+    MemoryMeter.use(cells / Byte.SIZE + (long) Integer.BYTES * (first.length() + second.length()));
     return new LcsCommand(first, second).reply(options, shortest);
   }
 

@@ -3,6 +3,7 @@ package io.raftwood.redis.machine;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.lua.Budget;
 import io.raftwood.lua.LimitExceededException;
+import io.raftwood.memory.MemoryMeter;
 import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.Invocation;
 import io.raftwood.redis.RedisErrors;
@@ -121,7 +122,10 @@ final class ScriptingCommands {
     int keys = keyCount(arguments.any(), arguments.left());
     List<Bytes> rest = arguments.rest();
     boolean brief = context.mode() == Invocation.Mode.BRIEF;
-    Budget budget = brief ? new Budget(BRIEF_STEPS, BRIEF_BYTES) : Budget.standard();
+    Budget budget =
+        (brief ? new Budget(BRIEF_STEPS, BRIEF_BYTES) : Budget.standard())
+            // The collector rounds a large string up, to twice its size at most.
+            .reserving(bytes -> MemoryMeter.use(2 * bytes));
     ScriptCalls calls =
         new ScriptCalls(context, writes && script.access() != Script.Access.READ_ONLY);
     try {

@@ -2,6 +2,7 @@ package io.raftwood.redis.machine;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.KvLimits;
+import io.raftwood.memory.MemoryMeter;
 import io.raftwood.raft.WorkAccount;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.machine.EntryBudget;
@@ -107,6 +108,8 @@ final class WorkLimit {
   /** {@code value} is kept for the reply. */
   void take(Bytes value) {
     room.take(ELEMENT_ROOM + value.length());
+    // A reply can repeat one row many times.
+    MemoryMeter.use((long) value.length() + RedisLimits.REPLY_OVERHEAD);
     bytesLeft -= value.length() + RedisLimits.REPLY_OVERHEAD;
     if (bytesLeft < 0) {
       throw new RefusedException(brief ? RedisErrors.LONG : tooLong);

@@ -5,6 +5,7 @@ import io.raftwood.lua.Budget;
 import io.raftwood.lua.LuaTable;
 import io.raftwood.lua.Numbers;
 import io.raftwood.lua.Values;
+import io.raftwood.memory.MemoryMeter;
 import io.raftwood.redis.RedisLimits;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisReply.Resp3;
@@ -150,6 +151,7 @@ final class LuaToReply {
   /** Tables may share their elements, so a small value can stand for a huge reply. */
   private void count(long more) {
     budget.step(more / BYTES_PER_STEP);
+    MemoryMeter.use(2 * more);
     bytesLeft -= more;
     if (bytesLeft < 0) {
       throw new ReplyTooLongException();

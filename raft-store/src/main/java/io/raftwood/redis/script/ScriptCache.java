@@ -1,6 +1,8 @@
 package io.raftwood.redis.script;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.lua.Chunk;
+import io.raftwood.memory.MemoryMeter;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -10,10 +12,9 @@ import java.util.Map;
  * replicas may differ in what they hold. Thread-safe.
  */
 public final class ScriptCache {
-  /** Of source text; the compiled form is about ten times as large, at worst sixty. */
-  private static final int MAX_BYTES = 1 << 20;
+  private static final int MAX_BYTES = 16 << 20;
 
-  private static final int ENTRY_OVERHEAD = 100;
+  private static final int ENTRY_OVERHEAD = 1024;
 
   private final Map<Bytes, Script> scripts = new LinkedHashMap<>(16, 0.75f, true);
   private long bytes;
@@ -29,8 +30,14 @@ public final class ScriptCache {
       script = scripts.get(sha);
     }
     if (script == null) {
+      MemoryMeter.use((long) Chunk.TOKEN_HEAP_BYTES * text.length());
       script = Script.compile(sha, text);
-      add(script);
+      if (weight(script) <= MAX_BYTES) {
+        add(script);
+      }
+    } else {
+      // It may be evicted while it runs.
+      MemoryMeter.use(weight(script));
     }
     return script;
   }
@@ -46,7 +53,7 @@ public final class ScriptCache {
     }
   }
 
-  private static int weight(Script script) {
-    return script.chunk().sourceBytes() + ENTRY_OVERHEAD;
+  private static long weight(Script script) {
+    return script.chunk().heapBytes() + ENTRY_OVERHEAD;
   }
 }

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * One file of a log, and where the entries are in it that are still in the log: a range without
@@ -164,15 +165,28 @@ final class Segment implements AutoCloseable {
    */
   byte[] read(long index) throws IOException {
     int place = (int) (index - first);
-    byte[] bytes = new byte[sizes[place]];
-    synchronized (reading) {
-      reading.seek(offsets[place]);
-      reading.readFully(bytes);
-    }
+    byte[] bytes = readAt(place, sizes[place]);
     if (Frame.checksum(bytes) != checksums[place]) {
       throw new IOException(path + " is damaged at byte " + offsets[place]);
     }
     return new StoredItem(marks[place], bytes).content();
+  }
+
+  /** See {@link SegmentedLog#head}. */
+  Optional<SegmentedLog.Head> head(long index, int longerThan, int bytes) throws IOException {
+    int place = (int) (index - first);
+    return sizes[place] > longerThan && (marks[place] & StoredItem.PACKED) == 0
+        ? Optional.of(new SegmentedLog.Head(readAt(place, bytes), sizes[place]))
+        : Optional.empty();
+  }
+
+  private byte[] readAt(int place, int length) throws IOException {
+    byte[] bytes = new byte[length];
+    synchronized (reading) {
+      reading.seek(offsets[place]);
+      reading.readFully(bytes);
+    }
+    return bytes;
   }
 
   @Override

@@ -84,10 +84,32 @@ public final class SegmentedLog implements AutoCloseable {
    * @throws StorageException when it cannot be read, or is not what was written
    */
   public Optional<byte[]> read(long index) {
+    return reading(index, holder -> Optional.of(holder.read(index)));
+  }
+
+  /** The beginning of an entry, and the length of all of it. */
+  @SuppressWarnings("ArrayRecordComponent") // never compared
+  public record Head(byte[] bytes, int length) {}
+
+  /**
+   * The first {@code bytes} of the entry at {@code index}, if that is longer than {@code
+   * longerThan}. Its checksum is not verified.
+   *
+   * @throws StorageException when it cannot be read
+   */
+  public Optional<Head> head(long index, int longerThan, int bytes) {
+    return reading(index, holder -> holder.head(index, longerThan, bytes));
+  }
+
+  private interface Read<T> {
+    Optional<T> from(Segment holder) throws IOException;
+  }
+
+  private <T> Optional<T> reading(long index, Read<T> read) {
     lock.readLock().lock();
     try {
       Optional<Segment> holder = entries.holder(index);
-      return holder.isPresent() ? Optional.of(holder.get().read(index)) : Optional.empty();
+      return holder.isPresent() ? read.from(holder.get()) : Optional.empty();
     } catch (IOException e) {
       throw new StorageException("cannot read entry " + index + " of the log", e);
     } finally {

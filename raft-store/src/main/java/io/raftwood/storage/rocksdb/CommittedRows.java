@@ -3,6 +3,7 @@ package io.raftwood.storage.rocksdb;
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.storage.ChangedRows;
+import io.raftwood.storage.Gaps;
 import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.StorageCursor;
 import java.util.List;
@@ -33,6 +34,7 @@ final class CommittedRows {
   private final BlobPolicy blobs;
   private final RowCache cache;
   private final long owner;
+  private final Gaps gaps = new Gaps();
 
   /** Locked during a commit; readers look whether there was one, and seldom wait. */
   private final StampedLock commits = new StampedLock();
@@ -77,6 +79,15 @@ final class CommittedRows {
 
   /** The row under {@code key} after the last commit. */
   Optional<Bytes> get(Bytes key) throws RocksDBException {
+    try {
+      return getSmall(key);
+    } catch (StoredValues.LargeValueException large) {
+      // RocksDB had the newest row, so whatever it has now is that one or a later one.
+      return large.read(db, shared.reading(), key);
+    }
+  }
+
+  private Optional<Bytes> getSmall(Bytes key) throws RocksDBException {
     long before = commits.tryOptimisticRead();
     if (before != 0) {
       Optional<Bytes> found = find(key);
@@ -108,7 +119,7 @@ final class CommittedRows {
   }
 
   private Optional<Bytes> stored(Bytes key) throws RocksDBException {
-    return Optional.ofNullable(db.get(shared.reading(), key.unsafeArray())).map(Bytes::wrap);
+    return StoredValues.getSmall(db, shared.reading(), key);
   }
 
   /** Says that these are about to be read; from any thread. */
@@ -122,6 +133,11 @@ final class CommittedRows {
    */
   boolean isUnchangedSince(long stamp) {
     return commits.validate(stamp);
+  }
+
+  /** Where RocksDB has only tombstones. */
+  Gaps gaps() {
+    return gaps;
   }
 
   /** What snapshots of the present state have read. */
@@ -269,9 +285,11 @@ final class CommittedRows {
   }
 
   private void write(ChangedRows changes, long bytes) throws RocksDBException {
+    gaps.beginWrite();
     try (WriteBatch batch = new WriteBatch(encode(changes, bytes).unsafeArray())) {
       db.write(shared.writing(), batch);
     }
+    gaps.endWrite();
     changes.forEach(
         (key, value) -> {
           cache.changed(owner, key, value);
@@ -299,6 +317,7 @@ final class CommittedRows {
           batch.u8(value.isPresent() ? PUT : DELETION).sized(key);
           if (value.isPresent()) {
             batch.sized(value.get());
+            gaps.putting(key);
             blobs.count(value.get());
           } else {
             garbage.deleting(key);

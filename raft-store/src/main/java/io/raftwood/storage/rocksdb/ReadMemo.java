@@ -35,7 +35,8 @@ final class ReadMemo {
 
   /** Remembers what was found under {@code key}. */
   void keep(Bytes key, Optional<Bytes> found) {
-    if (found.map(Bytes::length).orElse(0) <= ROW_BYTES_MAX && rows.mappingCount() < rowsMax) {
+    if (key.length() + found.map(Bytes::length).orElse(0) <= ROW_BYTES_MAX
+        && rows.mappingCount() < rowsMax) {
       rows.put(key, found);
     }
   }

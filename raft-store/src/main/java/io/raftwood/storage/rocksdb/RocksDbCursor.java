@@ -1,19 +1,16 @@
 package io.raftwood.storage.rocksdb;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.memory.MemoryMeter;
 import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.StorageCursor;
-import io.raftwood.storage.UseGate;
 import java.util.Arrays;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 
-/**
- * Walks a range of one tablet. Holds one use of the tablet's gate, which the maker has entered, and
- * leaves it when closed, so that no iterator outlives its database.
- */
+/** Walks a range of one database with one iterator. */
 final class RocksDbCursor implements StorageCursor {
-  private final UseGate gate;
+
   private final boolean backward;
   private final BoundedIterator iterator;
 
@@ -24,8 +21,8 @@ final class RocksDbCursor implements StorageCursor {
   private boolean ended;
   private boolean closed;
 
-  RocksDbCursor(UseGate gate, RocksDB db, ReadOptions base, KeyRange range, boolean backward) {
-    this.gate = gate;
+  RocksDbCursor(RocksDB db, ReadOptions base, KeyRange range, boolean backward) {
+
     this.backward = backward;
     ended = range.isEmpty();
     iterator = new BoundedIterator(db, base, range);
@@ -79,6 +76,9 @@ final class RocksDbCursor implements StorageCursor {
   public Bytes value() {
     demandEntry();
     int length = iterator.raw().value(small);
+    if (length > StoredValues.SMALL_BYTES) {
+      MemoryMeter.useValue(length);
+    }
     return Bytes.wrap(
         length <= small.length ? Arrays.copyOf(small, length) : iterator.raw().value());
   }
@@ -95,7 +95,6 @@ final class RocksDbCursor implements StorageCursor {
     if (!closed) {
       closed = true;
       iterator.close();
-      gate.leave();
     }
   }
 }

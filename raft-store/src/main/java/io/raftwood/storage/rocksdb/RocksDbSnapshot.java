@@ -1,6 +1,8 @@
 package io.raftwood.storage.rocksdb;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.storage.GapCursor;
+import io.raftwood.storage.Gaps;
 import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.Neighbours;
 import io.raftwood.storage.StorageCursor;
@@ -9,11 +11,8 @@ import io.raftwood.storage.StorageSnapshot;
 import io.raftwood.storage.UseGate;
 import java.util.Arrays;
 import java.util.Optional;
-import org.rocksdb.ReadOptions;
-import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
-import org.rocksdb.Snapshot;
 
 /**
  * A moment of one tablet; thread-safe. Holds one use of the tablet's gate, which the maker has
@@ -21,25 +20,22 @@ import org.rocksdb.Snapshot;
  */
 final class RocksDbSnapshot implements StorageSnapshot {
   private final UseGate gate = new UseGate(() -> new IllegalStateException("snapshot is closed"));
-  private final Origin place;
-  private final Snapshot snapshot;
+  private final Scans scans;
+  private final Moment moment;
+  private final Gaps.Stamp stamp;
   private final ReadMemo memo;
-  private final ReadOptions options;
 
   /**
-   * Where the snapshot was taken.
+   * Takes over {@code moment}.
    *
-   * @param gate of the tablet
-   * @param reading options of all reads
+   * @param stamp of the tablet's gaps before that moment
+   * @param memo shared with nobody who sees another state
    */
-  record Origin(UseGate gate, RocksDB db, ReadOptions reading) {}
-
-  /** With a {@code memo} that nobody shares who sees another state. */
-  RocksDbSnapshot(Origin place, Snapshot snapshot, ReadMemo memo) {
-    this.place = place;
-    this.snapshot = snapshot;
+  RocksDbSnapshot(Scans scans, Moment moment, Gaps.Stamp stamp, ReadMemo memo) {
+    this.scans = scans;
+    this.moment = moment;
+    this.stamp = stamp;
     this.memo = memo;
-    options = new ReadOptions(place.reading).setSnapshot(snapshot);
   }
 
   @Override
@@ -56,10 +52,13 @@ final class RocksDbSnapshot implements StorageSnapshot {
   }
 
   private Optional<Bytes> read(Bytes key) throws RocksDBException {
-    Optional<Bytes> found =
-        Optional.ofNullable(place.db.get(options, key.unsafeArray())).map(Bytes::wrap);
-    memo.keep(key, found);
-    return found;
+    try {
+      Optional<Bytes> found = StoredValues.getSmall(scans.db(), moment.options(), key);
+      memo.keep(key, found);
+      return found;
+    } catch (StoredValues.LargeValueException large) {
+      return large.read(scans.db(), moment.options(), key);
+    }
   }
 
   @Override
@@ -72,11 +71,23 @@ final class RocksDbSnapshot implements StorageSnapshot {
     return cursor(range, true);
   }
 
-  /** With one iterator: making a second one costs as much as moving it. */
   @Override
   public Neighbours neighbours(KeyRange range, Bytes point) {
+    if (scans.gaps().first(range, false, stamp).isEmpty()
+        && moment.gaps().first(range, false).isEmpty()) {
+      Neighbours found = byOneIterator(range, point);
+      if (scans.tombstonesPassed() < GapCursor.TOMBSTONES_MIN) {
+        return found;
+      }
+    }
+    // Cursors find gaps, and seek past them.
+    return StorageSnapshot.super.neighbours(range, point);
+  }
+
+  /** Making a second iterator costs as much as moving it. */
+  private Neighbours byOneIterator(KeyRange range, Bytes point) {
     gate.enter();
-    try (BoundedIterator iterator = new BoundedIterator(place.db, options, range)) {
+    try (BoundedIterator iterator = new BoundedIterator(scans.db(), moment.options(), range)) {
       RocksIterator walk = iterator.raw();
       walk.seek(point.unsafeArray());
       boolean exact = iterator.onEntry() && Arrays.equals(walk.key(), point.unsafeArray());
@@ -106,8 +117,8 @@ final class RocksDbSnapshot implements StorageSnapshot {
   private StorageCursor cursor(KeyRange range, boolean backward) {
     gate.enter();
     try {
-      place.gate.share();
-      return new RocksDbCursor(place.gate, place.db, options, range, backward);
+      scans.gate().share();
+      return scans.of(moment, stamp, range, backward);
     } finally {
       gate.leave();
     }
@@ -116,10 +127,8 @@ final class RocksDbSnapshot implements StorageSnapshot {
   @Override
   public void close() {
     if (gate.shut()) {
-      options.close();
-      place.db.releaseSnapshot(snapshot);
-      snapshot.close();
-      place.gate.leave();
+      moment.release();
+      scans.gate().leave();
     }
   }
 }

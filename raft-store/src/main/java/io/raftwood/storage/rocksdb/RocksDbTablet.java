@@ -1,6 +1,7 @@
 package io.raftwood.storage.rocksdb;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.storage.Gaps;
 import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.OverlayBatch;
 import io.raftwood.storage.SnapshotManifest;
@@ -21,7 +22,6 @@ import java.util.function.Function;
 import org.rocksdb.Checkpoint;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
-import org.rocksdb.Snapshot;
 import org.rocksdb.SstFileReader;
 
 /**
@@ -39,6 +39,7 @@ final class RocksDbTablet implements Tablet {
   private final Consumer<RocksDbTablet> onClosed;
   private final UseGate gate;
   private final CommittedRows rows;
+  private final Scans scans;
   private final BlobPolicy blobs;
   private final DeletedSpace garbage;
 
@@ -54,6 +55,7 @@ final class RocksDbTablet implements Tablet {
     blobs = new BlobPolicy(db, shared.blobTabletBytesMin());
     garbage = new DeletedSpace(db, blobs);
     rows = new CommittedRows(db, shared, garbage, blobs);
+    scans = new Scans(gate, db, shared.reading(), rows.gaps());
   }
 
   @Override
@@ -90,7 +92,7 @@ final class RocksDbTablet implements Tablet {
     return open(
         () -> {
           rows.write(range);
-          return new RocksDbCursor(gate, db, shared.reading(), range, backward);
+          return scans.ofPresent(range, backward);
         });
   }
 
@@ -106,7 +108,7 @@ final class RocksDbTablet implements Tablet {
   /** Walks over what RocksDB has; for a thread that is using the tablet. */
   private Function<KeyRange, StorageCursor> stored(boolean backward) {
     return range -> {
-      StorageCursor cursor = new RocksDbCursor(gate, db, shared.reading(), range, backward);
+      StorageCursor cursor = scans.ofPresent(range, backward);
       gate.share();
       return cursor;
     };
@@ -118,11 +120,11 @@ final class RocksDbTablet implements Tablet {
         () -> {
           long written = rows.write();
           ReadMemo present = rows.memo();
-          Snapshot moment = db.getSnapshot();
+          Gaps.Stamp stamp = scans.gaps().stamp();
+          Moment moment = new Moment(db, shared.reading());
           // After another commit, and perhaps another write, it may be of either state.
           ReadMemo known = rows.isUnchangedSince(written) ? present : ReadMemo.NONE;
-          return new RocksDbSnapshot(
-              new RocksDbSnapshot.Origin(gate, db, shared.reading()), moment, known);
+          return new RocksDbSnapshot(scans, moment, stamp, known);
         });
   }
 
@@ -145,7 +147,7 @@ final class RocksDbTablet implements Tablet {
 
   @Override
   public StorageBatch newBatch() {
-    return using("begin a batch on", () -> new OverlayBatch(this));
+    return using("begin a batch on", () -> OverlayBatch.withGaps(this));
   }
 
   @Override

@@ -30,6 +30,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -67,6 +68,33 @@ class JRaftGroupIT {
       cluster.start(leader);
       assertThat(cluster.awaitLeader()).isEqualTo(leader);
       assertThat(get(cluster, leader, "k", ReadConsistency.LINEARIZABLE)).isEqualTo("v");
+      assertThat(cluster.faults).isEmpty();
+    }
+  }
+
+  @Test
+  void largeEntriesReachAFollowerFromMemoryAndFromTheLogOfALeaderThatHasRestarted() {
+    try (InProcessCluster cluster = new InProcessCluster(directory, 3, SETTINGS)) {
+      int leader = cluster.awaitLeader();
+      int behind = (leader + 1) % 3;
+      cluster.stop(behind);
+      // Around the size from which JRaft gets a placeholder, and side by side with small ones.
+      List<Integer> sizes = new ArrayList<>(List.of(3 << 20, 3 << 20, 1, 12 << 20, 1));
+      IntStream.range(0, 12).forEach(i -> sizes.add(ProposalSettings.ENTRY_BYTES + 4 - 6 * i));
+      for (int i = 0; i < sizes.size(); i++) {
+        put(cluster, leader, "k" + i, "v".repeat(sizes.get(i)));
+      }
+      cluster.stop(leader);
+      cluster.stop(3 - leader - behind);
+
+      cluster.start(leader);
+      cluster.start(behind);
+      cluster.awaitLeader();
+
+      for (int i = 0; i < sizes.size(); i++) {
+        assertThat(get(cluster, behind, "k" + i, ReadConsistency.LINEARIZABLE).length())
+            .isEqualTo(sizes.get(i));
+      }
       assertThat(cluster.faults).isEmpty();
     }
   }

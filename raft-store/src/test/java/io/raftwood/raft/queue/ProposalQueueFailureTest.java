@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.Await;
+import io.raftwood.memory.WorkingMemory;
 import io.raftwood.raft.AdmissionBudget;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Committed;
@@ -279,6 +280,7 @@ class ProposalQueueFailureTest {
         "data-0",
         new ProposalSettings(2, 1, commandsMax),
         budget,
+        new WorkingMemory(64 << 20, 1),
         new ClusterClock(() -> 0, () -> 1_000),
         to,
         BatchDelay.none());

@@ -7,6 +7,7 @@ import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.Await;
 import io.raftwood.fixtures.Seeds;
+import io.raftwood.memory.WorkingMemory;
 import io.raftwood.raft.AdmissionBudget;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Deadline;
@@ -50,6 +51,7 @@ class ProposalQueueStressTest {
           "data-0",
           new ProposalSettings(2, 1, 1 << 20),
           budget,
+          new WorkingMemory(1 << 20, 1),
           new ClusterClock(System::nanoTime, System::currentTimeMillis),
           this::append,
           BatchDelay.none());

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
+import io.raftwood.memory.WorkingMemory;
 import io.raftwood.raft.AdmissionBudget;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Committed;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Test;
 /** How waiting commands are packed into entries. */
 class ProposalQueueTest {
   private static final Deadline LATER = Deadline.after(Duration.ofMinutes(10));
+  private final WorkingMemory memory = new WorkingMemory(8 << 20, 1);
 
   private final AdmissionBudget budget = new AdmissionBudget(64 << 20);
   private final RecordingSink sink = new RecordingSink();
@@ -265,6 +267,37 @@ class ProposalQueueTest {
     assertThat(budget.used()).isZero();
   }
 
+  @Test
+  void aLargeCommandHasWorkingMemoryFromItsProposalUntilItIsWritten() {
+    WorkingMemory.Grant other = memory.grant(WorkingMemory.Purpose.APPLY);
+    assertThat(other.growToSlot()).isDone();
+
+    submit(payload(8 << 20));
+    submit("behind it");
+    assertThat(sink.sent).isEmpty();
+
+    other.release();
+    assertThat(sink.sent)
+        .extracting(entry -> entry.payloads().get(0).length())
+        .containsExactly(8 << 20, "behind it".length());
+    assertThat(memory.usage().slots()).isEqualTo(1);
+
+    queue.largeEntryWritten();
+    assertThat(memory.usage().slots()).as("its apply will need the slot").isZero();
+  }
+
+  @Test
+  void aLargeCommandThatIsNeverWrittenGivesItsMemoryBack() {
+    RecordingSink refusing =
+        new RecordingSink(outcome -> outcome.failed(new OverloadedException("no")));
+
+    assertThat(
+            queue(ProposalSettings.DEFAULT, refusing)
+                .submit(Command.of(9, payload(8 << 20)), LATER))
+        .isCompletedExceptionally();
+    assertThat(memory.usage()).isEqualTo(new WorkingMemory.Usage(0, 0, 0));
+  }
+
   private void fillTheFlight() {
     submit("x");
     submit("y");
@@ -300,6 +333,6 @@ class ProposalQueueTest {
 
   private ProposalQueue queue(ProposalSettings settings, EntrySink to, BatchDelay delay) {
     return new ProposalQueue(
-        "data-0", settings, budget, new ClusterClock(() -> 0, () -> 1_000), to, delay);
+        "data-0", settings, budget, memory, new ClusterClock(() -> 0, () -> 1_000), to, delay);
   }
 }

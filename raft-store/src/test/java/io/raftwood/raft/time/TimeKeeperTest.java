@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.LocalReplica;
+import io.raftwood.memory.WorkingMemory;
 import io.raftwood.peer.PeerService;
 import io.raftwood.raft.AdmissionBudget;
 import io.raftwood.raft.PeerId;
@@ -83,6 +84,7 @@ class TimeKeeperTest {
             "g",
             ProposalSettings.DEFAULT,
             new AdmissionBudget(1 << 20),
+            WorkingMemory.UNBOUNDED,
             clock,
             sink,
             BatchDelay.none());

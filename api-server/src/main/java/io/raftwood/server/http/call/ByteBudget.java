@@ -11,11 +11,6 @@ public final class ByteBudget {
   /** Requests up to this length are served however little memory is left. */
   public static final int SHORT_BYTES = 64 << 10;
 
-  /** Those of heaps up to 2 GiB. */
-  private static final int REGION_BYTES = 1 << 20;
-
-  private static final int ARRAY_HEADER_BYTES = 16;
-
   private final long limit;
   private final Optional<ByteBudget> account;
   private final AtomicLong used = new AtomicLong();
@@ -36,14 +31,6 @@ public final class ByteBudget {
    */
   public static ByteBudget ofHeap(long heapBytes) {
     return new ByteBudget(heapBytes / 8 * 3);
-  }
-
-  /** What an array of so many bytes takes: from half a region on, G1 gives it whole regions. */
-  public static long footprint(long bytes) {
-    long whole = bytes + ARRAY_HEADER_BYTES;
-    return whole < REGION_BYTES / 2
-        ? bytes
-        : (whole + REGION_BYTES - 1) / REGION_BYTES * REGION_BYTES;
   }
 
   /** A budget of at most {@code most} bytes within this one. */

@@ -5,12 +5,17 @@ import com.alipay.sofa.jraft.conf.ConfigurationEntry;
 import com.alipay.sofa.jraft.conf.ConfigurationManager;
 import com.alipay.sofa.jraft.entity.EnumOutter.EntryType;
 import com.alipay.sofa.jraft.entity.LogEntry;
+import com.alipay.sofa.jraft.entity.LogId;
 import com.alipay.sofa.jraft.entity.codec.LogEntryDecoder;
 import com.alipay.sofa.jraft.entity.codec.LogEntryEncoder;
+import com.alipay.sofa.jraft.entity.codec.v2.LogEntryV2CodecFactory;
 import com.alipay.sofa.jraft.option.LogStorageOptions;
 import com.alipay.sofa.jraft.option.RaftOptions;
 import com.alipay.sofa.jraft.storage.LogStorage;
+import com.google.protobuf.CodedInputStream;
 import io.raftwood.raft.Durations;
+import io.raftwood.raft.ProposalSettings;
+import io.raftwood.raft.jraft.patch.LargeEntries;
 import io.raftwood.raft.jraft.patch.TruncationRaces;
 import io.raftwood.storage.StorageException;
 import io.raftwood.storage.log.DamagedLogException;
@@ -23,6 +28,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,6 +41,9 @@ import org.slf4j.LoggerFactory;
 public final class DurableLogStorage implements LogStorage {
   private static final Logger LOG = LoggerFactory.getLogger(DurableLogStorage.class);
 
+  /** Enough for the codec's header, and the type and term that its encoder writes first. */
+  private static final int HEAD_BYTES = 32;
+
   private final NewestEntry memo = new NewestEntry();
   private final TruncationRaces cuts = new TruncationRaces();
   private final Durations syncs = new Durations();
@@ -46,6 +55,9 @@ public final class DurableLogStorage implements LogStorage {
   private LogEntryDecoder decoder;
   private volatile SegmentedLog log;
   private volatile String damage;
+
+  /** Present while {@link #getEntry} gives placeholders. */
+  private volatile Optional<Consumer<List<LogEntry>>> onWritten = Optional.empty();
 
   /** For a replica that does not run. */
   public DurableLogStorage(String path, RaftOptions raftOptions) {
@@ -65,6 +77,14 @@ public final class DurableLogStorage implements LogStorage {
     this.path = Path.of(path);
     this.onUnreadable = onUnreadable;
     sync = raftOptions.isSync();
+  }
+
+  /**
+   * For a running replica: from now on {@link #getEntry} gives {@linkplain LargeEntries
+   * placeholders}, and {@code written} is told of entries once they are on the disk.
+   */
+  public void serve(Consumer<List<LogEntry>> written) {
+    onWritten = Optional.of(written);
   }
 
   /** The last log index on stable storage. */
@@ -137,18 +157,41 @@ public final class DurableLogStorage implements LogStorage {
       return kept;
     }
     long moment = memo.moment();
-    Optional<byte[]> content = read(index);
-    if (content.isEmpty()) {
-      return null;
-    }
-    LogEntry read = decoder.decode(content.get());
-    memo.keep(read, moment);
-    return read;
+    Optional<LogEntry> read = placeholder(index).or(() -> load(index));
+    read.ifPresent(entry -> memo.keep(entry, moment));
+    return read.orElse(null);
   }
 
-  private Optional<byte[]> read(long index) {
+  /** The entry at {@code index} with its data, however large. */
+  public Optional<LogEntry> load(long index) {
+    return reporting(() -> log.read(index)).map(decoder::decode);
+  }
+
+  private Optional<LogEntry> placeholder(long index) {
+    return onWritten
+        .flatMap(
+            serving -> reporting(() -> log.head(index, ProposalSettings.ENTRY_BYTES, HEAD_BYTES)))
+        .map(head -> LargeEntries.placeholder(new LogId(index, term(head.bytes())), head.length()));
+  }
+
+  private long term(byte[] head) {
+    int start = LogEntryV2CodecFactory.HEADER_SIZE;
+    CodedInputStream fields = CodedInputStream.newInstance(head, start, head.length - start);
+    return reporting(
+        () -> {
+          try {
+            fields.skipField(fields.readTag());
+            fields.readTag();
+            return fields.readInt64();
+          } catch (IOException e) {
+            throw new StorageException("the head of an entry in " + path + " is damaged", e);
+          }
+        });
+  }
+
+  private <T> T reporting(Supplier<T> read) {
     try {
-      return log.read(index);
+      return read.get();
     } catch (StorageException e) {
       onUnreadable.accept(e);
       throw e;
@@ -182,7 +225,9 @@ public final class DurableLogStorage implements LogStorage {
     if (!done) {
       return 0;
     }
-    memo.appended(entries.get(entries.size() - 1));
+    LogEntry newest = entries.get(entries.size() - 1);
+    memo.appended(onWritten.isPresent() ? LargeEntries.shown(newest) : newest);
+    onWritten.ifPresent(written -> written.accept(entries));
     return entries.size();
   }
 

@@ -8,7 +8,10 @@ import java.util.concurrent.atomic.AtomicLong;
  * only, and each holds a copy of its entries until it is answered. Thread-safe.
  */
 public final class AppendLimits extends RaftOptions {
-  /** With more than this under way, each follower is sent one more message at most. */
+  /**
+   * With more than this under way, or than its {@link LogShare}, each follower is sent one more
+   * message at most.
+   */
   static final long BYTES_MAX = 16L << 20;
 
   /** Slower networks are not waited for. */
@@ -19,7 +22,24 @@ public final class AppendLimits extends RaftOptions {
   /** JRaft asks anew before each message. */
   @Override
   public int getMaxReplicatorInflightMsgs() {
-    return bytesUnderWay.get() > BYTES_MAX ? 1 : super.getMaxReplicatorInflightMsgs();
+    return bytesUnderWay.get() > Math.min(BYTES_MAX, LogShare.bytes())
+        ? 1
+        : super.getMaxReplicatorInflightMsgs();
+  }
+
+  /** JRaft asks when it begins a message. */
+  @Override
+  public int getMaxEntriesSize() {
+    LargeEntries.endMessage(false);
+    return super.getMaxEntriesSize();
+  }
+
+  /** JRaft asks before each entry of a message. Two followers have two messages each. */
+  @Override
+  public int getMaxBodySize() {
+    return LargeEntries.isMessageEnded()
+        ? 0
+        : (int) Math.min(super.getMaxBodySize(), LogShare.bytes() / 4);
   }
 
   /**

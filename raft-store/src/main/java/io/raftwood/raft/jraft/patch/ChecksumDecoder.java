@@ -42,6 +42,9 @@ final class ChecksumDecoder extends RpcCommandDecoderV2 {
       makeRoom(in, frame);
       return;
     }
+    if (!IncomingEntries.admit(context, in, frame)) {
+      return;
+    }
     if (!frame.checked()) {
       super.decode(context, in, out);
       return;

@@ -1,6 +1,7 @@
 package io.raftwood.raft.jraft.patch;
 
 import com.alipay.remoting.config.switches.ProtocolSwitch;
+import com.alipay.remoting.rpc.ResponseCommand;
 import com.alipay.remoting.rpc.RpcCommand;
 import com.alipay.remoting.rpc.protocol.RpcCommandEncoderV2;
 import com.alipay.remoting.rpc.protocol.RpcProtocolV2;
@@ -32,6 +33,9 @@ final class ChecksumEncoder extends RpcCommandEncoderV2 {
       command.setProtocolSwitch(NONE);
       out.ensureWritable(
           ROOM + command.getClazzLength() + command.getHeaderLength() + command.getContentLength());
+    }
+    if (message instanceof ResponseCommand response) {
+      IncomingEntries.answered(context.channel(), response.getId());
     }
     int start = out.writerIndex();
     super.encode(context, message, out);

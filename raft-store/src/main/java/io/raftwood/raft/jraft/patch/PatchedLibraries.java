@@ -27,6 +27,7 @@ public final class PatchedLibraries {
    */
   static List<Class<?>> reflecting() {
     return List.of(
+        ApplyBacklog.class,
         CommittedAtStart.class,
         ElectionTimer.class,
         FirstElection.class,

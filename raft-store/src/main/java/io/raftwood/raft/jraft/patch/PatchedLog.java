@@ -11,11 +11,15 @@ import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
 import com.alipay.sofa.jraft.storage.LogManager;
 import com.alipay.sofa.jraft.storage.impl.LogManagerImpl;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongFunction;
 
 /**
  * JRaft 1.4.1 has no way to give a node another log manager: this one takes the place of its own,
  * does all by it, and covers defects by {@link TruncationRaces}, {@link UnappliedEntries}, {@link
- * AppliedTerms}, {@link RetainedLog} and {@link EntriesInSnapshot}.
+ * AppliedTerms}, {@link RetainedLog}, {@link EntriesInSnapshot}, {@link LargeEntries} and {@link
+ * LogShare}.
  */
 public final class PatchedLog implements LogManager {
   private static final PrivateField<LogManager> LOG =
@@ -26,6 +30,7 @@ public final class PatchedLog implements LogManager {
   private final UnappliedEntries unapplied;
   private final AppliedTerms terms;
   private final RetainedLog retained;
+  private final AtomicBoolean open = new AtomicBoolean();
 
   /** {@code cuts} is what the log's storage cuts by. */
   PatchedLog(LogManagerImpl log, TruncationRaces cuts) {
@@ -40,8 +45,27 @@ public final class PatchedLog implements LogManager {
    * Mends the log of {@code node}: to be called when its log has been opened and nothing else has
    * begun to use it, which is when the node asks for the storage of its term and vote.
    */
-  public static void mend(NodeImpl node, TruncationRaces cuts) {
-    LOG.set(node, new PatchedLog((LogManagerImpl) LOG.of(node), cuts));
+  public static PatchedLog mend(NodeImpl node, TruncationRaces cuts) {
+    PatchedLog mended = new PatchedLog((LogManagerImpl) LOG.of(node), cuts);
+    LOG.set(node, mended);
+    mended.open.set(true);
+    LogShare.opened();
+    return mended;
+  }
+
+  /** The entries up to {@code newest} are on the disk. */
+  public void written(LogId newest) {
+    unapplied.dropExcess(newest);
+  }
+
+  /** The entry at {@code index} with its data, from memory or else from {@code storage}. */
+  public Optional<LogEntry> load(long index, LongFunction<Optional<LogEntry>> storage) {
+    return Optional.ofNullable(cuts.reading(() -> log.getEntry(index)))
+        .flatMap(
+            entry ->
+                LargeEntries.hiddenBytes(entry.getData()) > 0
+                    ? storage.apply(index)
+                    : Optional.of(entry));
   }
 
   /** What defers the compaction of the log of {@code node}, which has been mended. */
@@ -63,7 +87,13 @@ public final class PatchedLog implements LogManager {
 
   @Override
   public LogEntry getEntry(long index) {
-    return cuts.reading(() -> log.getEntry(index));
+    LogEntry entry = cuts.reading(() -> log.getEntry(index));
+    if (entry == null) {
+      return null;
+    }
+    LogEntry shown = LargeEntries.shown(entry);
+    LargeEntries.endMessage(LargeEntries.hiddenBytes(shown.getData()) > 0);
+    return shown;
   }
 
   @Override
@@ -82,6 +112,9 @@ public final class PatchedLog implements LogManager {
 
   @Override
   public void shutdown() {
+    if (open.getAndSet(false)) {
+      LogShare.closed();
+    }
     log.shutdown();
   }
 

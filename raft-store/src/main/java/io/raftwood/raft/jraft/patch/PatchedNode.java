@@ -22,8 +22,8 @@ import java.util.function.Supplier;
 /**
  * JRaft 1.4.1 has no way to give a node other rules for reads and elections: this one covers its
  * defects by {@link ReadConfirmation}, {@link CommittedAtStart}, {@link ElectionTimer}, {@link
- * FirstElection}, {@link LeaderConnection}, {@link PromotedLearner}, {@link InlineReadIndex} and
- * {@link SplitVotes}.
+ * FirstElection}, {@link LeaderConnection}, {@link PromotedLearner}, {@link InlineReadIndex},
+ * {@link ApplyBacklog} and {@link SplitVotes}.
  *
  * <p>It overrides public methods, and what it must know besides it reads by {@link PrivateField}: a
  * version that has renamed a field is noticed by {@link PatchedLibraries}. A copy of JRaft's class,
@@ -83,7 +83,8 @@ public class PatchedNode extends NodeImpl {
 
   @Override
   public Message handleAppendEntriesRequest(AppendEntriesRequest request, RpcRequestClosure done) {
-    return super.handleAppendEntriesRequest(PatchedLog.unknown(this, request), done);
+    return super.handleAppendEntriesRequest(
+        ApplyBacklog.limited(this, PatchedLog.unknown(this, request)), done);
   }
 
   @Override

@@ -6,6 +6,7 @@ import com.alipay.sofa.jraft.storage.impl.LogManagerImpl;
 import com.alipay.sofa.jraft.util.SegmentList;
 import io.raftwood.raft.TestFault;
 import java.util.concurrent.locks.Lock;
+import java.util.function.Supplier;
 
 /**
  * JRaft 1.4.1 keeps entries in memory until they are applied, and refuses more from a bound on:
@@ -29,6 +30,15 @@ final class UnappliedEntries {
 
   /** Lets what is on the disk go from memory. */
   void dropWritten() {
+    drop(() -> WRITTEN.of(log), 0);
+  }
+
+  /** The same for the entries up to {@code written}, if the log has more than its share. */
+  void dropExcess(LogId written) {
+    drop(() -> written, LogShare.bytes());
+  }
+
+  private void drop(Supplier<LogId> newestWritten, long keptBytes) {
     if (TestFault.UNAPPLIED_LOG_BOUNDED.active()) {
       return;
     }
@@ -36,8 +46,8 @@ final class UnappliedEntries {
     lock.lock();
     try {
       SegmentList<LogEntry> memory = MEMORY.of(log);
-      LogId written = WRITTEN.of(log);
-      if (holds(memory, written)) {
+      LogId written = newestWritten.get();
+      if (memory.estimatedBytes() > keptBytes && holds(memory, written)) {
         memory.removeFromFirstWhen(entry -> entry.getId().getIndex() <= written.getIndex());
       }
     } finally {

@@ -1,0 +1,66 @@
+package io.raftwood.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.raftwood.fixtures.FreePorts;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.regex.Pattern;
+
+/**
+ * Nodes with Redis ports, and with the heap and collector that the launcher gives them. One that
+ * runs out of heap ends.
+ */
+record LaunchedCluster(ProcessCluster nodes, List<Integer> redisPorts, ExecutorService threads)
+    implements AutoCloseable {
+  /** What a node may say to one of many. */
+  static final Pattern BUSY =
+      Pattern.compile("overloaded|TRYAGAIN|no-quorum|CLUSTERDOWN|outcome.unknown");
+
+  private static final List<String> COLLECTOR =
+      Runtime.version().feature() >= 21
+          ? List.of("-XX:+UnlockExperimentalVMOptions", "-XX:G1MaxNewSizePercent=5")
+          : List.of("-XX:-UseG1GC", "-XX:+UseParallelGC", "-XX:NewRatio=15");
+
+  static LaunchedCluster start(ClusterSpec spec, Path directory) throws IOException {
+    List<Integer> ports = FreePorts.take(spec.nodes());
+    ClusterSpec whole = spec.with("node.warm-up", "0s");
+    for (int i = 0; i < spec.nodes(); i++) {
+      whole = whole.withEnvironment(i, Map.of("RAFTWOOD_REDIS_PORT", ports.get(i).toString()));
+    }
+    List<String> program = new ArrayList<>(COLLECTOR);
+    // A future would swallow the error.
+    program.add("-XX:+ExitOnOutOfMemoryError");
+    program.addAll(PackagedProgram.javaOptions());
+    return new LaunchedCluster(
+        ProcessCluster.start(whole, directory, program), ports, Executors.newCachedThreadPool());
+  }
+
+  /** The outcome of {@code probe} at {@code node}. */
+  String ask(Probe probe, int node) {
+    try {
+      return probe.ask(nodes.node(node).httpPort(), redisPorts.get(node), threads);
+    } catch (IOException e) {
+      return e.toString();
+    }
+  }
+
+  /** {@code probe}, once what it needs is there. */
+  Probe prepared(Probe probe, int node) {
+    for (Probe step : probe.setup()) {
+      assertThat(ask(prepared(step, node), node)).as("a step of the setup").isEqualTo(Probe.OK);
+    }
+    return probe;
+  }
+
+  @Override
+  public void close() {
+    threads.shutdownNow();
+    nodes.close();
+  }
+}

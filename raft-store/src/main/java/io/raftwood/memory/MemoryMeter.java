@@ -1,0 +1,152 @@
+package io.raftwood.memory;
+
+import java.util.function.Supplier;
+
+/**
+ * Counts the working memory of one thread's work, and has its grant grow before the memory is
+ * allocated. Code that allocates in proportion to stored data reports that by the static methods,
+ * which do nothing outside of {@link #run}. They may block, so no lock may be held.
+ *
+ * <p>The figures are estimates that err on the high side. They differ between replicas, and so must
+ * never change a result.
+ */
+public final class MemoryMeter {
+  /** Work of up to this size needs no grant, so it never waits. */
+  public static final long FREE_BYTES = 256 << 10;
+
+  /** A value is held three times: in its row, decoded, and in the reply or the next row. */
+  private static final int VALUE_COPIES = 3;
+
+  /** Those of G1 in heaps up to 2 GiB. */
+  private static final int REGION_BYTES = 1 << 20;
+
+  private static final int ARRAY_HEADER_BYTES = 16;
+
+  private static final ThreadLocal<MemoryMeter> CURRENT = new ThreadLocal<>();
+
+  private final WorkingMemory.Grant grant;
+  private final boolean waits;
+  private long covered = FREE_BYTES;
+  private long kept;
+  private long scratch;
+
+  /** Work that may not wait has outgrown what is free. It has no stack: it is expected. */
+  public static final class ExhaustedException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    ExhaustedException() {
+      super("working memory is in use", null, false, false);
+    }
+  }
+
+  private MemoryMeter(WorkingMemory.Grant grant, boolean waits) {
+    this.grant = grant;
+    this.waits = waits;
+  }
+
+  /** For work that blocks until {@code grant} has grown. */
+  public static MemoryMeter waiting(WorkingMemory.Grant grant) {
+    return new MemoryMeter(grant, true);
+  }
+
+  /** For work that ends with {@link ExhaustedException} instead. */
+  public static MemoryMeter failing(WorkingMemory.Grant grant) {
+    return new MemoryMeter(grant, false);
+  }
+
+  /**
+   * Runs {@code work} on this meter. Afterwards only what it has {@linkplain #keep kept} counts.
+   */
+  public <T> T run(Supplier<T> work) {
+    MemoryMeter outer = CURRENT.get();
+    CURRENT.set(this);
+    try {
+      return work.get();
+    } finally {
+      scratch = 0;
+      CURRENT.set(outer);
+    }
+  }
+
+  /** What was {@linkplain #keep kept} so far. */
+  public long keptBytes() {
+    return kept;
+  }
+
+  /** Whether it holds a slot, for which others may wait. */
+  public boolean hasSlot() {
+    return grant.hasSlot();
+  }
+
+  /** Releases the grant, and begins to count anew. */
+  public void release() {
+    kept = 0;
+    covered = FREE_BYTES;
+    grant.release();
+  }
+
+  /** So many bytes are about to be allocated, and are garbage when the command ends. */
+  public static void use(long bytes) {
+    MemoryMeter meter = CURRENT.get();
+    if (meter != null) {
+      meter.scratch += bytes;
+      meter.cover();
+    }
+  }
+
+  /** As {@link #use}, for a value of {@code length} bytes with the copies that are made of it. */
+  public static void useValue(long length) {
+    use(VALUE_COPIES * footprint(length));
+  }
+
+  /** So many bytes are about to be allocated, and stay until the changes are committed. */
+  public static void keep(long bytes) {
+    MemoryMeter meter = CURRENT.get();
+    if (meter != null) {
+      meter.kept += bytes;
+      meter.cover();
+    }
+  }
+
+  /** What is in {@linkplain #use use} now, for {@link #reset}. */
+  public static long mark() {
+    MemoryMeter meter = CURRENT.get();
+    return meter == null ? 0 : meter.scratch;
+  }
+
+  /** What was {@linkplain #use used} since {@code mark} is garbage. */
+  public static void reset(long mark) {
+    MemoryMeter meter = CURRENT.get();
+    if (meter != null) {
+      meter.scratch = mark;
+    }
+  }
+
+  /** Whether a value of any size could be allocated without asking. */
+  public static boolean isUnbounded() {
+    MemoryMeter meter = CURRENT.get();
+    return meter == null || meter.hasSlot();
+  }
+
+  /** What an array of so many bytes takes: from half a region on, G1 gives it whole regions. */
+  public static long footprint(long bytes) {
+    long whole = bytes + ARRAY_HEADER_BYTES;
+    return whole < REGION_BYTES / 2
+        ? bytes
+        : (whole + REGION_BYTES - 1) / REGION_BYTES * REGION_BYTES;
+  }
+
+  private void cover() {
+    if (kept + scratch <= covered) {
+      return;
+    }
+    // The free bytes make it grow in steps.
+    long needed = kept + scratch;
+    if (waits) {
+      grant.grow(needed).join();
+    } else if (!grant.tryGrow(needed)) {
+      throw new ExhaustedException();
+    }
+    covered = grant.hasSlot() ? Long.MAX_VALUE : needed + FREE_BYTES;
+  }
+}

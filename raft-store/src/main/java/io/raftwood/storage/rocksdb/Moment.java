@@ -1,0 +1,47 @@
+package io.raftwood.storage.rocksdb;
+
+import io.raftwood.storage.Gaps;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.rocksdb.ReadOptions;
+import org.rocksdb.RocksDB;
+import org.rocksdb.Snapshot;
+
+/** A snapshot of RocksDB, released when the last of those who share it does. Thread-safe. */
+final class Moment {
+  private final RocksDB db;
+  private final Snapshot snapshot;
+  private final ReadOptions options;
+  private final AtomicInteger users = new AtomicInteger(1);
+
+  /**
+   * What its own scans have found: on a tablet that is written to, only later ones gain by that.
+   */
+  private final Gaps gaps = new Gaps();
+
+  Moment(RocksDB db, ReadOptions base) {
+    this.db = db;
+    snapshot = db.getSnapshot();
+    options = new ReadOptions(base).setSnapshot(snapshot);
+  }
+
+  ReadOptions options() {
+    return options;
+  }
+
+  Gaps gaps() {
+    return gaps;
+  }
+
+  Moment share() {
+    users.incrementAndGet();
+    return this;
+  }
+
+  void release() {
+    if (users.decrementAndGet() == 0) {
+      options.close();
+      db.releaseSnapshot(snapshot);
+      snapshot.close();
+    }
+  }
+}

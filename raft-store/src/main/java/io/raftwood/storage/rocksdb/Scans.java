@@ -1,0 +1,123 @@
+package io.raftwood.storage.rocksdb;
+
+import io.raftwood.storage.GapCursor;
+import io.raftwood.storage.Gaps;
+import io.raftwood.storage.KeyRange;
+import io.raftwood.storage.StorageCursor;
+import io.raftwood.storage.UseGate;
+import java.util.Optional;
+import org.rocksdb.PerfContext;
+import org.rocksdb.PerfLevel;
+import org.rocksdb.ReadOptions;
+import org.rocksdb.RocksDB;
+
+/**
+ * Opens the cursors of one tablet. RocksDB keeps a tombstone for each deleted row until a
+ * compaction, and an iterator steps over them one by one; these cursors do so once. Each holds one
+ * use of the tablet's gate, which the caller has entered, and leaves it when it is closed, so that
+ * no iterator outlives its database.
+ *
+ * @param reading options of all reads
+ */
+record Scans(UseGate gate, RocksDB db, ReadOptions reading, Gaps gaps) {
+  private static final ThreadLocal<Counter> COUNTER = new ThreadLocal<>();
+
+  /** RocksDB counts for each thread, whatever the database. */
+  private static final class Counter {
+    private final PerfContext context;
+    private long reported;
+
+    Counter(RocksDB db) {
+      db.setPerfLevel(PerfLevel.ENABLE_COUNT);
+      context = db.getPerfContext();
+    }
+  }
+
+  /** Over what RocksDB has now. */
+  StorageCursor ofPresent(KeyRange range, boolean backward) {
+    return new GapCursor(new Source(gaps.stamp(), null), range, backward);
+  }
+
+  /** Over {@code moment}, which was taken after the gaps had {@code stamp}. */
+  StorageCursor of(Moment moment, Gaps.Stamp stamp, KeyRange range, boolean backward) {
+    return new GapCursor(new Source(stamp, moment.share()), range, backward);
+  }
+
+  /** How many tombstones this thread's iterators have passed since it last asked. */
+  long tombstonesPassed() {
+    Counter counter = COUNTER.get();
+    if (counter == null) {
+      counter = new Counter(db);
+      COUNTER.set(counter);
+    }
+    long before = counter.reported;
+    counter.reported = counter.context.getInternalDeleteSkippedCount();
+    return counter.reported - before;
+  }
+
+  private final class Source implements GapCursor.Source {
+    private final Gaps.Stamp stamp;
+
+    /** Null while one iterator, which has a moment of its own, is enough. */
+    private Moment moment;
+
+    Source(Gaps.Stamp stamp, Moment moment) {
+      this.stamp = stamp;
+      this.moment = moment;
+    }
+
+    @Override
+    public boolean isOfOneMoment() {
+      return true;
+    }
+
+    @Override
+    public Optional<KeyRange> firstGap(KeyRange range, boolean backward) {
+      if (moment == null) {
+        if (gaps.first(range, backward, stamp).isEmpty()) {
+          return Optional.empty();
+        }
+        // A gap holds up to the time at which it is looked up, so the moment comes first.
+        moment = new Moment(db, reading);
+      }
+      Optional<KeyRange> own = moment.gaps().first(range, backward);
+      Optional<KeyRange> shared = gaps.first(range, backward, stamp);
+      if (own.isEmpty() || shared.isEmpty()) {
+        return own.or(() -> shared);
+      }
+      int order =
+          backward
+              ? shared.get().to().orElseThrow().compareTo(own.get().to().orElseThrow())
+              : own.get().from().compareTo(shared.get().from());
+      return order <= 0 ? own : shared;
+    }
+
+    @Override
+    public StorageCursor open(KeyRange range, boolean backward) {
+      // Makes this thread count, from here on.
+      tombstonesPassed();
+      return new RocksDbCursor(db, moment == null ? reading : moment.options(), range, backward);
+    }
+
+    @Override
+    public long tombstonesPassed() {
+      return Scans.this.tombstonesPassed();
+    }
+
+    @Override
+    public void found(KeyRange gap, long tombstones) {
+      gaps.found(gap, stamp, tombstones);
+      if (moment != null) {
+        moment.gaps().found(gap, moment.gaps().stamp(), tombstones);
+      }
+    }
+
+    @Override
+    public void close() {
+      if (moment != null) {
+        moment.release();
+      }
+      gate.leave();
+    }
+  }
+}

@@ -1,0 +1,72 @@
+package io.raftwood.raft.jraft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.raftwood.memory.MemoryMeter;
+import io.raftwood.memory.WorkingMemory;
+import io.raftwood.raft.Deadline;
+import io.raftwood.raft.failure.OverloadedException;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Queries while another request has the only slot. */
+class QueryMemoryTest {
+  private static final WorkingMemory.Usage UNUSED = new WorkingMemory.Usage(0, 0, 0);
+
+  private final WorkingMemory memory = new WorkingMemory(8 << 20, 1);
+  private final WorkingMemory.Grant other = memory.grant(WorkingMemory.Purpose.APPLY);
+
+  @BeforeEach
+  void takeTheSlot() {
+    assertThat(other.growToSlot()).isDone();
+  }
+
+  @Test
+  void aLightQueryRunsAtOnce() {
+    assertThat(query(1 << 20, Duration.ofMinutes(10), Runnable::run)).isCompletedWithValue("read");
+  }
+
+  @Test
+  void aHeavyQueryBeginsAgainWhenItHasTheSlot() {
+    CompletableFuture<String> reply = query(100 << 20, Duration.ofMinutes(10), Runnable::run);
+    assertThat(reply).isNotDone();
+
+    other.release();
+
+    assertThat(reply).isCompletedWithValue("read");
+    assertThat(memory.usage()).isEqualTo(UNUSED);
+  }
+
+  @Test
+  void aHeavyQueryIsRefusedBeforeItsDeadline() {
+    assertThatThrownBy(query(100 << 20, Duration.ofMillis(20), Runnable::run)::join)
+        .hasCauseInstanceOf(OverloadedException.class);
+
+    other.release();
+    assertThat(memory.usage()).isEqualTo(UNUSED);
+  }
+
+  @Test
+  void anExecutorThatDropsTheQueryDoesNotKeepTheSlot() {
+    CompletableFuture<String> reply = query(100 << 20, Duration.ofMillis(400), task -> {});
+    other.release();
+
+    assertThatThrownBy(reply::join).hasCauseInstanceOf(OverloadedException.class);
+    assertThat(memory.usage()).isEqualTo(UNUSED);
+  }
+
+  private CompletableFuture<String> query(long bytes, Duration timeout, Executor executor) {
+    return new QueryMemory(memory)
+        .run(
+            () -> {
+              MemoryMeter.use(bytes);
+              return CompletableFuture.completedFuture("read");
+            },
+            Deadline.after(timeout),
+            executor);
+  }
+}
