@@ -249,7 +249,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning}
             exp_annotations:
-              summary: Too few nodes have memory for the cache
+              summary: The cache has no leader, or too few nodes have memory for it
               runbook: docs/runbook.md#raftwoodcachemissing
 
   - name: a leader gave up retaining its log
@@ -295,6 +295,22 @@ tests:
             exp_annotations:
               summary: The time of data-0 is 2h 0m 0s behind
               runbook: docs/runbook.md#raftwoodtimelags
+
+  - name: a group whose time leads, and one with a slow clock on one node
+    interval: 15s
+    input_series:
+      - {series: 'raftwood_time_lead_seconds{instance="a", group="data-0"}', values: "7200x80"}
+      - {series: 'raftwood_time_lead_seconds{instance="a", group="data-1"}', values: "7200x80"}
+      - {series: 'raftwood_time_lead_seconds{instance="b", group="data-1"}', values: "0x80"}
+      - {series: 'raftwood_time_lead_seconds{instance="c", group="data-1"}', values: "0x80"}
+    alert_rule_test:
+      - alertname: RaftwoodTimeLeads
+        eval_time: 15m
+        exp_alerts:
+          - exp_labels: {severity: warning, group: data-0}
+            exp_annotations:
+              summary: The time of data-0 is 2h 0m 0s ahead
+              runbook: docs/runbook.md#raftwoodtimeleads
 
   - name: a certificate that ends, and one that lasts
     interval: 15s

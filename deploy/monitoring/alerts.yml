@@ -170,7 +170,7 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "Too few nodes have memory for the cache"
+          summary: "The cache has no leader, or too few nodes have memory for it"
           runbook: docs/runbook.md#raftwoodcachemissing
 
       - alert: RaftwoodCopyAtRisk
@@ -236,6 +236,15 @@ groups:
         annotations:
           summary: "The time of {{ $labels.group }} is {{ humanizeDuration $value }} behind"
           runbook: docs/runbook.md#raftwoodtimelags
+
+      # The median, since each replica compares with its own node's clock.
+      - alert: RaftwoodTimeLeads
+        expr: quantile by (group) (0.5, raftwood_time_lead_seconds) > 60
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "The time of {{ $labels.group }} is {{ humanizeDuration $value }} ahead"
+          runbook: docs/runbook.md#raftwoodtimeleads
 
       - alert: RaftwoodGroupLarge
         expr: max by (group) (raftwood_store_disk_bytes{group=~"data-.*"}) > 64 * 2^30

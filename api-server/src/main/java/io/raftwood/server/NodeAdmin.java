@@ -1,6 +1,7 @@
 package io.raftwood.server;
 
 import io.raftwood.admin.Alarm;
+import io.raftwood.admin.CacheAdmin;
 import io.raftwood.admin.ClusterAdmin;
 import io.raftwood.admin.GroupCheck;
 import io.raftwood.admin.GrowthAdmin;
@@ -90,6 +91,7 @@ final class NodeAdmin implements ClusterAdmin {
    * @param snapshots of replicas anywhere
    * @param controls of this process
    * @param time of the groups
+   * @param cache its state, and its reset
    * @param history of the metrics
    */
   record Operations(
@@ -98,6 +100,7 @@ final class NodeAdmin implements ClusterAdmin {
       SnapshotRequests snapshots,
       NodeControls controls,
       TimeAdmin time,
+      CacheAdmin cache,
       NodeHistory history) {}
 
   /**
@@ -125,6 +128,7 @@ final class NodeAdmin implements ClusterAdmin {
     List<Alarm> all = new ArrayList<>(alarms.alarms());
     all.addAll(disks.alarms(vitals()));
     all.addAll(time().alarms());
+    all.addAll(cache().alarms());
     all.addAll(board.copies().alarms());
     if (!TestFault.activeNames().isEmpty()) {
       all.add(new Alarm("test-faults", "defective on purpose: " + TestFault.activeNames()));
@@ -145,6 +149,11 @@ final class NodeAdmin implements ClusterAdmin {
   @Override
   public TimeAdmin time() {
     return operations.time();
+  }
+
+  @Override
+  public CacheAdmin cache() {
+    return operations.cache();
   }
 
   @Override

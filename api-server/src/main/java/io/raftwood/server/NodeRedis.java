@@ -47,7 +47,7 @@ final class NodeRedis {
   static NodeView view(
       NodeAdmin admin, StatusBoard board, GroupMachines machines, NodeLevels levels) {
     return new NodeView(
-        () -> admin.readiness().stream().allMatch(HealthCheck::passed),
+        () -> HealthCheck.passWithoutCache(admin.readiness()),
         () ->
             board.vitals().stream()
                 .filter(NodeHealth::up)

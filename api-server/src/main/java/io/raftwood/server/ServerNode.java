@@ -316,6 +316,7 @@ public final class ServerNode implements AutoCloseable {
         new SnapshotRequests(cluster, runtime.transport()),
         controls,
         new NodeTime(runtime, cluster, replicas, longQueries, registry),
+        cache,
         history);
   }
 

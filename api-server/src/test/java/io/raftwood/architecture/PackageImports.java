@@ -328,6 +328,7 @@ final class PackageImports extends ArchCondition<JavaClass> {
               "org.slf4j."),
           row(
               "membership.cache",
+              "admin",
               "cluster",
               "cluster.command",
               "membership.join",

@@ -13,17 +13,18 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node that is off for hours, then for weeks, by its wall clock (Debian's {@code faketime}). */
+/** A node whose wall clock (Debian's {@code faketime}) jumps forward or back while it is off. */
 class OutageIT {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 
   @TempDir Path directory;
 
-  private ProcessCluster cluster;
+  private Cluster cluster;
 
   @Test
   void aShortOutageIsSteppedOverAndALongOneWaitsForTheOperator() throws Exception {
@@ -37,12 +38,12 @@ class OutageIT {
       write("hour", Duration.ofHours(1));
       write("day", Duration.ofDays(1));
 
-      restartAfter(Duration.ofHours(2));
+      restartAfter(started, Duration.ofHours(2));
       assertExists("hour", 404);
       assertExists("day", 200);
       assertThat(get("/readyz?verbose")).doesNotContain("time:");
 
-      restartAfter(Duration.ofDays(40));
+      restartAfter(started, Duration.ofDays(40));
       assertExists("day", 200);
       assertThat(get("/readyz?verbose")).contains("[!]time:data-0 ", "[!]time:cache-");
       assertThat(JSON.parseArray(get("/admin/time")).toList(JSONObject.class))
@@ -63,14 +64,55 @@ class OutageIT {
     }
   }
 
+  @Test
+  void aLeadRaisesTheAlarmAndARestoreCanLeaveItBehind() throws Exception {
+    Optional<FakeClocks> clocks = FakeClocks.find();
+    assumeTrue(clocks.isPresent(), "needs libfaketime");
+    FakeClocks.set(clockFile(), Duration.ofHours(8).toSeconds());
+    ClusterSpec one = ClusterSpec.calm().withNodes(1);
+    Path backup = directory.resolve("backup");
+    try (ProcessCluster ahead =
+        ProcessCluster.start(one.withEnvironment(0, clocks.get().ofWall(clockFile())), directory)) {
+      cluster = ahead;
+      restartAfter(ahead, Duration.ZERO);
+      CommandsHere commands = new CommandsHere(ahead);
+      redis("SET lock x EX 5400");
+
+      assertThat(get("/readyz?verbose")).containsPattern("time:data-0 at least 28\\d{3} s ahead");
+      assertThat(get("/metrics")).containsPattern("time_lead_seconds.group=.data-0.. 28\\d{3}");
+      assertThat(commands.run("admin time").ok()).containsPattern("data-0 +0 +0s +[78]h");
+      commands.run("backup save " + backup).ok();
+    }
+
+    try (Cluster plain = EmbeddedCluster.start(one, directory.resolve("plain"))) {
+      CommandsHere.Ending restore = new CommandsHere(plain).run("backup restore " + backup);
+      assertThat(restore.ok()).contains("1 written");
+      assertThat(restore.err()).contains("s ahead", "--drop-lead");
+    }
+
+    try (Cluster mended = EmbeddedCluster.start(one, directory.resolve("mended"))) {
+      cluster = mended;
+      CommandsHere commands = new CommandsHere(mended);
+      assertThat(commands.run("backup restore --drop-lead " + backup).ok())
+          .contains("data-0: dropped a lead of 28", "1 written");
+      redis("SET session x EXAT " + (Instant.now().getEpochSecond() + 5400));
+
+      for (String key : new String[] {"lock", "session"}) {
+        String ttl = redis("TTL " + key).replaceAll("[^-0-9]", "");
+        assertThat(Duration.ofSeconds(Long.parseLong(ttl)).toHours()).as(key).isEqualTo(1);
+      }
+      assertThat(get("/readyz?verbose")).doesNotContain("time:");
+    }
+  }
+
   private Path clockFile() {
     return directory.resolve("clock");
   }
 
-  private void restartAfter(Duration sinceStart) throws Exception {
-    cluster.kill(0);
+  private void restartAfter(ProcessCluster node, Duration sinceStart) throws Exception {
+    node.kill(0);
     FakeClocks.set(clockFile(), sinceStart.toSeconds());
-    cluster.start(0);
+    node.start(0);
   }
 
   private void write(String key, Duration lifetime) throws IOException {
@@ -85,6 +127,12 @@ class OutageIT {
       String target = path + "?consistency=linearizable&key=" + key;
       assertThat(ask("GET", target, new byte[0]).status()).as(target).isEqualTo(status);
     }
+  }
+
+  private String redis(String command) throws IOException {
+    HttpReply reply = ask("POST", "/redis", command.getBytes(StandardCharsets.UTF_8));
+    assertThat(reply.status()).as(reply.text()).isEqualTo(200);
+    return reply.text();
   }
 
   private String get(String target) throws IOException {

@@ -41,6 +41,9 @@ public interface ClusterAdmin {
   /** The replicated time of the groups. */
   TimeAdmin time();
 
+  /** The state of the cache, and its reset. */
+  CacheAdmin cache();
+
   /** The last hour of the metrics of all nodes, oldest first. */
   List<NodeSample> samples();
 

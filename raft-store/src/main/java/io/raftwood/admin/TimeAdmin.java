@@ -1,6 +1,7 @@
 package io.raftwood.admin;
 
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -14,11 +15,17 @@ public interface TimeAdmin {
    * @param group its name
    * @param failure why there are no numbers; empty if there are
    * @param lagMillis how far its time is behind the wall clocks of a majority of its voters
+   * @param leadMillis how far it is ahead of them; empty if the leader is too old a build to say
    * @param ending how many records a step over that lag would end
    * @param endingExact false if there are more, too many to count in time
    */
   record GroupTime(
-      String group, String failure, long lagMillis, long ending, boolean endingExact) {}
+      String group,
+      String failure,
+      long lagMillis,
+      OptionalLong leadMillis,
+      long ending,
+      boolean endingExact) {}
 
   /** Asks every group's leader; changes nothing. */
   CompletableFuture<List<GroupTime>> look();
@@ -26,6 +33,6 @@ public interface TimeAdmin {
   /** Has every group step over its lag, and answers the lag that it had. Safe to repeat. */
   CompletableFuture<List<GroupTime>> step();
 
-  /** The groups on this node whose time lags. Cheap: answers at once. */
+  /** The groups on this node whose time lags or leads. Cheap: answers at once. */
   List<Alarm> alarms();
 }

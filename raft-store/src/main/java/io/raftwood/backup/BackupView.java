@@ -1,8 +1,10 @@
 package io.raftwood.backup;
 
+import io.raftwood.bytes.Bytes;
 import io.raftwood.raft.SlotRange;
 import io.raftwood.raft.SlotRule;
 import io.raftwood.raft.apply.Position;
+import java.util.Optional;
 
 /**
  * A view that a node keeps open.
@@ -12,6 +14,12 @@ import io.raftwood.raft.apply.Position;
  * @param position exactly up to where
  * @param slots whose items it shows
  * @param rule what places a name in a slot
+ * @param restore the id of a restore that has begun in the group and not ended
  */
 public record BackupView(
-    String id, String group, Position position, SlotRange slots, SlotRule rule) {}
+    String id,
+    String group,
+    Position position,
+    SlotRange slots,
+    SlotRule rule,
+    Optional<Bytes> restore) {}

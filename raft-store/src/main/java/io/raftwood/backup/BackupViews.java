@@ -131,7 +131,13 @@ public final class BackupViews implements AutoCloseable {
             moment -> {
               keep(id, new Open(backup, group, moment));
               SlotRange slots = OwnershipRow.read(moment).slots().intersect(mapped);
-              return new BackupView(id, group, Position.read(moment), slots, source.rule());
+              return new BackupView(
+                  id,
+                  group,
+                  Position.read(moment),
+                  slots,
+                  source.rule(),
+                  RestoreMachine.mark(moment));
             },
             executor);
   }

@@ -152,7 +152,8 @@ public final class RestoreMachine implements Machine {
     return mark(view).isPresent();
   }
 
-  private static Optional<Bytes> mark(StorageView view) {
+  /** The id of that restore. */
+  static Optional<Bytes> mark(StorageView view) {
     return view.get(MARK).map(RestoreMachine::id);
   }
 

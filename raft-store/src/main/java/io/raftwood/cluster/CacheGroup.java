@@ -50,6 +50,12 @@ public record CacheGroup(
     return number.matches("[1-9][0-9]{0,17}") && Long.parseLong(number) < epoch;
   }
 
+  /** Whether {@code member} votes, or may. */
+  public boolean seats(CacheMember member) {
+    CacheVoter seat = new CacheVoter(member.node(), member.index());
+    return seated.contains(seat) || next.contains(seat);
+  }
+
   /** The next epoch, founded by {@code seats}. */
   public CacheGroup begun(List<CacheVoter> seats) {
     return new CacheGroup(base, epoch + 1, seats, seats, List.of());

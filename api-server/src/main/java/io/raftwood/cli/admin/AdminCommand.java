@@ -42,6 +42,7 @@ public final class AdminCommand extends CommandGroup {
         .addSubcommand(new SnapshotCommand(streams))
         .addSubcommand(new LevelCommand())
         .addSubcommand(new TimeCommand(streams))
+        .addSubcommand(new AdminCacheCommand(streams))
         .addSubcommand(new HashTagsCommand())
         .addSubcommand(new AdminConfigCommand())
         .addSubcommand(new LogLevelCommand())

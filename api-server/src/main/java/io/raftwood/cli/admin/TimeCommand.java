@@ -6,11 +6,7 @@ import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.command.StandardStreams;
 import io.raftwood.cli.node.TextTable;
-import java.io.BufferedReader;
-import java.io.IOException;
-import java.io.InputStreamReader;
 import java.io.PrintWriter;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -28,13 +24,16 @@ import picocli.CommandLine.Spec;
     description = {
       "Shows how far each group's replicated time lags behind its voters' clocks.",
       "While it lags, keys with an absolute expiry time expire late. WOULD END is the number of"
-          + " records that would expire if the time stepped forward now."
+          + " records that would expire if the time stepped forward now.",
+      "If a group's time is ahead, LEAD shows by how much. Such keys then expire early, and no step"
+          + " helps: see 'raftwood backup restore --drop-lead'."
     },
     footerHeading = "%nExamples:%n",
     footer = {"  raftwood admin time", "  raftwood admin time step"})
 final class TimeCommand implements Callable<Integer> {
   private static final byte[] NO_BODY = new byte[0];
   private static final String FAILURE = "failure";
+  private static final String LEAD = "leadMillis";
 
   private final StandardStreams streams;
 
@@ -83,7 +82,7 @@ final class TimeCommand implements Callable<Integer> {
         count
             + (count.matches("\\D*1") ? " record" : " records")
             + " will expire now, and all other TTLs become shorter.");
-    if (!yes && !confirmed(err)) {
+    if (!yes && !Confirmation.isGiven("step", streams, err)) {
       throw new CommandFailedException(ExitCode.FAILED, "not confirmed: the time was not stepped");
     }
     err.flush();
@@ -94,24 +93,20 @@ final class TimeCommand implements Callable<Integer> {
     return complete(groups(answer)) ? ExitCode.OK : ExitCode.UNKNOWN;
   }
 
-  private boolean confirmed(PrintWriter err) {
-    err.print("Type yes to step: ");
-    err.flush();
-    try {
-      return "yes"
-          .equals(
-              new BufferedReader(new InputStreamReader(streams.in(), StandardCharsets.UTF_8))
-                  .readLine());
-    } catch (IOException e) {
-      return false;
-    }
-  }
-
   private static String lags(List<JSONObject> groups) {
-    TextTable table = new TextTable("GROUP", "WOULD END", "LAG");
+    boolean ahead = groups.stream().anyMatch(group -> group.getLongValue(LEAD) >= 1000);
+    TextTable table =
+        ahead
+            ? new TextTable("GROUP", "WOULD END", "LAG", "LEAD")
+            : new TextTable("GROUP", "WOULD END", "LAG");
     for (JSONObject group : groups) {
       String ending = group.containsKey(FAILURE) ? "-" : ending(List.of(group));
-      table.add(group.getString("group"), ending, lag(group));
+      if (ahead) {
+        String lead = group.containsKey(LEAD) ? duration(group, LEAD) : "-";
+        table.add(group.getString("group"), ending, lag(group), lead);
+      } else {
+        table.add(group.getString("group"), ending, lag(group));
+      }
     }
     return table.toString();
   }
@@ -123,10 +118,12 @@ final class TimeCommand implements Callable<Integer> {
   }
 
   private static String lag(JSONObject group) {
-    Duration lag = Duration.ofSeconds(group.getLongValue("lagMillis") / 1000);
-    return group.containsKey(FAILURE)
-        ? group.getString(FAILURE)
-        : lag.toString().substring(2).toLowerCase(Locale.ROOT);
+    return group.containsKey(FAILURE) ? group.getString(FAILURE) : duration(group, "lagMillis");
+  }
+
+  private static String duration(JSONObject group, String field) {
+    Duration seconds = Duration.ofSeconds(group.getLongValue(field) / 1000);
+    return seconds.toString().substring(2).toLowerCase(Locale.ROOT);
   }
 
   private static boolean complete(List<JSONObject> groups) {

@@ -137,18 +137,39 @@ public final class BackupCommand extends CommandGroup {
       @Mixin RequestFlags options,
       @Mixin RateOption rate,
       @Option(names = "--progress", description = ProgressLine.OPTION_HELP) boolean logged,
+      @Option(
+              names = "--drop-lead",
+              description =
+                  "If the time of the saved cluster was ahead of the wall clock, move all expiry"
+                      + " times back by that lead. Remaining TTLs are kept.")
+          boolean dropLead,
       @Parameters(paramLabel = "FILE") Path file) {
     TransferProgress pace = pace(0, logged);
     try (BackupReader reader = new BackupReader(file)) {
       Manifest manifest = BackupRestore.verify(reader, pace);
       pace.end();
       pace = pace(rate.mibPerSecond(), logged);
-      return new BackupRestore(session(options), pace, out()).run(reader, manifest);
+      return new BackupRestore(session(options), pace, out()).run(reader, manifest, dropLead);
     } catch (IOException e) {
       throw failure("cannot read " + file, e);
     } finally {
       pace.end();
     }
+  }
+
+  @Command(
+      name = "abort-restore",
+      mixinStandardHelpOptions = true,
+      description = {
+        "Ends an unfinished restore, so that the groups can split again.",
+        "What it has restored stays, so the data is incomplete, and the restore cannot be resumed."
+            + " Safe to repeat."
+      })
+  int abortRestore(@Mixin RequestFlags options) {
+    int ended = RestoreAbort.run(session(options));
+    out().println(ended == 0 ? "no restore is in progress" : "aborted; the data is incomplete");
+    out().flush();
+    return ExitCode.OK;
   }
 
   private CommandSession session(RequestFlags options) {

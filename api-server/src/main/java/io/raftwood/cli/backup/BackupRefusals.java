@@ -11,6 +11,9 @@ public final class BackupRefusals implements ApiRefusals {
   /** The {@code Error} of a view that was closed. */
   static final String NO_SUCH_VIEW = "no-such-view";
 
+  /** The {@code Error} of a restore that is not in progress in some group. */
+  static final String NO_SUCH_RESTORE = "no-such-restore";
+
   @Override
   public CommandFailedException of(ApiRequest request, ApiResponse reply) {
     String token = reply.errorToken();
@@ -27,7 +30,7 @@ public final class BackupRefusals implements ApiRefusals {
         return "it cannot take over the backup's setting for hash tags now ("
             + reply.error()
             + "); run the restore again when that is resolved";
-      case "no-such-restore":
+      case NO_SUCH_RESTORE:
         return "the restore is no longer in progress; run it again";
       case "no-such-tree":
         return "there is no tree of that name; a line of kind tree must come before its entries";

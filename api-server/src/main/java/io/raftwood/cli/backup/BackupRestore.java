@@ -11,12 +11,16 @@ import io.raftwood.cli.command.Plural;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.security.MessageDigest;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.TreeMap;
 
 /** {@code raftwood backup restore}. For one thread. */
 final class BackupRestore {
   private static final int ID_BYTES = 16;
+  private static final Duration HARMLESS_LEAD = Duration.ofMinutes(1);
   private static final Bytes NOTHING = Bytes.of('\n');
 
   private final CommandSession session;
@@ -44,27 +48,45 @@ final class BackupRestore {
     return manifest;
   }
 
-  /** Puts a backup that is verified into the cluster; the exit code. */
-  int run(BackupReader reader, Manifest manifest) throws IOException {
+  /**
+   * Puts a backup that is verified into the cluster; the exit code.
+   *
+   * @param dropLead whether to leave behind how far its time was ahead of the wall clock
+   */
+  int run(BackupReader reader, Manifest manifest, boolean dropLead) throws IOException {
+    TimeShift shift = dropLead ? TimeShift.of(manifest, Instant.now()) : TimeShift.NONE;
+    long clock = shift.clockMillis(manifest);
+    warnOfLead(clock);
     ClusterSummary cluster = ClusterSummary.ask(session);
-    String id = id(manifest, cluster);
+    String id = id(manifest, cluster, dropLead);
     session.send(
         request("begin", id)
             .with("revision", manifest.highest("revision"))
-            .with("clock", manifest.highest("clockMillis"))
+            .with("clock", clock)
             .with("hash-tags", String.valueOf(manifest.hashTags()))
             .withBody(NOTHING));
     pace.expect(reader.size());
     for (Manifest.Part part : manifest.parts()) {
-      reader.read(part, (payload, items) -> put(id, part, payload, items));
+      reader.read(part, (payload, items) -> put(id, part, shift.page(part, payload), items));
     }
     session.send(request("end", id).withBody(NOTHING));
-    report(cluster);
+    report(cluster, shift);
     if (refused > 0) {
       throw incomplete(conflicts.find(reader, manifest));
     }
     requireAllSlots(manifest);
     return ExitCode.OK;
+  }
+
+  private void warnOfLead(long clockMillis) {
+    Duration lead = Duration.between(Instant.now(), Instant.ofEpochMilli(clockMillis));
+    if (lead.compareTo(HARMLESS_LEAD) > 0) {
+      session.warn(
+          "raftwood: warning: the backup's time is "
+              + lead.toSeconds()
+              + " s ahead of this machine's clock, and the cluster takes that over; to avoid it,"
+              + " restore into a new cluster with --drop-lead");
+    }
   }
 
   /** An older command does not notice that a group splits while it saves. */
@@ -78,15 +100,15 @@ final class BackupRestore {
     }
   }
 
-  /** The same for the same backup and cluster, so that a restore that was cut off can go on. */
-  private static String id(Manifest manifest, ClusterSummary cluster) {
+  /** The same for the same backup, cluster and times, so that an interrupted restore can go on. */
+  private static String id(Manifest manifest, ClusterSummary cluster, boolean dropLead) {
     MessageDigest digest = BackupFile.sha256();
     digest.update(manifest.encode().unsafeArray());
-    digest.update(Bytes.utf8(cluster.id()).unsafeArray());
+    digest.update(Bytes.utf8(cluster.id() + (dropLead ? " without lead" : "")).unsafeArray());
     return Bytes.wrap(digest.digest()).slice(0, ID_BYTES).toHex();
   }
 
-  private static ApiRequest request(String call, String id) {
+  static ApiRequest request(String call, String id) {
     return ApiRequest.read("/admin/restore/" + call, ClusterSummary.CLUSTER).with("id", id);
   }
 
@@ -103,8 +125,10 @@ final class BackupRestore {
     pace.passed(part.content() + " of " + part.group(), payload.length() + 4L, items);
   }
 
-  private void report(ClusterSummary cluster) {
+  private void report(ClusterSummary cluster, TimeShift shift) {
     pace.end();
+    new TreeMap<>(shift.leads())
+        .forEach((group, lead) -> out.println(group + ": dropped a lead of " + lead / 1000 + " s"));
     out.printf(
         Locale.ROOT,
         "restored into cluster %s: %d written, %d there already, %d expired, %.1f s%n",

@@ -101,6 +101,7 @@ final class BackupSave {
     JSONObject view = new JSONObject(reader.view());
     view.remove("view");
     view.remove("items");
+    view.remove(RestoreAbort.RESTORE);
     view.put("node", node);
     return view;
   }

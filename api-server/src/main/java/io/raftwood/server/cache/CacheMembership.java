@@ -1,8 +1,12 @@
 package io.raftwood.server.cache;
 
+import io.raftwood.admin.Alarm;
+import io.raftwood.admin.CacheAdmin;
 import io.raftwood.cache.machine.CacheActivity;
+import io.raftwood.cluster.CacheGroup;
 import io.raftwood.cluster.NodeRecord;
 import io.raftwood.membership.cache.CacheEpochs;
+import io.raftwood.membership.cache.CacheOutage;
 import io.raftwood.membership.cache.CacheRegistrar;
 import io.raftwood.membership.join.JoinOutcome;
 import io.raftwood.membership.meta.ClusterCommands;
@@ -21,15 +25,17 @@ import io.raftwood.server.replica.ReplicaHost;
 import io.raftwood.server.settings.StartFailedException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
 /**
  * This node's part in the cache: its memory, registered with the meta group; the replicas that run
  * on it; and, while this node leads the meta group, the epochs of all cache groups.
  */
-public final class CacheMembership implements AutoCloseable {
+public final class CacheMembership implements CacheAdmin, AutoCloseable {
   private static final long EPOCHS_TICK_MILLIS = 500;
   private static final long REGISTRAR_TICK_MILLIS = 100;
   private static final long RETIREMENT_TICK_MILLIS = 2_000;
@@ -44,10 +50,12 @@ public final class CacheMembership implements AutoCloseable {
   private final ReplicaHost replicas;
   private final Optional<Path> root;
   private final CacheActivity activity = new CacheActivity();
+  private final CacheOutage outage;
   private final NodeTasks tasks;
   private final LifecycleThread lifecycle = new LifecycleThread("cache-lifecycle");
   private volatile Optional<Deadline> patience = Optional.empty();
   private Optional<CacheMemory> memory = Optional.empty();
+  private Optional<CacheReplicas> hosted = Optional.empty();
 
   /**
    * Finds out whether this node can take part.
@@ -67,7 +75,9 @@ public final class CacheMembership implements AutoCloseable {
     this.cluster = cluster;
     this.board = board;
     this.replicas = replicas;
+    this.outage = new CacheOutage(cluster, board, System::nanoTime);
     this.tasks = new NodeTasks("cache", runtime, endings);
+    tasks.every(EPOCHS_TICK_MILLIS, outage::tick);
   }
 
   /** Begins, if {@code outcome} says that this node is a member. */
@@ -94,6 +104,7 @@ public final class CacheMembership implements AutoCloseable {
     CacheMemory opened = CacheMemory.open(directory, config, joined.identity());
     memory = Optional.of(opened);
     CacheReplicas mine = new CacheReplicas(replicas, opened, activity, config.cache().maxBytes());
+    hosted = Optional.of(mine);
     String self = joined.identity().name();
     Runnable follow = () -> cluster.map().ifPresent(map -> mine.follow(map, self));
     follow.run();
@@ -132,6 +143,48 @@ public final class CacheMembership implements AutoCloseable {
   /** What was read on this node. */
   public CacheActivity activity() {
     return activity;
+  }
+
+  @Override
+  public long epoch() {
+    return outage.group().map(CacheGroup::epoch).orElse(0L);
+  }
+
+  @Override
+  public Optional<String> leader() {
+    return outage.leader();
+  }
+
+  @Override
+  public boolean isWaived() {
+    return outage.isWaived();
+  }
+
+  @Override
+  public List<Alarm> alarms() {
+    return config.cache().enabled() ? outage.alarms() : List.of();
+  }
+
+  @Override
+  public Optional<String> resetObstacle(long epoch) {
+    return outage.resetObstacle(epoch);
+  }
+
+  @Override
+  public CompletableFuture<Boolean> reset(long epoch) {
+    if (epoch != epoch()) {
+      return CompletableFuture.completedFuture(false);
+    }
+    outage.waive();
+    CompletableFuture<Boolean> emptied = new CompletableFuture<>();
+    later(
+        () ->
+            emptied.complete(
+                hosted.isPresent()
+                    && hosted
+                        .get()
+                        .reset(cluster.map().orElseThrow(), config.node().name(), epoch)));
+    return emptied;
   }
 
   private void later(Runnable task) {

@@ -45,8 +45,7 @@ final class CacheReplicas {
 
   /** Starts and stops what {@code map} says of the node called {@code self}. */
   void follow(ClusterMap map, String self) {
-    Optional<CacheMember> own =
-        map.cache().member(self).filter(m -> m.incarnation().equals(memory.incarnation()));
+    Optional<CacheMember> own = registered(map, self);
     if (own.isEmpty()) {
       return;
     }
@@ -58,6 +57,10 @@ final class CacheReplicas {
         start(map, group, own.get());
       }
     }
+  }
+
+  private Optional<CacheMember> registered(ClusterMap map, String self) {
+    return map.cache().member(self).filter(own -> own.incarnation().equals(memory.incarnation()));
   }
 
   /**
@@ -135,7 +138,23 @@ final class CacheReplicas {
     return new PeerId(node.raft().host(), node.raft().port(), seat.index());
   }
 
-  /** Empties the memory: it was an old copy. */
+  /**
+   * Empties the memory if it holds a vote of {@code epoch}; whether it did. A memory without a vote
+   * stays, since it may be about to found the next epoch.
+   */
+  boolean reset(ClusterMap map, String self, long epoch) {
+    Optional<CacheMember> own = registered(map, self);
+    boolean votes =
+        map.cache().groups().stream()
+            .anyMatch(group -> group.epoch() == epoch && own.filter(group::seats).isPresent());
+    if (votes) {
+      LOG.warn("emptying the cache directory, as requested by an operator");
+      forget();
+    }
+    return votes;
+  }
+
+  /** Empties the memory, which then has to be registered anew. */
   void forget() {
     for (String group : running) {
       host.stop(group);

@@ -10,6 +10,7 @@ import io.raftwood.server.http.access.CrossSiteGuard;
 import io.raftwood.server.http.access.PasswordWork;
 import io.raftwood.server.http.admin.AdminHandler;
 import io.raftwood.server.http.admin.BackupHandler;
+import io.raftwood.server.http.admin.CacheResetHandler;
 import io.raftwood.server.http.admin.CertificateHandler;
 import io.raftwood.server.http.admin.ChangeHandler;
 import io.raftwood.server.http.admin.GrowthHandler;
@@ -208,6 +209,7 @@ public final class HttpEndpoint {
     routes.addAll(new LevelHandler(admin.levels()).routes());
     routes.addAll(new HashTagsHandler(admin).routes());
     routes.addAll(new TimeHandler(admin.time()).routes());
+    routes.addAll(new CacheResetHandler(admin.cache()).routes());
     routes.addAll(new PlacementHandler(admin).routes());
     routes.addAll(new ChangeHandler(admin).routes());
     routes.addAll(new GrowthHandler(admin).routes());

@@ -10,7 +10,7 @@ import java.util.function.Supplier;
  * What a node has to know to act as a Sentinel, to answer {@code INFO} and to select a database.
  * Asked on I/O threads, so nothing may block.
  *
- * @param ready whether this node can serve clients
+ * @param ready whether this node can serve Redis clients, who never use the cache
  * @param heard the names of the nodes that it hears from
  * @param expiredKeys how many expired keys its replicas have purged since it started
  * @param level the cluster's feature level

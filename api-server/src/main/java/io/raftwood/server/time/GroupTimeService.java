@@ -23,6 +23,7 @@ import io.raftwood.storage.StorageCursor;
 import io.raftwood.storage.StorageView;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
@@ -56,11 +57,17 @@ record GroupTimeService(ClusterDirectory cluster, ReplicaHost replicas, Executor
     }
     ByteReader in = new ByteReader(bytes);
     ClusterFields.expectFormat(in, FORMAT);
-    return Optional.of(new GroupTime(group, "", in.u64(), in.u64(), in.u8() == 1));
+    long lag = in.u64();
+    long ending = in.u64();
+    boolean exact = in.u8() == 1;
+    // Version 1.0.0 does not send the lead, and ignores it.
+    OptionalLong lead = in.remaining() > 0 ? OptionalLong.of(in.u64()) : OptionalLong.empty();
+    return Optional.of(new GroupTime(group, "", lag, lead, ending, exact));
   }
 
   private static Bytes reply(Lag lag, long ending, boolean exact) {
-    return new ByteWriter().u8(FORMAT).u64(lag.millis()).u64(ending).u8(exact ? 1 : 0).toBytes();
+    ByteWriter out = new ByteWriter().u8(FORMAT).u64(lag.millis()).u64(ending).u8(exact ? 1 : 0);
+    return out.u64(lag.leadMillis()).toBytes();
   }
 
   @Override

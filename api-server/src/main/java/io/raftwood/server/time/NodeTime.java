@@ -11,6 +11,7 @@ import io.raftwood.membership.meta.ClusterDirectory;
 import io.raftwood.peer.PeerMessageKind;
 import io.raftwood.peer.PeerTransport;
 import io.raftwood.raft.RaftGroup;
+import io.raftwood.raft.apply.Position;
 import io.raftwood.raft.apply.TimeRow;
 import io.raftwood.raft.entry.KernelCommand.StepTime;
 import io.raftwood.raft.failure.GroupUnavailableException;
@@ -18,28 +19,35 @@ import io.raftwood.raft.failure.LevelTooLowException;
 import io.raftwood.raft.jraft.JRaftGroup;
 import io.raftwood.raft.jraft.JRaftRuntime;
 import io.raftwood.server.replica.ReplicaHost;
+import io.raftwood.storage.StorageView;
 import io.raftwood.storage.TabletClosedException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
+import java.util.function.LongFunction;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
-/** The lag of all groups, asked of their leaders; and of this node's replicas, as it is stored. */
+/** The lag and lead of all groups, asked of their leaders; and those of this node's replicas. */
 public final class NodeTime implements TimeAdmin {
   /** Less is made up for by the slew within hours. */
-  private static final Duration ALARM_LAG = Duration.ofMinutes(1);
+  private static final Duration ALARM_GAP = Duration.ofMinutes(1);
 
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   private final ClusterDirectory cluster;
   private final ReplicaHost replicas;
   private final PeerTransport transport;
+  private final TimeLeads leads = new TimeLeads(System::nanoTime, System::currentTimeMillis);
 
   /**
-   * Serves other nodes from now on, and registers the metric.
+   * Serves other nodes from now on, and registers the metrics.
    *
    * @param longQueries where records are counted
    */
@@ -53,40 +61,61 @@ public final class NodeTime implements TimeAdmin {
     this.replicas = replicas;
     this.transport = runtime.transport();
     runtime.serve(PeerMessageKind.GROUP_TIME, new GroupTimeService(cluster, replicas, longQueries));
+    gauge("lag", "behind the voters' wall clocks, at most.", this::lags, registry);
+    gauge("lead", "ahead of this node's wall clock, at least.", this::leads, registry);
+  }
+
+  private static void gauge(
+      String name,
+      String how,
+      Supplier<Map<String, Duration>> values,
+      PrometheusRegistry registry) {
     GaugeWithCallback.builder()
-        .name("raftwood_time_lag_seconds")
-        .help("How far replicated time is behind the voters' wall clocks, at most.")
+        .name("raftwood_time_" + name + "_seconds")
+        .help("How far replicated time is " + how)
         .labelNames("group")
         .callback(
-            callback -> lags().forEach((group, lag) -> callback.call(lag.toMillis() / 1e3, group)))
+            callback ->
+                values.get().forEach((group, gap) -> callback.call(gap.toMillis() / 1e3, group)))
         .register(registry);
   }
 
   @Override
   public List<Alarm> alarms() {
-    return lags().entrySet().stream()
-        .filter(lag -> lag.getValue().compareTo(ALARM_LAG) > 0)
-        .map(
-            lag ->
-                new Alarm(
-                    "time:" + lag.getKey(),
-                    "up to %d s behind the voters' clocks; see 'raftwood admin time'"
-                        .formatted(lag.getValue().toSeconds())))
+    return Stream.concat(
+            alarms(lags(), seconds -> "up to " + seconds + " s behind the voters' clocks"),
+            alarms(leads(), seconds -> "at least " + seconds + " s ahead of this node's clock"))
         .toList();
   }
 
+  private static Stream<Alarm> alarms(Map<String, Duration> gaps, LongFunction<String> detail) {
+    return gaps.entrySet().stream()
+        .filter(gap -> gap.getValue().compareTo(ALARM_GAP) > 0)
+        .map(
+            gap ->
+                new Alarm(
+                    "time:" + gap.getKey(),
+                    detail.apply(gap.getValue().toSeconds()) + "; see 'raftwood admin time'"));
+  }
+
   private Map<String, Duration> lags() {
-    Map<String, Duration> lags = new TreeMap<>();
+    return read(view -> TimeRow.read(view).map(row -> Duration.ofMillis(row.lagMillis())));
+  }
+
+  private Map<String, Duration> leads() {
+    return leads.of(read(view -> Optional.of(Position.read(view).clockMillis())));
+  }
+
+  private <T> Map<String, T> read(Function<StorageView, Optional<T>> reader) {
+    Map<String, T> values = new TreeMap<>();
     for (JRaftGroup group : replicas.replicas()) {
       try {
-        group
-            .read(TimeRow::read)
-            .ifPresent(row -> lags.put(group.group(), Duration.ofMillis(row.lagMillis())));
+        group.read(reader).ifPresent(value -> values.put(group.group(), value));
       } catch (TabletClosedException e) {
         // The replica has just stopped.
       }
     }
-    return lags;
+    return values;
   }
 
   @Override
@@ -138,7 +167,13 @@ public final class NodeTime implements TimeAdmin {
             (done, failed) -> {
               String why = failed == null ? "" : ": " + failed.getCause().getMessage();
               reply.complete(
-                  new GroupTime(group.name(), "no leader has answered" + why, 0, 0, false));
+                  new GroupTime(
+                      group.name(),
+                      "no leader has answered" + why,
+                      0,
+                      OptionalLong.empty(),
+                      0,
+                      false));
             });
     return reply;
   }

@@ -44,7 +44,7 @@ public final class WarmUpStatus {
       return others;
     }
     boolean needed = serving || nodes.get().stream().noneMatch(this::isAnotherWarmNode);
-    if (needed && others.stream().allMatch(HealthCheck::passed)) {
+    if (needed && HealthCheck.passWithoutCache(others)) {
       serving = true;
     }
     List<HealthCheck> checks = new ArrayList<>(others);

@@ -58,6 +58,17 @@ class TimeCommandTest {
   }
 
   @Test
+  void showsALeadWhereTheLeaderReportsOne() {
+    look =
+        """
+        [{"group":"data-0","lagMillis":0,"leadMillis":28790000,"ending":0,"endingExact":true},
+         {"group":"data-1","lagMillis":0,"ending":0,"endingExact":true}]""";
+
+    assertThat(run().out().lines().map(line -> line.replaceAll(" +", " ")))
+        .containsExactly("GROUP WOULD END LAG LEAD", "data-0 0 0s 7h59m50s", "data-1 0 0s -");
+  }
+
+  @Test
   void saysHowManyRecordsEndAndStepsOnlyWhenThatIsConfirmed() {
     CliRun unconfirmed = run("step");
     assertThat(unconfirmed.exitCode()).isEqualTo(1);

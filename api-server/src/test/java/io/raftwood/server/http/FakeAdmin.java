@@ -33,9 +33,11 @@ import io.raftwood.raft.failure.GroupUnavailableException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A cluster of two nodes on paper. */
 final class FakeAdmin implements ClusterAdmin {
@@ -46,6 +48,7 @@ final class FakeAdmin implements ClusterAdmin {
   private volatile CompletableFuture<Void> hashed = CompletableFuture.completedFuture(null);
   private volatile boolean formerLeader;
   private final FakeMeta meta = new FakeMeta();
+  private final FakeCacheAdmin cache = new FakeCacheAdmin();
   private volatile List<String> lagging = List.of();
   private volatile List<Alarm> alarms = List.of();
   private volatile int level = 1;
@@ -107,14 +110,19 @@ final class FakeAdmin implements ClusterAdmin {
   }
 
   @Override
+  public FakeCacheAdmin cache() {
+    return cache;
+  }
+
+  @Override
   public TimeAdmin time() {
     return new TimeAdmin() {
       @Override
       public CompletableFuture<List<GroupTime>> look() {
         return CompletableFuture.completedFuture(
             List.of(
-                new GroupTime("data-0", "", 90_000, 12, true),
-                new GroupTime("data-1", "no leader", 0, 0, false)));
+                new GroupTime("data-0", "", 90_000, OptionalLong.of(0), 12, true),
+                new GroupTime("data-1", "no leader", 0, OptionalLong.empty(), 0, false)));
       }
 
       @Override
@@ -255,7 +263,11 @@ final class FakeAdmin implements ClusterAdmin {
 
   @Override
   public List<HealthCheck> readiness() {
-    return List.of(
+    return Stream.concat(cache.checks.stream(), ownChecks()).toList();
+  }
+
+  private Stream<HealthCheck> ownChecks() {
+    return Stream.of(
         new HealthCheck("joined", true, ""),
         new HealthCheck("raft-leader:data-0", ready, ready ? "n1 leads" : "no leader for 3 s"));
   }

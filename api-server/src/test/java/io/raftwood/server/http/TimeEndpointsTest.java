@@ -15,7 +15,8 @@ class TimeEndpointsTest {
     try (TestServer server = new TestServer(TestServer.settings())) {
       assertThat(json(server.ask("GET", "/admin/time")))
           .isEqualTo(
-              "[{\"group\":\"data-0\",\"lagMillis\":90000,\"ending\":12,\"endingExact\":true},"
+              "[{\"group\":\"data-0\",\"lagMillis\":90000,\"leadMillis\":0,\"ending\":12,"
+                  + "\"endingExact\":true},"
                   + SILENT
                   + "]");
       assertThat(json(server.ask("POST", "/admin/time/step")))

@@ -85,7 +85,10 @@ public record Survey(
     for (var replica : replicas(group).entrySet()) {
       NodeUsage node = nodes.get(replica.getKey());
       if (replica.getValue().state() == NodeUsage.State.RESTORING) {
-        return Optional.of("a restore into " + group.name() + " has not ended: finish it first");
+        return Optional.of(
+            "a restore into "
+                + group.name()
+                + " has not ended: finish it first, or run 'raftwood backup abort-restore'");
       }
       long bytes = replica.getValue().bytes();
       if (group.hostedBy(replica.getKey())

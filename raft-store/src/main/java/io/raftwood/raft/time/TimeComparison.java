@@ -63,6 +63,11 @@ record TimeComparison(long applied, long clock, Optional<TimeRow> stored, WallCl
     return Math.max(0, wall.earliest() - clock);
   }
 
+  /** How far replicated time is ahead for certain. */
+  long lead() {
+    return Math.max(0, clock - wall.latest() - wall.delayMillis());
+  }
+
   /** The step to {@code millis}. */
   StepTime stepTo(long millis) {
     return new StepTime(millis, lagBound(millis));

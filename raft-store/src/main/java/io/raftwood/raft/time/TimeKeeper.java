@@ -70,8 +70,9 @@ public final class TimeKeeper {
    *
    * @param clockMillis the replicated time of now
    * @param millis 0 or more
+   * @param leadMillis how far it is ahead of them instead; 0 or more
    */
-  public record Lag(long clockMillis, long millis) {}
+  public record Lag(long clockMillis, long millis, long leadMillis) {}
 
   /**
    * Completes, never with a failure, when the present or next leadership may serve, or has ended.
@@ -133,7 +134,7 @@ public final class TimeKeeper {
 
   /** Asks the voters. Fails with {@link GroupUnavailableException}, also if this is no leader. */
   public CompletableFuture<Lag> lag() {
-    return compareSettled().thenApply(found -> new Lag(found.clock(), found.lag()));
+    return compareSettled().thenApply(found -> new Lag(found.clock(), found.lag(), found.lead()));
   }
 
   /**
@@ -149,7 +150,7 @@ public final class TimeKeeper {
               LOG.warn(
                   "{}: time steps {} ms forward, as requested by an operator", group, found.lag());
               return commit(Optional.of(found.stepTo(found.clock() + found.lag())))
-                  .thenApply(done -> new Lag(found.clock(), found.lag()));
+                  .thenApply(done -> new Lag(found.clock(), found.lag(), found.lead()));
             });
   }
 

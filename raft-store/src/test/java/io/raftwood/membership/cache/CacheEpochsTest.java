@@ -154,6 +154,47 @@ class CacheEpochsTest {
   }
 
   @Test
+  void readinessWaitsThirtySecondsForALeaderAndThenAnAlarmTakesOver() {
+    CacheOutage outage = new CacheOutage(directory, board, () -> nanos);
+    directory.offer(map(CacheGroup.unborn("cache-0"), 0, -1, -1));
+    nanos += Duration.ofHours(1).toNanos();
+    outage.tick();
+    directory.offer(map(group(seats(0, 0, 0), List.of()), 0, 1, 0));
+
+    nanos += Duration.ofSeconds(29).toNanos();
+    outage.tick();
+    assertThat(outage.isWaived()).isFalse();
+    assertThat(outage.alarms()).isEmpty();
+    nanos += Duration.ofSeconds(1).toNanos();
+    outage.tick();
+    assertThat(outage.isWaived()).isTrue();
+    assertThat(outage.alarms()).singleElement().asString().contains("cache:cache-0", "for 30 s");
+
+    report("n1", Formations.incarnation(1), Role.LEADER);
+    outage.tick();
+    assertThat(outage.isWaived()).isFalse();
+    assertThat(outage.alarms()).isEmpty();
+  }
+
+  @Test
+  void aResetNeedsAMajorityOfTheVotersAndWaivesReadinessForAWhile() {
+    CacheOutage outage = new CacheOutage(directory, board, () -> nanos);
+    directory.offer(map(group(seats(0, 0, 0), List.of()), 0, 1, 0));
+    report("n1", Formations.incarnation(1), Role.FOLLOWER);
+    assertThat(outage.resetObstacle(1).orElseThrow()).contains("too few");
+    report("n2", Formations.incarnation(2), Role.FOLLOWER);
+    assertThat(outage.resetObstacle(1)).isEmpty();
+    assertThat(outage.resetObstacle(2).orElseThrow()).contains("has not begun");
+
+    outage.waive();
+    assertThat(outage.isWaived()).isTrue();
+    nanos += Duration.ofSeconds(30).toNanos();
+    report("n1", Formations.incarnation(1), Role.LEADER);
+    outage.tick();
+    assertThat(outage.isWaived()).isFalse();
+  }
+
+  @Test
   void votersAreTakenDownBeforeAndAfterTheyChange() {
     CacheVoters keeper = new CacheVoters(proposed::add);
     ClusterMap before = map(group(seats(0, 0, 0), List.of()), 0, 0, 1);

@@ -78,6 +78,14 @@ class TimeComparisonTest {
   }
 
   @Test
+  void aLeadIsWhatNoMajorityOfTheClocksCanHaveReached() {
+    assertThat(found(T + HOUR, MARGIN_MILLIS, T).lead()).isEqualTo(HOUR);
+    assertThat(found(T, MARGIN_MILLIS, T + HOUR).lead()).isZero();
+    WallClocks.Reading oneIsSlow = new WallClocks.Reading(T - DAY, T - 40, 40);
+    assertThat(new TimeComparison(T, T, stored(0), oneIsSlow).lead()).isZero();
+  }
+
+  @Test
   void anIdleGroupWritesItsTimeDown() {
     long idle = T + IDLE_MILLIS;
     assertThat(found(idle - 1, MARGIN_MILLIS, idle - 1).whileLeading()).isEmpty();

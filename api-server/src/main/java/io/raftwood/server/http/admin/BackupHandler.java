@@ -129,6 +129,7 @@ public final class BackupHandler {
     fields.put("firstSlot", view.slots().from());
     fields.put("endSlot", view.slots().to());
     fields.put("hashTags", view.rule() == SlotRule.HASH_TAGS);
+    fields.put("restore", view.restore().map(Bytes::toHex).orElse(""));
     return fields;
   }
 

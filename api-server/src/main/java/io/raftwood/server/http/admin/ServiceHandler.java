@@ -53,6 +53,9 @@ public final class ServiceHandler {
           .clusterMap()
           .ifPresent(map -> checks.addAll(VoterChecks.of(self, map, admin.replicas())));
     }
+    if (admin.cache().isWaived()) {
+      checks.removeIf(HealthCheck::isOfCache);
+    }
     checks.add(new HealthCheck("draining", !draining.getAsBoolean(), "the node is shutting down"));
     boolean ready = checks.stream().allMatch(HealthCheck::passed);
     StringBuilder text = new StringBuilder();

@@ -14,7 +14,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * {@code admin/time}: how far replicated time lags, and the step over that. Runs on I/O threads.
+ * {@code admin/time}: the lag or lead of replicated time, and the step over a lag. Runs on I/O
+ * threads.
  */
 public final class TimeHandler {
   private final TimeAdmin time;
@@ -54,6 +55,7 @@ public final class TimeHandler {
     }
     fields.put("lagMillis", group.lagMillis());
     if (counted) {
+      group.leadMillis().ifPresent(lead -> fields.put("leadMillis", lead));
       fields.put("ending", group.ending());
       fields.put("endingExact", group.endingExact());
     }

@@ -1,0 +1,112 @@
+package io.raftwood.cli.admin;
+
+import com.alibaba.fastjson2.JSON;
+import com.alibaba.fastjson2.JSONObject;
+import io.raftwood.cli.command.CommandFailedException;
+import io.raftwood.cli.command.ExitCode;
+import io.raftwood.cli.command.StandardStreams;
+import io.raftwood.cli.node.Pause;
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** {@code raftwood admin cache [reset]}. */
+@Command(
+    name = "cache",
+    mixinStandardHelpOptions = true,
+    description = "Shows the cache's epoch and leader.",
+    footerHeading = "%nExamples:%n",
+    footer = {"  raftwood admin cache", "  raftwood admin cache reset"})
+final class AdminCacheCommand implements Callable<Integer> {
+  private static final String PATH = "/admin/cache";
+  private static final String EPOCH = "epoch";
+  private static final String LEADER = "leader";
+  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration POLL = Duration.ofMillis(200);
+
+  private final StandardStreams streams;
+
+  @Spec private CommandSpec spec;
+
+  @Mixin private AdminOptions options = new AdminOptions();
+
+  /** Reads the confirmation from {@code streams}. */
+  AdminCacheCommand(StandardStreams streams) {
+    this.streams = streams;
+  }
+
+  @Override
+  public Integer call() {
+    return show(status(new AdminClient(options)), options);
+  }
+
+  @Command(
+      name = "reset",
+      mixinStandardHelpOptions = true,
+      description = {
+        "Starts the cache anew, empty.",
+        "Use it when the cache has no leader because a node stays down. It asks for confirmation,"
+            + " connects to every node, and waits for the new leader. A majority of the cache's"
+            + " voters must be up. Data outside the cache is not affected."
+      },
+      footer = {
+        "",
+        "Exit codes: 0 done, 1 not confirmed or refused, 3 unavailable or not done in time: run it"
+            + " again."
+      })
+  int reset(
+      @Mixin AdminOptions asked,
+      @Option(names = "--yes", description = "Do not ask for confirmation.") boolean yes) {
+    AdminClient calls = new AdminClient(asked);
+    PrintWriter err = spec.commandLine().getErr();
+    JSONObject status = status(calls);
+    long epoch = status.getLongValue(EPOCH);
+    if (epoch == 0) {
+      throw new CommandFailedException(
+          ExitCode.FAILED, "the cache has never started; see 'raftwood admin status'");
+    }
+    err.println(describe(status) + ". All its content will be lost.");
+    if (!yes && !Confirmation.isGiven("reset", streams, err)) {
+      throw new CommandFailedException(ExitCode.FAILED, "not confirmed: the cache was not reset");
+    }
+    new NodeFanOut(asked).ask("POST", PATH + "/reset?epoch=" + epoch, Optional.empty(), err);
+    long deadline = System.nanoTime() + PATIENCE.toNanos();
+    while (status.getLongValue(EPOCH) <= epoch || !status.containsKey(LEADER)) {
+      if (System.nanoTime() - deadline > 0) {
+        throw new CommandFailedException(
+            ExitCode.UNAVAILABLE,
+            "the cache has not started anew yet: that needs a leader of meta, and this command"
+                + " must reach the cache's voters; it is safe to run it again");
+      }
+      Pause.of(POLL);
+      status = status(calls);
+    }
+    return show(status, asked);
+  }
+
+  private static JSONObject status(AdminClient calls) {
+    return JSON.parseObject(calls.ask("GET", PATH, new byte[0]));
+  }
+
+  private static String describe(JSONObject status) {
+    long epoch = status.getLongValue(EPOCH);
+    String leader =
+        status.containsKey(LEADER) ? "led by " + status.get(LEADER) : "without a leader";
+    return epoch == 0
+        ? "the cache has not started"
+        : "the cache is in epoch " + epoch + ", " + leader;
+  }
+
+  private int show(JSONObject status, AdminOptions asked) {
+    PrintWriter out = spec.commandLine().getOut();
+    out.println(asked.json() ? status.toString() : describe(status));
+    out.flush();
+    return ExitCode.OK;
+  }
+}

@@ -1,0 +1,57 @@
+package io.raftwood.cli.backup;
+
+import com.alibaba.fastjson2.JSONObject;
+import io.raftwood.cli.client.CommandSession;
+import io.raftwood.cli.command.CommandFailedException;
+import io.raftwood.cli.command.ExitCode;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** {@code raftwood backup abort-restore}. */
+final class RestoreAbort {
+  /** The field of a view with the ID of the unfinished restore; empty if there is none. */
+  static final String RESTORE = "restore";
+
+  private RestoreAbort() {}
+
+  /** Ends the restores whose marks the groups carry; how many there were. */
+  static int run(CommandSession session) {
+    ClusterSummary cluster = ClusterSummary.ask(session);
+    Set<String> ids = new TreeSet<>();
+    cluster.groups().forEach(group -> ids.add(mark(session, cluster, group)));
+    ids.remove("");
+    ids.forEach(id -> end(session, id));
+    return ids.size();
+  }
+
+  private static String mark(
+      CommandSession session, ClusterSummary cluster, ClusterSummary.Group group) {
+    CommandFailedException last =
+        new CommandFailedException(
+            ExitCode.FAILED,
+            "the voters of " + group.name() + " run an older version: upgrade one");
+    for (String node : group.hosts()) {
+      String endpoint = cluster.addresses().get(node);
+      try (GroupReader reader = GroupReader.open(session, endpoint, group.name())) {
+        JSONObject view = reader.view();
+        if (view.containsKey(RESTORE)) {
+          return view.getString(RESTORE);
+        }
+      } catch (CommandFailedException e) {
+        last = e;
+      }
+    }
+    throw last;
+  }
+
+  private static void end(CommandSession session, String id) {
+    try {
+      session.send(BackupRestore.request("end", id).withBody(GroupReader.NOTHING));
+    } catch (CommandFailedException e) {
+      // The reply if any group lacks the mark; those that had it have removed it.
+      if (!e.token().equals(BackupRefusals.NO_SUCH_RESTORE)) {
+        throw e;
+      }
+    }
+  }
+}
