@@ -142,6 +142,7 @@ final class ServerImports {
               "javax.crypto."),
           row(
               "server.http",
+              "memory",
               "redis.store",
               "admin",
               "backup",
@@ -174,6 +175,7 @@ final class ServerImports {
           row("server.redis.resp", "bytes", "redis"),
           row(
               "server.redis",
+              "memory",
               "bytes",
               "cluster.user",
               "pubsub",
@@ -214,6 +216,7 @@ final class ServerImports {
               "tree.model"),
           row(
               "server.replica",
+              "memory",
               "admin",
               "backup",
               "bytes",

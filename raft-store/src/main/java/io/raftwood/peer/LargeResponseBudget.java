@@ -52,6 +52,11 @@ public final class LargeResponseBudget {
     return held == 0 || held + bytes <= BYTES_MAX;
   }
 
+  /** Whether so much has not left that even the results of writes must be dropped. */
+  public synchronized boolean isOverdrawn() {
+    return held > 2L * BYTES_MAX;
+  }
+
   /** Takes room for {@code answer}, which has to be sent, even if there is none. */
   public synchronized Bytes insist(Bytes answer) {
     if (count(answer.length())) {

@@ -34,6 +34,9 @@ public final class ForwardService implements PeerService {
   private static final Bytes NO_ROOM =
       ForwardReply.encode(new OverloadedException("too many large responses are in flight"));
 
+  private static final Bytes RESULT_DROPPED =
+      ForwardReply.encode(new OutcomeUnknownException("too many large responses are in flight"));
+
   private final LocalReplicas replicas;
   private final Predicate<Query> isLong;
   private final Executor longQueries;
@@ -78,7 +81,15 @@ public final class ForwardService implements PeerService {
     Deadline deadline = Deadline.after(Duration.ofMillis(request.timeLeftMillis()));
     return request instanceof ForwardRequest.Read read
         ? new Reading(replica.get(), read, deadline).answer(unsent)
-        : write(replica.get(), (ForwardRequest.Write) request, deadline).thenApply(unsent::insist);
+        : write(replica.get(), (ForwardRequest.Write) request, deadline)
+            .thenApply(reply -> unlessOverdrawn(reply, unsent));
+  }
+
+  /** Short scripts can have long results, and the other node may have stopped reading. */
+  private static Bytes unlessOverdrawn(Bytes reply, LargeResponseBudget unsent) {
+    return LargeResponseBudget.count(reply.length()) && unsent.isOverdrawn()
+        ? RESULT_DROPPED
+        : unsent.insist(reply);
   }
 
   private static CompletableFuture<Bytes> write(

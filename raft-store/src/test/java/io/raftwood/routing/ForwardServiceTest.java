@@ -148,6 +148,21 @@ class ForwardServiceTest {
   }
 
   @Test
+  void theLongResultOfAWriteIsDroppedWhenThePeerHasStoppedReading() {
+    unsent.take(ALL_ROOM);
+    assertThat(
+            ForwardReply.decode(FakeGroup.NAME, serveUnsent(write(FakeGroup.NAME)).join()).result())
+        .isEqualTo(FakeGroup.RESULT);
+    replica.onPropose =
+        attempt ->
+            CompletableFuture.completedFuture(new Committed(Bytes.wrap(new byte[100_000]), 7));
+
+    assertThatThrownBy(
+            () -> ForwardReply.decode(FakeGroup.NAME, serveUnsent(write(FakeGroup.NAME)).join()))
+        .isInstanceOf(OutcomeUnknownException.class);
+  }
+
+  @Test
   void aLongAnswerForWhichNoRoomComesIsRefusedAsOverloaded() {
     answersLong();
     unsent.take(ALL_ROOM);

@@ -3,10 +3,12 @@ package io.raftwood.server.replica;
 import io.prometheus.metrics.core.metrics.CounterWithCallback;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import io.raftwood.memory.WorkingMemory;
 import io.raftwood.raft.CopyProgress;
 import io.raftwood.raft.ReplicaStatus;
 import io.raftwood.raft.ReplicaStatus.Role;
 import io.raftwood.raft.jraft.JRaftGroup;
+import java.util.function.IntSupplier;
 import java.util.function.ToDoubleFunction;
 
 /** What {@code /metrics} tells of the replicas on this node, sampled at the scrape. */
@@ -45,6 +47,23 @@ public final class ReplicaMetrics {
         "Exceptions of state machines that were contained; each is a bug.",
         g -> g.contained().count());
     registerSnapshots(registry);
+    WorkingMemory memory = WorkingMemory.OF_PROCESS;
+    ofMemory(registry, "slots_max", "Heavy requests that may run at once.", memory::slots);
+    ofMemory(registry, "slots", "Heavy requests that run.", () -> memory.usage().slots());
+    ofMemory(
+        registry,
+        "waiting",
+        "Log entries and reads that wait for working memory.",
+        () -> memory.usage().waiting());
+  }
+
+  private static void ofMemory(
+      PrometheusRegistry registry, String name, String help, IntSupplier value) {
+    GaugeWithCallback.builder()
+        .name("raftwood_working_memory_" + name)
+        .help(help)
+        .callback(callback -> callback.call(value.getAsInt()))
+        .register(registry);
   }
 
   private void registerSnapshots(PrometheusRegistry registry) {

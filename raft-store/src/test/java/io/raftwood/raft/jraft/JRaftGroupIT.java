@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
@@ -96,6 +97,25 @@ class JRaftGroupIT {
             .isEqualTo(sizes.get(i));
       }
       assertThat(cluster.faults).isEmpty();
+    }
+  }
+
+  /** JRaft queues 1,024 commits for the apply thread. */
+  @Test
+  void aFollowerWhoseApplyWaitsStillMakesAMajority() {
+    CompletableFuture<Void> released = new CompletableFuture<>();
+    try (InProcessCluster cluster = new InProcessCluster(directory, 3, SETTINGS)) {
+      int leader = cluster.awaitLeader();
+      int follower = (leader + 1) % 3;
+      cluster.stop((leader + 2) % 3);
+      cluster.replica(follower).onApplied(released::join);
+      try {
+        IntStream.range(0, 1200).forEach(i -> put(cluster, leader, "k", "v" + i));
+      } finally {
+        released.complete(null);
+      }
+
+      assertThat(get(cluster, follower, "k", ReadConsistency.LINEARIZABLE)).isEqualTo("v1199");
     }
   }
 
