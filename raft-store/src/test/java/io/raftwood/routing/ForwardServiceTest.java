@@ -199,7 +199,9 @@ class ForwardServiceTest {
   void theLongAnswerToACommandIsSentWhetherThereIsRoomOrNot() {
     Bytes result = Bytes.wrap(new byte[100_000]);
     replica.onPropose = attempt -> CompletableFuture.completedFuture(new Committed(result, 7));
-    unsent.take(ALL_ROOM);
+    unsent.take(100 << 20);
+    assertThat(unsent.take(result.length())).isFalse();
+
     CompletableFuture<Bytes> reply = serveUnsent(write(FakeGroup.NAME));
     assertThat(ForwardReply.decode(FakeGroup.NAME, reply.join()).result()).isEqualTo(result);
   }

@@ -45,8 +45,11 @@ final class OutgoingEntries {
           new LinkedBlockingQueue<>(),
           JRaftRuntime.named("raft-send-large"));
 
-  /** One message on its way to the network. Exactly one of its methods is called. */
+  /** One message on its way to the network. It is either sent or failed. */
   interface Message {
+    /** Whether the follower is still connected: to dial it would hold the memory for long. */
+    boolean isConnected();
+
     /** Sends {@code request}, and runs {@code over} when it is answered or given up. */
     void send(AppendEntriesRequest request, Runnable over);
 
@@ -105,9 +108,11 @@ final class OutgoingEntries {
     window.acquireUninterruptibly(permits);
     WorkingMemory.Grant memory = WorkingMemory.OF_PROCESS.grant(WorkingMemory.Purpose.REPLICATION);
     try {
-      memory.grow((long) COPIES * bytes).join();
       AppendEntriesRequest whole;
       try {
+        requireConnection(message);
+        memory.grow((long) COPIES * bytes).join();
+        requireConnection(message);
         whole = loaded(request);
       } catch (RuntimeException e) {
         window.release(permits);
@@ -117,6 +122,12 @@ final class OutgoingEntries {
       message.send(whole, () -> window.release(permits));
     } finally {
       memory.release();
+    }
+  }
+
+  private static void requireConnection(Message message) {
+    if (!message.isConnected()) {
+      throw new IllegalStateException("the connection has closed");
     }
   }
 

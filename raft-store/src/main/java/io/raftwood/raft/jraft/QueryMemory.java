@@ -4,11 +4,11 @@ import io.raftwood.memory.MemoryMeter;
 import io.raftwood.memory.WorkingMemory;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.failure.OverloadedException;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 /**
@@ -16,6 +16,9 @@ import java.util.function.Supplier;
  * query that outgrows what is free is abandoned, and begins again when it has a slot.
  */
 record QueryMemory(WorkingMemory memory) {
+  /** How long a slot is kept for a query whose executor is busy, or has stopped. */
+  private static final long HANDOVER_MILLIS = 100;
+
   /** What {@code query} returns; empty if it would have to wait. */
   <T> Optional<T> tryRun(Supplier<T> query) {
     MemoryMeter meter = MemoryMeter.failing(memory.grant(WorkingMemory.Purpose.QUERY));
@@ -34,40 +37,72 @@ record QueryMemory(WorkingMemory memory) {
    */
   <T> CompletableFuture<T> run(
       Supplier<CompletableFuture<T>> query, Deadline deadline, Executor executor) {
-    return tryRun(query).orElseGet(() -> runLater(query, deadline, executor));
+    return tryRun(query)
+        .orElseGet(
+            () ->
+                runLater(
+                    query,
+                    Deadline.after(Duration.ofMillis(deadline.remainingMillis() / 2)),
+                    executor));
+  }
+
+  private <T> CompletableFuture<T> runWithin(
+      Supplier<CompletableFuture<T>> query, Deadline patience, Executor executor) {
+    if (patience.passed()) {
+      throw overloaded();
+    }
+    return tryRun(query).orElseGet(() -> runLater(query, patience, executor));
   }
 
   private <T> CompletableFuture<T> runLater(
-      Supplier<CompletableFuture<T>> query, Deadline deadline, Executor executor) {
+      Supplier<CompletableFuture<T>> query, Deadline patience, Executor executor) {
     WorkingMemory.Grant grant = memory.grant(WorkingMemory.Purpose.QUERY);
-    CompletableFuture<CompletableFuture<T>> result = new CompletableFuture<>();
-    // An executor that stops may drop the task, so the slot cannot be left to the task alone.
-    AtomicBoolean claimed = new AtomicBoolean();
+    return grant
+        .growToSlot()
+        .orTimeout(patience.remainingMillis(), TimeUnit.MILLISECONDS)
+        .exceptionally(
+            late -> {
+              grant.release();
+              throw overloaded();
+            })
+        .thenCompose(granted -> runWith(grant, query, patience, executor));
+  }
+
+  /**
+   * On {@code executor} and not on a thread of its own, because the reply is counted there: large
+   * ones would pile up before it.
+   */
+  private <T> CompletableFuture<T> runWith(
+      WorkingMemory.Grant slot,
+      Supplier<CompletableFuture<T>> query,
+      Deadline patience,
+      Executor executor) {
+    CompletableFuture<Boolean> inTime = new CompletableFuture<>();
     var unused =
-        grant
-            .growToSlot()
-            .thenRunAsync(
-                () -> {
-                  if (claimed.compareAndSet(false, true)) {
-                    try {
-                      result.complete(query.get());
-                    } catch (RuntimeException e) {
-                      result.completeExceptionally(e);
-                    } finally {
-                      grant.release();
-                    }
-                  }
-                },
-                executor)
-            .orTimeout(deadline.remainingMillis() / 2, TimeUnit.MILLISECONDS)
-            .whenComplete(
-                (ran, failure) -> {
-                  if (claimed.compareAndSet(false, true)) {
-                    grant.release();
-                    result.completeExceptionally(
-                        new OverloadedException("heavy requests hold the node's working memory"));
+        inTime
+            .completeOnTimeout(false, HANDOVER_MILLIS, TimeUnit.MILLISECONDS)
+            .thenAccept(
+                begun -> {
+                  if (!begun) {
+                    slot.release();
                   }
                 });
-    return result.thenCompose(answer -> answer);
+    return CompletableFuture.supplyAsync(
+            () -> {
+              if (!inTime.complete(true)) {
+                return runWithin(query, patience, executor);
+              }
+              try {
+                return query.get();
+              } finally {
+                slot.release();
+              }
+            },
+            executor)
+        .thenCompose(answer -> answer);
+  }
+
+  private static OverloadedException overloaded() {
+    return new OverloadedException("heavy requests hold the node's working memory");
   }
 }

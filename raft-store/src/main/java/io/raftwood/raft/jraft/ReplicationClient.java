@@ -263,7 +263,10 @@ final class ReplicationClient extends BoltRpcClient {
     }
     outgoing
         .computeIfAbsent(endpoint, peer -> new OutgoingEntries(peer, index -> log.apply(index)))
-        .add(request, new Entries(bulk(endpoint), context, callback, timeoutMillis));
+        .add(
+            request,
+            new Entries(
+                bulk(endpoint), request.getData().size(), context, callback, timeoutMillis));
   }
 
   private void install(
@@ -415,19 +418,34 @@ final class ReplicationClient extends BoltRpcClient {
     private final Endpoint follower;
     private final InvokeContext context;
     private final long timeoutMillis;
-    private final AtomicReference<Runnable> whenOver = new AtomicReference<>(() -> {});
+    private final long queuedBytes;
+    private final AtomicReference<Runnable> whenOver;
 
-    Entries(Endpoint follower, InvokeContext context, InvokeCallback callback, long timeoutMillis) {
+    Entries(
+        Endpoint follower,
+        long queuedBytes,
+        InvokeContext context,
+        InvokeCallback callback,
+        long timeoutMillis) {
       super(callback);
       this.follower = follower;
       this.context = context;
       this.timeoutMillis = timeoutMillis;
+      this.queuedBytes = queuedBytes;
+      // It is on the heap from now on, also while it waits behind a large entry.
+      limits.sending(queuedBytes);
+      whenOver = new AtomicReference<>(() -> limits.sent(queuedBytes));
+    }
+
+    @Override
+    public boolean isConnected() {
+      return ReplicationClient.super.checkConnection(follower);
     }
 
     @Override
     public void send(AppendEntriesRequest request, Runnable over) {
       long bytes = request.getData().size();
-      long millis = timeoutMillis + limits.sending(bytes);
+      long millis = timeoutMillis + limits.sending(bytes - queuedBytes);
       whenOver.set(
           () -> {
             limits.sent(bytes);

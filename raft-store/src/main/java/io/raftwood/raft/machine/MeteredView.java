@@ -81,17 +81,17 @@ public sealed class MeteredView implements StorageView permits MeteredBatch {
 
     @Override
     public boolean next() {
-      boolean there = cursor.next();
-      key = there ? cursor.key() : Bytes.EMPTY;
-      value = there ? cursor.value() : Bytes.EMPTY;
       try {
+        boolean there = cursor.next();
+        key = there ? cursor.key() : Bytes.EMPTY;
+        value = there ? cursor.value() : Bytes.EMPTY;
         charge(key.length(), value.length());
-      } catch (WorkAccount.ExceededException e) {
+        return there;
+      } catch (RuntimeException e) {
         // A caller that skips rows before it hands the cursor on has nobody who would close it.
         close();
         throw e;
       }
-      return there;
     }
 
     @Override

@@ -3,11 +3,14 @@ package io.raftwood.raft.jraft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.raftwood.fixtures.Await;
 import io.raftwood.memory.MemoryMeter;
 import io.raftwood.memory.WorkingMemory;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.failure.OverloadedException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.junit.jupiter.api.BeforeEach;
@@ -51,11 +54,16 @@ class QueryMemoryTest {
   }
 
   @Test
-  void anExecutorThatDropsTheQueryDoesNotKeepTheSlot() {
-    CompletableFuture<String> reply = query(100 << 20, Duration.ofMillis(400), task -> {});
+  void theSlotIsNotKeptForAQueryWhoseExecutorIsBusy() {
+    List<Runnable> queued = new ArrayList<>();
+    CompletableFuture<String> reply = query(100 << 20, Duration.ofMinutes(10), queued::add);
     other.release();
 
-    assertThatThrownBy(reply::join).hasCauseInstanceOf(OverloadedException.class);
+    Await.until(
+        Duration.ofMinutes(1), () -> "it keeps the slot", () -> memory.usage().equals(UNUSED));
+    queued.remove(0).run();
+
+    assertThat(reply).isCompletedWithValue("read");
     assertThat(memory.usage()).isEqualTo(UNUSED);
   }
 

@@ -42,6 +42,9 @@ class MeteredMemoryTest {
     redis.call("SET", "medium", "v".repeat(11_000));
     redis.call("SADD", "set", "v".repeat(11_000));
     redis.call("RPUSH", "list", "a");
+    for (int i = 0; i < 60; i++) {
+      redis.call("ZADD", "scores", "" + i, i + "v".repeat(100_000));
+    }
     assertThat(MEMORY.grant(WorkingMemory.Purpose.APPLY).growToSlot()).isDone();
   }
 
@@ -63,6 +66,8 @@ class MeteredMemoryTest {
         "SETRANGE|new|32000000|x",
         "BITFIELD|new|SET|u8|260000000|1",
         "LCS|medium|medium",
+        // Its cursor skips rows before anybody owns it; the tablet could not close if it leaked.
+        "ZRANGE|scores|30|31",
         "MGET" + "|medium".repeat(2500),
         "SRANDMEMBER|set|-2500",
         "SORT|list|BY|nosort|GET|l*rge",
