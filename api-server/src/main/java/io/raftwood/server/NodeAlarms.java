@@ -52,7 +52,14 @@ record NodeAlarms(
     for (JRaftGroup group : replicas.replicas()) {
       DiskSpace room = group.gate().room();
       if (room.atMost(DiskSpace.FULL) && group.status().role() == Role.LEADER) {
-        alarms.add(new Alarm("writes:" + group.group(), refused(room, full(group.group(), nodes))));
+        String why =
+            CacheRoster.names(group.group())
+                ? "writes that add data are rejected, because cache.directory is full on " + self
+                : refused(room, full(group.group(), nodes));
+        alarms.add(new Alarm("writes:" + group.group(), why));
+      }
+      if (group.snapshots().awaitsRoom()) {
+        alarms.add(new Alarm("compaction:" + group.group(), "waits for disk space on " + self));
       }
       exception(group).ifPresent(alarms::add);
     }

@@ -67,6 +67,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.function.IntSupplier;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -150,8 +151,9 @@ final class NodeMembership implements AutoCloseable {
   }
 
   /** Has this node take part in growth; to be called before the runtime starts. */
-  GrowthAdmin growth(IntSupplier level, Executor planning, PrometheusRegistry registry) {
-    LocalUsage local = new LocalUsage(cluster, replicas, () -> figures.get());
+  GrowthAdmin growth(
+      IntSupplier level, LongSupplier spareBytes, Executor planning, PrometheusRegistry registry) {
+    LocalUsage local = new LocalUsage(cluster, replicas, () -> figures.get(), spareBytes);
     Surveyor surveyor = new Surveyor(observer(), runtime.transport(), level, planning);
     GrowthExecutor executor =
         new GrowthExecutor(replicas::leadsMeta, cluster, surveyor, replicas::tellMeta);

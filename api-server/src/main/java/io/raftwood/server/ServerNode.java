@@ -45,7 +45,6 @@ import io.raftwood.server.cache.CacheMetrics;
 import io.raftwood.server.config.LoadedConfig;
 import io.raftwood.server.config.ServerConfig;
 import io.raftwood.server.disk.DiskGuard;
-import io.raftwood.server.disk.DiskMeter;
 import io.raftwood.server.disk.DiskMetrics;
 import io.raftwood.server.history.NodeHistory;
 import io.raftwood.server.http.HttpEndpoint;
@@ -146,7 +145,7 @@ public final class ServerNode implements AutoCloseable {
     NodeSubscriptions holders = new NodeSubscriptions(config.node().name(), cluster, board);
     GroupMachines machines = machines(holders, board, registry);
     GroupDiskSpace rooms = new GroupDiskSpace(config.node().name(), cluster, board);
-    disk = guard(config, rooms);
+    disk = DiskGuard.of(directory, ConfigTranslation.room(config.disk()), rooms::look);
     replicas =
         new ReplicaHost(
             runtime,
@@ -270,12 +269,6 @@ public final class ServerNode implements AutoCloseable {
     return made;
   }
 
-  private static DiskGuard guard(ServerConfig config, GroupDiskSpace rooms) {
-    DiskMeter meter =
-        new DiskMeter(config.node().dataDir(), config.disk().quota() > 0, System::nanoTime);
-    return new DiskGuard(ConfigTranslation.room(config.disk()), meter, rooms::look);
-  }
-
   /** What leaves for other nodes, and what they send here. */
   private RequestRouter router(ServerConfig config, ClusterDirectory cluster, StatusBoard board) {
     LocalReplicas here = group -> replicas.find(group).or(() -> warmUp.replica(group));
@@ -291,6 +284,7 @@ public final class ServerNode implements AutoCloseable {
             ConfigTranslation.staleAfter(config),
             ConfigTranslation.leaderSilence(config),
             levels.rules(query -> !QueryCost.isLong(query)));
+    membership.alsoTick(new SnapshotEntries(replicas, router, runtime.ticker())::tick);
     boolean strict = config.hustdb().strict();
     new RuleDriver(cluster, replicas, membership.meta(), router, longQueries, levels, strict)
         .start(membership, runtime.ticker());
@@ -312,7 +306,7 @@ public final class ServerNode implements AutoCloseable {
     membership.alsoTick(history::tick);
     return new NodeAdmin.Operations(
         membership.changes(),
-        membership.growth(levels::level, longQueries, registry),
+        membership.growth(levels::level, disk::spareBytes, longQueries, registry),
         new SnapshotRequests(cluster, runtime.transport()),
         controls,
         new NodeTime(runtime, cluster, replicas, longQueries, registry),
@@ -437,6 +431,7 @@ public final class ServerNode implements AutoCloseable {
   /** Opens the ports and joins the cluster. The future completes when that has ended. */
   CompletableFuture<JoinOutcome> start() {
     disk.start();
+    tablets.keepCompactionsWithin(disk::compactionBytes);
     try {
       runtime.start();
       http.start();

@@ -288,6 +288,7 @@ final class ServerImports {
               "org.slf4j."),
           row(
               "server.cache",
+              "server.disk",
               "admin",
               "bytes",
               "cache",

@@ -17,7 +17,8 @@ package io.raftwood.it;
  *       {@code group-mib}, {@code group-value-kib}.
  *   <li>Operations: {@code upgrade-from} (a {@link FormerBuild}), {@code upgrade-nodes}, {@code
  *       growth-records}, {@code growth-by} (grow or table), {@code limits}, {@code limits-nodes},
- *       {@code limits-connections}.
+ *       {@code limits-connections}, {@code split-mib}, {@code split-nodes}, {@code
+ *       split-free-percents} (of the group, with commas).
  *   <li>Applications: {@code jobs}, {@code job-libraries}, the large {@code redis-clients}.
  * </ul>
  */

@@ -19,6 +19,9 @@ public record DiskThresholds(long alarmFreeBytes, long minFreeBytes, long quotaB
   private static final int EXHAUSTED_SHARE = 4;
   private static final int SLACK_SHARE = 4;
 
+  /** What compactions leave to the log at least. */
+  private static final long WRITERS_BYTES = 4 << 20;
+
   private static final double QUOTA_SHORT = 0.90;
   private static final double QUOTA_SHORT_OVER = 0.85;
   private static final double QUOTA_FULL_OVER = 0.95;
@@ -70,6 +73,24 @@ public record DiskThresholds(long alarmFreeBytes, long minFreeBytes, long quotaB
       default:
         return full / EXHAUSTED_SHARE;
     }
+  }
+
+  /** Bytes that can be added to {@code disk} before it is {@link DiskSpace#FULL}; 0 or more. */
+  public long spareBytes(Disk disk) {
+    long free = disk.freeBytes() - freeThreshold(DiskSpace.FULL, disk.totalBytes());
+    return Math.max(0, quotaBytes == 0 ? free : Math.min(free, quotaBytes - disk.usedBytes()));
+  }
+
+  /**
+   * Bytes that compactions may take of {@code disk} without making a write fail that succeeds while
+   * there is {@code room}. A full disk gives them its reserve, since only they make room again.
+   */
+  public long compactionBytes(DiskSpace room, Disk disk) {
+    return Math.max(
+        0,
+        room.atMost(DiskSpace.FULL)
+            ? disk.freeBytes() - freeThreshold(DiskSpace.EXHAUSTED, disk.totalBytes())
+            : spareBytes(disk) - WRITERS_BYTES);
   }
 
   /** The quota is a wish, not the end of the disk: beyond it deletes go on. */

@@ -57,17 +57,38 @@ public interface Tablet extends StorageView, AutoCloseable {
   default void allowBlobFiles() {}
 
   /**
-   * Bytes on disk that deleted rows still take, estimated. What is only in memory does not count.
+   * Bytes on disk that deleted and overwritten rows still take, estimated. What is only in memory
+   * does not count.
    */
   default long uselessBytes() {
     return 0;
   }
 
+  /** How far a step has brought a reclaim. */
+  enum Reclaim {
+    /** To its end. The next step begins another. */
+    DONE,
+    /** A part is done, and its old files are free once no checkpoint has them. */
+    ADVANCED,
+    /** Nowhere: the disk has no room for the step. */
+    STOPPED
+  }
+
   /**
-   * Frees them by writing anew what is left in those files. Takes as long as that takes: meant for
-   * a background thread.
+   * Takes the next step in freeing them, by writing anew what is left in a part of the files. Takes
+   * as long as that takes: meant for a thread that nothing else needs.
    */
-  default void freeUseless() {}
+  default Reclaim freeUseless() {
+    return Reclaim.DONE;
+  }
+
+  /** Has the next step begin a reclaim that frees all, even where that costs more than it gains. */
+  default void demandFullReclaim() {}
+
+  /** Whether its compactions are suspended because the disk has no room for them. Never blocks. */
+  default boolean awaitsRoom() {
+    return false;
+  }
 
   /**
    * Reads {@code file}, a table or blob file of a checkpoint, and compares the checksums in it.

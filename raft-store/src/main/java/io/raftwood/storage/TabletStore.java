@@ -34,6 +34,16 @@ public interface TabletStore extends AutoCloseable {
   /** The groups that have a complete generation on disk, sorted. */
   List<String> groups();
 
+  /** Bytes that compactions may still take of the disk, as last measured. Never blocks. */
+  default long room() {
+    return Long.MAX_VALUE;
+  }
+
+  /** How often compactions were suspended for lack of room. Never blocks. */
+  default long shortages() {
+    return 0;
+  }
+
   /** Closes what is shared by the tablets; the tablets must be closed before. */
   @Override
   void close();

@@ -47,6 +47,22 @@ class DiskThresholdsTest {
   }
 
   @Test
+  void spareBytesEndWhereWritesAreRejected() {
+    Disk disk = new Disk(700, 10_000, 900);
+    assertThat(new DiskThresholds(2000, 500, 0).spareBytes(disk)).isEqualTo(200);
+    assertThat(new DiskThresholds(2000, 500, 1000).spareBytes(disk)).isEqualTo(100);
+    assertThat(new DiskThresholds(2000, 800, 0).spareBytes(disk)).isZero();
+  }
+
+  @Test
+  void compactionsGetTheReserveOnlyOfADiskThatIsFullAlready() {
+    DiskThresholds thresholds = new DiskThresholds(2048L << 20, 512L << 20, 0);
+    Disk disk = new Disk(600L << 20, 1L << 40, 0);
+    assertThat(thresholds.compactionBytes(DiskSpace.SHORT, disk)).isEqualTo(84L << 20);
+    assertThat(thresholds.compactionBytes(DiskSpace.FULL, disk)).isEqualTo(472L << 20);
+  }
+
+  @Test
   void aDiskThatWaversAroundAThresholdChangesOnce() {
     SplittableRandom random = new SplittableRandom(1);
     for (long threshold : new long[] {1_000, 400, 100}) {

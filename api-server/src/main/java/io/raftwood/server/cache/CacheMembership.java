@@ -32,6 +32,7 @@ import java.util.stream.Collectors;
 public final class CacheMembership implements AutoCloseable {
   private static final long EPOCHS_TICK_MILLIS = 500;
   private static final long REGISTRAR_TICK_MILLIS = 100;
+  private static final long ROOM_TICK_MILLIS = 250;
   private static final long RETIREMENT_TICK_MILLIS = 2_000;
 
   /** So long a node that starts holds its readiness back for a cache that has not begun. */
@@ -93,6 +94,7 @@ public final class CacheMembership implements AutoCloseable {
   private void begin(Path directory, JoinOutcome.Joined joined) {
     CacheMemory opened = CacheMemory.open(directory, config, joined.identity());
     memory = Optional.of(opened);
+    tasks.every(ROOM_TICK_MILLIS, () -> later(opened.room()::look));
     CacheReplicas mine = new CacheReplicas(replicas, opened, activity, config.cache().maxBytes());
     String self = joined.identity().name();
     Runnable follow = () -> cluster.map().ifPresent(map -> mine.follow(map, self));

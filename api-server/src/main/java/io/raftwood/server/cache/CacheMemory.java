@@ -7,6 +7,7 @@ import io.raftwood.membership.join.NodeIdentity;
 import io.raftwood.raft.jraft.ReplicaDirectory;
 import io.raftwood.server.config.CacheConfig;
 import io.raftwood.server.config.ServerConfig;
+import io.raftwood.server.disk.DiskMeter;
 import io.raftwood.server.settings.StartFailedException;
 import io.raftwood.storage.TabletStore;
 import io.raftwood.storage.rocksdb.RocksDbSettings;
@@ -46,9 +47,11 @@ final class CacheMemory implements AutoCloseable {
       new RocksDbSettings(8 * MIB, 32 * MIB, 4 * MIB, 2);
 
   private final CacheDirectory directory;
+  private final CacheRoom room;
   private TabletStore tablets;
 
-  private CacheMemory(CacheDirectory directory) {
+  private CacheMemory(CacheDirectory directory, CacheConfig config) {
+    room = new CacheRoom(DiskMeter.eager(directory.path(), true), neededBytes(config));
     this.directory = directory;
     this.tablets = openTablets();
   }
@@ -89,7 +92,7 @@ final class CacheMemory implements AutoCloseable {
         return disk;
       }
       Files.createDirectories(root);
-      long needed = COPIES * config.maxBytes() + OVERHEAD_BYTES;
+      long needed = neededBytes(config);
       // Not by its FileStore, which Java does not find in a chroot: that has no mount point.
       long room = root.toFile().getTotalSpace();
       return room >= needed
@@ -100,13 +103,17 @@ final class CacheMemory implements AutoCloseable {
     }
   }
 
+  private static long neededBytes(CacheConfig config) {
+    return COPIES * config.maxBytes() + OVERHEAD_BYTES;
+  }
+
   /** Opens the memory of {@code self}, a member, below {@code root}. */
   static CacheMemory open(Path root, ServerConfig config, NodeIdentity self) {
     Path data = config.node().dataDir().toAbsolutePath().normalize();
     CacheDirectory.sweep(root);
     CacheDirectory.Owner owner =
         new CacheDirectory.Owner(self.name(), self.incarnation(), bootId(), data);
-    return new CacheMemory(CacheDirectory.open(root.resolve(hash(data)), owner));
+    return new CacheMemory(CacheDirectory.open(root.resolve(hash(data)), owner), config.cache());
   }
 
   /** Nodes of several clusters may share a machine: each has its own place. */
@@ -136,6 +143,10 @@ final class CacheMemory implements AutoCloseable {
   /** The cache incarnation. */
   String incarnation() {
     return directory.incarnation();
+  }
+
+  CacheRoom room() {
+    return room;
   }
 
   /** Where tablets live. */

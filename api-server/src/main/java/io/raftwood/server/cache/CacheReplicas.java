@@ -116,7 +116,7 @@ final class CacheReplicas {
             List.of(new CacheMachine(activity)),
             List.of(new CacheKeeper(activity, budget)),
             host.budget(),
-            ReplicaDiskSpace.AMPLE,
+            new ReplicaDiskSpace(memory.room()::room, memory.room()::room),
             host.newRing(),
             host.eventRoom().newRing(),
             host::nodeName,

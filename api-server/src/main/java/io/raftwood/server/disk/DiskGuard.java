@@ -5,6 +5,7 @@ import io.raftwood.raft.DiskSpace;
 import io.raftwood.raft.DiskThresholds;
 import io.raftwood.raft.DiskThresholds.Disk;
 import io.raftwood.server.settings.BuildVersion;
+import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
@@ -31,6 +32,7 @@ public final class DiskGuard implements AutoCloseable {
 
   private final DiskThresholds thresholds;
   private final Supplier<Optional<Disk>> meter;
+  private final Supplier<Optional<Disk>> fresh;
   private final Consumer<DiskSpace> onLook;
   private final String version = BuildVersion.text();
   private final ScheduledExecutorService thread =
@@ -47,12 +49,32 @@ public final class DiskGuard implements AutoCloseable {
   private record State(Disk disk, DiskSpace room) {}
 
   /**
-   * Watches what {@code meter} measures.
+   * Watches {@code directory}.
    *
    * @param onLook is told the room after each measurement, on the guard's thread
    */
+  public static DiskGuard of(
+      Path directory, DiskThresholds thresholds, Consumer<DiskSpace> onLook) {
+    boolean walks = thresholds.quotaBytes() > 0;
+    return new DiskGuard(
+        thresholds,
+        new DiskMeter(directory, walks, System::nanoTime),
+        DiskMeter.eager(directory, walks),
+        onLook);
+  }
+
+  /** Watches what {@code meter} measures. */
   public DiskGuard(
       DiskThresholds thresholds, Supplier<Optional<Disk>> meter, Consumer<DiskSpace> onLook) {
+    this(thresholds, meter, meter, onLook);
+  }
+
+  private DiskGuard(
+      DiskThresholds thresholds,
+      Supplier<Optional<Disk>> meter,
+      Supplier<Optional<Disk>> fresh,
+      Consumer<DiskSpace> onLook) {
+    this.fresh = fresh;
     this.thresholds = thresholds;
     this.meter = meter;
     this.onLook = onLook;
@@ -165,6 +187,16 @@ public final class DiskGuard implements AutoCloseable {
   /** The room of this node's disk. */
   public DiskSpace room() {
     return state.room();
+  }
+
+  /** Bytes that can be added before writes are rejected. */
+  public long spareBytes() {
+    return thresholds.spareBytes(state.disk());
+  }
+
+  /** How many bytes compactions may still take. Measures anew; for one thread. */
+  public long compactionBytes() {
+    return fresh.get().map(disk -> thresholds.compactionBytes(room(), disk)).orElse(Long.MAX_VALUE);
   }
 
   /** What was measured last. */

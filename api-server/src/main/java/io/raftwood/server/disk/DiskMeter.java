@@ -21,11 +21,14 @@ import java.util.function.Supplier;
  */
 public final class DiskMeter implements Supplier<Optional<Disk>> {
   private static final long WALK_NANOS = TimeUnit.SECONDS.toNanos(2);
+  private static final int EAGER_PART = 5;
 
   private final Path directory;
   private final File file;
   private final boolean walks;
   private final LongSupplier nanoClock;
+  private final boolean eager;
+  private long pauseNanos = WALK_NANOS;
   private boolean walked;
   private long walkedNanos;
   private long used;
@@ -37,6 +40,16 @@ public final class DiskMeter implements Supplier<Optional<Disk>> {
    *     to two seconds old
    */
   public DiskMeter(Path directory, boolean walks, LongSupplier nanoClock) {
+    this(directory, walks, nanoClock, false);
+  }
+
+  /** A meter that spends up to a fifth of its caller's time on keeping the bytes used fresh. */
+  public static DiskMeter eager(Path directory, boolean walks) {
+    return new DiskMeter(directory, walks, System::nanoTime, true);
+  }
+
+  private DiskMeter(Path directory, boolean walks, LongSupplier nanoClock, boolean eager) {
+    this.eager = eager;
     this.directory = directory;
     this.file = directory.toFile();
     this.walks = walks;
@@ -48,10 +61,13 @@ public final class DiskMeter implements Supplier<Optional<Disk>> {
   public Optional<Disk> get() {
     long total = file.getTotalSpace();
     long now = nanoClock.getAsLong();
-    if (walks && (!walked || now - walkedNanos >= WALK_NANOS)) {
+    if (walks && (!walked || now - walkedNanos >= pauseNanos)) {
       used = bytesBelow(directory);
       walked = true;
       walkedNanos = now;
+      if (eager) {
+        pauseNanos = Math.min(WALK_NANOS, EAGER_PART * (nanoClock.getAsLong() - now));
+      }
     }
     return total <= 0
         ? Optional.empty()

@@ -12,11 +12,16 @@ import io.raftwood.storage.TabletStats;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** What the data replicas of this node hold and are busy with. Thread-safe. */
-public record LocalUsage(ClusterDirectory cluster, ReplicaHost replicas, Supplier<NodeStats> disk) {
+public record LocalUsage(
+    ClusterDirectory cluster,
+    ReplicaHost replicas,
+    Supplier<NodeStats> disk,
+    LongSupplier spareBytes) {
   /** The answer to a survey about {@code cuts}. */
   public NodeUsage usage(List<Integer> cuts) {
     List<NodeUsage.Crossing> crossed = new ArrayList<>();
@@ -26,10 +31,9 @@ public record LocalUsage(ClusterDirectory cluster, ReplicaHost replicas, Supplie
           .across(cut)
           .forEach((command, count) -> crossed.add(new NodeUsage.Crossing(cut, command, count)));
     }
-    NodeStats stats = disk.get();
     return new NodeUsage(
-        stats.diskFreeBytes(),
-        stats.room(),
+        spareBytes.getAsLong(),
+        disk.get().room(),
         hosted().flatMap(replica -> measure(replica).stream()).toList(),
         crossed);
   }

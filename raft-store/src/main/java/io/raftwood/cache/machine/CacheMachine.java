@@ -44,6 +44,15 @@ public final class CacheMachine implements Machine {
   }
 
   @Override
+  public boolean adds(Bytes command) {
+    CacheCommand decoded = CacheCommandCodec.decode(command);
+    return decoded instanceof CacheCommand.Put
+        || decoded instanceof CacheCommand.Append
+        || decoded instanceof CacheCommand.Increment
+        || decoded instanceof CacheCommand.IncrementDecimal;
+  }
+
+  @Override
   public boolean isCrowded(Bytes result) {
     return result.equals(CacheResultCodec.CROWDED);
   }

@@ -9,13 +9,16 @@ import java.util.Optional;
 /**
  * What a node answers to a survey.
  *
- * @param freeBytes of its disk
+ * @param freeBytes that it can add before it rejects writes; from 1.0.0, all that its disk has free
  * @param room what it makes of that
  * @param replicas those of data groups
  * @param crossings of the cuts that it was asked about
  */
 public record NodeUsage(
     long freeBytes, DiskSpace room, List<Replica> replicas, List<Crossing> crossings) {
+  private static final long WORKING_BYTES_MIN = 32 << 20;
+  private static final long WORKING_BYTES_MAX = 1 << 30;
+
   private static final Layout<Replica> REPLICA =
       f ->
           new Replica(
@@ -68,6 +71,21 @@ public record NodeUsage(
   /** Its replica of {@code group}, if it has one. */
   public Optional<Replica> replica(String group) {
     return replicas.stream().filter(replica -> replica.group().equals(group)).findFirst();
+  }
+
+  /**
+   * The free bytes that a split of {@code group} needs. The halves share their files until both
+   * have rewritten them, which makes one copy of the group, and a compaction works beside that.
+   * Replicas that are still being trimmed have yet to write their copies.
+   */
+  long bytesToSplit(Replica group) {
+    long promised =
+        replicas.stream()
+            .filter(other -> other.state() == State.TRIMMING && !other.equals(group))
+            .mapToLong(Replica::bytes)
+            .sum();
+    long working = Math.max(WORKING_BYTES_MIN, Math.min(WORKING_BYTES_MAX, group.bytes() / 2));
+    return group.bytes() + working + promised;
   }
 
   /** Whether it can take copies of that size. Compaction writes a second set of their files. */

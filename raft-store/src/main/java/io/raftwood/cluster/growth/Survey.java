@@ -87,7 +87,7 @@ public record Survey(
       if (replica.getValue().state() == NodeUsage.State.RESTORING) {
         return Optional.of("a restore into " + group.name() + " has not ended: finish it first");
       }
-      long bytes = replica.getValue().bytes();
+      long bytes = node.bytesToSplit(replica.getValue());
       if (group.hostedBy(replica.getKey())
           && (node.room().atMost(DiskSpace.FULL) || node.freeBytes() < bytes)) {
         return Optional.of(shortage(replica.getKey(), "split " + group.name(), bytes));
@@ -110,7 +110,10 @@ public record Survey(
     NodeUsage usage = nodes.get(node);
     String detail =
         usage.freeBytes() < needed
-            ? (usage.freeBytes() >> 20) + " MiB of " + ((needed >> 20) + 1) + " MiB"
+            ? (usage.freeBytes() >> 20)
+                + " MiB of "
+                + ((needed >> 20) + 1)
+                + " MiB, within disk.min-free and disk.quota"
             : "its disk alarm is raised";
     return "node " + node + " has too little free disk to " + purpose + ": " + detail;
   }

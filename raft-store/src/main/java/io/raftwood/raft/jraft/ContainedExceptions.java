@@ -98,6 +98,11 @@ public final class ContainedExceptions implements Containment {
     return step;
   }
 
+  /** Whether the state has yet to be compared, and must not spread by a snapshot. */
+  synchronized boolean isInDoubt() {
+    return step == Step.ANNOUNCE || step == Step.COMPARE;
+  }
+
   /** The replica was equal to a majority at the log index {@code index}. */
   public synchronized void verified(long index) {
     if (step == Step.COMPARE && index > suspectIndex) {

@@ -27,7 +27,7 @@ final class Housekeeping {
   private static final int STAGGER_STEPS = 16;
   private static final Duration PROPOSAL_TIME = Duration.ofSeconds(5);
 
-  /** Between two snapshots that are only taken to free space, or for an audit. */
+  /** Between two snapshots that are only taken to let go of the log. */
   private static final Duration FREEING_PAUSE = Duration.ofSeconds(5);
 
   /** What is deleted where room is scarce must not wait long to be freed. */
@@ -70,6 +70,8 @@ final class Housekeeping {
     this.clock = clock;
     this.snapshots = snapshots.taker();
     retention = snapshots.retention();
+    // An audit may never end, and its log must not fill the disk.
+    this.snapshots.holdWhile(() -> contained.isInDoubt() && !scarce());
     keepers =
         new Housekeepers(
             spec.housekeepers().stream().filter(keeper -> !keeper.isBulk()).toList(),
@@ -110,9 +112,12 @@ final class Housekeeping {
     if (postponed && role.bytesSinceSnapshot().get() >= settings.snapshotLogBytes()) {
       backlogIndex = state.applied().index();
     }
-    postponed = !retention.isIdle() && retention.postponesSnapshots();
-    if (!postponed && tookSnapshot(group, now, flushDue)) {
-      return;
+    postponed = snapshots.isHeld() || !retention.isIdle() && retention.postponesSnapshots();
+    if (!postponed) {
+      group.snapshots().reclaims().run(group::freeSpace);
+      if (tookSnapshot(group, now, flushDue)) {
+        return;
+      }
     }
     if (flushDue) {
       flushNanos = now;
@@ -122,19 +127,12 @@ final class Housekeeping {
 
   /** Begins a snapshot if one is due. */
   private boolean tookSnapshot(JRaftGroup group, long now, boolean flushDue) {
-    boolean roomToFree = spec.room().here().get() != DiskSpace.EXHAUSTED;
-    boolean paused = now - snapshotNanos < FREEING_PAUSE.toNanos();
-    if (snapshots.isWasteful() && roomToFree && !paused) {
-      snapshotNanos = now;
-      group.freeSpace(Cleanup.THOROUGH); // whether it came to anything shows at the next look
-      return true;
-    }
     if (snapshotDue(group, now) || flushDue && spec.room().here().get() == DiskSpace.FULL) {
       // One at the same index as the last takes nothing, but lets go of the log before it.
       snapshotNanos = now;
       flushNanos = now;
       role.bytesSinceSnapshot().set(0);
-      snapshots.take(effort(), this::logFailure);
+      snapshots.takeAtOnce(effort(), this::logFailure);
       return true;
     }
     return false;

@@ -150,7 +150,8 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
             proposals,
             control,
             runtime.background());
-    return new ReplicaSnapshots(spec, settings.snapshots(), handle, repair, runtime.background());
+    return new ReplicaSnapshots(
+        spec, settings.snapshots(), handle, repair, state::tablet, runtime.background());
   }
 
   @Override
@@ -311,6 +312,9 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
 
   /** Begins to free what deletes have left on disk; does not block. */
   CompletableFuture<Void> freeSpace(Cleanup effort) {
+    if (!leads() && control.isAtLastSnapshot()) {
+      snapshots.wishForEntry();
+    }
     return control.snapshot(effort);
   }
 

@@ -292,12 +292,16 @@ final class JRaftGroupControl implements GroupControl {
                 0,
                 POLL_MILLIS,
                 TimeUnit.MILLISECONDS);
-    if (node().getLastAppliedLogIndex() == handle.snapshots().getLastSnapshotIndex()) {
+    if (isAtLastSnapshot()) {
       nudge();
     }
     return applied
         .completeOnTimeout(null, drainTime.toMillis(), TimeUnit.MILLISECONDS)
         .whenComplete((done, failure) -> looks.cancel(false));
+  }
+
+  boolean isAtLastSnapshot() {
+    return node().getLastAppliedLogIndex() == handle.snapshots().getLastSnapshotIndex();
   }
 
   /** Completes, on one of JRaft's threads for closures, when the replica's status shows it. */

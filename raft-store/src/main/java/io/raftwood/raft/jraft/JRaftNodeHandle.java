@@ -51,12 +51,13 @@ final class JRaftNodeHandle {
     appendThreads.start(key);
     incoming =
         new IncomingSnapshot(runtime.snapshots().limiter(), settings.snapshots().bytesPerSecond());
+    SnapshotTaker.Threads threads = runtime.files().of(spec.tablets());
     SnapshotFiles files =
         new SnapshotFiles(
             spec.group(),
             spec.directory()::lastSnapshot,
             incoming,
-            runtime.background(),
+            threads.files(),
             index -> snapshotIndex = index,
             damage -> spec.faults().fault(spec.group() + ": its tablet is damaged", damage));
     node = new ReplicaNode(groupId, self, role.time()::settled);
@@ -77,7 +78,7 @@ final class JRaftNodeHandle {
             spec.directory()::lastSnapshotBytes,
             node::snapshot,
             spec.faults(),
-            runtime.background());
+            threads);
   }
 
   static JRaftNodeHandle start(

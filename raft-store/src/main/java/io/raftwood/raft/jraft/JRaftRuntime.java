@@ -30,7 +30,6 @@ import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -68,7 +67,7 @@ public final class JRaftRuntime implements AutoCloseable {
   private final BoltRpcServer server;
   private final BoltTransport transport;
   private final ExecutorService dialer = dialer();
-  private final ExecutorService background = Executors.newFixedThreadPool(2, named("raft-files"));
+  private final FileThreads files = new FileThreads();
   private final ScheduledExecutorService ticker = newTicker();
   private final Executor raftExecutor;
 
@@ -189,9 +188,13 @@ public final class JRaftRuntime implements AutoCloseable {
     return PeerProtocol.pool();
   }
 
-  /** Runs file work of the replicas (manifests, hashes). */
+  /** Runs file work of the replicas (state hashes, the scrub). */
   Executor background() {
-    return background;
+    return files.checks();
+  }
+
+  FileThreads files() {
+    return files;
   }
 
   /** How connections to other nodes are secured, if they are. */
@@ -231,7 +234,6 @@ public final class JRaftRuntime implements AutoCloseable {
       transport.stop();
     }
     dialer.shutdownNow();
-    background.shutdown();
     snapshots.close();
     if (raftExecutor instanceof ExecutorService) {
       ((ExecutorService) raftExecutor).shutdown();

@@ -40,6 +40,7 @@ public record ReplicaDirectory(Path path) {
   private static final String SNAPSHOT_PREFIX = "snapshot_";
   private static final String SNAPSHOT_META = "__raft_snapshot_meta";
   private static final String RETIRING = "retiring";
+  private static final String TRIMMING = "trimming";
   private static final String RETIRED = "retired";
 
   /** What is known of the replica's state; each is an empty file of that name. */
@@ -61,11 +62,24 @@ public record ReplicaDirectory(Path path) {
    * @throws UncheckedIOException when the file cannot be written
    */
   public void set(Mark mark, boolean present) {
+    set(file(mark), present);
+  }
+
+  /** Whether the tablet's files still hold rows that a split has taken from the group. */
+  boolean isTrimming() {
+    return Files.exists(path.resolve(TRIMMING));
+  }
+
+  void setTrimming(boolean trimming) {
+    set(path.resolve(TRIMMING), trimming);
+  }
+
+  private static void set(Path file, boolean present) {
     try {
       if (present) {
-        DurableFiles.write(file(mark), new byte[0]);
+        DurableFiles.write(file, new byte[0]);
       } else {
-        Files.deleteIfExists(file(mark));
+        Files.deleteIfExists(file);
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -130,6 +144,7 @@ public record ReplicaDirectory(Path path) {
     try {
       DurableFiles.deleteTree(log());
       DurableFiles.deleteTree(snapshot());
+      setTrimming(false);
       for (Mark mark : Mark.values()) {
         set(mark, false);
       }

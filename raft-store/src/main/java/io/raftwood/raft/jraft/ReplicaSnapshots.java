@@ -11,13 +11,17 @@ import io.raftwood.raft.jraft.snapshot.LogRetention;
 import io.raftwood.raft.jraft.snapshot.SnapshotRepair;
 import io.raftwood.raft.jraft.snapshot.SnapshotScrub;
 import io.raftwood.raft.jraft.snapshot.SnapshotTaker;
+import io.raftwood.storage.Tablet;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** A replica's work between snapshots: log retention, scrub and repair. No method blocks. */
+/**
+ * A replica's work between snapshots: log retention, reclaims, scrub and repair. No method blocks.
+ */
 public final class ReplicaSnapshots {
   private final ReplicaSpec spec;
   private final JRaftNodeHandle handle;
@@ -25,17 +29,23 @@ public final class ReplicaSnapshots {
   private final RetainedLog log;
   private final LogRetention retention;
   private final SnapshotScrub scrub;
+  private final Supplier<Tablet> tablet;
+  private final Reclaims reclaims;
   private final AtomicBoolean compacting = new AtomicBoolean();
+  private final AtomicBoolean entryWanted = new AtomicBoolean();
 
   ReplicaSnapshots(
       ReplicaSpec spec,
       SnapshotSettings settings,
       JRaftNodeHandle handle,
       SnapshotRepair repair,
+      Supplier<Tablet> tablet,
       Executor background) {
     this.spec = spec;
     this.handle = handle;
     this.background = background;
+    this.tablet = tablet;
+    reclaims = new Reclaims(spec, tablet, handle.snapshotTaker());
     log = PatchedLog.retained(handle.node());
     retention =
         new LogRetention(
@@ -71,6 +81,9 @@ public final class ReplicaSnapshots {
           });
     }
     scrub.tick();
+    if (tablet.get().awaitsRoom()) {
+      reclaims.noteWaiting();
+    }
   }
 
   private List<String> followers() {
@@ -85,6 +98,31 @@ public final class ReplicaSnapshots {
 
   SnapshotTaker taker() {
     return handle.snapshotTaker();
+  }
+
+  Reclaims reclaims() {
+    return reclaims;
+  }
+
+  Executor background() {
+    return background;
+  }
+
+  /** Whether a compaction or the trim of this replica waits for disk space, or has just now. */
+  public boolean awaitsRoom() {
+    return reclaims.awaitsRoom();
+  }
+
+  /**
+   * Whether this follower of an idle group needs a log entry, once for each need. JRaft takes no
+   * second snapshot at one index, and the last one keeps the files that a reclaim has replaced.
+   */
+  public boolean takeWishForEntry() {
+    return entryWanted.getAndSet(false);
+  }
+
+  void wishForEntry() {
+    entryWanted.set(true);
   }
 
   LogRetention retention() {

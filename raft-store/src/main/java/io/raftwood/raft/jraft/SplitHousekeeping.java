@@ -23,6 +23,19 @@ final class SplitHousekeeping {
   private static final Duration PROPOSAL_TIME = Duration.ofSeconds(5);
   private static final Duration RETRY_PAUSE = Duration.ofSeconds(1);
 
+  /** A trim writes tombstones, a memtable of them at a time, before it frees anything. */
+  private static final long TRIM_ROOM_BYTES = 16 << 20;
+
+  /** The steps of freeing the other half's space, in their order. */
+  private enum Stage {
+    /** To note on disk that it is not free, for a restart. */
+    MARK,
+    BEGIN,
+    COMPACT,
+    /** To have the snapshot and the log let go of it. */
+    RELEASE
+  }
+
   private final ReplicaSpec spec;
   private final ReplicaState state;
   private final Housekeepers keepers;
@@ -32,6 +45,7 @@ final class SplitHousekeeping {
   /** Whether the rows were deleted here; a copy of a trimmed group needs no compaction. */
   private boolean trimmedHere;
 
+  private volatile Stage stage = Stage.MARK;
   private Deadline nextAttempt = Deadline.after(Duration.ZERO);
   private volatile SlotRange slotsOnDisk;
 
@@ -47,7 +61,9 @@ final class SplitHousekeeping {
             contained,
             System::nanoTime);
     Ownership own = state.ownership();
-    slotsOnDisk = own.isPreparing() || state.isSettled() ? own.slots() : SlotRange.ALL;
+    trimmedHere = spec.directory().isTrimming();
+    boolean freed = own.isPreparing() || state.isSettled() && !trimmedHere;
+    slotsOnDisk = freed ? own.slots() : SlotRange.ALL;
   }
 
   /** Whether tablet and snapshot have let go of the other half. */
@@ -58,7 +74,7 @@ final class SplitHousekeeping {
   void run(JRaftGroup group) {
     Ownership own = state.ownership();
     int epoch = own.epoch();
-    if (group.leads()) {
+    if (group.leads() && !trimAwaitsRoom(group)) {
       try {
         keepers.propose(
             state.tablet(),
@@ -69,21 +85,59 @@ final class SplitHousekeeping {
       }
     }
     trimmedHere = !hasFreed() && (trimmedHere || !state.isSettled());
-    if (!hasFreed() && freeing.isDone() && nextAttempt.passed() && mayFree(epoch)) {
-      nextAttempt = Deadline.after(RETRY_PAUSE);
-      // JRaft lets go of the log only at the second snapshot.
-      freeing =
-          group
-              .freeSpace(trimmedHere ? Cleanup.COMPLETE : Cleanup.THOROUGH)
-              .thenCompose(first -> group.freeSpace(Cleanup.THOROUGH))
-              .thenRun(() -> slotsOnDisk = own.slots());
+    if (freeing.isDone() && !hasFreed()) {
+      if (freeing.isCompletedExceptionally()) {
+        freeing = CompletableFuture.completedFuture(null);
+        nextAttempt = Deadline.after(RETRY_PAUSE);
+      } else if (stage == Stage.MARK) {
+        stage = Stage.BEGIN;
+        freeing = trimmedHere ? mark(group, true) : freeing;
+      } else if (!state.isSettled()) {
+        stage = Stage.BEGIN; // also for a second split before the first one's space is free
+      } else if (nextAttempt.passed() && mayFree(group, epoch)) {
+        freeing = free(group, own.slots());
+      }
     }
   }
 
-  private boolean mayFree(int epoch) {
+  private boolean trimAwaitsRoom(JRaftGroup group) {
+    boolean waits = spec.tablets().room() < TRIM_ROOM_BYTES && !hasFreed() && !state.isSettled();
+    if (waits) {
+      group.snapshots().reclaims().noteWaiting();
+    }
+    return waits;
+  }
+
+  private boolean mayFree(JRaftGroup group, int epoch) {
     return spec.splits().isFinished(epoch)
         && spec.room().here().get() != DiskSpace.EXHAUSTED
-        && state.isSettled();
+        && !group.snapshots().taker().isHeld();
+  }
+
+  private CompletableFuture<Void> free(JRaftGroup group, SlotRange slots) {
+    if (stage == Stage.BEGIN) {
+      stage = Stage.COMPACT;
+      return group.freeSpace(trimmedHere ? Cleanup.COMPLETE : Cleanup.THOROUGH);
+    }
+    if (stage == Stage.COMPACT && group.snapshots().taker().isUnfinished()) {
+      return freeing; // Reclaims takes the further steps
+    }
+    stage = Stage.RELEASE;
+    // JRaft lets go of the log only at the second snapshot.
+    return group
+        .freeSpace(Cleanup.NONE)
+        .thenCompose(taken -> mark(group, false))
+        .thenRun(
+            () -> {
+              slotsOnDisk = slots;
+              stage = Stage.MARK;
+            });
+  }
+
+  /** A failure to set the mark costs only the accuracy of the state after a restart. */
+  private CompletableFuture<Void> mark(JRaftGroup group, boolean trimming) {
+    return CompletableFuture.runAsync(
+        () -> spec.directory().setTrimming(trimming), group.snapshots().background());
   }
 
   /** A pause of half a page's time leaves a third of the apply thread to clients. */

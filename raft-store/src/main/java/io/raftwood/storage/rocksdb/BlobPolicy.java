@@ -2,6 +2,7 @@ package io.raftwood.storage.rocksdb;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.storage.StorageException;
+import java.lang.reflect.Constructor;
 import java.util.concurrent.atomic.AtomicLong;
 import org.rocksdb.MutableColumnFamilyOptions;
 import org.rocksdb.RocksDB;
@@ -27,26 +28,29 @@ final class BlobPolicy {
   /** A collection runs if at least one part in so many of the blob files is garbage. */
   private static final int GARBAGE_PART = 20;
 
-  /** A collection needs free disk space for what it copies: this, or one part in so many. */
-  private static final long COPY_BYTES_MIN = 512 << 20;
-
+  /** A round of a collection copies at least one part in so many of the blob files. */
   private static final int COPY_PART = 16;
 
   private final RocksDB db;
   private final long diskBytesMin;
+  private final long copyBytesMin;
   private final AtomicLong written = new AtomicLong();
   private volatile boolean allowed;
   private volatile boolean mayExist;
   private boolean enabled;
   private boolean collecting;
 
-  /** Compacts all tables. */
+  /** Compacts tables, and tells whether it came to its end. */
   interface Compaction {
-    void run() throws RocksDBException;
+    boolean run() throws RocksDBException;
   }
 
-  /** A database of less than {@code diskBytesMin} writes no blob files. */
-  BlobPolicy(RocksDB db, long diskBytesMin) {
+  /**
+   * A database of less than {@code diskBytesMin} writes no blob files. A round of a collection
+   * copies {@code copyBytesMin} or more.
+   */
+  BlobPolicy(RocksDB db, long diskBytesMin, long copyBytesMin) {
+    this.copyBytesMin = copyBytesMin;
     this.db = db;
     this.diskBytesMin = diskBytesMin;
     try {
@@ -92,7 +96,7 @@ final class BlobPolicy {
     return tableBytes() + blobBytes();
   }
 
-  private long tableBytes() throws RocksDBException {
+  long tableBytes() throws RocksDBException {
     return db.getLongProperty("rocksdb.live-sst-files-size");
   }
 
@@ -106,22 +110,30 @@ final class BlobPolicy {
   }
 
   /**
-   * Has {@code compaction} copy what lives in the oldest blob files, if there is garbage. One
-   * thread at a time. A large database takes several calls, so that it never needs twice its size.
+   * The share of the blob files that is worth collecting now; 0 if there is little garbage. A large
+   * database takes several rounds, so that it never needs twice its size.
    */
-  void collect(Compaction compaction) throws RocksDBException {
+  double shareToCollect() throws RocksDBException {
     long all = blobBytes();
     long garbage = garbageBytes();
     if (garbage == 0 || garbage * GARBAGE_PART < all) {
-      return;
+      return 0;
     }
     // No less than the tables, which are rewritten each time.
-    long copied = Math.max(Math.max(COPY_BYTES_MIN, all / COPY_PART), tableBytes());
+    long copied = Math.max(Math.max(copyBytesMin, all / COPY_PART), tableBytes());
+    return Math.min(1, copied / Math.max(1.0, all - garbage));
+  }
+
+  /**
+   * Has {@code compaction} copy what lives in the {@code oldest} share of the blob files. One
+   * thread at a time.
+   */
+  boolean collect(double oldest, Compaction compaction) throws RocksDBException {
     // Without blob files, the copies go into the tables.
-    boolean enable = allowed && diskBytes() - garbage >= diskBytesMin;
-    configure(enable, Math.min(1, copied / Math.max(1.0, all - garbage)));
+    boolean enable = allowed && diskBytes() - garbageBytes() >= diskBytesMin;
+    configure(enable, oldest);
     try {
-      compaction.run();
+      return compaction.run();
     } finally {
       configure(enable, 0);
     }
@@ -132,13 +144,29 @@ final class BlobPolicy {
     if (enable) {
       mayExist = true;
     }
-    db.setOptions(
-        MutableColumnFamilyOptions.builder()
-            .setEnableBlobFiles(enable)
-            .setEnableBlobGarbageCollection(oldest > 0)
-            .setBlobGarbageCollectionAgeCutoff(oldest)
-            .build());
+    db.setOptions(options(enable, oldest));
     enabled = enable;
     collecting = oldest > 0;
+  }
+
+  /**
+   * RocksDB parses numbers by the locale of the process, and takes 0.5 for 0 where that has decimal
+   * commas. The binding's builder always writes a point, so this goes past it, to an exponent.
+   */
+  static MutableColumnFamilyOptions options(boolean enable, double oldest) {
+    String[] names = {
+      "enable_blob_files", "enable_blob_garbage_collection", "blob_garbage_collection_age_cutoff"
+    };
+    String[] values = {
+      String.valueOf(enable), String.valueOf(oldest > 0), (long) Math.ceil(oldest * 1e6) + "e-6"
+    };
+    try {
+      Constructor<MutableColumnFamilyOptions> fromText =
+          MutableColumnFamilyOptions.class.getDeclaredConstructor(String[].class, String[].class);
+      fromText.setAccessible(true);
+      return fromText.newInstance(names, values);
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException("this RocksDB makes its options in another way", e);
+    }
   }
 }

@@ -30,7 +30,6 @@ final class CommittedRows {
   private final RocksDB db;
   private final SharedResources shared;
   private final DeletedSpace garbage;
-  private final BlobPolicy blobs;
   private final RowCache cache;
   private final long owner;
 
@@ -59,15 +58,11 @@ final class CommittedRows {
    */
   private long writes;
 
-  /**
-   * Those of {@code db}, which was just opened; {@code garbage} is told of deletes, {@code blobs}
-   * of puts.
-   */
-  CommittedRows(RocksDB db, SharedResources shared, DeletedSpace garbage, BlobPolicy blobs) {
+  /** Those of {@code db}, which was just opened; {@code garbage} is told of deletes and puts. */
+  CommittedRows(RocksDB db, SharedResources shared, DeletedSpace garbage) {
     this.db = db;
     this.shared = shared;
     this.garbage = garbage;
-    this.blobs = blobs;
     cache = shared.rows();
     owner = cache.owner();
     unwritten = new UnwrittenRows(shared.unwritten());
@@ -299,7 +294,7 @@ final class CommittedRows {
           batch.u8(value.isPresent() ? PUT : DELETION).sized(key);
           if (value.isPresent()) {
             batch.sized(value.get());
-            blobs.count(value.get());
+            garbage.putting(key, value.get());
           } else {
             garbage.deleting(key);
           }

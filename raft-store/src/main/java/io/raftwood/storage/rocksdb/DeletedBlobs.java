@@ -12,21 +12,28 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.Snapshot;
 
 /**
- * How large the blobs of deleted rows are. RocksDB learns that only when a compaction drops the
- * rows, which may be never, and its size estimates know nothing of a single blob. So a snapshot is
- * kept from before the deletes until the next estimate, which reads a sample of the values there.
- * Thread-safe.
+ * How large the blobs of deleted and overwritten rows are. RocksDB learns that only when a
+ * compaction drops the rows, which may be never, and its size estimates know nothing of a single
+ * blob. So a snapshot is kept from before the changes until the next estimate, which reads a sample
+ * of the values there. Thread-safe.
  */
 final class DeletedBlobs {
-  /** What one estimate reads, and one value more. */
-  private static final long READ_BYTES_MAX = 64 << 20;
+  /** What one estimate reads for each sample, and one value more. */
+  private static final long READ_BYTES_MAX = 16 << 20;
 
   private static final byte[] NO_BUFFER = new byte[0];
 
   private final RocksDB db;
   private Optional<Snapshot> before = Optional.empty();
-  private KeySample keys = new KeySample();
+  private Changes changes = new Changes();
   private final AtomicLong bytes = new AtomicLong();
+
+  /** Sampled apart, so that many changes of one kind do not hide a few of another. */
+  private record Changes(KeySample deleted, KeySample madeLong, KeySample madeShort) {
+    Changes() {
+      this(new KeySample(), new KeySample(), new KeySample());
+    }
+  }
 
   DeletedBlobs(RocksDB db) {
     this.db = db;
@@ -34,24 +41,38 @@ final class DeletedBlobs {
 
   /** The row under {@code key} is about to be deleted. */
   synchronized void deleting(Bytes key) {
-    before = before.or(() -> Optional.of(db.getSnapshot()));
-    keys.add(key);
+    changing(changes.deleted(), key);
   }
 
-  /** Bytes deleted since {@link #reset}, estimated. Reads values. */
+  /** The row under {@code key} is about to get {@code value}. */
+  synchronized void putting(Bytes key, Bytes value) {
+    boolean isLong = value.length() >= BlobPolicy.VALUE_BYTES_MIN;
+    changing(isLong ? changes.madeLong() : changes.madeShort(), key);
+  }
+
+  private void changing(KeySample sample, Bytes key) {
+    if (before.isEmpty()) {
+      before = Optional.of(db.getSnapshot());
+    }
+    sample.add(key);
+  }
+
+  /** Bytes deleted and overwritten since {@link #reset}, estimated. Reads values. */
   long bytes() throws RocksDBException {
     Optional<Snapshot> snapshot;
-    KeySample deleted;
+    Changes made;
     synchronized (this) {
       snapshot = before;
-      deleted = keys;
+      made = changes;
       before = Optional.empty();
-      keys = new KeySample();
+      changes = new Changes();
     }
     if (snapshot.isPresent()) {
       try (ReadOptions options = new ReadOptions()) {
         options.setSnapshot(snapshot.get()).setFillCache(false);
-        bytes.addAndGet((long) (meanBytes(options, deleted.keys()) * deleted.count()));
+        for (KeySample sample : List.of(made.deleted(), made.madeLong(), made.madeShort())) {
+          bytes.addAndGet((long) (meanBytes(options, sample.keys()) * sample.count()));
+        }
       } finally {
         db.releaseSnapshot(snapshot.get());
       }
@@ -68,16 +89,16 @@ final class DeletedBlobs {
       int length = db.get(options, shuffled.get(read++).unsafeArray(), NO_BUFFER);
       sum += length >= BlobPolicy.VALUE_BYTES_MIN ? length : 0;
     }
-    return (double) sum / read;
+    return (double) sum / Math.max(1, read);
   }
 
   /**
-   * Forgets all deletes, and releases the snapshot: it would keep their rows from being dropped.
+   * Forgets all changes, and releases the snapshot: it would keep their rows from being dropped.
    */
   synchronized void reset() {
     before.ifPresent(db::releaseSnapshot);
     before = Optional.empty();
-    keys = new KeySample();
+    changes = new Changes();
     bytes.set(0);
   }
 }

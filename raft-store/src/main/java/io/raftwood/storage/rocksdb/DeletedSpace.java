@@ -1,11 +1,13 @@
 package io.raftwood.storage.rocksdb;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.storage.Tablet.Reclaim;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import org.rocksdb.CompactRangeOptions;
-import org.rocksdb.CompactRangeOptions.BottommostLevelCompaction;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import org.rocksdb.Range;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
@@ -24,16 +26,30 @@ final class DeletedSpace {
   private final RocksDB db;
   private final BlobPolicy blobs;
   private final DeletedBlobs deletedBlobs;
+  private final Function<Boolean, ReclaimPass> passes;
   private KeySample sample = new KeySample();
   private long found = -1;
-  private CompactRangeOptions freeing;
-  private boolean closing;
+  private final AtomicBoolean fullDemanded = new AtomicBoolean();
+
+  /** Held during a step, and guards {@link #pass}. */
+  private final Object freeing = new Object();
+
+  private Optional<ReclaimPass> pass = Optional.empty();
 
   /** In {@code db}, which was just opened. */
-  DeletedSpace(RocksDB db, BlobPolicy blobs) {
+  DeletedSpace(RocksDB db, BlobPolicy blobs, Compactions compactions, long pieceBytes) {
     this.db = db;
     this.blobs = blobs;
     deletedBlobs = new DeletedBlobs(db);
+    passes = full -> new ReclaimPass(db, blobs, compactions, pieceBytes, full);
+  }
+
+  /** The row under {@code key} is about to get {@code value}. */
+  void putting(Bytes key, Bytes value) {
+    blobs.count(value);
+    if (blobs.mayExist()) {
+      deletedBlobs.putting(key, value);
+    }
   }
 
   /** The row under {@code key}, if there is one, is about to be deleted. */
@@ -97,48 +113,35 @@ final class DeletedSpace {
     }
   }
 
-  /** Rewrites the files without the rows deleted until now. Ends early after {@link #close}. */
-  void free() throws RocksDBException {
-    try (CompactRangeOptions options = new CompactRangeOptions()) {
-      synchronized (this) {
-        if (closing || freeing != null) {
-          return;
-        }
-        if (blobs.mayExist()) {
-          // The last level has rows that the snapshot of DeletedBlobs has kept, and refers to
-          // blobs.
-          options.setBottommostLevelCompaction(BottommostLevelCompaction.kForceOptimized);
-        }
-        freeing = options.setExclusiveManualCompaction(false);
-        sample = new KeySample();
-        deletedBlobs.reset();
-        found = 0;
+  /** Takes a step in rewriting the files without the rows that were dead at the first step. */
+  Reclaim free() throws RocksDBException {
+    synchronized (freeing) {
+      boolean full = fullDemanded.getAndSet(false);
+      if (full || pass.isEmpty()) {
+        pass = Optional.of(passes.apply(full));
+        forget();
       }
-      try {
-        db.compactRange(db.getDefaultColumnFamily(), null, null, options);
-        blobs.collect(() -> db.compactRange(db.getDefaultColumnFamily(), null, null, options));
-      } catch (RocksDBException e) {
-        if (!options.canceled()) {
-          throw e;
-        }
-      } finally {
-        synchronized (this) {
-          freeing = null;
-        }
+      Reclaim result = pass.orElseThrow().step();
+      if (result == Reclaim.DONE) {
+        pass = Optional.empty();
       }
+      return result;
     }
+  }
+
+  private synchronized void forget() {
+    sample = new KeySample();
+    deletedBlobs.reset();
+    found = 0;
+  }
+
+  /** The next step begins anew, and collects all blob files that need it. */
+  void demandFull() {
+    fullDemanded.set(true);
   }
 
   /** Before the database is closed, when nothing else uses it. */
   void release() {
     deletedBlobs.reset();
-  }
-
-  /** Nobody should wait for what can be done at any time. */
-  synchronized void close() {
-    closing = true;
-    if (freeing != null) {
-      freeing.setCanceled(true);
-    }
   }
 }

@@ -1,35 +1,46 @@
 package io.raftwood.storage.rocksdb;
 
 import io.raftwood.bytes.Bytes;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import java.util.concurrent.ThreadLocalRandom;
 
-/** A uniform random sample of keys, of a bounded size. Not thread-safe. */
+/**
+ * A uniform random sample of distinct keys, of a bounded size: those with the smallest hashes. A
+ * key that is written a thousand times has only one old value on disk. Not thread-safe.
+ */
 final class KeySample {
   private static final int SIZE = 1024;
+  private static final long MULTIPLIER = 0x9E3779B97F4A7C15L;
 
-  private final List<Bytes> keys = new ArrayList<>();
-  private long count;
+  private final long seed = ThreadLocalRandom.current().nextLong();
+  private final NavigableMap<Long, Bytes> keys = new TreeMap<>();
+
+  /** The smallest hash that was left out. */
+  private long bound = Long.MAX_VALUE;
 
   void add(Bytes key) {
-    count++;
-    if (keys.size() < SIZE) {
-      keys.add(key);
-    } else {
-      long index = ThreadLocalRandom.current().nextLong(count);
-      if (index < SIZE) {
-        keys.set((int) index, key);
+    long hash = seed;
+    for (byte next : key.unsafeArray()) {
+      hash = (hash ^ next) * MULTIPLIER;
+      hash ^= hash >>> Integer.SIZE;
+    }
+    hash = (hash * MULTIPLIER) >>> 1;
+    if (hash < bound) {
+      keys.put(hash, key);
+      if (keys.size() > SIZE) {
+        bound = keys.pollLastEntry().getKey();
       }
     }
   }
 
   List<Bytes> keys() {
-    return List.copyOf(keys);
+    return List.copyOf(keys.values());
   }
 
-  /** How many were added. */
+  /** How many distinct keys were added; beyond the sample's size, within some percent. */
   long count() {
-    return count;
+    return Math.round(keys.size() * ((double) Long.MAX_VALUE / bound));
   }
 }

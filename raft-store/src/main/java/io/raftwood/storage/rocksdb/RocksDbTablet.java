@@ -41,6 +41,7 @@ final class RocksDbTablet implements Tablet {
   private final CommittedRows rows;
   private final BlobPolicy blobs;
   private final DeletedSpace garbage;
+  private final Compactions compactions;
 
   /** Takes over {@code db}; hands itself to {@code onClosed} once that is closed. */
   RocksDbTablet(
@@ -51,9 +52,11 @@ final class RocksDbTablet implements Tablet {
     this.shared = shared;
     this.onClosed = onClosed;
     gate = new UseGate(() -> new TabletClosedException(group, generation));
-    blobs = new BlobPolicy(db, shared.blobTabletBytesMin());
-    garbage = new DeletedSpace(db, blobs);
-    rows = new CommittedRows(db, shared, garbage, blobs);
+    blobs = new BlobPolicy(db, shared.blobTabletBytesMin(), shared.blobRoundBytes());
+    compactions = new Compactions(db);
+    garbage = new DeletedSpace(db, blobs, compactions, shared.compactionBytes());
+    rows = new CommittedRows(db, shared, garbage);
+    shared.brake().watch(group, compactions);
   }
 
   @Override
@@ -202,14 +205,23 @@ final class RocksDbTablet implements Tablet {
   }
 
   @Override
-  public void freeUseless() {
-    using(
+  public Reclaim freeUseless() {
+    return using(
         "compact",
         () -> {
           rows.write();
-          garbage.free();
-          return true;
+          return garbage.free();
         });
+  }
+
+  @Override
+  public void demandFullReclaim() {
+    garbage.demandFull();
+  }
+
+  @Override
+  public boolean awaitsRoom() {
+    return compactions.areSuspended();
   }
 
   @Override
@@ -252,7 +264,8 @@ final class RocksDbTablet implements Tablet {
 
   @Override
   public void close() {
-    garbage.close();
+    compactions.close();
+    shared.brake().forget(compactions);
     if (!gate.shut()) {
       return;
     }

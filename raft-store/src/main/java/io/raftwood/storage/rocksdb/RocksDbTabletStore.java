@@ -13,6 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.rocksdb.Options;
 import org.rocksdb.RocksDB;
@@ -128,6 +129,25 @@ public final class RocksDbTabletStore implements TabletStore {
     } catch (IOException e) {
       throw new StorageException("cannot list the tablets", e);
     }
+  }
+
+  /**
+   * From now on, compactions that would use up {@code room} are suspended and tried again later.
+   *
+   * @param room measures the bytes that they may still take; asked by one thread, and often
+   */
+  public void keepCompactionsWithin(LongSupplier room) {
+    shared.brake().start(room);
+  }
+
+  @Override
+  public long room() {
+    return shared.brake().room();
+  }
+
+  @Override
+  public long shortages() {
+    return shared.brake().shortages();
   }
 
   /** Bytes in the block cache that all tablets share. */

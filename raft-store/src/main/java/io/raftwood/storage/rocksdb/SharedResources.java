@@ -74,6 +74,14 @@ final class SharedResources implements AutoCloseable {
   private static final long LIST_BYTES_MIN = 64 << 10;
 
   private static final int MEMTABLES_PER_TABLET = 4;
+
+  /**
+   * One compaction reads at most so many memtables' worth of files, and needs as much free disk:
+   * 256 MiB by default, half of the disk's reserve. RocksDB's own limit is three times as high.
+   */
+  private static final int MEMTABLES_PER_COMPACTION = 16;
+
+  private static final int MEMTABLES_PER_BLOB_ROUND = 32;
   private static final long BLOB_FILE_BYTES = 32 << 20;
   private static final long LOG_FILE_BYTES = 1 << 20;
   private static final long LOG_FILES = 3;
@@ -93,6 +101,7 @@ final class SharedResources implements AutoCloseable {
   private final RowCache rows = new RowCache();
   private final RangeCache ranges = new RangeCache(rows);
   private final RowMemory unwritten = new RowMemory();
+  private final CompactionBrake brake = new CompactionBrake();
 
   SharedResources(RocksDbSettings settings) {
     blockCache =
@@ -191,6 +200,7 @@ final class SharedResources implements AutoCloseable {
         // As large as what level 0 holds when it is compacted, twice over.
         .setMaxBytesForLevelBase(2 * LEVEL_0_FILES * settings.memtableBytes())
         .setTargetFileSizeBase(LEVEL_0_FILES * settings.memtableBytes())
+        .setMaxCompactionBytes(MEMTABLES_PER_COMPACTION * settings.memtableBytes())
         // BlobPolicy turns blob files on.
         .setMinBlobSize(BlobPolicy.VALUE_BYTES_MIN)
         .setBlobFileSize(BLOB_FILE_BYTES)
@@ -212,6 +222,8 @@ final class SharedResources implements AutoCloseable {
         .setKeepLogFileNum(LOG_FILES)
         .setMaxManifestFileSize(MANIFEST_BYTES)
         .setManifestPreallocationSize(MANIFEST_PREALLOCATION_BYTES)
+        // Else each new file takes its greatest size at once, between two looks at the disk.
+        .setAllowFAllocate(false)
         .setStatsDumpPeriodSec(0)
         .setStatsPersistPeriodSec(0)
         // Closing a cursor on an I/O thread must not delete files there.
@@ -251,6 +263,20 @@ final class SharedResources implements AutoCloseable {
     return settings.blobFiles() ? settings.blockCacheBytes() : Long.MAX_VALUE;
   }
 
+  /** What one compaction reads, as a rule. */
+  long compactionBytes() {
+    return MEMTABLES_PER_COMPACTION * settings.memtableBytes();
+  }
+
+  /** What one round of collecting blob files copies, at least. */
+  long blobRoundBytes() {
+    return MEMTABLES_PER_BLOB_ROUND * settings.memtableBytes();
+  }
+
+  CompactionBrake brake() {
+    return brake;
+  }
+
   /** Rows on the heap. */
   RowCache rows() {
     return rows;
@@ -283,6 +309,7 @@ final class SharedResources implements AutoCloseable {
 
   @Override
   public void close() {
+    brake.close();
     while (!owned.isEmpty()) {
       owned.pop().close();
     }

@@ -135,6 +135,17 @@ class GrowthTest {
   }
 
   @Test
+  void aSplitNeedsRoomForACopyAndACompaction() {
+    form(6);
+    apply(ChangeGrowth.of(map(), Optional.of(plan())));
+
+    free.put("n2", 1500 * MIB);
+    assertBlocked("to split data-0: 1500 MiB of 1537 MiB");
+    free.put("n2", 1537 * MIB);
+    assertThat(GrowthStep.next(survey()).flatMap(GrowthStep::command)).isPresent();
+  }
+
+  @Test
   void obstaclesBlockTheNextSplit() {
     form(6);
     GrowthGoal goal = plan();

@@ -64,6 +64,13 @@ class SplitHousekeepingTest {
     assertThat(start().hasFreed()).isTrue();
   }
 
+  @Test
+  void aRestartDoesNotTakeATrimmedGroupForFreed() {
+    new ReplicaDirectory(root).setTrimming(true);
+
+    assertThat(start().hasFreed()).isFalse();
+  }
+
   private void sweep() {
     while (!state.isSettled()) {
       apply(SweepMachine.command(1).routedBy(state.ownership().epoch()));

@@ -21,6 +21,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
 
 /** Large values in blob files: when they are written, and that their space comes back. */
 class BlobPolicyTest {
@@ -112,6 +114,68 @@ class BlobPolicyTest {
     tablet.freeUseless();
     assertThat(tablet.figures().diskBytes()).isBetween(3L * MIB, 4L * MIB);
     assertThat(tablet.get(key(8))).contains(value(8, MIB));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"100", "1048576"})
+  void overwrittenBlobsCountBeforeACompactionHasFoundThem(int newSize) {
+    openWithBlobs();
+    put(0, 6, newSize);
+    assertThat(tablet.uselessBytes()).isBetween(6L * MIB, 7L * MIB);
+  }
+
+  @Test
+  void aRowThatIsOverwrittenOftenCountsOnceAndANewOneNever() {
+    openWithBlobs();
+    for (int round = 0; round < 5; round++) {
+      StorageBatch batch = tablet.newBatch();
+      batch.put(key(0), value(round, MIB));
+      batch.put(key(100 + round), value(round, MIB));
+      tablet.commit(batch);
+    }
+    tablet.flush();
+    assertThat(tablet.uselessBytes()).isEqualTo(MIB);
+  }
+
+  /** A round copies 2 MiB here, and 8 MiB stay. */
+  @Test
+  void aFullReclaimGoesOnUntilTheGarbageIsGone() {
+    store =
+        new RocksDbTabletStore(
+            directory.resolve("store"), new RocksDbSettings(MIB, 64 * MIB, 64 << 10, 2, true));
+    tablet = store.open("g");
+    tablet.allowBlobFiles();
+    put(0, 9, MIB);
+    delete(0, 9);
+    put(1000, 8, MIB);
+    for (int file = 0; file < 16; file++) {
+      put(2 * file, 2, MIB / 2);
+    }
+    delete(1000, 8);
+    for (int file = 0; file < 16; file++) {
+      delete(2 * file, 1);
+    }
+
+    tablet.demandFullReclaim();
+    int steps = 1;
+    while (tablet.freeUseless() == Tablet.Reclaim.ADVANCED) {
+      steps++;
+    }
+
+    assertThat(steps).isGreaterThan(2);
+    assertThat(tablet.figures().diskBytes()).isBetween(8L * MIB, 9L * MIB);
+    assertThat(tablet.get(key(31))).contains(value(31, MIB / 2));
+  }
+
+  /** The C library would end a number at its point where the locale has decimal commas. */
+  @Test
+  void theirOptionsMeanTheSameInEveryLocale() throws RocksDBException {
+    open(MIB, true);
+    assertThat(BlobPolicy.options(true, 0.25).toString()).doesNotContain(".", ",");
+    try (RocksDB db = RocksDB.open(directory.resolve("plain").toString())) {
+      db.setOptions(BlobPolicy.options(true, 0.25));
+      assertThat(db.getOptions().blobGarbageCollectionAgeCutoff()).isEqualTo(0.25);
+    }
   }
 
   @Test

@@ -84,6 +84,35 @@ class DeletedSpaceTest {
     assertThat(tablet.figures().diskBytes()).isLessThan(3 * MIB);
   }
 
+  /** A piece is 1 MiB here. */
+  @Test
+  void aLargeTabletIsFreedPieceByPiece() {
+    close();
+    RocksDbSettings small = new RocksDbSettings(MIB, 64 * MIB, 64 << 10, 2);
+    store = new RocksDbTabletStore(directory.resolve("store"), small);
+    tablet = store.open("g");
+    put(0, 8000, 1000);
+    freeAll();
+    StorageBatch batch = tablet.newBatch();
+    for (int number = 0; number < 8000; number += 2) {
+      batch.delete(key(number));
+    }
+    tablet.commit(batch);
+
+    assertThat(freeAll()).isGreaterThan(3);
+
+    assertThat(tablet.figures().diskBytes()).isBetween(4_000_000L, 4_200_000L);
+    assertThat(tablet.get(key(7999))).isPresent();
+  }
+
+  private int freeAll() {
+    int steps = 1;
+    while (tablet.freeUseless() == Tablet.Reclaim.ADVANCED) {
+      steps++;
+    }
+    return steps;
+  }
+
   @Test
   void whatWasDeletedBeforeAStartIsFoundToo() {
     put(0, 8, (int) MIB);

@@ -5,9 +5,10 @@ import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.error.RaftError;
 import io.raftwood.raft.FaultHandler;
 import io.raftwood.storage.Tablet;
+import io.raftwood.storage.Tablet.Reclaim;
 import io.raftwood.storage.TabletClosedException;
 import java.util.concurrent.Executor;
-import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -19,7 +20,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Nothing is applied while a checkpoint is taken, and it flushes: so most is flushed before,
  * when only a background thread waits for the disk. A snapshot keeps the files that the tablet has
- * then: so what deleted rows take in them is freed before, too. Thread-safe.
+ * then: so each step of a reclaim is followed by one. Other snapshots do not wait for such a step.
+ * Thread-safe.
  */
 public final class SnapshotTaker {
   private static final Logger LOG = LoggerFactory.getLogger(SnapshotTaker.class);
@@ -36,12 +38,25 @@ public final class SnapshotTaker {
   private final Supplier<Tablet> tablet;
   private final Consumer<Closure> node;
   private final FaultHandler faults;
-  private final Executor background;
+  private final Threads threads;
   private final LongSupplier storedBytes;
   private volatile boolean wasteful;
+  private volatile boolean unfinished;
+  private volatile BooleanSupplier held = () -> false;
+
+  /**
+   * Where the work is done; all may wait for disks.
+   *
+   * @param files flushes and estimates
+   * @param reclaims compacts, for as long as that takes
+   * @param prompt compacts for somebody who waits
+   */
+  public record Threads(Executor files, Executor reclaims, Executor prompt) {}
 
   /** How much is done to free space. */
   public enum Cleanup {
+    /** Nothing but letting go of the last snapshot's files. */
+    NONE(Long.MAX_VALUE, 1),
     /** Whatever it takes, once a quarter of the files is useless. */
     USUAL(USELESS_BYTES_USUAL, 4),
     /** Once anything worth mentioning is. */
@@ -70,7 +85,6 @@ public final class SnapshotTaker {
    * @param tablet the present one
    * @param storedBytes how large the last snapshot is
    * @param node begins JRaft's own part of a snapshot
-   * @param background may wait for disks
    */
   public SnapshotTaker(
       String group,
@@ -78,47 +92,100 @@ public final class SnapshotTaker {
       LongSupplier storedBytes,
       Consumer<Closure> node,
       FaultHandler faults,
-      Executor background) {
+      Threads threads) {
     this.group = group;
     this.tablet = tablet;
     this.storedBytes = storedBytes;
     this.node = node;
     this.faults = faults;
-    this.background = background;
+    this.threads = threads;
+  }
+
+  /** While {@code condition} holds, only {@link Cleanup#PROMPT} leads to a snapshot. */
+  public void holdWhile(BooleanSupplier condition) {
+    held = condition;
+  }
+
+  /** Whether that condition holds. */
+  public boolean isHeld() {
+    return held.getAsBoolean();
   }
 
   /**
-   * Begins a snapshot; does not block. {@code done} is told how it went, by any thread: {@link
-   * RaftError#EBUSY} says that another one is under way, or that a tablet is being replaced.
+   * Begins a snapshot, after a step of a reclaim if one is due; does not block. {@code done} is
+   * told how it went, by any thread: {@link RaftError#EBUSY} says that another one is under way, or
+   * that a tablet is being replaced.
    */
   public void take(Cleanup effort, Closure done) {
-    background.execute(
-        () -> {
-          if (done(this::compact, effort)) {
-            node.accept(done);
+    onFlushed(
+        done,
+        present -> {
+          if (isReclaimDue(present, effort)) {
+            Executor thread = effort == Cleanup.PROMPT ? threads.prompt() : threads.reclaims();
+            on(thread, done, same -> reclaim(same, effort, done));
           } else {
-            done.run(new Status(RaftError.EBUSY, "its tablet is closed or being replaced"));
+            snapshot(effort, done);
           }
+        });
+  }
+
+  /** Begins a snapshot that waits for no compaction; the waste that it finds is left for later. */
+  public void takeAtOnce(Cleanup effort, Closure done) {
+    onFlushed(
+        done,
+        present -> {
+          wasteful = effort.pays(present.uselessBytes(), present.figures().diskBytes());
+          snapshot(Cleanup.NONE, done);
         });
   }
 
   /** Begins to write what the tablet has in memory, and to look for waste; does not block. */
   public void flush(Cleanup effort) {
-    background.execute(() -> done(this::look, effort));
+    onFlushed(status -> {}, present -> look(present, effort));
   }
 
   /** Whether a snapshot would free so much that it should be taken for that. */
   public boolean isWasteful() {
-    return wasteful;
+    return wasteful || unfinished;
   }
 
-  private void compact(Tablet present, Cleanup effort) {
+  /** Whether a reclaim has steps left. */
+  public boolean isUnfinished() {
+    return unfinished;
+  }
+
+  private boolean isReclaimDue(Tablet present, Cleanup effort) {
+    if (effort == Cleanup.NONE) {
+      return false;
+    }
     long useless = present.uselessBytes();
     long disk = present.figures().diskBytes();
-    boolean pays = effort.pays(useless, disk);
+    boolean pays = unfinished || effort.pays(useless, disk);
     wasteful = pays && effort == Cleanup.PROMPT && disk - useless > PROMPT_BYTES_MAX;
-    if (pays && !wasteful) {
-      present.freeUseless();
+    return pays && !wasteful;
+  }
+
+  private void reclaim(Tablet present, Cleanup effort, Closure done) {
+    synchronized (this) {
+      if (effort == Cleanup.COMPLETE) {
+        present.demandFullReclaim();
+      }
+      Reclaim result;
+      do {
+        result = present.freeUseless();
+      } while (result == Reclaim.ADVANCED && effort == Cleanup.PROMPT);
+      unfinished = result != Reclaim.DONE;
+      // A look during the step has seen the files that the snapshot is about to let go of.
+      wasteful = false;
+    }
+    snapshot(effort, done);
+  }
+
+  private void snapshot(Cleanup effort, Closure done) {
+    if (effort != Cleanup.PROMPT && isHeld()) {
+      done.run(new Status(RaftError.EBUSY, "the replica is being audited"));
+    } else {
+      node.accept(done);
     }
   }
 
@@ -130,18 +197,29 @@ public final class SnapshotTaker {
     wasteful = effort.pays(useless, Math.max(disk, stored));
   }
 
-  /** Returns whether the tablet is open and sound. */
-  private boolean done(BiConsumer<Tablet, Cleanup> work, Cleanup effort) {
-    try {
-      Tablet present = tablet.get();
-      present.flush();
-      work.accept(present, effort);
-      return true;
-    } catch (TabletClosedException e) {
-      LOG.debug("{}: not flushed, the tablet was closed or replaced", group);
-    } catch (RuntimeException e) {
-      faults.fault("cannot flush the tablet of " + group, e);
-    }
-    return false;
+  private void onFlushed(Closure failed, Consumer<Tablet> work) {
+    on(
+        threads.files(),
+        failed,
+        present -> {
+          present.flush();
+          work.accept(present);
+        });
+  }
+
+  /** {@code failed} is told unless the tablet is open and sound. */
+  private void on(Executor thread, Closure failed, Consumer<Tablet> work) {
+    thread.execute(
+        () -> {
+          try {
+            work.accept(tablet.get());
+            return;
+          } catch (TabletClosedException e) {
+            LOG.debug("{}: not flushed, the tablet was closed or replaced", group);
+          } catch (RuntimeException e) {
+            faults.fault("cannot flush the tablet of " + group, e);
+          }
+          failed.run(new Status(RaftError.EBUSY, "its tablet is closed or being replaced"));
+        });
   }
 }

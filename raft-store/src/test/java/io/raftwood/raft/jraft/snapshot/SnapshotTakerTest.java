@@ -7,11 +7,15 @@ import com.alipay.sofa.jraft.error.RaftError;
 import io.raftwood.raft.jraft.snapshot.SnapshotTaker.Cleanup;
 import io.raftwood.storage.StorageException;
 import io.raftwood.storage.Tablet;
+import io.raftwood.storage.Tablet.Reclaim;
 import io.raftwood.storage.TabletClosedException;
 import io.raftwood.storage.TabletStats;
 import java.lang.reflect.Proxy;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.Executor;
 import org.junit.jupiter.api.Test;
 
 class SnapshotTakerTest {
@@ -20,6 +24,8 @@ class SnapshotTakerTest {
   private long useless;
   private long stored;
   private long disk = 100 * MIB;
+  private Executor reclaims = Runnable::run;
+  private final Queue<Reclaim> results = new ArrayDeque<>();
   private final List<String> steps = new ArrayList<>();
   private final List<RaftError> answers = new ArrayList<>();
 
@@ -65,6 +71,53 @@ class SnapshotTakerTest {
     taker(() -> steps.add("flush")).take(Cleanup.COMPLETE, this::answered);
 
     assertThat(steps).containsExactly("flush", "free", "snapshot");
+  }
+
+  @Test
+  void otherSnapshotsDoNotWaitForACompaction() {
+    List<Runnable> compactions = new ArrayList<>();
+    reclaims = compactions::add;
+    SnapshotTaker taker = taker(() -> {});
+    useless = 50 * MIB;
+    taker.take(Cleanup.COMPLETE, this::answered);
+    taker.takeAtOnce(Cleanup.USUAL, this::answered);
+    assertThat(steps).containsExactly("snapshot");
+
+    compactions.get(0).run();
+    assertThat(steps).containsExactly("snapshot", "free", "snapshot");
+    assertThat(taker.isWasteful()).isFalse();
+  }
+
+  @Test
+  void aReclaimGoesOnWhateverTheEstimateSaysWithASnapshotAfterEachStep() {
+    SnapshotTaker taker = taker(() -> {});
+    results.addAll(List.of(Reclaim.ADVANCED, Reclaim.STOPPED));
+    taker.take(Cleanup.COMPLETE, this::answered);
+    taker.take(Cleanup.THOROUGH, this::answered);
+    assertThat(taker.isUnfinished()).isTrue();
+    taker.take(Cleanup.THOROUGH, this::answered);
+    assertThat(taker.isUnfinished()).isFalse();
+    assertThat(steps).containsExactly("free", "snapshot", "free", "snapshot", "free", "snapshot");
+  }
+
+  @Test
+  void whoWaitsGetsAllStepsButDoesNotWaitForRoom() {
+    SnapshotTaker taker = taker(() -> {});
+    useless = 50 * MIB;
+    results.addAll(List.of(Reclaim.ADVANCED, Reclaim.STOPPED));
+    taker.take(Cleanup.PROMPT, this::answered);
+    assertThat(steps).containsExactly("free", "free", "snapshot");
+    assertThat(taker.isWasteful()).as("done afterwards").isTrue();
+  }
+
+  @Test
+  void whileSnapshotsAreHeldOnlyOneThatIsAskedForIsTaken() {
+    SnapshotTaker taker = taker(() -> {});
+    taker.holdWhile(() -> true);
+    taker.takeAtOnce(Cleanup.USUAL, this::answered);
+    taker.take(Cleanup.COMPLETE, this::answered);
+    taker.take(Cleanup.PROMPT, this::answered);
+    assertThat(answers).containsExactly(RaftError.EBUSY, RaftError.EBUSY, RaftError.SUCCESS);
   }
 
   @Test
@@ -119,6 +172,7 @@ class SnapshotTakerTest {
                     case "freeUseless" -> {
                       steps.add("free");
                       useless = 0;
+                      return results.isEmpty() ? Reclaim.DONE : results.remove();
                     }
                     case "uselessBytes" -> {
                       return useless;
@@ -138,6 +192,6 @@ class SnapshotTakerTest {
           done.run(Status.OK());
         },
         (what, cause) -> steps.add("fault"),
-        Runnable::run);
+        new SnapshotTaker.Threads(Runnable::run, reclaims, Runnable::run));
   }
 }

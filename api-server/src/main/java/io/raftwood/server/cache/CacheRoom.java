@@ -1,0 +1,58 @@
+package io.raftwood.server.cache;
+
+import io.raftwood.raft.DiskSpace;
+import io.raftwood.raft.DiskThresholds;
+import io.raftwood.raft.DiskThresholds.Disk;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The room in the cache's directory. While it is short, replicas take snapshots sooner; while it is
+ * full, a leader rejects writes that add data. It is never exhausted, since that would stop the
+ * snapshots, which alone free the log. One thread looks; any may ask.
+ */
+final class CacheRoom {
+  private static final Logger LOG = LoggerFactory.getLogger(CacheRoom.class);
+  private static final long MIB = 1 << 20;
+  private static final long SHORT_FREE_BYTES = 96 * MIB;
+  private static final long FULL_FREE_BYTES = 32 * MIB;
+
+  private final Supplier<Optional<Disk>> meter;
+  private final long neededBytes;
+  private final DiskThresholds thresholds;
+  private volatile DiskSpace room = DiskSpace.AMPLE;
+
+  /**
+   * Of a directory that is said to need {@code neededBytes}. Where the file system is larger, a
+   * burst of writes may take up to twice as much before it is rejected.
+   */
+  CacheRoom(Supplier<Optional<Disk>> meter, long neededBytes) {
+    this.meter = meter;
+    this.neededBytes = neededBytes;
+    thresholds = new DiskThresholds(SHORT_FREE_BYTES, FULL_FREE_BYTES, 2 * neededBytes);
+  }
+
+  /** Measures; a file system that tells nothing is taken to be as it was. */
+  void look() {
+    meter.get().ifPresent(this::judge);
+  }
+
+  private void judge(Disk disk) {
+    DiskSpace judged = thresholds.judge(room, disk);
+    boolean full = judged.atMost(DiskSpace.FULL);
+    if (full && room != DiskSpace.FULL) {
+      LOG.warn(
+          "cache.directory is full: {} MiB used, {} MiB free",
+          disk.usedBytes() / MIB,
+          disk.freeBytes() / MIB);
+    }
+    boolean large = disk.usedBytes() > neededBytes / 4 * 3;
+    room = full ? DiskSpace.FULL : judged.orLess(large ? DiskSpace.SHORT : DiskSpace.AMPLE);
+  }
+
+  DiskSpace room() {
+    return room;
+  }
+}

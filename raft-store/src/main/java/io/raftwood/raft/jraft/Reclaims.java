@@ -1,0 +1,67 @@
+package io.raftwood.raft.jraft;
+
+import io.raftwood.raft.Deadline;
+import io.raftwood.raft.DiskSpace;
+import io.raftwood.raft.jraft.snapshot.SnapshotTaker;
+import io.raftwood.raft.jraft.snapshot.SnapshotTaker.Cleanup;
+import io.raftwood.storage.Tablet;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * Frees the disk space of a replica's dead rows, one step and snapshot at a time, and knows whether
+ * that waits for room. Run by the ticker.
+ */
+final class Reclaims {
+  /** Between two reclaims, and after a step that has failed. */
+  private static final Duration PAUSE = Duration.ofSeconds(5);
+
+  /** Longer than it takes an attempt to fail again. */
+  private static final Duration ALARM_TIME = Duration.ofSeconds(15);
+
+  private final ReplicaSpec spec;
+  private final Supplier<Tablet> tablet;
+  private final SnapshotTaker taker;
+  private CompletableFuture<Void> step = CompletableFuture.completedFuture(null);
+  private Deadline pause = Deadline.after(PAUSE);
+  private long shortagesSeen;
+  private volatile Deadline alarmEnd = Deadline.after(Duration.ZERO);
+
+  Reclaims(ReplicaSpec spec, Supplier<Tablet> tablet, SnapshotTaker taker) {
+    this.spec = spec;
+    this.tablet = tablet;
+    this.taker = taker;
+    shortagesSeen = spec.tablets().shortages();
+  }
+
+  /** Begins with {@code snapshot} what is due. */
+  void run(Function<Cleanup, CompletableFuture<Void>> snapshot) {
+    if (!step.isDone() || spec.room().here().get() == DiskSpace.EXHAUSTED) {
+      return;
+    }
+    long shortages = spec.tablets().shortages();
+    boolean goesOn = taker.isUnfinished() && !step.isCompletedExceptionally();
+    if (taker.isWasteful() && !tablet.get().awaitsRoom() && (goesOn || pause.passed())) {
+      step = snapshot.apply(Cleanup.THOROUGH); // whether it came to anything shows at the next look
+    } else if (shortages != shortagesSeen && pause.passed()) {
+      // The room that any tablet waits for may be in files that only this snapshot keeps.
+      step = snapshot.apply(Cleanup.NONE);
+    } else {
+      return;
+    }
+    shortagesSeen = shortages;
+    pause = Deadline.after(PAUSE);
+  }
+
+  /** Something of this replica waits for room now. */
+  void noteWaiting() {
+    alarmEnd = Deadline.after(ALARM_TIME);
+  }
+
+  /** Whether something has lately. From any thread. */
+  boolean awaitsRoom() {
+    return !alarmEnd.passed();
+  }
+}

@@ -1,0 +1,172 @@
+package io.raftwood.storage.rocksdb;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongSupplier;
+import org.rocksdb.RocksDBException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps the compactions of a store from filling its disk. What a compaction will write is not known
+ * beforehand: it may drop all of its input, or copy blobs that are many times as large. So the disk
+ * is watched while compactions run. When the room is nearly spent they are aborted, which deletes
+ * their unfinished files, and they are tried again later.
+ */
+final class CompactionBrake implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(CompactionBrake.class);
+  private static final long MIB = 1 << 20;
+
+  /** Left for what is written until the next look: this, or a part of the room if that is less. */
+  private static final long MARGIN_BYTES_MAX = 64 * MIB;
+
+  private static final int MARGIN_PART = 4;
+
+  /** No compaction writes faster. */
+  private static final long BYTES_PER_MILLI = MIB;
+
+  private static final long LOOK_MILLIS_MIN = 2;
+  private static final long RESTING_LOOK_MILLIS_MIN = 10;
+  private static final long LOOK_MILLIS_MAX = 1000;
+  private static final long RETRY_NANOS_MIN = TimeUnit.SECONDS.toNanos(4);
+  private static final long RETRY_NANOS_MAX = TimeUnit.MINUTES.toNanos(1);
+
+  private final Map<Braked, Attempts> watched = new ConcurrentHashMap<>();
+  private volatile long room = Long.MAX_VALUE;
+  private final AtomicLong shortages = new AtomicLong();
+  private volatile boolean closed;
+
+  /** The room when last nothing ran. */
+  private long roomAtRest = Long.MAX_VALUE;
+
+  private boolean settled;
+  private long measuredNanos;
+
+  /** The compactions of one database. */
+  interface Braked {
+    boolean areRunning() throws RocksDBException;
+
+    /** Returns when those that ran have ended. */
+    void suspend() throws RocksDBException;
+
+    void resume();
+  }
+
+  /** How those of one database have fared. */
+  private static final class Attempts {
+    private final String name;
+    private boolean suspended;
+    private long suspendedNanos;
+    private long pauseNanos;
+    private long promisingRoom;
+
+    Attempts(String name) {
+      this.name = name;
+    }
+  }
+
+  void watch(String name, Braked compactions) {
+    watched.put(compactions, new Attempts(name));
+  }
+
+  void forget(Braked compactions) {
+    watched.remove(compactions);
+  }
+
+  /** Looks at {@code meter} on a thread of its own, until it is closed. */
+  void start(LongSupplier meter) {
+    Thread thread = new Thread(() -> run(meter), "compaction-brake");
+    thread.setDaemon(true);
+    thread.start();
+  }
+
+  private void run(LongSupplier meter) {
+    while (!closed) {
+      long millis = LOOK_MILLIS_MAX;
+      try {
+        look(meter, System.nanoTime());
+        millis = Math.min(millis, (room - MARGIN_BYTES_MAX) / BYTES_PER_MILLI);
+      } catch (RocksDBException | RuntimeException e) {
+        LOG.error("compactions cannot be kept within the free disk space", e);
+      }
+      long least = settled ? RESTING_LOOK_MILLIS_MIN : LOOK_MILLIS_MIN;
+      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(Math.max(least, millis)));
+    }
+  }
+
+  /** One look, at the time {@code now}; for one thread. */
+  void look(LongSupplier meter, long now) throws RocksDBException {
+    List<Braked> running = new ArrayList<>();
+    for (Braked compactions : watched.keySet()) {
+      if (compactions.areRunning()) {
+        running.add(compactions);
+      }
+    }
+    boolean resting = running.isEmpty();
+    if (resting
+        && settled
+        && TimeUnit.NANOSECONDS.toMillis(now - measuredNanos) < LOOK_MILLIS_MAX) {
+      return; // under a quota, a measurement looks at every file
+    }
+    room = meter.getAsLong();
+    measuredNanos = now;
+    settled = resting;
+    if (resting) {
+      roomAtRest = room;
+    }
+    if (room <= Math.max(0, Math.min(MARGIN_BYTES_MAX, roomAtRest / MARGIN_PART))) {
+      for (Braked compactions : running) {
+        suspend(compactions, now);
+      }
+    } else {
+      watched.forEach((compactions, attempts) -> retry(compactions, attempts, now));
+    }
+  }
+
+  private void suspend(Braked compactions, long now) throws RocksDBException {
+    Attempts attempts = watched.get(compactions);
+    if (attempts == null) {
+      return;
+    }
+    boolean again = attempts.pauseNanos > 0 && now - attempts.suspendedNanos < 2 * RETRY_NANOS_MAX;
+    attempts.suspended = true;
+    attempts.suspendedNanos = now;
+    attempts.pauseNanos =
+        again ? Math.min(RETRY_NANOS_MAX, 2 * attempts.pauseNanos) : RETRY_NANOS_MIN;
+    attempts.promisingRoom = (long) (Math.max(0, roomAtRest) * 1.25 + MIB);
+    compactions.suspend();
+    shortages.incrementAndGet();
+    if (!again) {
+      LOG.warn(
+          "{}: compactions wait for disk space; see docs/runbook.md, Disk full", attempts.name);
+    }
+  }
+
+  /** Also without more room: after further deletes the same compaction writes less. */
+  private void retry(Braked compactions, Attempts attempts, long now) {
+    if (attempts.suspended
+        && (room >= attempts.promisingRoom
+            || now - attempts.suspendedNanos >= attempts.pauseNanos)) {
+      attempts.suspended = false;
+      compactions.resume();
+    }
+  }
+
+  long room() {
+    return room;
+  }
+
+  long shortages() {
+    return shortages.get();
+  }
+
+  @Override
+  public void close() {
+    closed = true;
+  }
+}
