@@ -252,6 +252,20 @@ tests:
               summary: Too few nodes have memory for the cache
               runbook: docs/runbook.md#raftwoodcachemissing
 
+  - name: compactions wait for disk space
+    interval: 1m
+    input_series:
+      - {series: 'raftwood_alarms{instance="a", kind="compaction"}', values: "1x10"}
+    alert_rule_test:
+      - {alertname: RaftwoodCompactionWaits, eval_time: 2m, exp_alerts: []}
+      - alertname: RaftwoodCompactionWaits
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a}
+            exp_annotations:
+              summary: Compactions on a wait for disk space
+              runbook: docs/runbook.md#raftwoodcompactionwaits
+
   - name: a leader gave up retaining its log
     interval: 1m
     input_series:

@@ -173,6 +173,14 @@ groups:
           summary: "Too few nodes have memory for the cache"
           runbook: docs/runbook.md#raftwoodcachemissing
 
+      - alert: RaftwoodCompactionWaits
+        expr: max by (instance) (raftwood_alarms{kind="compaction"}) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Compactions on {{ $labels.instance }} wait for disk space"
+          runbook: docs/runbook.md#raftwoodcompactionwaits
+
       - alert: RaftwoodCopyAtRisk
         expr: max(raftwood_alarms{kind="copy"}) > 0
         for: 5m

@@ -19,6 +19,7 @@ final class NodeMetrics {
   private static final List<String> KINDS =
       List.of(
           "cache",
+          "compaction",
           "copy",
           "disk",
           "divergence",

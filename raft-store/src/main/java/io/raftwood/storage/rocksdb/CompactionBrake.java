@@ -41,7 +41,7 @@ final class CompactionBrake implements AutoCloseable {
   private final AtomicLong shortages = new AtomicLong();
   private volatile boolean closed;
 
-  /** The room when last nothing ran. */
+  /** The room when last nothing ran, or the most since. */
   private long roomAtRest = Long.MAX_VALUE;
 
   private boolean settled;
@@ -116,9 +116,7 @@ final class CompactionBrake implements AutoCloseable {
     room = meter.getAsLong();
     measuredNanos = now;
     settled = resting;
-    if (resting) {
-      roomAtRest = room;
-    }
+    roomAtRest = resting ? room : Math.max(room, roomAtRest);
     if (room <= Math.max(0, Math.min(MARGIN_BYTES_MAX, roomAtRest / MARGIN_PART))) {
       for (Braked compactions : running) {
         suspend(compactions, now);

@@ -2,6 +2,7 @@ package io.raftwood.storage.rocksdb;
 
 import io.raftwood.bytes.Bytes;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.concurrent.ThreadLocalRandom;
@@ -12,10 +13,16 @@ import java.util.concurrent.ThreadLocalRandom;
  */
 final class KeySample {
   private static final int SIZE = 1024;
+
+  /** A key can hold a member of 2 MiB. */
+  private static final long BYTES_MAX = 256 << 10;
+
   private static final long MULTIPLIER = 0x9E3779B97F4A7C15L;
 
   private final long seed = ThreadLocalRandom.current().nextLong();
   private final NavigableMap<Long, Bytes> keys = new TreeMap<>();
+
+  private long bytes;
 
   /** The smallest hash that was left out. */
   private long bound = Long.MAX_VALUE;
@@ -27,10 +34,12 @@ final class KeySample {
       hash ^= hash >>> Integer.SIZE;
     }
     hash = (hash * MULTIPLIER) >>> 1;
-    if (hash < bound) {
-      keys.put(hash, key);
-      if (keys.size() > SIZE) {
-        bound = keys.pollLastEntry().getKey();
+    if (hash < bound && keys.putIfAbsent(hash, key) == null) {
+      bytes += key.length();
+      while (keys.size() > SIZE || (bytes > BYTES_MAX && keys.size() > 1)) {
+        Map.Entry<Long, Bytes> last = keys.pollLastEntry();
+        bound = last.getKey();
+        bytes -= last.getValue().length();
       }
     }
   }
