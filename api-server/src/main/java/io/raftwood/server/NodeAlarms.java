@@ -52,11 +52,7 @@ record NodeAlarms(
     for (JRaftGroup group : replicas.replicas()) {
       DiskSpace room = group.gate().room();
       if (room.atMost(DiskSpace.FULL) && group.status().role() == Role.LEADER) {
-        String why =
-            CacheRoster.names(group.group())
-                ? "writes that add data are rejected, because cache.directory is full on " + self
-                : refused(room, full(group.group(), nodes));
-        alarms.add(new Alarm("writes:" + group.group(), why));
+        alarms.add(writes(group.group(), room, nodes));
       }
       if (group.snapshots().awaitsRoom()) {
         alarms.add(new Alarm("compaction:" + group.group(), "waits for disk space on " + self));
@@ -117,6 +113,14 @@ record NodeAlarms(
             + seconds
             + " s"
             + (node.figures().room() == DiskSpace.AMPLE ? "" : "; its disk was " + room));
+  }
+
+  private Alarm writes(String group, DiskSpace room, List<NodeHealth> nodes) {
+    return new Alarm(
+        "writes:" + group,
+        CacheRoster.names(group)
+            ? "writes that add data are rejected, because cache.directory is full on " + self
+            : refused(room, full(group, nodes)));
   }
 
   private List<String> full(String group, List<NodeHealth> nodes) {

@@ -86,17 +86,21 @@ final class SplitHousekeeping {
     }
     trimmedHere = !hasFreed() && (trimmedHere || !state.isSettled());
     if (freeing.isDone() && !hasFreed()) {
-      if (freeing.isCompletedExceptionally()) {
-        freeing = CompletableFuture.completedFuture(null);
-        nextAttempt = Deadline.after(RETRY_PAUSE);
-      } else if (stage == Stage.MARK) {
-        stage = Stage.BEGIN;
-        freeing = trimmedHere ? mark(group, true) : freeing;
-      } else if (!state.isSettled()) {
-        stage = Stage.BEGIN; // also for a second split before the first one's space is free
-      } else if (nextAttempt.passed() && mayFree(group, epoch)) {
-        freeing = free(group, own.slots());
-      }
+      advance(group, own);
+    }
+  }
+
+  private void advance(JRaftGroup group, Ownership own) {
+    if (freeing.isCompletedExceptionally()) {
+      freeing = CompletableFuture.completedFuture(null);
+      nextAttempt = Deadline.after(RETRY_PAUSE);
+    } else if (stage == Stage.MARK) {
+      stage = Stage.BEGIN;
+      freeing = trimmedHere ? mark(group, true) : freeing;
+    } else if (!state.isSettled()) {
+      stage = Stage.BEGIN; // also for a second split before the first one's space is free
+    } else if (nextAttempt.passed() && mayFree(group, own.epoch())) {
+      freeing = free(group, own.slots());
     }
   }
 
@@ -123,7 +127,7 @@ final class SplitHousekeeping {
       return freeing; // Reclaims takes the further steps
     }
     stage = Stage.RELEASE;
-    // JRaft lets go of the log only at the second snapshot.
+    // A follower's last snapshot may have found no new index, and the log goes only at the second.
     return group
         .freeSpace(Cleanup.NONE)
         .thenCompose(taken -> mark(group, false))
