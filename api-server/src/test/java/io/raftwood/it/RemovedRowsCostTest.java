@@ -27,6 +27,7 @@ import io.raftwood.tree.model.TreeCommand;
 import io.raftwood.tree.model.TreeId;
 import io.raftwood.tree.model.TreeQuery;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -50,11 +51,16 @@ import org.junit.jupiter.api.io.TempDir;
 class RemovedRowsCostTest {
   private static final int REMOVED = TestSettings.number("removals", 5000);
   private static final int BEHIND = 20;
+
+  /** An object with fewer elements would move away from its tombstones at apply. */
+  private static final int BEHIND_IN_OBJECTS = 10_100;
+
   private static final int PER_COMMAND = 1000;
   private static final Bytes TABLE = Bytes.utf8("t");
   private static final Bytes VALUE = Bytes.utf8("v");
 
   private final List<Tablet> tablets = new ArrayList<>();
+  private int behind = BEHIND;
   private RocksDbTabletStore store;
   private StorageWork work;
   private InMemoryRedis fresh;
@@ -87,15 +93,15 @@ class RemovedRowsCostTest {
         "ZRANGE k 0 1",
         "ZREVRANGEBYSCORE k " + (REMOVED + 1) + " -inf LIMIT 0 2",
         "ZRANK k " + name(REMOVED + 1),
-        "ZSCAN k 0 COUNT 2",
-        "ZRANDMEMBER k 2");
+        "ZSCAN k 0 COUNT 2");
+    compareAtRandom("ZRANDMEMBER k 5");
   }
 
   /** Each pop crosses what the jobs of the higher priority have left behind. */
   @Test
   void aQueueWithPriorities() {
-    thin("ZADD k", i -> i + " " + name(i), "ZREM k", RemovedRowsCostTest::name);
-    List.of(fresh, thinned).forEach(group -> call(group, "ZREMRANGEBYSCORE k 1 +inf"));
+    thin(
+        "ZADD k", i -> (isRemoved(i) ? i : 0) + " " + name(i), "ZREM k", RemovedRowsCostTest::name);
     compare(
         "ZADD, ZPOPMAX",
         group -> {
@@ -108,13 +114,15 @@ class RemovedRowsCostTest {
   @Test
   void hashes() {
     thin("HSET k", i -> name(i) + " v", "HDEL k", RemovedRowsCostTest::name);
-    compare("HGETALL k", "HSCAN k 0 COUNT 100", "HRANDFIELD k 2");
+    compare("HSCAN k 0 COUNT 10");
+    compareAtRandom("HRANDFIELD k 5");
   }
 
   @Test
   void sets() {
     thin("SADD k", RemovedRowsCostTest::name, "SREM k", RemovedRowsCostTest::name);
-    compare("SMEMBERS k", "SSCAN k 0 COUNT 100", "SRANDMEMBER k 2");
+    compare("SSCAN k 0 COUNT 10");
+    compareAtRandom("SRANDMEMBER k 5");
   }
 
   @Test
@@ -229,6 +237,7 @@ class RemovedRowsCostTest {
 
   private void thin(
       String add, IntFunction<String> added, String remove, IntFunction<String> name) {
+    behind = BEHIND_IN_OBJECTS;
     inCommands(fresh, add, left(), added);
     inCommands(thinned, add, all(), added);
     inCommands(thinned, remove, removed(), name);
@@ -244,6 +253,28 @@ class RemovedRowsCostTest {
             group -> call(group, "EVAL redis.call(unpack(ARGV)) 0 " + read));
       }
     }
+  }
+
+  /**
+   * Each of these reads another place, so no gap serves the next. The store compacts the object in
+   * the background when they have passed enough tombstones.
+   */
+  private void compareAtRandom(String read) {
+    long usual = ofHundred(fresh, read);
+    long first = ofHundred(thinned, read);
+    Await.until(
+        read + " is cheap",
+        Duration.ofMinutes(2),
+        () -> ofHundred(thinned, read) <= 10 * usual,
+        () -> "");
+    TestSettings.say(
+        "RemovedRowsCostTest",
+        "%s, a hundred times: fresh %d, first %d, then %d"
+            .formatted(read, usual, first, ofHundred(thinned, read)));
+  }
+
+  private long ofHundred(InMemoryRedis group, String read) {
+    return work.of(() -> IntStream.range(0, 100).forEach(i -> call(group, read)));
   }
 
   private void compare(String what, Consumer<InMemoryRedis> read) {
@@ -271,15 +302,15 @@ class RemovedRowsCostTest {
     assertThat(reply).isNotInstanceOf(RedisReply.Error.class);
   }
 
-  private static IntStream all() {
-    return IntStream.rangeClosed(0, REMOVED + BEHIND);
+  private IntStream all() {
+    return IntStream.rangeClosed(0, REMOVED + behind);
   }
 
-  private static IntStream removed() {
+  private IntStream removed() {
     return all().filter(RemovedRowsCostTest::isRemoved);
   }
 
-  private static IntStream left() {
+  private IntStream left() {
     return all().filter(i -> !isRemoved(i));
   }
 

@@ -90,7 +90,7 @@ public record Survey(
                 + group.name()
                 + " has not ended: finish it first, or run 'raftwood backup abort-restore'");
       }
-      long bytes = replica.getValue().bytes();
+      long bytes = node.bytesToSplit(replica.getValue());
       if (group.hostedBy(replica.getKey())
           && (node.room().atMost(DiskSpace.FULL) || node.freeBytes() < bytes)) {
         return Optional.of(shortage(replica.getKey(), "split " + group.name(), bytes));
@@ -113,7 +113,10 @@ public record Survey(
     NodeUsage usage = nodes.get(node);
     String detail =
         usage.freeBytes() < needed
-            ? (usage.freeBytes() >> 20) + " MiB of " + ((needed >> 20) + 1) + " MiB"
+            ? (usage.freeBytes() >> 20)
+                + " MiB of "
+                + ((needed >> 20) + 1)
+                + " MiB, within disk.min-free and disk.quota"
             : "its disk alarm is raised";
     return "node " + node + " has too little free disk to " + purpose + ": " + detail;
   }

@@ -153,7 +153,8 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
             proposals,
             control,
             runtime.background());
-    return new ReplicaSnapshots(spec, settings.snapshots(), handle, repair, runtime.background());
+    return new ReplicaSnapshots(
+        spec, settings.snapshots(), handle, repair, state::tablet, runtime.background());
   }
 
   @Override
@@ -314,6 +315,9 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
 
   /** Begins to free what deletes have left on disk; does not block. */
   CompletableFuture<Void> freeSpace(Cleanup effort) {
+    if (!leads() && control.isAtLastSnapshot()) {
+      snapshots.wishForEntry();
+    }
     return control.snapshot(effort);
   }
 

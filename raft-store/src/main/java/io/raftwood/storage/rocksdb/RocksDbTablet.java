@@ -42,6 +42,7 @@ final class RocksDbTablet implements Tablet {
   private final Scans scans;
   private final BlobPolicy blobs;
   private final DeletedSpace garbage;
+  private final Compactions compactions;
 
   /** Takes over {@code db}; hands itself to {@code onClosed} once that is closed. */
   RocksDbTablet(
@@ -52,10 +53,13 @@ final class RocksDbTablet implements Tablet {
     this.shared = shared;
     this.onClosed = onClosed;
     gate = new UseGate(() -> new TabletClosedException(group, generation));
-    blobs = new BlobPolicy(db, shared.blobTabletBytesMin());
-    garbage = new DeletedSpace(db, blobs);
-    rows = new CommittedRows(db, shared, garbage, blobs);
-    scans = new Scans(gate, db, shared.reading(), rows.gaps());
+
+    blobs = new BlobPolicy(db, shared.blobTabletBytesMin(), shared.blobRoundBytes());
+    compactions = new Compactions(db);
+    garbage = new DeletedSpace(db, blobs, compactions, shared.compactionBytes());
+    rows = new CommittedRows(db, shared, garbage);
+    shared.brake().watch(group, compactions);
+    scans = new Scans(gate, db, shared.reading(), rows.gaps(), new ScanCompactions(this::compact));
   }
 
   @Override
@@ -204,14 +208,32 @@ final class RocksDbTablet implements Tablet {
   }
 
   @Override
-  public void freeUseless() {
-    using(
+  public Reclaim freeUseless() {
+    return using(
         "compact",
         () -> {
           rows.write();
-          garbage.free();
-          return true;
+          return garbage.free();
         });
+  }
+
+  @Override
+  public void demandFullReclaim() {
+    garbage.demandFull();
+  }
+
+  @Override
+  public boolean awaitsRoom() {
+    return compactions.areSuspended();
+  }
+
+  /** A failure that matters shows at the next write too, which reports it. */
+  private boolean compact(Bytes prefix, long bytesMax) {
+    try {
+      return using("compact", () -> garbage.free(prefix, bytesMax));
+    } catch (TabletClosedException | StorageException e) {
+      return false;
+    }
   }
 
   @Override
@@ -254,7 +276,8 @@ final class RocksDbTablet implements Tablet {
 
   @Override
   public void close() {
-    garbage.close();
+    compactions.close();
+    shared.brake().forget(compactions);
     if (!gate.shut()) {
       return;
     }

@@ -19,7 +19,11 @@ import org.rocksdb.RocksDB;
  *
  * @param reading options of all reads
  */
-record Scans(UseGate gate, RocksDB db, ReadOptions reading, Gaps gaps) {
+record Scans(
+    UseGate gate, RocksDB db, ReadOptions reading, Gaps gaps, ScanCompactions compactions) {
+  /** Between two rows; a compaction would gain little. */
+  private static final int HARMLESS_TOMBSTONES = 2;
+
   private static final ThreadLocal<Counter> COUNTER = new ThreadLocal<>();
 
   /** RocksDB counts for each thread, whatever the database. */
@@ -35,12 +39,12 @@ record Scans(UseGate gate, RocksDB db, ReadOptions reading, Gaps gaps) {
 
   /** Over what RocksDB has now. */
   StorageCursor ofPresent(KeyRange range, boolean backward) {
-    return new GapCursor(new Source(gaps.stamp(), null), range, backward);
+    return new GapCursor(new Source(range, gaps.stamp(), null), range, backward);
   }
 
   /** Over {@code moment}, which was taken after the gaps had {@code stamp}. */
   StorageCursor of(Moment moment, Gaps.Stamp stamp, KeyRange range, boolean backward) {
-    return new GapCursor(new Source(stamp, moment.share()), range, backward);
+    return new GapCursor(new Source(range, stamp, moment.share()), range, backward);
   }
 
   /** How many tombstones this thread's iterators have passed since it last asked. */
@@ -56,12 +60,15 @@ record Scans(UseGate gate, RocksDB db, ReadOptions reading, Gaps gaps) {
   }
 
   private final class Source implements GapCursor.Source {
+    private final KeyRange whole;
     private final Gaps.Stamp stamp;
+    private long wasted;
 
     /** Null while one iterator, which has a moment of its own, is enough. */
     private Moment moment;
 
-    Source(Gaps.Stamp stamp, Moment moment) {
+    Source(KeyRange whole, Gaps.Stamp stamp, Moment moment) {
+      this.whole = whole;
       this.stamp = stamp;
       this.moment = moment;
     }
@@ -95,13 +102,15 @@ record Scans(UseGate gate, RocksDB db, ReadOptions reading, Gaps gaps) {
     @Override
     public StorageCursor open(KeyRange range, boolean backward) {
       // Makes this thread count, from here on.
-      tombstonesPassed();
+      Scans.this.tombstonesPassed();
       return new RocksDbCursor(db, moment == null ? reading : moment.options(), range, backward);
     }
 
     @Override
     public long tombstonesPassed() {
-      return Scans.this.tombstonesPassed();
+      long passed = Scans.this.tombstonesPassed();
+      wasted += Math.max(0, passed - HARMLESS_TOMBSTONES);
+      return passed;
     }
 
     @Override
@@ -114,6 +123,9 @@ record Scans(UseGate gate, RocksDB db, ReadOptions reading, Gaps gaps) {
 
     @Override
     public void close() {
+      if (wasted > 0) {
+        compactions.passed(whole, wasted);
+      }
       if (moment != null) {
         moment.release();
       }

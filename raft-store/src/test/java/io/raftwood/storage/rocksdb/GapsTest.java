@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.raftwood.bytes.ByteReader;
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
+import io.raftwood.fixtures.Await;
 import io.raftwood.fixtures.Seeds;
 import io.raftwood.fixtures.StorageWork;
 import io.raftwood.storage.KeyRange;
@@ -15,6 +16,7 @@ import io.raftwood.storage.StorageSnapshot;
 import io.raftwood.storage.StorageView;
 import io.raftwood.storage.Tablet;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableSet;
@@ -105,6 +107,22 @@ class GapsTest {
     }
 
     assertThat(last).isLessThan(40);
+  }
+
+  @Test
+  void scatteredTombstonesAreCompactedOnceScansHavePaidForThat() {
+    commit(0, 10 * ROWS, true);
+    tablet.flush();
+    IntStream.range(0, 10 * ROWS / 8).forEach(run -> commit(8 * run + 1, 8 * run + 8, false));
+    assertThat(work.of(() -> rows(tablet, KeyRange.ALL, false))).isGreaterThan(10 * ROWS);
+
+    Await.until(
+        Duration.ofMinutes(2),
+        () -> "scans still pass tombstones",
+        () ->
+            work.of(() -> IntStream.range(0, 10).forEach(i -> rows(tablet, KeyRange.ALL, false)))
+                    / 10
+                <= 10 * ROWS / 8);
   }
 
   @Test
