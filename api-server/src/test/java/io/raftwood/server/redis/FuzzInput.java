@@ -6,6 +6,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /**
@@ -18,9 +19,13 @@ final class FuzzInput {
   private static final String PRELUDE =
       "MSET s text n 10\r\nHSET h a 1 b 2.5 c x\r\nSADD t a b c 1\r\nSADD u c d\r\n"
           + "ZADD z 1 a 2 b 2 c inf d -inf e\r\nZADD y 0 a 0 b 0 x\r\nPEXPIRE y 20\r\n"
-          + "PFADD p a b\r\nGEOADD g 13.4 52.5 a 2.3 48.9 b\r\nRPUSH l a b 1 a\r\n";
+          + "PFADD p a b\r\nGEOADD g 13.4 52.5 a 2.3 48.9 b\r\nRPUSH l a b 1 a\r\n"
+          + "RPUSH m c\r\nXADD e 1 a 1\r\nXADD e 2 a 2 b 3\r\nXADD e 2-1 c 4\r\nXADD e 3 a 5\r\n"
+          + "XGROUP CREATE e a 0\r\nXGROUP CREATE e b $\r\nXGROUP CREATE f a $ MKSTREAM\r\n"
+          + "XREADGROUP GROUP a a COUNT 2 STREAMS e >\r\nXREADGROUP GROUP a b COUNT 1 STREAMS e >\r\n"
+          + "XDEL e 2\r\n";
 
-  private static final List<String> KEYS = words("s n h t u z y p g l absent");
+  private static final List<String> KEYS = words("s n h t u z y p g l m e f absent");
 
   private static final List<String> NUMBERS =
       words(
@@ -61,6 +66,52 @@ final class FuzzInput {
           .flatMap(List::stream)
           .toList();
 
+  /** What may stand for each capital letter of a shape. With the first of each, it succeeds. */
+  private static final Map<String, List<String>> BLANKS =
+      Map.of(
+          "L", words("l m l m absent s e"),
+          "S", words("e f e e absent s l"),
+          "A", words("a b c 1"),
+          "N", Stream.concat(Stream.of("1"), NUMBERS.stream()).toList(),
+          "E", words("left right"),
+          "T", words("maxlen minid"),
+          "I",
+              words(
+                  "1 0 2 2-1 3 4 0-1 3-* * $ > - + (1 (2-1 1700000000010 9223372036854775808"
+                      + " 1-18446744073709551615 18446744073709551615-* 18446744073709551616"
+                      + " 18446744073709551615-18446744073709551615"));
+
+  /** Calls on lists and streams, whose keywords words drawn one by one would rarely hit. */
+  static final List<String> SHAPES =
+      """
+      lpush L A A, rpush L A, lpushx L A, rpushx L A A, lpop L, lpop L N, rpop L, rpop L N, llen L
+      lindex L N, lset L N A, lrange L N N, ltrim L N N, lrem L N A, lmove L L E E, rpoplpush L L
+      linsert L before A A, linsert L after A A, lpos L A rank N, lpos L A rank N count N maxlen N
+      lmpop 2 L L E count N, blmpop N 2 L L E count N, blpop L L N, brpop L N, blmove L L E E N
+      brpoplpush L L N, xadd S * A A, xadd f I A A A A, xadd S nomkstream T N * A A
+      xadd f T ~ N limit N I A A, xlen S, xdel S I I, xtrim S T N, xtrim S minid I
+      xtrim S T ~ N limit N, xrange S I I, xrange S - + count N, xrevrange S I I count N
+      xsetid f I, xsetid f I entriesadded N maxdeletedid I, xread streams S I
+      xread count N block N streams S S I I, xreadgroup group A A streams S >
+      xreadgroup group A A count N streams S I, xreadgroup group A A block N noack streams S S > I
+      xack S A I I, xpending S A, xpending S A - + N, xpending S A idle N I I N A
+      xclaim S A A 0 I I, xclaim S A A N I idle N retrycount N force justid
+      xclaim S A A 0 I time N lastid I, xautoclaim S A A 0 I, xautoclaim S A A N I count N justid
+      xgroup create S c I mkstream entriesread N, xgroup setid S A I, xgroup destroy S A
+      xgroup setid S A I entriesread N, xgroup createconsumer S A A, xgroup delconsumer S A A
+      xinfo stream S, xinfo stream S full count N, xinfo groups S, xinfo consumers S A
+      copy S f replace, rename S L, move S 1, pexpire S N, memory usage S, sort L alpha store L
+      """
+          .lines()
+          .flatMap(line -> Stream.of(line.split(", ", -1)))
+          .toList();
+
+  /** In the second byte of a call: the first one chooses among {@link #SHAPES}. */
+  private static final int SHAPED = 64;
+
+  /** In the second byte of a call: a script makes the call. */
+  private static final int SCRIPTED = 128;
+
   /** From here on a byte announces an argument that is spelled out. */
   private static final int LITERAL = 232;
 
@@ -73,6 +124,15 @@ final class FuzzInput {
   /** Draws its commands from {@code forms}. */
   FuzzInput(List<CommandSignature> forms) {
     this.forms = forms;
+  }
+
+  /** An input that makes one call of {@link #SHAPES}, itself or through a script. */
+  static byte[] seed(String shape, boolean scripted) {
+    byte[] input = new byte[3 + (int) words(shape).stream().filter(BLANKS::containsKey).count()];
+    input[0] = Byte.MIN_VALUE;
+    input[1] = (byte) SHAPES.indexOf(shape);
+    input[2] = (byte) (scripted ? SHAPED | SCRIPTED : SHAPED);
+    return input;
   }
 
   /** What is sent for {@code input}. */
@@ -93,8 +153,23 @@ final class FuzzInput {
   }
 
   private String request(ByteBuffer in) {
-    CommandSignature form = pick(forms, next(in));
+    int choice = next(in);
     int style = next(in);
+    List<String> words = new ArrayList<>();
+    if ((style & SCRIPTED) != 0) {
+      words.addAll(List.of("eval", "return redis.call(unpack(ARGV))", "0"));
+    }
+    if ((style & SHAPED) == 0) {
+      words.addAll(call(pick(forms, choice), style, in));
+    } else {
+      for (String word : words(pick(SHAPES, choice))) {
+        words.add(BLANKS.containsKey(word) ? argument(in, BLANKS.get(word)) : word);
+      }
+    }
+    return RespClient.request(words.toArray(String[]::new));
+  }
+
+  private static List<String> call(CommandSignature form, int style, ByteBuffer in) {
     List<String> likely = style % 2 == 0 ? NUMBERS : ARGUMENTS;
     int optional = form.arity() < 0 ? pick(OPTIONAL_ARGUMENTS, style / 2) : 0;
     List<String> words = new ArrayList<>(List.of(form.name()));
@@ -107,7 +182,7 @@ final class FuzzInput {
         words.add(argument(in, at < countedKeysEnd || isKey(form, at) ? KEYS : likely));
       }
     }
-    return RespClient.request(words.toArray(String[]::new));
+    return words;
   }
 
   private static boolean isKey(CommandSignature form, int at) {

@@ -68,13 +68,17 @@ public final class RedisFuzzTarget implements AutoCloseable {
     log.addAppender(logged);
   }
 
-  /** Writes the dialogues into the directory {@code args[0]}, as a fuzzer's first corpus. */
+  /** Writes a fuzzer's first corpus into the directory {@code args[0]}. */
   public static void main(String[] args) throws IOException {
     Path corpus = Files.createDirectories(Path.of(args[0]));
     List<Dialogue> all = Dialogue.all();
     for (int i = 0; i < all.size(); i++) {
       Files.writeString(
           corpus.resolve("dialogue-" + i), all.get(i).sent(), StandardCharsets.ISO_8859_1);
+    }
+    for (int i = 0; i < FuzzInput.SHAPES.size(); i++) {
+      Files.write(corpus.resolve("call-" + i), FuzzInput.seed(FuzzInput.SHAPES.get(i), false));
+      Files.write(corpus.resolve("script-" + i), FuzzInput.seed(FuzzInput.SHAPES.get(i), true));
     }
   }
 
@@ -95,8 +99,8 @@ public final class RedisFuzzTarget implements AutoCloseable {
         .toList();
   }
 
-  /** Plays {@code input}, as {@link FuzzInput} reads it; returns the bytes of all replies. */
-  long run(byte[] input) throws IOException, InterruptedException {
+  /** Plays {@code input}, as {@link FuzzInput} reads it; returns the first 64 KiB of replies. */
+  String run(byte[] input) throws IOException, InterruptedException {
     store = new InMemoryRedis();
     logged.list.clear();
     InetSocketAddress address = new InetSocketAddress("127.0.0.1", 1);
@@ -124,7 +128,7 @@ public final class RedisFuzzTarget implements AutoCloseable {
       calls.untaken().close();
     }
     requireNoError();
-    return client.taken;
+    return client.taken.toString();
   }
 
   private static void read(RequestReader requests, ByteBuffer piece, RequestQueue calls) {
@@ -172,13 +176,15 @@ public final class RedisFuzzTarget implements AutoCloseable {
 
   /** Takes all replies. */
   private static final class Client implements GatheringByteChannel {
-    private long taken;
+    private final StringBuilder taken = new StringBuilder();
 
     @Override
     public int write(ByteBuffer from) {
       int count = from.remaining();
+      while (from.hasRemaining() && taken.length() < 1 << 16) {
+        taken.append((char) Byte.toUnsignedInt(from.get()));
+      }
       from.position(from.limit());
-      taken += count;
       return count;
     }
 

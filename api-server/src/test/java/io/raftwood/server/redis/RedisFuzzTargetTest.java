@@ -3,6 +3,8 @@ package io.raftwood.server.redis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
+import io.raftwood.redis.machine.CommandTable;
+import io.raftwood.redis.syntax.CommandSignature;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
@@ -30,9 +32,33 @@ class RedisFuzzTargetTest {
   @Test
   void everyInputMeetsAnEmptyStore() throws IOException, InterruptedException {
     byte[] input = "GET k\r\nSET k value\r\nGET k\r\n".getBytes(StandardCharsets.US_ASCII);
-    int replies = "$-1\r\n+OK\r\n$5\r\nvalue\r\n".length();
+    String replies = "$-1\r\n+OK\r\n$5\r\nvalue\r\n";
     assertThat(target.run(input)).isEqualTo(replies);
     assertThat(target.run(input)).isEqualTo(replies);
+  }
+
+  @Test
+  void theSeedsOfListsAndStreamsSucceedAlsoInScripts() throws IOException, InterruptedException {
+    String prelude = target.run(new byte[] {Byte.MIN_VALUE});
+    assertThat(prelude).doesNotContain("\n-");
+    for (String shape : FuzzInput.SHAPES) {
+      for (boolean scripted : new boolean[] {false, true}) {
+        String reply = target.run(FuzzInput.seed(shape, scripted)).substring(prelude.length());
+        assertThat(reply).as(shape).isNotEmpty().doesNotStartWith("-");
+      }
+    }
+  }
+
+  @Test
+  void everyCommandOfListsAndStreamsHasASeed() {
+    assertThat(CommandTable.forms())
+        .extracting(CommandSignature::name)
+        .filteredOn(name -> name.matches("x.*|b?(l|rp).*") && !name.equals("lcs"))
+        .hasSizeGreaterThan(30)
+        .allMatch(
+            name ->
+                FuzzInput.SHAPES.stream()
+                    .anyMatch(shape -> shape.startsWith(name.replace('|', ' ') + " ")));
   }
 
   @Test
