@@ -9,12 +9,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.jar.JarOutputStream;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The script {@code raftwood} in front of a program that says what reached it. */
 @Tag("long")
@@ -93,6 +96,31 @@ class LauncherTest {
             "+UseG1GC",
             "+ExplicitGCInvokesConcurrent",
             "server false");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"RAFTWOOD_JAVA_OPTS", "JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"})
+  void aCollectorThatTheUserNamesIsTheOnlyOne(String variable) throws IOException {
+    String calls =
+        """
+        echo '-XX:+UseG1GC' >options
+        run() {
+          env "VARIABLE=-XX:+PrintCommandLineFlags $2" bash raftwood $1 x 2>/dev/null |
+            grep -oE '[+]Use[A-Za-z1]+GC|false$' | xargs
+        }
+        run server -XX:+UseSerialGC
+        run server -XX:+UseZGC
+        run server -XX:+UseParallelGC
+        run bench -XX:+UseG1GC
+        run dev -XX:VMOptionsFile=options
+        run dev '-XX:+UseZGC -XX:-UseZGC -XX:+UseGCOverheadLimit'
+        """;
+    assertThat(said(calls.replace("VARIABLE", variable)).lines())
+        .containsExactlyElementsOf(
+            Stream.of("Serial", "Z", "Parallel", "G1", "G1", "Serial")
+                .map(name -> "+Use" + name + "GC false")
+                .toList());
   }
 
   @Test

@@ -24,7 +24,8 @@ public final class FloorProcess implements AutoCloseable {
     Process process =
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:+UseG1GC",
+                // G1, unless the environment names another collector.
+                "-XX:+AlwaysActAsServerClassMachine",
                 "-Xmx512m",
                 "-cp",
                 System.getProperty("java.class.path"),
