@@ -1,6 +1,7 @@
 package io.raftwood.redis.blocking;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.kv.StreamId;
 import io.raftwood.redis.Awaited;
 import io.raftwood.redis.ReceiptOwner;
 import java.util.ArrayList;
@@ -8,13 +9,16 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 
 /**
@@ -31,12 +35,18 @@ final class WaitQueues {
   /** A wait that was woken so long ago no longer holds up those behind it. */
   static final long TURN_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  private static final Comparator<Wait> BY_ARRIVAL =
-      Comparator.<Wait>comparingLong(wait -> wait.arrivalNanos)
-          .thenComparingLong(wait -> wait.number);
+  private static final Comparator<Place> ORDER =
+      Comparator.comparing(Place::after)
+          .thenComparingLong(place -> place.call.arrivalNanos)
+          .thenComparingLong(place -> place.call.number);
 
-  private final Map<Name, Map<Awaited, NavigableSet<Wait>>> queues = new ConcurrentHashMap<>();
+  /** By key, and then by {@link #queueOf}. */
+  private final Map<Name, Map<Awaited, NavigableSet<Place>>> queues = new ConcurrentHashMap<>();
+
   private final Set<Name> touched = ConcurrentHashMap.newKeySet();
+
+  /** The queues to look at, though their keys may not have changed. */
+  private Set<Awaited> stirred = new LinkedHashSet<>();
 
   /** Those whose turn it is, with its beginning; the oldest first. */
   private final Map<Wait, Long> turns = new LinkedHashMap<>();
@@ -53,6 +63,30 @@ final class WaitQueues {
     public int compareTo(Name other) {
       return database == other.database ? key.compareTo(other.key) : database - other.database;
     }
+  }
+
+  /**
+   * A wait in one queue.
+   *
+   * @param after the ID that an entry has to follow; the same for all who wait for anything else
+   */
+  private record Place(Wait call, Awaited awaited, StreamId after) {
+    static Place of(Wait wait, Awaited awaited) {
+      Optional<StreamId> after =
+          isEntry(awaited) ? StreamId.parse(awaited.detail(), 0) : Optional.empty();
+      return new Place(wait, awaited, after.orElse(StreamId.MIN));
+    }
+  }
+
+  private static boolean isEntry(Awaited awaited) {
+    return awaited.kind() == Awaited.Kind.ENTRY;
+  }
+
+  /** All who read a stream without a group share one queue, whatever their IDs. */
+  private static Awaited queueOf(Awaited awaited) {
+    return isEntry(awaited)
+        ? new Awaited(awaited.database(), awaited.key(), awaited.kind(), Bytes.EMPTY)
+        : awaited;
   }
 
   /** One blocked call. */
@@ -77,17 +111,17 @@ final class WaitQueues {
     for (Awaited awaited : wait.awaited) {
       queues
           .computeIfAbsent(Name.of(awaited), name -> new HashMap<>(2))
-          .computeIfAbsent(awaited, same -> new TreeSet<>(BY_ARRIVAL))
-          .add(wait);
+          .computeIfAbsent(queueOf(awaited), same -> new TreeSet<>(ORDER))
+          .add(Place.of(wait, awaited));
     }
-    touchKeys(wait);
+    stirQueues(wait);
   }
 
   /** {@code wait} was woken and found nothing. It keeps its place. */
   void resume(Wait wait) {
     wait.woken = false;
     turns.remove(wait);
-    touchKeys(wait);
+    stirQueues(wait);
   }
 
   void remove(Wait wait) {
@@ -97,11 +131,13 @@ final class WaitQueues {
           Name.of(awaited),
           (name, ofKey) -> {
             ofKey.computeIfPresent(
-                awaited, (same, queue) -> queue.remove(wait) && queue.isEmpty() ? null : queue);
+                queueOf(awaited),
+                (same, queue) ->
+                    queue.remove(Place.of(wait, awaited)) && queue.isEmpty() ? null : queue);
             return ofKey.isEmpty() ? null : ofKey;
           });
     }
-    touchKeys(wait);
+    stirQueues(wait);
   }
 
   /** Notes that a key has changed; whether anybody waits on it. From any thread. */
@@ -119,36 +155,63 @@ final class WaitQueues {
     touched.addAll(queues.keySet());
   }
 
-  private void touchKeys(Wait wait) {
-    wait.awaited.forEach(awaited -> touch(awaited.database(), awaited.key()));
+  private void stirQueues(Wait wait) {
+    wait.awaited.forEach(awaited -> stirred.add(queueOf(awaited)));
   }
 
   /**
-   * The waits to wake now. Looks only at keys that have changed, or whose queues have.
+   * The waits to wake now. Looks only at queues that have changed, or whose keys have.
    *
    * @param available how many waits could be served
    */
   List<Wait> wake(ToLongFunction<Awaited> available, long nowNanos) {
     endTurns(nowNanos);
-    List<Wait> woken = new ArrayList<>();
     for (Name name : List.copyOf(touched)) {
       touched.remove(name);
-      queues
-          .getOrDefault(name, Map.of())
-          .forEach(
-              (awaited, queue) -> wake(queue, available.applyAsLong(awaited), nowNanos, woken));
+      stirred.addAll(queues.getOrDefault(name, Map.of()).keySet());
     }
+    List<Wait> woken = new ArrayList<>();
+    Consumer<Wait> wake =
+        wait -> {
+          wait.woken = true;
+          turns.put(wait, nowNanos);
+          woken.add(wait);
+        };
+    for (Awaited which : stirred) {
+      Set<Place> queue = queues.getOrDefault(Name.of(which), Map.of()).get(which);
+      if (queue != null && isEntry(which)) {
+        wakeReaders(queue, available, wake);
+      } else if (queue != null) {
+        wakeTakers(queue, available.applyAsLong(which), wake);
+      }
+    }
+    // Clearing would take as long as the largest table that it has ever had.
+    stirred = new LinkedHashSet<>();
     return woken;
   }
 
-  private void wake(NavigableSet<Wait> queue, long available, long nowNanos, List<Wait> woken) {
+  /** If no entry follows an ID, none follows a later one: so only one question is in vain. */
+  private static void wakeReaders(
+      Set<Place> queue, ToLongFunction<Awaited> available, Consumer<Wait> wake) {
+    Optional<StreamId> followed = Optional.empty();
+    for (Place place : queue) {
+      if (!place.call.woken) {
+        if (followed.filter(place.after::equals).isEmpty()
+            && available.applyAsLong(place.awaited) == 0) {
+          return;
+        }
+        followed = Optional.of(place.after);
+        wake.accept(place.call);
+      }
+    }
+  }
+
+  private void wakeTakers(Set<Place> queue, long available, Consumer<Wait> wake) {
     long left = available < BACKLOG ? Math.min(available, 1) : available;
-    for (Iterator<Wait> waits = queue.iterator(); left > 0 && waits.hasNext(); ) {
-      Wait wait = waits.next();
+    for (Iterator<Place> places = queue.iterator(); left > 0 && places.hasNext(); ) {
+      Wait wait = places.next().call;
       if (!wait.woken) {
-        wait.woken = true;
-        turns.put(wait, nowNanos);
-        woken.add(wait);
+        wake.accept(wait);
       }
       left -= turns.containsKey(wait) ? 1 : 0;
     }
@@ -160,7 +223,7 @@ final class WaitQueues {
       if (nowNanos - turn.getValue() < TURN_NANOS) {
         return;
       }
-      touchKeys(turn.getKey());
+      stirQueues(turn.getKey());
       each.remove();
     }
   }

@@ -9,13 +9,17 @@ import io.raftwood.redis.ReceiptOwner;
 import io.raftwood.redis.machine.CommandTable;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 class WaitQueuesTest {
+  private static final Bytes STREAM = Bytes.utf8("s");
+
   private final WaitQueues queues = new WaitQueues();
+  private int reads;
   private long nanos;
 
   private WaitQueues.Wait add(long id, long arrival, String... keys) {
@@ -106,6 +110,73 @@ class WaitQueuesTest {
     assertThat(wake(1)).containsExactly(1L);
     queues.remove(both);
     assertThat(wake(1)).containsExactly(2L);
+  }
+
+  @Test
+  void aNewEntryCostsOneReadHoweverManyLaterIdsAreAwaited() {
+    addOnStream(0, Awaited.Kind.ENTRY, IntStream.range(100, 15_000));
+    IntStream.range(1, 1000)
+        .forEach(id -> addOnStream(id, Awaited.Kind.ENTRY, IntStream.of(200 + id)));
+    assertThat(wakeAfterEntry(99)).isEmpty();
+    assertThat(reads).isOne();
+    assertThat(wakeAfterEntry(100)).isEmpty();
+    assertThat(reads).isOne();
+
+    assertThat(wakeAfterEntry(203)).containsExactly(0L, 1L, 2L);
+    assertThat(reads).isEqualTo(4);
+  }
+
+  @Test
+  void allWhoAwaitTheSameEntryAreWokenByOneRead() {
+    IntStream.range(0, 100).forEach(id -> addOnStream(id, Awaited.Kind.ENTRY, IntStream.of(7)));
+
+    assertThat(wakeAfterEntry(8)).hasSize(100);
+    assertThat(reads).isOne();
+  }
+
+  @Test
+  void aReaderThatLeavesIsNotWokenAndOneThatResumesIs() {
+    WaitQueues.Wait leaves = addOnStream(1, Awaited.Kind.ENTRY, IntStream.of(5, 3, 3));
+    WaitQueues.Wait stays = addOnStream(2, Awaited.Kind.ENTRY, IntStream.of(9, 4));
+    queues.remove(leaves);
+    assertThat(wakeAfterEntry(6)).containsExactly(2L);
+    queues.resume(stays);
+    assertThat(wake(1)).containsExactly(2L);
+    queues.remove(stays);
+    assertThat(queues.touch(0, STREAM)).isFalse();
+  }
+
+  @Test
+  void aConsumerThatComesOrGoesCostsNoReadForOtherGroups() {
+    IntStream.range(0, 100)
+        .forEach(id -> addOnStream(id, Awaited.Kind.GROUP_ENTRY, IntStream.of(id)));
+    wake(0);
+
+    queues.remove(addOnStream(100, Awaited.Kind.GROUP_ENTRY, IntStream.of(7)));
+
+    assertThat(queues.wake(awaited -> ++reads, nanos))
+        .extracting(wait -> wait.id)
+        .containsExactly(7L);
+    assertThat(reads).isOne();
+  }
+
+  private WaitQueues.Wait addOnStream(long id, Awaited.Kind kind, IntStream details) {
+    List<Awaited> awaited =
+        details.mapToObj(detail -> new Awaited(0, STREAM, kind, Bytes.utf8("" + detail))).toList();
+    WaitQueues.Wait wait = new WaitQueues.Wait(new ReceiptOwner("n1", 1), id, awaited, id);
+    queues.add(wait);
+    return wait;
+  }
+
+  private List<Long> wakeAfterEntry(int lastId) {
+    reads = 0;
+    queues.touch(0, STREAM);
+    ToLongFunction<Awaited> available =
+        awaited -> {
+          reads++;
+          return Integer.parseInt(awaited.detail().toUtf8()) < lastId ? Long.MAX_VALUE : 0;
+        };
+    return queues.wake(available, nanos).stream().map(wait -> wait.id).toList();
   }
 
   @Test
