@@ -1,6 +1,8 @@
 package io.raftwood.change;
 
 import java.nio.ByteBuffer;
+import java.util.EnumSet;
+import java.util.Set;
 
 /** Changes on their way into one ring, one behind the other. Not thread-safe. */
 final class ChangeBuffer {
@@ -9,11 +11,19 @@ final class ChangeBuffer {
   /** More than a commit has, unless thousands of very long names go at once: they are not kept. */
   private static final int BYTES_MAX = 32 << 20;
 
+  /** The messages of a commit still fit behind any number of events of keys. */
+  private static final int BYTES_WITH_MESSAGES_MAX = BYTES_MAX + (14 << 20);
+
   /** A buffer that a restore has made larger is not kept. */
   private static final int KEPT_ROOM_MAX = 1 << 20;
 
   /** The {@link #mark} when there are too many already. */
   private static final int TOO_MANY = -1;
+
+  private final Set<EventName> omitted = EnumSet.noneOf(EventName.class);
+
+  /** The {@link #mark} when the first event was omitted. */
+  private int omittedAt;
 
   private ByteBuffer buffer = ByteBuffer.allocate(0);
   private int length;
@@ -28,15 +38,28 @@ final class ChangeBuffer {
     timeMillis = clockMillis;
   }
 
+  /** Adds an event of a key, or only notes its name if there are too many. */
+  void add(EventName name, ChangeLayout.Content content) {
+    if (length <= BYTES_MAX - content.length()) {
+      add(ChangeType.PUT, content);
+    } else {
+      omittedAt = omitted.isEmpty() ? length : omittedAt;
+      omitted.add(name);
+      number++;
+    }
+  }
+
   void add(ChangeType type, ChangeLayout.Content content) {
     int more = content.length();
-    tooMany |= length > BYTES_MAX - more;
+    boolean message = content.what().kind() == ChangeKind.MESSAGE;
+    tooMany |= length > (message ? BYTES_WITH_MESSAGES_MAX : BYTES_MAX) - more;
     if (tooMany) {
       return;
     }
     if (buffer.capacity() - length < more) {
       int doubled = Math.min(BYTES_MAX, Math.max(ROOM, 2 * buffer.capacity()));
-      ByteBuffer larger = ByteBuffer.allocate(Math.max(doubled, length + more + ROOM));
+      int spare = Math.max(ROOM, length / 16);
+      ByteBuffer larger = ByteBuffer.allocate(Math.max(doubled, length + more + spare));
       larger.put(0, buffer, 0, length);
       buffer = larger;
     }
@@ -54,6 +77,9 @@ final class ChangeBuffer {
     if (mark != TOO_MANY) {
       length = mark;
       tooMany = false;
+      if (mark < omittedAt) {
+        omitted.clear();
+      }
     }
   }
 
@@ -68,6 +94,7 @@ final class ChangeBuffer {
   void clear() {
     length = 0;
     tooMany = false;
+    omitted.clear();
     if (buffer.capacity() > KEPT_ROOM_MAX) {
       buffer = ByteBuffer.allocate(ROOM);
     }
@@ -76,6 +103,11 @@ final class ChangeBuffer {
   /** Whether there were more than can be kept: then there is a gap. */
   boolean tooMany() {
     return tooMany;
+  }
+
+  /** The names of the events of keys for which there was no room. */
+  Set<EventName> omitted() {
+    return omitted;
   }
 
   /** The changes, up to {@link #length}. */

@@ -149,6 +149,11 @@ final class ChangeLayout {
     return ChangeKind.of(in.get(at + KIND));
   }
 
+  /** Of a change of the kind {@link ChangeKind#OBJECT}. */
+  static EventName eventName(ByteBuffer in, int at) {
+    return KeyEvent.nameOf(in.getLong(at + VERSION));
+  }
+
   static Bytes table(ByteBuffer in, int at) {
     return slice(in, at + HEAD_BYTES, in.getInt(at + TABLE_BYTES));
   }

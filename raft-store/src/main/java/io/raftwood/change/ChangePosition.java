@@ -29,6 +29,11 @@ public record ChangePosition(long revision, int number) implements Comparable<Ch
     return new ChangePosition(revision, number + 1);
   }
 
+  /** The later one of the two. */
+  ChangePosition max(ChangePosition other) {
+    return compareTo(other) < 0 ? other : this;
+  }
+
   @Override
   public int compareTo(ChangePosition other) {
     int byRevision = Long.compare(revision, other.revision);

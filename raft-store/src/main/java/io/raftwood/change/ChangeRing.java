@@ -2,6 +2,7 @@ package io.raftwood.change;
 
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -11,6 +12,7 @@ import java.util.concurrent.ConcurrentNavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 
 /**
  * The newest changes of one group, in memory. Any number of threads read and wait for nobody: what
@@ -35,6 +37,10 @@ public final class ChangeRing {
   /** From here on it has all messages, although other changes may be gone. */
   private volatile ChangePosition messagesBegin = ChangePosition.FIRST;
 
+  /** From here on it has all events of keys that have this name; for the names that it lacks. */
+  private final Map<EventName, ChangePosition> namesBegin = new EnumMap<>(EventName.class);
+
+  private final Map<Object, Hold> holds = new ConcurrentHashMap<>();
   private volatile ChangePosition end = ChangePosition.FIRST;
   private volatile Runnable listener = () -> {};
   private volatile long askedNanos = System.nanoTime() - AWAITED_NANOS;
@@ -55,6 +61,15 @@ public final class ChangeRing {
     this.shared = Optional.of(shared);
   }
 
+  private record Hold(ChangePosition from, long untilNanos) {}
+
+  /**
+   * What is left behind a gap among the events of keys.
+   *
+   * @param missing the names of those that are gone
+   */
+  public record Remainder(Set<EventName> missing, ChangeScan walk) {}
+
   /** Some changes one behind the other, so that none is an object of its own. */
   static final class Piece {
     final ByteBuffer changes;
@@ -62,9 +77,6 @@ public final class ChangeRing {
 
     /** Behind its last change; for the thread that adds. */
     private ChangePosition behind = ChangePosition.FIRST;
-
-    /** Behind its last message, likewise. */
-    private Optional<ChangePosition> behindMessages = Optional.empty();
 
     private int count;
 
@@ -91,9 +103,6 @@ public final class ChangeRing {
       int lastAt = from;
       while (at < to && at + ChangeLayout.length(source, at) - from <= room()) {
         lastAt = at;
-        if (ChangeLayout.kind(source, at) == ChangeKind.MESSAGE) {
-          behindMessages = Optional.of(ChangeLayout.place(source, at).following());
-        }
         at += ChangeLayout.length(source, at);
         count++;
       }
@@ -140,6 +149,26 @@ public final class ChangeRing {
     return System.nanoTime() - askedNanos < AWAITED_NANOS;
   }
 
+  /**
+   * Asks the {@link SharedRoom} to keep the changes from {@code from} on, for {@code time} or until
+   * {@code reader} asks anew. For readers that go on at the pace of a node, never of a client.
+   */
+  public void hold(Object reader, ChangePosition from, Duration time) {
+    long now = System.nanoTime();
+    holds.values().removeIf(hold -> hold.untilNanos - now <= 0);
+    holds.put(reader, new Hold(from, now + time.toNanos()));
+  }
+
+  /** Whether its oldest piece has a change that a reader holds. */
+  synchronized boolean isOldestHeld() {
+    Map.Entry<ChangePosition, Piece> oldest = pieces.firstEntry();
+    long now = System.nanoTime();
+    return oldest != null
+        && holds.values().stream()
+            .filter(hold -> hold.untilNanos - now > 0)
+            .anyMatch(hold -> hold.from.compareTo(oldest.getValue().behind) < 0);
+  }
+
   /** From here on it has all changes. */
   public ChangePosition begin() {
     return begin;
@@ -183,7 +212,7 @@ public final class ChangeRing {
     if (changes.tooMany()) {
       restart(ChangePosition.behind(revision));
     } else {
-      add(changes.buffer(), changes.length(), ChangePosition.behind(revision));
+      add(changes.buffer(), changes.length(), changes.omitted(), ChangePosition.behind(revision));
     }
   }
 
@@ -193,22 +222,28 @@ public final class ChangeRing {
    * @param next up to where they are shown; the rest is shown when a later call passes it
    */
   public void add(EncodedChanges changes, ChangePosition next) {
-    add(changes.buffer(), changes.encoded().length(), next);
+    add(changes.buffer(), changes.encoded().length(), Set.of(), next);
   }
 
-  private void add(ByteBuffer changes, int length, ChangePosition next) {
-    if (append(changes, length, next)) {
+  private void add(ByteBuffer changes, int length, Set<EventName> omitted, ChangePosition next) {
+    if (append(changes, length, omitted, next)) {
       shared.ifPresent(all -> all.grown(this));
     }
   }
 
   /** Whether it has taken more memory. */
-  private synchronized boolean append(ByteBuffer changes, int length, ChangePosition next) {
+  private synchronized boolean append(
+      ByteBuffer changes, int length, Set<EventName> omitted, ChangePosition next) {
     long before = bytes;
     for (int at = 0; at < length; ) {
       Piece piece = pieceFor(changes, at);
       piece.written = shared.isPresent() ? shared.get().now() : 0;
       at = piece.fill(changes, at, length);
+    }
+    if (!omitted.isEmpty()) {
+      // Before the end moves, or a reader could pass the gap without noticing it.
+      begin = next;
+      omitted.forEach(name -> namesBegin.put(name, next));
     }
     end = next;
     if (length > 0) {
@@ -272,11 +307,26 @@ public final class ChangeRing {
   synchronized void dropOldest() {
     Map.Entry<ChangePosition, Piece> oldest = pieces.firstEntry();
     if (oldest != null) {
-      begin = oldest.getValue().behind;
-      messagesBegin = oldest.getValue().behindMessages.orElse(messagesBegin);
+      begin = begin.max(oldest.getValue().behind);
+      noteDropped(oldest.getValue());
       pieces.remove(oldest.getKey());
       bytes -= oldest.getValue().changes.capacity();
       last = last.filter(piece -> piece != oldest.getValue());
+    }
+  }
+
+  private void noteDropped(Piece piece) {
+    ByteBuffer changes = piece.changes;
+    for (int at = 0; at < piece.length; at += ChangeLayout.length(changes, at)) {
+      ChangeKind kind = ChangeLayout.kind(changes, at);
+      if (kind == ChangeKind.MESSAGE) {
+        messagesBegin = ChangeLayout.place(changes, at).following();
+      } else if (kind == ChangeKind.OBJECT) {
+        ChangePosition behind = ChangeLayout.place(changes, at).following();
+        namesBegin.merge(ChangeLayout.eventName(changes, at), behind, ChangePosition::max);
+      } else {
+        return; // A ring of records has no events.
+      }
     }
   }
 
@@ -307,6 +357,16 @@ public final class ChangeRing {
     }
     return Optional.of(
         new ChangeScan(Optional.ofNullable(start).map(Map.Entry::getValue), from, stop));
+  }
+
+  /** The events that it still has from {@code from} on; empty if a message is missing. */
+  public synchronized Optional<Remainder> remainder(ChangePosition from) {
+    Set<EventName> missing =
+        namesBegin.keySet().stream()
+            .filter(name -> from.compareTo(namesBegin.get(name)) < 0)
+            .collect(Collectors.toSet());
+    return walk(from, ChangeFilter.of(Set.of(ChangeKind.MESSAGE)))
+        .map(walk -> new Remainder(missing, walk));
   }
 
   /** How many changes it has. */

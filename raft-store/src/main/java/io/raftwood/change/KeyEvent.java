@@ -18,7 +18,7 @@ public record KeyEvent(int database, Bytes key, int type, EventName name, Change
         change.table().at(0),
         change.name(),
         (int) (change.version() & 0xff),
-        EventName.of((int) (change.version() >> Byte.SIZE)),
+        nameOf(change.version()),
         change.next());
   }
 
@@ -30,6 +30,10 @@ public record KeyEvent(int database, Bytes key, int type, EventName name, Change
   static ChangeLayout.Content content(int database, EventName name, int type, Bytes key) {
     ChangeTarget what = new ChangeTarget(ChangeKind.OBJECT, table(database), key);
     return new ChangeLayout.Content(what, name.number() << Byte.SIZE | type, 0, Bytes.EMPTY, 0);
+  }
+
+  static EventName nameOf(long version) {
+    return EventName.of((int) (version >> Byte.SIZE));
   }
 
   static boolean isKnown(int tableBytes, long version) {

@@ -69,7 +69,7 @@ public final class PendingChanges implements ChangeSink {
     if (eventsWanted) {
       ChangeLayout.Content content = KeyEvent.content(database, name, type, key);
       if (name != EventName.RESTORE || isNewlyRestored(content.what())) {
-        events.add(ChangeType.PUT, content);
+        events.add(name, content);
       }
     }
   }

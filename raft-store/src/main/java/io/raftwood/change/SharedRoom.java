@@ -1,5 +1,7 @@
 package io.raftwood.change;
 
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
@@ -9,6 +11,12 @@ import java.util.concurrent.atomic.AtomicLong;
  * each group would be smaller than a large message. Thread-safe.
  */
 public final class SharedRoom {
+  /**
+   * How much more the rings may take while a reader {@linkplain ChangeRing#hold holds} the oldest
+   * change. With the smallest room, that is enough for the events of any commit.
+   */
+  static final long OVERDRAFT_BYTES = 32 << 20;
+
   private final long bytesMax;
   private final AtomicLong clock = new AtomicLong();
 
@@ -33,10 +41,16 @@ public final class SharedRoom {
   /** {@code ring} has taken more memory; its lock must not be held. */
   synchronized void grown(ChangeRing ring) {
     rings.add(ring);
-    while (bytes() > bytesMax) {
-      ChangeRing oldest = ring;
-      for (ChangeRing other : rings) {
-        oldest = other.oldestWritten() < oldest.oldestWritten() ? other : oldest;
+    trim();
+  }
+
+  /** Drops what exceeds the room, and is not held or exceeds the overdraft too. */
+  public synchronized void trim() {
+    for (long bytes = bytes(); bytes > bytesMax; bytes = bytes()) {
+      ChangeRing oldest =
+          Collections.min(rings, Comparator.comparingLong(ChangeRing::oldestWritten));
+      if (bytes - OVERDRAFT_BYTES <= bytesMax && oldest.isOldestHeld()) {
+        break;
       }
       oldest.dropOldest();
     }

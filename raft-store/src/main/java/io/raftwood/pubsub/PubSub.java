@@ -1,6 +1,7 @@
 package io.raftwood.pubsub;
 
 import io.raftwood.change.Event;
+import io.raftwood.change.EventName;
 import io.raftwood.change.KeyEvent;
 import io.raftwood.change.Message;
 import io.raftwood.kv.KvGroups;
@@ -303,10 +304,10 @@ public final class PubSub {
     send();
   }
 
-  /** Closes all who get keyspace notifications. */
-  void missedKeyEvents() {
-    index.all().stream()
-        .filter(member -> KeyspaceNotifications.areFor(member.topic()))
+  /** Closes all who may have been due a notification of an event with one of {@code names}. */
+  void missedKeyEvents(Set<EventName> names) {
+    index
+        .members(KeyspaceNotifications.mayHear(names))
         .forEach(member -> close(member.subscriber(), Reason.GAP));
     sendNext();
   }

@@ -13,7 +13,7 @@ final class PubSubMemory {
   static final long BACKLOG_BYTES_MAX = 64 << 20;
 
   /** What a message takes for each topic, beside its channel and payload. */
-  static final int MESSAGE_OVERHEAD = 128;
+  private static final int MESSAGE_OVERHEAD = 128;
 
   private static final int SUBSCRIPTION_OVERHEAD = 448;
 

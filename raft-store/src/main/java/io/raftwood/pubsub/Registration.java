@@ -4,6 +4,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.change.ChangeKind;
 import io.raftwood.change.ChangePosition;
 import io.raftwood.change.Event;
+import io.raftwood.change.EventName;
 import io.raftwood.change.Message;
 import io.raftwood.kv.KvGroups.Group;
 import io.raftwood.pubsub.SubscriptionCommand.Count;
@@ -14,6 +15,7 @@ import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.failure.LevelTooLowException;
 import io.raftwood.watch.EventFeed;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -207,12 +209,22 @@ final class Registration {
     }
 
     @Override
+    public boolean missed(String group, Set<EventName> names) {
+      synchronized (owner) {
+        if (current) {
+          owner.missedKeyEvents(names);
+        }
+      }
+      return true;
+    }
+
+    @Override
     public void lost(String group) {
       synchronized (owner) {
         if (current && withKeyEvents) {
           // If messages are missing, too, the next reader is told so.
           readKeyEvents(false);
-          owner.missedKeyEvents();
+          owner.missedKeyEvents(EnumSet.allOf(EventName.class));
         } else if (current) {
           owner.closeAll(PubSub.Reason.GAP);
         }

@@ -17,6 +17,9 @@ public final class Subscriber implements AutoCloseable {
   /** A subscriber for which more waits is closed. */
   static final long BACKLOG_BYTES_MAX = 32 << 20;
 
+  /** As in Redis, a message counts for its receiver with about the bytes that are sent. */
+  private static final int FRAMING_BYTES = 48;
+
   private final PubSub node;
   private final Runnable wake;
   private final Runnable closed;
@@ -31,7 +34,7 @@ public final class Subscriber implements AutoCloseable {
   /** A message in the queues of all who have subscribed to its topic. */
   record Waiting(Delivery delivery, PubSubMemory.Share share) {
     long bytes() {
-      return delivery.length() + PubSubMemory.MESSAGE_OVERHEAD;
+      return delivery.length() + FRAMING_BYTES;
     }
   }
 

@@ -14,6 +14,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** A node's subscriptions by topic. Guarded by the lock of {@link PubSub}. */
 final class TopicIndex {
@@ -125,9 +126,15 @@ final class TopicIndex {
   }
 
   List<Membership> all() {
-    List<Membership> all = new ArrayList<>();
-    entries.values().forEach(entry -> all.addAll(entry.members));
-    return all;
+    return members(topic -> true);
+  }
+
+  /** The subscriptions to those topics that are {@code wanted}. */
+  List<Membership> members(Predicate<Topic> wanted) {
+    return entries.values().stream()
+        .filter(entry -> wanted.test(entry.topic))
+        .flatMap(entry -> entry.members.stream())
+        .toList();
   }
 
   boolean isEmpty() {

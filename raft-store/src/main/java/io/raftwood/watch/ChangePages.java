@@ -1,15 +1,21 @@
 package io.raftwood.watch;
 
 import io.raftwood.change.ChangeFilter;
+import io.raftwood.change.ChangeKind;
 import io.raftwood.change.ChangePosition;
+import io.raftwood.change.ChangeRing;
 import io.raftwood.change.ChangeScan;
 import io.raftwood.change.ChangeTarget;
+import java.time.Duration;
 import java.util.Optional;
 
-/** Takes pages from a ring. Pure functions. */
+/** Takes pages from a ring. */
 final class ChangePages {
   /** So much is looked at for one page, some milliseconds of work: others wait for the thread. */
   private static final long LOOKED_BYTES_MAX = 4 << 20;
+
+  /** A reader that has not come again for so long is taken to be gone. */
+  private static final Duration HOLD = Duration.ofSeconds(10);
 
   private ChangePages() {}
 
@@ -56,6 +62,16 @@ final class ChangePages {
     }
     // A ring never ends inside a transaction, so nothing is undecided here.
     return new End(walk.end(), true);
+  }
+
+  /**
+   * Has {@code ring} keep what {@code reader} has yet to read, if that wants messages: only nodes
+   * read those, and a gap would close all their subscribers.
+   */
+  static void hold(ChangeRing ring, Object reader, ChangeFilter filter, ChangePosition from) {
+    if (filter.kinds().contains(ChangeKind.MESSAGE)) {
+      ring.hold(reader, from, HOLD);
+    }
   }
 
   /** Whether {@code filter} takes a change of {@code walk} before {@code until}. */

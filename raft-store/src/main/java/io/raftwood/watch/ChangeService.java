@@ -7,6 +7,7 @@ import io.raftwood.change.ChangePosition;
 import io.raftwood.change.ChangeRing;
 import io.raftwood.change.ChangeScan;
 import io.raftwood.change.EncodedChanges;
+import io.raftwood.peer.LargeResponseBudget;
 import io.raftwood.peer.PeerService;
 import io.raftwood.raft.apply.ChangeSource;
 import io.raftwood.raft.failure.OverloadedException;
@@ -36,6 +37,17 @@ public final class ChangeService implements PeerService {
 
   @Override
   public CompletableFuture<Bytes> serve(Bytes request) {
+    return serveTo(this, request);
+  }
+
+  /** Each connection has a budget of its own, which so tells the nodes apart even without TLS. */
+  @Override
+  public CompletableFuture<Bytes> serve(
+      Optional<String> sender, LargeResponseBudget unsent, Bytes request) {
+    return serveTo(unsent, request).thenApply(unsent::insist);
+  }
+
+  private CompletableFuture<Bytes> serveTo(Object reader, Bytes request) {
     try {
       ChangeRequest question = ChangeRequest.decode(request);
       Optional<ChangeSource> replica = replicas.apply(question.group());
@@ -44,6 +56,9 @@ public final class ChangeService implements PeerService {
       }
       ChangeRing ring = replica.get().changes();
       ring.asked();
+      if (question instanceof ChangeRequest.Read read) {
+        ChangePages.hold(ring, reader, read.filter(), read.from());
+      }
       if (question instanceof ChangeRequest.Await await) {
         return ring.news(await.from(), HOLD)
             .thenApply(any -> answer(replica.get(), question).encode());

@@ -3,6 +3,7 @@ package io.raftwood.watch;
 import io.raftwood.change.ChangeKind;
 import io.raftwood.change.ChangePosition;
 import io.raftwood.change.Event;
+import io.raftwood.change.EventName;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -45,6 +46,16 @@ public interface EventFeed {
 
     /** Events of {@code group} may be missing. Whatever is committed after this call comes. */
     void lost(String group);
+
+    /**
+     * Events of keys with these names are missing in {@code group}, and no others. It may be told
+     * more than once, and before events that precede the gap.
+     *
+     * @return whether to go on with all that is left; if not, {@link #lost} follows
+     */
+    default boolean missed(String group, Set<EventName> names) {
+      return false;
+    }
 
     /**
      * Comes after all events of {@code parent} before {@code place}, and before any of {@code

@@ -1,10 +1,14 @@
 package io.raftwood.watch;
 
+import io.raftwood.change.Change;
 import io.raftwood.change.ChangeFilter;
 import io.raftwood.change.ChangeKind;
 import io.raftwood.change.ChangePosition;
+import io.raftwood.change.ChangeRing;
 import io.raftwood.change.Event;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -165,6 +169,7 @@ final class EventPump implements EventFeed.Following {
       if (busy && position.isEmpty()) {
         await(feed.end(group), this::placed);
       } else if (busy) {
+        feed.ring(group).ifPresent(ring -> ChangePages.hold(ring, this, filter, position.get()));
         await(watcher.read(group, position.get(), PAGE_BYTES), this::deliver);
       }
     }
@@ -214,10 +219,32 @@ final class EventPump implements EventFeed.Following {
     }
 
     private void deliver(ChangeRead read) {
-      if (!(read instanceof ChangeRead.Page page)) {
-        lose();
-        return;
+      if (read instanceof ChangeRead.Page page) {
+        deliverPage(page);
+      } else {
+        remainder(position.orElseThrow()).ifPresentOrElse(this::deliverPage, this::lose);
       }
+    }
+
+    /** The next page of what a gap has left, if the listener can do without the rest. */
+    private Optional<ChangeRead.Page> remainder(ChangePosition place) {
+      Optional<ChangeRing.Remainder> left = feed.ring(group).flatMap(ring -> ring.remainder(place));
+      if (left.isEmpty()) {
+        return Optional.empty();
+      }
+      List<Change> changes = new ArrayList<>();
+      ChangePages.End end =
+          ChangePages.take(
+              left.get().walk(),
+              filter,
+              PAGE_BYTES,
+              (found, more) -> changes.add(found.change(more)));
+      return end.next().compareTo(place) > 0 && listener.missed(group, left.get().missing())
+          ? Optional.of(new ChangeRead.Page(changes, end.next(), false))
+          : Optional.empty();
+    }
+
+    private void deliverPage(ChangeRead.Page page) {
       position = Optional.of(page.next());
       again |= !page.end();
       if (!page.changes().isEmpty()) {

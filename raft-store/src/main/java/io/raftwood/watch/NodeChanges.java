@@ -95,8 +95,12 @@ public final class NodeChanges implements ChangeFeed, AutoCloseable {
       Function<String, Optional<ChangeSource>> replicas,
       PeerTransport transport,
       SharedRoom room) {
-    return new NodeChanges(
-        History.EVENTS, hosts, cluster, replicas, transport, any -> room.newRing());
+    NodeChanges events =
+        new NodeChanges(History.EVENTS, hosts, cluster, replicas, transport, any -> room.newRing());
+    var unused =
+        events.thread.scheduleWithFixedDelay(
+            room::trim, LOOK_MILLIS, LOOK_MILLIS, TimeUnit.MILLISECONDS);
+    return events;
   }
 
   private NodeChanges(
@@ -165,7 +169,8 @@ public final class NodeChanges implements ChangeFeed, AutoCloseable {
     return replicas.apply(group).filter(here -> hosts.keepsUp(group));
   }
 
-  private Optional<ChangeRing> ring(String group) {
+  /** That of the replica here, or else of a mirror. */
+  Optional<ChangeRing> ring(String group) {
     return replica(group).map(ChangeSource::changes).or(() -> mirrors.find(group));
   }
 

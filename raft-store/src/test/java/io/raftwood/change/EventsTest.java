@@ -6,10 +6,12 @@ import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.fixtures.TotalDecoder;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -129,6 +131,51 @@ class EventsTest {
             .isEqualTo(wanted);
       }
     }
+  }
+
+  @Test
+  void whatAReaderHoldsMayOverdrawTheRoomUntilItIsRead() {
+    SharedRoom room = new SharedRoom(16 * MIB);
+    ChangeRing ring = room.newRing();
+    ring.hold(this, ChangePosition.FIRST, Duration.ofHours(1));
+    for (int i = 0; i < 5; i++) {
+      publish(ring, Message.PAYLOAD_BYTES_MAX);
+    }
+    assertThat(ring.walk(ChangePosition.FIRST)).isPresent();
+
+    publish(ring, Message.PAYLOAD_BYTES_MAX);
+    assertThat(ring.walk(ChangePosition.FIRST)).isEmpty();
+    assertThat(room.bytes()).isBetween(32L * MIB, 16 * MIB + SharedRoom.OVERDRAFT_BYTES);
+
+    ring.hold(this, ring.end(), Duration.ofHours(1));
+    ring.hold("gone", ChangePosition.FIRST, Duration.ZERO);
+    room.trim();
+    assertThat(room.bytes()).isLessThanOrEqualTo(16 * MIB);
+  }
+
+  @Test
+  void aCommitWithTooManyEventsKeepsItsMessagesAndSaysWhatIsMissing() {
+    ChangeRing ring = new SharedRoom(16 * MIB).newRing();
+    ring.hold(this, ChangePosition.FIRST, Duration.ofHours(1));
+    Bytes longKey = Bytes.wrap(new byte[64 << 10]);
+    pending.begin(1, 0);
+    pending.event(EventName.EXPIRED, KeyEvent.STRING, KEY);
+    Runnable undo = pending.savepoint();
+    IntStream.range(0, 600).forEach(i -> pending.event(EventName.DEL, KeyEvent.STRING, longKey));
+    undo.run();
+    IntStream.range(0, 600).forEach(i -> pending.event(EventName.SET, KeyEvent.STRING, longKey));
+    pending.message(Message.Scope.PLAIN, KEY, Bytes.wrap(new byte[Message.PAYLOAD_BYTES_MAX]));
+    ring.addEvents(pending, 1);
+
+    assertThat(ring.walk(ChangePosition.FIRST)).isEmpty();
+    ChangeRing.Remainder left = ring.remainder(ChangePosition.FIRST).orElseThrow();
+    assertThat(left.missing()).containsExactly(EventName.SET);
+    List<ChangePosition> places = new ArrayList<>();
+    while (left.walk().next()) {
+      places.add(left.walk().place());
+    }
+    assertThat(places).startsWith(new ChangePosition(1, 0)).endsWith(new ChangePosition(1, 1201));
+    assertThat(ring.remainder(ring.end()).orElseThrow().missing()).isEmpty();
   }
 
   private void publish(ChangeRing ring, int bytes) {

@@ -5,20 +5,27 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.change.ChangeKind;
+import io.raftwood.change.ChangePosition;
+import io.raftwood.change.EventName;
+import io.raftwood.change.KeyEvent;
 import io.raftwood.fixtures.Await;
 import io.raftwood.pubsub.PubSub.Reason;
 import io.raftwood.pubsub.Topic.Kind;
 import io.raftwood.raft.failure.GroupUnavailableException;
+import io.raftwood.redis.RedisLimits;
 import io.raftwood.redis.RedisReply;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A node's subscribers when groups fail, the node is dropped, or limits are reached. */
 class PubSubTest {
@@ -108,6 +115,38 @@ class PubSubTest {
     publish(1, "news", "b");
     assertThat(payloads(plain)).containsExactly("b");
     assertThat(payloads(next)).containsExactly("set");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "CHANNEL, __keyevent@0__:expired, SET, 0",
+    "PATTERN, __keyevent@*__:expired, SET, 0",
+    "PATTERN, __key*__:*, FLUSHED, 0",
+    "PATTERN, *, SET, 0",
+    "CHANNEL, __keyevent@15__:expired, EXPIRED, 1",
+    "PATTERN, __keyevent@*__:exp*, EXPIRE, 1",
+    "CHANNEL, __keyspace@0__:k, SET, 1",
+    "PATTERN, __key*__:expired, SET, 1"
+  })
+  void missedEventsCloseOnlyThoseWhoMayHaveWantedThem(
+      Kind kind, String name, EventName missed, long closed) {
+    subscribed(List.of(topic(Kind.CHANNEL, "__keyevent@0__:del")));
+    subscribed(List.of(topic(kind, name)));
+    cluster.feed.miss("data-1", Set.of(missed));
+    cluster.settle();
+    assertThat(node.figures().closed()).containsEntry(Reason.GAP, closed);
+  }
+
+  @Test
+  void allNotificationsOfTheLargestMsetOfShortKeysCanWait() {
+    Subscriber client = subscribed(List.of(topic(Kind.PATTERN, "__key*__:*")));
+    for (int i = 0; i < RedisLimits.KEYS_MAX; i++) {
+      Bytes key = Bytes.utf8("session:" + (100_000_000_000L + i));
+      synchronized (node) {
+        node.deliver(new KeyEvent(0, key, KeyEvent.STRING, EventName.SET, ChangePosition.FIRST), 1);
+      }
+    }
+    assertThat(client.waiting()).isEqualTo(2 * RedisLimits.KEYS_MAX);
   }
 
   @Test

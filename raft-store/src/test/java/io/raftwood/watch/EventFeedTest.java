@@ -6,15 +6,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.raftwood.change.ChangeKind;
 import io.raftwood.change.ChangePosition;
 import io.raftwood.change.Event;
+import io.raftwood.change.EventName;
 import io.raftwood.change.KeyEvent;
 import io.raftwood.change.Message;
+import io.raftwood.change.SharedRoom;
 import io.raftwood.fixtures.Await;
+import io.raftwood.raft.FeatureLevel;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -99,6 +104,42 @@ class EventFeedTest {
     heard.is("lost");
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {1, 4})
+  void aBurstBeyondTheRoomWaitsForABusyReader(int node) {
+    try (FakeNodes small = new FakeNodes(() -> new SharedRoom(1 << 20).newRing())) {
+      small.events(node).follow(BOTH, heard).begun().join();
+      small.replicas.values().forEach(replica -> replica.publish("pause"));
+      heard.is("pause");
+      String message = "m".repeat(600 << 10);
+      String[] keys = IntStream.range(0, 20_000).mapToObj(Integer::toString).toArray(String[]::new);
+      for (FakeNodes.FakeReplica replica : small.replicas.values()) {
+        replica.publish(message);
+        replica.publish(message);
+        replica.transact(FeatureLevel.NEWEST, keys);
+      }
+      heard.resumed.complete(null);
+      heard.is(
+          Stream.concat(Stream.of("pause", message, message), Stream.of(keys))
+              .toArray(String[]::new));
+    }
+  }
+
+  @Test
+  void aListenerMayGoOnWithWhatAGapAmongEventsOfKeysHasLeft() {
+    overrun();
+    publish("next");
+    heard.goesOn = true;
+    nodes.events(1).follow(BOTH, Map.of(GROUP, ChangePosition.behind(0)), heard);
+    Await.until(PATIENCE, heard.texts::toString, () -> heard.texts.contains("next"));
+    publish("last");
+    Await.until(PATIENCE, heard.texts::toString, () -> heard.texts.contains("last"));
+    assertThat(heard.texts)
+        .startsWith("[SET]")
+        .endsWith("2999", "next", "last")
+        .doesNotHaveDuplicates();
+  }
+
   /** One commit with more events than a ring holds. */
   private void overrun() {
     nodes.put(IntStream.range(0, 3000).mapToObj(Integer::toString).toArray(String[]::new));
@@ -138,6 +179,8 @@ class EventFeedTest {
 
   private static final class Heard implements EventFeed.Listener {
     private final List<String> texts = new CopyOnWriteArrayList<>();
+    private final CompletableFuture<Void> resumed = new CompletableFuture<>();
+    private boolean goesOn;
 
     @Override
     public void accept(String group, List<Event> events, ChangePosition next) {
@@ -148,7 +191,15 @@ class EventFeedTest {
           throw new IllegalStateException("on purpose");
         }
         texts.add(text);
+        if (text.equals("pause")) {
+          resumed.join();
+        }
       }
+    }
+
+    @Override
+    public boolean missed(String group, Set<EventName> names) {
+      return goesOn && texts.add(names.toString());
     }
 
     @Override

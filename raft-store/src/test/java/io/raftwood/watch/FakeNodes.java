@@ -29,6 +29,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /** Nodes 1 to 4; the first three have a replica of the one group. */
@@ -44,17 +45,23 @@ final class FakeNodes implements PeerTransport, AutoCloseable {
   private final List<NodeChanges> feeds = new ArrayList<>();
 
   FakeNodes() {
-    IntStream.rangeClosed(1, 3).forEach(node -> replicas.put(node, new FakeReplica()));
+    this(() -> new ChangeRing(() -> 64 << 10));
+  }
+
+  /** Each replica keeps its events in one of {@code rings}. */
+  FakeNodes(Supplier<ChangeRing> rings) {
+    IntStream.rangeClosed(1, 3).forEach(node -> replicas.put(node, new FakeReplica(rings.get())));
   }
 
   /** A replica without Raft: keys are put by the test. */
   static final class FakeReplica implements ChangeSource {
     private final ChangeRing ring = new ChangeRing(() -> 64 << 10);
-    final ChangeRing events = new ChangeRing(() -> 64 << 10);
+    final ChangeRing events;
     private final PendingChanges pending = new PendingChanges();
     private long revision;
 
-    FakeReplica() {
+    FakeReplica(ChangeRing events) {
+      this.events = events;
       ring.restart(ChangePosition.behind(0));
       events.restart(ChangePosition.behind(0));
     }
