@@ -109,6 +109,31 @@ class RedisAccessTest {
   }
 
   @Test
+  void whoMayOnlyWriteSeesNumbers() throws IOException {
+    AccessSettings access = new AccessSettings(true, 1_000, Optional.empty());
+    try (TestRedis real = TestRedis.inMemory(TestServer.settings().with(access));
+        RespClient client = real.connect()) {
+      real.http.user("default", "pd", Role.READ, Role.WRITE, Role.ADMIN);
+      real.http.user("carl", "pc", Role.WRITE);
+      client.ask("AUTH", "carl", "pc");
+      client.ask("SET", "k", "7");
+      client.ask("HSET", "h", "f", "7");
+      client.ask("ZADD", "z", "7", "m");
+      for (String call :
+          List.of(
+              "INCRBY k 0",
+              "DECRBY k 0",
+              "INCRBYFLOAT k 0",
+              "HINCRBY h f 0",
+              "HINCRBYFLOAT h f 0",
+              "ZINCRBY z 0 m",
+              "ZADD z INCR 0 m")) {
+        assertThat(client.send(call + "\r\n").reply()).as(call).isIn(":7\r\n", "$1\r\n7\r\n");
+      }
+    }
+  }
+
+  @Test
   void aScriptNeedsTheRolesOfAllThatItCouldCall() throws IOException {
     server.http.user("carl", "pc", Role.WRITE);
     server.http.user("dora", "pw", Role.READ, Role.WRITE);
