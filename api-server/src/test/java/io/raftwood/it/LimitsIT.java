@@ -74,7 +74,8 @@ class LimitsIT {
     program.add("-XX:+ExitOnOutOfMemoryError");
     program.addAll(PackagedProgram.javaOptions());
     cluster = ProcessCluster.start(spec(), directory, program);
-    return Stream.concat(StatedHttpLimits.all().stream(), StatedRedisLimits.all().stream())
+    return Stream.of(StatedHttpLimits.all(), StatedRedisLimits.all(), StatedQueueLimits.all())
+        .flatMap(List::stream)
         .filter(limit -> chosen.equals("all") || limit.name().matches(chosen))
         .map(limit -> DynamicTest.dynamicTest(limit.name(), () -> check(limit)));
   }

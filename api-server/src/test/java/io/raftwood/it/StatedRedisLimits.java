@@ -15,7 +15,9 @@ import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
 
-/** The limits of {@code docs/redis.md}. */
+/**
+ * The limits of {@code docs/redis.md} and {@code docs/redis-scripts.md}, but for lists and streams.
+ */
 final class StatedRedisLimits {
   private static final int VALUE = 32 * MIB - 1;
   private static final int MANY = 100_000;
@@ -25,7 +27,14 @@ final class StatedRedisLimits {
   private StatedRedisLimits() {}
 
   static List<StatedLimit> all() {
-    return Stream.of(strings(), objects(), lists(), transactions(), scripts(), listings())
+    return Stream.of(
+            strings(),
+            objects(),
+            transactions(),
+            scripts(),
+            scriptReplies(),
+            scriptCalls(),
+            listings())
         .flatMap(List::stream)
         .toList();
   }
@@ -108,15 +117,6 @@ final class StatedRedisLimits {
             n -> redis("ZPOPMIN", "queue").after(redis("ZADD", "queue", "1", text(n)))));
   }
 
-  private static List<StatedLimit> lists() {
-    int element = 8_000_000;
-    return List.of(
-        exact("redis element of a list", element, "at most", n -> redis("RPUSH", "l", text(n))),
-        exact("redis elements of RPUSH", MANY, "at most", n -> many("RPUSH many", n, i -> "" + i)),
-        largest(
-            "redis LPOP", () -> redis("LPOP", "job").after(redis("RPUSH", "job", text(element)))));
-  }
-
   private static List<StatedLimit> transactions() {
     String peek = "GETRANGE value 0 0\r\n";
     String search = request("SSCAN", "none", "0", "MATCH", "[]".repeat(32 * KIB));
@@ -185,6 +185,61 @@ final class StatedRedisLimits {
         .toList();
   }
 
+  private static List<StatedLimit> scriptReplies() {
+    String bytes = "return string.rep('x', %d)";
+    String elements = "local t = {} for i = 1, %d do t[i] = i end return t";
+    String nested = "local t = 1 for i = 1, %d do t = {t} end return t";
+    return List.of(
+        between(
+            "script reply of EVAL", 8 * MIB - 100, 8 * MIB + 1, "too much", eval("EVAL", bytes)),
+        between("script reply of EVAL_RO", VALUE, 33 * MIB, "too much", eval("EVAL_RO", bytes)),
+        between("script elements of EVAL", 300_000, 350_000, "too much", eval("EVAL", elements)),
+        between(
+            "script elements of EVAL_RO", 300_000, 350_000, "too much", eval("EVAL_RO", elements)),
+        exact("script nesting", 100, "stack limit", eval("EVAL", nested)));
+  }
+
+  private static List<StatedLimit> scriptCalls() {
+    String calls = "local v = string.rep('x', 2^20) for i = 1, %%d do redis.call(%s) end";
+    String peek = calls.formatted("'getrange', 'value', 0, 0");
+    return List.of(
+        between(
+            "script arguments",
+            31,
+            33,
+            "too much",
+            eval("EVAL", calls.formatted("'hset', 'fields', i, v"))),
+        between(
+            "script strings",
+            15,
+            17,
+            "too much",
+            eval("EVAL", calls.formatted("'set', 'c' .. i, v"))),
+        between(
+            "script messages",
+            11,
+            13,
+            "too much",
+            eval("EVAL", calls.formatted("'publish', 'c', v"))),
+        between(
+            "script work of EVAL",
+            11,
+            13,
+            "too much",
+            n -> eval("EVAL", peek).apply(n).after(set("value", VALUE))),
+        between(
+            "script work of EVAL_RO",
+            63,
+            65,
+            "too much",
+            n -> eval("EVAL_RO", peek).apply(n).after(set("value", VALUE))));
+  }
+
+  /** The size becomes part of the text: a node rejects a script that has just exceeded a limit. */
+  private static IntFunction<Probe> eval(String command, String format) {
+    return n -> redis(command, format.formatted(n), "0");
+  }
+
   /** The source with the largest compiled form. */
   private static String dense(int bytes) {
     String body = "if f then " + "f{}".repeat((bytes - 30) / 3) + " end";
@@ -220,7 +275,7 @@ final class StatedRedisLimits {
   }
 
   /** {@code command} with so many {@code parts} behind it; blanks separate arguments. */
-  private static Probe many(String command, int count, IntFunction<String> part) {
+  static Probe many(String command, int count, IntFunction<String> part) {
     return redis((command + each(count, i -> " " + part.apply(i))).split(" ", -1));
   }
 
