@@ -1,6 +1,5 @@
 package io.raftwood.it;
 
-import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.fixtures.FreePorts;
 import java.io.IOException;
@@ -48,14 +47,6 @@ record LaunchedCluster(ProcessCluster nodes, List<Integer> redisPorts, ExecutorS
     } catch (IOException e) {
       return e.toString();
     }
-  }
-
-  /** {@code probe}, once what it needs is there. */
-  Probe prepared(Probe probe, int node) {
-    for (Probe step : probe.setup()) {
-      assertThat(ask(prepared(step, node), node)).as("a step of the setup").isEqualTo(Probe.OK);
-    }
-    return probe;
   }
 
   @Override

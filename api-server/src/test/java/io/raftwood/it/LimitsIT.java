@@ -3,7 +3,6 @@ package io.raftwood.it;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.raftwood.fixtures.FreePorts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -12,12 +11,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.IntUnaryOperator;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -39,42 +35,28 @@ class LimitsIT {
   private static final int CONNECTIONS = TestSettings.number("limits-connections", 16);
   private static final long WRITE_EVERY_MILLIS = 100;
 
-  /** What a node may say to one of many. */
-  private static final Pattern BUSY =
-      Pattern.compile("overloaded|TRYAGAIN|no-quorum|CLUSTERDOWN|outcome.unknown");
-
-  /** The collector and the size of the young generation that the launcher gives a node. */
-  private static final List<String> AS_LAUNCHED =
-      Runtime.version().feature() >= 21
-          ? List.of("-XX:+UnlockExperimentalVMOptions", "-XX:G1MaxNewSizePercent=5")
-          : List.of("-XX:-UseG1GC", "-XX:+UseParallelGC", "-XX:NewRatio=15");
-
   private final String chosen = TestSettings.text("limits", QUICK);
   private final int nodes = TestSettings.number("limits-nodes", 3);
-  private final ExecutorService threads = Executors.newCachedThreadPool();
+
   private final Probe smallWrite = Probe.http("/put?key=small", "v");
-  private List<Integer> redisPorts;
+  private LaunchedCluster launched;
   private ProcessCluster cluster;
 
   @TempDir Path directory;
 
   @AfterEach
   void stop() {
-    threads.shutdownNow();
-    if (cluster != null) {
-      cluster.close();
+    if (launched != null) {
+      launched.close();
     }
   }
 
   @TestFactory
   Stream<DynamicTest> noLimitEndangersTheNodes() throws IOException {
-    redisPorts = FreePorts.take(nodes);
-    List<String> program = new ArrayList<>(AS_LAUNCHED);
-    // A future would swallow the error.
-    program.add("-XX:+ExitOnOutOfMemoryError");
-    program.addAll(PackagedProgram.javaOptions());
-    cluster = ProcessCluster.start(spec(), directory, program);
-    return Stream.concat(StatedHttpLimits.all().stream(), StatedRedisLimits.all().stream())
+    launched = LaunchedCluster.start(spec(), directory);
+    cluster = launched.nodes();
+    return Stream.of(StatedHttpLimits.all(), StatedRedisLimits.all(), StatedQueueLimits.all())
+        .flatMap(List::stream)
         .filter(limit -> chosen.equals("all") || limit.name().matches(chosen))
         .map(limit -> DynamicTest.dynamicTest(limit.name(), () -> check(limit)));
   }
@@ -89,11 +71,7 @@ class LimitsIT {
                 .withNodes(nodes)
                 .with("raft.election-timeout", 3 * patience + "s")
                 .with("http.request-timeout", 10 * patience + "s");
-    for (int i = 0; i < nodes; i++) {
-      String port = redisPorts.get(i).toString();
-      spec = spec.withEnvironment(i, Map.of("RAFTWOOD_REDIS_PORT", port));
-    }
-    return spec.with("raft.prefer-leader", "false").with("node.warm-up", "0s");
+    return spec.with("raft.prefer-leader", "false");
   }
 
   /** A node that was harmed starts anew, so that one limit does not fail those behind it. */
@@ -127,7 +105,9 @@ class LimitsIT {
     int follower = (leader + 1) % nodes;
     Probe below = prepared(limit.probe().apply(limit.below()), leader);
     awaitApplied(leader);
-    assertThat(ask(below, follower)).as("%s, below, alone", limit.name()).isEqualTo(Probe.OK);
+    assertThat(launched.ask(below, follower))
+        .as("%s, below, alone", limit.name())
+        .isEqualTo(Probe.OK);
     crowd(limit.name() + ", at the leader", below, i -> leader, Probe.OK);
     if (follower != leader) {
       crowd(limit.name() + ", at a follower", below, i -> follower, Probe.OK);
@@ -136,7 +116,9 @@ class LimitsIT {
 
   private void tryAbove(StatedLimit limit, int leader) throws Exception {
     Probe above = prepared(limit.probe().apply(limit.above().getAsInt()), leader);
-    assertThat(ask(above, leader)).as("%s, above, alone", limit.name()).contains(limit.refusal());
+    assertThat(launched.ask(above, leader))
+        .as("%s, above, alone", limit.name())
+        .contains(limit.refusal());
     crowd(limit.name() + ", above", above, i -> i % nodes, limit.refusal());
   }
 
@@ -168,7 +150,9 @@ class LimitsIT {
   /** {@code probe}, once what it needs is there. */
   private Probe prepared(Probe probe, int node) {
     for (Probe step : probe.setup()) {
-      assertThat(ask(prepared(step, node), node)).as("a step of the setup").isEqualTo(Probe.OK);
+      assertThat(launched.ask(prepared(step, node), node))
+          .as("a step of the setup")
+          .isEqualTo(Probe.OK);
     }
     return probe;
   }
@@ -180,18 +164,21 @@ class LimitsIT {
     List<CompletableFuture<String>> asked =
         IntStream.range(0, CONNECTIONS)
             .map(nodeOf)
-            .mapToObj(node -> CompletableFuture.supplyAsync(() -> ask(probe, node), threads))
+            .mapToObj(
+                node ->
+                    CompletableFuture.supplyAsync(
+                        () -> launched.ask(probe, node), launched.threads()))
             .toList();
     CompletableFuture<Void> all = CompletableFuture.allOf(asked.toArray(CompletableFuture[]::new));
     List<String> writes = new ArrayList<>();
     long slowest = 0;
     do {
       long sent = System.nanoTime();
-      writes.add(ask(smallWrite, nodeOf.applyAsInt(writes.size())));
+      writes.add(launched.ask(smallWrite, nodeOf.applyAsInt(writes.size())));
       slowest = Math.max(slowest, System.nanoTime() - sent);
     } while (!endsSoon(all));
     // Whatever has outlived its request is applied before this one.
-    writes.add(ask(smallWrite, nodeOf.applyAsInt(0)));
+    writes.add(launched.ask(smallWrite, nodeOf.applyAsInt(0)));
 
     Map<String, Integer> outcomes = new TreeMap<>();
     asked.forEach(one -> outcomes.merge(one.join(), 1, Integer::sum));
@@ -202,7 +189,8 @@ class LimitsIT {
             .formatted(what, millis, NANOSECONDS.toMillis(slowest), outcomes));
     assertThat(outcomes.keySet())
         .as(what)
-        .allMatch(outcome -> outcome.contains(expected) || BUSY.matcher(outcome).find());
+        .allMatch(
+            outcome -> outcome.contains(expected) || LaunchedCluster.BUSY.matcher(outcome).find());
     assertThat(Set.copyOf(writes)).as("small writes beside %s", what).containsOnly(Probe.OK);
   }
 
@@ -212,14 +200,6 @@ class LimitsIT {
       return true;
     } catch (TimeoutException e) {
       return false;
-    }
-  }
-
-  private String ask(Probe probe, int node) {
-    try {
-      return probe.ask(cluster.node(node).httpPort(), redisPorts.get(node), threads);
-    } catch (IOException e) {
-      return e.toString();
     }
   }
 }

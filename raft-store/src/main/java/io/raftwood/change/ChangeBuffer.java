@@ -2,6 +2,8 @@ package io.raftwood.change;
 
 import io.raftwood.memory.MemoryMeter;
 import java.nio.ByteBuffer;
+import java.util.EnumSet;
+import java.util.Set;
 
 /** Changes on their way into one ring, one behind the other. Not thread-safe. */
 final class ChangeBuffer {
@@ -10,11 +12,19 @@ final class ChangeBuffer {
   /** More than a commit has, unless thousands of very long names go at once: they are not kept. */
   private static final int BYTES_MAX = 32 << 20;
 
+  /** The messages of a commit still fit behind any number of events of keys. */
+  private static final int BYTES_WITH_MESSAGES_MAX = BYTES_MAX + (14 << 20);
+
   /** A buffer that a restore has made larger is not kept. */
   private static final int KEPT_ROOM_MAX = 128 << 10;
 
   /** The {@link #mark} when there are too many already. */
   private static final int TOO_MANY = -1;
+
+  private final Set<EventName> omitted = EnumSet.noneOf(EventName.class);
+
+  /** The {@link #mark} when the first event was omitted. */
+  private int omittedAt;
 
   private ByteBuffer buffer = ByteBuffer.allocate(0);
   private int length;
@@ -29,15 +39,27 @@ final class ChangeBuffer {
     timeMillis = clockMillis;
   }
 
+  /** Adds an event of a key, or only notes its name if there are too many. */
+  void add(EventName name, ChangeLayout.Content content) {
+    if (length <= BYTES_MAX - content.length()) {
+      add(ChangeType.PUT, content);
+    } else {
+      omittedAt = omitted.isEmpty() ? length : omittedAt;
+      omitted.add(name);
+      number++;
+    }
+  }
+
   void add(ChangeType type, ChangeLayout.Content content) {
     int more = content.length();
-    tooMany |= length > BYTES_MAX - more;
+    boolean message = content.what().kind() == ChangeKind.MESSAGE;
+    tooMany |= length > (message ? BYTES_WITH_MESSAGES_MAX : BYTES_MAX) - more;
     if (tooMany) {
       return;
     }
     if (buffer.capacity() - length < more) {
       int doubled = Math.min(BYTES_MAX, Math.max(ROOM, 2 * buffer.capacity()));
-      int capacity = Math.max(doubled, length + more + ROOM);
+      int capacity = Math.max(doubled, length + more + Math.max(ROOM, length / 16));
       MemoryMeter.keep(capacity);
       ByteBuffer larger = ByteBuffer.allocate(capacity);
       larger.put(0, buffer, 0, length);
@@ -57,6 +79,9 @@ final class ChangeBuffer {
     if (mark != TOO_MANY) {
       length = mark;
       tooMany = false;
+      if (mark < omittedAt) {
+        omitted.clear();
+      }
     }
   }
 
@@ -71,6 +96,7 @@ final class ChangeBuffer {
   void clear() {
     length = 0;
     tooMany = false;
+    omitted.clear();
     if (buffer.capacity() > KEPT_ROOM_MAX) {
       buffer = ByteBuffer.allocate(ROOM);
     }
@@ -79,6 +105,11 @@ final class ChangeBuffer {
   /** Whether there were more than can be kept: then there is a gap. */
   boolean tooMany() {
     return tooMany;
+  }
+
+  /** The names of the events of keys for which there was no room. */
+  Set<EventName> omitted() {
+    return omitted;
   }
 
   /** The changes, up to {@link #length}. */
