@@ -1,6 +1,5 @@
 package io.raftwood.it;
 
-
 import io.raftwood.fixtures.FreePorts;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -150,10 +150,7 @@ class GapsTest {
       try (StorageSnapshot old = tablet.snapshot()) {
         for (int entry = 0; entry < 4; entry++) {
           StorageBatch batch = tablet.newBatch();
-          for (int command = 0; command < 4; command++) {
-            change(batch, model);
-            compare(batch, model);
-          }
+          IntStream.range(0, 4).forEach(command -> change(batch, model));
           tablet.commit(batch);
           compare(tablet, model);
           compare(old, before);
@@ -174,6 +171,7 @@ class GapsTest {
         model.remove(row);
       }
     }
+    compare(batch, model);
   }
 
   private void compare(StorageView view, NavigableSet<Integer> model) {
