@@ -7,6 +7,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import org.rocksdb.RocksDBException;
 import org.slf4j.Logger;
@@ -16,7 +17,8 @@ import org.slf4j.LoggerFactory;
  * Keeps the compactions of a store from filling its disk. What a compaction will write is not known
  * beforehand: it may drop all of its input, or copy blobs that are many times as large. So the disk
  * is watched while compactions run. When the room is nearly spent they are aborted, which deletes
- * their unfinished files, and they are tried again later.
+ * their unfinished files, and they are tried again later. They also slow down as the room shrinks,
+ * since they run on while a pause of the JVM keeps this class from looking.
  */
 final class CompactionBrake implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(CompactionBrake.class);
@@ -27,7 +29,12 @@ final class CompactionBrake implements AutoCloseable {
 
   private static final int MARGIN_PART = 4;
 
-  /** No compaction writes faster. */
+  /** Bytes per second, of flushes too. Between these, what is left above the margin in a second. */
+  static final long RATE_MAX = 4096 * MIB;
+
+  private static final long RATE_MIN = 8 * MIB;
+
+  /** Hardly any compaction writes faster. */
   private static final long BYTES_PER_MILLI = MIB;
 
   private static final long LOOK_MILLIS_MIN = 2;
@@ -36,6 +43,7 @@ final class CompactionBrake implements AutoCloseable {
   private static final long RETRY_NANOS_MIN = TimeUnit.SECONDS.toNanos(4);
   private static final long RETRY_NANOS_MAX = TimeUnit.MINUTES.toNanos(1);
 
+  private final LongConsumer rate;
   private final Map<Braked, Attempts> watched = new ConcurrentHashMap<>();
   private volatile long room = Long.MAX_VALUE;
   private final AtomicLong shortages = new AtomicLong();
@@ -68,6 +76,11 @@ final class CompactionBrake implements AutoCloseable {
     Attempts(String name) {
       this.name = name;
     }
+  }
+
+  /** {@code rate} is told how many bytes per second the store may write; not after the close. */
+  CompactionBrake(LongConsumer rate) {
+    this.rate = rate;
   }
 
   void watch(String name, Braked compactions) {
@@ -117,12 +130,20 @@ final class CompactionBrake implements AutoCloseable {
     measuredNanos = now;
     settled = resting;
     roomAtRest = resting ? room : Math.max(room, roomAtRest);
-    if (room <= Math.max(0, Math.min(MARGIN_BYTES_MAX, roomAtRest / MARGIN_PART))) {
+    long margin = Math.max(0, Math.min(MARGIN_BYTES_MAX, roomAtRest / MARGIN_PART));
+    pace(room - margin);
+    if (room <= margin) {
       for (Braked compactions : running) {
         suspend(compactions, now);
       }
     } else {
       watched.forEach((compactions, attempts) -> retry(compactions, attempts, now));
+    }
+  }
+
+  private synchronized void pace(long bytesLeft) {
+    if (!closed) {
+      rate.accept(Math.max(RATE_MIN, Math.min(RATE_MAX, bytesLeft)));
     }
   }
 
@@ -164,7 +185,7 @@ final class CompactionBrake implements AutoCloseable {
   }
 
   @Override
-  public void close() {
+  public synchronized void close() {
     closed = true;
   }
 }

@@ -15,6 +15,7 @@ import org.rocksdb.IndexType;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.LRUCache;
 import org.rocksdb.Options;
+import org.rocksdb.RateLimiter;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksObject;
 import org.rocksdb.WriteBufferManager;
@@ -82,6 +83,13 @@ final class SharedResources implements AutoCloseable {
   private static final int MEMTABLES_PER_COMPACTION = 16;
 
   private static final int MEMTABLES_PER_BLOB_ROUND = 32;
+
+  /** Short, because what a period has granted stays granted when the rate is lowered. */
+  private static final long RATE_PERIOD_MICROS = 2000;
+
+  /** Per second, in a write stall. RocksDB's own figure, unless it has a rate limiter. */
+  private static final long DELAYED_WRITE_BYTES = 16 << 20;
+
   private static final long BLOB_FILE_BYTES = 32 << 20;
   private static final long LOG_FILE_BYTES = 1 << 20;
   private static final long LOG_FILES = 3;
@@ -101,7 +109,7 @@ final class SharedResources implements AutoCloseable {
   private final RowCache rows = new RowCache();
   private final RangeCache ranges = new RangeCache(rows);
   private final RowMemory unwritten = new RowMemory();
-  private final CompactionBrake brake = new CompactionBrake();
+  private final CompactionBrake brake;
 
   SharedResources(RocksDbSettings settings) {
     blockCache =
@@ -117,6 +125,9 @@ final class SharedResources implements AutoCloseable {
     WriteBufferManager writeBuffers =
         own(new WriteBufferManager(settings.writeBufferBytes(), memtableAccount));
     opening = own(new Options(own(new DBOptions()), own(uncachingDeletedFiles())));
+    RateLimiter rate = own(new RateLimiter(CompactionBrake.RATE_MAX, RATE_PERIOD_MICROS));
+    brake = new CompactionBrake(rate::setBytesPerSecond);
+    opening.setRateLimiter(rate).setDelayedWriteRate(DELAYED_WRITE_BYTES);
     setMemory(opening, settings, writeBuffers);
     setTables(opening, settings);
     setSafety(opening);

@@ -8,7 +8,8 @@ import org.junit.jupiter.api.Test;
 import org.rocksdb.RocksDBException;
 
 class CompactionBrakeTest {
-  private final CompactionBrake brake = new CompactionBrake();
+  private long rate;
+  private final CompactionBrake brake = new CompactionBrake(bytes -> rate = bytes);
   private final Fake busy = new Fake();
   private final Fake idle = new Fake();
   private long seconds;
@@ -49,6 +50,15 @@ class CompactionBrakeTest {
     assertThat(busy.suspended).isTrue();
     assertThat(idle.suspended).isFalse();
     assertThat(brake.shortages()).isOne();
+  }
+
+  @Test
+  void compactionsSlowDownAsTheRoomShrinks() throws RocksDBException {
+    look(100_000);
+    assertThat(rate).isEqualTo(CompactionBrake.RATE_MAX);
+    busy.running = true;
+    look(164);
+    assertThat(rate).isEqualTo(100L << 20);
   }
 
   @Test

@@ -22,7 +22,7 @@ import org.rocksdb.WriteOptions;
 /** What is assumed of RocksDB's compactions. */
 class CompactionsTest {
   private static final Duration PATIENCE = Duration.ofMinutes(1);
-  private static final long FAST = 1L << 40;
+  private static final long FAST = 1L << 30;
 
   @TempDir Path directory;
   private RateLimiter rate;
@@ -33,7 +33,7 @@ class CompactionsTest {
   @BeforeEach
   void open() throws RocksDBException {
     RocksDbLibrary.load(directory.resolve("library"));
-    rate = new RateLimiter(FAST);
+    rate = new RateLimiter(FAST, 1000);
     options = new Options().setCreateIfMissing(true).setRateLimiter(rate);
     db = RocksDB.open(options, directory.resolve("db").toString());
     compactions = new Compactions(db);
