@@ -30,6 +30,7 @@ final class ServerImports {
           row(
               "server.http.call",
               "bytes",
+              "memory",
               "cluster.user",
               "kv",
               "raft",
@@ -142,7 +143,6 @@ final class ServerImports {
               "javax.crypto."),
           row(
               "server.http",
-              "memory",
               "redis.store",
               "admin",
               "backup",

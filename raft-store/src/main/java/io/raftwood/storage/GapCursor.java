@@ -8,8 +8,8 @@ import java.util.Optional;
  * passes. Not thread-safe.
  */
 public final class GapCursor implements StorageCursor {
-  /** Fewer tombstones in a row are passed faster than a cursor is opened behind them. */
-  public static final int TOMBSTONES_MIN = 8;
+  /** Fewer tombstones in a row are passed much faster than a cursor is opened behind them. */
+  public static final int TOMBSTONES_MIN = 4;
 
   /** What a known gap counts for, so that a run of small ones is reported as one. */
   private static final int GAP_TOMBSTONES = TOMBSTONES_MIN / 4;

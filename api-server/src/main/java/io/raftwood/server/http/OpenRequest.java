@@ -1,12 +1,10 @@
 package io.raftwood.server.http;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.memory.MemoryMeter;
 import io.raftwood.raft.Bundle;
 import io.raftwood.raft.Deadline;
 import io.raftwood.server.http.call.Access;
 import io.raftwood.server.http.call.ApiExchange;
-import io.raftwood.server.http.call.ByteBudget;
 import io.raftwood.server.http.call.ErrorMapper;
 import io.raftwood.server.http.call.IdempotencyKey;
 import io.raftwood.server.http.call.LongRequestListener;
@@ -195,9 +193,7 @@ final class OpenRequest
   private void ask() {
     try {
       // Whatever a body says is copied once at least, into a command.
-      if (body().length() > ByteBudget.SHORT_BYTES) {
-        memory().add(MemoryMeter.footprint(body().length()));
-      }
+      memory().addCopy(body().length());
       route.handler().accept(this);
       boolean copied = route.family() == OutcomeGroup.PUT || route.family() == OutcomeGroup.BATCH;
       if (copied && reader != null) {

@@ -1,5 +1,6 @@
 package io.raftwood.server.http.call;
 
+import io.raftwood.memory.MemoryMeter;
 import io.raftwood.raft.failure.OverloadedException;
 
 /**
@@ -41,6 +42,13 @@ public final class Reservation {
   public void add(long bytes) {
     if (!tryAdd(bytes)) {
       throw new OverloadedException("the memory budget for clients is exhausted");
+    }
+  }
+
+  /** As {@link #add}, for the copy of a body of {@code length} bytes; a short one is free. */
+  public void addCopy(int length) {
+    if (length > ByteBudget.SHORT_BYTES) {
+      add(MemoryMeter.footprint(length));
     }
   }
 
