@@ -112,7 +112,8 @@ class HeavyGroupsIT {
         ClusterSpec.calm()
             .withDataGroups(count)
             .with("raft.election-timeout", 3 * patience + "s")
-            .with("http.request-timeout", 10 * patience + "s");
+            // Three nodes on two cores can take more than the default for the heaviest request.
+            .with("http.request-timeout", 30 * patience + "s");
     cluster = LaunchedCluster.start(spec, directory.resolve("groups-" + count));
     for (int g = 0; g < groups; g++) {
       assertThat(cluster.ask(Probe.redis("SET", key(g, "page"), text(PAGE)), 0))

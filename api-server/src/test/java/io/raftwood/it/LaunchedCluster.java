@@ -4,6 +4,7 @@ import io.raftwood.fixtures.FreePorts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
@@ -11,8 +12,8 @@ import java.util.concurrent.Executors;
 import java.util.regex.Pattern;
 
 /**
- * Nodes with Redis ports, and with the heap and collector that the launcher gives them. One that
- * runs out of heap ends.
+ * Nodes with Redis ports, and with the heap, collector and malloc settings that the launcher gives
+ * them. One that runs out of heap ends.
  */
 record LaunchedCluster(ProcessCluster nodes, List<Integer> redisPorts, ExecutorService threads)
     implements AutoCloseable {
@@ -25,11 +26,22 @@ record LaunchedCluster(ProcessCluster nodes, List<Integer> redisPorts, ExecutorS
           ? List.of("-XX:+UnlockExperimentalVMOptions", "-XX:G1MaxNewSizePercent=5")
           : List.of("-XX:-UseG1GC", "-XX:+UseParallelGC", "-XX:NewRatio=15");
 
+  private static final Map<String, String> MALLOC =
+      Map.of(
+          "MALLOC_ARENA_MAX",
+          "4",
+          "MALLOC_MMAP_THRESHOLD_",
+          "4194304",
+          "MALLOC_TRIM_THRESHOLD_",
+          "4194304");
+
   static LaunchedCluster start(ClusterSpec spec, Path directory) throws IOException {
     List<Integer> ports = FreePorts.take(spec.nodes());
     ClusterSpec whole = spec.with("node.warm-up", "0s");
     for (int i = 0; i < spec.nodes(); i++) {
-      whole = whole.withEnvironment(i, Map.of("RAFTWOOD_REDIS_PORT", ports.get(i).toString()));
+      Map<String, String> environment = new HashMap<>(MALLOC);
+      environment.put("RAFTWOOD_REDIS_PORT", ports.get(i).toString());
+      whole = whole.withEnvironment(i, environment);
     }
     List<String> program = new ArrayList<>(COLLECTOR);
     // A future would swallow the error.

@@ -81,6 +81,11 @@ public final class WorkingMemory {
     return slots;
   }
 
+  /** Whether further heavy work would have to wait. */
+  public synchronized boolean isBusy() {
+    return slotsUsed == slots;
+  }
+
   /** What is in use now. */
   public synchronized Usage usage() {
     return new Usage(poolUsed, slotsUsed, waiting.values().stream().mapToInt(Set::size).sum());

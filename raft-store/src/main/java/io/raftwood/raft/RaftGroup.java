@@ -67,6 +67,11 @@ public interface RaftGroup {
   CompletableFuture<QueryResult> query(
       Query query, ReadConsistency consistency, Deadline deadline, Executor executor);
 
+  /** Whether the group has a leader, but its entries and reads may be waiting behind heavy ones. */
+  default boolean isOverloaded() {
+    return false;
+  }
+
   /** What this replica knows of its group now. */
   ReplicaStatus status();
 }

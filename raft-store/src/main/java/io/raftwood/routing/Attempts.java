@@ -11,6 +11,7 @@ import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.failure.GroupUnavailableException;
 import io.raftwood.raft.failure.NotLeaderException;
 import io.raftwood.raft.failure.OutcomeUnknownException;
+import io.raftwood.raft.failure.OverloadedException;
 import io.raftwood.raft.failure.ReplicationException;
 import io.raftwood.raft.failure.SlotsMovedException;
 import java.time.Duration;
@@ -307,7 +308,12 @@ abstract class Attempts {
 
   private void retry(ReplicationException failure) {
     if (options.deadline().remainingMillis() <= pauseMillis) {
-      giveUp(failure.getMessage());
+      if (router.replicas().find(routedTo).filter(RaftGroup::isOverloaded).isPresent()) {
+        String why = routedTo + " waits behind heavy requests";
+        result.completeExceptionally(verdict(new OverloadedException(why)));
+      } else {
+        giveUp(failure.getMessage());
+      }
       return;
     }
     long pause = pauseMillis;

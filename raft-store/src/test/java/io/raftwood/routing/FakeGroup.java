@@ -35,6 +35,7 @@ final class FakeGroup implements RaftGroup {
   final List<Command> proposed = new CopyOnWriteArrayList<>();
 
   volatile boolean leads = true;
+  volatile boolean overloaded;
   volatile Function<Integer, CompletableFuture<Committed>> onPropose =
       attempt -> CompletableFuture.completedFuture(new Committed(RESULT, 7));
   volatile Function<ReadConsistency, CompletableFuture<QueryResult>> onQuery =
@@ -78,6 +79,11 @@ final class FakeGroup implements RaftGroup {
     executors.add(executor);
     deadlines.add(deadline);
     return onQuery.apply(consistency);
+  }
+
+  @Override
+  public boolean isOverloaded() {
+    return overloaded;
   }
 
   @Override

@@ -75,6 +75,16 @@ class RequestRouterTest {
   }
 
   @Test
+  void aReadThatTimesOutBehindHeavyRequestsIsOverloadedAndNotWithoutQuorum() {
+    replica.overloaded = true;
+    replica.onQuery =
+        level -> CompletableFuture.failedFuture(new GroupUnavailableException("no read index"));
+
+    assertThatThrownBy(() -> read(ReadConsistency.LINEARIZABLE, SHORT).join())
+        .hasCauseInstanceOf(OverloadedException.class);
+  }
+
+  @Test
   void theLocalLeaderIsAskedOnce() {
     assertThat(write(PATIENCE).join()).isEqualTo(new Replicated<>(FakeGroup.RESULT, 7, false));
     assertThat(replica.proposed).hasSize(1);

@@ -7,6 +7,7 @@ import io.raftwood.cli.command.ExitCode;
 import io.raftwood.cli.command.StandardStreams;
 import io.raftwood.cli.node.Pause;
 import java.io.PrintWriter;
+import java.io.Writer;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -71,11 +72,19 @@ final class AdminCacheCommand implements Callable<Integer> {
       throw new CommandFailedException(
           ExitCode.FAILED, "the cache has never started; see 'raftwood admin status'");
     }
+    NodeFanOut nodes = new NodeFanOut(asked);
+    nodes.ask("GET", PATH, Optional.empty(), new PrintWriter(Writer.nullWriter()));
+    if (nodes.metUnknownPath()) {
+      // It would keep its vote, and the others would have given up theirs for nothing.
+      throw new CommandFailedException(
+          ExitCode.FAILED,
+          "a node runs an older version: upgrade it first; the cache was not reset");
+    }
     err.println(describe(status) + ". All its content will be lost.");
     if (!yes && !Confirmation.isGiven("reset", streams, err)) {
       throw new CommandFailedException(ExitCode.FAILED, "not confirmed: the cache was not reset");
     }
-    new NodeFanOut(asked).ask("POST", PATH + "/reset?epoch=" + epoch, Optional.empty(), err);
+    nodes.ask("POST", PATH + "/reset?epoch=" + epoch, Optional.empty(), err);
     long deadline = System.nanoTime() + PATIENCE.toNanos();
     while (status.getLongValue(EPOCH) <= epoch || !status.containsKey(LEADER)) {
       if (System.nanoTime() - deadline > 0) {

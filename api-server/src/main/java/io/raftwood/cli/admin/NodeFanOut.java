@@ -19,6 +19,7 @@ import java.util.Set;
 /** Asks every node of a cluster, or one, for what only that node can say. For one thread. */
 final class NodeFanOut {
   private static final int OK = 200;
+  private static final int NOT_FOUND = 404;
   private static final byte[] NO_BODY = new byte[0];
 
   private final AdminOptions options;
@@ -26,6 +27,7 @@ final class NodeFanOut {
   private final NodeClient client;
   private boolean complete = true;
   private boolean everybody;
+  private boolean unknownPath;
 
   /** Asks as {@code options} say; their endpoints only tell which nodes there are. */
   NodeFanOut(AdminOptions options) {
@@ -68,7 +70,7 @@ final class NodeFanOut {
     return answers;
   }
 
-  private static void sort(
+  private void sort(
       String name,
       NodeClient.Response answer,
       Map<String, JSONObject> answers,
@@ -76,8 +78,14 @@ final class NodeFanOut {
     if (answer.status() == OK) {
       answers.put(name, JSON.parseObject(answer.body()));
     } else {
+      unknownPath |= answer.status() == NOT_FOUND;
       failures.add(name + ": HTTP " + answer.status() + " " + answer.error());
     }
+  }
+
+  /** Whether a node did not know a path, as an older version would not. */
+  boolean metUnknownPath() {
+    return unknownPath;
   }
 
   /** 0 when everybody answered. */

@@ -104,11 +104,19 @@ public final class CacheMembership implements CacheAdmin, AutoCloseable {
   private void begin(Path directory, JoinOutcome.Joined joined) {
     CacheMemory opened = CacheMemory.open(directory, config, joined.identity());
     memory = Optional.of(opened);
-    tasks.every(ROOM_TICK_MILLIS, () -> later(opened.room()::look));
-    CacheReplicas mine = new CacheReplicas(replicas, opened, activity, config.cache().maxBytes());
+
+    CacheReplicas mine =
+        new CacheReplicas(replicas, opened, activity, config.cache().maxBytes(), this::later);
     hosted = Optional.of(mine);
     String self = joined.identity().name();
     Runnable follow = () -> cluster.map().ifPresent(map -> mine.follow(map, self));
+    Runnable look =
+        () -> {
+          if (mine.look()) {
+            follow.run();
+          }
+        };
+    tasks.every(ROOM_TICK_MILLIS, () -> later(look));
     follow.run();
     cluster.onChange(map -> later(follow));
     later(follow);

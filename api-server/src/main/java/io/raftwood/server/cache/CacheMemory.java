@@ -137,7 +137,15 @@ final class CacheMemory implements AutoCloseable {
   }
 
   private RocksDbTabletStore openTablets() {
-    return new RocksDbTabletStore(directory.path().resolve(TABLETS), TABLET_MEMORY);
+    RocksDbTabletStore store =
+        new RocksDbTabletStore(directory.path().resolve(TABLETS), TABLET_MEMORY);
+    store.keepCompactionsWithin(() -> Math.max(0, freeBytes() - CacheRoom.STOP_FREE_BYTES));
+    return store;
+  }
+
+  /** Of its file system, now; from any thread. */
+  long freeBytes() {
+    return directory.path().toFile().getUsableSpace();
   }
 
   /** The cache incarnation. */

@@ -15,10 +15,12 @@ import io.raftwood.raft.jraft.ReplicaSpec;
 import io.raftwood.raft.jraft.SplitHost;
 import io.raftwood.server.replica.ReplicaHost;
 import io.raftwood.server.settings.ConfigTranslation;
+import io.raftwood.storage.StorageException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,10 +35,17 @@ final class CacheReplicas {
   private final CacheMemory memory;
   private final CacheActivity activity;
   private final long budget;
+  private final Executor thread;
   private final Set<String> running = new TreeSet<>();
+  private boolean awaitsRoom;
 
-  /** Replicas in {@code memory} that evict beyond {@code budget} bytes. */
-  CacheReplicas(ReplicaHost host, CacheMemory memory, CacheActivity activity, long budget) {
+  /**
+   * Replicas in {@code memory} that evict beyond {@code budget} bytes; {@code thread} runs all
+   * calls.
+   */
+  CacheReplicas(
+      ReplicaHost host, CacheMemory memory, CacheActivity activity, long budget, Executor thread) {
+    this.thread = thread;
     this.host = host;
     this.memory = memory;
     this.activity = activity;
@@ -53,10 +62,47 @@ final class CacheReplicas {
     for (CacheGroup group : map.cache().groups()) {
       Optional<GroupRecord> record = map.group(group.name());
       boolean wanted = group.epoch() > 0 && record.isPresent() && record.get().hostedBy(self);
-      if (wanted && !running.contains(group.name())) {
+      if (wanted && !awaitsRoom && !running.contains(group.name())) {
         start(map, group, own.get());
       }
     }
+  }
+
+  /** Measures the room; whether the replicas, which had stopped for lack of it, may start again. */
+  boolean look() {
+    memory.room().look();
+    long free = memory.freeBytes();
+    if (free < CacheRoom.STOP_FREE_BYTES) {
+      awaitRoom();
+    } else if (awaitsRoom && free >= CacheRoom.RESTART_FREE_BYTES) {
+      awaitsRoom = false;
+      return true;
+    }
+    return false;
+  }
+
+  /** A full cache directory must not cost the data groups this node. From any thread. */
+  private void fault(String what, Throwable cause) {
+    if (memory.freeBytes() < CacheRoom.FULL_FREE_BYTES) {
+      LOG.warn("{}: {}", what, String.valueOf(cause));
+      thread.execute(this::awaitRoom);
+    } else {
+      host.faults().fault(what, cause);
+    }
+  }
+
+  /** To Raft this is a crash of the replica: its files stay, and with them its vote. */
+  private void awaitRoom() {
+    awaitsRoom = true;
+    for (String group : running) {
+      LOG.warn("cache.directory has no room: stopping the cache's replica until it has");
+      try {
+        host.stop(group);
+      } catch (StorageException e) {
+        LOG.warn("{} was not flushed, and will replay its log: {}", group, e.getMessage());
+      }
+    }
+    running.clear();
   }
 
   private Optional<CacheMember> registered(ClusterMap map, String self) {
@@ -123,7 +169,7 @@ final class CacheReplicas {
             host.newRing(),
             host.eventRoom().newRing(),
             host::nodeName,
-            host.faults(),
+            this::fault,
             SplitHost.NONE),
         ConfigTranslation.cacheGroups(host.settings()));
     running.add(group.name());

@@ -17,7 +17,15 @@ final class CacheRoom {
   private static final Logger LOG = LoggerFactory.getLogger(CacheRoom.class);
   private static final long MIB = 1 << 20;
   private static final long SHORT_FREE_BYTES = 96 * MIB;
-  private static final long FULL_FREE_BYTES = 32 * MIB;
+
+  /** With less, a leader rejects writes, and a replica that fails is taken to have run out. */
+  static final long FULL_FREE_BYTES = 32 * MIB;
+
+  /** With less, a replica stops: a follower cannot reject what its leader has room for. */
+  static final long STOP_FREE_BYTES = 8 * MIB;
+
+  /** With so much, it starts again. */
+  static final long RESTART_FREE_BYTES = 48 * MIB;
 
   private final Supplier<Optional<Disk>> meter;
   private final long neededBytes;

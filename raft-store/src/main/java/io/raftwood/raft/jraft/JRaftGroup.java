@@ -174,6 +174,11 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
   }
 
   @Override
+  public boolean isOverloaded() {
+    return state.memory().isBusy() && leader().isPresent();
+  }
+
+  @Override
   public int level() {
     return state.level();
   }

@@ -3,7 +3,9 @@ package io.raftwood.storage.rocksdb;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
@@ -44,6 +46,7 @@ final class CompactionBrake implements AutoCloseable {
   private static final long RETRY_NANOS_MAX = TimeUnit.MINUTES.toNanos(1);
 
   private final LongConsumer rate;
+  private final Executor aborts;
   private final Map<Braked, Attempts> watched = new ConcurrentHashMap<>();
   private volatile long room = Long.MAX_VALUE;
   private final AtomicLong shortages = new AtomicLong();
@@ -69,6 +72,7 @@ final class CompactionBrake implements AutoCloseable {
   private static final class Attempts {
     private final String name;
     private boolean suspended;
+    private CompletableFuture<Void> aborted = CompletableFuture.completedFuture(null);
     private long suspendedNanos;
     private long pauseNanos;
     private long promisingRoom;
@@ -78,8 +82,15 @@ final class CompactionBrake implements AutoCloseable {
     }
   }
 
-  /** {@code rate} is told how many bytes per second the store may write; not after the close. */
-  CompactionBrake(LongConsumer rate) {
+  /**
+   * A brake that watches nothing yet.
+   *
+   * @param rate is told how many bytes per second the store may write; not after the close
+   * @param aborts runs each at once: an abort also waits for jobs that are queued behind the
+   *     compactions of other databases, which have to be aborted meanwhile
+   */
+  CompactionBrake(LongConsumer rate, Executor aborts) {
+    this.aborts = aborts;
     this.rate = rate;
   }
 
@@ -115,9 +126,10 @@ final class CompactionBrake implements AutoCloseable {
   /** One look, at the time {@code now}; for one thread. */
   void look(LongSupplier meter, long now) throws RocksDBException {
     List<Braked> running = new ArrayList<>();
-    for (Braked compactions : watched.keySet()) {
-      if (compactions.areRunning()) {
-        running.add(compactions);
+    for (Map.Entry<Braked, Attempts> one : watched.entrySet()) {
+      // The question would wait for an abort that is under way.
+      if (one.getValue().aborted.isDone() && one.getKey().areRunning()) {
+        running.add(one.getKey());
       }
     }
     boolean resting = running.isEmpty();
@@ -147,7 +159,7 @@ final class CompactionBrake implements AutoCloseable {
     }
   }
 
-  private void suspend(Braked compactions, long now) throws RocksDBException {
+  private void suspend(Braked compactions, long now) {
     Attempts attempts = watched.get(compactions);
     if (attempts == null) {
       return;
@@ -158,7 +170,7 @@ final class CompactionBrake implements AutoCloseable {
     attempts.pauseNanos =
         again ? Math.min(RETRY_NANOS_MAX, 2 * attempts.pauseNanos) : RETRY_NANOS_MIN;
     attempts.promisingRoom = (long) (Math.max(0, roomAtRest) * 1.25 + MIB);
-    compactions.suspend();
+    attempts.aborted = CompletableFuture.runAsync(() -> abort(compactions), aborts);
     shortages.incrementAndGet();
     if (!again) {
       LOG.warn(
@@ -166,9 +178,18 @@ final class CompactionBrake implements AutoCloseable {
     }
   }
 
+  private static void abort(Braked compactions) {
+    try {
+      compactions.suspend();
+    } catch (RocksDBException | RuntimeException e) {
+      LOG.error("compactions cannot be suspended", e);
+    }
+  }
+
   /** Also without more room: after further deletes the same compaction writes less. */
   private void retry(Braked compactions, Attempts attempts, long now) {
     if (attempts.suspended
+        && attempts.aborted.isDone()
         && (room >= attempts.promisingRoom
             || now - attempts.suspendedNanos >= attempts.pauseNanos)) {
       attempts.suspended = false;

@@ -126,7 +126,9 @@ final class SharedResources implements AutoCloseable {
         own(new WriteBufferManager(settings.writeBufferBytes(), memtableAccount));
     opening = own(new Options(own(new DBOptions()), own(uncachingDeletedFiles())));
     RateLimiter rate = own(new RateLimiter(CompactionBrake.RATE_MAX, RATE_PERIOD_MICROS));
-    brake = new CompactionBrake(rate::setBytesPerSecond);
+    brake =
+        new CompactionBrake(
+            rate::setBytesPerSecond, abort -> new Thread(abort, "compaction-abort").start());
     opening.setRateLimiter(rate).setDelayedWriteRate(DELAYED_WRITE_BYTES);
     setMemory(opening, settings, writeBuffers);
     setTables(opening, settings);

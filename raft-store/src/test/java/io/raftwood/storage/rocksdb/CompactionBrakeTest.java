@@ -9,7 +9,7 @@ import org.rocksdb.RocksDBException;
 
 class CompactionBrakeTest {
   private long rate;
-  private final CompactionBrake brake = new CompactionBrake(bytes -> rate = bytes);
+  private final CompactionBrake brake = new CompactionBrake(bytes -> rate = bytes, Runnable::run);
   private final Fake busy = new Fake();
   private final Fake idle = new Fake();
   private long seconds;

@@ -88,7 +88,7 @@ public final class LongReads {
   private static <T> CompletableFuture<T> begin(
       Deadline deadline, Supplier<CompletableFuture<T>> read) {
     return deadline.passed()
-        ? CompletableFuture.failedFuture(new GroupUnavailableException("timed out in the queue"))
+        ? CompletableFuture.failedFuture(new OverloadedException("timed out in the queue"))
         : read.get();
   }
 
