@@ -44,7 +44,7 @@ public final class OverlayBatch implements StorageBatch, ChangedRows {
 
   private long savepoint = 1;
   private int changesAtSavepoint;
-  private long changedBytes;
+
   private long bytesKept;
   private long removedPassed;
 
@@ -103,11 +103,9 @@ public final class OverlayBatch implements StorageBatch, ChangedRows {
   }
 
   private void change(Bytes key, Optional<Bytes> value) {
-    long bytes = key.length() + (long) value.map(Bytes::length).orElse(0);
-    // The commit copies the row, and cannot wait for memory.
-    MemoryMeter.keep(ROW_OVERHEAD + 2 * MemoryMeter.footprint(bytes));
-    changedBytes += bytes;
     Row row = rows.computeIfAbsent(key, absent -> new Row(absent, value));
+    long held = row.savepoint == 0 ? 0 : heapBytes(key, row.value);
+    MemoryMeter.keep(Math.max(0, heapBytes(key, value) - held));
     if (row.savepoint == 0) {
       changes.add(row);
       sorted.ifPresent(byKey -> byKey.put(key, row));
@@ -116,6 +114,12 @@ public final class OverlayBatch implements StorageBatch, ChangedRows {
     }
     row.savepoint = savepoint;
     row.value = value;
+  }
+
+  /** Of a changed row, with the copy that its commit makes: that cannot wait for memory. */
+  private static long heapBytes(Bytes key, Optional<Bytes> value) {
+    return ROW_OVERHEAD
+        + 2 * MemoryMeter.footprint(key.length() + (long) value.map(Bytes::length).orElse(0));
   }
 
   @Override
@@ -157,11 +161,6 @@ public final class OverlayBatch implements StorageBatch, ChangedRows {
   @Override
   public int changes() {
     return changes.size();
-  }
-
-  @Override
-  public long changedBytes() {
-    return changedBytes;
   }
 
   /** Over how many rows that are removed here cursors have gone, since they do not show them. */

@@ -124,11 +124,6 @@ sealed class PrefixedView implements StorageView {
     }
 
     @Override
-    public long changedBytes() {
-      return batch.changedBytes();
-    }
-
-    @Override
     public Runnable savepoint() {
       return batch.savepoint();
     }

@@ -21,9 +21,6 @@ public interface StorageBatch extends StorageView {
   /** Number of changed keys. */
   int changes();
 
-  /** Bytes of the keys and values of all changes, also of those that were replaced since. */
-  long changedBytes();
-
   /**
    * Marks the batch as it is now, in place of any earlier savepoint.
    *

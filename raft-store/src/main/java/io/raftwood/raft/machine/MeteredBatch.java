@@ -73,11 +73,6 @@ public final class MeteredBatch extends MeteredView implements StorageBatch {
   }
 
   @Override
-  public long changedBytes() {
-    return batch.changedBytes();
-  }
-
-  @Override
   public void assumeUnused(KeyRange range) {
     batch.assumeUnused(range);
   }

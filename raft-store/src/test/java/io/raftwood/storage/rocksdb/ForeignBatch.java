@@ -25,11 +25,6 @@ final class ForeignBatch implements StorageBatch {
   }
 
   @Override
-  public long changedBytes() {
-    return 0;
-  }
-
-  @Override
   public Optional<Bytes> get(Bytes key) {
     return Optional.empty();
   }
