@@ -138,6 +138,16 @@ class HeavyGroupsIT {
                 IntStream.range(0, Math.max(groups, NODES))
                     .mapToObj(i -> later(probe.apply(i % groups), (i + sent.size()) % NODES))
                     .toList()));
+    // Together they are too much for a node's client memory. Alone at its node, each gets further.
+    sent.put(
+        "transaction again",
+        IntStream.range(0, NODES)
+            .mapToObj(
+                node ->
+                    CompletableFuture.allOf(
+                            sent.get("transaction").toArray(CompletableFuture[]::new))
+                        .thenCompose(refused -> later(transaction(node % groups), node)))
+            .toList());
     sent.forEach(
         (name, replies) -> {
           Map<String, Integer> outcomes = new TreeMap<>();
