@@ -107,7 +107,11 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
             clock,
             this::append,
             BatchDelay.ofAll(System::nanoTime, alarm));
-    WallClocks walls = new WallClocks(runtime.transport(), this::voters, System::nanoTime);
+    WallClocks walls =
+        new WallClocks(
+            runtime.transport(),
+            () -> Peers.fromJRaft(node().knownConfiguration().getPeers()),
+            System::nanoTime);
     TimeKeeper time =
         new TimeKeeper(
             spec.group(), settings.timeStepMax(), state, clock, walls, proposals, this::append);
@@ -312,10 +316,6 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
   /** What keeps the group's time while this replica leads. */
   public TimeKeeper time() {
     return role.time();
-  }
-
-  private List<PeerId> voters() {
-    return Peers.fromJRaft(node().knownConfiguration().getPeers());
   }
 
   /** Begins to free what deletes have left on disk; does not block. */
