@@ -32,7 +32,8 @@ final class FileThreads {
             new Threads(pool(2, "raft-files"), pool(1, "raft-reclaim"), pool(1, "raft-reclaim")));
   }
 
-  private static Executor pool(int size, String name) {
+  /** A pool whose threads end when they are idle, so that nobody has to shut it down. */
+  static Executor pool(int size, String name) {
     ThreadPoolExecutor pool =
         new ThreadPoolExecutor(
             size,

@@ -11,10 +11,8 @@ import io.raftwood.raft.jraft.patch.LargeEntries;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongFunction;
 
@@ -36,14 +34,7 @@ final class OutgoingEntries {
   private final Semaphore window;
   private final LongFunction<Optional<LogEntry>> log;
   private final AtomicInteger waiting = new AtomicInteger();
-  private final ThreadPoolExecutor thread =
-      new ThreadPoolExecutor(
-          1,
-          1,
-          10,
-          TimeUnit.SECONDS,
-          new LinkedBlockingQueue<>(),
-          JRaftRuntime.named("raft-send-large"));
+  private final Executor thread = FileThreads.pool(1, "raft-send-large");
 
   /** One message on its way to the network. It is either sent or failed. */
   interface Message {
@@ -61,7 +52,6 @@ final class OutgoingEntries {
   OutgoingEntries(Endpoint follower, LongFunction<Optional<LogEntry>> log) {
     this.log = log;
     window = WINDOWS.computeIfAbsent(follower, peer -> new Semaphore(WINDOW_BYTES, true));
-    thread.allowCoreThreadTimeOut(true);
   }
 
   /** Whether messages wait here, so that the follower cannot have answered them. */
