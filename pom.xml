@@ -100,7 +100,7 @@
       junit.jupiter.execution.timeout.threaddump.enabled=true
       junit.jupiter.testclass.order.default=org.junit.jupiter.api.ClassOrderer$OrderAnnotation
     </junit.parameters>
-    <!-- The tags of the tests that run: docs/developing.md. Profiles choose others. -->
+    <!-- The tags of the tests that run: docs/internals/developing.md. Profiles choose others. -->
     <raftwood.unit-tests>!cluster &amp; !long &amp; !compute</raftwood.unit-tests>
     <raftwood.cluster-tests>cluster &amp; !long</raftwood.cluster-tests>
     <raftwood.integration-tests>!release</raftwood.integration-tests>

@@ -1,4 +1,4 @@
-# Three nodes on one machine, for trying and development (docs/containers.md). Build the image first: deploy/dist/image
+# Three nodes on one machine, for trying and development (docs/operations/containers.md). Build the image first: deploy/dist/image
 # There are no passwords and no TLS, so the ports are published on loopback only.
 name: raftwood
 

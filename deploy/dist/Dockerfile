@@ -1,4 +1,4 @@
-# Image of one Raftwood node (docs/containers.md). deploy/dist/image builds it from the archives in deploy/dist/target.
+# Image of one Raftwood node (docs/operations/containers.md). deploy/dist/image builds it from the archives in deploy/dist/target.
 ARG BASE=debian:bookworm-slim
 ARG BUILD_BASE=$BASE
 # Not BUILDPLATFORM, which buildah 1.28 ignores in FROM.

@@ -15,7 +15,7 @@ tests:
           - exp_labels: {severity: warning, group: data-0}
             exp_annotations:
               summary: data-0 holds 100GiB and should be split
-              runbook: docs/runbook.md#raftwoodgrouplarge
+              runbook: docs/operations/runbook.md#raftwoodgrouplarge
 
   - name: splits follow each other, until one stays cloning
     interval: 1m
@@ -30,7 +30,7 @@ tests:
           - exp_labels: {severity: warning}
             exp_annotations:
               summary: A split does not finish
-              runbook: docs/runbook.md#raftwoodsplitstuck
+              runbook: docs/operations/runbook.md#raftwoodsplitstuck
 
   - name: a split is prepared for hours
     interval: 1m
@@ -44,7 +44,7 @@ tests:
           - exp_labels: {severity: warning}
             exp_annotations:
               summary: A split does not finish
-              runbook: docs/runbook.md#raftwoodsplitstuck
+              runbook: docs/operations/runbook.md#raftwoodsplitstuck
 
   - name: growth waits for a node
     interval: 1m
@@ -59,4 +59,4 @@ tests:
           - exp_labels: {severity: warning}
             exp_annotations:
               summary: The cluster cannot go on growing
-              runbook: docs/runbook.md#raftwoodgrowthblocked
+              runbook: docs/operations/runbook.md#raftwoodgrowthblocked

@@ -10,7 +10,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.mountpoint }} of {{ $labels.instance }} has less than 15 % free"
-          runbook: docs/runbook.md#raftwooddiskfilling
+          runbook: docs/operations/runbook.md#raftwooddiskfilling
 
       - alert: RaftwoodClockDrift
         expr: abs(deriv(node_timex_offset_seconds{job="node"}[10m])) > 0.01 or node_timex_sync_status{job="node"} == 0
@@ -18,4 +18,4 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "The clock of {{ $labels.instance }} runs at a wrong rate or is not synchronized"
-          runbook: docs/runbook.md#raftwoodclockdrift
+          runbook: docs/operations/runbook.md#raftwoodclockdrift

@@ -13,7 +13,7 @@ tests:
         eval_time: 3m
         exp_alerts:
           - exp_labels: {severity: warning, job: raftwood, instance: c}
-            exp_annotations: {summary: c is unreachable, runbook: docs/runbook.md#raftwoodnodedown}
+            exp_annotations: {summary: c is unreachable, runbook: docs/operations/runbook.md#raftwoodnodedown}
       - {alertname: RaftwoodMajorityDown, eval_time: 3m, exp_alerts: []}
 
   - name: two nodes of three are off
@@ -31,19 +31,19 @@ tests:
           - exp_labels: {severity: critical}
             exp_annotations:
               summary: "Half of the nodes or more are unreachable: groups have no majority"
-              runbook: docs/runbook.md#raftwoodmajoritydown
+              runbook: docs/operations/runbook.md#raftwoodmajoritydown
       - alertname: RaftwoodNoLeader
         eval_time: 3m
         exp_alerts:
           - exp_labels: {severity: critical, group: data-0}
             exp_annotations:
               summary: "No node knows a leader of data-0: it accepts no writes"
-              runbook: docs/runbook.md#raftwoodnoleader
+              runbook: docs/operations/runbook.md#raftwoodnoleader
       - alertname: RaftwoodNoQuorum
         eval_time: 4m
         exp_alerts:
           - exp_labels: {severity: critical, instance: a}
-            exp_annotations: {summary: a responds with no-quorum, runbook: docs/runbook.md#raftwoodnoquorum}
+            exp_annotations: {summary: a responds with no-quorum, runbook: docs/operations/runbook.md#raftwoodnoquorum}
 
   - name: one disk is short of room, another full
     interval: 15s
@@ -56,14 +56,14 @@ tests:
         eval_time: 2m
         exp_alerts:
           - exp_labels: {severity: warning, instance: b}
-            exp_annotations: {summary: The disk of b is low on free space, runbook: docs/runbook.md#raftwooddiskshort}
+            exp_annotations: {summary: The disk of b is low on free space, runbook: docs/operations/runbook.md#raftwooddiskshort}
       - alertname: RaftwoodDiskFull
         eval_time: 2m
         exp_alerts:
           - exp_labels: {severity: critical, instance: c}
             exp_annotations:
               summary: "The disk of c is full: writes are rejected, or soon will be"
-              runbook: docs/runbook.md#raftwooddiskfull
+              runbook: docs/operations/runbook.md#raftwooddiskfull
 
   - name: one replica is cut off, another applies nothing
     interval: 15s
@@ -86,7 +86,7 @@ tests:
           - exp_labels: {severity: warning, instance: b, group: data-0}
             exp_annotations:
               summary: "b knows no leader of data-0: is it cut off?"
-              runbook: docs/runbook.md#raftwoodnodewithoutleader
+              runbook: docs/operations/runbook.md#raftwoodnodewithoutleader
       - {alertname: RaftwoodNoLeader, eval_time: 5m, exp_alerts: []}
       - alertname: RaftwoodReplicaBehind
         eval_time: 5m
@@ -94,28 +94,28 @@ tests:
           - exp_labels: {severity: warning, instance: b, group: data-0}
             exp_annotations:
               summary: data-0 on b is 8900 entries behind
-              runbook: docs/runbook.md#raftwoodreplicabehind
+              runbook: docs/operations/runbook.md#raftwoodreplicabehind
       - alertname: RaftwoodApplyStuck
         eval_time: 5m
         exp_alerts:
           - exp_labels: {severity: critical, instance: c, group: data-0}
             exp_annotations:
               summary: data-0 on c has committed entries and applies none
-              runbook: docs/runbook.md#raftwoodapplystuck
+              runbook: docs/operations/runbook.md#raftwoodapplystuck
       - alertname: RaftwoodTwoLeaders
         eval_time: 5m
         exp_alerts:
           - exp_labels: {severity: critical, group: data-0}
             exp_annotations:
               summary: Two nodes think that they lead data-0
-              runbook: docs/runbook.md#raftwoodtwoleaders
+              runbook: docs/operations/runbook.md#raftwoodtwoleaders
       - alertname: RaftwoodElections
         eval_time: 2m
         exp_alerts:
           - exp_labels: {severity: warning, group: data-0}
             exp_annotations:
               summary: data-0 had 8 elections in 15 minutes
-              runbook: docs/runbook.md#raftwoodelections
+              runbook: docs/operations/runbook.md#raftwoodelections
 
   - name: a node that is too busy
     interval: 15s
@@ -138,53 +138,53 @@ tests:
         eval_time: 10m
         exp_alerts:
           - exp_labels: {severity: warning, instance: a}
-            exp_annotations: {summary: a is overloaded and rejects requests, runbook: docs/runbook.md#raftwoodoverloaded}
+            exp_annotations: {summary: a is overloaded and rejects requests, runbook: docs/operations/runbook.md#raftwoodoverloaded}
       - alertname: RaftwoodOutcomeUnknown
         eval_time: 15m
         exp_alerts:
           - exp_labels: {severity: warning, instance: a}
-            exp_annotations: {summary: a keeps responding with outcome-unknown, runbook: docs/runbook.md#raftwoodoutcomeunknown}
+            exp_annotations: {summary: a keeps responding with outcome-unknown, runbook: docs/operations/runbook.md#raftwoodoutcomeunknown}
       - alertname: RaftwoodInternalFault
         eval_time: 5m
         exp_alerts:
           - exp_labels: {severity: warning, instance: a}
-            exp_annotations: {summary: "a responded with internal-fault, which is a bug", runbook: docs/runbook.md#raftwoodinternalfault}
+            exp_annotations: {summary: "a responded with internal-fault, which is a bug", runbook: docs/operations/runbook.md#raftwoodinternalfault}
       - alertname: RaftwoodSlow
         eval_time: 15m
         exp_alerts:
           - exp_labels: {severity: warning, instance: a, op: put}
             exp_annotations:
               summary: The p99 latency of put on a is above 0.5 s
-              runbook: docs/runbook.md#raftwoodslow
+              runbook: docs/operations/runbook.md#raftwoodslow
       - alertname: RaftwoodConnectionsRefused
         eval_time: 5m
         exp_alerts:
           - exp_labels: {severity: warning, instance: a, reason: connections}
-            exp_annotations: {summary: a rejects connections (connections), runbook: docs/runbook.md#raftwoodconnectionsrefused}
+            exp_annotations: {summary: a rejects connections (connections), runbook: docs/operations/runbook.md#raftwoodconnectionsrefused}
       - alertname: RaftwoodQueueLong
         eval_time: 5m
         exp_alerts:
           - exp_labels: {severity: warning, instance: a, group: data-0}
-            exp_annotations: {summary: 9000 commands of data-0 wait on a, runbook: docs/runbook.md#raftwoodqueuelong}
+            exp_annotations: {summary: 9000 commands of data-0 wait on a, runbook: docs/operations/runbook.md#raftwoodqueuelong}
       - alertname: RaftwoodRestarts
         eval_time: 2m
         exp_alerts:
           - exp_labels: {severity: critical, job: raftwood, instance: a}
-            exp_annotations: {summary: a was started 8 times in 15 minutes, runbook: docs/runbook.md#raftwoodrestarts}
+            exp_annotations: {summary: a was started 8 times in 15 minutes, runbook: docs/operations/runbook.md#raftwoodrestarts}
       - alertname: RaftwoodHeapFull
         eval_time: 12m
         exp_alerts:
           - exp_labels: {severity: warning, instance: a}
             exp_annotations:
               summary: The heap of a has been nearly full for ten minutes
-              runbook: docs/runbook.md#raftwoodheapfull
+              runbook: docs/operations/runbook.md#raftwoodheapfull
       - alertname: RaftwoodFilesLow
         eval_time: 10m
         exp_alerts:
           - exp_labels: {severity: warning, job: raftwood, instance: a}
             exp_annotations:
               summary: a is close to its limit of open files
-              runbook: docs/runbook.md#raftwoodfileslow
+              runbook: docs/operations/runbook.md#raftwoodfileslow
 
   - name: replicas differ, a disk is slow, the cache was lost, an upgrade stopped half-way
     interval: 1m
@@ -208,26 +208,26 @@ tests:
           - exp_labels: {severity: critical, instance: b}
             exp_annotations:
               summary: b found that two replicas have diverged
-              runbook: docs/runbook.md#raftwooddivergence
+              runbook: docs/operations/runbook.md#raftwooddivergence
       - alertname: RaftwoodExceptionContained
         eval_time: 1m
         exp_alerts:
           - exp_labels: {severity: warning, instance: a}
             exp_annotations:
               summary: a command hit a bug on a and was rolled back
-              runbook: docs/runbook.md#raftwoodexceptioncontained
+              runbook: docs/operations/runbook.md#raftwoodexceptioncontained
       - alertname: RaftwoodLogSyncSlow
         eval_time: 20m
         exp_alerts:
           - exp_labels: {severity: warning, instance: a}
             exp_annotations:
               summary: The p99 latency of log writes on a is above 0.25 s
-              runbook: docs/runbook.md#raftwoodlogsyncslow
+              runbook: docs/operations/runbook.md#raftwoodlogsyncslow
       - alertname: RaftwoodCacheLost
         eval_time: 14m
         exp_alerts:
           - exp_labels: {severity: warning, group: cache}
-            exp_annotations: {summary: "The cache was lost and has restarted empty", runbook: docs/runbook.md#raftwoodcachelost}
+            exp_annotations: {summary: "The cache was lost and has restarted empty", runbook: docs/operations/runbook.md#raftwoodcachelost}
       - {alertname: RaftwoodCacheLost, eval_time: 30m, exp_alerts: []}
       - {alertname: RaftwoodVersionsMixed, eval_time: 30m, exp_alerts: []}
       - alertname: RaftwoodVersionsMixed
@@ -236,7 +236,7 @@ tests:
           - exp_labels: {severity: warning}
             exp_annotations:
               summary: The nodes have been running different releases for an hour
-              runbook: docs/runbook.md#raftwoodversionsmixed
+              runbook: docs/operations/runbook.md#raftwoodversionsmixed
 
   - name: too few nodes have memory for the cache
     interval: 1m
@@ -250,7 +250,7 @@ tests:
           - exp_labels: {severity: warning}
             exp_annotations:
               summary: The cache has no leader, or too few nodes have memory for it
-              runbook: docs/runbook.md#raftwoodcachemissing
+              runbook: docs/operations/runbook.md#raftwoodcachemissing
 
   - name: compactions wait for disk space
     interval: 1m
@@ -264,7 +264,7 @@ tests:
           - exp_labels: {severity: warning, instance: a}
             exp_annotations:
               summary: Compactions on a wait for disk space
-              runbook: docs/runbook.md#raftwoodcompactionwaits
+              runbook: docs/operations/runbook.md#raftwoodcompactionwaits
 
   - name: a leader gave up retaining its log
     interval: 1m
@@ -278,7 +278,7 @@ tests:
           - exp_labels: {severity: warning}
             exp_annotations:
               summary: A leader gave up retaining its log for a replica that is being copied
-              runbook: docs/runbook.md#raftwoodcopyatrisk
+              runbook: docs/operations/runbook.md#raftwoodcopyatrisk
 
   - name: one node was not upgraded
     interval: 4m
@@ -293,7 +293,7 @@ tests:
           - exp_labels: {severity: warning}
             exp_annotations:
               summary: A node has kept the cluster from its next feature level for two days
-              runbook: docs/runbook.md#raftwoodfeaturelevelheldback
+              runbook: docs/operations/runbook.md#raftwoodfeaturelevelheldback
 
   - name: a group whose time lags, and one that has stepped over an outage
     interval: 15s
@@ -308,7 +308,7 @@ tests:
           - exp_labels: {severity: warning, group: data-0}
             exp_annotations:
               summary: The time of data-0 is 2h 0m 0s behind
-              runbook: docs/runbook.md#raftwoodtimelags
+              runbook: docs/operations/runbook.md#raftwoodtimelags
 
   - name: a group whose time leads, and one with a slow clock on one node
     interval: 15s
@@ -324,7 +324,7 @@ tests:
           - exp_labels: {severity: warning, group: data-0}
             exp_annotations:
               summary: The time of data-0 is 2h 0m 0s ahead
-              runbook: docs/runbook.md#raftwoodtimeleads
+              runbook: docs/operations/runbook.md#raftwoodtimeleads
 
   - name: a certificate that ends, and one that lasts
     interval: 15s
@@ -338,7 +338,7 @@ tests:
           - exp_labels: {severity: warning, instance: a}
             exp_annotations:
               summary: "The certificate of a expires in 23d 3h 23m 20s"
-              runbook: docs/runbook.md#raftwoodcertificateends
+              runbook: docs/operations/runbook.md#raftwoodcertificateends
 
   - name: one client reads more slowly than others write
     interval: 15s
@@ -353,4 +353,4 @@ tests:
           - exp_labels: {severity: warning, instance: a, group: data-0}
             exp_annotations:
               summary: A watcher of data-0 at a will soon miss changes
-              runbook: docs/runbook.md#raftwoodwatcherfallsbehind
+              runbook: docs/operations/runbook.md#raftwoodwatcherfallsbehind

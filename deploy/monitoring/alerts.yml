@@ -10,7 +10,7 @@
 # ca.crt is the certificate of the cluster's authority; "raftwood user add prometheus --role read" makes the user. Without
 # TLS and passwords the port is 8082, and the last three lines are left out.
 #
-# Checked by deploy/monitoring/check: every metric exists, and every alert has an entry in docs/runbook.md.
+# Checked by deploy/monitoring/check: every metric exists, and every alert has an entry in docs/operations/runbook.md.
 # alerts-test.yml shows when each fires. The free space of disks and the clocks are the host's: alerts-host.yml.
 groups:
   - name: raftwood
@@ -21,7 +21,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} is unreachable"
-          runbook: docs/runbook.md#raftwoodnodedown
+          runbook: docs/operations/runbook.md#raftwoodnodedown
 
       - alert: RaftwoodMajorityDown
         expr: count(up{job="raftwood"} == 1) <= count(up{job="raftwood"}) / 2 or absent(up{job="raftwood"} == 1)
@@ -29,7 +29,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "Half of the nodes or more are unreachable: groups have no majority"
-          runbook: docs/runbook.md#raftwoodmajoritydown
+          runbook: docs/operations/runbook.md#raftwoodmajoritydown
 
       - alert: RaftwoodNoLeader
         expr: max by (group) (raftwood_raft_has_leader) == 0
@@ -37,7 +37,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "No node knows a leader of {{ $labels.group }}: it accepts no writes"
-          runbook: docs/runbook.md#raftwoodnoleader
+          runbook: docs/operations/runbook.md#raftwoodnoleader
 
       - alert: RaftwoodNodeWithoutLeader
         expr: raftwood_raft_has_leader == 0
@@ -45,7 +45,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} knows no leader of {{ $labels.group }}: is it cut off?"
-          runbook: docs/runbook.md#raftwoodnodewithoutleader
+          runbook: docs/operations/runbook.md#raftwoodnodewithoutleader
 
       - alert: RaftwoodTwoLeaders
         expr: sum by (group) (raftwood_raft_is_leader) > 1
@@ -53,7 +53,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "Two nodes think that they lead {{ $labels.group }}"
-          runbook: docs/runbook.md#raftwoodtwoleaders
+          runbook: docs/operations/runbook.md#raftwoodtwoleaders
 
       - alert: RaftwoodReplicaBehind
         expr: >-
@@ -62,7 +62,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.group }} on {{ $labels.instance }} is {{ $value }} entries behind"
-          runbook: docs/runbook.md#raftwoodreplicabehind
+          runbook: docs/operations/runbook.md#raftwoodreplicabehind
 
       - alert: RaftwoodApplyStuck
         expr: raftwood_raft_commit_index > raftwood_raft_applied_index and delta(raftwood_raft_applied_index[2m]) == 0
@@ -70,28 +70,28 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.group }} on {{ $labels.instance }} has committed entries and applies none"
-          runbook: docs/runbook.md#raftwoodapplystuck
+          runbook: docs/operations/runbook.md#raftwoodapplystuck
 
       - alert: RaftwoodDivergence
         expr: max by (instance) (raftwood_alarms{kind="divergence"}) > 0
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} found that two replicas have diverged"
-          runbook: docs/runbook.md#raftwooddivergence
+          runbook: docs/operations/runbook.md#raftwooddivergence
 
       - alert: RaftwoodExceptionContained
         expr: max by (instance) (raftwood_alarms{kind="exception"}) > 0
         labels: {severity: warning}
         annotations:
           summary: "a command hit a bug on {{ $labels.instance }} and was rolled back"
-          runbook: docs/runbook.md#raftwoodexceptioncontained
+          runbook: docs/operations/runbook.md#raftwoodexceptioncontained
 
       - alert: RaftwoodElections
         expr: max by (group) (changes(raftwood_raft_term[15m])) > 3
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.group }} had {{ $value }} elections in 15 minutes"
-          runbook: docs/runbook.md#raftwoodelections
+          runbook: docs/operations/runbook.md#raftwoodelections
 
       - alert: RaftwoodNoQuorum
         expr: sum by (instance) (rate(raftwood_http_requests_total{outcome="no-quorum"}[2m])) > 0
@@ -99,7 +99,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} responds with no-quorum"
-          runbook: docs/runbook.md#raftwoodnoquorum
+          runbook: docs/operations/runbook.md#raftwoodnoquorum
 
       - alert: RaftwoodOverloaded
         expr: sum by (instance) (rate(raftwood_http_requests_total{outcome="overloaded"}[5m])) > 0
@@ -107,7 +107,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} is overloaded and rejects requests"
-          runbook: docs/runbook.md#raftwoodoverloaded
+          runbook: docs/operations/runbook.md#raftwoodoverloaded
 
       - alert: RaftwoodOutcomeUnknown
         expr: sum by (instance) (rate(raftwood_http_requests_total{outcome="outcome-unknown"}[5m])) > 0
@@ -115,14 +115,14 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} keeps responding with outcome-unknown"
-          runbook: docs/runbook.md#raftwoodoutcomeunknown
+          runbook: docs/operations/runbook.md#raftwoodoutcomeunknown
 
       - alert: RaftwoodInternalFault
         expr: sum by (instance) (increase(raftwood_http_requests_total{outcome="internal-fault"}[10m])) > 0
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} responded with internal-fault, which is a bug"
-          runbook: docs/runbook.md#raftwoodinternalfault
+          runbook: docs/operations/runbook.md#raftwoodinternalfault
 
       - alert: RaftwoodDiskShort
         expr: raftwood_disk_room == 1
@@ -130,14 +130,14 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "The disk of {{ $labels.instance }} is low on free space"
-          runbook: docs/runbook.md#raftwooddiskshort
+          runbook: docs/operations/runbook.md#raftwooddiskshort
 
       - alert: RaftwoodDiskFull
         expr: raftwood_disk_room >= 2
         labels: {severity: critical}
         annotations:
           summary: "The disk of {{ $labels.instance }} is full: writes are rejected, or soon will be"
-          runbook: docs/runbook.md#raftwooddiskfull
+          runbook: docs/operations/runbook.md#raftwooddiskfull
 
       - alert: RaftwoodSlow
         expr: >-
@@ -147,7 +147,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "The p99 latency of {{ $labels.op }} on {{ $labels.instance }} is above 0.5 s"
-          runbook: docs/runbook.md#raftwoodslow
+          runbook: docs/operations/runbook.md#raftwoodslow
 
       - alert: RaftwoodLogSyncSlow
         expr: >-
@@ -156,14 +156,14 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "The p99 latency of log writes on {{ $labels.instance }} is above 0.25 s"
-          runbook: docs/runbook.md#raftwoodlogsyncslow
+          runbook: docs/operations/runbook.md#raftwoodlogsyncslow
 
       - alert: RaftwoodCacheLost
         expr: max by (group) (increase(raftwood_cache_epoch[10m])) > 0
         labels: {severity: warning}
         annotations:
           summary: "The cache was lost and has restarted empty"
-          runbook: docs/runbook.md#raftwoodcachelost
+          runbook: docs/operations/runbook.md#raftwoodcachelost
 
       - alert: RaftwoodCacheMissing
         expr: max(raftwood_alarms{kind="cache"}) > 0
@@ -171,7 +171,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "The cache has no leader, or too few nodes have memory for it"
-          runbook: docs/runbook.md#raftwoodcachemissing
+          runbook: docs/operations/runbook.md#raftwoodcachemissing
 
       - alert: RaftwoodCompactionWaits
         expr: max by (instance) (raftwood_alarms{kind="compaction"}) > 0
@@ -179,7 +179,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "Compactions on {{ $labels.instance }} wait for disk space"
-          runbook: docs/runbook.md#raftwoodcompactionwaits
+          runbook: docs/operations/runbook.md#raftwoodcompactionwaits
 
       - alert: RaftwoodCopyAtRisk
         expr: max(raftwood_alarms{kind="copy"}) > 0
@@ -187,7 +187,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "A leader gave up retaining its log for a replica that is being copied"
-          runbook: docs/runbook.md#raftwoodcopyatrisk
+          runbook: docs/operations/runbook.md#raftwoodcopyatrisk
 
       - alert: RaftwoodWatcherFallsBehind
         expr: raftwood_changes_reach_used_ratio > 0.7
@@ -195,7 +195,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "A watcher of {{ $labels.group }} at {{ $labels.instance }} will soon miss changes"
-          runbook: docs/runbook.md#raftwoodwatcherfallsbehind
+          runbook: docs/operations/runbook.md#raftwoodwatcherfallsbehind
 
       - alert: RaftwoodVersionsMixed
         expr: count(count by (version) (raftwood_build_info)) > 1
@@ -203,7 +203,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "The nodes have been running different releases for an hour"
-          runbook: docs/runbook.md#raftwoodversionsmixed
+          runbook: docs/operations/runbook.md#raftwoodversionsmixed
 
       - alert: RaftwoodConnectionsRefused
         expr: rate(raftwood_http_rejected_total[5m]) > 0
@@ -211,7 +211,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} rejects connections ({{ $labels.reason }})"
-          runbook: docs/runbook.md#raftwoodconnectionsrefused
+          runbook: docs/operations/runbook.md#raftwoodconnectionsrefused
 
       - alert: RaftwoodQueueLong
         expr: raftwood_raft_pending_commands > 8192
@@ -219,7 +219,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $value }} commands of {{ $labels.group }} wait on {{ $labels.instance }}"
-          runbook: docs/runbook.md#raftwoodqueuelong
+          runbook: docs/operations/runbook.md#raftwoodqueuelong
 
       - alert: RaftwoodCertificateEnds
         expr: raftwood_certificate_end_timestamp_seconds - time() < 30 * 86400
@@ -227,7 +227,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "The certificate of {{ $labels.instance }} expires in {{ humanizeDuration $value }}"
-          runbook: docs/runbook.md#raftwoodcertificateends
+          runbook: docs/operations/runbook.md#raftwoodcertificateends
 
       - alert: RaftwoodFeatureLevelHeldBack
         expr: max(raftwood_feature_level) < max(raftwood_feature_level_newest)
@@ -235,7 +235,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: A node has kept the cluster from its next feature level for two days
-          runbook: docs/runbook.md#raftwoodfeaturelevelheldback
+          runbook: docs/operations/runbook.md#raftwoodfeaturelevelheldback
 
       - alert: RaftwoodTimeLags
         expr: max by (group) (raftwood_time_lag_seconds) > 60
@@ -243,7 +243,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "The time of {{ $labels.group }} is {{ humanizeDuration $value }} behind"
-          runbook: docs/runbook.md#raftwoodtimelags
+          runbook: docs/operations/runbook.md#raftwoodtimelags
 
       # The median, since each replica compares with its own node's clock.
       - alert: RaftwoodTimeLeads
@@ -252,7 +252,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "The time of {{ $labels.group }} is {{ humanizeDuration $value }} ahead"
-          runbook: docs/runbook.md#raftwoodtimeleads
+          runbook: docs/operations/runbook.md#raftwoodtimeleads
 
       - alert: RaftwoodGroupLarge
         expr: max by (group) (raftwood_store_disk_bytes{group=~"data-.*"}) > 64 * 2^30
@@ -260,7 +260,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.group }} holds {{ humanize1024 $value }}B and should be split"
-          runbook: docs/runbook.md#raftwoodgrouplarge
+          runbook: docs/operations/runbook.md#raftwoodgrouplarge
 
       - alert: RaftwoodSplitStuck
         expr: >-
@@ -270,7 +270,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "A split does not finish"
-          runbook: docs/runbook.md#raftwoodsplitstuck
+          runbook: docs/operations/runbook.md#raftwoodsplitstuck
 
       - alert: RaftwoodGrowthBlocked
         expr: max(raftwood_growth_blocked) == 1
@@ -278,14 +278,14 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "The cluster cannot go on growing"
-          runbook: docs/runbook.md#raftwoodgrowthblocked
+          runbook: docs/operations/runbook.md#raftwoodgrowthblocked
 
       - alert: RaftwoodRestarts
         expr: changes(process_start_time_seconds{job="raftwood"}[15m]) > 2
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} was started {{ $value }} times in 15 minutes"
-          runbook: docs/runbook.md#raftwoodrestarts
+          runbook: docs/operations/runbook.md#raftwoodrestarts
 
       - alert: RaftwoodHeapFull
         expr: >-
@@ -294,7 +294,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "The heap of {{ $labels.instance }} has been nearly full for ten minutes"
-          runbook: docs/runbook.md#raftwoodheapfull
+          runbook: docs/operations/runbook.md#raftwoodheapfull
 
       - alert: RaftwoodFilesLow
         expr: process_open_fds{job="raftwood"} / process_max_fds{job="raftwood"} > 0.8
@@ -302,4 +302,4 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} is close to its limit of open files"
-          runbook: docs/runbook.md#raftwoodfileslow
+          runbook: docs/operations/runbook.md#raftwoodfileslow

@@ -1,4 +1,4 @@
-# docs/kubernetes.md explains these values. Objects are named after the release.
+# docs/operations/kubernetes.md explains these values. Objects are named after the release.
 image:
   repository: raftwood
   # Empty = the chart's appVersion.
@@ -12,7 +12,7 @@ scaleGuard: true
 # Part of the nodes' addresses, so it cannot change later.
 clusterDomain: cluster.local
 
-# Any setting of docs/configuration.md, such as {log: {format: json}}. The chart's own (addresses, auth, TLS) win.
+# Any setting of docs/operations/configuration.md, such as {log: {format: json}}. The chart's own (addresses, auth, TLS) win.
 settings: {}
 # More variables of the nodes, such as {name: RAFTWOOD_HEAP, value: 1g}.
 env: []

@@ -13,7 +13,7 @@ raftwood_cluster_name: production
 raftwood_heap: 512m
 raftwood_memory_max: ""
 
-# Any setting of docs/configuration.md.
+# Any setting of docs/operations/configuration.md.
 raftwood_settings:
   storage:
     block-cache: 256MiB

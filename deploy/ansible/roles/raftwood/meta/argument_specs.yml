@@ -76,10 +76,10 @@ argument_specs:
         description: Java heap, as for -Xmx.
       raftwood_memory_max:
         type: str
-        description: The unit's MemoryMax, or empty. What a node needs must fit (docs/runbook.md, Sizing).
+        description: The unit's MemoryMax, or empty. What a node needs must fit (docs/operations/runbook.md, Sizing).
       raftwood_settings:
         type: dict
-        description: Further settings of docs/configuration.md, nested as in the YAML file; they win.
+        description: Further settings of docs/operations/configuration.md, nested as in the YAML file; they win.
       raftwood_secret_files:
         type: list
         elements: dict

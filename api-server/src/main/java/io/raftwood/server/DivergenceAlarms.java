@@ -118,7 +118,7 @@ final class DivergenceAlarms implements DivergenceListener {
     }
     LOG.error(
         "DIVERGENCE in {}: {} and {} hold different copies of {}: {} and {}{}; see"
-            + " docs/operations.md, Divergence",
+            + " docs/operations/cluster.md, Divergence",
         found.group(),
         found.first().node(),
         found.second().node(),

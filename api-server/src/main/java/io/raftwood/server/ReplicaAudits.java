@@ -127,7 +127,7 @@ final class ReplicaAudits {
     } else {
       LOG.error(
           "DIVERGENCE in {}: this replica differs from the majority and is quarantined: {}; see"
-              + " docs/operations.md, Divergence",
+              + " docs/operations/cluster.md, Divergence",
           group.name(),
           check);
       lifecycle.execute(() -> replicas.quarantine(replica));

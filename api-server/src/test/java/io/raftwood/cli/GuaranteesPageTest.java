@@ -12,14 +12,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** {@code docs/guarantees.md} names tests; they exist. */
+/** {@code docs/operations/guarantees.md} names tests; they exist. */
 class GuaranteesPageTest {
   private static final Path ROOT = Path.of("..");
   private static final Pattern TEST = Pattern.compile("`([A-Z][A-Za-z0-9]*(?:Test|IT))`");
 
   @Test
   void everyTestThatThePageNamesExists() throws IOException {
-    String page = Files.readString(ROOT.resolve("docs").resolve("guarantees.md"));
+    String page = Files.readString(ROOT.resolve("docs/operations/guarantees.md"));
     Set<String> named = new TreeSet<>();
     TEST.matcher(page).results().forEach(result -> named.add(result.group(1)));
     assertThat(named).hasSizeGreaterThan(40);

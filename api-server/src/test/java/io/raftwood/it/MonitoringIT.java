@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** What {@code deploy/monitoring} names is there. */
 class MonitoringIT {
   private static final Path MONITORING = Path.of("..", "deploy", "monitoring");
-  private static final Path RUNBOOK = Path.of("..", "docs", "runbook.md");
+  private static final Path RUNBOOK = Path.of("..", "docs", "operations", "runbook.md");
   private static final Pattern METRIC = Pattern.compile("\\b(raftwood|jvm|process)_[a-z0-9_]+");
   private static final Pattern ALERT = Pattern.compile("- alert: (\\w+)");
   private static final Pattern SERIES = Pattern.compile("(?m)(?:^|')(\\w+)\\{([^}]*)\\}");

@@ -24,7 +24,7 @@ import io.raftwood.tree.model.TreeQuery.ListTrees;
 import io.raftwood.tree.model.TreeQuery.Range;
 import io.raftwood.tree.model.TreeQuery.Seek;
 
-/** Queries of family {@link TreeMachine#FAMILY}, byte by byte in {@code docs/formats.md}. */
+/** Queries of family {@link TreeMachine#FAMILY}, byte by byte in {@code docs/internals/formats}. */
 public final class TreeQueryCodec {
   private static final int RANGE = 3;
   private static final int LIST = 5;

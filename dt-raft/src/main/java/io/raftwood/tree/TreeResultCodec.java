@@ -43,7 +43,7 @@ import io.raftwood.tree.model.TreeResult.UpNode;
 import io.raftwood.tree.model.TreeResult.ValueSet;
 
 /**
- * Results of family {@link TreeMachine#FAMILY}, byte by byte in {@code docs/formats.md}. Results of
+ * Results of family {@link TreeMachine#FAMILY}, byte by byte in {@code docs/internals/formats}. Results of
  * commands are stored by idempotency key, so their bytes may not change within a format.
  */
 public final class TreeResultCodec {

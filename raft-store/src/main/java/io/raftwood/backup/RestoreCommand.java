@@ -8,7 +8,7 @@ import java.util.List;
 
 /**
  * What puts items into a group. Family {@value #FAMILY}, format 1, byte by byte in {@code
- * docs/formats.md}; tags are never reused: 1 begin, 2 end, 3 put. Safe to repeat.
+ * docs/internals/formats}; tags are never reused: 1 begin, 2 end, 3 put. Safe to repeat.
  */
 public sealed interface RestoreCommand {
   /** The family of restores in log entries. */

@@ -6,7 +6,7 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 
 /**
- * A change as bytes, in memory and between nodes, byte by byte in {@code docs/formats.md}. Numbers
+ * A change as bytes, in memory and between nodes, byte by byte in {@code docs/internals/formats}. Numbers
  * stand at fixed places: who looks for a name passes over the rest. Pure functions; they read and
  * write a buffer at given places and leave its own position alone.
  */

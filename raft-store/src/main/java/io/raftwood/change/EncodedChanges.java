@@ -9,7 +9,7 @@ import java.util.List;
 /**
  * Changes as one node gives them to another: one behind the other, as they stand in a ring.
  *
- * @param encoded byte by byte in {@code docs/formats.md}
+ * @param encoded byte by byte in {@code docs/internals/formats}
  */
 public record EncodedChanges(Bytes encoded) {
   /** No changes. */

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
-/** The fields that the formats of cluster and membership share ({@code docs/formats.md}). */
+/** The fields that the formats of cluster and membership share ({@code docs/internals/formats}). */
 public final class ClusterFields {
   private static final Pattern NAME_FORM = Pattern.compile("[A-Za-z0-9_.-]{1,64}");
   private static final Pattern INCARNATION = Pattern.compile("[0-9a-f]{32}");

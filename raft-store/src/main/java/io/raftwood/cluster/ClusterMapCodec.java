@@ -17,7 +17,7 @@ import java.util.Optional;
 
 /**
  * The cluster map as bytes: format byte, cluster id, epoch, nodes, groups, cache ({@code
- * docs/formats.md}). Equal maps have equal bytes.
+ * docs/internals/formats}). Equal maps have equal bytes.
  *
  * <p>The second format adds from when on each node's certificates count, and the third the
  * sharding. A map that needs neither has the first one, which builds of the first feature levels

@@ -5,7 +5,7 @@ import io.raftwood.bytes.MalformedBytesException;
 
 /**
  * An item of a backup, export or import with its Redis database; byte by byte in {@code
- * docs/formats.md}. Items of database 0 have no header.
+ * docs/internals/formats}. Items of database 0 have no header.
  *
  * @param item a {@link RecordItem} or an {@link ElementItem}; outside database 0 none of a table
  */

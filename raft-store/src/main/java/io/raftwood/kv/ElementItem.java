@@ -7,7 +7,7 @@ import io.raftwood.bytes.MalformedBytesException;
 
 /**
  * An element of an object, with all that is known of the object, as backups, exports and imports
- * carry it; byte by byte in {@code docs/formats.md}. An object has no item of its own, since each
+ * carry it; byte by byte in {@code docs/internals/formats}. An object has no item of its own, since each
  * has an element, or the counters of a stream.
  *
  * @param object its name

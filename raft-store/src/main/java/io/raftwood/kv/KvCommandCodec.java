@@ -13,7 +13,7 @@ import java.util.Optional;
 
 /**
  * Command payloads of family {@link KvCommand#FAMILY}, format 1, byte by byte in {@code
- * docs/formats.md}. Pure functions; thread-safe.
+ * docs/internals/formats}. Pure functions; thread-safe.
  *
  * <p>Tags are never reused. 16 for each kind of record: 1 write, 2 delete, 3 increment; among those
  * of keys 3 is the purge of expired records, 4 the move of records. 9 and 11 are the extended forms

@@ -32,7 +32,7 @@ import io.raftwood.raft.Ownership;
 import io.raftwood.raft.SlotRange;
 import java.util.Optional;
 
-/** Queries of family {@link KvCommand#FAMILY}, byte by byte in {@code docs/formats.md}. */
+/** Queries of family {@link KvCommand#FAMILY}, byte by byte in {@code docs/internals/formats}. */
 public final class KvQueryCodec {
   private static final int FORMAT = 1;
 

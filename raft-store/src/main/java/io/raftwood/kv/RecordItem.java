@@ -8,7 +8,7 @@ import io.raftwood.raft.FeatureLevel;
 
 /**
  * All that is known of a record, as backups, exports and imports carry it; byte by byte in {@code
- * docs/formats.md}.
+ * docs/internals/formats}.
  *
  * @param id its name
  * @param version 1..{@link KvLimits#VERSION_MAX}

@@ -9,7 +9,7 @@ import java.util.List;
 
 /**
  * What a stream consists of. An {@link ElementItem} carries one part as its element and value, byte
- * by byte in {@code docs/formats.md}. Constructors throw {@link MalformedBytesException} for what
+ * by byte in {@code docs/internals/formats}. Constructors throw {@link MalformedBytesException} for what
  * no stream can have.
  */
 public sealed interface StreamPart {

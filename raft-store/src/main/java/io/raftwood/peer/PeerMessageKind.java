@@ -1,6 +1,6 @@
 package io.raftwood.peer;
 
-/** The kinds of messages; tags are never reused ({@code docs/formats.md}). */
+/** The kinds of messages; tags are never reused ({@code docs/internals/formats}). */
 public enum PeerMessageKind {
   /** A command or query for a group that the receiver hosts. */
   FORWARD(1),

@@ -19,7 +19,7 @@ public sealed interface SubscriptionCommand {
   /** The channel of those messages. Their payload is the command, without its counts. */
   Bytes NOTICES = Bytes.utf8("subscriptions");
 
-  /** Byte by byte in {@code docs/formats.md}. */
+  /** Byte by byte in {@code docs/internals/formats}. */
   Layout<SubscriptionCommand> LAYOUT =
       Variants.of(SubscriptionCommand.class)
           .add(

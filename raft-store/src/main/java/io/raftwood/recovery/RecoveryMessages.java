@@ -18,7 +18,7 @@ import io.raftwood.recovery.RecoveryPlan.Choice;
 import java.util.List;
 import java.util.Optional;
 
-/** The messages between survivors as bytes ({@code docs/formats.md}). Decoding is total. */
+/** The messages between survivors as bytes ({@code docs/internals/formats}). Decoding is total. */
 public final class RecoveryMessages {
   private static final int FORMAT = 1;
 

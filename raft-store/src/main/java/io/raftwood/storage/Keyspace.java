@@ -4,7 +4,7 @@ import io.raftwood.bytes.Bytes;
 
 /**
  * The key spaces of a tablet: the first byte of every key says what kind of row it is ({@code
- * docs/formats.md}). Numbers are never reused.
+ * docs/internals/formats}). Numbers are never reused.
  */
 public enum Keyspace {
   /** The kernel's rows: position (applied index, revision, clock), format, idempotency table. */

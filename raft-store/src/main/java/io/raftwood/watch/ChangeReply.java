@@ -8,7 +8,7 @@ import io.raftwood.change.ChangePosition;
 import io.raftwood.change.EncodedChanges;
 
 /**
- * The answer to a {@link ChangeRequest}, byte by byte in {@code docs/formats.md}. Tags are never
+ * The answer to a {@link ChangeRequest}, byte by byte in {@code docs/internals/formats}. Tags are never
  * reused: 1 page, 2 too old, 3 not here, 4 answered, 5 answered with a slot epoch.
  */
 sealed interface ChangeReply {

@@ -8,7 +8,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
 /**
- * The form of a backup file, byte by byte in {@code docs/formats.md}: header, parts, manifest,
+ * The form of a backup file, byte by byte in {@code docs/internals/formats}: header, parts, manifest,
  * trailer. Every byte is covered: the header by what it must be, the parts by the manifest, the
  * manifest by the trailer, the trailer by what it must be.
  */

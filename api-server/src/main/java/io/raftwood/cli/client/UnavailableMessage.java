@@ -29,7 +29,7 @@ final class UnavailableMessage {
     return CommandFailedException.advised(
         ExitCode.UNAVAILABLE,
         request.target().text() + ": the cluster's disks are full, nothing was changed",
-        "delete data or free disk space (docs/runbook.md, Disk full), then retry; 'raftwood"
+        "delete data or free disk space (docs/operations/runbook.md, Disk full), then retry; 'raftwood"
             + " admin status --endpoints "
             + reply.endpoint()
             + "' shows which disk is full");

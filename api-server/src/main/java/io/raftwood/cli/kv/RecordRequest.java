@@ -19,7 +19,7 @@ import java.util.OptionalLong;
  */
 record RecordRequest(CommandSession session, ApiRequest request, List<Cell> names) {
   private static final String DIVERGED =
-      "raftwood: two replicas hold different copies of %s: see docs/operations.md, Divergence";
+      "raftwood: two replicas hold different copies of %s: see docs/operations/cluster.md, Divergence";
 
   RecordRequest with(String name, Object value) {
     return new RecordRequest(session, request.with(name, value.toString()), names);

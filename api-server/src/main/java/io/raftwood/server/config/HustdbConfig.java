@@ -14,7 +14,7 @@ public record HustdbConfig(SettingValues values) {
           SettingTypes.flag(),
           "false",
           "Responds exactly as the original hustdb does, also where the default response is more"
-              + " precise: see [outcomes](api/outcomes.md).");
+              + " precise: see [outcomes](../api/outcomes.md).");
 
   public boolean strict() {
     return values.get(STRICT);

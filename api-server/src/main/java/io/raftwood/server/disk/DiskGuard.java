@@ -115,7 +115,7 @@ public final class DiskGuard implements AutoCloseable {
         break;
       case SHORT:
         if (before == DiskSpace.AMPLE) {
-          LOG.warn("DISK SHORT: {}; see docs/runbook.md, Disk full", figures(now));
+          LOG.warn("DISK SHORT: {}; see docs/operations/runbook.md, Disk full", figures(now));
         } else {
           LOG.info("disk: writes that add data are accepted again ({})", figures(now));
         }
@@ -123,13 +123,13 @@ public final class DiskGuard implements AutoCloseable {
       case FULL:
         LOG.error(
             "DISK FULL: {}; this node has no space for writes that add data, deletes and reads"
-                + " still work; see docs/runbook.md, Disk full",
+                + " still work; see docs/operations/runbook.md, Disk full",
             figures(now));
         break;
       default:
         LOG.error(
             "DISK EXHAUSTED: {}; this node has no space for any write, deletes included; see"
-                + " docs/runbook.md, Disk full",
+                + " docs/operations/runbook.md, Disk full",
             figures(now));
         break;
     }

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** The documentation shows screens as the program prints them. */
 class DocumentedScreensTest {
-  private static final Path DOCS = Path.of("..", "docs");
+  private static final Path DOCS = Path.of("..", "docs", "operations");
   private static final long GIB = 1L << 30;
 
   @Test

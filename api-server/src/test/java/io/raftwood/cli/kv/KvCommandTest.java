@@ -348,7 +348,7 @@ class KvCommandTest {
     assertThat(full.exitCode()).isEqualTo(3);
     assertThat(full.err())
         .contains("disks are full, nothing was changed")
-        .contains("docs/runbook.md, Disk full");
+        .contains("docs/operations/runbook.md, Disk full");
   }
 
   @Test

@@ -334,10 +334,10 @@ class ConfigLoaderTest {
 
   @Test
   void documentationIsTheTable() throws IOException {
-    Path page = Path.of("..", "docs", "configuration.md");
+    Path page = Path.of("..", "docs", "operations", "configuration.md");
 
     assertThat(Files.readString(page))
-        .as("write it by: ./raftwood config docs > docs/configuration.md")
+        .as("write it by: ./raftwood config docs > docs/operations/configuration.md")
         .isEqualTo(SettingsDocument.markdown());
   }
 

@@ -90,7 +90,7 @@ public final class TortureCommand implements Callable<Integer> {
       names = "--fault",
       split = ",",
       paramLabel = "NAME",
-      description = "faults to inject, see docs/torture.md; or 'none' (default: all)")
+      description = "faults to inject, see docs/internals/torture.md; or 'none' (default: all)")
   private List<String> faults = new ArrayList<>();
 
   @Option(
@@ -145,7 +145,7 @@ public final class TortureCommand implements Callable<Integer> {
       paramLabel = "NAME",
       description =
           "a deliberate defect in the servers, as a negative control: the run must be red."
-              + " See docs/torture.md")
+              + " See docs/internals/torture.md")
   private List<String> testFaults = new ArrayList<>();
 
   /** A command that starts servers by {@code command}. */

@@ -7,7 +7,7 @@ import io.raftwood.cache.WritePosition;
 import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.Keyspace;
 
-/** The keys of the cache's rows ({@code docs/formats.md}). Pure functions. */
+/** The keys of the cache's rows ({@code docs/internals/formats}). Pure functions. */
 final class CacheRowKeys {
   static final Bytes FIGURES = Bytes.of(Keyspace.CACHE.tag(), 0);
 

@@ -44,7 +44,7 @@ import io.raftwood.raft.SlotRule;
 import java.util.List;
 import java.util.Optional;
 
-/** Commands of the meta group, byte by byte in {@code docs/formats.md}. */
+/** Commands of the meta group, byte by byte in {@code docs/internals/formats}. */
 public final class ClusterCommandCodec {
   private static final int CERTIFICATES_LEVEL = 3;
   private static final int REVOKE_CERTIFICATES = 28;

@@ -18,7 +18,7 @@ import java.util.Optional;
 
 /**
  * The rows that say which tables there are and how much is stored, exact at every revision ({@code
- * docs/formats.md}). Counted are the rows of records, expired ones until they are purged. Pure
+ * docs/internals/formats}). Counted are the rows of records, expired ones until they are purged. Pure
  * functions over the tablet; {@link Catalogues} has the view with the rows of tables.
  */
 final class Catalogue {

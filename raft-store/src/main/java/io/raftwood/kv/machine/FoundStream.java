@@ -14,7 +14,7 @@ import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 
 /**
- * A stream as its view shows it; its rows are described in {@code docs/formats.md}. A walk goes on
+ * A stream as its view shows it; its rows are described in {@code docs/internals/formats}. A walk goes on
  * while its predicate holds, and answers whether it came to the end.
  */
 public sealed class FoundStream permits StoredStream {

@@ -11,7 +11,7 @@ import io.raftwood.storage.StorageView;
 import java.util.Optional;
 
 /**
- * The head of an object, format 1 to 3, byte by byte in {@code docs/formats.md}.
+ * The head of an object, format 1 to 3, byte by byte in {@code docs/internals/formats}.
  *
  * @param number stands before its elements; no other object of the group ever has it
  * @param created the group's revision at the command that made it, where it was first made

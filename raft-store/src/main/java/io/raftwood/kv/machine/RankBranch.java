@@ -13,7 +13,7 @@ import java.util.Objects;
 import java.util.RandomAccess;
 
 /**
- * A row of a {@link RankTree}, format 1, byte by byte in {@code docs/formats.md}. Immutable.
+ * A row of a {@link RankTree}, format 1, byte by byte in {@code docs/internals/formats}. Immutable.
  *
  * @param level 1 = its parts are of rows
  */

@@ -10,7 +10,7 @@ import io.raftwood.raft.machine.QueryClock;
 import io.raftwood.storage.StorageException;
 
 /**
- * A record as it is stored, format 1, byte by byte in {@code docs/formats.md}. Fields are read
+ * A record as it is stored, format 1, byte by byte in {@code docs/internals/formats}. Fields are read
  * where they stand: who replaces a record wants its version, and not a copy of its value.
  *
  * @param encoded the row's value; without the record's value if it is made {@link #ofSummary}

@@ -17,7 +17,7 @@ import java.util.zip.CRC32C;
 
 /**
  * The text of the identity file: one {@code name=value} a line in fixed order, the last line a
- * CRC-32C of all before it ({@code docs/formats.md}).
+ * CRC-32C of all before it ({@code docs/internals/formats}).
  */
 final class IdentityFile {
   private static final String HEADER = "raftwood-identity 1";

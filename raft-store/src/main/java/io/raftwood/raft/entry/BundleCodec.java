@@ -13,7 +13,7 @@ import java.util.function.Function;
 
 /**
  * Several commands as one, and several queries as one, format 1, byte by byte in {@code
- * docs/formats.md}. The kernel takes them apart: no machine sees them. Pure functions; thread-safe.
+ * docs/internals/formats}. The kernel takes them apart: no machine sees them. Pure functions; thread-safe.
  */
 public final class BundleCodec {
   /** The family of bundles; no machine has it. */

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Log entries, byte by byte in {@code docs/formats.md}. Pure functions; thread-safe.
+ * Log entries, byte by byte in {@code docs/internals/formats}. Pure functions; thread-safe.
  *
  * <p>What {@link #encode} accepts, {@link #decode} accepts on every node: whatever could stop the
  * nodes is refused before it enters the log.

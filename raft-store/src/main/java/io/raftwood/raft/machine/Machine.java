@@ -17,7 +17,7 @@ import java.util.Optional;
  * nothing else: no clock, no randomness, no configuration, no map iteration order.
  */
 public interface Machine {
-  /** The tag of this family in log entries, 1..253; never reused ({@code docs/formats.md}). */
+  /** The tag of this family in log entries, 1..253; never reused ({@code docs/internals/formats}). */
   int family();
 
   /**

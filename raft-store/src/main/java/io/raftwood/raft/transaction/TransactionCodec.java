@@ -20,7 +20,7 @@ import java.util.function.Predicate;
 
 /**
  * Transactions, of format 1 the small and of format 2 the large ones, and their results, format 1,
- * byte by byte in {@code docs/formats.md}. Pure functions; thread-safe.
+ * byte by byte in {@code docs/internals/formats}. Pure functions; thread-safe.
  */
 public final class TransactionCodec {
   /** The format of small transactions, and of all results. */

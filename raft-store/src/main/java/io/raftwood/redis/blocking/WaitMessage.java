@@ -6,7 +6,7 @@ import io.raftwood.redis.Awaited;
 import io.raftwood.redis.ReceiptOwner;
 import java.util.List;
 
-/** The messages of the kind {@code WAITS}; {@code docs/formats.md} has their bytes. */
+/** The messages of the kind {@code WAITS}; {@code docs/internals/formats} has their bytes. */
 sealed interface WaitMessage {
   Layout<Long> ID = f -> f.varint(id -> id);
 

@@ -4,7 +4,7 @@ import io.raftwood.bytes.Bytes;
 
 /**
  * Marks a command that a node has paid for from its workers' allowance, so that a leader with full
- * disks accepts it; see {@code docs/formats.md}. Pure functions.
+ * disks accepts it; see {@code docs/internals/formats}. Pure functions.
  */
 public final class AllowanceCodec {
   private static final int TAG = 131;

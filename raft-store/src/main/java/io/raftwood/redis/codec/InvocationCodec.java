@@ -13,7 +13,7 @@ import java.util.List;
 
 /**
  * The payload of a generic command, the same as a command and as a query; see {@code
- * docs/formats.md}. Pure functions.
+ * docs/internals/formats}. Pure functions.
  */
 public final class InvocationCodec {
   private static final int TAG = 128;

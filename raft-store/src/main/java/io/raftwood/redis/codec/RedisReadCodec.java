@@ -17,7 +17,7 @@ import io.raftwood.redis.SortedSetRead;
 
 /**
  * Query payloads of family {@link RedisCommand#FAMILY}, format 1, byte by byte in {@code
- * docs/formats.md}. Pure functions; thread-safe. Tags are never reused.
+ * docs/internals/formats}. Pure functions; thread-safe. Tags are never reused.
  */
 public final class RedisReadCodec {
   private static final int GET = 1;

@@ -13,7 +13,7 @@ import java.util.List;
 
 /**
  * Results and answers of family {@link RedisCommand#FAMILY}, format 1, byte by byte in {@code
- * docs/formats.md}. Pure functions; thread-safe. Tags are never reused.
+ * docs/internals/formats}. Pure functions; thread-safe. Tags are never reused.
  */
 public final class RedisReplyCodec {
   private static final int NIL = 1;

@@ -31,7 +31,7 @@ import java.util.Optional;
 
 /**
  * Command payloads of family {@link RedisCommand#FAMILY}, format 1, byte by byte in {@code
- * docs/formats.md}. Pure functions; thread-safe. Tags are never reused.
+ * docs/internals/formats}. Pure functions; thread-safe. Tags are never reused.
  */
 public final class RedisWriteCodec {
   private static final int SET = 1;

@@ -174,7 +174,7 @@ final class CompactionBrake implements AutoCloseable {
     shortages.incrementAndGet();
     if (!again) {
       LOG.warn(
-          "{}: compactions wait for disk space; see docs/runbook.md, Disk full", attempts.name);
+          "{}: compactions wait for disk space; see docs/operations/runbook.md, Disk full", attempts.name);
     }
   }
 

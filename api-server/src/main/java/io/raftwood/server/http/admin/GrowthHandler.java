@@ -27,7 +27,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /**
- * {@code admin/growth}, {@code admin/grow} and {@code admin/split}: docs/growth.md. All answer with
+ * {@code admin/growth}, {@code admin/grow} and {@code admin/split}: docs/operations/growth.md. All answer with
  * the state of growth. Runs on I/O threads.
  */
 public final class GrowthHandler {

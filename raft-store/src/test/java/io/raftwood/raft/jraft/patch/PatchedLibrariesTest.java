@@ -55,7 +55,7 @@ class PatchedLibrariesTest {
 
   @Test
   void everyPatchThatReflectsIsCheckedAndEveryClassIsOnThePage() throws IOException {
-    String page = Files.readString(Path.of("../docs/jraft-patches.md"));
+    String page = Files.readString(Path.of("../docs/internals/jraft-patches.md"));
     List<String> reflecting = new ArrayList<>();
     try (Stream<Path> files = Files.list(SOURCES)) {
       for (Path file : files.filter(one -> !one.endsWith("package-info.java")).toList()) {
