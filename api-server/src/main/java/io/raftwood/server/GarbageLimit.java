@@ -1,5 +1,6 @@
 package io.raftwood.server;
 
+import io.raftwood.concurrent.Daemons;
 import com.sun.management.HotSpotDiagnosticMXBean;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
@@ -27,9 +28,7 @@ final class GarbageLimit {
   static void start() {
     for (MemoryPoolMXBean pool : ManagementFactory.getMemoryPoolMXBeans()) {
       if (pool.getName().equals("G1 Old Gen") && collectsConcurrently()) {
-        Thread thread = new Thread(() -> watch(pool), "garbage-limit");
-        thread.setDaemon(true);
-        thread.start();
+        Daemons.start("garbage-limit", () -> watch(pool));
       }
     }
   }

@@ -1,60 +1,227 @@
 package io.raftwood.server;
 
+import io.prometheus.metrics.core.metrics.CounterWithCallback;
+import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.raftwood.admin.HealthCheck;
 import io.raftwood.admin.NodeHealth;
+import io.raftwood.backup.BackupViews;
+import io.raftwood.backup.Backups;
+import io.raftwood.backup.ReplicatedRestoreStore;
+import io.raftwood.backup.WriteHolds;
+import io.raftwood.cache.ReplicatedCacheStore;
+import io.raftwood.change.ChangeKind;
+import io.raftwood.change.ChangePosition;
+import io.raftwood.change.Event;
+import io.raftwood.change.KeyEvent;
+import io.raftwood.change.SharedRoom;
+import io.raftwood.concurrent.Daemons;
+import io.raftwood.kv.KvGroups;
+import io.raftwood.kv.ReplicatedKvGroups;
+import io.raftwood.kv.ReplicatedKvStore;
+import io.raftwood.kv.compare.ReplicatedCompareStore;
+import io.raftwood.membership.check.HashCheck;
+import io.raftwood.membership.check.SnapshotRequests;
+import io.raftwood.membership.join.ClusterHandshake;
+import io.raftwood.membership.join.DataDirectory;
+import io.raftwood.membership.join.JoinOutcome;
+import io.raftwood.membership.meta.ClusterDirectory;
+import io.raftwood.membership.report.GroupDiskSpace;
 import io.raftwood.membership.report.StatusBoard;
+import io.raftwood.membership.report.VoterLag;
+import io.raftwood.peer.PeerMessageKind;
 import io.raftwood.pubsub.PubSub;
+import io.raftwood.raft.AdmissionBudget;
 import io.raftwood.raft.Bundle;
+import io.raftwood.raft.Deadline;
+import io.raftwood.raft.ReadConsistency;
+import io.raftwood.raft.ReplicaDiskSpace;
+import io.raftwood.raft.Replicated;
+import io.raftwood.raft.RequestOptions;
+import io.raftwood.raft.entry.KernelCommand;
+import io.raftwood.raft.failure.OverloadedException;
+import io.raftwood.raft.jraft.JRaftGroup;
+import io.raftwood.raft.jraft.JRaftRuntime;
 import io.raftwood.redis.blocking.Blocking;
+import io.raftwood.redis.blocking.BlockingHost;
+import io.raftwood.redis.store.DelegatingRedisStore;
+import io.raftwood.redis.store.KeyedTransactions;
 import io.raftwood.redis.store.RedisStore;
+import io.raftwood.redis.store.ReplicatedRedisStore;
+import io.raftwood.routing.ForwardService;
+import io.raftwood.routing.LocalReplicas;
+import io.raftwood.routing.RequestRouter;
+import io.raftwood.server.cache.CacheGroupClient;
+import io.raftwood.server.cache.CacheLag;
+import io.raftwood.server.cache.CacheMembership;
+import io.raftwood.server.cache.CacheMetrics;
+import io.raftwood.server.config.LoadedConfig;
+import io.raftwood.server.config.ServerConfig;
+import io.raftwood.server.disk.DiskGuard;
+import io.raftwood.server.disk.DiskMetrics;
+import io.raftwood.server.history.NodeHistory;
 import io.raftwood.server.http.HttpEndpoint;
+import io.raftwood.server.http.Stores;
+import io.raftwood.server.http.hustdb.CacheService;
 import io.raftwood.server.redis.NodeView;
 import io.raftwood.server.redis.RedisEndpoint;
+import io.raftwood.server.redis.RedisGateway;
 import io.raftwood.server.redis.RedisSettings;
+import io.raftwood.server.replica.DurationMetrics;
 import io.raftwood.server.replica.GroupMachines;
+import io.raftwood.server.replica.LeaderRedisStore;
+import io.raftwood.server.replica.LeadershipHandover;
+import io.raftwood.server.replica.NodeExits;
+import io.raftwood.server.replica.NodeSeeds;
+import io.raftwood.server.replica.ReplicaHost;
+import io.raftwood.server.replica.ReplicaMetrics;
+import io.raftwood.server.replica.TreeMetrics;
+import io.raftwood.server.settings.ConfigTranslation;
+import io.raftwood.server.settings.StartFailedException;
+import io.raftwood.server.time.NodeTime;
+import io.raftwood.server.warmup.WarmUp;
+import io.raftwood.server.warmup.WarmUpStatus;
+import io.raftwood.storage.rocksdb.RocksDbTabletStore;
+import io.raftwood.tls.TlsIdentity;
+import io.raftwood.tree.ReplicatedTreeStore;
+import io.raftwood.watch.EventFeed;
 import java.io.IOException;
+import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A node's Redis commands: over HTTP, and on the ports that the configuration has for them. */
+/** Assembles a node's Redis service: store, blocking calls, pub/sub, ports and HTTP gateway. */
 final class NodeRedis {
   private static final Logger LOG = LoggerFactory.getLogger(NodeRedis.class);
-
   private static final Duration LAST_SETTLEMENT = Duration.ofSeconds(3);
 
+  private final NodeReplication node;
+  private final EventFeed events;
+  private final Blocking blocking;
   private final RedisEndpoint endpoint;
-  private final Optional<Blocking> blocking;
 
-  /** Puts together what {@code settings} ask for; {@code http} has its threads. */
+  private record WithBlocking(RedisStore store, Optional<Blocking> blocking)
+      implements DelegatingRedisStore {}
+
   NodeRedis(
-      RedisSettings settings,
+      ServerConfig config,
+      Optional<TlsIdentity> identity,
+      NodeReplication node,
+      RequestRouter router,
+      EventFeed events,
       HttpEndpoint http,
-      RedisStore store,
-      PubSub pubSub,
-      Supplier<Bundle> bundles,
-      NodeView view,
-      PrometheusRegistry registry) {
-    endpoint = new RedisEndpoint(settings, http.shared(), store, pubSub, bundles, view, registry);
-    blocking = store.blocking();
+      NodeAdmin admin) {
+    this.node = node;
+    this.events = events;
+    KvGroups groups = new ReplicatedKvGroups(new DataGroupClient(router, node.cluster));
+    BlockingHost host =
+        new BlockingHost(
+            new DirectoryLocator(config.node().name(), node.cluster, node.board),
+            node.replicas,
+            router,
+            groups,
+            node.runtime.transport(),
+            node.board::silence,
+            this::follow);
+    blocking = new Blocking(host, config.redis().redeliver());
+    node.runtime.serve(PeerMessageKind.WAITS, blocking);
+    registerMetrics();
+    endpoint =
+        new RedisEndpoint(
+            ConfigTranslation.redis(config, identity),
+            http.shared(),
+            store(config, router, groups),
+            pubSub(router, groups),
+            router::bundle,
+            view(admin),
+            node.registry);
+    http.serveRedis(new RedisGateway(endpoint));
   }
 
-  /** What the ports have to know of the node. */
-  static NodeView view(
-      NodeAdmin admin, StatusBoard board, GroupMachines machines, NodeLevels levels) {
+  private RedisStore store(ServerConfig config, RequestRouter router, KvGroups groups) {
+    RedisStore routed =
+        new ReplicatedRedisStore(
+            new KeyedTransactions(router, node.levels::level),
+            groups,
+            config.redis()::mayFlush,
+            config.redis().crossGroupWrites(),
+            node.cluster.crossings()::count);
+    return new WithBlocking(
+        new LeaderRedisStore(routed, node.cluster, node.replicas), Optional.of(blocking));
+  }
+
+  private PubSub pubSub(RequestRouter router, KvGroups groups) {
+    PubSub pubSub =
+        new PubSub(
+            new PubSub.Node(
+                node.subscriptions.self(),
+                () -> NodeSubscriptions.life(node.data),
+                groups,
+                router,
+                events,
+                node.runtime.ticker()));
+    node.membership.alsoTick(() -> node.subscriptions.closeIfCutOff(pubSub));
+    return pubSub;
+  }
+
+  private NodeView view(NodeAdmin admin) {
     return new NodeView(
         () -> HealthCheck.passWithoutCache(admin.readiness()),
         () ->
-            board.vitals().stream()
+            node.board.vitals().stream()
                 .filter(NodeHealth::up)
                 .map(NodeHealth::node)
                 .collect(Collectors.toSet()),
-        machines.expiredKeys()::sum,
-        levels::likelyLevel);
+        node.machines.expiredKeys()::sum,
+        node.levels::likelyLevel);
+  }
+
+  private void registerMetrics() {
+    GaugeWithCallback.builder()
+        .name("raftwood_redis_wait_bytes")
+        .help("Memory for the waits of blocked clients in the groups that this node leads.")
+        .callback(callback -> callback.call(blocking.waitBytes()))
+        .register(node.registry);
+    CounterWithCallback.builder()
+        .name("raftwood_multi_slot_requests_total")
+        .help("Atomic requests with keys in several slots, which a split could separate.")
+        .callback(callback -> callback.call(node.cluster.crossings().total()))
+        .register(node.registry);
+  }
+
+  private Runnable follow(BlockingHost.Listener listener) {
+    EventFeed.Following following =
+        events.follow(
+            Set.of(ChangeKind.OBJECT),
+            new EventFeed.Listener() {
+              @Override
+              public void accept(String group, List<Event> changes, ChangePosition next) {
+                for (Event change : changes) {
+                  if (change instanceof KeyEvent event) {
+                    listener.changed(group, event.database(), event.key());
+                  }
+                }
+              }
+
+              @Override
+              public void lost(String group) {
+                listener.missed();
+              }
+            });
+    var unused = following.begun().thenRun(listener::missed);
+    return following::close;
   }
 
   /** Opens the ports, once HTTP has started. */
@@ -66,9 +233,9 @@ final class NodeRedis {
         .ifPresent(port -> LOG.info("port {} for Redis clients over TLS is open", port));
   }
 
-  /** Closes them, before HTTP stops. Blocks. */
+  /** Closes the ports, before HTTP stops. Blocks. */
   void stop(Duration grace) throws InterruptedException {
     endpoint.stop(grace);
-    blocking.ifPresent(calls -> calls.close(LAST_SETTLEMENT));
+    blocking.close(LAST_SETTLEMENT);
   }
 }

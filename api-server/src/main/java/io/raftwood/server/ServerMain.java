@@ -1,5 +1,6 @@
 package io.raftwood.server;
 
+import io.raftwood.concurrent.Futures;
 import io.raftwood.membership.join.BuildTooOldException;
 import io.raftwood.membership.join.DataDirectoryException;
 import io.raftwood.membership.join.JoinOutcome;
@@ -174,7 +175,7 @@ public final class ServerMain {
   }
 
   private static int failedStart(RuntimeException thrown) {
-    Throwable cause = thrown instanceof CompletionException ? thrown.getCause() : thrown;
+    Throwable cause = Futures.cause(thrown);
     if (cause instanceof DataDirectoryException) {
       LOG.error("cannot start: {}", cause.getMessage());
       return EXIT_CANNOT_START;

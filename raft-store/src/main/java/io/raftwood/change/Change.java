@@ -1,5 +1,6 @@
 package io.raftwood.change;
 
+import io.raftwood.raft.FeatureLevel;
 import io.raftwood.bytes.Bytes;
 import java.util.Optional;
 
@@ -37,7 +38,7 @@ public record Change(
   public static final int VALUE_BYTES_MAX = 64 << 10;
 
   /** The feature level from which changes say whether {@link #more} follow. */
-  public static final int MORE_LEVEL = 6;
+  public static final int MORE_LEVEL = FeatureLevel.RELEASE_1_0;
 
   /** This change with another {@link #value}. */
   public Change withValue(Optional<Bytes> other) {

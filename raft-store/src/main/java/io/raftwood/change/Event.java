@@ -1,9 +1,11 @@
 package io.raftwood.change;
 
+import io.raftwood.raft.FeatureLevel;
+
 /** What a command reports for Redis clients. Events have a ring and an order of their own. */
 public sealed interface Event permits KeyEvent, Message {
   /** The feature level from which there are events. */
-  int LEVEL = 6;
+  int LEVEL = FeatureLevel.RELEASE_1_0;
 
   /** The position behind this event. */
   ChangePosition next();

@@ -1,5 +1,6 @@
 package io.raftwood.kv;
 
+import io.raftwood.raft.FeatureLevel;
 import io.raftwood.bytes.Bytes;
 import java.util.Arrays;
 import java.util.Optional;
@@ -16,7 +17,7 @@ public record Folders(int start, Bytes separator) {
   public static final int SEPARATOR_BYTES_MAX = 16;
 
   /** The feature level from which all nodes know them. */
-  public static final int LEVEL = 5;
+  public static final int LEVEL = FeatureLevel.FOLDERS;
 
   /** The folder in which {@code name} lies, if any. Of a folder's name it is that folder. */
   public Optional<Bytes> of(Bytes name) {

@@ -1,5 +1,7 @@
 package io.raftwood.kv;
 
+import io.raftwood.raft.FeatureLevel;
+
 /** Bounds of records; checked at the HTTP edge and again at apply. */
 public final class KvLimits {
   /** Longest key or hash field, in bytes; the request line allows less. */
@@ -18,7 +20,7 @@ public final class KvLimits {
   public static final int FIRST_VALUE_BYTES_MAX = VALUE_BYTES_MAX - 1;
 
   /** The {@link io.raftwood.raft.FeatureLevel} from which on a value may have 32 MiB. */
-  public static final int LONGEST_VALUE_LEVEL = 5;
+  public static final int LONGEST_VALUE_LEVEL = FeatureLevel.FOLDERS;
 
   /** Largest time to live, in seconds: 30 days; above it a record never expires. */
   public static final long TTL_SECONDS_MAX = 2_592_000;
@@ -54,28 +56,28 @@ public final class KvLimits {
    * The {@link io.raftwood.raft.FeatureLevel} from which on records stand in the order of their
    * names.
    */
-  public static final int BY_NAME_LEVEL = 2;
+  public static final int BY_NAME_LEVEL = FeatureLevel.TRANSACTIONS;
 
   /** The {@link io.raftwood.raft.FeatureLevel} from which on reads tell the time left. */
-  public static final int TIME_LEFT_LEVEL = 2;
+  public static final int TIME_LEFT_LEVEL = FeatureLevel.TRANSACTIONS;
 
   /** The {@link io.raftwood.raft.FeatureLevel} from which on keys may have empty values. */
-  public static final int EMPTY_VALUE_LEVEL = 3;
+  public static final int EMPTY_VALUE_LEVEL = FeatureLevel.REDIS_STRINGS;
 
   /** The {@link io.raftwood.raft.FeatureLevel} from which on there are objects. */
-  public static final int OBJECT_LEVEL = 4;
+  public static final int OBJECT_LEVEL = FeatureLevel.REDIS_OBJECTS;
 
   /** The feature level from which an object may be a list or a stream. */
-  public static final int SEQUENCE_LEVEL = 6;
+  public static final int SEQUENCE_LEVEL = FeatureLevel.RELEASE_1_0;
 
   /**
    * The {@link io.raftwood.raft.FeatureLevel} from which on a purge removes fewer records if they
    * are long.
    */
-  public static final int SHORT_PURGE_LEVEL = 4;
+  public static final int SHORT_PURGE_LEVEL = FeatureLevel.REDIS_OBJECTS;
 
   /** The {@link io.raftwood.raft.FeatureLevel} from which on transactions see objects. */
-  public static final int OBJECT_GUARD_LEVEL = 6;
+  public static final int OBJECT_GUARD_LEVEL = FeatureLevel.RELEASE_1_0;
 
   /** Longest field or member of an object, in bytes; it may be empty. */
   public static final int ELEMENT_BYTES_MAX = MEMBER_BYTES_MAX;
@@ -90,7 +92,7 @@ public final class KvLimits {
   public static final int DATABASES = 16;
 
   /** The feature level from which there are databases other than 0. */
-  public static final int DATABASE_LEVEL = 6;
+  public static final int DATABASE_LEVEL = FeatureLevel.RELEASE_1_0;
 
   private KvLimits() {}
 

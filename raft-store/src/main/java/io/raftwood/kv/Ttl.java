@@ -1,5 +1,7 @@
 package io.raftwood.kv;
 
+import io.raftwood.raft.FeatureLevel;
+
 /**
  * What a write makes of its record's expiry.
  *
@@ -8,7 +10,7 @@ package io.raftwood.kv;
  */
 public record Ttl(Rule rule, long seconds) {
   /** The feature level from which all nodes know other rules than {@link Rule#CAPPED}. */
-  public static final int LEVEL = 6;
+  public static final int LEVEL = FeatureLevel.RELEASE_1_0;
 
   /** Longest exact time: in milliseconds, and added to a clock, it still fits 64 bits. */
   public static final long EXACT_SECONDS_MAX = 9_000_000_000_000_000L;

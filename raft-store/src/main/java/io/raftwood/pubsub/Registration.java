@@ -1,5 +1,6 @@
 package io.raftwood.pubsub;
 
+import io.raftwood.concurrent.Futures;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.change.ChangeKind;
 import io.raftwood.change.ChangePosition;
@@ -112,7 +113,7 @@ final class Registration {
         .whenComplete(
             (done, failure) -> {
               Throwable cause =
-                  failure instanceof CompletionException ? failure.getCause() : failure;
+                  Futures.cause(failure);
               if (cause instanceof LevelTooLowException) {
                 owner.refused(this, cause);
               } else if (cause != null) {

@@ -1,5 +1,6 @@
 package io.raftwood.pubsub;
 
+import io.raftwood.raft.FeatureLevel;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.Layout;
 import io.raftwood.bytes.Variants;
@@ -14,7 +15,7 @@ public sealed interface SubscriptionCommand {
   int FAMILY = 8;
 
   /** The {@link io.raftwood.raft.FeatureLevel} of groups that have them. */
-  int LEVEL = 6;
+  int LEVEL = FeatureLevel.RELEASE_1_0;
 
   /** The channel of those messages. Their payload is the command, without its counts. */
   Bytes NOTICES = Bytes.utf8("subscriptions");

@@ -25,7 +25,7 @@ public record Ownership(
     boolean hasSplit,
     boolean fenced) {
   /** The feature level from which groups can split. */
-  public static final int LEVEL = 6;
+  public static final int LEVEL = FeatureLevel.RELEASE_1_0;
 
   public static final int NO_CUT = 0;
 

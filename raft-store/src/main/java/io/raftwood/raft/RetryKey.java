@@ -15,7 +15,7 @@ import java.util.Optional;
  */
 public record RetryKey(Bytes writer, long sequence) {
   /** The {@link FeatureLevel} from which a group tells these keys from others. */
-  public static final int LEVEL = 6;
+  public static final int LEVEL = FeatureLevel.RELEASE_1_0;
 
   /** Length of a writer's ID. */
   public static final int WRITER_BYTES = 18;

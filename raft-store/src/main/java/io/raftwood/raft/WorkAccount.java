@@ -8,7 +8,7 @@ package io.raftwood.raft;
  */
 public final class WorkAccount {
   /** The {@link FeatureLevel} from which writes pay for all their work. */
-  public static final int LEVEL = 6;
+  public static final int LEVEL = FeatureLevel.RELEASE_1_0;
 
   /** The limit of a command: all others of its group wait for it. */
   public static final long COMMAND_MAX = 1L << 30;

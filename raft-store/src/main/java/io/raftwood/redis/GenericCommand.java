@@ -1,5 +1,6 @@
 package io.raftwood.redis;
 
+import io.raftwood.raft.FeatureLevel;
 import io.raftwood.bytes.Bytes;
 import java.util.List;
 import java.util.Set;
@@ -14,7 +15,7 @@ import java.util.Set;
 public record GenericCommand(Invocation invocation, List<Bytes> keys, Set<CommandFlag> flags)
     implements RedisCommand {
   /** The {@link io.raftwood.raft.FeatureLevel} of groups that have such commands. */
-  public static final int FIRST_LEVEL = 6;
+  public static final int FIRST_LEVEL = FeatureLevel.RELEASE_1_0;
 
   /** Copies the collections. */
   public GenericCommand {

@@ -1,5 +1,7 @@
 package io.raftwood.redis;
 
+import io.raftwood.raft.FeatureLevel;
+
 /** What a client of Redis asks for. Immutable; made by {@code CommandTable}. */
 public sealed interface RedisCommand
     permits RedisWrite, RedisRead, RedisListing, RedisTransaction, GenericCommand, InDatabase {
@@ -7,13 +9,13 @@ public sealed interface RedisCommand
   int FAMILY = 6;
 
   /** The {@link io.raftwood.raft.FeatureLevel} of groups that have them. */
-  int LEVEL = 3;
+  int LEVEL = FeatureLevel.REDIS_STRINGS;
 
   /** The level of groups that have transactions of them, too. */
-  int TRANSACTION_LEVEL = 4;
+  int TRANSACTION_LEVEL = FeatureLevel.REDIS_OBJECTS;
 
   /** The level from which every empty range of ranks removes nothing, instead of being refused. */
-  int RANGES_LEVEL = 6;
+  int RANGES_LEVEL = FeatureLevel.RELEASE_1_0;
 
   /** Whether it may change data: not every user may do that. */
   boolean writes();
@@ -33,5 +35,11 @@ public sealed interface RedisCommand
   /** Whether it is a generic command whose entry in the table has {@code flag}. */
   default boolean has(CommandFlag flag) {
     return false;
+  }
+
+  /** Whether it reads too many keys for an I/O thread. */
+  default boolean readsManyKeys() {
+    return InDatabase.unwrap(this) instanceof RedisRead read
+        && read.keys().size() > RedisLimits.FEW_KEYS;
   }
 }

@@ -31,17 +31,7 @@ public final class RedisErrors {
   /** See {@link RedisRead.IfShort}. Clients are not told this. */
   public static final Error LONG = new Error("TRYAGAIN", "this takes longer");
 
-  /** The call has passed the limit of its account of work. */
-  public static final Error TOO_MUCH_WORK =
-      Error.of(
-          "this call is too much work for others to wait, nothing was changed: name fewer keys or"
-              + " members, or use a simpler pattern");
 
-  /** The reply to {@code MGET} would be too long. */
-  public static final Error VALUES_TOO_LONG =
-      Error.of(
-          "the values have more than %d bytes together: ask for fewer keys"
-              .formatted(RedisLimits.REPLY_BYTES_MAX));
 
   /** A name that must exist does not. */
   public static final Error NO_SUCH_KEY = Error.of("no such key");
@@ -58,9 +48,6 @@ public final class RedisErrors {
   public static final Error SCRIPT_MEMORY =
       Error.of("the script exceeded its limit of 64 MiB of memory, nothing was changed");
 
-  /** A script has passed the limits of a transaction. */
-  public static final Error SCRIPT_TOO_LARGE =
-      Error.of("the script reads, writes or returns too much at once, nothing was changed");
 
   private RedisErrors() {}
 }

@@ -1,5 +1,6 @@
 package io.raftwood.routing;
 
+import io.raftwood.concurrent.Futures;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.peer.NodeAddress;
 import io.raftwood.peer.PeerException;
@@ -274,7 +275,7 @@ abstract class Attempts {
   }
 
   private ReplicationException known(String group, Throwable failure) {
-    Throwable cause = Forwarder.cause(failure);
+    Throwable cause = Futures.cause(failure);
     if (cause instanceof ReplicationException) {
       return (ReplicationException) cause;
     }

@@ -1,5 +1,6 @@
 package io.raftwood.routing;
 
+import io.raftwood.concurrent.Futures;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.peer.LargeResponseBudget;
 import io.raftwood.peer.PeerService;
@@ -174,7 +175,7 @@ public final class ForwardService implements PeerService {
 
   /** Whatever else went wrong, the command may have been proposed. */
   static ReplicationException known(Throwable failure) {
-    Throwable cause = Forwarder.cause(failure);
+    Throwable cause = Futures.cause(failure);
     return cause instanceof ReplicationException
         ? (ReplicationException) cause
         : new OutcomeUnknownException(cause.toString());

@@ -1,5 +1,6 @@
 package io.raftwood.routing;
 
+import io.raftwood.concurrent.Futures;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.peer.NodeAddress;
 import io.raftwood.peer.PeerMessageKind;
@@ -209,7 +210,7 @@ final class Forwarder {
     private void settle(List<Asked> together, ForwardReply.Result result, Throwable failure) {
       if (together.size() == 1) {
         settle(together.get(0), result, failure);
-      } else if (failure != null && mayConcernSome(cause(failure))) {
+      } else if (failure != null && mayConcernSome(Futures.cause(failure))) {
         together.forEach(asked -> sendAgain(List.of(asked)));
       } else if (failure != null) {
         together.forEach(asked -> settle(asked, null, failure));
@@ -260,16 +261,9 @@ final class Forwarder {
       if (failure == null) {
         asked.answer().complete(result);
       } else {
-        asked.answer().completeExceptionally(cause(failure));
+        asked.answer().completeExceptionally(Futures.cause(failure));
       }
     }
-  }
-
-  /** What failed, without what futures wrap around it. */
-  static Throwable cause(Throwable failure) {
-    return failure.getCause() != null && failure instanceof CompletionException
-        ? failure.getCause()
-        : failure;
   }
 
   private static ForwardRequest bundle(List<Asked> together, long millisLeft) {

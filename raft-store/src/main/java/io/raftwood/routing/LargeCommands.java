@@ -1,5 +1,6 @@
 package io.raftwood.routing;
 
+import io.raftwood.concurrent.Futures;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.failure.OverloadedException;
@@ -140,7 +141,7 @@ final class LargeCommands {
                 if (failure == null) {
                   result.complete(done);
                 } else {
-                  result.completeExceptionally(Forwarder.cause(failure));
+                  result.completeExceptionally(Futures.cause(failure));
                 }
               });
     }

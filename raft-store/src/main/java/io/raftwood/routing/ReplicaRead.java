@@ -1,5 +1,6 @@
 package io.raftwood.routing;
 
+import io.raftwood.concurrent.Futures;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.peer.NodeAddress;
 import io.raftwood.raft.Query;
@@ -90,7 +91,7 @@ record ReplicaRead(
       router.arrived().taken(result.result().length());
       return new QueryResult(result.result(), result.index(), result.consistency());
     }
-    Throwable cause = Forwarder.cause(failure);
+    Throwable cause = Futures.cause(failure);
     // A replica that does not run, a node that stops, a reply that is none: all one to the asker.
     throw cause instanceof OverloadedException || cause instanceof SlotsMovedException
         ? (ReplicationException) cause

@@ -1,5 +1,6 @@
 package io.raftwood.tls;
 
+import io.raftwood.concurrent.Daemons;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
@@ -131,10 +132,6 @@ public final class OpenConnections {
   private static ScheduledExecutorService timer() {
     return new ScheduledThreadPoolExecutor(
         1,
-        task -> {
-          Thread thread = new Thread(task, "tls-trust");
-          thread.setDaemon(true);
-          return thread;
-        });
+        Daemons.named("tls-trust"));
   }
 }

@@ -1,5 +1,6 @@
 package io.raftwood.watch;
 
+import io.raftwood.concurrent.Daemons;
 import io.raftwood.change.Change;
 import io.raftwood.change.ChangeFilter;
 import io.raftwood.change.ChangeKind;
@@ -116,7 +117,7 @@ public final class NodeChanges implements ChangeFeed, AutoCloseable {
     this.replicas = replicas;
     // While the node stops, entries are still applied, and whoever applies them says so here.
     this.thread =
-        new ScheduledThreadPoolExecutor(1, this::newThread, new ThreadPoolExecutor.DiscardPolicy());
+        new ScheduledThreadPoolExecutor(1, Daemons.named(history.thread()), new ThreadPoolExecutor.DiscardPolicy());
     this.others = new RemoteChanges(history, transport, this::addresses);
     this.mirrors = new Mirrors(others, count -> watched(newMirrorRing.apply(count)), thread);
     this.refill = new Refill(others);
@@ -130,11 +131,7 @@ public final class NodeChanges implements ChangeFeed, AutoCloseable {
     return ring;
   }
 
-  private Thread newThread(Runnable task) {
-    Thread made = new Thread(task, history.thread());
-    made.setDaemon(true);
-    return made;
-  }
+  
 
   /** Where watchers are woken. */
   ScheduledExecutorService thread() {

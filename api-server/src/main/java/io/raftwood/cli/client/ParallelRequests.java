@@ -1,5 +1,6 @@
 package io.raftwood.cli.client;
 
+import io.raftwood.concurrent.Daemons;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
 import java.io.IOException;
@@ -32,11 +33,7 @@ public final class ParallelRequests<A> {
   /** Threads end with the process; one that hangs is left alone and another one made. */
   private static final ExecutorService THREADS =
       Executors.newCachedThreadPool(
-          task -> {
-            Thread thread = new Thread(task, "request");
-            thread.setDaemon(true);
-            return thread;
-          });
+          Daemons.named("request"));
 
   private final BlockingQueue<Result<A>> arrived = new LinkedBlockingQueue<>();
   private final Set<String> open = new HashSet<>();

@@ -1,5 +1,6 @@
 package io.raftwood.server.disk;
 
+import io.raftwood.concurrent.Daemons;
 import io.raftwood.admin.NodeStats;
 import io.raftwood.raft.DiskSpace;
 import io.raftwood.raft.DiskThresholds;
@@ -37,11 +38,7 @@ public final class DiskGuard implements AutoCloseable {
   private final String version = BuildVersion.text();
   private final ScheduledExecutorService thread =
       Executors.newSingleThreadScheduledExecutor(
-          task -> {
-            Thread made = new Thread(task, "disk-guard");
-            made.setDaemon(true);
-            return made;
-          });
+          Daemons.named("disk-guard"));
 
   private volatile State state = new State(new Disk(0, 0, 0), DiskSpace.AMPLE);
 

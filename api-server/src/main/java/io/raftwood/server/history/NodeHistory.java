@@ -1,5 +1,6 @@
 package io.raftwood.server.history;
 
+import io.raftwood.concurrent.Daemons;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.raftwood.admin.NodeSample;
 import io.raftwood.admin.NodeSample.Election;
@@ -77,9 +78,7 @@ public final class NodeHistory {
       List<Election> elections = List.copyOf(won);
       won.clear();
       // Reading sizes may wait for the disk, and shared pools are full when the charts matter most.
-      Thread thread = new Thread(() -> sample(step, elections), "metrics-sample");
-      thread.setDaemon(true);
-      thread.start();
+      Daemons.start("metrics-sample", () -> sample(step, elections));
     }
     // A second into the step, the others have taken their samples.
     if (step != fetched && now > step && level() >= SampleExchange.LEVEL) {

@@ -1,5 +1,6 @@
 package io.raftwood.server.history;
 
+import io.raftwood.raft.FeatureLevel;
 import io.raftwood.admin.NodeSample;
 import io.raftwood.admin.NodeSample.Election;
 import io.raftwood.admin.NodeSample.Gauges;
@@ -27,7 +28,7 @@ import java.util.function.Supplier;
  */
 final class SampleExchange implements PeerService {
   /** The feature level from which the message is sent. */
-  static final int LEVEL = 6;
+  static final int LEVEL = FeatureLevel.RELEASE_1_0;
 
   /** Less than a step, so that one request at most is in flight to a peer. */
   private static final Duration TIMEOUT = Duration.ofSeconds(4);

@@ -22,7 +22,7 @@ import org.xnio.conduits.ReadReadyHandler;
  * Lets in so many connections, in all and of each client, and closes further ones at once, so that
  * those that are in, and the descriptors that the store needs, stay usable. Thread-safe.
  */
-final class ConnectionGate implements ChannelListener<StreamConnection> {
+public final class ConnectionGate implements ChannelListener<StreamConnection> {
   private final HttpLimits limits;
   private final ChannelListener<? super StreamConnection> inside;
   private final Consumer<String> refused;
@@ -34,7 +34,7 @@ final class ConnectionGate implements ChannelListener<StreamConnection> {
    *
    * @param refused is told the reason for each that is closed at once
    */
-  ConnectionGate(
+  public ConnectionGate(
       HttpLimits limits,
       ChannelListener<? super StreamConnection> inside,
       Consumer<String> refused) {

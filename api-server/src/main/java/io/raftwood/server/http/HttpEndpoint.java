@@ -1,5 +1,6 @@
 package io.raftwood.server.http;
 
+import io.raftwood.bytes.Bytes;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.raftwood.admin.ClusterAdmin;
 import io.raftwood.admin.SyncStatus;
@@ -112,9 +113,9 @@ import org.xnio.conduits.ConduitStreamSourceChannel;
  * <p>Life cycle: {@link #start}, {@link #drain}, {@link #stop}; each from one thread, once.
  */
 public final class HttpEndpoint {
-  private static final Logger LOG = LoggerFactory.getLogger(HttpEndpoint.class);
+  
   private static final int BUFFER_BYTES = 16_384;
-  private static final int BACKLOG = 1024;
+  
   private static final long SWEEP_MILLIS_MAX = 250;
   private static final long DRAIN_POLL_MILLIS = 10;
 
@@ -123,14 +124,12 @@ public final class HttpEndpoint {
   private final ByteBufferPool buffers = new DefaultByteBufferPool(true, BUFFER_BYTES);
   private final HttpOpenListener opener;
   private final ConnectionGate gate;
-  private final LongReads longReads = new LongReads();
+  private final SharedServerContext shared;
   private final PasswordWork passwords = new PasswordWork();
   private final Map<XnioIoThread, IoContext> contexts = new ConcurrentHashMap<>();
   private volatile Consumer<ApiExchange> redis = call -> call.answer(Reply.of(Outcome.NOT_READY));
-  private XnioWorker worker;
-  private final Optional<TlsLayer> tls;
-  private AcceptingChannel<StreamConnection> acceptor;
-  private Optional<AcceptingChannel<StreamConnection>> encrypted = Optional.empty();
+  private ClientPorts.Port plain;
+ private Optional<ClientPorts.Port> encrypted = Optional.empty();
 
   /**
    * Composes the endpoint; binds nothing yet.
@@ -139,83 +138,33 @@ public final class HttpEndpoint {
    */
   public HttpEndpoint(
       HttpSettings settings, Stores stores, ClusterAdmin admin, PrometheusRegistry registry) {
-    AtomicBoolean draining = new AtomicBoolean();
-    SlowLog slow = new SlowLog(settings.slow(), System::nanoTime);
-    List<Route> routes = new ArrayList<>(ofRecords(settings, stores, admin));
-    routes.addAll(ofGroups(settings, stores));
-    routes.addAll(ofTrees(settings, stores));
-    routes.addAll(new CacheHandler(new CacheRequests(stores.cache(), settings.dialect())).routes());
-    sync = admin.sync();
-    routes.addAll(new SyncHandler(sync).routes());
-    routes.addAll(new InfoHandler(admin).routes());
-    routes.addAll(new ServiceHandler(admin, registry, draining::get).routes());
-    routes.addAll(adminRoutes(admin));
-    routes.addAll(new HistoryHandler(admin, longReads).routes());
-    routes.addAll(new BackupHandler(stores.backups(), longReads).routes());
-    routes.addAll(new RestoreHandler(stores.backups().restores(), admin, longReads).routes());
-    routes.addAll(new ImportKeysHandler(stores.redis(), stores.groups(), longReads).routes());
-    routes.addAll(new SlowLogHandler(admin.controls(), slow).routes());
-    AccessSettings access = settings.access();
-    routes.addAll(new SlotTableHandler(admin, settings).routes());
-    routes.addAll(new UserHandler(admin, passwords, access).routes());
-    routes.addAll(new WhoAmIHandler(access.authentication()).routes());
-    routes.addAll(new ConsoleFiles().routes());
+    this.shared = SharedServerContext.of(settings, admin::users, passwords);
+    this.sync = admin.sync();
     OutcomeTable table = OutcomeTable.load(settings.dialect().strict());
     HttpMetrics metrics = new HttpMetrics(registry);
-    List<Route> calls = List.copyOf(routes);
-    ByteBudget account = ByteBudget.ofHeap(Runtime.getRuntime().maxMemory());
-    ByteBudget answers = account.part(settings.limits().bytesInFlightMax());
-    BooleanSupplier crowded = () -> !answers.hasRoom(1);
-    routes.addAll(new BatchHandler(calls, stores.bundles(), table, metrics, crowded).routes());
-    routes.addAll(
-        new TransactionHandler(calls, stores.transactions(), table, metrics, crowded).routes());
-    routes.addAll(ofRedis(stores));
-    routes.addAll(ofChanges(settings, stores, account, registry));
-    CredentialCheck credentials = new CredentialCheck(admin::users, passwords, access.iterations());
     this.edge =
         new HttpContext(
             settings,
-            new Routes(routes),
+            new RouteTable(shared, stores, admin)
+                .routes(table, metrics, passwords, call -> redis.accept(call), registry),
             table,
             new Responder(settings.dialect()),
-            account.part(settings.limits().bytesInFlightMax()),
-            answers,
+            shared.budget(),
+            shared.answers(),
             metrics,
-            new AccessControl(access.authentication(), admin::users, credentials),
-            new CrossSiteGuard(access.names()),
-            slow,
-            draining);
+            new AccessControl(shared.access()),
+            new CrossSiteGuard(settings.access().names()),
+            shared.slow(),
+            shared.draining());
     this.opener = opener(edge);
     this.gate =
         new ConnectionGate(
             settings.limits(),
             connection -> open(connection, opener),
             edge.metrics()::connectionRefused);
-    this.tls =
-        settings
-            .https()
-            .map(
-                https ->
-                    new TlsLayer(
-                        https, settings.timeouts().head(), PlaintextRejectionConduit.USE_HTTPS));
+    
     showGauges();
     JvmStats.register(registry);
-  }
-
-  private static List<Route> adminRoutes(ClusterAdmin admin) {
-    List<Route> routes = new ArrayList<>();
-    routes.addAll(new HealthHandler(admin).routes());
-    routes.addAll(new AdminHandler(admin).routes());
-    routes.addAll(new LevelHandler(admin.levels()).routes());
-    routes.addAll(new HashTagsHandler(admin).routes());
-    routes.addAll(new TimeHandler(admin.time()).routes());
-    routes.addAll(new CacheResetHandler(admin.cache()).routes());
-    routes.addAll(new PlacementHandler(admin).routes());
-    routes.addAll(new ChangeHandler(admin).routes());
-    routes.addAll(new GrowthHandler(admin).routes());
-    routes.addAll(new CertificateHandler(admin).routes());
-    routes.addAll(new NodeControlHandler(admin.controls()).routes());
-    return routes;
   }
 
   /** What serves the routes of {@code served} on connections that are given to {@link #open}. */
@@ -235,60 +184,6 @@ public final class HttpEndpoint {
     served.handleEvent(connection);
   }
 
-  private static List<Route> ofRecords(HttpSettings settings, Stores stores, ClusterAdmin admin) {
-    RecordRequests requests = new RecordRequests(stores.records(), admin.sync(), settings);
-    List<Route> routes = new ArrayList<>(new KvHandler(requests).routes());
-    routes.addAll(new HashHandler(requests).routes());
-    routes.addAll(new SetHandler(requests).routes());
-    routes.addAll(new SortedSetHandler(requests).routes());
-    routes.addAll(new ScoreRangeHandler(requests).routes());
-    routes.addAll(new CompareHandler(stores.compare(), requests).routes());
-    return routes;
-  }
-
-  private List<Route> ofGroups(HttpSettings settings, Stores stores) {
-    List<Route> routes =
-        new ArrayList<>(new PeerHandler(stores.groups(), longReads, settings.dialect()).routes());
-    routes.addAll(new ScanHandler(stores.groups(), longReads, settings).routes());
-    routes.addAll(new RangeHandler(stores.groups(), longReads, settings).routes());
-    return routes;
-  }
-
-  private List<Route> ofRedis(Stores stores) {
-    List<Route> routes =
-        new ArrayList<>(new RedisKeysHandler(stores.redis(), stores.bundles(), longReads).routes());
-    routes.add(
-        new Route("/redis", "redis", OutcomeGroup.BATCH, true, "POST", call -> redis.accept(call)));
-    return routes;
-  }
-
-  void serveRedis(Consumer<ApiExchange> handler) {
-    redis = handler;
-  }
-
-  private static List<Route> ofChanges(
-      HttpSettings settings, Stores stores, ByteBudget account, PrometheusRegistry registry) {
-    return new WatchHandler(
-            stores.changes(),
-            stores.events(),
-            stores.groups(),
-            stores.cache().store(),
-            settings,
-            account,
-            registry)
-        .routes();
-  }
-
-  private List<Route> ofTrees(HttpSettings settings, Stores stores) {
-    TreeRequests requests =
-        new TreeRequests(stores.trees(), stores.groups(), longReads, settings.trees());
-    List<Route> routes = new ArrayList<>(new TreeHandler(requests).routes());
-    routes.addAll(new TreeNodeHandler(requests).routes());
-    routes.addAll(new TreeExtensionHandler(requests).routes());
-    routes.addAll(new TreeLoadHandler(requests).routes());
-    return routes;
-  }
-
   /**
    * Binds and serves.
    *
@@ -296,65 +191,29 @@ public final class HttpEndpoint {
    */
   public void start() throws IOException {
     HttpSettings settings = edge.settings();
-    worker =
-        Xnio.getInstance()
-            .createWorker(
-                OptionMap.builder()
-                    .set(Options.WORKER_NAME, "http")
-                    .set(Options.WORKER_IO_THREADS, settings.ioThreads())
-                    .set(Options.WORKER_TASK_CORE_THREADS, 1)
-                    .set(Options.WORKER_TASK_MAX_THREADS, 1)
-                    .getMap());
+    ClientPorts ports = shared.ports();
+    ports.start();
     try {
-      acceptor = listen(settings.host(), settings.port(), gate);
-      if (tls.isPresent()) {
-        HttpsSettings https = settings.https().orElseThrow();
-        encrypted = Optional.of(listen(https.host(), https.port(), gate.over(tls.get())));
+      plain = ports.open(settings.host(), settings.port(), gate);
+      if (settings.https().isPresent()) {
+        Bytes useHttps = PlaintextRejectionConduit.USE_HTTPS;
+        encrypted = Optional.of(ports.openEncrypted(settings.https().get(), useHttps, gate));
       }
     } catch (IOException e) {
-      IoUtils.safeClose(acceptor);
-      worker.shutdownNow();
+      IoUtils.safeClose(plain);
+      ports.stop();
       throw e;
     }
-    acceptor.resumeAccepts();
-    encrypted.ifPresent(AcceptingChannel::resumeAccepts);
   }
 
-  /** Accepts no connection before {@code resumeAccepts}. */
-  AcceptingChannel<StreamConnection> listen(
-      String host, int port, ChannelListener<StreamConnection> opened) throws IOException {
-    try {
-      return worker.createStreamConnectionServer(
-          new InetSocketAddress(host, port),
-          waiting -> accept(waiting, opened),
-          OptionMap.builder()
-              .set(Options.TCP_NODELAY, true)
-              .set(Options.REUSE_ADDRESSES, true)
-              .set(Options.BACKLOG, BACKLOG)
-              .getMap());
-    } catch (IOException e) {
-      throw new IOException("cannot listen on " + host + ":" + port + ": " + e.getMessage(), e);
-    }
-  }
-
-  /** XNIO's own adapter logs an error for each wake-up that comes after a port was closed. */
-  private static void accept(
-      AcceptingChannel<StreamConnection> port, ChannelListener<StreamConnection> opened) {
-    try {
-      StreamConnection connection = port.accept();
-      if (connection != null) {
-        ChannelListeners.invokeChannelListener(connection, opened);
-      }
-    } catch (IOException e) {
-      if (port.isOpen()) {
-        LOG.error("cannot accept a connection on {}", port.getLocalAddress(), e);
-      }
-    }
+  /** Has {@code handler} serve {@code POST /redis}. */
+  public void serveRedis(Consumer<ApiExchange> handler) {
+    redis = handler;
   }
 
   /** What the port of another protocol shares with HTTP. */
   public SharedServerContext shared() {
-    return new SharedServerContext(this, edge, longReads);
+    return shared;
   }
 
   /** A way in for this process alone, to other records than the node's; after {@link #start}. */
@@ -364,13 +223,13 @@ public final class HttpEndpoint {
 
   /** The port that {@link #start} bound. */
   public int port() {
-    return acceptor.getLocalAddress(InetSocketAddress.class).getPort();
+    return plain.number();
   }
 
   /** The port for TLS that {@link #start} bound, if there is one. */
   public OptionalInt encryptedPort() {
     return encrypted.stream()
-        .mapToInt(channel -> channel.getLocalAddress(InetSocketAddress.class).getPort())
+        .mapToInt(ClientPorts.Port::number)
         .findFirst();
   }
 
@@ -390,19 +249,18 @@ public final class HttpEndpoint {
    */
   public boolean stop(Duration grace) throws InterruptedException {
     drain();
-    IoUtils.safeClose(acceptor);
-    encrypted.ifPresent(IoUtils::safeClose);
+    IoUtils.safeClose(plain);
+ encrypted.ifPresent(ClientPorts.Port::close);
     long end = System.nanoTime() + grace.toNanos();
     while (requestsInFlight() > 0 && System.nanoTime() < end) {
       Thread.sleep(DRAIN_POLL_MILLIS);
     }
     boolean clean = requestsInFlight() == 0;
     opener.closeConnections();
-    longReads.stop();
+    shared.longReads().stop();
     passwords.stop();
-    tls.ifPresent(TlsLayer::stop);
-    worker.shutdownNow();
-    worker.awaitTermination();
+    shared.ports().stop();
+ shared.ports().awaitStopped();
     buffers.close();
     return clean;
   }
@@ -428,7 +286,7 @@ public final class HttpEndpoint {
   private void showGauges() {
     HttpMetrics metrics = edge.metrics();
     metrics.gauge("raftwood_http_inflight", "Requests in flight.", this::requestsInFlight);
-    metrics.gauge("raftwood_http_long_reads", "Listings and scans in flight.", longReads::underWay);
+    metrics.gauge("raftwood_http_long_reads", "Listings and scans in flight.", shared.longReads()::underWay);
     metrics.gauge(
         "raftwood_http_passwords_waiting", "Password checks in the queue.", passwords::waiting);
     metrics.gauge("raftwood_http_connections", "Open connections.", gate::open);
@@ -460,10 +318,7 @@ public final class HttpEndpoint {
     return edge.budget().used();
   }
 
-  /** Hands tasks to {@code thread}. */
-  Executor executor(XnioIoThread thread) {
-    return context(thread).executor();
-  }
+  
 
   private IoContext context(XnioIoThread thread) {
     return contexts.computeIfAbsent(thread, this::newContext);
@@ -473,7 +328,7 @@ public final class HttpEndpoint {
     HttpTimeouts timeouts = edge.settings().timeouts();
     long shortest = Math.min(timeouts.stall().toMillis(), timeouts.linger().toMillis());
     long sweepMillis = Math.max(1, Math.min(SWEEP_MILLIS_MAX, shortest / 4));
-    return new IoContext(new OpenRequests(thread, sweepMillis), new IoThreadExecutor(thread));
+    return new IoContext(new OpenRequests(thread, sweepMillis), shared.ports().executor(thread));
   }
 
   private final class RootHandler implements HttpHandler {

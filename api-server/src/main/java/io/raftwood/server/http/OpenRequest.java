@@ -43,14 +43,12 @@ import org.xnio.channels.ConnectedChannel;
  */
 final class OpenRequest
     implements Runnable, ApiExchange, BodyReader.Sink, ExchangeCompletionListener {
-  /** The store answers by the deadline; this much later we answer without it. */
-  private static final long STORE_GRACE_NANOS = TimeUnit.SECONDS.toNanos(1);
+  
 
   /** From this status on an answer tells the request's id. */
   private static final int FAULTS = 500;
 
-  /** So long the client of a user who has lost the right may still take a finished answer. */
-  private static final Duration REVOKED_WRITE = Duration.ofSeconds(5);
+  
 
   private enum Phase {
     CHECKING,
@@ -77,14 +75,14 @@ final class OpenRequest
   private final HttpContext edge;
   private final IoContext thread;
   private final RequestId id;
-  private final long startNanos = System.nanoTime();
+  private final RequestClock clock;
   private Phase phase = Phase.CHECKING;
   private Route route = NOT_KNOWN;
   private RawQuery query;
   private BodyReader reader;
   private final ResponseMemory room;
   private Outcome outcome = Outcome.INTERNAL_FAULT;
-  private long writeStartNanos;
+  
   private StreamingExchange held;
 
   /** Takes over {@code exchange}. */
@@ -93,7 +91,8 @@ final class OpenRequest
     this.edge = edge;
     this.thread = thread;
     this.id = RequestId.of(exchange.getRequestHeaders());
-    this.room = new ResponseMemory(edge.answers());
+    this.clock = new RequestClock(edge.settings().timeouts());
+ this.room = new ResponseMemory(edge.answers());
     thread.open().add(this);
     exchange.addExchangeCompleteListener(this);
   }
@@ -233,7 +232,7 @@ final class OpenRequest
 
   @Override
   public Deadline deadline() {
-    return new Deadline(startNanos + edge.settings().timeouts().request().toNanos());
+    return clock.deadline();
   }
 
   @Override
@@ -287,7 +286,7 @@ final class OpenRequest
       throw new IllegalStateException("the request is " + phase);
     }
     phase = Phase.STREAMING;
-    writeStartNanos = System.nanoTime();
+    clock.responseBegins();
     outcome = Outcome.OK;
     OutcomeRow row = edge.table().row(route.family(), outcome);
     StreamedResponse stream = held.begin(edge.responder().begin(exchange, row, contentType));
@@ -332,7 +331,7 @@ final class OpenRequest
       held.release();
     }
     phase = Phase.WRITING;
-    writeStartNanos = System.nanoTime();
+    clock.responseBegins();
     outcome = reply.outcome();
     OutcomeRow row = edge.table().row(route.family(), outcome);
     if (row.aborts()) {
@@ -371,71 +370,44 @@ final class OpenRequest
     return id.isGiven() || status >= FAULTS || outcome == Outcome.INTERNAL_FAULT;
   }
 
-  /** Ends the request if its time is over. */
+  /** Ends the request if it has timed out. */
   void checkTime(long now) {
-    HttpTimeouts timeouts = edge.settings().timeouts();
-    long sinceStart = now - startNanos;
     switch (phase) {
-      case CHECKING:
-        if (over(sinceStart, timeouts.request())) {
-          answer(Reply.of(Outcome.OVERLOADED));
-        }
-        break;
-      case READING:
-        if (over(sinceStart, timeouts.request())
-            || over(now - reader.lastByteNanos(), timeouts.stall())) {
-          answer(Reply.of(Outcome.REQUEST_TIMEOUT));
-        }
-        break;
-      case ASKING:
-        checkAsking(sinceStart, timeouts);
-        break;
-      case HELD:
-      case STREAMING:
-        checkHeld(now, timeouts);
-        break;
-      case WRITING:
-        checkWriting(now, timeouts);
-        break;
-      default:
-        break;
-    }
-  }
-
-  private void checkAsking(long sinceStart, HttpTimeouts timeouts) {
-    if (room.isMissing()) {
-      if (over(sinceStart, timeouts.request())) {
-        answer(Reply.of(Outcome.OVERLOADED));
-      } else if (room.hasCome() && !refuseIfRevoked()) {
-        ask();
+      case CHECKING -> answerIf(clock.isOverdue(now), Outcome.OVERLOADED);
+      case READING ->
+          answerIf(clock.isBodyOverdue(now, reader.lastByteNanos()), Outcome.REQUEST_TIMEOUT);
+      case ASKING -> checkAsking(now);
+      case HELD, STREAMING -> {
+        // Only the end of a held request has a timeout.
+        boolean draining = edge.draining().get();
+        held.tick(draining);
+        checkWriting(held.endingFor(now), draining);
       }
-    } else if (over(sinceStart - STORE_GRACE_NANOS, timeouts.request())) {
-      answer(Reply.of(route.takenTooLong()));
+      case WRITING -> checkWriting(clock.sinceResponse(now), !exchange.isRequestComplete());
+      case DONE -> {}
     }
   }
 
-  private void checkWriting(long now, HttpTimeouts timeouts) {
-    boolean lingers = !exchange.isRequestComplete();
-    if (isTakenTooSlowly(now - writeStartNanos, lingers ? timeouts.linger() : timeouts.write())) {
+  private void checkAsking(long now) {
+    if (!room.isMissing()) {
+      answerIf(clock.isStoreOverdue(now), route.takenTooLong());
+    } else if (clock.isOverdue(now)) {
+      answer(Reply.of(Outcome.OVERLOADED));
+    } else if (room.hasCome() && !refuseIfRevoked()) {
+      ask();
+    }
+  }
+
+  private void answerIf(boolean overdue, Outcome timeout) {
+    if (overdue) {
+      answer(Reply.of(timeout));
+    }
+  }
+
+  private void checkWriting(long nanos, boolean lingers) {
+    if (clock.isResponseOverdue(nanos, lingers, () -> revocation().isPresent())) {
       abort();
     }
-  }
-
-  /** Only its end has a limit. */
-  private void checkHeld(long now, HttpTimeouts timeouts) {
-    boolean draining = edge.draining().get();
-    held.tick(draining);
-    if (isTakenTooSlowly(held.endingFor(now), draining ? timeouts.linger() : timeouts.write())) {
-      abort();
-    }
-  }
-
-  private boolean isTakenTooSlowly(long nanos, Duration limit) {
-    return over(nanos, limit) || over(nanos, REVOKED_WRITE) && revocation().isPresent();
-  }
-
-  private static boolean over(long nanos, Duration limit) {
-    return nanos > limit.toNanos();
   }
 
   private void abort() {
@@ -461,37 +433,11 @@ final class OpenRequest
       reader.release();
     }
     // What a request waits for by its own wish is no delay.
-    long nanos = (held == null ? System.nanoTime() : held.sinceNanos()) - startNanos;
-    edge.metrics().answered(route.operation(), outcome, nanos);
-    if (edge.slow().isSlow(nanos)) {
-      edge.slow().add(slow(nanos));
-    }
+    long endNanos = held == null ? System.nanoTime() : held.sinceNanos();
+ clock.record(edge, exchange, id, route.operation(), outcome, endNanos);
     if (held != null) {
       held.finish();
     }
   }
 
-  private SlowRequest slow(long nanos) {
-    return new SlowRequest(
-        id.text(),
-        Instant.now().minusNanos(nanos).truncatedTo(ChronoUnit.MILLIS),
-        route.operation(),
-        RequestHead.conduit(exchange).target(),
-        client(),
-        outcome.token(),
-        TimeUnit.NANOSECONDS.toMillis(answeredAfter(nanos)),
-        TimeUnit.NANOSECONDS.toMillis(nanos));
-  }
-
-  /** Empty when the connection was closed meanwhile. */
-  private String client() {
-    return Optional.ofNullable(exchange.getSourceAddress())
-        .map(InetSocketAddress::getHostString)
-        .orElse("");
-  }
-
-  /** When the answer was known; a client that left before there was one counts as the end. */
-  private long answeredAfter(long nanos) {
-    return writeStartNanos == 0 ? nanos : writeStartNanos - startNanos;
-  }
 }

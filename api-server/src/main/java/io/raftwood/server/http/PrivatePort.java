@@ -63,8 +63,9 @@ public final class PrivatePort {
   /** Connects {@code sockets}, which are new. Blocks; their owner closes them. */
   public void connect(List<Socket> sockets) throws IOException, InterruptedException {
     InetAddress loopback = InetAddress.getLoopbackAddress();
-    try (SharedServerContext.Port port =
-        endpoint.shared().open(loopback.getHostAddress(), 0, this::admit, reason -> {})) {
+    SharedServerContext shared = endpoint.shared();
+    ConnectionGate gate = new ConnectionGate(shared.settings().limits(), this::admit, reason -> {});
+    try (ClientPorts.Port port = shared.ports().open(loopback.getHostAddress(), 0, gate)) {
       for (Socket socket : sockets) {
         socket.bind(new InetSocketAddress(loopback, 0));
         expected.add(socket.getLocalSocketAddress());

@@ -1,160 +1,167 @@
 package io.raftwood.server.http;
 
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import io.raftwood.admin.ClusterAdmin;
+import io.raftwood.admin.SyncStatus;
 import io.raftwood.bytes.Bytes;
+import io.raftwood.cluster.user.Users;
+import io.raftwood.kv.KvStore;
+import io.raftwood.raft.Bundle;
+import io.raftwood.raft.Deadline;
+import io.raftwood.raft.ReadConsistency;
+import io.raftwood.raft.Replicated;
+import io.raftwood.raft.RequestOptions;
+import io.raftwood.redis.RedisCommand;
+import io.raftwood.redis.RedisReply;
+import io.raftwood.redis.store.RedisStore;
 import io.raftwood.server.http.access.AccessControl;
+import io.raftwood.server.http.access.Authentication;
+import io.raftwood.server.http.access.CredentialCheck;
+import io.raftwood.server.http.access.CrossSiteGuard;
+import io.raftwood.server.http.access.PasswordWork;
+import io.raftwood.server.http.admin.AdminHandler;
+import io.raftwood.server.http.admin.BackupHandler;
+import io.raftwood.server.http.admin.CacheResetHandler;
+import io.raftwood.server.http.admin.CertificateHandler;
+import io.raftwood.server.http.admin.ChangeHandler;
+import io.raftwood.server.http.admin.GrowthHandler;
+import io.raftwood.server.http.admin.HashTagsHandler;
+import io.raftwood.server.http.admin.HealthHandler;
+import io.raftwood.server.http.admin.HistoryHandler;
+import io.raftwood.server.http.admin.ImportKeysHandler;
+import io.raftwood.server.http.admin.LevelHandler;
+import io.raftwood.server.http.admin.NodeControlHandler;
+import io.raftwood.server.http.admin.PlacementHandler;
+import io.raftwood.server.http.admin.RestoreHandler;
+import io.raftwood.server.http.admin.ServiceHandler;
+import io.raftwood.server.http.admin.SlotTableHandler;
+import io.raftwood.server.http.admin.SlowLogHandler;
+import io.raftwood.server.http.admin.TimeHandler;
+import io.raftwood.server.http.admin.UserHandler;
+import io.raftwood.server.http.admin.WhoAmIHandler;
+import io.raftwood.server.http.batch.BatchHandler;
+import io.raftwood.server.http.batch.TransactionHandler;
 import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.ByteBudget;
+import io.raftwood.server.http.call.HttpMetrics;
 import io.raftwood.server.http.call.LongReads;
+import io.raftwood.server.http.call.Outcome;
+import io.raftwood.server.http.call.OutcomeGroup;
+import io.raftwood.server.http.call.OutcomeTable;
+import io.raftwood.server.http.call.Reply;
+import io.raftwood.server.http.call.Route;
+import io.raftwood.server.http.call.Routes;
+import io.raftwood.server.http.console.ConsoleFiles;
+import io.raftwood.server.http.framing.RequestConduit;
+import io.raftwood.server.http.hustdb.CacheHandler;
+import io.raftwood.server.http.hustdb.CacheRequests;
+import io.raftwood.server.http.hustdb.CompareHandler;
+import io.raftwood.server.http.hustdb.HashHandler;
+import io.raftwood.server.http.hustdb.InfoHandler;
+import io.raftwood.server.http.hustdb.KvHandler;
+import io.raftwood.server.http.hustdb.PeerHandler;
+import io.raftwood.server.http.hustdb.RangeHandler;
+import io.raftwood.server.http.hustdb.RecordRequests;
+import io.raftwood.server.http.hustdb.ScanHandler;
+import io.raftwood.server.http.hustdb.ScoreRangeHandler;
+import io.raftwood.server.http.hustdb.SetHandler;
+import io.raftwood.server.http.hustdb.SortedSetHandler;
+import io.raftwood.server.http.hustdb.SyncHandler;
+import io.raftwood.server.http.redis.RedisKeysHandler;
+import io.raftwood.server.http.settings.AccessSettings;
+import io.raftwood.server.http.settings.HttpLimits;
 import io.raftwood.server.http.settings.HttpSettings;
+import io.raftwood.server.http.settings.HttpTimeouts;
 import io.raftwood.server.http.settings.HttpsSettings;
 import io.raftwood.server.http.slow.SlowLog;
-import java.io.Closeable;
+import io.raftwood.server.http.slow.SlowRequest;
+import io.raftwood.server.http.tree.TreeExtensionHandler;
+import io.raftwood.server.http.tree.TreeHandler;
+import io.raftwood.server.http.tree.TreeLoadHandler;
+import io.raftwood.server.http.tree.TreeNodeHandler;
+import io.raftwood.server.http.tree.TreeRequests;
+import io.raftwood.server.http.watch.WatchHandler;
+import io.undertow.UndertowOptions;
+import io.undertow.connector.ByteBufferPool;
+import io.undertow.server.DefaultByteBufferPool;
+import io.undertow.server.HttpHandler;
+import io.undertow.server.HttpServerExchange;
+import io.undertow.server.protocol.http.HttpOpenListener;
+import io.undertow.util.SameThreadExecutor;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.xnio.ChannelListener;
+import org.xnio.ChannelListeners;
 import org.xnio.IoUtils;
+import org.xnio.OptionMap;
+import org.xnio.Options;
 import org.xnio.StreamConnection;
+import org.xnio.Xnio;
 import org.xnio.XnioIoThread;
+import org.xnio.XnioWorker;
 import org.xnio.channels.AcceptingChannel;
+import org.xnio.conduits.ConduitStreamSinkChannel;
+import org.xnio.conduits.ConduitStreamSourceChannel;
 
 /**
- * What the port of another protocol shares with HTTP: I/O threads, passwords, memory, the slow log.
- * A second set of I/O threads would make a small machine switch between them all the time.
- * Thread-safe.
+ * What the ports of all client protocols share. Thread-safe.
+ *
+ * @param budget memory for requests
+ * @param answers memory for large replies that clients have not read yet
+ * @param draining set when the node is about to stop, so that clients should go elsewhere
  */
-public final class SharedServerContext {
-  private final HttpEndpoint endpoint;
-  private final HttpContext edge;
-  private final LongReads longReads;
-
-  SharedServerContext(HttpEndpoint endpoint, HttpContext edge, LongReads longReads) {
-    this.endpoint = endpoint;
-    this.edge = edge;
-    this.longReads = longReads;
+public record SharedServerContext(
+    HttpSettings settings,
+    ClientPorts ports,
+    Authentication access,
+    ByteBudget budget,
+    ByteBudget answers,
+    SlowLog slow,
+    LongReads longReads,
+    AtomicBoolean draining) {
+  /** A context with budgets that follow from the heap and {@code settings}. */
+  public static SharedServerContext of(
+      HttpSettings settings, Supplier<Users> users, PasswordWork passwords) {
+    AccessSettings access = settings.access();
+    CredentialCheck credentials = new CredentialCheck(users, passwords, access.iterations());
+    ByteBudget account = ByteBudget.ofHeap(Runtime.getRuntime().maxMemory());
+    return new SharedServerContext(
+        settings,
+        new ClientPorts(settings),
+        new Authentication(access.authentication(), users, credentials),
+        account.part(settings.limits().bytesInFlightMax()),
+        account.part(settings.limits().bytesInFlightMax()),
+        new SlowLog(settings.slow(), System::nanoTime),
+        new LongReads(),
+        new AtomicBoolean());
   }
 
-  /** A port that is open. */
-  public static final class Port implements Closeable {
-    private final AcceptingChannel<StreamConnection> acceptor;
-    private final ConnectionGate gate;
-    private final Optional<TlsLayer> tls;
-
-    private Port(
-        AcceptingChannel<StreamConnection> acceptor, ConnectionGate gate, Optional<TlsLayer> tls) {
-      this.acceptor = acceptor;
-      this.gate = gate;
-      this.tls = tls;
-    }
-
-    /** Its number. */
-    public int number() {
-      return acceptor.getLocalAddress(InetSocketAddress.class).getPort();
-    }
-
-    /** Connections that are open now. */
-    public int connections() {
-      return gate.open();
-    }
-
-    /** Lets in no more connections; those that are open stay so. */
-    @Override
-    public void close() {
-      IoUtils.safeClose(acceptor);
-      tls.ifPresent(TlsLayer::stop);
-    }
+  /** The options of a request whose protocol cannot mark a reply as stale. */
+  public RequestOptions options(Executor executor, Optional<Bundle> bundle) {
+    Deadline deadline = Deadline.after(settings.timeouts().request());
+    return new RequestOptions(
+        ReadConsistency.LEASE, false, deadline, Optional.empty(), executor, bundle);
   }
 
-  /**
-   * Opens a port once HTTP has started. As many connections may be open there as on the port of
-   * HTTP.
-   *
-   * @param inside gets each connection, on its I/O thread
-   * @param refused is told the reason for each connection that is closed at once
-   * @throws IOException when the address cannot be bound
-   */
-  public Port open(
-      String host,
-      int port,
-      ChannelListener<? super StreamConnection> inside,
-      Consumer<String> refused)
-      throws IOException {
-    ConnectionGate gate = gate(inside, refused);
-    return opened(endpoint.listen(host, port, gate), gate, Optional.empty());
-  }
-
-  /**
-   * As {@link #open}, for connections with TLS.
-   *
-   * @param plainAnswer what a client is told that does without
-   */
-  public Port openEncrypted(
-      HttpsSettings settings,
-      Bytes plainAnswer,
-      ChannelListener<? super StreamConnection> inside,
-      Consumer<String> refused)
-      throws IOException {
-    ConnectionGate gate = gate(inside, refused);
-    TlsLayer tls = new TlsLayer(settings, edge.settings().timeouts().head(), plainAnswer);
-    return opened(
-        endpoint.listen(settings.host(), settings.port(), gate.over(tls)), gate, Optional.of(tls));
-  }
-
-  private ConnectionGate gate(
-      ChannelListener<? super StreamConnection> inside, Consumer<String> refused) {
-    return new ConnectionGate(edge.settings().limits(), inside, refused);
-  }
-
-  private static Port opened(
-      AcceptingChannel<StreamConnection> acceptor, ConnectionGate gate, Optional<TlsLayer> tls) {
-    acceptor.resumeAccepts();
-    return new Port(acceptor, gate, tls);
-  }
-
-  /** Has {@code handler} serve {@code POST /redis}. */
-  public void serveRedis(Consumer<ApiExchange> handler) {
-    endpoint.serveRedis(handler);
-  }
-
-  /** Hands tasks to {@code thread}, many at once. */
-  public Executor executor(XnioIoThread thread) {
-    return endpoint.executor(thread);
-  }
-
-  /** Limits and time limits. */
-  public HttpSettings settings() {
-    return edge.settings();
-  }
-
-  /** Who may do what. */
-  public AccessControl access() {
-    return edge.access();
-  }
-
-  /** For what is held of requests and answers. */
-  public ByteBudget budget() {
-    return edge.budget();
-  }
-
-  /** For long answers that clients have not taken yet. */
-  public ByteBudget answers() {
-    return edge.answers();
-  }
-
-  /** Keeps what took long. */
-  public SlowLog slow() {
-    return edge.slow();
-  }
-
-  /** Threads for listings. */
-  public LongReads longReads() {
-    return longReads;
-  }
-
-  /** Whether the node is about to stop: who has his answers should go elsewhere. */
   public boolean isDraining() {
-    return edge.draining().get();
+    return draining.get();
   }
 }

@@ -1,5 +1,6 @@
 package io.raftwood.server.http;
 
+import io.raftwood.concurrent.Daemons;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.server.http.settings.HttpsSettings;
 import io.undertow.protocols.ssl.UndertowXnioSsl;
@@ -42,18 +43,7 @@ final class TlsLayer {
     this.handshake = handshake;
     this.plainAnswer = plainAnswer;
     this.signatures =
-        new ThreadPoolExecutor(
-            1,
-            1,
-            1,
-            TimeUnit.MINUTES,
-            new ArrayBlockingQueue<>(WAITING_MAX),
-            task -> {
-              Thread made = new Thread(task, "http-handshakes");
-              made.setDaemon(true);
-              return made;
-            });
-    signatures.allowCoreThreadTimeOut(true);
+        Daemons.pool("http-handshakes", 1, new ArrayBlockingQueue<>(WAITING_MAX));
     this.tls =
         new UndertowXnioSsl(
             Xnio.getInstance(), OptionMap.EMPTY, settings.identity().context(), signatures);

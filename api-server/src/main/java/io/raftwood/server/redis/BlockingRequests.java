@@ -151,7 +151,7 @@ final class BlockingRequests {
     @Override
     public CompletableFuture<Replicated<RedisReply>> execute(RedisCommand command) {
       return edge.execute(
-          command, RedisContext.options(edge.shared(), executor(), Optional.empty()));
+          command, edge.shared().options(executor(), Optional.empty()));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.raftwood.server.redis;
 
+import io.raftwood.redis.syntax.Arguments;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.server.redis.resp.Reply;
@@ -53,7 +54,7 @@ final class ClientCommands {
   }
 
   private static Reply setInfo(Session session, List<Bytes> words) {
-    String attribute = LocalCommand.lower(words.get(2));
+    String attribute = Arguments.lower(words.get(2));
     String value = checked(words.get(3), attribute);
     switch (attribute) {
       case "lib-name" -> session.library(value, session.libraryVersion());
@@ -97,9 +98,9 @@ final class ClientCommands {
   }
 
   private static Reply tracking(Session session, List<Bytes> words) {
-    if (LocalCommand.lower(words.get(2)).equals("off")) {
+    if (Arguments.lower(words.get(2)).equals("off")) {
       return OK;
     }
-    throw LocalCommand.refused("CLIENT TRACKING is not supported: nobody would be told of changes");
+    throw LocalCommand.refused("CLIENT TRACKING is not supported: turn off client-side caching");
   }
 }

@@ -1,5 +1,6 @@
 package io.raftwood.server.redis;
 
+import io.raftwood.redis.syntax.Arguments;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.redis.RedisNumbers;
 import io.raftwood.redis.RedisReply;
@@ -35,7 +36,7 @@ record ClientKill(Supplier<Collection<Session>> sessions, Consumer<Session> clos
       if (at + 1 == words.size()) {
         throw LocalCommand.refused("syntax error");
       }
-      String name = LocalCommand.lower(words.get(at));
+      String name = Arguments.lower(words.get(at));
       filters.put(name, filter(name, words.get(at + 1), caller));
     }
     int killed = kill(caller, filters.values());
@@ -67,7 +68,7 @@ record ClientKill(Supplier<Collection<Session>> sessions, Consumer<Session> clos
       case "user" -> each -> each.userName().equals(text);
       case "id" -> ofId(RedisNumbers.whole(value).orElse(0));
       case "type" -> ofType(value);
-      case "skipme" -> skipping(LocalCommand.lower(value), caller);
+      case "skipme" -> skipping(Arguments.lower(value), caller);
       default -> throw LocalCommand.refused("syntax error");
     };
   }
@@ -80,7 +81,7 @@ record ClientKill(Supplier<Collection<Session>> sessions, Consumer<Session> clos
   }
 
   private static Predicate<Session> ofType(Bytes type) {
-    return switch (LocalCommand.lower(type)) {
+    return switch (Arguments.lower(type)) {
       case "normal" -> each -> !each.listens();
       case "pubsub" -> Session::listens;
       case "master", "replica", "slave" -> each -> false;

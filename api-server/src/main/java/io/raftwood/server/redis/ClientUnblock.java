@@ -43,7 +43,7 @@ record ClientUnblock(Supplier<Collection<Session>> sessions) implements LocalCom
   }
 
   private static RedisReply reply(Bytes reason) {
-    return switch (LocalCommand.lower(reason)) {
+    return switch (Arguments.lower(reason)) {
       case "timeout" -> RedisReply.NO_ARRAY;
       case "error" -> UNBLOCKED;
       default -> throw LocalCommand.refused("CLIENT UNBLOCK reason should be TIMEOUT or ERROR");

@@ -1,5 +1,6 @@
 package io.raftwood.server.redis;
 
+import io.raftwood.redis.syntax.Arguments;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.redis.GlobPattern;
 import io.raftwood.redis.RedisNumbers;
@@ -72,7 +73,7 @@ final class CommandList {
     return out -> {
       out.array(names.size());
       for (Bytes name : names) {
-        CommandSignature form = forms.get(LocalCommand.lower(name));
+        CommandSignature form = forms.get(Arguments.lower(name));
         if (form == null) {
           out.noArray();
         } else {
@@ -96,12 +97,12 @@ final class CommandList {
     if (words.size() == 2) {
       return form -> true;
     }
-    if (words.size() != 5 || !LocalCommand.lower(words.get(2)).equals("filterby")) {
+    if (words.size() != 5 || !Arguments.lower(words.get(2)).equals("filterby")) {
       throw LocalCommand.refused("syntax error");
     }
-    return switch (LocalCommand.lower(words.get(3))) {
+    return switch (Arguments.lower(words.get(3))) {
       case "module" -> form -> false;
-      case "aclcat" -> category(LocalCommand.lower(words.get(4)));
+      case "aclcat" -> category(Arguments.lower(words.get(4)));
       case "pattern" -> {
         GlobPattern pattern = GlobPattern.ignoringCase(words.get(4));
         yield form -> pattern.matches(Bytes.utf8(form.name()));
@@ -118,7 +119,7 @@ final class CommandList {
 
   private Reply keys(Session session, List<Bytes> words) {
     List<Bytes> call = words.subList(2, words.size());
-    CommandSignature form = forms.get(LocalCommand.lower(call.get(0)));
+    CommandSignature form = forms.get(Arguments.lower(call.get(0)));
     if (form == null) {
       throw LocalCommand.refused("Invalid command specified");
     }

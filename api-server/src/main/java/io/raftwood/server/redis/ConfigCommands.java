@@ -1,5 +1,6 @@
 package io.raftwood.server.redis;
 
+import io.raftwood.redis.syntax.Arguments;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.raftwood.bytes.Bytes;
@@ -45,7 +46,7 @@ record ConfigCommands(NodeView node) {
 
   private Reply get(List<Bytes> words) {
     if (words.stream().mapToLong(word -> Math.max(1, word.length())).sum() > PATTERNS_BYTES_MAX) {
-      throw LocalCommand.refused("CONFIG GET takes patterns of " + PATTERNS_BYTES_MAX + " bytes");
+      throw LocalCommand.refused("CONFIG GET takes patterns of at most " + PATTERNS_BYTES_MAX + " bytes together");
     }
     List<GlobPattern> patterns = words.stream().skip(2).map(GlobPattern::ignoringCase).toList();
     SortedMap<String, String> found = new TreeMap<>(SETTINGS);
@@ -67,9 +68,9 @@ record ConfigCommands(NodeView node) {
 
   /** Libraries turn on the notifications that they need, and do not start if that fails. */
   private Reply set(List<Bytes> words) {
-    if (!notifies() || words.size() != 4 || !LocalCommand.lower(words.get(2)).equals(NOTIFY)) {
+    if (!notifies() || words.size() != 4 || !Arguments.lower(words.get(2)).equals(NOTIFY)) {
       throw LocalCommand.refused(
-          "CONFIG SET is not supported: settings stand in the node's configuration");
+          "CONFIG SET is not supported: change the node's configuration, and restart it");
     }
     String asked = new String(words.get(3).unsafeArray(), ISO_8859_1);
     if (asked.chars().anyMatch(letter -> KeyspaceNotifications.LETTERS.indexOf(letter) < 0)) {

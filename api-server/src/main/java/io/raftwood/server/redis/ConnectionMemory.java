@@ -56,13 +56,13 @@ final class ConnectionMemory implements RequestMemory {
     if (whole > requestBytesMax) {
       return Optional.of(
           RedisReply.Error.of(
-              "the request is too long: its words may take " + requestBytesMax + " bytes"));
+              "the request is too long: its arguments may have " + requestBytesMax + "  bytes"));
     }
     return acquire(bytes, whole)
         ? Optional.empty()
         : Optional.of(
             new RedisReply.Error(
-                "TRYAGAIN", "overloaded, nothing was done: too many long requests are under way"));
+                "TRYAGAIN", "overloaded, nothing was done: too many large requests are in flight"));
   }
 
   /** Holds {@code bytes} for input that was read ahead, unless memory is getting short. */

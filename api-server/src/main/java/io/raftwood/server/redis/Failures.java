@@ -1,5 +1,6 @@
 package io.raftwood.server.redis;
 
+import io.raftwood.server.http.Failure;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.server.http.call.Reply;
 import java.util.Optional;
@@ -14,35 +15,23 @@ import java.util.concurrent.CompletionException;
 final class Failures {
   private Failures() {}
 
-  /** The error for how a call ended, as it is told over HTTP. */
-  static RedisReply.Error error(Reply failure) {
+  /** The error reply for {@code failure}. */
+  static RedisReply.Error error(Failure failure) {
     String detail = failure.detail();
     return switch (failure.outcome()) {
       case OVERLOADED ->
           new RedisReply.Error("TRYAGAIN", "overloaded, nothing was done: " + detail);
       case NOT_READY -> Refusals.NOT_READY;
       case NO_QUORUM ->
-          new RedisReply.Error("CLUSTERDOWN", "no leader answers, nothing was done: " + detail);
+          new RedisReply.Error("CLUSTERDOWN", "no leader responds, nothing was done: " + detail);
       case DISK_FULL -> new RedisReply.Error("OOM", "disk full, nothing was done: " + detail);
       case LEVEL_TOO_LOW -> RedisReply.Error.of("nothing was done: " + detail);
       case OUTCOME_UNKNOWN ->
-          RedisReply.Error.of("outcome unknown, the call may or may not take effect: " + detail);
+          RedisReply.Error.of("outcome unknown, the command may or may not take effect: " + detail);
       case PASSWORD_DELAYED ->
           new RedisReply.Error("WRONGPASS", "too many failed logins: wait for " + detail);
       default -> RedisReply.Error.of("internal error; the node's log has it under " + detail);
     };
   }
 
-  /** Why {@code future} has failed; empty if it has not, or not yet. */
-  static Optional<Throwable> failure(CompletableFuture<?> future) {
-    if (!future.isCompletedExceptionally()) {
-      return Optional.empty();
-    }
-    try {
-      future.join();
-      return Optional.empty();
-    } catch (CompletionException e) {
-      return Optional.of(e.getCause());
-    }
-  }
 }

@@ -1,5 +1,6 @@
 package io.raftwood.server.redis;
 
+import io.raftwood.redis.syntax.Arguments;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.user.Role;
 import io.raftwood.kv.KvLimits;
@@ -75,7 +76,7 @@ record HttpCommands(int database, boolean readOnly, OptionalLong revision, Bytes
 
   private static boolean watchesOneKey(List<Bytes> words) {
     return words.size() == 2
-        && LocalCommand.lower(words.get(0)).equals("watch")
+        && Arguments.lower(words.get(0)).equals("watch")
         && !words.get(1).isEmpty()
         && words.get(1).length() <= KvLimits.KEY_BYTES_MAX;
   }

@@ -1,5 +1,6 @@
 package io.raftwood.server.redis;
 
+import io.raftwood.redis.syntax.Arguments;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.server.redis.resp.Reply;
 import java.lang.management.ManagementFactory;
@@ -49,7 +50,7 @@ final class InfoCommand {
 
   private Reply run(Session session, List<Bytes> words, Map<String, String> more) {
     Set<String> wanted =
-        words.stream().skip(1).map(LocalCommand::lower).collect(Collectors.toSet());
+        words.stream().skip(1).map(Arguments::lower).collect(Collectors.toSet());
     String text =
         Stream.concat(sections(session, wanted).entrySet().stream(), more.entrySet().stream())
             .filter(section -> asksFor(wanted, section.getKey().toLowerCase(Locale.ROOT)))

@@ -1,5 +1,6 @@
 package io.raftwood.server.redis;
 
+import io.raftwood.redis.syntax.Arguments;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.user.Role;
 import io.raftwood.raft.RequestOptions;
@@ -43,12 +44,12 @@ record KeyspaceInfo(RedisStore store, SharedServerContext shared, NodeView node,
   @Override
   public CompletableFuture<Reply> run(Session session, List<Bytes> words) {
     boolean wanted =
-        words.size() == 1 || words.stream().map(LocalCommand::lower).anyMatch(WANTED_BY::contains);
+        words.size() == 1 || words.stream().map(Arguments::lower).anyMatch(WANTED_BY::contains);
     if (!wanted || !session.user().may(Role.READ) || !node.ready().getAsBoolean()) {
       return CompletableFuture.completedFuture(sections.reply(session, words, Map.of()));
     }
     LongReads threads = shared.longReads();
-    RequestOptions options = RedisContext.options(shared, threads.executor(), Optional.empty());
+    RequestOptions options = shared.options(threads.executor(), Optional.empty());
     return threads
         .queue(options.deadline(), () -> store.list(new RedisListing.Sizes(), options, bytes -> {}))
         .thenApply(done -> Map.of("Keyspace", lines(((RedisReply.Array) done.value()).replies())))

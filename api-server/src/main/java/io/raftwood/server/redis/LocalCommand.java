@@ -108,11 +108,6 @@ record LocalCommand(CommandSignature form, boolean open, Within within, Body bod
     return RedisReply.Error.of("wrong number of arguments for '" + form.name() + "' command");
   }
 
-  /** See {@link Arguments#lower}. */
-  static String lower(Bytes word) {
-    return Arguments.lower(word);
-  }
-
   /** A refusal of the code {@code ERR}. */
   static RedisSyntaxException refused(String message) {
     return new RedisSyntaxException(RedisReply.Error.of(message));

@@ -25,7 +25,7 @@ import java.util.concurrent.CompletableFuture;
  */
 record LockScriptFallback(RedisStore store, NodeScripts scripts) {
   private static final RedisReply BUSY =
-      new RedisReply.Error("TRYAGAIN", "others change the key all the time, nothing was done");
+      new RedisReply.Error("TRYAGAIN", "the key keeps being changed by other clients, nothing was done");
   private static final RedisReply NOT_THE_OWNER = new RedisReply.Number(0);
   private static final int ATTEMPTS = 10;
 

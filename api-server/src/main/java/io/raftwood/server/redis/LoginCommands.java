@@ -1,5 +1,7 @@
 package io.raftwood.server.redis;
 
+import io.raftwood.redis.syntax.Arguments;
+import io.raftwood.server.http.Failure;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.user.UserRecord;
 import io.raftwood.redis.RedisNumbers;
@@ -23,8 +25,6 @@ final class LoginCommands {
   /** What the commands are called. */
   static final Set<String> NAMES = Set.of("hello", "auth");
 
-  /** Whom a password without a name is for. */
-  static final String DEFAULT_USER = "default";
 
   private static final RedisReply.Error WRONG =
       new RedisReply.Error("WRONGPASS", "invalid username-password pair or user is disabled.");
@@ -77,7 +77,7 @@ final class LoginCommands {
     if (!named && !session.user().isAsked()) {
       throw new RedisSyntaxException(NO_PASSWORD);
     }
-    Bytes user = named ? words.get(1) : Bytes.utf8(DEFAULT_USER);
+    Bytes user = named ? words.get(1) : Bytes.utf8(Session.DEFAULT_USER);
     Login login = Login.of(user, words.get(words.size() - 1));
     return logIn(session, login, done -> out -> out.status("OK"));
   }
@@ -95,7 +95,7 @@ final class LoginCommands {
     Optional<String> name = Optional.empty();
     int next = 2;
     while (next < words.size()) {
-      String option = LocalCommand.lower(words.get(next));
+      String option = Arguments.lower(words.get(next));
       int left = words.size() - next - 1;
       if (option.equals("auth") && left >= 2) {
         login = Optional.of(Login.of(words.get(next + 1), words.get(next + 2)));
@@ -155,7 +155,7 @@ final class LoginCommands {
       Session session, Login login, Function<ConnectionUser, Reply> then) {
     ConnectionUser user = session.user();
     if (!user.isAsked()) {
-      boolean known = login.user().equals(DEFAULT_USER);
+      boolean known = login.user().equals(Session.DEFAULT_USER);
       return CompletableFuture.completedFuture(known ? then.apply(user) : out -> out.reply(WRONG));
     }
     CompletableFuture<Optional<UserRecord>> found = user.find(login.user(), login.password());
@@ -163,7 +163,7 @@ final class LoginCommands {
     return found.handleAsync(
         (known, failure) -> {
           if (failure != null) {
-            return out -> out.reply(Failures.error(ErrorMapper.reply(failure)));
+            return out -> out.reply(Failures.error(Failure.of(failure)));
           }
           if (known.isEmpty()) {
             return out -> out.reply(WRONG);

@@ -1,6 +1,6 @@
 package io.raftwood.server.redis;
 
-import static io.raftwood.server.redis.Failures.failure;
+import static io.raftwood.concurrent.Futures.failure;
 
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.failure.DiskFullException;

@@ -1,5 +1,7 @@
 package io.raftwood.server.redis;
 
+import io.raftwood.server.http.Failure;
+import io.raftwood.concurrent.Futures;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.failure.LevelTooLowException;
@@ -110,7 +112,7 @@ record NodeScriptStore(RedisStore store, NodeScripts scripts) implements Delegat
             failure ->
                 isBelowLevel(failure)
                     ? CompletableFuture.completedFuture(
-                        Failures.error(ErrorMapper.reply(failure.getCause())))
+                        Failures.error(Failure.of(failure.getCause())))
                     : CompletableFuture.failedFuture(failure));
   }
 
@@ -133,7 +135,7 @@ record NodeScriptStore(RedisStore store, NodeScripts scripts) implements Delegat
   }
 
   private static boolean isBelowLevel(Throwable failure) {
-    return (failure instanceof CompletionException ? failure.getCause() : failure)
+    return Futures.cause(failure)
         instanceof LevelTooLowException;
   }
 

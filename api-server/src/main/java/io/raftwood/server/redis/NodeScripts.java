@@ -1,5 +1,6 @@
 package io.raftwood.server.redis;
 
+import io.raftwood.redis.syntax.Arguments;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.GenericCommand;
@@ -70,10 +71,10 @@ final class NodeScripts {
     }
     GenericCommand generic = (GenericCommand) command;
     Invocation old = generic.invocation();
-    if (!LocalCommand.lower(old.arguments().get(0)).equals("evalsha")) {
+    if (!Arguments.lower(old.arguments().get(0)).equals("evalsha")) {
       return command;
     }
-    String sha = LocalCommand.lower(old.arguments().get(1));
+    String sha = Arguments.lower(old.arguments().get(1));
     Bytes text = texts.get(sha);
     if (text == null || !sent.add(sha)) {
       return command;
@@ -105,7 +106,7 @@ final class NodeScripts {
   }
 
   private RedisReply amend(List<Bytes> arguments, RedisReply reply) {
-    String name = LocalCommand.lower(arguments.get(0)) + "|" + LocalCommand.lower(arguments.get(1));
+    String name = Arguments.lower(arguments.get(0)) + "|" + Arguments.lower(arguments.get(1));
     if (name.equals("script|flush")) {
       texts.clear();
     }
@@ -114,7 +115,7 @@ final class NodeScripts {
     }
     List<RedisReply> found = new ArrayList<>(((RedisReply.Array) reply).replies());
     for (int i = 0; i < found.size(); i++) {
-      if (texts.containsKey(LocalCommand.lower(arguments.get(2 + i)))) {
+      if (texts.containsKey(Arguments.lower(arguments.get(2 + i)))) {
         found.set(i, new RedisReply.Number(1));
       }
     }

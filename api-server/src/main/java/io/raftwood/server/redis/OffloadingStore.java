@@ -49,7 +49,7 @@ record OffloadingStore(RedisStore store, LongReads threads, AdmissionBudget hand
         return answerOf(command, new Replicated<>(reply.get(), -1, false), options);
       }
     }
-    if (hasManyKeys(command) || command instanceof RedisTransaction calls && mayBeLong(calls)) {
+    if (command.readsManyKeys() || command instanceof RedisTransaction calls && mayBeLong(calls)) {
       return executeApart(command, options);
     }
     return isOfAnySize(command)
@@ -59,11 +59,7 @@ record OffloadingStore(RedisStore store, LongReads threads, AdmissionBudget hand
         : store.execute(command, options);
   }
 
-  /** Whether {@code command} reads so many keys that others would wait. */
-  static boolean hasManyKeys(RedisCommand command) {
-    return InDatabase.unwrap(command) instanceof RedisRead read
-        && read.keys().size() > RedisLimits.FEW_KEYS;
-  }
+  
 
   /** Whether the work of {@code read} is bounded by its request and its reply. */
   static boolean isShort(RedisCommand read) {
@@ -89,7 +85,7 @@ record OffloadingStore(RedisStore store, LongReads threads, AdmissionBudget hand
   private static boolean mayBeLong(RedisTransaction calls) {
     return !calls.writes()
         && (calls.watched().size() + calls.calls().size() > RedisLimits.FEW_KEYS
-            || calls.calls().stream().anyMatch(call -> hasManyKeys(call) || isOfAnySize(call))
+            || calls.calls().stream().anyMatch(call -> call.readsManyKeys() || isOfAnySize(call))
             || calls.calls().stream().filter(RedisCommand::readsMoreThanItReplies).count() > 1);
   }
 
@@ -122,7 +118,7 @@ record OffloadingStore(RedisStore store, LongReads threads, AdmissionBudget hand
       return CompletableFuture.completedFuture(answer);
     }
     if (!handedOver.tryAcquire(bytes)) {
-      throw new OverloadedException("too many long replies wait for their turn");
+      throw new OverloadedException("too many large replies are queued");
     }
     return CompletableFuture.supplyAsync(
         () -> {

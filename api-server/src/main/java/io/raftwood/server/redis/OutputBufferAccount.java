@@ -25,7 +25,7 @@ final class OutputBufferAccount {
 
   private static final RedisReply.Error NO_ROOM =
       new RedisReply.Error(
-          "TRYAGAIN", "overloaded, nothing was done: too many long replies wait for their clients");
+          "TRYAGAIN", "overloaded, nothing was done: clients have too many large replies to read");
 
   private final ReplyWriter replies;
   private final ByteBudget answers;

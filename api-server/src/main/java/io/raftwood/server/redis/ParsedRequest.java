@@ -1,5 +1,6 @@
 package io.raftwood.server.redis;
 
+import io.raftwood.redis.syntax.Arguments;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.RedisCommand;
@@ -38,7 +39,7 @@ record ParsedRequest(
     if (request.refusal().isPresent()) {
       return refused("", request, begunNanos, database, request.refusal().get());
     }
-    String name = LocalCommand.lower(request.words().get(0));
+    String name = Arguments.lower(request.words().get(0));
     try {
       Optional<RedisCommand> data = CommandTable.parse(name, request.words(), database);
       if (data.isPresent()) {
@@ -128,7 +129,7 @@ record ParsedRequest(
     return lists()
         || blocks()
         || has(CommandFlag.ALL_GROUPS)
-        || data.filter(OffloadingStore::hasManyKeys).isPresent();
+        || data.filter(RedisCommand::readsManyKeys).isPresent();
   }
 
   /** Whether it is carried out even in the middle of a transaction. */

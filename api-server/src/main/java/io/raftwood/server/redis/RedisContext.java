@@ -45,16 +45,6 @@ record RedisContext(
     }
   }
 
-  /**
-   * What a call travels with. No client of Redis could be told that an answer is stale, so none is.
-   */
-  static RequestOptions options(
-      SharedServerContext shared, Executor executor, Optional<Bundle> bundle) {
-    Deadline deadline = Deadline.after(shared.settings().timeouts().request());
-    return new RequestOptions(
-        ReadConsistency.LEASE, false, deadline, Optional.empty(), executor, bundle);
-  }
-
   /** Notes that {@code call} was answered. */
   void answered(Session session, ParsedRequest call, String outcome) {
     long nanos = System.nanoTime() - call.begunNanos();

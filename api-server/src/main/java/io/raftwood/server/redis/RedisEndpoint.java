@@ -1,5 +1,7 @@
 package io.raftwood.server.redis;
 
+import io.raftwood.server.http.ConnectionGate;
+import io.raftwood.server.http.ClientPorts;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.pubsub.PubSub;
@@ -37,22 +39,22 @@ import org.xnio.channels.ConnectedChannel;
 import org.xnio.ssl.SslConnection;
 
 /**
- * The ports for clients of Redis and {@code POST /redis}, on the threads of HTTP. Life cycle:
+ * The Redis ports of a node, on the I/O threads of HTTP. Life cycle:
  * {@link #start} after HTTP has started, {@link #stop} before it stops; each from one thread, once.
  */
 public final class RedisEndpoint {
-  private static final long STOP_POLL_MILLIS = 10;
+  
   private static final Bytes USE_TLS = Bytes.utf8("-ERR this port speaks TLS\r\n");
 
   private final RedisSettings settings;
   private final RedisContext edge;
   private final NodeView view;
   private final PubSub pubSub;
-  private final Map<Long, ClientConnection> connections = new ConcurrentHashMap<>();
+  private final ClientRegistry clients;
   private final NodeScripts scripts = new NodeScripts();
-  private final AtomicLong lastId = new AtomicLong();
-  private Optional<SharedServerContext.Port> plain = Optional.empty();
-  private Optional<SharedServerContext.Port> encrypted = Optional.empty();
+  
+  private Optional<ClientPorts.Port> plain = Optional.empty();
+  private Optional<ClientPorts.Port> encrypted = Optional.empty();
 
   /**
    * Composes the endpoint; binds nothing yet.
@@ -71,6 +73,7 @@ public final class RedisEndpoint {
       PrometheusRegistry registry) {
     this.settings = settings;
     this.pubSub = pubSub;
+ this.clients = new ClientRegistry(shared);
     ByteBudget memory = shared.answers().account();
     pubSub.accountIn(memory::acquire, memory::release);
     new PubSubMetrics(pubSub).register(registry);
@@ -80,26 +83,26 @@ public final class RedisEndpoint {
             node.heard(),
             node.expiredKeys(),
             node.level());
-    RedisMetrics metrics = new RedisMetrics(registry, connections::size, node.expiredKeys());
+    RedisMetrics metrics = new RedisMetrics(registry, clients::size, node.expiredKeys());
     RedisStore patient =
         new OffloadingStore(
             new ScriptGuard(new NodeScriptStore(store, scripts), System::nanoTime, registry),
             shared.longReads());
     this.edge =
         new RedisContext(shared, patient, bundles, commands(patient, shared, metrics), metrics);
-    shared.serveRedis(this::open);
+    
     RedisMetrics.registerBlocked(
-        registry, () -> sessions().stream().filter(Session::isBlocked).count());
+        registry, () -> clients.sessions().stream().filter(Session::isBlocked).count());
   }
 
   private Map<String, LocalCommand> commands(
       RedisStore store, SharedServerContext shared, RedisMetrics metrics) {
     List<LocalCommand> own = new ArrayList<>(ServerCommands.all(view));
     own.addAll(LoginCommands.all());
-    own.add(ClientCommands.command(this::sessions, this::kill));
+    own.add(ClientCommands.command(clients::sessions, clients::kill));
     KeyspaceInfo.Sections info =
         InfoCommand.command(
-            settings.version(), this::sessions, metrics.statistics(), new PubSubMetrics(pubSub));
+            settings.version(), clients::sessions, metrics.statistics(), new PubSubMetrics(pubSub));
     own.add(
         new LocalCommand(
             LocalCommand.form("info", -1), false, new KeyspaceInfo(store, shared, view, info)));
@@ -135,17 +138,8 @@ public final class RedisEndpoint {
     return edge;
   }
 
-  private Collection<Session> sessions() {
-    return connections.values().stream().map(ClientConnection::session).toList();
-  }
-
-  /** It is off the list at once, and closed by its own thread. */
-  private void kill(Session session) {
-    ClientConnection connection = connections.remove(session.id());
-    if (connection != null) {
-      session.executor().execute(connection::close);
-    }
-  }
+  /** Its open connections. */
+ ClientRegistry clients() { return clients; }
 
   /**
    * Binds and serves.
@@ -153,19 +147,19 @@ public final class RedisEndpoint {
    * @throws IOException when an address cannot be bound
    */
   public void start() throws IOException {
-    SharedServerContext shared = edge.shared();
+    ClientPorts ports = edge.shared().ports();
     if (settings.port().isPresent()) {
-      int port = settings.port().getAsInt();
-      plain =
-          Optional.of(
-              shared.open(settings.host(), port, this::open, edge.metrics()::connectionRefused));
+      plain = Optional.of(ports.open(settings.host(), settings.port().getAsInt(), newGate()));
     }
     if (settings.encrypted().isPresent()) {
-      HttpsSettings tls = settings.encrypted().get();
-      encrypted =
-          Optional.of(
-              shared.openEncrypted(tls, USE_TLS, this::open, edge.metrics()::connectionRefused));
+      encrypted = Optional.of(ports.openEncrypted(settings.encrypted().get(), USE_TLS, newGate()));
     }
+  }
+
+  /** Each port has as many connections as HTTP. */
+  private ConnectionGate newGate() {
+    return new ConnectionGate(
+        edge.shared().settings().limits(), this::open, edge.metrics()::connectionRefused);
   }
 
   private void open(StreamConnection connection) {
@@ -178,49 +172,20 @@ public final class RedisEndpoint {
     }
     ConnectionUser user = edge.shared().access().userOf(client, () -> handshake(connection));
     String bound = settings.encrypted().map(HttpsSettings::host).orElse(settings.host());
-    Session session =
-        session(
+    Session session = clients.newSession(
             connection.getIoThread(),
             client,
             new LocalEndpoint(node, bound, () -> handshake(connection)),
             user);
     RedisConnection opened = new RedisConnection(connection, edge, view, session);
-    connections.put(session.id(), opened);
+    clients.add(opened);
     edge.metrics().statistics().connected();
     connection.setCloseListener(
         closed -> {
-          connections.remove(session.id());
+          clients.remove(session);
           session.executor().execute(opened::closed);
         });
     opened.start();
-  }
-
-  private void open(ApiExchange call) {
-    HttpCommands commands = HttpCommands.of(call);
-    ConnectedChannel channel = call.connection();
-    InetSocketAddress client = channel.getPeerAddress(InetSocketAddress.class);
-    InetSocketAddress node = channel.getLocalAddress(InetSocketAddress.class);
-    if (client == null || node == null) {
-      throw new RequestRefusedException(Outcome.REQUEST_TIMEOUT, "");
-    }
-    ConnectionUser user = edge.shared().access().userOf(client, call.user(), commands.readOnly());
-    Session session = session(channel.getIoThread(), client, LocalEndpoint.plain(node), user);
-    session.noteUser();
-    HttpConnection opened =
-        new HttpConnection(call, edge, session, () -> connections.remove(session.id()));
-    connections.put(session.id(), opened);
-    opened.start(commands);
-  }
-
-  private Session session(
-      XnioIoThread thread, InetSocketAddress client, LocalEndpoint node, ConnectionUser user) {
-    return new Session(
-        lastId.incrementAndGet(),
-        client,
-        node,
-        user,
-        new ConnectionMemory(edge.shared(), user),
-        edge.shared().executor(thread));
   }
 
   private static Optional<SSLSession> handshake(StreamConnection connection) {
@@ -231,12 +196,12 @@ public final class RedisEndpoint {
 
   /** The port that {@link #start} bound, if there is one. */
   public OptionalInt port() {
-    return plain.stream().mapToInt(SharedServerContext.Port::number).findFirst();
+    return plain.stream().mapToInt(ClientPorts.Port::number).findFirst();
   }
 
   /** The port for TLS that {@link #start} bound, if there is one. */
   public OptionalInt encryptedPort() {
-    return encrypted.stream().mapToInt(SharedServerContext.Port::number).findFirst();
+    return encrypted.stream().mapToInt(ClientPorts.Port::number).findFirst();
   }
 
   /**
@@ -244,13 +209,8 @@ public final class RedisEndpoint {
    * everything closes. Blocks.
    */
   public void stop(Duration grace) throws InterruptedException {
-    plain.ifPresent(SharedServerContext.Port::close);
-    encrypted.ifPresent(SharedServerContext.Port::close);
-    connections.values().forEach(ClientConnection::leave);
-    long end = System.nanoTime() + grace.toNanos();
-    while (!connections.isEmpty() && System.nanoTime() < end) {
-      Thread.sleep(STOP_POLL_MILLIS);
-    }
-    connections.values().forEach(ClientConnection::close);
-  }
+    plain.ifPresent(ClientPorts.Port::close);
+    encrypted.ifPresent(ClientPorts.Port::close);
+clients.closeAll(grace);
+}
 }

@@ -1,5 +1,7 @@
 package io.raftwood.server.redis;
 
+import io.raftwood.redis.LimitErrors;
+import io.raftwood.redis.syntax.Arguments;
 import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.raftwood.bytes.Bytes;
@@ -29,13 +31,13 @@ final class ScriptGuard implements DelegatingRedisStore {
   private static final RedisReply PAUSED =
       new RedisReply.Error(
           "TRYAGAIN",
-          "this script has just exceeded a limit and pauses for a second, nothing was done");
-  private static final Map<RedisReply, String> LIMITS =
+          "this script has just exceeded a limit, nothing was done: retry in a second");
+  private static final Map<RedisReply.Error, String> LIMITS =
       Map.of(
           RedisErrors.SCRIPT_STEPS, "steps",
           RedisErrors.SCRIPT_MEMORY, "memory",
-          RedisErrors.SCRIPT_TOO_LARGE, "size",
-          RedisErrors.TOO_MUCH_WORK, "size");
+          LimitErrors.SCRIPT_SIZE, "size",
+          LimitErrors.WORK, "size");
 
   private final RedisStore store;
   private final LongSupplier nanos;
@@ -83,9 +85,13 @@ final class ScriptGuard implements DelegatingRedisStore {
   }
 
   private Replicated<RedisReply> noteLimit(GenericCommand script, Replicated<RedisReply> done) {
-    if (done.value() instanceof RedisReply.Error error && LIMITS.containsKey(error)) {
-      aborted.labelValues(LIMITS.get(error)).inc();
-      paused.put(name(script), nanos.getAsLong());
+    if (done.value() instanceof RedisReply.Error) {
+      LIMITS.forEach((error, limit) -> {
+        if (LimitErrors.is(error, done.value())) {
+          aborted.labelValues(limit).inc();
+          paused.put(name(script), nanos.getAsLong());
+        }
+      });
     }
     return done;
   }
@@ -97,8 +103,8 @@ final class ScriptGuard implements DelegatingRedisStore {
 
   private static String sha(GenericCommand script) {
     List<Bytes> arguments = script.invocation().arguments();
-    return LocalCommand.lower(arguments.get(0)).startsWith("evalsha")
-        ? LocalCommand.lower(arguments.get(1))
+    return Arguments.lower(arguments.get(0)).startsWith("evalsha")
+        ? Arguments.lower(arguments.get(1))
         : LockScript.digest(arguments.get(1));
   }
 }

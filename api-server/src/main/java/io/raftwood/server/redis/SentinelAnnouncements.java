@@ -14,6 +14,10 @@ import java.util.regex.Pattern;
  * whenever any other one falls silent. Confined to the connection's I/O thread.
  */
 final class SentinelAnnouncements {
+/** The master's name until a client asks for another one. */
+  static final String MASTER = "mymaster";
+
+
   /** Lettuce subscribes to it at a Sentinel, and applications do at a master. */
   static final Bytes EVERYTHING = Bytes.utf8("*");
 
@@ -34,7 +38,7 @@ final class SentinelAnnouncements {
               + "(switch-master|[so]down|sentinel|(slave|replica)(-reconf-done)?"
               + "|elected-leader|reset-master|convert-to-slave|role-change)");
 
-  private String master = SentinelCommands.MASTER;
+  private String master = MASTER;
   private Set<String> heard = Set.of();
 
   /** Whether this node is to be announced as soon as it is ready. */

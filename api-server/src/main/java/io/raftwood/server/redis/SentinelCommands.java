@@ -18,8 +18,6 @@ import java.util.function.BooleanSupplier;
 final class SentinelCommands {
   private static final Reply NONE = out -> out.array(0);
 
-  /** What most clients are configured with. Where they say a name, any will do. */
-  static final String MASTER = "mymaster";
 
   /** The connection keeps the name. */
   private static final int NAME_BYTES_MAX = 256;
@@ -49,7 +47,7 @@ final class SentinelCommands {
 
   private Reply address(Session session, List<Bytes> words) {
     if (words.get(2).length() > NAME_BYTES_MAX) {
-      throw LocalCommand.refused("a master's name has " + NAME_BYTES_MAX + " bytes at most");
+      throw LocalCommand.refused("a master's name has at most " + NAME_BYTES_MAX + " bytes");
     }
     boolean inVain = !ready.getAsBoolean();
     session.subscriptions().sentinel().asked(words.get(2).toUtf8(), inVain);
@@ -69,13 +67,13 @@ final class SentinelCommands {
     }
     return out -> {
       out.array(1);
-      write(session, Bytes.utf8(MASTER), out);
+      write(session, Bytes.utf8(SentinelAnnouncements.MASTER), out);
     };
   }
 
   private Reply master(Session session, List<Bytes> words) {
     if (!ready.getAsBoolean()) {
-      return out -> out.reply(RedisReply.Error.of("the node is not ready: ask the next one"));
+      return out -> out.reply(RedisReply.Error.of("the node is not ready: ask the next Sentinel"));
     }
     return out -> write(session, words.get(2), out);
   }

@@ -14,6 +14,10 @@ import java.util.concurrent.TimeUnit;
  * I/O thread, but for {@link #line} and what it tells.
  */
 final class Session {
+/** The user of a client that sends only a password. */
+  static final String DEFAULT_USER = "default";
+
+
   /** A scratch session has no thread: nothing that is tried on it may wait. */
   private static final Executor NO_THREAD = Runnable::run;
 
@@ -207,7 +211,7 @@ final class Session {
   /** The user that was noted last. */
   String userName() {
     String noted = userName;
-    return noted.isEmpty() ? LoginCommands.DEFAULT_USER : noted;
+    return noted.isEmpty() ? DEFAULT_USER : noted;
   }
 
   /** What {@code CLIENT LIST} tells; from any thread. */

@@ -1,5 +1,6 @@
 package io.raftwood.server.redis;
 
+import io.raftwood.redis.syntax.Arguments;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.redis.RedisNumbers;
 import io.raftwood.redis.RedisReply;
@@ -149,7 +150,7 @@ final class SlowCommands {
 
   private synchronized Reply resetLatest(Session session, List<Bytes> words) {
     boolean named =
-        words.size() == 2 || words.stream().map(LocalCommand::lower).anyMatch(EVENT::equals);
+        words.size() == 2 || words.stream().map(Arguments::lower).anyMatch(EVENT::equals);
     int events = named && latest.isPresent() ? 1 : 0;
     if (named && !session.isScratch()) {
       latest = Optional.empty();

@@ -1,5 +1,6 @@
 package io.raftwood.server.redis;
 
+import io.raftwood.redis.syntax.Arguments;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.redis.machine.CommandTable;
 import io.raftwood.redis.syntax.CommandSignature;
@@ -35,7 +36,7 @@ final class Subcommands implements LocalCommand.Body {
 
   @Override
   public CompletableFuture<Reply> run(Session session, List<Bytes> words) {
-    LocalCommand found = all.get(name + "|" + LocalCommand.lower(words.get(1)));
+    LocalCommand found = all.get(name + "|" + Arguments.lower(words.get(1)));
     if (found == null) {
       throw LocalCommand.refused(
           "unknown subcommand '%s'. Try %s HELP."

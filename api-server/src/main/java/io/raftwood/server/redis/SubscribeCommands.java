@@ -178,7 +178,7 @@ record SubscribeCommands(NodeView view, PubSub pubSub, Duration patience) {
   private List<Topic> topics(Kind kind, Session session, List<Bytes> words) {
     int most = hasAccess(session) ? RedisLimits.KEYS_MAX : FEW_NAMES;
     if (words.size() - 1 > most) {
-      throw LocalCommand.refused("a call takes " + most + " channels at most");
+      throw LocalCommand.refused("a command has at most " + most + " channels");
     }
     return words.stream().skip(1).map(name -> new Topic(kind, name)).toList();
   }

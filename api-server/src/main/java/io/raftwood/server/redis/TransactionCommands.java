@@ -197,7 +197,7 @@ final class TransactionCommands {
       }
       if (bytes > OWN_REPLIES_BYTES_MAX) {
         throw LocalCommand.refused(
-            "nothing was done: the replies are too long together; make several transactions of it");
+            ("nothing was done: the replies of connection and server commands exceed %d bytes; split" + " the transaction").formatted(OWN_REPLIES_BYTES_MAX));
       }
     }
     return bytes;

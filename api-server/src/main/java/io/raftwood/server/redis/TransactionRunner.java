@@ -16,7 +16,7 @@ record TransactionRunner(RedisStore store, SharedServerContext shared) {
    */
   CompletableFuture<RedisReply> ask(Session session, RedisTransaction calls) {
     return store
-        .execute(calls, RedisContext.options(shared, session.executor(), Optional.empty()))
+        .execute(calls, shared.options(session.executor(), Optional.empty()))
         .thenApply(
             done -> {
               RedisReply reply =

@@ -1,5 +1,6 @@
 package io.raftwood.server.replica;
 
+import io.raftwood.concurrent.Daemons;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -15,11 +16,7 @@ public final class LifecycleThread implements Executor, AutoCloseable {
   public LifecycleThread(String name) {
     thread =
         Executors.newSingleThreadExecutor(
-            task -> {
-              Thread made = new Thread(task, name);
-              made.setDaemon(true);
-              return made;
-            });
+            Daemons.named(name));
   }
 
   @Override

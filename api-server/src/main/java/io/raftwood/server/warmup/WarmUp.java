@@ -1,5 +1,6 @@
 package io.raftwood.server.warmup;
 
+import io.raftwood.concurrent.Daemons;
 import io.raftwood.kv.KvStore;
 import io.raftwood.raft.RaftGroup;
 import io.raftwood.raft.jraft.JRaftRuntime;
@@ -53,9 +54,7 @@ public final class WarmUp implements AutoCloseable {
    */
   public void start(Function<KvStore, PrivatePort> ports) {
     begun = true;
-    Thread thread = new Thread(() -> run(ports), "warm-up");
-    thread.setDaemon(true);
-    thread.start();
+    Daemons.start("warm-up", () -> run(ports));
   }
 
   /** Whether the node is still to be spared. */

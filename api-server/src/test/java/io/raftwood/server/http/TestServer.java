@@ -1,5 +1,7 @@
 package io.raftwood.server.http;
 
+import io.raftwood.server.http.call.ApiExchange;
+import java.util.function.Consumer;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.command.ClusterCommand;
@@ -129,9 +131,10 @@ public final class TestServer implements AutoCloseable {
   }
 
   /** What ports of other protocols share. */
-  public SharedServerContext shared() {
-    return endpoint.shared();
-  }
+  public SharedServerContext shared() { return endpoint.shared(); }
+
+ /** Has {@code handler} serve {@code POST /redis}. */
+ public void serveRedis(Consumer<ApiExchange> handler) { endpoint.serveRedis(handler); }
 
   /** The port that {@link #connect} leads to. */
   public int port() {

@@ -70,7 +70,8 @@ final class TestRedis implements AutoCloseable {
             store::bundle,
             new NodeView(() -> ready, () -> heard, expiredKeys::sum, () -> level),
             registry);
-    endpoint.start();
+    http.serveRedis(new RedisGateway(endpoint));
+ endpoint.start();
   }
 
   RedisContext edge() {

@@ -46,7 +46,7 @@ import java.util.Optional;
 
 /** Commands of the meta group, byte by byte in {@code docs/internals/formats}. */
 public final class ClusterCommandCodec {
-  private static final int CERTIFICATES_LEVEL = 3;
+  private static final int CERTIFICATES_LEVEL = FeatureLevel.REDIS_STRINGS;
   private static final int REVOKE_CERTIFICATES = 28;
 
   /** Tags from this one on concern the sharding. */

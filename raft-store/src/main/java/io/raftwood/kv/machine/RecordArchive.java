@@ -248,7 +248,7 @@ public final class RecordArchive implements Archive {
     if (object && rule == RestoreRule.RESTORE || stays(context, rule, row, stored)) {
       return Landing.KEPT;
     }
-    stored.write(row);
+    stored.write(row, StoredObject::giveWay);
     stored.report(EventName.RESTORE);
     return Landing.WRITTEN;
   }

@@ -1,5 +1,6 @@
 package io.raftwood.kv.machine;
 
+import io.raftwood.raft.FeatureLevel;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.RecordId;
@@ -21,7 +22,7 @@ final class RecordLocation {
    * The feature level from which the row by slot of a record with a long value has its {@link
    * RecordRow#summary}: RocksDB cannot read a part of a row.
    */
-  static final int SUMMARY_LEVEL = 6;
+  static final int SUMMARY_LEVEL = FeatureLevel.RELEASE_1_0;
 
   /** A value of up to so many bytes costs about as much to read as its summary would. */
   static final int SHORT_VALUE_BYTES = 4096;

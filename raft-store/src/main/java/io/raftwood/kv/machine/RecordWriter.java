@@ -227,7 +227,7 @@ record RecordWriter(ApplyContext context, Runnable expired) implements KvCommand
     long version = KvLimits.versionAfter(current);
     long now = context.clockMillis();
     long expiry = ttl.expiryMillis(now, record.liveAt(now).map(RecordRow::expiryMillis).orElse(0L));
-    record.write(RecordRow.of(version, context.revision(), expiry, value));
+    record.write(RecordRow.of(version, context.revision(), expiry, value), StoredObject::giveWay);
     record.report(EventName.SET);
     return version;
   }

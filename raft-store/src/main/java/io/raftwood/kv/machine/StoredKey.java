@@ -52,7 +52,7 @@ public final class StoredKey {
   public void write(Bytes value, long expiryMillis) {
     context.room().take(value.length());
     long version = KvLimits.versionAfter(found.map(FoundKey::version).orElse(0L));
-    record.write(RecordRow.of(version, context.revision(), expiryMillis, value));
+    record.write(RecordRow.of(version, context.revision(), expiryMillis, value), StoredObject::giveWay);
   }
 
   /** The same, and reports {@code event}. */

@@ -1,5 +1,6 @@
 package io.raftwood.kv.machine;
 
+import java.util.function.BiConsumer;
 import io.raftwood.bytes.ByteReader;
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
@@ -80,12 +81,16 @@ final class StoredRecord {
     return row.isPresent();
   }
 
-  /** Writes the record. */
-  void write(RecordRow next) {
+  /**
+   * Writes the record.
+   *
+   * @param newKey is given the name if this creates a key, to remove whatever else has that name
+   */
+  void write(RecordRow next, BiConsumer<ApplyContext, Bytes> newKey) {
     if (row.isEmpty()) {
       Catalogues.change(context, id, Catalogue.figures(id, next));
       if (id.kind() == RecordKind.KEY) {
-        StoredObject.giveWay(context, id.name());
+        newKey.accept(context, id.name());
       }
     } else {
       Catalogues.change(

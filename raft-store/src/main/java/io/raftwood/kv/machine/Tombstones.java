@@ -1,5 +1,6 @@
 package io.raftwood.kv.machine;
 
+import io.raftwood.raft.FeatureLevel;
 import io.raftwood.bytes.ByteReader;
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
@@ -17,7 +18,7 @@ import java.util.Optional;
  */
 record Tombstones(long removals, Bytes floor, Bytes ceiling) {
   /** The feature level from which heads have this. */
-  static final int LEVEL = 6;
+  static final int LEVEL = FeatureLevel.RELEASE_1_0;
 
   /** Nothing was removed. */
   static final Tombstones NONE = new Tombstones(0, Bytes.EMPTY, Bytes.EMPTY);

@@ -1,5 +1,6 @@
 package io.raftwood.membership.meta;
 
+import io.raftwood.concurrent.Futures;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.cluster.ClusterMap;
@@ -110,7 +111,7 @@ public final class ClusterCommandService implements PeerService {
   }
 
   private static ClusterCommandReply failed(Throwable thrown) {
-    Throwable cause = thrown instanceof CompletionException ? thrown.getCause() : thrown;
+    Throwable cause = Futures.cause(thrown);
     if (cause instanceof NotLeaderException notLeader) {
       return new ClusterCommandReply.Elsewhere(notLeader.leader());
     }

@@ -1,5 +1,6 @@
 package io.raftwood.membership.meta;
 
+import io.raftwood.concurrent.Futures;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.cluster.command.ClusterCommand;
@@ -67,7 +68,7 @@ public final class ClusterCommands {
   }
 
   private static ClusterCommandReply unanswered(Throwable thrown) {
-    Throwable cause = thrown instanceof CompletionException ? thrown.getCause() : thrown;
+    Throwable cause = Futures.cause(thrown);
     if (cause instanceof MalformedBytesException) {
       return new ClusterCommandReply.Failed("undecodable answer: " + cause.getMessage(), false);
     }

@@ -1,5 +1,6 @@
 package io.raftwood.membership.placement;
 
+import io.raftwood.concurrent.Futures;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.Layout;
 import java.util.List;
@@ -28,7 +29,7 @@ public record MembershipStepReply(boolean done, String detail) {
   }
 
   private static MembershipStepReply failed(Throwable thrown) {
-    Throwable cause = thrown instanceof CompletionException ? thrown.getCause() : thrown;
+    Throwable cause = Futures.cause(thrown);
     return new MembershipStepReply(false, String.valueOf(cause.getMessage()));
   }
 

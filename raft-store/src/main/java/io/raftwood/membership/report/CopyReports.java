@@ -1,5 +1,6 @@
 package io.raftwood.membership.report;
 
+import io.raftwood.raft.FeatureLevel;
 import io.raftwood.admin.Alarm;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.Layout;
@@ -22,7 +23,7 @@ import java.util.function.LongSupplier;
  */
 public final class CopyReports implements PeerService {
   /** The feature level from which the message is sent. */
-  public static final int LEVEL = 6;
+  public static final int LEVEL = FeatureLevel.RELEASE_1_0;
 
   /** The time of three reports. */
   static final Duration MEMORY = Duration.ofMillis(1500);

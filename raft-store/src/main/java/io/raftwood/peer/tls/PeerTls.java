@@ -1,5 +1,6 @@
 package io.raftwood.peer.tls;
 
+import io.raftwood.concurrent.Daemons;
 import io.netty.channel.ChannelHandler;
 import io.netty.handler.ssl.SslHandler;
 import io.raftwood.peer.NodeAddress;
@@ -185,19 +186,6 @@ public final class PeerTls {
   }
 
   private static ExecutorService handshakes() {
-    ThreadPoolExecutor threads =
-        new ThreadPoolExecutor(
-            2,
-            2,
-            1,
-            TimeUnit.MINUTES,
-            new LinkedBlockingQueue<>(),
-            task -> {
-              Thread thread = new Thread(task, "peer-handshake");
-              thread.setDaemon(true);
-              return thread;
-            });
-    threads.allowCoreThreadTimeOut(true);
-    return threads;
+    return Daemons.pool("peer-handshake", 2, new LinkedBlockingQueue<>());
   }
 }

@@ -52,7 +52,7 @@ public final class ReplicaState implements AutoCloseable {
   private static final int EVENT_BYTES_PER_COMMIT = 1 << 20;
 
   /** The feature level from which tablets, and so snapshots, may have blob files. */
-  private static final int BLOB_LEVEL = 6;
+  private static final int BLOB_LEVEL = FeatureLevel.RELEASE_1_0;
 
   private final String group;
   private final TabletStore store;

@@ -121,7 +121,7 @@ public sealed interface KernelCommand {
    */
   record StepTime(long toMillis, long lagMillis) implements KernelCommand {
     /** The feature level that it needs. */
-    public static final int LEVEL = 6;
+    public static final int LEVEL = FeatureLevel.RELEASE_1_0;
 
     private static final int TAG = 4;
 

@@ -1,5 +1,6 @@
 package io.raftwood.raft.jraft;
 
+import io.raftwood.concurrent.Daemons;
 import io.raftwood.raft.jraft.snapshot.SnapshotTaker.Threads;
 import io.raftwood.storage.TabletStore;
 import java.util.Map;
@@ -41,7 +42,7 @@ final class FileThreads {
             IDLE_SECONDS,
             TimeUnit.SECONDS,
             new LinkedBlockingQueue<>(),
-            JRaftRuntime.named(name));
+            Daemons.named(name));
     pool.allowCoreThreadTimeOut(true);
     return pool;
   }

@@ -1,5 +1,6 @@
 package io.raftwood.raft.jraft;
 
+import io.raftwood.concurrent.Daemons;
 import com.alipay.remoting.Connection;
 import com.alipay.remoting.ConnectionEventType;
 import com.alipay.remoting.config.BoltServerOption;
@@ -242,7 +243,7 @@ public final class JRaftRuntime implements AutoCloseable {
 
   /** Requests set alarms that nearly all are cancelled: those must neither pile up nor wake it. */
   private static ScheduledExecutorService newTicker() {
-    ScheduledThreadPoolExecutor ticker = new ScheduledThreadPoolExecutor(1, named("raft-ticker"));
+    ScheduledThreadPoolExecutor ticker = new ScheduledThreadPoolExecutor(1, Daemons.named("raft-ticker"));
     ticker.setRemoveOnCancelPolicy(true);
     return ticker;
   }
@@ -254,14 +255,7 @@ public final class JRaftRuntime implements AutoCloseable {
         1,
         TimeUnit.MINUTES,
         new ArrayBlockingQueue<>(DIAL_QUEUE),
-        named("peer-dial"));
+        Daemons.named("peer-dial"));
   }
 
-  static java.util.concurrent.ThreadFactory named(String name) {
-    return task -> {
-      Thread thread = new Thread(task, name);
-      thread.setDaemon(true);
-      return thread;
-    };
-  }
 }

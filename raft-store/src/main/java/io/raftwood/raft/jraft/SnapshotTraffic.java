@@ -1,5 +1,6 @@
 package io.raftwood.raft.jraft;
 
+import io.raftwood.concurrent.Daemons;
 import com.alipay.sofa.jraft.rpc.RpcServer;
 import com.alipay.sofa.jraft.rpc.impl.core.InstallSnapshotRequestProcessor;
 import io.raftwood.raft.jraft.patch.SnapshotPieces;
@@ -11,10 +12,10 @@ import java.util.concurrent.Executors;
 final class SnapshotTraffic implements AutoCloseable {
   /** JRaft keeps a thread for as long as a snapshot is copied. */
   private final ExecutorService installs =
-      Executors.newCachedThreadPool(JRaftRuntime.named("raft-install"));
+      Executors.newCachedThreadPool(Daemons.named("raft-install"));
 
   private final ExecutorService reads =
-      Executors.newFixedThreadPool(2, JRaftRuntime.named("raft-upload"));
+      Executors.newFixedThreadPool(2, Daemons.named("raft-upload"));
   private final SnapshotPieces pieces = new SnapshotPieces(reads);
   private final RateLimiter limiter = new RateLimiter(System::nanoTime);
 

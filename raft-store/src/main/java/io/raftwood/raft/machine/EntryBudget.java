@@ -1,5 +1,6 @@
 package io.raftwood.raft.machine;
 
+import io.raftwood.raft.FeatureLevel;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.raft.WorkAccount;
 import java.util.HashSet;
@@ -14,7 +15,7 @@ import java.util.Set;
  */
 public final class EntryBudget {
   /** The feature level from which {@link #takeLookup} may be used. */
-  public static final int LOOKUP_LEVEL = 6;
+  public static final int LOOKUP_LEVEL = FeatureLevel.RELEASE_1_0;
 
   private static final long BYTES_MAX = 32L << 20;
 

@@ -23,13 +23,13 @@ public record Transaction(
   public static final int FAMILY = 254;
 
   /** The {@link FeatureLevel} of groups that have small transactions. */
-  public static final int LEVEL = 2;
+  public static final int LEVEL = FeatureLevel.TRANSACTIONS;
 
   /** Most conditions and steps of a small one, together. */
   public static final int PARTS_MAX = 512;
 
   /** The {@link FeatureLevel} of groups that have large ones, too. */
-  private static final int LARGE_LEVEL = 4;
+  private static final int LARGE_LEVEL = FeatureLevel.REDIS_OBJECTS;
 
   /** Most conditions and steps of a large one, together. */
   public static final int LARGE_PARTS_MAX = 100_000;

@@ -1,5 +1,6 @@
 package io.raftwood.redis.blocking;
 
+import io.raftwood.concurrent.Futures;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.failure.DiskFullException;
@@ -34,7 +35,7 @@ public final class BlockedCall {
   private static final Duration ASKING_AGAIN = ReceiptSweeper.SILENCE.dividedBy(2);
 
   private static final RedisReply TOO_MANY_KEYS =
-      RedisReply.Error.of("too many or too long keys to wait for: use several connections");
+      RedisReply.Error.of("the keys to wait for exceed %d bytes: use several connections".formatted(BlockingCall.BYTES_MAX));
 
   private final Blocking node;
   private final Caller caller;
@@ -301,9 +302,7 @@ public final class BlockedCall {
                             then.accept(done.value());
                           } else {
                             failed.accept(
-                                failure instanceof CompletionException
-                                    ? failure.getCause()
-                                    : failure);
+                                Futures.cause(failure));
                           }
                         }));
   }

@@ -1,5 +1,6 @@
 package io.raftwood.redis.blocking;
 
+import io.raftwood.concurrent.Daemons;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.peer.PeerService;
 import io.raftwood.raft.Deadline;
@@ -31,11 +32,7 @@ public final class Blocking implements PeerService {
   private final ScheduledThreadPoolExecutor thread =
       new ScheduledThreadPoolExecutor(
           1,
-          task -> {
-            Thread made = new Thread(task, "blocking");
-            made.setDaemon(true);
-            return made;
-          },
+          Daemons.named("blocking"),
           new ThreadPoolExecutor.DiscardPolicy());
   private final LeaderWaits led;
   private final WaitRouter waits;

@@ -1,5 +1,6 @@
 package io.raftwood.redis.machine;
 
+import io.raftwood.redis.LimitErrors;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.machine.Databases;
 import io.raftwood.raft.Ownership;
@@ -32,9 +33,6 @@ import java.util.function.Supplier;
  * on one thread.
  */
 final class CommandContext {
-  private static final RedisReply.Error OTHER_GROUP =
-      new RedisReply.Error(
-          "CROSSSLOT", "a key belongs to another data group than the others, nothing was changed");
 
   private static final RedisReply.Error DISK_FULL =
       new RedisReply.Error("OOM", "disk full, nothing was done: the script would add data");
@@ -42,6 +40,17 @@ final class CommandContext {
   /** About what the rows of an argument take on the heap beside its bytes. */
   private static final long ARGUMENT_OVERHEAD = 100;
 
+  /** The other commands, which a command may run as a part of itself. */
+  interface Commands {
+    /** The command table's entry for {@code arguments}. */
+    Optional<CommandSpec> find(String name, List<Bytes> arguments);
+
+    RedisReply write(ApplyContext context, RedisWrite command);
+
+    RedisReply read(QueryContext context, RedisRead command);
+  }
+
+  private final Commands commands;
   private final Invocation invocation;
   private final QueryContext reads;
   private final Supplier<ApplyContext> nextRevision;
@@ -56,22 +65,20 @@ final class CommandContext {
   private int database;
 
   /** For a query. */
-  CommandContext(Invocation invocation, QueryContext context) {
-    this(invocation, context, Optional.empty(), Optional.<ApplyContext>empty()::orElseThrow);
+  CommandContext(Commands commands, Invocation invocation, QueryContext context) { this(commands, invocation, context, Optional.empty(), Optional.<ApplyContext>empty()::orElseThrow);
   }
 
   /** For a command of the log; a script gets further revisions from {@code nextRevision}. */
-  CommandContext(Invocation invocation, ApplyContext context, Supplier<ApplyContext> nextRevision) {
-    this(
+  CommandContext(Commands commands, Invocation invocation, ApplyContext context, Supplier<ApplyContext> nextRevision) { this(commands,
         invocation, new StoredNames(context).found().context(), Optional.of(context), nextRevision);
   }
 
-  private CommandContext(
+  private CommandContext(Commands commands,
       Invocation invocation,
       QueryContext reads,
       Optional<ApplyContext> writes,
       Supplier<ApplyContext> nextRevision) {
-    this.nextRevision = nextRevision;
+    this.commands = commands; this.nextRevision = nextRevision;
     this.invocation = invocation;
     this.reads = reads;
     this.writes = writes;
@@ -162,15 +169,18 @@ final class CommandContext {
 
   /** Runs another command of the table as a part of this one; its refusal is the reply. */
   RedisReply delegate(List<Bytes> arguments) {
-    return reply(() -> implement(CommandTable.find(arguments).orElseThrow(), arguments));
-  }
+    CommandSpec spec = find(Arguments.lower(arguments.get(0)), arguments).orElseThrow();
+ return reply(() -> implement(spec, arguments)); }
+
+ /** The command table's entry for {@code arguments}. */
+ Optional<CommandSpec> find(String name, List<Bytes> arguments) { return commands.find(name, arguments); }
 
   /** Runs a command that has a record, as a part of this one. */
   RedisReply execute(RedisCommand command) {
     RedisTransaction.keys(command).forEach(this::requireInGroup);
     return command instanceof RedisWrite write
-        ? write.dispatch(new KeyWriter(stored().context()))
-        : ((RedisRead) command).dispatch(new KeyReader(found().context()));
+        ? commands.write(stored().context(), write)
+        : commands.read(found().context(), (RedisRead) command);
   }
 
   /** Aborts the command unless this group owns {@code key}: for keys that routing has not seen. */
@@ -179,7 +189,7 @@ final class CommandContext {
     Ownership own = reads.ownership();
     // At the first slot epoch a group does not know its slots, and several groups have no tags.
     if (!(own.epoch() == 0 ? invocation.slots().contains(Slot.of(key)) : own.admits(key))) {
-      throw new AbortedException(OTHER_GROUP);
+      throw new AbortedException(LimitErrors.OTHER_GROUP);
     }
   }
 
@@ -203,7 +213,10 @@ final class CommandContext {
     return new StoredNames(Databases.in(other, writes.orElseThrow()));
   }
 
-  /** The database that is selected. */
+  /** The group's feature level. */
+ int level() { return reads.level(); }
+
+ /** The database that is selected. */
   int database() {
     return database;
   }

@@ -102,6 +102,11 @@ record CommandSpec(
     return new CommandSpec(form, Set.copyOf(all), level, keyFinder, implementation, parser);
   }
 
+  /** This entry for a command that exists only from feature level {@code first}. */
+  CommandSpec since(int first) {
+    return new CommandSpec(form, flags, first, keyFinder, implementation, parser);
+  }
+
   /** This entry for a command whose keys do not all have fixed positions. */
   CommandSpec withKeys(UnaryOperator<List<Bytes>> finder) {
     return new CommandSpec(form, flags, level, finder, implementation, parser);

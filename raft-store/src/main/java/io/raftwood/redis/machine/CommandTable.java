@@ -1,5 +1,10 @@
 package io.raftwood.redis.machine;
 
+import io.raftwood.redis.RedisWrite;
+import io.raftwood.redis.RedisRead;
+import io.raftwood.redis.RedisReply;
+import io.raftwood.raft.machine.QueryContext;
+import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.InDatabase;
@@ -62,6 +67,24 @@ public final class CommandTable {
           .map(CommandSpec::form)
           .sorted(Comparator.comparing(CommandSignature::name))
           .toList();
+
+  /** The table as a running command sees it. */
+  static final CommandContext.Commands COMMANDS =
+      new CommandContext.Commands() {
+        @Override
+        public Optional<CommandSpec> find(String name, List<Bytes> arguments) { return CommandTable.find(name, arguments);
+        }
+
+        @Override
+        public RedisReply write(ApplyContext context, RedisWrite command) {
+          return command.dispatch(new KeyWriter(context));
+        }
+
+        @Override
+        public RedisReply read(QueryContext context, RedisRead command) {
+          return command.dispatch(new KeyReader(context));
+        }
+      };
 
   private CommandTable() {}
 

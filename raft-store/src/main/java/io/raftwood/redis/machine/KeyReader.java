@@ -1,5 +1,6 @@
 package io.raftwood.redis.machine;
 
+import io.raftwood.redis.LimitErrors;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.machine.FoundKey;
 import io.raftwood.kv.machine.FoundObject;
@@ -66,7 +67,7 @@ record KeyReader(QueryContext context) implements RedisRead.Handler<RedisReply> 
       Optional<FoundKey> found = names().find(key).key();
       bytes += found.map(FoundKey::length).orElse(0);
       if (bytes > RedisLimits.REPLY_BYTES_MAX && query.keys().size() > 1) {
-        return RedisErrors.VALUES_TOO_LONG;
+        return LimitErrors.VALUES;
       }
       values.add(found.isPresent() ? new RedisReply.Bulk(found.get().value()) : RedisReply.NIL);
     }

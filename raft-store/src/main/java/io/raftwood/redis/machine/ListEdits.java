@@ -1,5 +1,6 @@
 package io.raftwood.redis.machine;
 
+import io.raftwood.redis.LimitErrors;
 import static io.raftwood.kv.ListEnd.LEFT;
 import static io.raftwood.kv.ListEnd.RIGHT;
 
@@ -35,30 +36,15 @@ final class ListEdits {
   /** Most elements that a command moves or removes. */
   private static final int ROWS_MAX = RedisLimits.KEYS_MAX;
 
-  private static final RedisReply.Error TOO_FAR =
-      RedisReply.Error.of(
-          ("this moves more than %d elements or 32 MiB, nothing was changed: the place is too far"
-                  + " from both ends of the list")
-              .formatted(ROWS_MAX));
 
-  private static final RedisReply.Error NOT_NEAR_AN_END =
-      RedisReply.Error.of(
-          ("a list of more than %d elements is only searched within %d of the end where the search"
-                  + " begins, which was not enough; nothing was changed")
-              .formatted(RedisLimits.LOOKS_MAX, ROWS_MAX));
 
-  private static final RedisReply.Error TOO_MUCH_TRIMMED =
-      RedisReply.Error.of(
-          ("this removes more than %d elements and keeps more than as many or 32 MiB, nothing was"
-                  + " changed: trim in several steps")
-              .formatted(ROWS_MAX));
 
   private final CommandContext context;
   private final WorkLimit effort;
 
   private ListEdits(CommandContext context) {
     this.context = context;
-    this.effort = context.stored().effort().refusing(TOO_FAR);
+    this.effort = context.stored().effort().refusing(LimitErrors.ELEMENTS_MOVED);
   }
 
   private RedisReply set(Arguments arguments) {
@@ -98,7 +84,7 @@ final class ListEdits {
     ListEnd end = left <= found.size() - left ? LEFT : RIGHT;
     long moved = Math.min(left, found.size() - left);
     if (moved > ROWS_MAX) {
-      return TOO_FAR;
+      return LimitErrors.ELEMENTS_MOVED;
     }
     List<Bytes> values = ListReads.values(found.walk(end, 0, moved), effort);
     values.add(value);
@@ -138,7 +124,7 @@ final class ListEdits {
       }
     }
     if (found.size() - (to - from) > ROWS_MAX) {
-      throw new RefusedException(TOO_FAR);
+      throw new RefusedException(LimitErrors.ELEMENTS_MOVED);
     }
     List<Bytes> left = without(removed, found.walk(LEFT, 0, from));
     List<Bytes> right = without(removed, found.walk(RIGHT, 0, found.size() - to));
@@ -181,12 +167,12 @@ final class ListEdits {
           matches.add(walk.index());
         }
         if (matches.size() > ROWS_MAX) {
-          throw new RefusedException(TOO_FAR);
+          throw new RefusedException(LimitErrors.ELEMENTS_MOVED);
         }
       }
     }
     if (!whole && matches.size() < wanted) {
-      throw new RefusedException(NOT_NEAR_AN_END);
+      throw new RefusedException(LimitErrors.LIST_SEARCH);
     }
     return matches;
   }
@@ -211,9 +197,9 @@ final class ListEdits {
       list.remove(RIGHT, size - first - kept);
     } else if (kept <= ROWS_MAX) {
       FoundList.Walk rest = list.found().orElseThrow().walk(LEFT, first, kept);
-      list.replace(ListReads.values(rest, effort.refusing(TOO_MUCH_TRIMMED)));
+      list.replace(ListReads.values(rest, effort.refusing(LimitErrors.LIST_TRIM)));
     } else {
-      return TOO_MUCH_TRIMMED;
+      return LimitErrors.LIST_TRIM;
     }
     list.object().save(EventName.LTRIM);
     return RedisReply.OK;

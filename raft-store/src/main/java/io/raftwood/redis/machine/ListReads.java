@@ -1,5 +1,6 @@
 package io.raftwood.redis.machine;
 
+import io.raftwood.redis.LimitErrors;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.ListEnd;
 import io.raftwood.kv.ObjectType;
@@ -21,8 +22,6 @@ final class ListReads {
           CommandSpec.read("lrange", 4, ListReads::range),
           CommandSpec.read("lpos", -3, ListReads::positions));
 
-  private static final RedisReply.Error TOO_LONG =
-      RedisReply.Error.of("too many or too long elements for one call: ask for fewer at a time");
 
   private ListReads() {}
 
@@ -53,7 +52,7 @@ final class ListReads {
   }
 
   private static WorkLimit effort(CommandContext context) {
-    return WorkLimit.whole(context.found().context()).refusing(TOO_LONG);
+    return WorkLimit.whole(context.found().context()).refusing(LimitErrors.LIST_REPLY);
   }
 
   private static RedisReply length(CommandContext context, Arguments arguments) {

@@ -1,5 +1,6 @@
 package io.raftwood.redis.machine;
 
+import io.raftwood.redis.LimitErrors;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.DecimalText;
 import io.raftwood.bytes.StrictNumbers;
@@ -28,10 +29,6 @@ record ObjectWriter(StoredNames names) implements ObjectWrite.Handler<RedisReply
   private static final RedisReply YES = new RedisReply.Number(1);
   private static final Bytes ZERO = Bytes.utf8("0");
 
-  private static final RedisReply.Error TOO_MANY =
-      RedisReply.Error.of(
-          "the result has more than %d members, nothing was changed"
-              .formatted(RedisLimits.KEYS_MAX));
 
   @Override
   public RedisReply setFields(ObjectWrite.SetFields command) {
@@ -193,7 +190,7 @@ record ObjectWriter(StoredNames names) implements ObjectWrite.Handler<RedisReply
               return members.size() <= RedisLimits.KEYS_MAX;
             });
     if (members.size() > RedisLimits.KEYS_MAX) {
-      return TOO_MANY;
+      return LimitErrors.MEMBERS_STORED;
     }
     if (members.isEmpty()) {
       names.clear(command.to());

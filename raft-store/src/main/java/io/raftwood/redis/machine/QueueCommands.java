@@ -1,5 +1,6 @@
 package io.raftwood.redis.machine;
 
+import io.raftwood.redis.LimitErrors;
 import static io.raftwood.kv.ListEnd.LEFT;
 import static io.raftwood.kv.ListEnd.RIGHT;
 
@@ -41,10 +42,6 @@ final class QueueCommands {
                   (context, words) ->
                       reply(move(context.stored(), words.key(), words.key(), RIGHT, LEFT)))));
 
-  private static final RedisReply.Error TOO_MANY =
-      RedisReply.Error.of(
-          "this takes more than %d elements or 32 MiB, nothing was changed: take fewer elements"
-              .formatted(RedisLimits.KEYS_MAX));
 
   private QueueCommands() {}
 
@@ -94,11 +91,11 @@ final class QueueCommands {
       return List.of();
     }
     if (taken > RedisLimits.KEYS_MAX) {
-      throw new RefusedException(TOO_MANY);
+      throw new RefusedException(LimitErrors.ELEMENTS_POPPED);
     }
     FoundList found = list.found().orElseThrow();
     List<Bytes> values =
-        ListReads.values(found.walk(end, 0, taken), names.effort().refusing(TOO_MANY));
+        ListReads.values(found.walk(end, 0, taken), names.effort().refusing(LimitErrors.ELEMENTS_POPPED));
     list.remove(end, taken);
     list.object().save(popped(end));
     return values;

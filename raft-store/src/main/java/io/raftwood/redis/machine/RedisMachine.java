@@ -1,5 +1,6 @@
 package io.raftwood.redis.machine;
 
+import io.raftwood.redis.LimitErrors;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.change.Event;
@@ -93,11 +94,12 @@ public final class RedisMachine implements TransactionalMachine {
     Function<ApplyContext, RedisReply> write =
         decode(AllowanceCodec.unmarked(command), nextRevision);
     // The steps of a large transaction share its account, and are undone together.
-    return RedisReplyCodec.encode(
-        context.batch() instanceof MeteredBatch ? write.apply(context) : metered(context, write));
+    return encode(context.level(), context.batch() instanceof MeteredBatch ? write.apply(context) : metered(context, write));
   }
 
-  private static RedisReply metered(
+  private static Bytes encode(int level, RedisReply reply) { return RedisReplyCodec.encode(LimitErrors.atLevel(level, reply)); }
+
+ private static RedisReply metered(
       ApplyContext context, Function<ApplyContext, RedisReply> write) {
     WorkAccount account =
         context.level() < WorkAccount.LEVEL
@@ -108,7 +110,7 @@ public final class RedisMachine implements TransactionalMachine {
       return write.apply(context.with(MeteredBatch.ofCommand(context.batch(), account)));
     } catch (WorkAccount.ExceededException e) {
       undo.run();
-      return RedisErrors.TOO_MUCH_WORK;
+      return LimitErrors.WORK;
     } finally {
       context.room().takeWork(account);
     }
@@ -125,7 +127,7 @@ public final class RedisMachine implements TransactionalMachine {
     try {
       Invocation invocation = InvocationCodec.decode(command);
       CommandSpec spec = spec(invocation);
-      return context -> new CommandContext(invocation, context, nextRevision).run(spec, crossings);
+      return context -> new CommandContext(CommandTable.COMMANDS, invocation, context, nextRevision).run(spec, crossings);
     } catch (MalformedBytesException e) {
       throw new CorruptEntryException("redis command: " + e.getMessage(), e);
     }
@@ -223,23 +225,22 @@ public final class RedisMachine implements TransactionalMachine {
           : read(database, inner);
     }
     if (query.equals(DatabaseCodec.SIZES)) {
-      return RedisReplyCodec.encode(answerMetered(context, false, false, DatabaseCommands::sizes));
+      return encode(context.level(), answerMetered(context, false, false, DatabaseCommands::sizes));
     }
     return InvocationCodec.isInvocation(query)
-        ? RedisReplyCodec.encode(query(context, InvocationCodec.decode(query)))
+        ? encode(context.level(), query(context, InvocationCodec.decode(query)))
         : read(context, query);
   }
 
   private static Bytes read(QueryContext context, Bytes query) {
-    return RedisReplyCodec.encode(
-        query(context, RedisReadCodec.decode(query), RedisReadCodec.isOfOneKey(query)));
+    return encode(context.level(), query(context, RedisReadCodec.decode(query), RedisReadCodec.isOfOneKey(query)));
   }
 
   private RedisReply query(QueryContext context, Invocation invocation) {
     CommandSpec spec = spec(invocation);
     boolean brief = invocation.mode() == Invocation.Mode.BRIEF;
     return answerMetered(
-        context, brief, brief, view -> new CommandContext(invocation, view).run(spec, crossings));
+        context, brief, brief, view -> new CommandContext(CommandTable.COMMANDS, invocation, view).run(spec, crossings));
   }
 
   private static RedisReply query(QueryContext context, RedisRead read, boolean ofOneKey) {
@@ -312,7 +313,7 @@ public final class RedisMachine implements TransactionalMachine {
         return read.apply(context.with(new MeteredView(moment, account)));
       }
     } catch (WorkAccount.ExceededException e) {
-      return brief ? RedisErrors.LONG : RedisErrors.TOO_MUCH_WORK;
+      return brief ? RedisErrors.LONG : LimitErrors.WORK;
     }
   }
 

@@ -1,5 +1,6 @@
 package io.raftwood.redis.machine;
 
+import io.raftwood.redis.LimitErrors;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.DecimalText;
 import io.raftwood.redis.CommandFlag;
@@ -49,8 +50,7 @@ record ScriptCalls(CommandContext context, boolean mayWrite) implements ScriptRu
   @Override
   public RedisReply call(List<Bytes> arguments) {
     String name = Arguments.lower(arguments.get(0));
-    Optional<CommandSpec> found = find(name, arguments);
-    if (found.isEmpty()) {
+    Optional<CommandSpec> found = find(name, arguments); if (found.isEmpty()) {
       return FORBIDDEN.contains(name)
           ? NOT_ALLOWED
           : RedisReply.Error.of("Unknown Redis command called from script");
@@ -65,7 +65,7 @@ record ScriptCalls(CommandContext context, boolean mayWrite) implements ScriptRu
     if (spec.form().writes() && !mayWrite) {
       return RedisReply.Error.of("Write commands are not allowed from read-only scripts.");
     }
-    return context.call(spec, arguments);
+    return LimitErrors.atLevel(context.level(), context.call(spec, arguments));
   }
 
   @Override
@@ -76,8 +76,8 @@ record ScriptCalls(CommandContext context, boolean mayWrite) implements ScriptRu
 
   /** A command of a later level is unknown, as it is to the replicas of an earlier build. */
   private Optional<CommandSpec> find(String name, List<Bytes> arguments) {
-    return CommandTable.find(name, arguments)
-        .filter(spec -> spec.level() <= context.found().context().level())
+    return context.find(name, arguments)
+        .filter(spec -> spec.level() <= context.level())
         .or(() -> Optional.ofNullable(OF_CONNECTION.get(name)));
   }
 

@@ -1,5 +1,6 @@
 package io.raftwood.redis.machine;
 
+import io.raftwood.redis.LimitErrors;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.lua.Budget;
 import io.raftwood.lua.LimitExceededException;
@@ -134,7 +135,7 @@ final class ScriptingCommands {
     } catch (LimitExceededException e) {
       throw new AbortedException(brief ? RedisErrors.LONG : limitError(e));
     } catch (ReplyTooLongException e) {
-      throw new AbortedException(brief ? RedisErrors.LONG : RedisErrors.SCRIPT_TOO_LARGE);
+      throw new AbortedException(brief ? RedisErrors.LONG : LimitErrors.SCRIPT_SIZE);
     } finally {
       long steps = Math.min(budget.steps(), Budget.MAX_STEPS);
       long bytes = Math.min(budget.bytes(), Budget.MAX_BYTES);

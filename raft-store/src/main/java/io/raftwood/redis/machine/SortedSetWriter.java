@@ -1,5 +1,6 @@
 package io.raftwood.redis.machine;
 
+import io.raftwood.redis.LimitErrors;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.change.EventName;
 import io.raftwood.kv.ObjectType;
@@ -27,10 +28,6 @@ record SortedSetWriter(StoredNames names) implements SortedSetWrite.Handler<Redi
   private static final RedisReply.Error NOT_A_NUMBER =
       RedisReply.Error.of("resulting score is not a number (NaN)");
 
-  private static final RedisReply.Error TOO_MANY =
-      RedisReply.Error.of(
-          "this is about more than %d members, nothing was changed: take a smaller range"
-              .formatted(RedisLimits.KEYS_MAX));
 
   @Override
   public RedisReply add(SortedSetWrite.Add command) {
@@ -117,7 +114,7 @@ record SortedSetWriter(StoredNames names) implements SortedSetWrite.Handler<Redi
       set.report(EventName.DEL);
       set.drop();
     } else if (count > RedisLimits.KEYS_MAX || seemsTooLarge(members, range)) {
-      return TOO_MANY;
+      return LimitErrors.MEMBERS_CHANGED;
     } else if (count > 0) {
       MemberSelection all = new MemberSelection(Bytes.EMPTY, range, false, 0, -1);
       remove(set, members.members(all), removal(range));
@@ -215,7 +212,7 @@ record SortedSetWriter(StoredNames names) implements SortedSetWrite.Handler<Redi
   /** Makes them a sorted set in the place of whatever is called {@code to}. */
   RedisReply store(Bytes to, List<Scored> members, EventName event) {
     if (members.size() > RedisLimits.KEYS_MAX) {
-      return TOO_MANY;
+      return LimitErrors.MEMBERS_CHANGED;
     }
     if (members.isEmpty()) {
       names.clear(to);

@@ -1,5 +1,6 @@
 package io.raftwood.redis.machine;
 
+import io.raftwood.redis.LimitErrors;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.change.EventName;
 import io.raftwood.change.KeyEvent;
@@ -18,10 +19,6 @@ import java.util.Optional;
 
 /** What a name stands for, for a command that takes it as it is: a key, an object or nothing. */
 final class StoredName {
-  private static final RedisReply.Error TOO_LARGE =
-      RedisReply.Error.of(
-          "the object has more than %d elements: it cannot be copied at once"
-              .formatted(RedisLimits.KEYS_MAX));
 
   private final ApplyContext context;
   private final Bytes name;
@@ -141,7 +138,7 @@ final class StoredName {
         from,
         (rowKey, value) -> {
           if (++rows[0] > RedisLimits.KEYS_MAX) {
-            throw new RefusedException(TOO_LARGE);
+            throw new RefusedException(LimitErrors.ELEMENTS_COPIED);
           }
           effort.take(rowKey);
           effort.take(value);
@@ -155,7 +152,7 @@ final class StoredName {
     try (Elements elements = from.all()) {
       while (elements.next()) {
         if (copied.size() == RedisLimits.KEYS_MAX) {
-          throw new RefusedException(TOO_LARGE);
+          throw new RefusedException(LimitErrors.ELEMENTS_COPIED);
         }
         effort.take(elements.name());
         effort.take(elements.value());

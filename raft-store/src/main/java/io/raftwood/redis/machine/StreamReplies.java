@@ -1,5 +1,6 @@
 package io.raftwood.redis.machine;
 
+import io.raftwood.redis.LimitErrors;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.StreamId;
 import io.raftwood.kv.StreamPart;
@@ -16,8 +17,6 @@ import java.util.List;
 final class StreamReplies {
   static final RedisReply EMPTY = array();
 
-  private static final RedisReply.Error TOO_LONG =
-      RedisReply.Error.of("the reply would be too long: ask for fewer entries at a time");
 
   /** With the largest entry after so much, it still fits into the reply of a write. */
   private static final int PAGE_BYTES = 256 << 10;
@@ -86,7 +85,7 @@ final class StreamReplies {
     bytes += length;
     heapBytes += onHeap;
     if (heapBytes > (brief ? BRIEF_BYTES : RedisLimits.REPLY_BYTES_MAX + READ_PAGE_BYTES)) {
-      throw new AbortedException(brief ? RedisErrors.LONG : TOO_LONG);
+      throw new AbortedException(brief ? RedisErrors.LONG : LimitErrors.STREAM_REPLY);
     }
   }
 

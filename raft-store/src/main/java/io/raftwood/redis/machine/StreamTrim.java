@@ -1,5 +1,6 @@
 package io.raftwood.redis.machine;
 
+import io.raftwood.redis.LimitErrors;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.StreamId;
 import io.raftwood.kv.machine.StoredStream;
@@ -23,10 +24,6 @@ final class StreamTrim {
   /** The rows of more entries are left to a purge. */
   private static final int REMOVED_AT_ONCE = 1000;
 
-  private static final RedisReply.Error TOO_MANY =
-      RedisReply.Error.of(
-          "this trim would count more than %d entries, nothing was changed: trim in several steps"
-              .formatted(RedisLimits.LOOKS_MAX));
 
   private OptionalLong maxLength = OptionalLong.empty();
   private Optional<StreamId> minId = Optional.empty();
@@ -124,7 +121,7 @@ final class StreamTrim {
     }
     counted = 0;
     if (!stream.ids(minId.get(), StreamId.MAX, true, id -> ++counted < RedisLimits.LOOKS_MAX)) {
-      throw new AbortedException(TOO_MANY);
+      throw new AbortedException(LimitErrors.STREAM_TRIM);
     }
     return stream.length() - counted;
   }
@@ -136,7 +133,7 @@ final class StreamTrim {
     boolean backward = !few && rest < count;
     long steps = backward ? rest : count + Math.min(1, rest);
     if (steps > RedisLimits.LOOKS_MAX) {
-      throw new AbortedException(TOO_MANY);
+      throw new AbortedException(LimitErrors.STREAM_TRIM);
     }
     counted = 0;
     if (steps > 0) {

@@ -58,7 +58,7 @@ public final class UndeliveredElements implements StorageSnapshot {
     ApplyContext unlimited =
         context.with(MeteredBatch.ofCommand(context.batch(), WorkAccount.of(Long.MAX_VALUE)));
     Invocation any = InternalCommand.OWNERS.with(Bytes.EMPTY, 0);
-    new StoredReceipts(new CommandContext(any, unlimited, () -> unlimited), owner)
+    new StoredReceipts(new CommandContext(CommandTable.COMMANDS, any, unlimited, () -> unlimited), owner)
         .removeBelow(Long.MAX_VALUE, true, () -> true);
   }
 

@@ -1,5 +1,6 @@
 package io.raftwood.redis.machine;
 
+import io.raftwood.redis.LimitErrors;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.KvLimits;
 import io.raftwood.memory.MemoryMeter;
@@ -26,14 +27,7 @@ final class WorkLimit {
   private static final int BYTES =
       RedisLimits.REPLY_BYTES_MAX + KvLimits.ELEMENT_BYTES_MAX + 2 * RedisLimits.REPLY_OVERHEAD;
 
-  private static final RedisReply.Error TOO_MANY_LOOKS =
-      RedisReply.Error.of(
-          "this looks at more than %d elements, which is too long for others to wait"
-              .formatted(RedisLimits.LOOKS_MAX));
 
-  private static final RedisReply.Error TOO_LONG =
-      RedisReply.Error.of(
-          "too many or too long elements for one call: HSCAN, SSCAN and ZSCAN show some at a time");
 
   /**
    * What a look, and an element that is taken, count for in an entry of the log: as so many bytes.
@@ -45,7 +39,7 @@ final class WorkLimit {
   private final boolean brief;
   private final EntryBudget room;
   private final WorkAccount account;
-  private RedisReply.Error tooLong = TOO_LONG;
+  private RedisReply.Error tooLong = LimitErrors.OBJECT_REPLY;
   private long looksLeft;
   private long bytesLeft;
 
@@ -95,7 +89,7 @@ final class WorkLimit {
   void look() {
     room.take(LOOK_ROOM);
     if (--looksLeft < 0) {
-      throw new RefusedException(brief ? RedisErrors.LONG : TOO_MANY_LOOKS);
+      throw new RefusedException(brief ? RedisErrors.LONG : LimitErrors.ELEMENTS_READ);
     }
   }
 

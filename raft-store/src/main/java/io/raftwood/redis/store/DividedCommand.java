@@ -1,5 +1,7 @@
 package io.raftwood.redis.store;
 
+import io.raftwood.redis.LimitErrors;
+import io.raftwood.concurrent.Futures;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.failure.OutcomeUnknownException;
@@ -130,7 +132,7 @@ final class DividedCommand {
     return sent.handle(
         (done, failure) -> {
           if (failure != null) {
-            Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+            Throwable cause = Futures.cause(failure);
             maybeApplied |=
                 part.command().writes()
                     && !(cause instanceof ReplicationException known
@@ -152,7 +154,7 @@ final class DividedCommand {
     if (command instanceof RedisTransaction && bytes > Transaction.LARGE_RESULTS_BYTES_MAX) {
       fail(ReplicatedRedisStore.answered(TransactionSteps.TOO_MUCH), "the replies are too long");
     } else if (bytes > RedisLimits.REPLY_BYTES_MAX) {
-      fail(ReplicatedRedisStore.answered(RedisErrors.VALUES_TOO_LONG), "the values are too long");
+      fail(ReplicatedRedisStore.answered(LimitErrors.VALUES), "the values are too long");
     }
   }
 
@@ -173,7 +175,7 @@ final class DividedCommand {
 
   private CompletableFuture<Replicated<RedisReply>> result() {
     if (failed.isPresent() && maybeApplied) {
-      throw new OutcomeUnknownException("it may be done in only some of its groups: " + why);
+      throw new OutcomeUnknownException("the command may have been applied in only some groups: " + why);
     }
     return failed.orElseGet(() -> ReplicatedRedisStore.answered(merged()));
   }

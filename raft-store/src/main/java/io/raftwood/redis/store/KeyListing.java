@@ -1,5 +1,7 @@
 package io.raftwood.redis.store;
 
+import io.raftwood.redis.LimitErrors;
+import io.raftwood.concurrent.Futures;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.KvGroups;
 import io.raftwood.kv.KvQuery;
@@ -77,10 +79,10 @@ record KeyListing(
       CompletableFuture<Replicated<RedisReply>> search) {
     return search.exceptionallyCompose(
         failure -> {
-          Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+          Throwable cause = Futures.cause(failure);
           return cause instanceof WorkAccount.ExceededException
               ? CompletableFuture.completedFuture(
-                  new Replicated<>(RedisErrors.TOO_MUCH_WORK, -1, false))
+                  new Replicated<>(LimitErrors.WORK, -1, false))
               : search;
         });
   }

@@ -1,5 +1,7 @@
 package io.raftwood.redis.store;
 
+import io.raftwood.redis.LimitErrors;
+import io.raftwood.concurrent.Futures;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.KvGroups;
 import io.raftwood.kv.KvLimits;
@@ -113,7 +115,7 @@ final class KeyRemoval {
 
   /** Failures mostly say that nothing was done. */
   private RedisReply unfinished(Throwable thrown) {
-    Throwable failure = thrown instanceof CompletionException ? thrown.getCause() : thrown;
+    Throwable failure = Futures.cause(thrown);
     if (failure instanceof LevelTooLowException && cleared) {
       // Database 0 is done, and at that level there are no others.
       return RedisReply.OK;
@@ -122,7 +124,7 @@ final class KeyRemoval {
       throw new CompletionException(failure);
     }
     return RedisReply.Error.of(
-        "some keys are deleted, others are not, repeat it: " + failure.getMessage());
+        "only some keys were deleted, repeat the command:  " + failure.getMessage());
   }
 
   private CompletableFuture<Boolean> step() {
@@ -165,7 +167,7 @@ final class KeyRemoval {
   }
 
   private CompletableFuture<Boolean> removed(List<Bytes> names, RedisReply reply) {
-    if (reply.equals(RedisErrors.TOO_MUCH_WORK)) {
+    if (LimitErrors.is(LimitErrors.WORK, reply)) {
       // Long values without a summary are read. A single one is never too much.
       int half = names.size() / 2;
       return remove(names.subList(0, half))

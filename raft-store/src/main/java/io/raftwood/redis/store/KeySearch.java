@@ -99,7 +99,7 @@ final class KeySearch {
 
   private RedisReply reply() {
     return isTooLong()
-        ? RedisReply.Error.of("too many keys match for one reply: use SCAN")
+        ? RedisReply.Error.of("the matching keys exceed the reply limit of 32 MiB: use SCAN")
         : new RedisReply.Array(matching);
   }
 }

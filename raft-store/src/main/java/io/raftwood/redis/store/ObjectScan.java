@@ -1,5 +1,6 @@
 package io.raftwood.redis.store;
 
+import io.raftwood.concurrent.Futures;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.KvGroups;
 import io.raftwood.kv.KvLimits;
@@ -144,7 +145,7 @@ final class ObjectScan implements MergedPage.Source<Bytes> {
                     RedisReplyCodec.decode(answer.value()), answer.appliedIndex(), answer.stale());
               }
               Throwable cause =
-                  failure instanceof CompletionException ? failure.getCause() : failure;
+                  Futures.cause(failure);
               if (cause instanceof LevelTooLowException) {
                 return new Replicated<>(none, -1, false);
               }

@@ -43,7 +43,7 @@ import java.util.stream.IntStream;
 /** The store of Redis' clients over replicated groups: encodes, sends by key, decodes. */
 public final class ReplicatedRedisStore implements RedisStore {
   private static final RedisReply NOT_CLEARED =
-      RedisReply.Error.of("this would delete all keys, those of HTTP too, and is not allowed here");
+      RedisReply.Error.of("this would also delete the keys of HTTP clients: set redis.allow-flush to allow it");
   private static final RedisReply NO_FLUSH =
       RedisReply.Error.of("flushing a database is not allowed here: redis.allow-flush is false");
 
@@ -336,7 +336,7 @@ public final class ReplicatedRedisStore implements RedisStore {
   private static RedisReply apart(int groups) {
     return new RedisReply.Error(
         "CROSSSLOT",
-        "the keys lie in several of this cluster's %d data groups: name them one by one"
+        ("the keys are in several of this cluster's %d data groups: give them a common hash" + " tag, or use one command for each key")
             .formatted(groups));
   }
 

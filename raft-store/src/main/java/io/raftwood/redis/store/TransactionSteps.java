@@ -1,5 +1,6 @@
 package io.raftwood.redis.store;
 
+import io.raftwood.redis.LimitErrors;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.SlotRange;
@@ -33,19 +34,17 @@ import java.util.concurrent.ThreadLocalRandom;
 final class TransactionSteps {
   private static final RedisReply TOO_LONG =
       RedisReply.Error.of(
-          ("the reply would have more than %d bytes, nothing was changed: read the old value by GET"
-                  + " first, or take fewer members")
+          ("the reply would have more than %d bytes, nothing was changed: read the old value with" + " GET first, or use a smaller count")
               .formatted(Transaction.RESULTS_BYTES_MAX));
 
   private static final RedisReply TOO_MANY =
       RedisReply.Error.of(
-          "the reply would have more than %d bytes, nothing was changed: take fewer elements"
+          "the reply would have more than %d bytes, nothing was changed: use a smaller count"
               .formatted(Transaction.LARGE_RESULTS_BYTES_MAX));
 
   static final RedisReply TOO_MUCH =
       RedisReply.Error.of(
-          "nothing was done: the replies are too long together, or there is too much to read or"
-              + " write at once; make several transactions of it");
+          "nothing was done: the transaction exceeds a size limit (if it writes: 384 MiB of" + " work, 32 MiB of arguments, 8 MiB of replies); split it into several transactions");
 
   private TransactionSteps() {}
 
@@ -70,7 +69,7 @@ final class TransactionSteps {
 
   /** The reply to a large transaction whose one step is a script. */
   static RedisReply scriptReply(TransactionResult result) {
-    return reply(result, RedisErrors.SCRIPT_TOO_LARGE);
+    return reply(result, LimitErrors.SCRIPT_SIZE);
   }
 
   /** Many commands, for the group that owns {@code slots}. */

@@ -1,5 +1,6 @@
 package io.raftwood.storage.rocksdb;
 
+import io.raftwood.concurrent.Daemons;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -104,9 +105,7 @@ final class CompactionBrake implements AutoCloseable {
 
   /** Looks at {@code meter} on a thread of its own, until it is closed. */
   void start(LongSupplier meter) {
-    Thread thread = new Thread(() -> run(meter), "compaction-brake");
-    thread.setDaemon(true);
-    thread.start();
+    Daemons.start("compaction-brake", () -> run(meter));
   }
 
   private void run(LongSupplier meter) {

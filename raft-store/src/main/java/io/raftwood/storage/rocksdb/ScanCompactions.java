@@ -1,5 +1,6 @@
 package io.raftwood.storage.rocksdb;
 
+import io.raftwood.concurrent.Daemons;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.storage.KeyRange;
 import java.util.Collections;
@@ -32,11 +33,7 @@ final class ScanCompactions {
           1,
           TimeUnit.MINUTES,
           new LinkedBlockingQueue<>(),
-          task -> {
-            Thread thread = new Thread(task, "scan-compaction");
-            thread.setDaemon(true);
-            return thread;
-          });
+          Daemons.named("scan-compaction"));
 
   private final Compactor compactor;
   private final Map<Bytes, Cost> bySection = new HashMap<>();

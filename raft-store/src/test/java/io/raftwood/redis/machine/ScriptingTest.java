@@ -1,5 +1,6 @@
 package io.raftwood.redis.machine;
 
+import io.raftwood.redis.LimitErrors;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.backup.RestoreCommand;
@@ -69,13 +70,13 @@ class ScriptingTest {
             "local s='x' while true do s=s..s end",
             RedisErrors.SCRIPT_MEMORY,
             "return string.rep('x',9e6)",
-            RedisErrors.SCRIPT_TOO_LARGE,
+            LimitErrors.SCRIPT_SIZE,
             "local t={string.rep('x',1e4)} for i=1,60 do t={t,t} end return t",
-            RedisErrors.SCRIPT_TOO_LARGE,
+            LimitErrors.SCRIPT_SIZE,
             "local v=string.rep('x',1e6) for i=1,99 do redis.pcall('hset','h',i,v) end",
-            RedisErrors.SCRIPT_TOO_LARGE,
+            LimitErrors.SCRIPT_SIZE,
             "redis.call('setrange','b',1e6,'x') while true do redis.pcall('getbit','b',1) end",
-            RedisErrors.SCRIPT_TOO_LARGE)
+            LimitErrors.SCRIPT_SIZE)
         .forEach(
             (script, error) -> {
               assertThat(eval(WRITE + script)).as(script).isEqualTo(error);

@@ -1,5 +1,6 @@
 package io.raftwood.redis.machine;
 
+import io.raftwood.redis.LimitErrors;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.bytes.Bytes;
@@ -195,9 +196,9 @@ class WorkTest {
     RedisRead.OfObjects scan = (RedisRead.OfObjects) command("sscan s 0 match", pattern);
 
     assertThat(execute(redis, new RedisRead.IfShort(scan))).isEqualTo(RedisErrors.LONG);
-    assertThat(execute(redis, scan)).isEqualTo(RedisErrors.TOO_MUCH_WORK);
-    assertThat(redis.call("keys", pattern)).isEqualTo(RedisErrors.TOO_MUCH_WORK);
-    assertThat(redis.call("scan", "0", "match", pattern)).isEqualTo(RedisErrors.TOO_MUCH_WORK);
+    assertThat(execute(redis, scan)).isEqualTo(LimitErrors.WORK);
+    assertThat(redis.call("keys", pattern)).isEqualTo(LimitErrors.WORK);
+    assertThat(redis.call("scan", "0", "match", pattern)).isEqualTo(LimitErrors.WORK);
   }
 
   @ParameterizedTest
@@ -245,7 +246,7 @@ class WorkTest {
 
     Bytes result = new RedisMachine().apply(context, RedisWriteCodec.encode(delete));
 
-    assertThat(RedisReplyCodec.decode(result)).isEqualTo(RedisErrors.TOO_MUCH_WORK);
+    assertThat(RedisReplyCodec.decode(result)).isEqualTo(LimitErrors.WORK);
     assertThat(batch.changes()).isZero();
     assertThat(changes.mark()).isZero();
   }

@@ -1,5 +1,6 @@
 package io.raftwood.redis.store;
 
+import io.raftwood.redis.LimitErrors;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -115,7 +116,7 @@ class SeveralKeysTest {
     shards.split(512);
     shards.call(0, "set", "a", "x".repeat(1 << 20));
     shards.call(0, "set", "zz", "x".repeat(1 << 20));
-    assertThat(run("mget" + " a zz".repeat(16))).isEqualTo(RedisErrors.VALUES_TOO_LONG);
+    assertThat(run("mget" + " a zz".repeat(16))).isEqualTo(LimitErrors.VALUES);
   }
 
   @Test

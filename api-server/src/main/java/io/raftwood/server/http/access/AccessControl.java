@@ -1,5 +1,6 @@
 package io.raftwood.server.http.access;
 
+import io.undertow.server.ServerConnection;
 import io.raftwood.cluster.user.Role;
 import io.raftwood.cluster.user.UserRecord;
 import io.raftwood.cluster.user.Users;
@@ -34,20 +35,23 @@ public final class AccessControl {
   /** The users among whom a request was admitted. */
   private static final AttachmentKey<Users> ADMITTED_AMONG = AttachmentKey.create(Users.class);
 
+  private static final AttachmentKey<Optional<ClientCertificate>> CERTIFICATE =
+      AttachmentKey.create(Optional.class);
+
   private final boolean on;
   private final Supplier<Users> users;
   private final CredentialCheck check;
 
-  /** Asks for passwords, or certificates, if {@code on}. */
-  public AccessControl(boolean on, Supplier<Users> users, CredentialCheck check) {
-    this.on = on;
-    this.users = users;
-    this.check = check;
+  /** Authorizes the users of {@code authentication}. */
+  public AccessControl(Authentication authentication) {
+    this.on = authentication.on();
+    this.users = authentication.users();
+    this.check = authentication.check();
   }
 
   /** One that admits everybody. */
   public AccessControl open() {
-    return new AccessControl(false, users, check);
+    return new AccessControl(new Authentication(false, users, check));
   }
 
   private static CompletableFuture<Reply> done(Reply reply) {
@@ -116,33 +120,9 @@ public final class AccessControl {
         .join();
   }
 
-  /**
-   * Who uses a connection on which passwords are not sent with each request.
-   *
-   * @param session of its TLS, if any; looked up when the client has asked for something
-   */
-  public ConnectionUser userOf(InetSocketAddress client, Supplier<Optional<SSLSession>> session) {
-    return new ConnectionUser(on, users, check, ClientNetwork.of(client), session);
-  }
-
-  /**
-   * The caller of a request that was just admitted, as the user of a connection.
-   *
-   * @param name as {@link #user} gave it
-   * @param readOnly whether all roles but {@link Role#READ} are given up
-   */
-  public ConnectionUser userOf(InetSocketAddress client, Optional<String> name, boolean readOnly) {
-    ConnectionUser user = userOf(client, Optional::empty);
-    name.flatMap(users.get()::find).ifPresent(user::become);
-    if (readOnly) {
-      user.restrictToReading();
-    }
-    return user;
-  }
-
   private static CompletableFuture<Reply> withoutPassword(
       Access needed, HttpServerExchange exchange, Users now) {
-    Optional<ClientCertificate> shown = ClientCertificate.of(exchange);
+    Optional<ClientCertificate> shown = certificate(exchange);
     if (shown.isPresent()) {
       // A certificate that stands for no known user admits to nothing that is open to nobody.
       return verdict(needed, shown.get().userAt(Instant.now()).flatMap(now::find), now);
@@ -171,8 +151,23 @@ public final class AccessControl {
       return Optional.empty();
     }
     return header == null
-        ? ClientCertificate.of(exchange).flatMap(shown -> shown.userAt(Instant.now()))
+        ? certificate(exchange).flatMap(shown -> shown.userAt(Instant.now()))
         : BasicCredentials.parse(header).map(BasicCredentials::name);
+  }
+
+  /** The client certificate, parsed once for each connection. */
+  private static Optional<ClientCertificate> certificate(HttpServerExchange exchange) {
+    ServerConnection connection = exchange.getConnection();
+    SSLSession session = connection.getSslSession();
+    if (session == null) {
+      return Optional.empty();
+    }
+    Optional<ClientCertificate> known = connection.getAttachment(CERTIFICATE);
+    if (known == null) {
+      known = ClientCertificate.shown(session);
+      connection.putAttachment(CERTIFICATE, known);
+    }
+    return known;
   }
 
   private static boolean fromThisMachine(HttpServerExchange exchange) {

@@ -19,24 +19,6 @@ import javax.net.ssl.SSLSession;
  * @param ends when it ends, which the connection may outlive
  */
 public record ClientCertificate(Optional<String> user, Instant begins, Instant ends) {
-  private static final AttachmentKey<Optional<ClientCertificate>> KNOWN =
-      AttachmentKey.create(Optional.class);
-
-  /** That of the client behind {@code exchange}, if it has shown one. */
-  static Optional<ClientCertificate> of(HttpServerExchange exchange) {
-    ServerConnection connection = exchange.getConnection();
-    SSLSession session = connection.getSslSession();
-    if (session == null) {
-      return Optional.empty();
-    }
-    Optional<ClientCertificate> known = connection.getAttachment(KNOWN);
-    if (known == null) {
-      known = shown(session);
-      connection.putAttachment(KNOWN, known);
-    }
-    return known;
-  }
-
   /** That of the client of {@code session}, if it has shown one. */
   static Optional<ClientCertificate> shown(SSLSession session) {
     try {

@@ -1,5 +1,6 @@
 package io.raftwood.server.http.access;
 
+import io.raftwood.concurrent.Daemons;
 import io.raftwood.raft.failure.OverloadedException;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -20,18 +21,7 @@ public final class PasswordWork {
   /** Starts no thread yet; an idle one ends. */
   public PasswordWork() {
     thread =
-        new ThreadPoolExecutor(
-            1,
-            1,
-            1,
-            TimeUnit.MINUTES,
-            new ArrayBlockingQueue<>(WAITING_MAX),
-            task -> {
-              Thread made = new Thread(task, "http-passwords");
-              made.setDaemon(true);
-              return made;
-            });
-    thread.allowCoreThreadTimeOut(true);
+        Daemons.pool("http-passwords", 1, new ArrayBlockingQueue<>(WAITING_MAX));
   }
 
   /** Whether no more work is taken now. */

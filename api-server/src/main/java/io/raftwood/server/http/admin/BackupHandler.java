@@ -64,8 +64,7 @@ public final class BackupHandler {
 
   private void begin(ApiExchange call) {
     String group = AdminParameters.required(call, "group");
-    reads.answer(
-        call,
+    call.answerFrom(reads,
         () -> views.begin(group, call.deadline(), reads.executor()).thenApply(this::withCount));
   }
 
@@ -96,8 +95,7 @@ public final class BackupHandler {
     if (groups.size() > SlotRange.ALL.to() || Set.copyOf(groups).size() < groups.size()) {
       throw new RequestRefusedException(Outcome.MALFORMED_PARAMETER, "groups");
     }
-    reads.answer(
-        call,
+    call.answerFrom(reads,
         () -> {
           Queue<Map<String, Object>> opened = new ConcurrentLinkedQueue<>();
           return CompletableFuture.allOf(
@@ -152,7 +150,7 @@ public final class BackupHandler {
         order.isPresent()
             ? () -> views.pageAsStored(view, family, after, bytes)
             : () -> views.page(view, family, after, bytes);
-    reads.answer(call, () -> CompletableFuture.completedFuture(reply(page)));
+    call.answerFrom(reads, () -> CompletableFuture.completedFuture(reply(page)));
   }
 
   private static Reply reply(Supplier<ArchivePage> page) {

@@ -43,7 +43,7 @@ public final class HistoryHandler {
     if (seconds == 0) {
       throw new RequestRefusedException(Outcome.MALFORMED_PARAMETER, SECONDS);
     }
-    longReads.answer(call, () -> CompletableFuture.completedFuture(reply(seconds)));
+    call.answerFrom(longReads, () -> CompletableFuture.completedFuture(reply(seconds)));
   }
 
   private Reply reply(long seconds) {

@@ -112,8 +112,7 @@ public final class ImportKeysHandler {
             parts.stream().anyMatch(part -> part.reply instanceof RedisReply.Error)
                 ? Reply.of(Outcome.PAGE_TOO_LARGE)
                 : reply.apply(parts);
-    reads.answer(
-        call,
+    call.answerFrom(reads,
         () ->
             groups
                 .replanning(options, planned -> inGroups(names, command, planned))

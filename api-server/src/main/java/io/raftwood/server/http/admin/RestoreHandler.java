@@ -75,8 +75,7 @@ public final class RestoreHandler {
     long clock = AdminParameters.number(call, "clock", EntryCodec.STAMP_MILLIS_MAX);
     SlotRule rule = slotRule(call);
     // The rule changes only once the cluster has proved empty.
-    reads.answer(
-        call,
+    call.answerFrom(reads,
         () ->
             restores
                 .begin(id, revision, clock, options(call))
@@ -172,7 +171,7 @@ public final class RestoreHandler {
   }
 
   private void answer(ApiExchange call, Supplier<CompletableFuture<RestoreResult>> work) {
-    reads.answer(call, () -> begun(work).thenApply(RestoreHandler::reply));
+    call.answerFrom(reads, () -> begun(work).thenApply(RestoreHandler::reply));
   }
 
   private static CompletableFuture<RestoreResult> begun(

@@ -1,5 +1,6 @@
 package io.raftwood.server.http.call;
 
+import java.util.function.Supplier;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.raft.Bundle;
 import io.raftwood.raft.Deadline;
@@ -51,6 +52,17 @@ public interface ApiExchange {
    * says.
    */
   <T> void answerWhen(CompletionStage<T> stage, Function<T, Reply> toReply);
+
+  /** Responds with the result of {@code read}, which starts on a thread of {@code reads}. */
+  default void answerFrom(LongReads reads, Supplier<CompletableFuture<Reply>> read) {
+    answerWhen(
+        reads.start(deadline(), read),
+        reply -> {
+          // Those threads can produce large responses faster than the I/O thread sends them.
+          memory().add(reply.body().length());
+          return reply;
+        });
+  }
 
   /** The name of the user who calls; empty if nobody was asked for one. */
   default Optional<String> user() {

@@ -1,5 +1,6 @@
 package io.raftwood.server.http.call;
 
+import io.raftwood.concurrent.Daemons;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.failure.GroupUnavailableException;
 import io.raftwood.raft.failure.OverloadedException;
@@ -27,18 +28,7 @@ public final class LongReads {
   /** Starts no thread yet; idle threads end. */
   public LongReads() {
     threads =
-        new ThreadPoolExecutor(
-            THREADS,
-            THREADS,
-            1,
-            TimeUnit.MINUTES,
-            new LinkedBlockingQueue<>(),
-            task -> {
-              Thread thread = new Thread(task, "http-listing");
-              thread.setDaemon(true);
-              return thread;
-            });
-    threads.allowCoreThreadTimeOut(true);
+        Daemons.pool("http-listing", THREADS, new LinkedBlockingQueue<>());
   }
 
   /** Runs the parts of a request. */
@@ -49,20 +39,6 @@ public final class LongReads {
   /** Requests under way. */
   public int underWay() {
     return underWay.get();
-  }
-
-  /**
-   * Answers {@code call} with what {@code read} comes to; {@code read} begins on a thread of this,
-   * and what follows should run on {@link #executor}. Too many such requests: overloaded.
-   */
-  public void answer(ApiExchange call, Supplier<CompletableFuture<Reply>> read) {
-    call.answerWhen(
-        start(call.deadline(), read),
-        reply -> {
-          // These threads may make long answers faster than the I/O thread takes them.
-          call.memory().add(reply.body().length());
-          return reply;
-        });
   }
 
   /** Has {@code read} begin on a thread of this. Too many such reads: overloaded. */

@@ -1,5 +1,6 @@
 package io.raftwood.server.http.call;
 
+import io.raftwood.server.http.Failure;
 import io.undertow.util.HeaderMap;
 import io.undertow.util.HttpString;
 import java.util.HexFormat;
@@ -28,10 +29,7 @@ public final class RequestId {
     return new RequestId(value != null && value.matches(FORM) ? value : "");
   }
 
-  /** Of something that no client can have named. */
-  static RequestId unnamed() {
-    return new RequestId("");
-  }
+  
 
   /** Whether the client gave it. */
   public boolean isGiven() {
@@ -44,7 +42,7 @@ public final class RequestId {
       return given;
     }
     if (made.isEmpty()) {
-      made = HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong());
+      made = Failure.newRequestId();
     }
     return made;
   }

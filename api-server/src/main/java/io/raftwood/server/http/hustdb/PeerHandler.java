@@ -108,8 +108,7 @@ public final class PeerHandler {
   private void allFigures(ApiExchange call) {
     String node = node(call);
     RequestOptions options = options(call);
-    reads.answer(
-        call,
+    call.answerFrom(reads,
         () ->
             PeerStats.totals(groups, node, options)
                 .thenCompose(
@@ -122,8 +121,7 @@ public final class PeerHandler {
   private void fileCount(ApiExchange call) {
     String node = node(call);
     RequestOptions options = options(call);
-    reads.answer(
-        call,
+    call.answerFrom(reads,
         () ->
             PeerStats.totals(groups, node, options)
                 .thenApply(alive -> text(Bytes.utf8(Integer.toString(FILES)))));
@@ -149,8 +147,7 @@ public final class PeerHandler {
       ApiExchange call,
       Supplier<CompletableFuture<Replicated<KvResult>>> read,
       Function<KvResult, Reply> toReply) {
-    reads.answer(
-        call, () -> read.get().thenApply(found -> fresh(toReply.apply(found.value()), found)));
+    call.answerFrom(reads, () -> read.get().thenApply(found -> fresh(toReply.apply(found.value()), found)));
   }
 
   /** Says how far the replica is; the original has no such header. */

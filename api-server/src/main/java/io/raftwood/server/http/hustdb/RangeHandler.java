@@ -73,7 +73,7 @@ public final class RangeHandler {
     Asked asked = asked(query, counts);
     if (counts) {
       RequestOptions options = options(call, query, reads.executor());
-      reads.answer(call, () -> count(asked, options));
+      call.answerFrom(reads, () -> count(asked, options));
       return;
     }
     ClusterRangeScan.Request all =

@@ -53,8 +53,7 @@ public final class ScanHandler {
     RequestOptions options =
         RequestParameters.readOptions(
             call, parameters.consistency(call.query()), staleFallback, reads.executor());
-    reads.answer(
-        call,
+    call.answerFrom(reads,
         () ->
             ClusterScan.page(groups, request, options)
                 .thenApply(

@@ -81,8 +81,7 @@ public final class RedisKeysHandler {
     int database = database(query);
     boolean details = PARAMETERS.flag(query, "details", true);
     RedisListing scan = database == 0 ? scan(query) : new RedisListing.Of(database, scan(query));
-    reads.answer(
-        call,
+    call.answerFrom(reads,
         () ->
             store
                 .list(scan, options(call), bytes -> call.memory().add(COPIES * bytes))
@@ -138,8 +137,7 @@ public final class RedisKeysHandler {
     int database = database(call.query());
     List<Bytes> names = names(call.body());
     call.memory().add((long) COPIES * call.body().length());
-    reads.answer(
-        call,
+    call.answerFrom(reads,
         () ->
             new KeyDescriptions(store, bundles, options(call), database)
                 .of(names)

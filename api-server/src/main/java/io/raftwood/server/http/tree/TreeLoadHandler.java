@@ -1,5 +1,6 @@
 package io.raftwood.server.http.tree;
 
+import io.raftwood.concurrent.Futures;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Replicated;
@@ -51,10 +52,7 @@ public final class TreeLoadHandler {
     }
     Optional<Bytes> idempotencyKey = idempotencyKey(call);
     Bytes body = call.body();
-    requests
-        .longReads()
-        .answer(
-            call,
+    call.answerFrom(requests.longReads(),
             () -> {
               LoadLines.check(body);
               return new Load(tree, new LoadLines(body), call, idempotencyKey).next(0, 0);
@@ -121,7 +119,7 @@ public final class TreeLoadHandler {
 
     /** Once something was applied, nobody may read that nothing was done. */
     private CompletableFuture<Replicated<TreeResult>> failed(Throwable failure, int applied) {
-      Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+      Throwable cause = Futures.cause(failure);
       boolean mixed = applied > 0 && cause instanceof ReplicationException;
       return CompletableFuture.failedFuture(
           mixed ? new OutcomeUnknownException("lines 1 to " + applied + " were loaded") : failure);

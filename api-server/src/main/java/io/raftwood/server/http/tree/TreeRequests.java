@@ -142,15 +142,13 @@ public final class TreeRequests {
   /** As {@link #read}, for what takes as long as its page. */
   void readLong(ApiExchange call, TreeForm form, TreeQuery query) {
     RequestOptions options = options(call, form, longReads.executor());
-    longReads.answer(
-        call, () -> store.query(query, options).thenApply(found -> readReply(found, options)));
+    call.answerFrom(longReads, () -> store.query(query, options).thenApply(found -> readReply(found, options)));
   }
 
   /** Asks all groups for their trees and answers. */
   void list(ApiExchange call, TreeForm form, TreeQuery.ListTrees query) {
     RequestOptions options = options(call, form, longReads.executor());
-    longReads.answer(
-        call,
+    call.answerFrom(longReads,
         () ->
             groups
                 .replanning(options, planned -> listings(query, planned))

@@ -1,5 +1,6 @@
 package io.raftwood.raft.jraft.patch;
 
+import io.raftwood.concurrent.Daemons;
 import com.alipay.remoting.Connection;
 import com.alipay.remoting.ConnectionEventType;
 import com.alipay.remoting.Url;
@@ -39,11 +40,7 @@ public final class PeerClient extends RpcClient {
 
   private static final ExecutorService DIALERS =
       Executors.newCachedThreadPool(
-          task -> {
-            Thread thread = new Thread(task, "raft-dial");
-            thread.setDaemon(true);
-            return thread;
-          });
+          Daemons.named("raft-dial"));
 
   private final Map<String, CompletableFuture<Void>> dialing = new ConcurrentHashMap<>();
   private boolean secured;

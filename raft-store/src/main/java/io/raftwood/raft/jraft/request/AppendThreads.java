@@ -1,5 +1,6 @@
 package io.raftwood.raft.jraft.request;
 
+import io.raftwood.concurrent.Daemons;
 import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequestHeader;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -25,11 +26,7 @@ public final class AppendThreads {
 
   private static ExecutorService thread(String name) {
     return Executors.newSingleThreadExecutor(
-        task -> {
-          Thread thread = new Thread(task, name);
-          thread.setDaemon(true);
-          return thread;
-        });
+        Daemons.named(name));
   }
 
   /** Ends the replica's threads once they have done what they were given. Does not block. */

@@ -1,5 +1,6 @@
 package io.raftwood.raft.jraft.request;
 
+import io.raftwood.raft.FeatureLevel;
 import com.alipay.sofa.jraft.rpc.RpcRequests.ReadIndexResponse;
 import com.google.protobuf.UnknownFieldSet;
 import java.util.List;
@@ -11,7 +12,7 @@ import java.util.OptionalLong;
  */
 public final class ReadIndexClock {
   /** The feature level from which on leaders send it. */
-  public static final int LEVEL = 6;
+  public static final int LEVEL = FeatureLevel.RELEASE_1_0;
 
   /** Far from the numbers of JRaft's fields. */
   private static final int FIELD = 1000;

@@ -1,0 +1,177 @@
+package io.raftwood.server;
+
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import io.raftwood.admin.HealthCheck;
+import io.raftwood.backup.BackupViews;
+import io.raftwood.backup.Backups;
+import io.raftwood.backup.ReplicatedRestoreStore;
+import io.raftwood.backup.WriteHolds;
+import io.raftwood.cache.ReplicatedCacheStore;
+import io.raftwood.change.SharedRoom;
+import io.raftwood.concurrent.Daemons;
+import io.raftwood.kv.KvGroups;
+import io.raftwood.kv.ReplicatedKvGroups;
+import io.raftwood.kv.ReplicatedKvStore;
+import io.raftwood.kv.compare.ReplicatedCompareStore;
+import io.raftwood.membership.check.HashCheck;
+import io.raftwood.membership.check.SnapshotRequests;
+import io.raftwood.membership.join.ClusterHandshake;
+import io.raftwood.membership.join.DataDirectory;
+import io.raftwood.membership.join.JoinOutcome;
+import io.raftwood.membership.meta.ClusterDirectory;
+import io.raftwood.membership.report.GroupDiskSpace;
+import io.raftwood.membership.report.StatusBoard;
+import io.raftwood.membership.report.VoterLag;
+import io.raftwood.peer.PeerMessageKind;
+import io.raftwood.pubsub.PubSub;
+import io.raftwood.raft.AdmissionBudget;
+import io.raftwood.raft.Deadline;
+import io.raftwood.raft.ReadConsistency;
+import io.raftwood.raft.ReplicaDiskSpace;
+import io.raftwood.raft.Replicated;
+import io.raftwood.raft.RequestOptions;
+import io.raftwood.raft.entry.KernelCommand;
+import io.raftwood.raft.failure.OverloadedException;
+import io.raftwood.raft.jraft.JRaftGroup;
+import io.raftwood.raft.jraft.JRaftRuntime;
+import io.raftwood.redis.store.RedisStore;
+import io.raftwood.redis.store.ReplicatedRedisStore;
+import io.raftwood.routing.ForwardService;
+import io.raftwood.routing.LocalReplicas;
+import io.raftwood.routing.RequestRouter;
+import io.raftwood.server.cache.CacheGroupClient;
+import io.raftwood.server.cache.CacheLag;
+import io.raftwood.server.cache.CacheMembership;
+import io.raftwood.server.cache.CacheMetrics;
+import io.raftwood.server.config.LoadedConfig;
+import io.raftwood.server.config.ServerConfig;
+import io.raftwood.server.disk.DiskGuard;
+import io.raftwood.server.disk.DiskMetrics;
+import io.raftwood.server.history.NodeHistory;
+import io.raftwood.server.http.HttpEndpoint;
+import io.raftwood.server.http.Stores;
+import io.raftwood.server.http.hustdb.CacheService;
+import io.raftwood.server.redis.NodeView;
+import io.raftwood.server.replica.DurationMetrics;
+import io.raftwood.server.replica.GroupMachines;
+import io.raftwood.server.replica.LeadershipHandover;
+import io.raftwood.server.replica.NodeExits;
+import io.raftwood.server.replica.NodeSeeds;
+import io.raftwood.server.replica.ReplicaHost;
+import io.raftwood.server.replica.ReplicaMetrics;
+import io.raftwood.server.replica.TreeMetrics;
+import io.raftwood.server.settings.ConfigTranslation;
+import io.raftwood.server.settings.StartFailedException;
+import io.raftwood.server.time.NodeTime;
+import io.raftwood.server.warmup.WarmUp;
+import io.raftwood.server.warmup.WarmUpStatus;
+import io.raftwood.storage.rocksdb.RocksDbTabletStore;
+import io.raftwood.tls.TlsIdentity;
+import io.raftwood.tree.ReplicatedTreeStore;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Assembles what operators see of a node: its {@link NodeAdmin}, readiness and metrics. */
+record AdminAssembly(ServerConfig config, NodeReplication node, RequestRouter router) {
+  NodeAdmin admin(ProcessControls controls, WarmUp warmUp, DivergenceAlarms alarms) {
+    String self = config.node().name();
+    NodeMembership membership = node.membership;
+    NodeAdmin.Operations operations = operations(controls);
+    Supplier<List<HealthCheck>> readiness = readiness(warmUp);
+    HashCheck hashes = hashCheck();
+    membership.alsoTick(
+        new ReplicaAudits(self, node.cluster, node.replicas, hashes, membership::later)::tick);
+    NodeAdmin.Watches watches =
+        new NodeAdmin.Watches(
+            hashes,
+            readiness,
+            node.lag,
+            alarms,
+            new NodeAlarms(node.cluster, node.replicas, self, node.disk, node.cache::expected),
+            membership.meta(),
+            node.levels.control());
+    NodeAdmin admin =
+        new NodeAdmin(self, node.cluster, node.board, node.replicas, watches, operations);
+    NodeMetrics.register(admin, node.registry);
+    return admin;
+  }
+
+  void registerMetrics(NodeFeeds feeds) {
+    PrometheusRegistry registry = node.registry;
+    ReplicaHost replicas = node.replicas;
+    new ReplicaMetrics(replicas).register(registry);
+    new CacheMetrics(replicas, node.cluster, node.cache.activity()).register(registry);
+    new DurationMetrics(replicas).register(registry);
+    DiskMetrics.register(node.disk, replicas, registry);
+    node.machines.trees().register(registry, replicas);
+    SyncMetrics.register(node.lag, registry);
+    ChangeMetrics.register(feeds.records(), replicas, registry);
+  }
+
+  private NodeAdmin.Operations operations(ProcessControls controls) {
+    NodeMembership membership = node.membership;
+    var history =
+        new NodeHistory(
+            controls.node(), node.runtime, node.cluster, node.board, node.replicas, node.registry);
+    membership.alsoTick(history::tick);
+    return new NodeAdmin.Operations(
+        membership.changes(),
+        membership.growth(
+            node.levels::level, node.disk::spareBytes, node.longQueries, node.registry),
+        new SnapshotRequests(node.cluster, node.runtime.transport()),
+        controls,
+        new NodeTime(node.runtime, node.cluster, node.replicas, node.longQueries, node.registry),
+        node.cache,
+        history);
+  }
+
+  private Supplier<List<HealthCheck>> readiness(WarmUp warmUp) {
+    String self = config.node().name();
+    var warmth = new WarmUpStatus(self, warmUp::isUnderWay, node.cluster::nodes, node.board);
+    // The first map comes before the replicas start: no leader takes them for warm successors.
+    node.cluster.onChange(map -> warmth.tell(node.runtime.transport()));
+    node.membership.alsoTick(() -> warmth.tell(node.runtime.transport()));
+    warmth.register(node.registry);
+    var meta = node.membership.meta();
+    FirstUser firstUser = new FirstUser(config, meta::users, meta::propose, node.longQueries);
+    node.membership.alsoTick(firstUser::tick);
+    Readiness readiness =
+        new Readiness(
+            self,
+            node.cluster,
+            node.board,
+            group -> node.replicas.replica(group).map(JRaftGroup::status),
+            new Readiness.Meta(node.membership::startRecorded, firstUser::ready),
+            new Readiness.Cache(node.cache.takesPart(), node.cache::awaited),
+            NodeTls.checks(config));
+    return () -> warmth.addTo(readiness.checks());
+  }
+
+  private HashCheck hashCheck() {
+    return new HashCheck(
+        node.cluster,
+        (group, id, deadline) ->
+            router
+                .write(group, new KernelCommand.Barrier(id).toCommand(), unattended(deadline))
+                .thenApply(Replicated::appliedIndex),
+        node.runtime.transport(),
+        node.runtime.ticker(),
+        new SecureRandom()::nextLong);
+  }
+
+  private RequestOptions unattended(Deadline deadline) {
+    return new RequestOptions(
+        ReadConsistency.LINEARIZABLE, false, deadline, Optional.empty(), node.runtime.ticker());
+  }
+}

@@ -1,0 +1,205 @@
+package io.raftwood.server;
+
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import io.raftwood.admin.HealthCheck;
+import io.raftwood.backup.BackupViews;
+import io.raftwood.backup.Backups;
+import io.raftwood.backup.ReplicatedRestoreStore;
+import io.raftwood.backup.WriteHolds;
+import io.raftwood.cache.ReplicatedCacheStore;
+import io.raftwood.change.SharedRoom;
+import io.raftwood.concurrent.Daemons;
+import io.raftwood.kv.KvGroups;
+import io.raftwood.kv.ReplicatedKvGroups;
+import io.raftwood.kv.ReplicatedKvStore;
+import io.raftwood.kv.compare.ReplicatedCompareStore;
+import io.raftwood.membership.check.HashCheck;
+import io.raftwood.membership.check.SnapshotRequests;
+import io.raftwood.membership.join.ClusterHandshake;
+import io.raftwood.membership.join.DataDirectory;
+import io.raftwood.membership.join.JoinOutcome;
+import io.raftwood.membership.meta.ClusterDirectory;
+import io.raftwood.membership.report.GroupDiskSpace;
+import io.raftwood.membership.report.StatusBoard;
+import io.raftwood.membership.report.VoterLag;
+import io.raftwood.peer.PeerMessageKind;
+import io.raftwood.pubsub.PubSub;
+import io.raftwood.raft.AdmissionBudget;
+import io.raftwood.raft.Deadline;
+import io.raftwood.raft.ReadConsistency;
+import io.raftwood.raft.ReplicaDiskSpace;
+import io.raftwood.raft.Replicated;
+import io.raftwood.raft.RequestOptions;
+import io.raftwood.raft.entry.KernelCommand;
+import io.raftwood.raft.failure.OverloadedException;
+import io.raftwood.raft.jraft.JRaftGroup;
+import io.raftwood.raft.jraft.JRaftRuntime;
+import io.raftwood.redis.store.RedisStore;
+import io.raftwood.redis.store.ReplicatedRedisStore;
+import io.raftwood.routing.ForwardService;
+import io.raftwood.routing.LocalReplicas;
+import io.raftwood.routing.RequestRouter;
+import io.raftwood.server.cache.CacheGroupClient;
+import io.raftwood.server.cache.CacheLag;
+import io.raftwood.server.cache.CacheMembership;
+import io.raftwood.server.cache.CacheMetrics;
+import io.raftwood.server.config.LoadedConfig;
+import io.raftwood.server.config.ServerConfig;
+import io.raftwood.server.disk.DiskGuard;
+import io.raftwood.server.disk.DiskMetrics;
+import io.raftwood.server.history.NodeHistory;
+import io.raftwood.server.http.HttpEndpoint;
+import io.raftwood.server.http.Stores;
+import io.raftwood.server.http.hustdb.CacheService;
+import io.raftwood.server.redis.NodeView;
+import io.raftwood.server.replica.DurationMetrics;
+import io.raftwood.server.replica.GroupMachines;
+import io.raftwood.server.replica.LeadershipHandover;
+import io.raftwood.server.replica.NodeExits;
+import io.raftwood.server.replica.NodeSeeds;
+import io.raftwood.server.replica.ReplicaHost;
+import io.raftwood.server.replica.ReplicaMetrics;
+import io.raftwood.server.replica.TreeMetrics;
+import io.raftwood.server.settings.ConfigTranslation;
+import io.raftwood.server.settings.StartFailedException;
+import io.raftwood.server.time.NodeTime;
+import io.raftwood.server.warmup.WarmUp;
+import io.raftwood.server.warmup.WarmUpStatus;
+import io.raftwood.storage.rocksdb.RocksDbTabletStore;
+import io.raftwood.tls.TlsIdentity;
+import io.raftwood.tree.ReplicatedTreeStore;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The lower half of a node: data directory, storage, Raft runtime, replicas and membership. Stores,
+ * client ports and administration are built on its fields.
+ */
+final class NodeReplication implements AutoCloseable {
+  private static final int LONG_QUERY_THREADS = 2;
+  private static final int LONG_QUERIES_WAITING_MAX = 64;
+
+  final PrometheusRegistry registry = new PrometheusRegistry();
+  final ClusterDirectory cluster = new ClusterDirectory();
+  final StatusBoard board = new StatusBoard(System::nanoTime);
+
+  /** Runs the long queries that other nodes send. */
+  final ThreadPoolExecutor longQueries =
+      Daemons.pool(
+          "long-queries", LONG_QUERY_THREADS, new ArrayBlockingQueue<>(LONG_QUERIES_WAITING_MAX));
+
+  final DataDirectory data;
+  final RocksDbTabletStore tablets;
+  final JRaftRuntime runtime;
+  final NodeSubscriptions subscriptions;
+  final GroupMachines machines;
+  final DiskGuard disk;
+  final ReplicaHost replicas;
+  final VoterLag lag;
+  final NodeMembership membership;
+  final NodeLevels levels;
+  final CacheMembership cache;
+
+  NodeReplication(ServerConfig config, Optional<TlsIdentity> identity, NodeExits exits) {
+    String self = config.node().name();
+    Path directory = config.node().dataDir();
+    longQueries.setRejectedExecutionHandler(
+        (task, pool) -> {
+          throw new OverloadedException("too many long queries are queued");
+        });
+    data = DataDirectory.open(directory, self, ServerNode.STATE_ENTRIES);
+    tablets =
+        new RocksDbTabletStore(
+            directory.resolve(ServerNode.TABLETS), ConfigTranslation.storage(config.storage()));
+    runtime =
+        new JRaftRuntime(
+            ConfigTranslation.address(config.raft().endpoint()),
+            NodeTls.of(config, identity, cluster));
+    subscriptions = new NodeSubscriptions(self, cluster, board);
+    machines =
+        new GroupMachines(new TreeMetrics(registry), subscriptions::isGone)
+            .counting(cluster.crossings(), self, board::leaderOf);
+    GroupDiskSpace space = new GroupDiskSpace(self, cluster, board);
+    disk = DiskGuard.of(directory, ConfigTranslation.room(config.disk()), space::look);
+    replicas =
+        new ReplicaHost(
+            runtime,
+            ConfigTranslation.groups(config.raft(), config.storage()),
+            new ReplicaHost.Disk(
+                directory.resolve(ServerNode.RAFT),
+                tablets,
+                group -> new ReplicaDiskSpace(disk::room, () -> space.of(group)),
+                config.watch().memory(),
+                new SharedRoom(config.watch().eventMemory())),
+            machines,
+            cluster,
+            new AdmissionBudget(config.raft().queueBytesMax()),
+            (what, cause) -> exits.fault(what + disk.remark(), cause));
+    lag =
+        new VoterLag(
+            cluster, board, System::nanoTime, ConfigTranslation.lagBounds(config.hustdb()));
+    var wishes =
+        new NodeMembership.Wishes(ConfigTranslation.plan(config), config.raft().preferLeader());
+    membership = new NodeMembership(runtime, data, wishes, cluster, board, replicas, exits);
+    levels =
+        new NodeLevels(
+            runtime, data, cluster, replicas, exits, () -> membership.meta().users().confirmed());
+    membership.serve(levels.newcomers());
+    membership.alsoTick(levels::tick);
+    membership.alsoTick(lag::tick);
+    membership.figures(disk::figures);
+    if (config.raft().cliRpc()) {
+      runtime.serveCli(membership.peerChanges());
+    }
+    cache = new CacheMembership(config, runtime, cluster, board, replicas, exits);
+  }
+
+  /** Routes this node's requests, and serves those that other nodes forward. */
+  RequestRouter route(ServerConfig config, WarmUp warmUp) {
+    LocalReplicas here = group -> replicas.find(group).or(() -> warmUp.replica(group));
+    runtime.serve(
+        PeerMessageKind.FORWARD,
+        new ForwardService(here, QueryCost::isLong, longQueries, runtime.peerThreads()));
+    RequestRouter router =
+        new RequestRouter(
+            new DirectoryLocator(config.node().name(), cluster, board),
+            replicas,
+            runtime.transport(),
+            runtime.ticker(),
+            ConfigTranslation.staleAfter(config),
+            ConfigTranslation.leaderSilence(config),
+            levels.rules(query -> !QueryCost.isLong(query)));
+    membership.alsoTick(new SnapshotEntries(replicas, router, runtime.ticker())::tick);
+    boolean strict = config.hustdb().strict();
+    new RuleDriver(cluster, replicas, membership.meta(), router, longQueries, levels, strict)
+        .start(membership, runtime.ticker());
+    return router;
+  }
+
+  /** Ends the background tasks, which would otherwise start replicas again. */
+  void stopTasks() {
+    membership.close();
+    disk.close();
+    cache.close();
+  }
+
+  @Override
+  public void close() {
+    replicas.close();
+    cache.release();
+    runtime.close();
+    tablets.close();
+    data.close();
+  }
+}

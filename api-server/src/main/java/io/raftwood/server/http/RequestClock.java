@@ -1,0 +1,120 @@
+package io.raftwood.server.http;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.raft.Bundle;
+import io.raftwood.raft.Deadline;
+import io.raftwood.server.http.call.Access;
+import io.raftwood.server.http.call.ApiExchange;
+import io.raftwood.server.http.call.ErrorMapper;
+import io.raftwood.server.http.call.IdempotencyKey;
+import io.raftwood.server.http.call.LongRequestListener;
+import io.raftwood.server.http.call.Outcome;
+import io.raftwood.server.http.call.OutcomeGroup;
+import io.raftwood.server.http.call.OutcomeRow;
+import io.raftwood.server.http.call.RawQuery;
+import io.raftwood.server.http.call.Reply;
+import io.raftwood.server.http.call.RequestHead;
+import io.raftwood.server.http.call.RequestId;
+import io.raftwood.server.http.call.Reservation;
+import io.raftwood.server.http.call.Route;
+import io.raftwood.server.http.call.StreamedResponse;
+import io.raftwood.server.http.settings.HttpTimeouts;
+import io.raftwood.server.http.slow.SlowRequest;
+import io.undertow.server.ExchangeCompletionListener;
+import io.undertow.server.HttpServerExchange;
+import io.undertow.server.protocol.http.HttpContinue;
+import io.undertow.util.Methods;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import org.xnio.IoUtils;
+import org.xnio.channels.ConnectedChannel;
+
+/** The times of one request: its timeouts, and its entry in the metrics and the slow log. */
+final class RequestClock {
+  /** The store replies by the deadline; this much later the request ends without it. */
+  private static final long STORE_GRACE_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+  /** How long a user whose access was revoked may still read a finished response. */
+  private static final Duration REVOKED_WRITE = Duration.ofSeconds(5);
+
+  private final HttpTimeouts timeouts;
+  private final long startNanos = System.nanoTime();
+  private long responseNanos;
+
+  RequestClock(HttpTimeouts timeouts) {
+    this.timeouts = timeouts;
+  }
+
+  Deadline deadline() {
+    return new Deadline(startNanos + timeouts.request().toNanos());
+  }
+
+  void responseBegins() {
+    responseNanos = System.nanoTime();
+  }
+
+  long sinceResponse(long now) {
+    return now - responseNanos;
+  }
+
+  boolean isOverdue(long now) {
+    return exceeds(now - startNanos, timeouts.request());
+  }
+
+  boolean isStoreOverdue(long now) {
+    return isOverdue(now - STORE_GRACE_NANOS);
+  }
+
+  /** Whether the body, whose last byte came at {@code lastByteNanos}, takes too long. */
+  boolean isBodyOverdue(long now, long lastByteNanos) {
+    return isOverdue(now) || exceeds(now - lastByteNanos, timeouts.stall());
+  }
+
+  /** Whether a client that has not read its response for {@code nanos} is too slow. */
+  boolean isResponseOverdue(long nanos, boolean lingers, BooleanSupplier revoked) {
+    return exceeds(nanos, lingers ? timeouts.linger() : timeouts.write())
+        || exceeds(nanos, REVOKED_WRITE) && revoked.getAsBoolean();
+  }
+
+  private static boolean exceeds(long nanos, Duration limit) {
+    return nanos > limit.toNanos();
+  }
+
+  /** Counts the request as ended at {@code endNanos}, and logs it if it was slow. */
+  void record(
+      HttpContext edge,
+      HttpServerExchange exchange,
+      RequestId id,
+      String operation,
+      Outcome outcome,
+      long endNanos) {
+    long nanos = endNanos - startNanos;
+    edge.metrics().answered(operation, outcome, nanos);
+    if (!edge.slow().isSlow(nanos)) {
+      return;
+    }
+    // A closed connection has no address, and a client may have left before the response.
+    InetSocketAddress client = exchange.getSourceAddress();
+    long untilResponse = responseNanos == 0 ? nanos : responseNanos - startNanos;
+    SlowRequest slow =
+        new SlowRequest(
+            id.text(),
+            Instant.now().minusNanos(nanos).truncatedTo(ChronoUnit.MILLIS),
+            operation,
+            RequestHead.conduit(exchange).target(),
+            client == null ? "" : client.getHostString(),
+            outcome.token(),
+            TimeUnit.NANOSECONDS.toMillis(untilResponse),
+            TimeUnit.NANOSECONDS.toMillis(nanos));
+    edge.slow().add(slow);
+  }
+}
