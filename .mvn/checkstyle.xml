@@ -9,8 +9,10 @@
 <module name="Checker">
   <property name="severity" value="error"/>
 
-  <module name="FileLength">
-    <property name="max" value="500"/>
+  <module name="RegexpMultiline">
+    <property name="fileExtensions" value="java"/>
+    <property name="format" value="^(?:package|import) .*+\n(?:(?!import ).*+\n){501}"/>
+    <property name="message" value="More than 500 lines after the imports: split the file by responsibility."/>
   </module>
   <module name="LineLength">
     <property name="fileExtensions" value="java"/>

@@ -32,12 +32,12 @@ final class ClusterNodes {
    */
   static Optional<Map<String, String>> of(
       NodeClient client, Collection<String> endpoints, Supplier<Optional<String>> authorization) {
-    List<NodeClient.Response> answers = ask(client, endpoints, Optional.empty());
-    if (answers.stream().anyMatch(answer -> answer.status() == UNAUTHORIZED)) {
-      answers = ask(client, endpoints, authorization.get());
+    List<NodeClient.Response> responses = ask(client, endpoints, Optional.empty());
+    if (responses.stream().anyMatch(response -> response.status() == UNAUTHORIZED)) {
+      responses = ask(client, endpoints, authorization.get());
     }
-    return answers.stream()
-        .filter(answer -> answer.status() == OK)
+    return responses.stream()
+        .filter(response -> response.status() == OK)
         .map(NodeClient.Response::body)
         .filter(body -> ClusterView.of(body) != ClusterView.NONE)
         .map(StatusReport::parse)
@@ -52,7 +52,7 @@ final class ClusterNodes {
     return ParallelRequests.ofAll(endpoints, LIMIT, one -> () -> client.ask(request, one, LIMIT))
         .values()
         .stream()
-        .flatMap(said -> said.answer().stream())
+        .flatMap(said -> said.response().stream())
         .toList();
   }
 

@@ -135,11 +135,11 @@ final class KvShellCommand implements Callable<Integer> {
       number++;
       int code = ExitCode.OK;
       try {
-        List<String> words = ShellArguments.of(line.get());
-        if (words.size() == 1 && ENDINGS.contains(words.get(0))) {
+        List<String> arguments = ShellArguments.of(line.get());
+        if (arguments.size() == 1 && ENDINGS.contains(arguments.get(0))) {
           break;
         }
-        code = words.isEmpty() ? ExitCode.OK : execute(words);
+        code = arguments.isEmpty() ? ExitCode.OK : execute(arguments);
       } catch (IllegalArgumentException e) {
         err.println("raftwood kv: " + e.getMessage());
         code = CommandLine.ExitCode.USAGE;
@@ -156,16 +156,16 @@ final class KvShellCommand implements Callable<Integer> {
     return exitCode;
   }
 
-  private int execute(List<String> words) {
-    if (words.get(0).equals(NAME)) {
+  private int execute(List<String> arguments) {
+    if (arguments.get(0).equals(NAME)) {
       throw new IllegalArgumentException("already in the shell");
     }
     List<String> args = new ArrayList<>(List.of("kv"));
-    if (words.get(0).equals("help")) {
-      args.addAll(words.subList(1, words.size()));
+    if (arguments.get(0).equals("help")) {
+      args.addAll(arguments.subList(1, arguments.size()));
       args.add("--help");
     } else {
-      args.addAll(words);
+      args.addAll(arguments);
       addEncoding(args);
     }
     CliContext ofLines =

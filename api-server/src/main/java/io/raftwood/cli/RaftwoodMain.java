@@ -127,9 +127,9 @@ public final class RaftwoodMain implements Runnable {
   /**
    * One of {@link #COMMANDS} that runs or looks after nodes.
    *
-   * @param words behind the command's name
+   * @param arguments behind the command's name
    */
-  private Object command(String name, List<String> words) {
+  private Object command(String name, List<String> arguments) {
     return switch (name) {
       case "server" -> new ServerCommand(context);
       case "dev" -> new DevCommand(context);
@@ -141,18 +141,18 @@ public final class RaftwoodMain implements Runnable {
       case "generate-completion" -> new CommandLine(new GenerateCompletion());
       case "man" -> new ManCommand();
       case "version" -> new VersionCommand();
-      default -> clientCommand(name, words);
+      default -> clientCommand(name, arguments);
     };
   }
 
   /** One that asks a cluster. */
-  private Object clientCommand(String name, List<String> words) {
+  private Object clientCommand(String name, List<String> arguments) {
     StandardStreams streams = context.streams();
     return switch (name) {
       case "admin" -> AdminCommand.line(context);
       case "user" -> new UserCommand(streams);
-      case "kv" -> kv(context).line(words);
-      case "tree" -> TreeCli.with(streams).line(words);
+      case "kv" -> kv(context).line(arguments);
+      case "tree" -> TreeCli.with(streams).line(arguments);
       case "backup" -> BackupCommand.line(streams);
       case "export" -> ExportCommand.line(streams);
       case "import" -> ImportCommand.line(streams, context.environment());
@@ -163,7 +163,7 @@ public final class RaftwoodMain implements Runnable {
 
   /** {@code kv} with those below it. */
   static LazySubcommands kv(CliContext context) {
-    return KvCli.with(context.streams()).with("shell", words -> new KvShellCommand(context));
+    return KvCli.with(context.streams()).with("shell", arguments -> new KvShellCommand(context));
   }
 
   /**
@@ -171,9 +171,9 @@ public final class RaftwoodMain implements Runnable {
    * in a JVM that has just begun, which a server's start and each call of {@code kv} would pay for.
    */
   private void addCommands(CommandLine line, String... args) {
-    List<String> words = List.of(args);
-    if (!words.isEmpty() && COMMANDS.contains(args[0]) && !WITH_ALL.contains(args[0])) {
-      line.addSubcommand(args[0], command(args[0], words.subList(1, words.size())));
+    List<String> arguments = List.of(args);
+    if (!arguments.isEmpty() && COMMANDS.contains(args[0]) && !WITH_ALL.contains(args[0])) {
+      line.addSubcommand(args[0], command(args[0], arguments.subList(1, arguments.size())));
       return;
     }
     for (String name : COMMANDS) {

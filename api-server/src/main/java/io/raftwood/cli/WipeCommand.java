@@ -148,8 +148,8 @@ final class WipeCommand implements Callable<Integer> {
   /** Why {@code node} cannot be relied on; empty if it can. */
   private static String state(NodeClient client, String http) {
     try {
-      NodeClient.Response answer = client.ask("GET", http, "/readyz", ASK_TIMEOUT);
-      return answer.status() == 200 ? "" : "is not ready";
+      NodeClient.Response response = client.ask("GET", http, "/readyz", ASK_TIMEOUT);
+      return response.status() == 200 ? "" : "is not ready";
     } catch (IOException e) {
       return "does not respond";
     }

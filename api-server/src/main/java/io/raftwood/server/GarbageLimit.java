@@ -1,7 +1,7 @@
 package io.raftwood.server;
 
-import io.raftwood.concurrent.Daemons;
 import com.sun.management.HotSpotDiagnosticMXBean;
+import io.raftwood.concurrent.Daemons;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
 import java.util.concurrent.TimeUnit;

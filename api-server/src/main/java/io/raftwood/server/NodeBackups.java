@@ -14,6 +14,7 @@ import io.raftwood.raft.apply.Position;
 import io.raftwood.raft.failure.GroupUnavailableException;
 import io.raftwood.raft.jraft.JRaftGroup;
 import io.raftwood.redis.machine.UndeliveredElements;
+import io.raftwood.server.member.NodeMembership;
 import io.raftwood.server.replica.GroupMachines;
 import io.raftwood.server.replica.ReplicaHost;
 import io.raftwood.storage.StorageSnapshot;

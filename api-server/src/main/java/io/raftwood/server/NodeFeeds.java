@@ -8,6 +8,7 @@ import io.raftwood.raft.jraft.JRaftGroup;
 import io.raftwood.raft.jraft.JRaftRuntime;
 import io.raftwood.server.config.ServerConfig;
 import io.raftwood.server.replica.ReplicaHost;
+import io.raftwood.server.route.ReportedHosts;
 import io.raftwood.watch.ChangeHosts;
 import io.raftwood.watch.ChangeService;
 import io.raftwood.watch.EventFeed;
@@ -47,7 +48,7 @@ record NodeFeeds(NodeChanges records, NodeChanges objects) implements AutoClosea
             new NodeChanges(
                 hosts, cluster::map, records, runtime.transport(), config.watch().memory()),
             NodeChanges.ofEvents(
-                hosts, cluster::map, events, runtime.transport(), replicas.eventRoom()));
+                hosts, cluster::map, events, runtime.transport(), replicas.eventBudget()));
     cluster.onChange(map -> feeds.records.mapChanged());
     cluster.onChange(map -> feeds.objects.mapChanged());
     return feeds;

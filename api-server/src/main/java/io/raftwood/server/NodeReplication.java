@@ -1,86 +1,43 @@
 package io.raftwood.server;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
-import io.raftwood.admin.HealthCheck;
-import io.raftwood.backup.BackupViews;
-import io.raftwood.backup.Backups;
-import io.raftwood.backup.ReplicatedRestoreStore;
-import io.raftwood.backup.WriteHolds;
-import io.raftwood.cache.ReplicatedCacheStore;
-import io.raftwood.change.SharedRoom;
+import io.raftwood.change.SharedBudget;
 import io.raftwood.concurrent.Daemons;
-import io.raftwood.kv.KvGroups;
-import io.raftwood.kv.ReplicatedKvGroups;
-import io.raftwood.kv.ReplicatedKvStore;
-import io.raftwood.kv.compare.ReplicatedCompareStore;
-import io.raftwood.membership.check.HashCheck;
-import io.raftwood.membership.check.SnapshotRequests;
-import io.raftwood.membership.join.ClusterHandshake;
 import io.raftwood.membership.join.DataDirectory;
-import io.raftwood.membership.join.JoinOutcome;
 import io.raftwood.membership.meta.ClusterDirectory;
 import io.raftwood.membership.report.GroupDiskSpace;
 import io.raftwood.membership.report.StatusBoard;
 import io.raftwood.membership.report.VoterLag;
 import io.raftwood.peer.PeerMessageKind;
-import io.raftwood.pubsub.PubSub;
 import io.raftwood.raft.AdmissionBudget;
-import io.raftwood.raft.Deadline;
-import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.ReplicaDiskSpace;
-import io.raftwood.raft.Replicated;
-import io.raftwood.raft.RequestOptions;
-import io.raftwood.raft.entry.KernelCommand;
 import io.raftwood.raft.failure.OverloadedException;
-import io.raftwood.raft.jraft.JRaftGroup;
 import io.raftwood.raft.jraft.JRaftRuntime;
-import io.raftwood.redis.store.RedisStore;
-import io.raftwood.redis.store.ReplicatedRedisStore;
 import io.raftwood.routing.ForwardService;
 import io.raftwood.routing.LocalReplicas;
 import io.raftwood.routing.RequestRouter;
-import io.raftwood.server.cache.CacheGroupClient;
-import io.raftwood.server.cache.CacheLag;
 import io.raftwood.server.cache.CacheMembership;
-import io.raftwood.server.cache.CacheMetrics;
-import io.raftwood.server.config.LoadedConfig;
 import io.raftwood.server.config.ServerConfig;
 import io.raftwood.server.disk.DiskGuard;
-import io.raftwood.server.disk.DiskMetrics;
-import io.raftwood.server.history.NodeHistory;
-import io.raftwood.server.http.HttpEndpoint;
-import io.raftwood.server.http.Stores;
-import io.raftwood.server.http.hustdb.CacheService;
-import io.raftwood.server.redis.NodeView;
-import io.raftwood.server.replica.DurationMetrics;
+import io.raftwood.server.member.NodeLevels;
+import io.raftwood.server.member.NodeMembership;
+import io.raftwood.server.member.NodeSubscriptions;
+import io.raftwood.server.member.RuleDriver;
+import io.raftwood.server.member.SnapshotEntries;
 import io.raftwood.server.replica.GroupMachines;
-import io.raftwood.server.replica.LeadershipHandover;
 import io.raftwood.server.replica.NodeExits;
-import io.raftwood.server.replica.NodeSeeds;
 import io.raftwood.server.replica.ReplicaHost;
-import io.raftwood.server.replica.ReplicaMetrics;
 import io.raftwood.server.replica.TreeMetrics;
+import io.raftwood.server.route.DirectoryLocator;
+import io.raftwood.server.route.QueryCost;
 import io.raftwood.server.settings.ConfigTranslation;
-import io.raftwood.server.settings.StartFailedException;
-import io.raftwood.server.time.NodeTime;
 import io.raftwood.server.warmup.WarmUp;
-import io.raftwood.server.warmup.WarmUpStatus;
 import io.raftwood.storage.rocksdb.RocksDbTabletStore;
 import io.raftwood.tls.TlsIdentity;
-import io.raftwood.tree.ReplicatedTreeStore;
-import java.io.IOException;
 import java.nio.file.Path;
-import java.security.SecureRandom;
-import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The lower half of a node: data directory, storage, Raft runtime, replicas and membership. Stores,
@@ -131,7 +88,7 @@ final class NodeReplication implements AutoCloseable {
         new GroupMachines(new TreeMetrics(registry), subscriptions::isGone)
             .counting(cluster.crossings(), self, board::leaderOf);
     GroupDiskSpace space = new GroupDiskSpace(self, cluster, board);
-    disk = DiskGuard.of(directory, ConfigTranslation.room(config.disk()), space::look);
+    disk = DiskGuard.of(directory, ConfigTranslation.thresholds(config.disk()), space::look);
     replicas =
         new ReplicaHost(
             runtime,
@@ -139,9 +96,9 @@ final class NodeReplication implements AutoCloseable {
             new ReplicaHost.Disk(
                 directory.resolve(ServerNode.RAFT),
                 tablets,
-                group -> new ReplicaDiskSpace(disk::room, () -> space.of(group)),
+                group -> new ReplicaDiskSpace(disk::space, () -> space.of(group)),
                 config.watch().memory(),
-                new SharedRoom(config.watch().eventMemory())),
+                new SharedBudget(config.watch().eventMemory())),
             machines,
             cluster,
             new AdmissionBudget(config.raft().queueBytesMax()),

@@ -1,84 +1,44 @@
 package io.raftwood.server;
 
-import io.raftwood.concurrent.Daemons;
-import io.prometheus.metrics.model.registry.PrometheusRegistry;
-import io.raftwood.admin.HealthCheck;
 import io.raftwood.backup.BackupViews;
 import io.raftwood.backup.Backups;
 import io.raftwood.backup.ReplicatedRestoreStore;
 import io.raftwood.backup.WriteHolds;
 import io.raftwood.cache.ReplicatedCacheStore;
-import io.raftwood.change.SharedRoom;
 import io.raftwood.kv.KvGroups;
 import io.raftwood.kv.ReplicatedKvGroups;
 import io.raftwood.kv.ReplicatedKvStore;
 import io.raftwood.kv.compare.ReplicatedCompareStore;
-import io.raftwood.membership.check.HashCheck;
-import io.raftwood.membership.check.SnapshotRequests;
-import io.raftwood.membership.join.ClusterHandshake;
-import io.raftwood.membership.join.DataDirectory;
 import io.raftwood.membership.join.JoinOutcome;
-import io.raftwood.membership.meta.ClusterDirectory;
-import io.raftwood.membership.report.GroupDiskSpace;
-import io.raftwood.membership.report.StatusBoard;
-import io.raftwood.membership.report.VoterLag;
-import io.raftwood.peer.PeerMessageKind;
-import io.raftwood.pubsub.PubSub;
-import io.raftwood.raft.AdmissionBudget;
-import io.raftwood.raft.Deadline;
-import io.raftwood.raft.ReadConsistency;
-import io.raftwood.raft.ReplicaDiskSpace;
-import io.raftwood.raft.Replicated;
-import io.raftwood.raft.RequestOptions;
-import io.raftwood.raft.entry.KernelCommand;
-import io.raftwood.raft.failure.OverloadedException;
-import io.raftwood.raft.jraft.JRaftGroup;
-import io.raftwood.raft.jraft.JRaftRuntime;
-import io.raftwood.redis.store.RedisStore;
 import io.raftwood.redis.store.ReplicatedRedisStore;
-import io.raftwood.routing.ForwardService;
-import io.raftwood.routing.LocalReplicas;
 import io.raftwood.routing.RequestRouter;
+import io.raftwood.server.admin.DivergenceAlarms;
+import io.raftwood.server.admin.NodeAdmin;
+import io.raftwood.server.admin.NodeMetrics;
+import io.raftwood.server.admin.ProcessControls;
 import io.raftwood.server.cache.CacheGroupClient;
 import io.raftwood.server.cache.CacheLag;
-import io.raftwood.server.cache.CacheMembership;
-import io.raftwood.server.cache.CacheMetrics;
 import io.raftwood.server.config.LoadedConfig;
 import io.raftwood.server.config.ServerConfig;
-import io.raftwood.server.disk.DiskGuard;
-import io.raftwood.server.disk.DiskMetrics;
-import io.raftwood.server.history.NodeHistory;
 import io.raftwood.server.http.HttpEndpoint;
 import io.raftwood.server.http.Stores;
 import io.raftwood.server.http.hustdb.CacheService;
-import io.raftwood.server.redis.NodeView;
-import io.raftwood.server.replica.DurationMetrics;
 import io.raftwood.server.replica.GroupMachines;
 import io.raftwood.server.replica.LeadershipHandover;
 import io.raftwood.server.replica.NodeExits;
 import io.raftwood.server.replica.NodeSeeds;
-import io.raftwood.server.replica.ReplicaHost;
-import io.raftwood.server.replica.ReplicaMetrics;
-import io.raftwood.server.replica.TreeMetrics;
+import io.raftwood.server.route.DataGroupClient;
+import io.raftwood.server.route.RestoreGroupClient;
 import io.raftwood.server.settings.ConfigTranslation;
 import io.raftwood.server.settings.StartFailedException;
-import io.raftwood.server.time.NodeTime;
 import io.raftwood.server.warmup.WarmUp;
-import io.raftwood.server.warmup.WarmUpStatus;
-import io.raftwood.storage.rocksdb.RocksDbTabletStore;
 import io.raftwood.tls.TlsIdentity;
 import io.raftwood.tree.ReplicatedTreeStore;
 import java.io.IOException;
-import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -102,7 +62,7 @@ public final class ServerNode implements AutoCloseable {
   public static final List<String> STATE_ENTRIES = List.of(TABLETS, RAFT, NodeSeeds.DIRECTORY);
 
   private static final Duration DRAIN_TIME = Duration.ofSeconds(10);
-  
+
   private final NodeReplication node;
   private final WarmUp warmUp;
   private final LeadershipHandover handover;
@@ -164,7 +124,8 @@ public final class ServerNode implements AutoCloseable {
 
   /** Opens the ports and joins the cluster. The future completes when that has ended. */
   CompletableFuture<JoinOutcome> start() {
-    node.disk.start(); node.tablets.keepCompactionsWithin(node.disk::compactionBytes);
+    node.disk.start();
+    node.tablets.keepCompactionsWithin(node.disk::compactionBytes);
     try {
       node.runtime.start();
       http.start();
@@ -175,7 +136,11 @@ public final class ServerNode implements AutoCloseable {
     LOG.info("HTTP port {} is open", http.port());
     http.encryptedPort().ifPresent(port -> LOG.info("HTTPS port {} is open", port));
     warmUp.start(http::privatePort);
-    return node.membership.handshake().start(node.runtime.ticker()).thenCompose(node.membership::entered).thenApply(node.cache::entered);
+    return node.membership
+        .handshake()
+        .start(node.runtime.ticker())
+        .thenCompose(node.membership::entered)
+        .thenApply(node.cache::entered);
   }
 
   /** Hands leadership over and lets requests under way end. Blocks. */
@@ -197,6 +162,10 @@ public final class ServerNode implements AutoCloseable {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-    node.stopTasks(); feeds.close(); node.longQueries.shutdown(); backups.close(); node.close();
+    node.stopTasks();
+    feeds.close();
+    node.longQueries.shutdown();
+    backups.close();
+    node.close();
   }
 }

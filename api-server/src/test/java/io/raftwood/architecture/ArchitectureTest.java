@@ -21,6 +21,7 @@ import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
+import com.tngtech.archunit.lang.CompositeArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 import java.io.IOException;
@@ -45,7 +46,7 @@ class ArchitectureTest {
       resideInAnyPackage(
               "io.raftwood.kv..",
               "io.raftwood.lua..",
-              "io.raftwood.pubsub.machine..",
+              "io.raftwood.redis.pubsub.machine..",
               "io.raftwood.redis.machine..",
               "io.raftwood.redis.script..",
               "io.raftwood.cache..",
@@ -68,6 +69,14 @@ class ArchitectureTest {
   static final ArchRule packagesAreFreeOfCycles =
       slices().matching("io.raftwood.(**)").should().beFreeOfCycles();
 
+  /** A folder is a package with all that is below it, such as {@code redis}; at every depth. */
+  @ArchTest
+  static final ArchRule foldersAreFreeOfCycles =
+      CompositeArchRule.of(
+          Stream.of("(*)..", "(*).(*)..", "(*).(*).(*)..")
+              .map(folder -> slices().matching("io.raftwood." + folder).should().beFreeOfCycles())
+              .toList());
+
   @ArchTest
   static final ArchRule rocksDbIsConfined =
       confined(
@@ -82,7 +91,11 @@ class ArchitectureTest {
 
   @ArchTest
   static final ArchRule undertowIsConfined =
-      confined("io.undertow..", "io.raftwood.server.http..", "io.raftwood.bench.floor");
+      confined(
+          "io.undertow..",
+          "io.raftwood.server.http..",
+          "io.raftwood.server.client.port",
+          "io.raftwood.bench.floor");
 
   @ArchTest
   static final ArchRule fastjsonIsConfined =

@@ -192,9 +192,9 @@ class KvShellTest {
     return CliRun.withInput(lines.getBytes(StandardCharsets.UTF_8), args.toArray(String[]::new));
   }
 
-  private CliRun kv(String... words) {
+  private CliRun kv(String... arguments) {
     List<String> args = new ArrayList<>(List.of("kv"));
-    args.addAll(List.of(words));
+    args.addAll(List.of(arguments));
     args.addAll(List.of("-e", node.address()));
     return CliRun.of(args.toArray(String[]::new));
   }

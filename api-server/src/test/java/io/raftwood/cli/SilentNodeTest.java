@@ -70,8 +70,8 @@ class SilentNodeTest {
   }
 
   private CliRun run(String command) {
-    List<String> words = new ArrayList<>(List.of(command.split(" ")));
-    words.addAll(List.of("-e", silent() + "," + healthy.address(), "--timeout", "6"));
-    return CliRun.of(words.toArray(new String[0]));
+    List<String> arguments = new ArrayList<>(List.of(command.split(" ")));
+    arguments.addAll(List.of("-e", silent() + "," + healthy.address(), "--timeout", "6"));
+    return CliRun.of(arguments.toArray(new String[0]));
   }
 }

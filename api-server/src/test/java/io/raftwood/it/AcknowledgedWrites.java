@@ -44,8 +44,8 @@ final class AcknowledgedWrites {
     try {
       for (int i = 0; !stopped.getAsBoolean(); i++) {
         String key = prefix + client + "-" + i;
-        KvResponse answer = connection.put(ascii(key), value(key), RequestDetails.NONE);
-        if (answer.meaning() == KvResponse.Meaning.OK) {
+        KvResponse response = connection.put(ascii(key), value(key), RequestDetails.NONE);
+        if (response.meaning() == KvResponse.Meaning.OK) {
           acknowledged.add(key);
           count.incrementAndGet();
         } else {
@@ -78,11 +78,11 @@ final class AcknowledgedWrites {
   }
 
   private static boolean present(HustdbClient client, String key) {
-    KvResponse answer = client.get(ascii(key), RequestDetails.NONE);
-    boolean settled = answer.meaning() != KvResponse.Meaning.FAILED && !answer.stale();
+    KvResponse response = client.get(ascii(key), RequestDetails.NONE);
+    boolean settled = response.meaning() != KvResponse.Meaning.FAILED && !response.stale();
     if (settled) {
-      assertThat(answer.meaning()).as("acknowledged %s", key).isEqualTo(KvResponse.Meaning.OK);
-      assertThat(answer.value()).as(key).isEqualTo(value(key));
+      assertThat(response.meaning()).as("acknowledged %s", key).isEqualTo(KvResponse.Meaning.OK);
+      assertThat(response.value()).as(key).isEqualTo(value(key));
     }
     return settled;
   }

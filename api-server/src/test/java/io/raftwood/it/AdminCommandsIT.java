@@ -89,7 +89,7 @@ class AdminCommandsIT {
     ok("admin log-level default");
     assertThat(ok("admin slowlog --node n2")).startsWith("BEGAN").contains("NODE");
     assertThat(JSON.parseArray(ok("admin slowlog -o json")).toList(JSONObject.class))
-        .extracting(answer -> answer.getString("node"))
+        .extracting(response -> response.getString("node"))
         .containsExactly("n1", "n2", "n3");
   }
 

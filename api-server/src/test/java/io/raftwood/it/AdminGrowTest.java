@@ -59,14 +59,16 @@ class AdminGrowTest {
     assertThat(admin(cluster, "grow").exitCode()).isEqualTo(ExitCode.CONFLICT);
     assertThat(admin(cluster, "grow --groups 65").err()).contains("at most 64");
     assertThat(admin(cluster, "grow --cancel --dry-run").err()).contains("cannot be combined");
-    assertThat(operator.answer("grow?groups=", "")).startsWith("400");
-    assertThat(operator.answer("split?group=data-0&slot=512", "")).contains("mset (1)", "--force");
-    assertThat(operator.answer("split?group=data-0&slot=0", "")).contains("does not divide");
-    assertThat(operator.answer("split?group=meta&slot=5", "")).contains("no data group");
+    assertThat(operator.response("grow?groups=", "")).startsWith("400");
+    assertThat(operator.response("split?group=data-0&slot=512", ""))
+        .contains("mset (1)", "--force");
+    assertThat(operator.response("split?group=data-0&slot=0", "")).contains("does not divide");
+    assertThat(operator.response("split?group=meta&slot=5", "")).contains("no data group");
     String item = "{\"item\":{\"key\":[%d,%d],\"val\":[\"%s\",\"%s\"]}}";
     String low = item.formatted(0, 512, host(cluster, 0), host(cluster, 1));
     String high = item.formatted(512, 1024, host(cluster, 2), host(cluster, 3));
-    assertThat(operator.answer("table/apply?force=true", "{\"table\":[" + low + "," + high + "]}"))
+    assertThat(
+            operator.response("table/apply?force=true", "{\"table\":[" + low + "," + high + "]}"))
         .contains("400 invalid-table", "mset (1)");
   }
 
@@ -88,7 +90,7 @@ class AdminGrowTest {
   private static CliRun admin(Cluster cluster, String words) {
     String endpoints =
         IntStream.range(0, cluster.size())
-            .filter(cluster::answering)
+            .filter(cluster::responding)
             .mapToObj(node -> host(cluster, node))
             .collect(Collectors.joining(","));
     return CliRun.of(("admin " + words + " -e " + endpoints).split(" "));

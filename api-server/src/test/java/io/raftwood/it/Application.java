@@ -42,12 +42,12 @@ final class Application implements AutoCloseable {
       throws IOException {
     name = program + " " + String.join(" ", arguments);
     log = Files.createTempFile(directory, "application", ".log");
-    List<String> words = new ArrayList<>();
-    words.add(INTERPRETERS.get(program.substring(program.lastIndexOf('.') + 1)));
-    words.add(SOURCES.resolve(program).toString());
-    words.addAll(List.of(arguments));
+    List<String> argv = new ArrayList<>();
+    argv.add(INTERPRETERS.get(program.substring(program.lastIndexOf('.') + 1)));
+    argv.add(SOURCES.resolve(program).toString());
+    argv.addAll(List.of(arguments));
     ProcessBuilder builder =
-        new ProcessBuilder(words)
+        new ProcessBuilder(argv)
             .redirectErrorStream(true)
             .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
     Map<String, String> environment = builder.environment();

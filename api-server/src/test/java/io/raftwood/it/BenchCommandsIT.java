@@ -52,15 +52,15 @@ class BenchCommandsIT {
   }
 
   private String run(String... options) throws Exception {
-    List<String> words = new ArrayList<>(List.of("bench"));
-    words.addAll(List.of(options));
-    words.addAll(List.of("--rate=100", "--directory=" + directory));
+    List<String> arguments = new ArrayList<>(List.of("bench"));
+    arguments.addAll(List.of(options));
+    arguments.addAll(List.of("--rate=100", "--directory=" + directory));
     Map<String, String> quickNodes =
         Map.of(
             PackagedProgram.WARM_UP, "0s", "RAFTWOOD_SERVER_FLAGS", PackagedProgram.QUICK_COMPILER);
     Path out = directory.resolve("out");
     ServerProcess bench =
-        PackagedProgram.start(List.of(PackagedProgram.QUICK_COMPILER), out, quickNodes, words);
+        PackagedProgram.start(List.of(PackagedProgram.QUICK_COMPILER), out, quickNodes, arguments);
     try {
       int exitCode = bench.awaitExit(LIMIT);
       assertThat(exitCode).as(Files.readString(out)).isZero();

@@ -59,13 +59,13 @@ class ClassDataIT {
     }
   }
 
-  private void run(Path java, List<String> flags, String... words) throws Exception {
+  private void run(Path java, List<String> flags, String... arguments) throws Exception {
     List<String> command = new ArrayList<>();
     command.add(java.resolve("bin/java").toString());
     command.add("-Dcom.google.protobuf.use_unsafe_pre22_gencode=true");
     command.addAll(flags);
     command.addAll(List.of("-cp", PackagedProgram.classPath(), PackagedProgram.MAIN_CLASS));
-    command.addAll(List.of(words));
+    command.addAll(List.of(arguments));
     Path out = Files.createTempFile(home, "run", ".out");
     ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
     builder.environment().keySet().removeIf(name -> name.startsWith("RAFTWOOD_"));

@@ -40,7 +40,7 @@ interface Cluster extends AutoCloseable {
   boolean running(int i);
 
   /** Whether node {@code i} runs and is not paused. */
-  boolean answering(int i);
+  boolean responding(int i);
 
   @Override
   void close();
@@ -108,10 +108,10 @@ interface Cluster extends AutoCloseable {
   /** The number of the node that leads {@code group}, as far as any node that answers knows. */
   default Optional<Integer> leader(String group) {
     for (int i = 0; i < size(); i++) {
-      if (answering(i)) {
+      if (responding(i)) {
         try {
           Optional<String> leader = status(i, STATUS_TIMEOUT).leader(group);
-          if (leader.isPresent() && answering(indexOf(leader.get()))) {
+          if (leader.isPresent() && responding(indexOf(leader.get()))) {
             return Optional.of(indexOf(leader.get()));
           }
         } catch (IOException e) {
@@ -139,7 +139,7 @@ interface Cluster extends AutoCloseable {
   /** Compares the replicas of all groups, asked of any node that answers. */
   default List<ReplicaCheck> check() throws IOException {
     for (int i = 0; i < size(); i++) {
-      if (answering(i)) {
+      if (responding(i)) {
         return ReplicaCheck.parse(ask(i, "POST", "/admin/check", CHECK_TIMEOUT));
       }
     }

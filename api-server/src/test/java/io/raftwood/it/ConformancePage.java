@@ -39,7 +39,7 @@ final class ConformancePage {
   }
 
   /** A copy in which no endpoint has answered yet. */
-  ConformancePage withoutAnswers() {
+  ConformancePage withoutResponses() {
     List<List<String>> empty = new ArrayList<>();
     for (List<String> row : rows) {
       List<String> cells = new ArrayList<>();
@@ -51,7 +51,7 @@ final class ConformancePage {
   }
 
   /** Notes that {@code endpoint} answered {@code code}. */
-  void answered(String endpoint, ConformanceCase.Kind kind, String code) {
+  void responded(String endpoint, ConformanceCase.Kind kind, String code) {
     List<String> row =
         rows.stream()
             .filter(cells -> cells.get(0).equals("`" + endpoint + "`"))

@@ -34,7 +34,7 @@ class ConformanceTest {
   void everyEndpointAnswersAsThePageSays() throws Exception {
     List<ConformanceCase.Endpoint> endpoints = ConformanceCase.endpoints();
     ConformancePage page = ConformancePage.load();
-    ConformancePage found = page.withoutAnswers();
+    ConformancePage found = page.withoutResponses();
     ClusterSpec spec = new TableKey().knownIn(ClusterSpec.calm(), directory);
     try (Cluster cluster = EmbeddedCluster.start(spec, directory)) {
       List<ConformanceCase.Kind> whole = new ArrayList<>(List.of(ConformanceCase.Kind.values()));
@@ -78,12 +78,12 @@ class ConformanceTest {
     for (ConformanceCase.Kind kind : kinds) {
       Optional<ConformanceCase> one = endpoint.ofKind(kind);
       if (one.isPresent()) {
-        found.answered(endpoint.name(), kind, answer(client, one.get()));
+        found.responded(endpoint.name(), kind, response(client, one.get()));
       }
     }
   }
 
-  private static String answer(HustdbClient client, ConformanceCase one) throws Exception {
+  private static String response(HustdbClient client, ConformanceCase one) throws Exception {
     for (ConformanceCase.Request seed : one.before()) {
       HttpReply reply = client.request(seed.method(), seed.target(), seed.bytes());
       assertThat(reply.status()).as("%s", seed).isEqualTo(200);

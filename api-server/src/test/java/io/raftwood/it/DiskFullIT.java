@@ -172,13 +172,13 @@ class DiskFullIT {
     Await.until(
         "writes are refused",
         LIMIT,
-        () -> put(node, "probe").answer.header("Error").orElse("").equals("disk-full"),
+        () -> put(node, "probe").response.header("Error").orElse("").equals("disk-full"),
         cluster::logs);
   }
 
   private void awaitWritten(int node) {
     Await.until(
-        "writes go on", LIMIT, () -> put(node, "probe").answer.status() == 200, cluster::logs);
+        "writes go on", LIMIT, () -> put(node, "probe").response.status() == 200, cluster::logs);
   }
 
   private Path data(int node) {
@@ -207,29 +207,29 @@ class DiskFullIT {
   }
 
   /** An answer, and what it is to. */
-  private record Answer(String target, HttpReply answer) {
+  private record Answer(String target, HttpReply response) {
     Answer expect(int status) {
-      assertThat(answer.status()).as("%s: %s", target, answer.text()).isEqualTo(status);
+      assertThat(response.status()).as("%s: %s", target, response.text()).isEqualTo(status);
       return this;
     }
 
     Answer error(String token) {
-      assertThat(answer.header("Error").orElse("")).as(target).isEqualTo(token);
+      assertThat(response.header("Error").orElse("")).as(target).isEqualTo(token);
       return this;
     }
 
     Answer version(String version) {
-      assertThat(answer.header("Version")).as(target).contains(version);
+      assertThat(response.header("Version")).as(target).contains(version);
       return this;
     }
 
     Answer contains(String text) {
-      assertThat(answer.text()).as(target).contains(text);
+      assertThat(response.text()).as(target).contains(text);
       return this;
     }
 
     String text() {
-      return answer.text();
+      return response.text();
     }
   }
 }

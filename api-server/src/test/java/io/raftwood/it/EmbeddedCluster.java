@@ -88,7 +88,7 @@ final class EmbeddedCluster implements Cluster {
   }
 
   @Override
-  public boolean answering(int i) {
+  public boolean responding(int i) {
     return running(i);
   }
 

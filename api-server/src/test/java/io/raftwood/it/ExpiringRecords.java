@@ -86,11 +86,11 @@ final class ExpiringRecords {
         RequestDetails.NONE.withTtlSeconds(ttlSeconds[i]).withIdempotencyKey("expiring-" + i);
     begun[i] = System.nanoTime();
     long end = begun[i] + PATIENCE.toNanos();
-    KvResponse answer = any(nodes, random).put(key(i), VALUE, options);
-    while (answer.meaning() != KvResponse.Meaning.OK) {
-      assertThat(System.nanoTime() - end).as("record %d: %s", i, answer).isNegative();
+    KvResponse response = any(nodes, random).put(key(i), VALUE, options);
+    while (response.meaning() != KvResponse.Meaning.OK) {
+      assertThat(System.nanoTime() - end).as("record %d: %s", i, response).isNegative();
       Await.pause(PAUSE_NANOS);
-      answer = any(nodes, random).put(key(i), VALUE, options);
+      response = any(nodes, random).put(key(i), VALUE, options);
     }
     acknowledged[i] = System.nanoTime();
   }
@@ -99,12 +99,12 @@ final class ExpiringRecords {
     int left = 0;
     for (int i = first; i < count; i += step) {
       long known = lastWrite.get();
-      KvResponse answer = any(nodes, random).get(key(i), RequestDetails.NONE);
+      KvResponse response = any(nodes, random).get(key(i), RequestDetails.NONE);
       long now = System.nanoTime();
-      if (!answer.stale() && answer.meaning() == KvResponse.Meaning.OK) {
+      if (!response.stale() && response.meaning() == KvResponse.Meaning.OK) {
         checkNotLate(i, known);
         left++;
-      } else if (!answer.stale() && answer.meaning() == KvResponse.Meaning.ABSENT) {
+      } else if (!response.stale() && response.meaning() == KvResponse.Meaning.ABSENT) {
         checkNotEarly(i, now);
         expired.addAndGet(gone[i] ? 0 : 1);
         gone[i] = true;

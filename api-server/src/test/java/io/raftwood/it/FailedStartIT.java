@@ -33,10 +33,10 @@ class FailedStartIT {
       cluster.kill(0);
       Files.writeString(cluster.node(0).data().resolve("tablets/meta@0/CURRENT"), "damaged");
       cluster.launch(0);
-      CompletableFuture<Optional<HttpReply>> answer =
+      CompletableFuture<Optional<HttpReply>> response =
           CompletableFuture.supplyAsync(() -> askOnce(cluster, 0));
       assertThat(cluster.process(0).awaitExit(LIMIT)).isEqualTo(ServerMain.EXIT_FAULT);
-      assertThat(answer.join()).isEmpty();
+      assertThat(response.join()).isEmpty();
       assertThat(cluster.node(0).logLines())
           .anyMatch(line -> line.contains("FAULT, the node cannot start: cannot open group meta"));
     }
@@ -48,10 +48,10 @@ class FailedStartIT {
     try (ProcessCluster cluster = ProcessCluster.start(spec, directory)) {
       int unknown = cluster.prepareNode(directory);
       cluster.launch(unknown);
-      CompletableFuture<Optional<HttpReply>> answer =
+      CompletableFuture<Optional<HttpReply>> response =
           CompletableFuture.supplyAsync(() -> askOnce(cluster, unknown));
       assertThat(cluster.process(unknown).awaitExit(LIMIT)).isEqualTo(ServerMain.EXIT_REFUSED);
-      assertThat(answer.join()).isEmpty();
+      assertThat(response.join()).isEmpty();
       assertThat(cluster.node(unknown).logLines()).anyMatch(line -> line.contains("nodes add"));
     }
   }

@@ -1,6 +1,6 @@
 package io.raftwood.it;
 
-import io.raftwood.raft.FeatureLevel;
+import io.raftwood.level.FeatureLevel;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -96,19 +96,19 @@ class FormerDataIT {
       pid = cluster.process(0).pid();
       CommandsHere commands = new CommandsHere(cluster);
       assertThat(exported(commands, ada)).isEqualTo(lines(commit, UnaryOperator.identity()));
-      assertAnswersStay(commit, new PlainHttp(cluster));
+      assertResponsesStay(commit, new PlainHttp(cluster));
       assertRepliesStay(fixture, true);
       if (fixture.allTypes()) {
         assertLogsReplayed(new PlainHttp(cluster));
       }
       // From here on rows may change their form, which nobody must see.
       commands.run("admin level raise" + ada).ok();
-      assertAnswersStay(commit, new PlainHttp(cluster));
+      assertResponsesStay(commit, new PlainHttp(cluster));
       assertRepliesStay(fixture, true);
       assertThat(exported(commands, ada)).isEqualTo(lines(commit, UnaryOperator.identity()));
       commands.run("admin grow --groups 3 --wait" + ada).ok();
       assertThat(commands.run("admin status" + ada).ok()).contains("data-2");
-      assertAnswersStay(commit, new PlainHttp(cluster));
+      assertResponsesStay(commit, new PlainHttp(cluster));
       assertRepliesStay(fixture, true);
       assertThat(exported(commands, ada)).isEqualTo(lines(commit, UnaryOperator.identity()));
       String again = "kv hash incr counts once 5 --idempotency-key once" + ada;
@@ -181,18 +181,18 @@ class FormerDataIT {
   }
 
   /** Old cursors go on where they were; new ones may look different. */
-  private void assertAnswersStay(String commit, PlainHttp http) throws Exception {
+  private void assertResponsesStay(String commit, PlainHttp http) throws Exception {
     for (String line : Files.readAllLines(copy(commit + "/answers.tsv"))) {
       String[] asked = line.split("\t", 2);
-      byte[] answer = http.ask(0, "GET", asked[0], "ada:" + PASSWORD, "").body();
-      assertThat(withoutCursor(new String(answer, StandardCharsets.UTF_8).strip()))
+      byte[] response = http.ask(0, "GET", asked[0], "ada:" + PASSWORD, "").body();
+      assertThat(withoutCursor(new String(response, StandardCharsets.UTF_8).strip()))
           .as(asked[0])
           .isEqualTo(withoutCursor(asked[1]));
     }
   }
 
-  private static String withoutCursor(String answer) {
-    return answer.replaceAll("\"cursor\":\"[^\"]+\"", "\"cursor\":\"...\"");
+  private static String withoutCursor(String response) {
+    return response.replaceAll("\"cursor\":\"[^\"]+\"", "\"cursor\":\"...\"");
   }
 
   @ParameterizedTest

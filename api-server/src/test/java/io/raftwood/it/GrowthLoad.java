@@ -124,11 +124,11 @@ final class GrowthLoad implements AutoCloseable {
     try (TreeCalls trees = new TreeCalls(cluster, node)) {
       String form = TreeCalls.form("tree_id", name, "key", name, "value", "" + value);
       String old = value == 1 ? "" : "&old_value=" + (value - 1);
-      TreeCalls.Answer answer = trees.once("setcas", form + old, name + value);
-      if (answer.code() == 802) {
-        throw new IOException("setcas: " + answer.data());
+      TreeCalls.Answer response = trees.once("setcas", form + old, name + value);
+      if (response.code() == 802) {
+        throw new IOException("setcas: " + response.data());
       }
-      assertThat(answer.data()).as(name).isEqualTo("ok");
+      assertThat(response.data()).as(name).isEqualTo("ok");
     }
   }
 

@@ -109,7 +109,7 @@ class HashTagsTest {
     String lines = "{'call':'del','key':'m'}\n{'call':'del','key':'p'}".replace('\'', '"');
     new PlainHttp(cluster).ask(0, "POST", "/batch?atomic=true", "", lines);
     new PlainHttp(cluster).ask(1, "POST", "/txn", "", lines.replace("call", "then"));
-    assertThat(new PlacementAdmin(cluster).answer("split?group=data-0&slot=110", ""))
+    assertThat(new PlacementAdmin(cluster).response("split?group=data-0&slot=110", ""))
         .contains("/batch (1), /txn (1), eval (1), mset (1).");
   }
 

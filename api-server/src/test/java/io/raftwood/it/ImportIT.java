@@ -41,10 +41,10 @@ class ImportIT {
       CliProcess.Ending filled = CliProcess.run(source, directory, "import", lines.toString());
       TestSettings.say(TEST, String.format("%.1f s: %s", filled.seconds(), filled.ok().strip()));
       Path state = directory.resolve("state");
-      String[] words = {
+      String[] arguments = {
         "import", "--from-hustdb", CliProcess.endpoints(source), "--state", state.toString()
       };
-      CliProcess killed = CliProcess.start(target, directory, words);
+      CliProcess killed = CliProcess.start(target, directory, arguments);
       Await.until(
           "a part is in",
           LONG,
@@ -54,7 +54,7 @@ class ImportIT {
       killed.kill();
       assertThat(state).exists();
       TestSettings.say(TEST, "killed at " + Files.readString(state).strip());
-      CliProcess.Ending rest = CliProcess.run(target, directory, words);
+      CliProcess.Ending rest = CliProcess.run(target, directory, arguments);
       TestSettings.say(TEST, String.format("%.1f s: %s", rest.seconds(), rest.ok().strip()));
       assertThat(state).doesNotExist();
       assertThat(export(target, "target")).isEqualTo(export(source, "source"));

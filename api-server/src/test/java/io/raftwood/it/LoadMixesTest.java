@@ -38,7 +38,7 @@ class LoadMixesTest {
 
   @Test
   @Timeout(value = 5, unit = TimeUnit.MINUTES)
-  void everyMixIsAnsweredWithoutErrors(@TempDir Path directory) throws IOException {
+  void everyMixIsRespondedWithoutErrors(@TempDir Path directory) throws IOException {
     try (Cluster cluster = EmbeddedCluster.start(ClusterSpec.calm(), directory)) {
       int port = cluster.node(0).http().getPort();
       assertThat(MIXES)

@@ -131,7 +131,7 @@ class MembershipIT {
   /** A change counts on the nodes that are up: who was killed has to be back. */
   private void awaitAllReady() {
     for (int i = 0; i < cluster.size(); i++) {
-      if (cluster.answering(i)) {
+      if (cluster.responding(i)) {
         cluster.awaitReady(i);
       }
     }
@@ -159,7 +159,7 @@ class MembershipIT {
 
   private int anyBut(int spared) {
     for (int i = 0; i < cluster.size(); i++) {
-      if (i != spared && cluster.answering(i)) {
+      if (i != spared && cluster.responding(i)) {
         return i;
       }
     }

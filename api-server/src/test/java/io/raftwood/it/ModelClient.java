@@ -75,12 +75,12 @@ final class ModelClient implements AutoCloseable {
     String once = "model-" + number + "-" + steps;
     List<HttpReply.Header> headers =
         step.write() ? List.of(new HttpReply.Header("Idempotency-Key", once)) : List.of();
-    HustdbAnswer answer = step.seen().apply(ask(step.call(), headers));
-    assertThat(answer).as("%s %s", once, step.call()).isEqualTo(step.expected());
+    HustdbAnswer response = step.seen().apply(ask(step.call(), headers));
+    assertThat(response).as("%s %s", once, step.call()).isEqualTo(step.expected());
   }
 
-  private boolean isOfFormerNode(HustdbAnswer answer) {
-    return meetsFormerNodes && answer.status() == 500 && answer.headers().isEmpty();
+  private boolean isOfFormerNode(HustdbAnswer response) {
+    return meetsFormerNodes && response.status() == 500 && response.headers().isEmpty();
   }
 
   private HustdbAnswer ask(HustdbCall call, List<HttpReply.Header> headers) {
@@ -89,12 +89,12 @@ final class ModelClient implements AutoCloseable {
     while (System.nanoTime() - end < 0) {
       HustdbClient node = nodes.get(random.nextInt(nodes.size()));
       try {
-        HustdbAnswer answer =
+        HustdbAnswer response =
             HustdbAnswer.of(node.request(call.method(), call.target(), headers, call.body()));
-        if (!answer.isPassing() && !isOfFormerNode(answer)) {
-          return answer;
+        if (!response.isPassing() && !isOfFormerNode(response)) {
+          return response;
         }
-        last = answer.toString();
+        last = response.toString();
       } catch (IOException e) {
         last = e.toString();
       }

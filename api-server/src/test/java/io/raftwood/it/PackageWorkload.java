@@ -116,11 +116,11 @@ final class PackageWorkload implements Workload {
         "an answer for " + name,
         RECORD_LIMIT,
         () -> {
-          KvResponse answer = client.get(record.key(), RequestDetails.NONE);
-          boolean settled = answer.meaning() != KvResponse.Meaning.FAILED && !answer.stale();
+          KvResponse response = client.get(record.key(), RequestDetails.NONE);
+          boolean settled = response.meaning() != KvResponse.Meaning.FAILED && !response.stale();
           if (settled) {
-            assertThat(answer.meaning()).as(name).isEqualTo(KvResponse.Meaning.OK);
-            assertThat(answer.value()).as(name).isEqualTo(record.value());
+            assertThat(response.meaning()).as(name).isEqualTo(KvResponse.Meaning.OK);
+            assertThat(response.value()).as(name).isEqualTo(record.value());
           }
           return settled;
         });
@@ -141,14 +141,14 @@ final class PackageWorkload implements Workload {
 
     void putUntilAcknowledged(PackageRecords.Entry record) {
       long deadline = System.nanoTime() + RECORD_LIMIT.toNanos();
-      KvResponse answer = put(record);
-      while (answer.meaning() != KvResponse.Meaning.OK) {
+      KvResponse response = put(record);
+      while (response.meaning() != KvResponse.Meaning.OK) {
         if (System.nanoTime() - deadline > 0) {
-          throw new AssertionError("never acknowledged, last answer: " + answer.detail());
+          throw new AssertionError("never acknowledged, last answer: " + response.detail());
         }
         Await.pause(RETRY_NANOS);
         current = (current + 1) % nodes.size();
-        answer = put(record);
+        response = put(record);
       }
     }
 

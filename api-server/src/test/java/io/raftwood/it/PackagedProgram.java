@@ -58,16 +58,16 @@ final class PackagedProgram {
       // It would add seconds to each of hundreds of starts. Earlier builds refuse the variable.
       all.putIfAbsent(WARM_UP, "0s");
     }
-    return start(program, flags(optimized), node.log(), all, words(node, "server"));
+    return start(program, flags(optimized), node.log(), all, arguments(node, "server"));
   }
 
   /** Starts another command of the program with {@code node}'s configuration; does not wait. */
-  static ServerProcess command(NodeFiles node, String... words) throws IOException {
-    return start(flags(false), node.log(), Map.of(), words(node, words));
+  static ServerProcess command(NodeFiles node, String... arguments) throws IOException {
+    return start(flags(false), node.log(), Map.of(), arguments(node, arguments));
   }
 
-  private static List<String> words(NodeFiles node, String... words) {
-    List<String> all = new ArrayList<>(List.of(words));
+  private static List<String> arguments(NodeFiles node, String... arguments) {
+    List<String> all = new ArrayList<>(List.of(arguments));
     all.addAll(List.of("--config", node.config().toString()));
     return all;
   }
@@ -87,9 +87,9 @@ final class PackagedProgram {
    * @param environment beside that of this process, without the settings there
    */
   static ServerProcess start(
-      List<String> flags, Path log, Map<String, String> environment, List<String> words)
+      List<String> flags, Path log, Map<String, String> environment, List<String> arguments)
       throws IOException {
-    return start(javaOptions(), flags, log, environment, words);
+    return start(javaOptions(), flags, log, environment, arguments);
   }
 
   private static ServerProcess start(
@@ -97,7 +97,7 @@ final class PackagedProgram {
       List<String> flags,
       Path log,
       Map<String, String> environment,
-      List<String> words)
+      List<String> arguments)
       throws IOException {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
@@ -105,7 +105,7 @@ final class PackagedProgram {
     command.addAll(flags);
     command.addAll(program);
     command.add(MAIN_CLASS);
-    command.addAll(words);
+    command.addAll(arguments);
     return ServerProcess.start(command, log.getParent(), log, environment);
   }
 

@@ -38,27 +38,28 @@ final class PlacementAdmin {
         path,
         LIMIT,
         () -> {
-          HttpReply answer = ask("POST", "/admin/" + path, body);
-          said.append(answer.status()).append(' ').append(error(answer)).append("; ");
+          HttpReply response = ask("POST", "/admin/" + path, body);
+          said.append(response.status()).append(' ').append(error(response)).append("; ");
           // On a busy machine a node may not have been heard of for a moment.
-          if (error(answer).startsWith("change-refused") && !error(answer).contains("is not up")) {
-            throw new AssertionError(path + ": " + error(answer));
+          if (error(response).startsWith("change-refused")
+              && !error(response).contains("is not up")) {
+            throw new AssertionError(path + ": " + error(response));
           }
-          accepted.set(answer);
-          return answer.status() == 200;
+          accepted.set(response);
+          return response.status() == 200;
         },
         said::toString);
     new Settling(cluster).awaitEpoch(JSON.parseObject(accepted.get().text()).getLong("epoch"));
   }
 
   /** How a change is answered by the first node that answers: status and error. */
-  String answer(String path, String body) throws IOException {
-    HttpReply answer = ask("POST", "/admin/" + path, body);
-    return answer.status() + " " + error(answer);
+  String response(String path, String body) throws IOException {
+    HttpReply response = ask("POST", "/admin/" + path, body);
+    return response.status() + " " + error(response);
   }
 
-  private static String error(HttpReply answer) {
-    return answer.header("Error").orElse("");
+  private static String error(HttpReply response) {
+    return response.header("Error").orElse("");
   }
 
   /** Waits until every group is as wanted. */
@@ -109,11 +110,11 @@ final class PlacementAdmin {
   }
 
   private List<JSONObject> list(String what) throws IOException {
-    HttpReply answer = ask("GET", "/admin/" + what, "");
-    if (answer.status() != 200) {
-      throw new IOException(what + ": " + answer.status());
+    HttpReply response = ask("GET", "/admin/" + what, "");
+    if (response.status() != 200) {
+      throw new IOException(what + ": " + response.status());
     }
-    return JSON.parseArray(answer.text()).toList(JSONObject.class);
+    return JSON.parseArray(response.text()).toList(JSONObject.class);
   }
 
   private String shown() {
@@ -127,7 +128,7 @@ final class PlacementAdmin {
   private HttpReply ask(String method, String target, String body) throws IOException {
     IOException last = new IOException("no node runs");
     for (int i = 0; i < cluster.size(); i++) {
-      if (cluster.answering(i)) {
+      if (cluster.responding(i)) {
         try {
           return http.ask(i, method, target, "", body);
         } catch (IOException e) {

@@ -99,8 +99,8 @@ final class ProcessCluster implements Cluster {
   }
 
   @Override
-  public boolean answering(int i) {
-    return processes.get(i) != null && processes.get(i).answering();
+  public boolean responding(int i) {
+    return processes.get(i) != null && processes.get(i).responding();
   }
 
   @Override

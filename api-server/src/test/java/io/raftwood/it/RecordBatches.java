@@ -38,7 +38,7 @@ final class RecordBatches {
                         "body64",
                         base64(record.value())))
             .toList();
-    return answers(client, lines).stream().allMatch(answer -> status(answer) == STATUS_OK);
+    return responses(client, lines).stream().allMatch(response -> status(response) == STATUS_OK);
   }
 
   /**
@@ -52,14 +52,14 @@ final class RecordBatches {
         records.stream()
             .map(record -> JSONObject.of("call", "get", "key64", base64(record.key())))
             .toList();
-    List<JSONObject> answers = answers(client, lines);
+    List<JSONObject> responses = responses(client, lines);
     List<PackageRecords.Entry> left = new ArrayList<>();
     for (int i = 0; i < records.size(); i++) {
-      JSONObject answer = answers.get(i);
+      JSONObject response = responses.get(i);
       boolean right =
-          status(answer) == STATUS_OK
-              && !answer.containsKey("stale")
-              && Arrays.equals(body(answer), records.get(i).value());
+          status(response) == STATUS_OK
+              && !response.containsKey("stale")
+              && Arrays.equals(body(response), records.get(i).value());
       if (!right) {
         left.add(records.get(i));
       }
@@ -78,40 +78,40 @@ final class RecordBatches {
         Await.until(
             "a batch of deletes",
             DELETE_LIMIT,
-            () -> answers(client, lines).stream().allMatch(RecordBatches::isDeleted),
+            () -> responses(client, lines).stream().allMatch(RecordBatches::isDeleted),
             cluster::logs);
       }
     }
   }
 
-  private static boolean isDeleted(JSONObject answer) {
-    return status(answer) == STATUS_OK || "not-found".equals(answer.getString("error"));
+  private static boolean isDeleted(JSONObject response) {
+    return status(response) == STATUS_OK || "not-found".equals(response.getString("error"));
   }
 
-  private static List<JSONObject> answers(HustdbClient client, List<JSONObject> lines)
+  private static List<JSONObject> responses(HustdbClient client, List<JSONObject> lines)
       throws IOException {
     String body = String.join("\n", lines.stream().map(JSONObject::toString).toList());
     HttpReply reply = client.request("POST", "/batch", body.getBytes(StandardCharsets.US_ASCII));
     if (reply.status() != STATUS_OK) {
       throw new IOException("batch: " + reply.status() + " " + reply.header("Error"));
     }
-    List<JSONObject> answers = reply.text().lines().map(JSON::parseObject).toList();
-    if (answers.size() != lines.size()) {
-      throw new IOException(answers.size() + " answers to " + lines.size() + " lines");
+    List<JSONObject> responses = reply.text().lines().map(JSON::parseObject).toList();
+    if (responses.size() != lines.size()) {
+      throw new IOException(responses.size() + " answers to " + lines.size() + " lines");
     }
-    return answers;
+    return responses;
   }
 
-  private static int status(JSONObject answer) {
-    return answer.getIntValue("status");
+  private static int status(JSONObject response) {
+    return response.getIntValue("status");
   }
 
-  private static byte[] body(JSONObject answer) {
-    String text = answer.getString("body");
+  private static byte[] body(JSONObject response) {
+    String text = response.getString("body");
     if (text != null) {
       return text.getBytes(StandardCharsets.UTF_8);
     }
-    String encoded = answer.getString("body64");
+    String encoded = response.getString("body64");
     return encoded == null ? new byte[0] : Base64.getDecoder().decode(encoded);
   }
 

@@ -60,12 +60,15 @@ final class RedisClientPrograms implements AutoCloseable {
   }
 
   private void start(String name, List<Integer> ports, String... interpreter) throws IOException {
-    List<String> words = new ArrayList<>(List.of(interpreter));
-    words.add(SOURCES.resolve(name).toString());
-    ports.forEach(port -> words.add(port.toString()));
+    List<String> arguments = new ArrayList<>(List.of(interpreter));
+    arguments.add(SOURCES.resolve(name).toString());
+    ports.forEach(port -> arguments.add(port.toString()));
     Path log = directory.resolve(name + ".log");
     Process process =
-        new ProcessBuilder(words).redirectErrorStream(true).redirectOutput(log.toFile()).start();
+        new ProcessBuilder(arguments)
+            .redirectErrorStream(true)
+            .redirectOutput(log.toFile())
+            .start();
     Program program = new Program(name, process, log);
     started.add(program);
     Await.until(

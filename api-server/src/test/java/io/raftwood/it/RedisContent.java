@@ -75,7 +75,9 @@ final class RedisContent {
 
   private static List<Bytes> call(String words, RedisReply name) {
     return Stream.of(words.split(" "))
-        .map(word -> word.equals("?") ? ((RedisReply.Bulk) name).value() : Bytes.utf8(word))
+        .map(
+            argument ->
+                argument.equals("?") ? ((RedisReply.Bulk) name).value() : Bytes.utf8(argument))
         .toList();
   }
 

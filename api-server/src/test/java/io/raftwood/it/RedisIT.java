@@ -156,9 +156,9 @@ class RedisIT {
     }
   }
 
-  static String ask(int port, String... words) throws IOException {
+  static String ask(int port, String... arguments) throws IOException {
     try (RespClient client = connect(port)) {
-      return client.ask(words);
+      return client.ask(arguments);
     }
   }
 

@@ -225,7 +225,7 @@ class RedisImportIT {
           reached.complete(true);
           return "";
         });
-    CliProcess killed = CliProcess.start(cluster, directory, words(relay.address()));
+    CliProcess killed = CliProcess.start(cluster, directory, arguments(relay.address()));
     try {
       reached.get(2, TimeUnit.MINUTES);
       assertThat(run(1)).contains("another import is using");
@@ -439,12 +439,12 @@ class RedisImportIT {
   }
 
   private String from(String address, int exitCode, String... options) {
-    CliRun run = CliRun.with(config -> 0, environment, words(address, options));
+    CliRun run = CliRun.with(config -> 0, environment, arguments(address, options));
     assertThat(run.exitCode()).as(run.out() + run.err()).isEqualTo(exitCode);
     return run.out() + run.err();
   }
 
-  private String[] words(String address, String... options) {
+  private String[] arguments(String address, String... options) {
     String state = directory.resolve("state").toString();
     return Stream.concat(
             Stream.of("import", address, "--state", state, "-e", CliProcess.endpoints(cluster)),
@@ -467,8 +467,8 @@ class RedisImportIT {
     return send(targetPort, String.join("\r\n", lines) + "\r\n", lines.length);
   }
 
-  private static void ask(int port, String... words) throws IOException {
-    send(port, RespClient.request(words), 1);
+  private static void ask(int port, String... arguments) throws IOException {
+    send(port, RespClient.request(arguments), 1);
   }
 
   /** The last reply; none is an error. */

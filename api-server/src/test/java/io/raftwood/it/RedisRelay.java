@@ -32,12 +32,14 @@ final class RedisRelay implements AutoCloseable {
     return "redis://127.0.0.1:" + listener.getLocalPort();
   }
 
-  /** From now on {@code action} has the calls with {@code word}, at these times; 1 is the first. */
-  void at(String word, IntPredicate times, Step action) {
+  /**
+   * From now on {@code action} has the calls with {@code argument}, at these times; 1 is the first.
+   */
+  void at(String argument, IntPredicate times, Step action) {
     AtomicInteger seen = new AtomicInteger();
     step =
         calls ->
-            calls.contains("\n" + word + "\r") && times.test(seen.incrementAndGet())
+            calls.contains("\n" + argument + "\r") && times.test(seen.incrementAndGet())
                 ? action.pass(calls)
                 : calls;
   }

@@ -179,9 +179,9 @@ class RefusedPeersIT {
       admin.change(
           "nodes/add?node=n2&http=127.0.0.1:%d&raft=%s"
               .formatted(FreePorts.take(1).get(0), peer.address));
-      Await.until("n2 is heard", LIMIT, peer::answered, cluster::logs);
+      Await.until("n2 is heard", LIMIT, peer::responded, cluster::logs);
       admin.change("nodes/remove?node=n2");
-      Await.until("n2 is heard no more", LIMIT, () -> !peer.answered(), cluster::logs);
+      Await.until("n2 is heard no more", LIMIT, () -> !peer.responded(), cluster::logs);
       peer.failure();
       assertThat(peer.log()).anyMatch(line -> line.contains("the cluster map does not list it"));
       assertSaidOnce("node 'n2'", "the cluster map does not list it");
@@ -228,7 +228,7 @@ class RefusedPeersIT {
       runtime.start();
     }
 
-    boolean answered() {
+    boolean responded() {
       try {
         runtime.transport().call(node, PeerMessageKind.HELLO, Bytes.of(0), LIMIT).join();
         return true;

@@ -101,12 +101,12 @@ final class RegisterClient implements AutoCloseable {
 
   private boolean call(HustdbClient node, String key, Action action) {
     HistoryRecorder.Invocation call = registers.history().invoke(number, key, action);
-    KvResponse answer = send(node, key.getBytes(StandardCharsets.US_ASCII), action);
-    OperationOutcome outcome = outcome(action, answer);
+    KvResponse response = send(node, key.getBytes(StandardCharsets.US_ASCII), action);
+    OperationOutcome outcome = outcome(action, response);
     call.complete(outcome);
-    if (answer.meaning() == KvResponse.Meaning.OK
-        || answer.meaning() == KvResponse.Meaning.CONFLICT) {
-      seen.put(key, Math.max(1, answer.version()));
+    if (response.meaning() == KvResponse.Meaning.OK
+        || response.meaning() == KvResponse.Meaning.CONFLICT) {
+      seen.put(key, Math.max(1, response.version()));
     }
     return outcome.definite();
   }
@@ -122,24 +122,24 @@ final class RegisterClient implements AutoCloseable {
     return node.get(key, registers.reads());
   }
 
-  private static OperationOutcome outcome(Action action, KvResponse answer) {
+  private static OperationOutcome outcome(Action action, KvResponse response) {
     // A stale answer promises nothing, so it is no evidence either.
-    if (answer.stale()) {
+    if (response.stale()) {
       return new OperationOutcome.Failed();
     }
-    return switch (answer.meaning()) {
-      case OK -> done(action, answer);
+    return switch (response.meaning()) {
+      case OK -> done(action, response);
       case ABSENT -> new OperationOutcome.Absent();
-      case CONFLICT -> new OperationOutcome.VersionMismatch(answer.version());
+      case CONFLICT -> new OperationOutcome.VersionMismatch(response.version());
       case UNKNOWN -> new OperationOutcome.Unknown();
       case FAILED -> new OperationOutcome.Failed();
     };
   }
 
-  private static OperationOutcome done(Action action, KvResponse answer) {
+  private static OperationOutcome done(Action action, KvResponse response) {
     return action.readOnly()
         ? OperationOutcome.read(
-            answer.version(), new String(answer.value(), StandardCharsets.ISO_8859_1))
-        : OperationOutcome.written(answer.version());
+            response.version(), new String(response.value(), StandardCharsets.ISO_8859_1))
+        : OperationOutcome.written(response.version());
   }
 }

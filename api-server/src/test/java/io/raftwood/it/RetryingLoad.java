@@ -61,7 +61,7 @@ final class RetryingLoad {
   private int next(int from) {
     for (int i = 0; i < cluster.size(); i++) {
       int node = (from + i) % cluster.size();
-      if (cluster.answering(node)) {
+      if (cluster.responding(node)) {
         return node;
       }
     }
@@ -71,8 +71,8 @@ final class RetryingLoad {
   private boolean attempt(int node, String key, boolean write, BooleanSupplier stopped) {
     try (HustdbClient client = cluster.client(node, TIMEOUT)) {
       if (write) {
-        KvResponse answer = client.put(bytes(key), bytes(key), RequestDetails.NONE);
-        return answer.meaning() == KvResponse.Meaning.OK;
+        KvResponse response = client.put(bytes(key), bytes(key), RequestDetails.NONE);
+        return response.meaning() == KvResponse.Meaning.OK;
       }
       return stopped.getAsBoolean() || read(client, key);
     }
@@ -80,12 +80,12 @@ final class RetryingLoad {
 
   /** A read that is stale by its own word is no failure, and proves nothing. */
   private static boolean read(HustdbClient client, String key) {
-    KvResponse answer = client.get(bytes(key), RequestDetails.NONE);
-    if (answer.meaning() == KvResponse.Meaning.FAILED) {
+    KvResponse response = client.get(bytes(key), RequestDetails.NONE);
+    if (response.meaning() == KvResponse.Meaning.FAILED) {
       return false;
     }
-    if (answer.meaning() != KvResponse.Meaning.OK && !answer.stale()) {
-      throw new AssertionError("acknowledged " + key + " is " + answer.meaning());
+    if (response.meaning() != KvResponse.Meaning.OK && !response.stale()) {
+      throw new AssertionError("acknowledged " + key + " is " + response.meaning());
     }
     return true;
   }

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.alibaba.fastjson2.JSON;
 import io.raftwood.fixtures.FreePorts;
 import io.raftwood.it.TreeCalls.Answer;
-import io.raftwood.raft.FeatureLevel;
+import io.raftwood.level.FeatureLevel;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -171,7 +171,7 @@ class RollingUpgradeIT {
   }
 
   private void takeSnapshot(ProcessCluster cluster, RunningClients running) throws Exception {
-    awaitAnswers(cluster, running);
+    awaitResponses(cluster, running);
     int leader = cluster.awaitLeader("data-0");
     assertThat(new PlainHttp(cluster).status(leader, "POST", "/admin/snapshot", "", ""))
         .isEqualTo(200);
@@ -224,8 +224,8 @@ class RollingUpgradeIT {
       calls.untilKnown("create", TreeCalls.form("tree_id", TREE), "create");
       while (!running.stopped()) {
         String form = TreeCalls.form("tree_id", TREE, "key", key(entries), "value", "v");
-        Answer answer = calls.untilKnown("insert", form, "insert-" + entries);
-        assertThat(answer.code()).as("%s", answer).isZero();
+        Answer response = calls.untilKnown("insert", form, "insert-" + entries);
+        assertThat(response.code()).as("%s", response).isZero();
         entries++;
         Await.pause(PACE_NANOS);
       }
@@ -249,12 +249,12 @@ class RollingUpgradeIT {
 
   /** What an operator waits for before the next node: all replicas are there and equal. */
   private void awaitWhole(ProcessCluster cluster, RunningClients running) throws Exception {
-    awaitAnswers(cluster, running);
+    awaitResponses(cluster, running);
     new CacheWrites(cluster).awaitWhole();
     cluster.awaitEqualReplicas();
   }
 
-  private void awaitAnswers(ProcessCluster cluster, RunningClients running) {
+  private void awaitResponses(ProcessCluster cluster, RunningClients running) {
     int due = rounds.get() + CLIENTS;
     Map<RedisLoad, Integer> before = new HashMap<>();
     redisClients.forEach(client -> before.put(client, client.rounds()));

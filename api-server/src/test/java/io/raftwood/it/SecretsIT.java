@@ -119,9 +119,9 @@ class SecretsIT {
 
   private static String get(PlainHttp http, String target)
       throws IOException, InterruptedException {
-    var answer = http.ask(0, "GET", target, "al:" + CHANGED, "");
-    assertThat(answer.status()).as(target).isEqualTo(200);
-    return new String(answer.body(), StandardCharsets.ISO_8859_1);
+    var response = http.ask(0, "GET", target, "al:" + CHANGED, "");
+    assertThat(response.status()).as(target).isEqualTo(200);
+    return new String(response.body(), StandardCharsets.ISO_8859_1);
   }
 
   private static String text(Path file) throws IOException {

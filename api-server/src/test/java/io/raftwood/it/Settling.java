@@ -111,7 +111,7 @@ record Settling(Cluster cluster) {
   private Map<Integer, ClusterStatus> statuses() throws IOException {
     Map<Integer, ClusterStatus> statuses = new TreeMap<>();
     for (int node = 0; node < cluster.size(); node++) {
-      if (cluster.answering(node)) {
+      if (cluster.responding(node)) {
         HttpReply reply = get(node, "/admin/status");
         if (reply.status() != UNAUTHORIZED) {
           statuses.put(node, ClusterStatus.parse(reply.text()));

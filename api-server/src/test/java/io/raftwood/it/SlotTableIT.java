@@ -140,8 +140,8 @@ class SlotTableIT {
     PlainHttp http = new PlainHttp(cluster);
     String id = keys.id(http.ask(2, "POST", "/set_table", "", "").body());
     String table = "{\"table\":[" + items + "]}";
-    HttpReply answer = http.ask(0, "POST", "/set_table?id=" + id, "", table);
-    return answer.status() + " " + answer.header("ErrorCode").orElse("");
+    HttpReply response = http.ask(0, "POST", "/set_table?id=" + id, "", table);
+    return response.status() + " " + response.header("ErrorCode").orElse("");
   }
 
   private static String item(

@@ -79,14 +79,14 @@ final class SmallDisks implements AutoCloseable {
     Files.deleteIfExists(directory.resolve(BALLAST));
   }
 
-  private static void run(String... words) throws IOException {
-    Process process = new ProcessBuilder(words).redirectErrorStream(true).start();
+  private static void run(String... arguments) throws IOException {
+    Process process = new ProcessBuilder(arguments).redirectErrorStream(true).start();
     try {
       process.getOutputStream().close();
       String said =
           new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).trim();
       if (!process.waitFor(LIMIT_SECONDS, TimeUnit.SECONDS) || process.exitValue() != 0) {
-        throw new IOException(String.join(" ", words) + ": " + said);
+        throw new IOException(String.join(" ", arguments) + ": " + said);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

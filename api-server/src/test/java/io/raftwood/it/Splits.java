@@ -17,7 +17,7 @@ record Splits(Cluster cluster) {
 
   void begin(int slot) throws IOException {
     String group =
-        groups(growth(answering().findFirst().orElseThrow()))
+        groups(growth(responding().findFirst().orElseThrow()))
             .filter(one -> slot < one.getIntValue("endSlot"))
             .findFirst()
             .orElseThrow()
@@ -27,7 +27,7 @@ record Splits(Cluster cluster) {
 
   /** Waits until every node that answers knows that the split at {@code slot} is over. */
   void await(int slot) {
-    answering()
+    responding()
         .forEach(
             node ->
                 Await.until(
@@ -42,8 +42,8 @@ record Splits(Cluster cluster) {
                     cluster::logs));
   }
 
-  private IntStream answering() {
-    return IntStream.range(0, cluster.size()).filter(cluster::answering);
+  private IntStream responding() {
+    return IntStream.range(0, cluster.size()).filter(cluster::responding);
   }
 
   private JSONObject growth(int node) throws IOException {

@@ -16,7 +16,8 @@ import java.util.function.IntFunction;
 import java.util.stream.Stream;
 
 /**
- * The limits of lists and streams in {@code docs/redis/commands.md}, and of {@code docs/redis/blocking.md}.
+ * The limits of lists and streams in {@code docs/redis/commands.md}, and of {@code
+ * docs/redis/blocking.md}.
  */
 final class StatedQueueLimits {
   private static final int MANY = 100_000;

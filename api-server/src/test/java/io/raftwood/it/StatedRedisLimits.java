@@ -16,7 +16,8 @@ import java.util.function.IntFunction;
 import java.util.stream.Stream;
 
 /**
- * The limits of {@code docs/redis/commands.md} and {@code docs/redis/lua.md}, but for lists and streams.
+ * The limits of {@code docs/redis/commands.md} and {@code docs/redis/lua.md}, but for lists and
+ * streams.
  */
 final class StatedRedisLimits {
   private static final int VALUE = 32 * MIB - 1;

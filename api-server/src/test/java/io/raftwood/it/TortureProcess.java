@@ -27,14 +27,14 @@ final class TortureProcess {
   /** Runs it to its end; its clusters are kept below {@code directory} if they are not green. */
   static Ending run(Path directory, String... args) throws IOException, InterruptedException {
     SharedCluster.stop();
-    List<String> words = new ArrayList<>(List.of("torture"));
-    words.addAll(List.of(args));
-    words.addAll(List.of("--data", directory.resolve("clusters").toString()));
+    List<String> arguments = new ArrayList<>(List.of("torture"));
+    arguments.addAll(List.of(args));
+    arguments.addAll(List.of("--data", directory.resolve("clusters").toString()));
     Path out = Files.createTempFile(directory, "torture", ".out");
     Map<String, String> environment =
         Map.of("RAFTWOOD_HEAP", "384m", "RAFTWOOD_JAVA_OPTS", PackagedProgram.QUICK_COMPILER);
     ServerProcess process =
-        PackagedProgram.start(List.of("-XX:+UseSerialGC", "-Xmx512m"), out, environment, words);
+        PackagedProgram.start(List.of("-XX:+UseSerialGC", "-Xmx512m"), out, environment, arguments);
     try {
       if (!process.awaitEnd(LIMIT)) {
         throw new AssertionError("torture does not end:\n" + Files.readString(out));

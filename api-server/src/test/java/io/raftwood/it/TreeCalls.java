@@ -56,12 +56,12 @@ final class TreeCalls implements AutoCloseable {
         "an answer to " + call,
         PATIENCE,
         () -> {
-          Answer answer = once(call, form, idempotencyKey);
-          if (answer.code() == 802) {
+          Answer response = once(call, form, idempotencyKey);
+          if (response.code() == 802) {
             Await.pause(PACE_NANOS);
             return false;
           }
-          known.add(answer);
+          known.add(response);
           return true;
         });
     return known.get(0);

@@ -76,10 +76,10 @@ final class TreeWorkload implements Workload {
                   together.await(LIMIT.toSeconds(), TimeUnit.SECONDS);
                   String form =
                       TreeCalls.form("tree_id", "t", "key", "k" + i, "value", "" + number);
-                  Answer answer = calls.untilKnown("insert", form, number + "-insert-" + i);
-                  assertThat(answer.code()).isZero();
-                  if (answer.envelope().get("data") != null) {
-                    leaves.add(i + " " + answer.data());
+                  Answer response = calls.untilKnown("insert", form, number + "-insert-" + i);
+                  assertThat(response.code()).isZero();
+                  if (response.envelope().get("data") != null) {
+                    leaves.add(i + " " + response.data());
                   }
                 }
               }
@@ -98,8 +98,8 @@ final class TreeWorkload implements Workload {
     String after = Integer.toString(Integer.parseInt(before) + 1);
     String form =
         TreeCalls.form("tree_id", "t", "key", "counter", "old_value", before, "value", after);
-    Answer answer = calls.untilKnown("setcas", form, id + "-set");
-    assertThat(answer.code()).isIn(0, 804);
-    return answer.code() == 0 ? 1 : 0;
+    Answer response = calls.untilKnown("setcas", form, id + "-set");
+    assertThat(response.code()).isIn(0, 804);
+    return response.code() == 0 ? 1 : 0;
   }
 }

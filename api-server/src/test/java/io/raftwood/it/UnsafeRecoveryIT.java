@@ -107,9 +107,10 @@ class UnsafeRecoveryIT {
   }
 
   private int recover(String... options) throws Exception {
-    List<String> words =
+    List<String> arguments =
         Stream.concat(Stream.of("admin", "unsafe-recover"), Stream.of(options)).toList();
-    return PackagedProgram.command(cluster.node(2), words.toArray(String[]::new)).awaitExit(LIMIT);
+    return PackagedProgram.command(cluster.node(2), arguments.toArray(String[]::new))
+        .awaitExit(LIMIT);
   }
 
   private List<String> said() {

@@ -159,7 +159,7 @@ class WatchIT {
     assertThat(
             post(0, "/batch", line.repeat(count))
                 .lines()
-                .filter(answer -> !answer.startsWith("{\"status\":200"))
+                .filter(response -> !response.startsWith("{\"status\":200"))
                 .distinct())
         .isEmpty();
   }

@@ -139,12 +139,13 @@ class WordListIT {
     }
     for (int i = 0; i <= length; i++) {
       int place = before + i * step;
-      Answer answer = calls.untilKnown("seek", TreeCalls.form("tree_id", NAME, "key", key), "seek");
-      JSONArray neighbours = answer.envelope().getJSONArray("data");
+      Answer response =
+          calls.untilKnown("seek", TreeCalls.form("tree_id", NAME, "key", key), "seek");
+      JSONArray neighbours = response.envelope().getJSONArray("data");
       assertThat(neighbours.toList(String.class))
           .as("beside %s", key)
           .containsExactly(words.at(place - 1), words.at(place + 1));
-      assertThat(answer.envelope().getBooleanValue("exact"))
+      assertThat(response.envelope().getBooleanValue("exact"))
           .as(key)
           .isEqualTo(!words.at(place).isEmpty());
       key = neighbours.getString(step > 0 ? 1 : 0);

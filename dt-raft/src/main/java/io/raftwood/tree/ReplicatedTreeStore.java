@@ -46,15 +46,15 @@ public final class ReplicatedTreeStore implements TreeStore {
         .thenApply(ReplicatedTreeStore::decode);
   }
 
-  private static Replicated<TreeResult> decode(Replicated<Bytes> answer) {
+  private static Replicated<TreeResult> decode(Replicated<Bytes> reply) {
     return new Replicated<>(
-        TreeResultCodec.decode(answer.value()), answer.appliedIndex(), answer.stale());
+        TreeResultCodec.decode(reply.value()), reply.appliedIndex(), reply.stale());
   }
 
-  private static Replicated<TreeResult.Trees> trees(Replicated<TreeResult> answer) {
-    if (answer.value() instanceof TreeResult.Trees trees) {
-      return new Replicated<>(trees, answer.appliedIndex(), answer.stale());
+  private static Replicated<TreeResult.Trees> trees(Replicated<TreeResult> reply) {
+    if (reply.value() instanceof TreeResult.Trees trees) {
+      return new Replicated<>(trees, reply.appliedIndex(), reply.stale());
     }
-    throw new MalformedBytesException("a listing was answered with " + answer.value());
+    throw new MalformedBytesException("a listing was answered with " + reply.value());
   }
 }

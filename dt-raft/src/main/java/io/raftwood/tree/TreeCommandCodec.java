@@ -34,7 +34,9 @@ import io.raftwood.tree.model.TreeLimits;
 import java.util.List;
 import java.util.Optional;
 
-/** Commands of family {@link TreeMachine#FAMILY}, byte by byte in {@code docs/internals/formats}. */
+/**
+ * Commands of family {@link TreeMachine#FAMILY}, byte by byte in {@code docs/internals/formats}.
+ */
 public final class TreeCommandCodec {
   private static final int DROP = 2;
   private static final int DELETE = 4;

@@ -66,14 +66,14 @@ public final class TreeMachine implements TransactionalMachine {
     TreeQuery decoded = TreeQueryCodec.decode(query);
     if (decoded instanceof TreeQuery.Get) {
       // A snapshot would have all rows that wait in memory written, and not use their cache.
-      return answer(context, known, decoded);
+      return reply(context, known, decoded);
     }
     try (StorageSnapshot moment = context.view().moment()) {
-      return answer(context.with(moment), known, decoded);
+      return reply(context.with(moment), known, decoded);
     }
   }
 
-  private static Bytes answer(QueryContext context, InnerRowCache known, TreeQuery query) {
+  private static Bytes reply(QueryContext context, InnerRowCache known, TreeQuery query) {
     return TreeResultCodec.encode(
         query.dispatch(new TreeQueries(context.view(), context.ownership().slots(), known)));
   }
@@ -81,12 +81,12 @@ public final class TreeMachine implements TransactionalMachine {
   /** A tree that is undone leaves its number and structure to another one. */
   @Override
   public Bytes queryWithin(QueryContext context, Bytes query) {
-    return answer(context, new InnerRowCache(), TreeQueryCodec.decode(query));
+    return reply(context, new InnerRowCache(), TreeQueryCodec.decode(query));
   }
 
   @Override
-  public Optional<RecordState> finding(Bytes answer) {
-    TreeResult result = TreeResultCodec.decode(answer);
+  public Optional<RecordState> finding(Bytes reply) {
+    TreeResult result = TreeResultCodec.decode(reply);
     if (result instanceof TreeResult.Found found) {
       return Optional.of(new RecordState(found.version(), found.value()));
     }

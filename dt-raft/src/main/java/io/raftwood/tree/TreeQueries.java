@@ -72,11 +72,11 @@ record TreeQueries(StorageView view, SlotRange slots, InnerRowCache known)
     return ofNode(query.node(), node -> new TreeResult.Property(node.property(query.name())));
   }
 
-  private TreeResult ofTree(TreeId id, Function<TreeHandle, TreeResult> answer) {
-    return TreeCatalog.locate(view, id).map(answer).orElseGet(TreeResult.NoSuchTree::new);
+  private TreeResult ofTree(TreeId id, Function<TreeHandle, TreeResult> reply) {
+    return TreeCatalog.locate(view, id).map(reply).orElseGet(TreeResult.NoSuchTree::new);
   }
 
-  private TreeResult ofNode(NodeId id, Function<NodeView, TreeResult> answer) {
-    return NodeView.find(view, id).map(answer).orElseGet(TreeResult.NoSuchNode::new);
+  private TreeResult ofNode(NodeId id, Function<NodeView, TreeResult> reply) {
+    return NodeView.find(view, id).map(reply).orElseGet(TreeResult.NoSuchNode::new);
   }
 }

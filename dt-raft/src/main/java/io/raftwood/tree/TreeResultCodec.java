@@ -43,8 +43,8 @@ import io.raftwood.tree.model.TreeResult.UpNode;
 import io.raftwood.tree.model.TreeResult.ValueSet;
 
 /**
- * Results of family {@link TreeMachine#FAMILY}, byte by byte in {@code docs/internals/formats}. Results of
- * commands are stored by idempotency key, so their bytes may not change within a format.
+ * Results of family {@link TreeMachine#FAMILY}, byte by byte in {@code docs/internals/formats}.
+ * Results of commands are stored by idempotency key, so their bytes may not change within a format.
  */
 public final class TreeResultCodec {
   private static final Layout<TreeResult> LAYOUT =

@@ -56,7 +56,7 @@ class ReplicatedTreeStoreTest {
       assertThat(family).isEqualTo(TreeMachine.FAMILY);
       slots.add(slot);
       revision++;
-      return answer(machine.apply(new ApplyContext(batch, revision, 0), command));
+      return reply(machine.apply(new ApplyContext(batch, revision, 0), command));
     }
 
     @Override
@@ -64,18 +64,18 @@ class ReplicatedTreeStoreTest {
         int slot, Query query, RequestOptions options) {
       assertThat(query.family()).isEqualTo(TreeMachine.FAMILY);
       slots.add(slot);
-      return answer(machine.query(new QueryContext(batch, 0), query.payload()));
+      return reply(machine.query(new QueryContext(batch, 0), query.payload()));
     }
 
-    private CompletableFuture<Replicated<Bytes>> answer(Bytes result) {
+    private CompletableFuture<Replicated<Bytes>> reply(Bytes result) {
       return CompletableFuture.completedFuture(new Replicated<>(result, revision, false));
     }
   }
 
   private TreeResult execute(TreeCommand command) {
-    Replicated<TreeResult> answer = store.execute(command, OPTIONS).join();
-    assertThat(answer.appliedIndex()).isEqualTo(group.revision);
-    return answer.value();
+    Replicated<TreeResult> reply = store.execute(command, OPTIONS).join();
+    assertThat(reply.appliedIndex()).isEqualTo(group.revision);
+    return reply.value();
   }
 
   private TreeResult query(TreeQuery query) {

@@ -7,7 +7,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.InMemoryRedis;
 import io.raftwood.kv.machine.SweepMachine;
 import io.raftwood.kv.machine.Sweeper;
-import io.raftwood.raft.FeatureLevel;
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.Ownership;
 import io.raftwood.raft.PeerId;
 import io.raftwood.raft.SlotRule;

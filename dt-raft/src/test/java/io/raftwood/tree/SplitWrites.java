@@ -119,21 +119,21 @@ final class SplitWrites {
 
   private Write call() {
     String key = name();
-    List<Bytes> words = words(any(CALLS).replace("K", key).replace("V", name()));
+    List<Bytes> arguments = arguments(any(CALLS).replace("K", key).replace("V", name()));
     int database = any(DATABASES);
-    return new Write(rule.slotOf(Bytes.utf8(key)), store -> store.callIn(database, words));
+    return new Write(rule.slotOf(Bytes.utf8(key)), store -> store.callIn(database, arguments));
   }
 
   private Write pop() {
     String key = name() + "q";
     String call = any(List.of("blpop K 0", "brpoplpush K K 0")).replace("K", key);
-    InternalCommand.Take take = new InternalCommand.Take(OWNER, ++serial, true, words(call));
+    InternalCommand.Take take = new InternalCommand.Take(OWNER, ++serial, true, arguments(call));
     int database = any(DATABASES);
     return new Write(
         rule.slotOf(Bytes.utf8(key)),
         store ->
             List.of(
-                store.callIn(database, words("rpush " + key + " e")),
+                store.callIn(database, arguments("rpush " + key + " e")),
                 send(store, InternalCommand.TAKE, take, database)));
   }
 
@@ -153,7 +153,7 @@ final class SplitWrites {
     return any(TAGS) + (char) ('a' + 2 * random.nextInt(13)) + "/";
   }
 
-  private static List<Bytes> words(String call) {
+  private static List<Bytes> arguments(String call) {
     return Stream.of(call.split(" ")).map(Bytes::utf8).toList();
   }
 

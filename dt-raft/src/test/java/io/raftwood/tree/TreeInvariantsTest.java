@@ -225,7 +225,7 @@ class TreeInvariantsTest {
     "92, 64, 64, 4000, 5000, 200000",
     "93, 7, 4, 40, 1, 35000"
   })
-  void invariant9AnswersAreThoseOfASortedMap(
+  void invariant9RepliesAreThoseOfASortedMap(
       long seed, int leafMax, int innerMax, int keys, int checkEvery, int steps) {
     new TreeRun(seed, new Fanout(leafMax, innerMax), keys, checkEvery).take(steps, () -> {});
   }

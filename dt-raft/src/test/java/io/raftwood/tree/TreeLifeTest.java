@@ -192,8 +192,8 @@ class TreeLifeTest {
     onTablet.apply(new TreeCommand.Create(FruitTree.TREE, FruitTree.FOUR));
     onTablet.commit();
     Bytes query = TreeQueryCodec.encode(new TreeQuery.GetInfo(FruitTree.TREE));
-    Bytes answer = new TreeMachine().query(new QueryContext(tablet, 0), query);
-    assertThat(TreeResultCodec.decode(answer)).isInstanceOf(TreeResult.Info.class);
+    Bytes reply = new TreeMachine().query(new QueryContext(tablet, 0), query);
+    assertThat(TreeResultCodec.decode(reply)).isInstanceOf(TreeResult.Info.class);
     tablet.close(); // would wait for a snapshot that was left open
   }
 

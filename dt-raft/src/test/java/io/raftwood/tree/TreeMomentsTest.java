@@ -44,7 +44,7 @@ class TreeMomentsTest {
     SplittableRandom random = new SplittableRandom(seed);
     replica.apply(new TreeCommand.Create(TREE, new Fanout(4, 4)));
     List<Moment> moments = new ArrayList<>();
-    int answered = 0;
+    int replied = 0;
     for (int step = 0; step < 3000; step++) {
       boolean grows = (step / 500) % 2 == 0;
       change(random, grows);
@@ -61,14 +61,14 @@ class TreeMomentsTest {
         Bytes key = key(random);
         TreeResult result = ask(moment.view, key);
         if (result instanceof TreeResult.Found found) {
-          answered++;
+          replied++;
           assertThat(found.leaf())
               .as("seed %d step %d", seed, step)
               .isEqualTo(moment.structure.leafOf(key));
         }
       }
     }
-    assertThat(answered).isGreaterThan(500);
+    assertThat(replied).isGreaterThan(500);
     moments.forEach(moment -> moment.view.close());
   }
 
@@ -94,8 +94,8 @@ class TreeMomentsTest {
     }
   }
 
-  private static void assertLeaf(Bytes answer, StorageView view, Bytes key) {
-    assertThat(((TreeResult.Found) TreeResultCodec.decode(answer)).leaf())
+  private static void assertLeaf(Bytes reply, StorageView view, Bytes key) {
+    assertThat(((TreeResult.Found) TreeResultCodec.decode(reply)).leaf())
         .isEqualTo(RowChecker.check(view).get(TREE).leafOf(key));
   }
 

@@ -8,9 +8,9 @@ import io.raftwood.raft.DiskSpace;
  * @param version of the program; empty if unknown
  * @param diskFreeBytes what the file system of the data directory has free for this process
  * @param diskTotalBytes the size of that file system; 0 if unknown
- * @param room what the node makes of it
+ * @param space what the node makes of it
  */
-public record NodeStats(String version, long diskFreeBytes, long diskTotalBytes, DiskSpace room) {
+public record NodeStats(String version, long diskFreeBytes, long diskTotalBytes, DiskSpace space) {
   /** Nothing is known. */
   public static final NodeStats UNKNOWN = new NodeStats("", 0, 0, DiskSpace.AMPLE);
 }

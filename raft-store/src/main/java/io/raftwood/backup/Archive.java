@@ -1,7 +1,7 @@
 package io.raftwood.backup;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.raft.FeatureLevel;
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.SlotRule;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.storage.StorageView;

@@ -49,8 +49,8 @@ public record ArchivePage(List<Bytes> items, Optional<Bytes> next) {
 
   /** Items one after another: varint count, then each of them sized. */
   public static Bytes encodeItems(List<Bytes> items) {
-    int room = items.stream().mapToInt(item -> item.length() + 5).sum();
-    ByteWriter writer = new ByteWriter(room + 5).varint(items.size());
+    int capacity = items.stream().mapToInt(item -> item.length() + 5).sum();
+    ByteWriter writer = new ByteWriter(capacity + 5).varint(items.size());
     items.forEach(writer::sized);
     return writer.toBytes();
   }

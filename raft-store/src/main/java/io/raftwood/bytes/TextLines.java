@@ -63,12 +63,12 @@ public final class TextLines implements Closeable {
     try {
       return new TextLines(Files.newInputStream(file), file.toString(), lineBytesMax);
     } catch (IOException e) {
-      throw new UnreadableTextException(file + ": " + inWords(e), e);
+      throw new UnreadableTextException(file + ": " + describe(e), e);
     }
   }
 
   /** Why a file cannot be read or written, without its name and that of an exception. */
-  public static String inWords(IOException e) {
+  public static String describe(IOException e) {
     if (e instanceof NoSuchFileException) {
       return "no such file";
     }
@@ -152,7 +152,7 @@ public final class TextLines implements Closeable {
     try {
       in.close();
     } catch (IOException e) {
-      throw new UnreadableTextException(name + ": " + inWords(e), e);
+      throw new UnreadableTextException(name + ": " + describe(e), e);
     }
   }
 
@@ -292,7 +292,7 @@ public final class TextLines implements Closeable {
       to += Math.max(count, 0);
     } catch (IOException e) {
       String where = lines == 0 ? name : name + " behind line " + lines;
-      throw new UnreadableTextException(where + ": " + inWords(e), e);
+      throw new UnreadableTextException(where + ": " + describe(e), e);
     }
   }
 }

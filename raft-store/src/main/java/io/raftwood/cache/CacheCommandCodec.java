@@ -24,7 +24,9 @@ import io.raftwood.cache.CacheCommand.Put;
 import io.raftwood.cache.CacheCommand.SetBudget;
 import io.raftwood.raft.CorruptEntryException;
 
-/** Commands of family {@link CacheCommand#FAMILY}, byte by byte in {@code docs/internals/formats}. */
+/**
+ * Commands of family {@link CacheCommand#FAMILY}, byte by byte in {@code docs/internals/formats}.
+ */
 public final class CacheCommandCodec {
   private static final Layout<Bytes> VALUE = Layout.sized(1, CacheLimits.VALUE_BYTES_MAX);
 

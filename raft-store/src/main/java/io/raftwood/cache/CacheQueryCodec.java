@@ -12,7 +12,9 @@ import io.raftwood.cache.CacheQuery.Get;
 import io.raftwood.cache.CacheQuery.Stats;
 import io.raftwood.cache.CacheQuery.TimeLeft;
 
-/** Queries of family {@link CacheCommand#FAMILY}, byte by byte in {@code docs/internals/formats}. */
+/**
+ * Queries of family {@link CacheCommand#FAMILY}, byte by byte in {@code docs/internals/formats}.
+ */
 public final class CacheQueryCodec {
   private static final Layout<CacheQuery> LAYOUT =
       Variants.of(CacheQuery.class)

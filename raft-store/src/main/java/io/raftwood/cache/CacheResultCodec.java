@@ -17,8 +17,8 @@ import io.raftwood.cache.CacheResult.TooLarge;
 import io.raftwood.cache.CacheResult.WrongKind;
 
 /**
- * Results of family {@link CacheCommand#FAMILY}, byte by byte in {@code docs/internals/formats}. Results
- * of commands are stored by idempotency key, so their bytes may not change within a format.
+ * Results of family {@link CacheCommand#FAMILY}, byte by byte in {@code docs/internals/formats}.
+ * Results of commands are stored by idempotency key, so their bytes may not change within a format.
  */
 public final class CacheResultCodec {
   private static final int FORMAT = 1;

@@ -33,11 +33,11 @@ public final class ReplicatedCacheStore implements CacheStore {
         .thenApply(ReplicatedCacheStore::decode);
   }
 
-  private static Replicated<CacheResult> decode(Replicated<Bytes> answer) {
-    if (answer.value().equals(CacheResultCodec.CROWDED)) {
+  private static Replicated<CacheResult> decode(Replicated<Bytes> reply) {
+    if (reply.value().equals(CacheResultCodec.CROWDED)) {
       throw new OverloadedException("the commands before it have read too many long values");
     }
     return new Replicated<>(
-        CacheResultCodec.decode(answer.value()), answer.appliedIndex(), answer.stale());
+        CacheResultCodec.decode(reply.value()), reply.appliedIndex(), reply.stale());
   }
 }

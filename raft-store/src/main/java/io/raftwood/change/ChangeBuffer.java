@@ -7,7 +7,7 @@ import java.util.Set;
 
 /** Changes on their way into one ring, one behind the other. Not thread-safe. */
 final class ChangeBuffer {
-  private static final int ROOM = 16 << 10;
+  private static final int CAPACITY = 16 << 10;
 
   /** More than a commit has, unless thousands of very long names go at once: they are not kept. */
   private static final int BYTES_MAX = 32 << 20;
@@ -16,7 +16,7 @@ final class ChangeBuffer {
   private static final int BYTES_WITH_MESSAGES_MAX = BYTES_MAX + (14 << 20);
 
   /** A buffer that a restore has made larger is not kept. */
-  private static final int KEPT_ROOM_MAX = 128 << 10;
+  private static final int KEPT_CAPACITY_MAX = 128 << 10;
 
   /** The {@link #mark} when there are too many already. */
   private static final int TOO_MANY = -1;
@@ -58,8 +58,8 @@ final class ChangeBuffer {
       return;
     }
     if (buffer.capacity() - length < more) {
-      int doubled = Math.min(BYTES_MAX, Math.max(ROOM, 2 * buffer.capacity()));
-      int capacity = Math.max(doubled, length + more + Math.max(ROOM, length / 16));
+      int doubled = Math.min(BYTES_MAX, Math.max(CAPACITY, 2 * buffer.capacity()));
+      int capacity = Math.max(doubled, length + more + Math.max(CAPACITY, length / 16));
       MemoryMeter.keep(capacity);
       ByteBuffer larger = ByteBuffer.allocate(capacity);
       larger.put(0, buffer, 0, length);
@@ -97,8 +97,8 @@ final class ChangeBuffer {
     length = 0;
     tooMany = false;
     omitted.clear();
-    if (buffer.capacity() > KEPT_ROOM_MAX) {
-      buffer = ByteBuffer.allocate(ROOM);
+    if (buffer.capacity() > KEPT_CAPACITY_MAX) {
+      buffer = ByteBuffer.allocate(CAPACITY);
     }
   }
 

@@ -6,9 +6,9 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 
 /**
- * A change as bytes, in memory and between nodes, byte by byte in {@code docs/internals/formats}. Numbers
- * stand at fixed places: who looks for a name passes over the rest. Pure functions; they read and
- * write a buffer at given places and leave its own position alone.
+ * A change as bytes, in memory and between nodes, byte by byte in {@code docs/internals/formats}.
+ * Numbers stand at fixed places: who looks for a name passes over the rest. Pure functions; they
+ * read and write a buffer at given places and leave its own position alone.
  */
 final class ChangeLayout {
   /** A change has at least so many bytes. */

@@ -24,8 +24,8 @@ public final class ChangeRing {
   private static final int PIECES_LEAST = 8;
   private static final long AWAITED_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-  private final LongSupplier room;
-  private final Optional<SharedRoom> shared;
+  private final LongSupplier budget;
+  private final Optional<SharedBudget> shared;
   private final ConcurrentNavigableMap<ChangePosition, Piece> pieces =
       new ConcurrentSkipListMap<>();
   private Optional<Piece> last = Optional.empty();
@@ -49,15 +49,15 @@ public final class ChangeRing {
   /**
    * An empty ring.
    *
-   * @param room how many bytes it may take now
+   * @param budget how many bytes it may take now
    */
-  public ChangeRing(LongSupplier room) {
-    this.room = room;
+  public ChangeRing(LongSupplier budget) {
+    this.budget = budget;
     this.shared = Optional.empty();
   }
 
-  ChangeRing(SharedRoom shared) {
-    this.room = () -> Long.MAX_VALUE;
+  ChangeRing(SharedBudget shared) {
+    this.budget = () -> Long.MAX_VALUE;
     this.shared = Optional.of(shared);
   }
 
@@ -80,7 +80,7 @@ public final class ChangeRing {
 
     private int count;
 
-    /** When it was last added to, by the clock of the {@link SharedRoom}. */
+    /** When it was last added to, by the clock of the {@link SharedBudget}. */
     private volatile long written;
 
     /** Up to here it may be read. */
@@ -93,7 +93,7 @@ public final class ChangeRing {
       this.firstMillis = firstMillis;
     }
 
-    int room() {
+    int budget() {
       return changes.capacity() - length;
     }
 
@@ -101,7 +101,7 @@ public final class ChangeRing {
     int fill(ByteBuffer source, int from, int to) {
       int at = from;
       int lastAt = from;
-      while (at < to && at + ChangeLayout.length(source, at) - from <= room()) {
+      while (at < to && at + ChangeLayout.length(source, at) - from <= budget()) {
         lastAt = at;
         at += ChangeLayout.length(source, at);
         count++;
@@ -150,8 +150,9 @@ public final class ChangeRing {
   }
 
   /**
-   * Asks the {@link SharedRoom} to keep the changes from {@code from} on, for {@code time} or until
-   * {@code reader} asks anew. For readers that go on at the pace of a node, never of a client.
+   * Asks the {@link SharedBudget} to keep the changes from {@code from} on, for {@code time} or
+   * until {@code reader} asks anew. For readers that go on at the pace of a node, never of a
+   * client.
    */
   public void hold(Object reader, ChangePosition from, Duration time) {
     long now = System.nanoTime();
@@ -255,7 +256,7 @@ public final class ChangeRing {
 
   /** A ring for changes from {@code place} on, for {@link #prepend}; it takes no more room. */
   public ChangeRing older(ChangePosition place) {
-    ChangeRing older = new ChangeRing(room);
+    ChangeRing older = new ChangeRing(budget);
     older.restart(place);
     return older;
   }
@@ -284,11 +285,11 @@ public final class ChangeRing {
   private Piece pieceFor(ByteBuffer changes, int at) {
     int needed = ChangeLayout.length(changes, at);
     Optional<Piece> present = last;
-    if (present.isPresent() && present.get().room() >= needed) {
+    if (present.isPresent() && present.get().budget() >= needed) {
       return present.get();
     }
     long usual =
-        Math.max(PIECE_BYTES_MIN, Math.min(PIECE_BYTES_MAX, room.getAsLong() / PIECES_LEAST));
+        Math.max(PIECE_BYTES_MIN, Math.min(PIECE_BYTES_MAX, budget.getAsLong() / PIECES_LEAST));
     Piece piece = new Piece((int) Math.max(needed, usual), ChangeLayout.timeMillis(changes, at));
     bytes += piece.changes.capacity();
     pieces.put(ChangeLayout.place(changes, at), piece);
@@ -298,7 +299,7 @@ public final class ChangeRing {
   }
 
   private void trim() {
-    while (bytes > room.getAsLong() && pieces.firstEntry().getValue() != last.orElseThrow()) {
+    while (bytes > budget.getAsLong() && pieces.firstEntry().getValue() != last.orElseThrow()) {
       dropOldest();
     }
   }

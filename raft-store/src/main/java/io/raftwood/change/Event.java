@@ -1,6 +1,6 @@
 package io.raftwood.change;
 
-import io.raftwood.raft.FeatureLevel;
+import io.raftwood.level.FeatureLevel;
 
 /** What a command reports for Redis clients. Events have a ring and an order of their own. */
 public sealed interface Event permits KeyEvent, Message {

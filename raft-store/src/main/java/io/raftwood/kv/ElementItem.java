@@ -7,8 +7,8 @@ import io.raftwood.bytes.MalformedBytesException;
 
 /**
  * An element of an object, with all that is known of the object, as backups, exports and imports
- * carry it; byte by byte in {@code docs/internals/formats}. An object has no item of its own, since each
- * has an element, or the counters of a stream.
+ * carry it; byte by byte in {@code docs/internals/formats}. An object has no item of its own, since
+ * each has an element, or the counters of a stream.
  *
  * @param object its name
  * @param created its group's revision when it was made: tells it from others that had its name

@@ -1,7 +1,7 @@
 package io.raftwood.kv;
 
-import io.raftwood.raft.FeatureLevel;
 import io.raftwood.bytes.Bytes;
+import io.raftwood.level.FeatureLevel;
 import java.util.Arrays;
 import java.util.Optional;
 

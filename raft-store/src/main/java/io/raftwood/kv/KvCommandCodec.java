@@ -7,8 +7,8 @@ import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.kv.KvCommand.ScoreChange;
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.CorruptEntryException;
-import io.raftwood.raft.FeatureLevel;
 import java.util.Optional;
 
 /**

@@ -1,6 +1,6 @@
 package io.raftwood.kv;
 
-import io.raftwood.raft.FeatureLevel;
+import io.raftwood.level.FeatureLevel;
 
 /** Bounds of records; checked at the HTTP edge and again at apply. */
 public final class KvLimits {
@@ -19,7 +19,7 @@ public final class KvLimits {
   /** Longest value at the first feature level, and of commands of Redis at every level. */
   public static final int FIRST_VALUE_BYTES_MAX = VALUE_BYTES_MAX - 1;
 
-  /** The {@link io.raftwood.raft.FeatureLevel} from which on a value may have 32 MiB. */
+  /** The {@link io.raftwood.level.FeatureLevel} from which on a value may have 32 MiB. */
   public static final int LONGEST_VALUE_LEVEL = FeatureLevel.FOLDERS;
 
   /** Largest time to live, in seconds: 30 days; above it a record never expires. */
@@ -53,30 +53,30 @@ public final class KvLimits {
   public static final long VERSION_MAX = 0xffff_ffffL;
 
   /**
-   * The {@link io.raftwood.raft.FeatureLevel} from which on records stand in the order of their
+   * The {@link io.raftwood.level.FeatureLevel} from which on records stand in the order of their
    * names.
    */
   public static final int BY_NAME_LEVEL = FeatureLevel.TRANSACTIONS;
 
-  /** The {@link io.raftwood.raft.FeatureLevel} from which on reads tell the time left. */
+  /** The {@link io.raftwood.level.FeatureLevel} from which on reads tell the time left. */
   public static final int TIME_LEFT_LEVEL = FeatureLevel.TRANSACTIONS;
 
-  /** The {@link io.raftwood.raft.FeatureLevel} from which on keys may have empty values. */
+  /** The {@link io.raftwood.level.FeatureLevel} from which on keys may have empty values. */
   public static final int EMPTY_VALUE_LEVEL = FeatureLevel.REDIS_STRINGS;
 
-  /** The {@link io.raftwood.raft.FeatureLevel} from which on there are objects. */
+  /** The {@link io.raftwood.level.FeatureLevel} from which on there are objects. */
   public static final int OBJECT_LEVEL = FeatureLevel.REDIS_OBJECTS;
 
   /** The feature level from which an object may be a list or a stream. */
   public static final int SEQUENCE_LEVEL = FeatureLevel.RELEASE_1_0;
 
   /**
-   * The {@link io.raftwood.raft.FeatureLevel} from which on a purge removes fewer records if they
+   * The {@link io.raftwood.level.FeatureLevel} from which on a purge removes fewer records if they
    * are long.
    */
   public static final int SHORT_PURGE_LEVEL = FeatureLevel.REDIS_OBJECTS;
 
-  /** The {@link io.raftwood.raft.FeatureLevel} from which on transactions see objects. */
+  /** The {@link io.raftwood.level.FeatureLevel} from which on transactions see objects. */
   public static final int OBJECT_GUARD_LEVEL = FeatureLevel.RELEASE_1_0;
 
   /** Longest field or member of an object, in bytes; it may be empty. */

@@ -27,7 +27,7 @@ import io.raftwood.kv.KvQuery.Range;
 import io.raftwood.kv.KvQuery.RangeByRank;
 import io.raftwood.kv.KvQuery.RangeByScore;
 import io.raftwood.kv.KvQuery.Scan;
-import io.raftwood.raft.FeatureLevel;
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.Ownership;
 import io.raftwood.raft.SlotRange;
 import java.util.Optional;

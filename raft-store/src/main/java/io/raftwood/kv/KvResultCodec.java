@@ -39,8 +39,8 @@ import io.raftwood.kv.KvResult.WrongKind;
 import java.util.Optional;
 
 /**
- * Results of family {@link KvCommand#FAMILY}, byte by byte in {@code docs/internals/formats}. Results of
- * commands are stored by idempotency key, so their bytes may not change within a format.
+ * Results of family {@link KvCommand#FAMILY}, byte by byte in {@code docs/internals/formats}.
+ * Results of commands are stored by idempotency key, so their bytes may not change within a format.
  *
  * <p>The results of a successful put and get are also written and read by hand: a layout takes
  * twice as long.

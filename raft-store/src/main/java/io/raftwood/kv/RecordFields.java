@@ -32,8 +32,8 @@ final class RecordFields {
   /** A writer with room for a tag, a record's name, and {@code payloadBytes} more. */
   static ByteWriter start(RecordId id, int format, int tag, int payloadBytes) {
     int table = id.kind().inTable() ? ByteWriter.sizedLength(id.table()) : 0;
-    int room = 2 + table + ByteWriter.sizedLength(id.name()) + payloadBytes;
-    return new ByteWriter(room).u8(format).u8(tag);
+    int capacity = 2 + table + ByteWriter.sizedLength(id.name()) + payloadBytes;
+    return new ByteWriter(capacity).u8(format).u8(tag);
   }
 
   static ByteWriter writeId(ByteWriter writer, RecordId id) {

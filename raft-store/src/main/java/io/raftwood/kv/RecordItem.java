@@ -4,7 +4,7 @@ import io.raftwood.bytes.ByteReader;
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
-import io.raftwood.raft.FeatureLevel;
+import io.raftwood.level.FeatureLevel;
 
 /**
  * All that is known of a record, as backups, exports and imports carry it; byte by byte in {@code
@@ -30,8 +30,8 @@ public record RecordItem(
     RecordFields.require(version >= 1, "version");
     RecordFields.require(modRevision >= 0 && expiryMillis >= 0, "revision or expiry");
     RecordFields.require(fits(id.kind(), value), "value length");
-    int room = FIXED_BYTES + id.table().length() + id.name().length() + value.length();
-    ByteWriter writer = new ByteWriter(room).u8(FORMAT).u8(id.kind().number());
+    int capacity = FIXED_BYTES + id.table().length() + id.name().length() + value.length();
+    ByteWriter writer = new ByteWriter(capacity).u8(FORMAT).u8(id.kind().number());
     RecordFields.writeId(writer, id);
     RecordFields.writeVersion(writer, version).u64(modRevision).u64(expiryMillis);
     return writer.raw(value).toBytes();
@@ -60,7 +60,7 @@ public record RecordItem(
     return new RecordItem(id, version, modRevision, expiryMillis, value);
   }
 
-  /** The lowest {@link io.raftwood.raft.FeatureLevel} of groups that may have this record. */
+  /** The lowest {@link io.raftwood.level.FeatureLevel} of groups that may have this record. */
   public int level() {
     if (value.length() > KvLimits.FIRST_VALUE_BYTES_MAX) {
       return KvLimits.LONGEST_VALUE_LEVEL;

@@ -31,8 +31,8 @@ public final class ReplicatedKvStore implements KvStore {
         .thenApply(ReplicatedKvStore::decode);
   }
 
-  static Replicated<KvResult> decode(Replicated<Bytes> answer) {
+  static Replicated<KvResult> decode(Replicated<Bytes> reply) {
     return new Replicated<>(
-        KvResultCodec.decode(answer.value()), answer.appliedIndex(), answer.stale());
+        KvResultCodec.decode(reply.value()), reply.appliedIndex(), reply.stale());
   }
 }

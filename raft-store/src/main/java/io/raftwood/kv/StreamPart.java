@@ -9,8 +9,8 @@ import java.util.List;
 
 /**
  * What a stream consists of. An {@link ElementItem} carries one part as its element and value, byte
- * by byte in {@code docs/internals/formats}. Constructors throw {@link MalformedBytesException} for what
- * no stream can have.
+ * by byte in {@code docs/internals/formats}. Constructors throw {@link MalformedBytesException} for
+ * what no stream can have.
  */
 public sealed interface StreamPart {
   /** Most bytes of the name of a group or consumer: rows of pending entries repeat it. */

@@ -1,6 +1,6 @@
 package io.raftwood.kv;
 
-import io.raftwood.raft.FeatureLevel;
+import io.raftwood.level.FeatureLevel;
 
 /**
  * What a write makes of its record's expiry.

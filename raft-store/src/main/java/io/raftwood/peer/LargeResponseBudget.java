@@ -57,17 +57,17 @@ public final class LargeResponseBudget {
     return held > 2L * BYTES_MAX;
   }
 
-  /** Takes room for {@code answer}, which has to be sent, even if there is none. */
-  public synchronized Bytes insist(Bytes answer) {
-    if (count(answer.length())) {
-      held += answer.length();
+  /** Takes room for {@code reply}, which has to be sent, even if there is none. */
+  public synchronized Bytes insist(Bytes reply) {
+    if (count(reply.length())) {
+      held += reply.length();
     }
-    return answer;
+    return reply;
   }
 
   /**
    * Waits for room for an answer of {@code bytes}: {@code true} once it is taken, and then {@link
-   * #answered} has to be called; {@code false} if there was none for so long, or too many wait.
+   * #replied} has to be called; {@code false} if there was none for so long, or too many wait.
    * Completes on a thread that must not be held up.
    */
   public CompletableFuture<Boolean> await(int bytes, Duration patience) {
@@ -97,11 +97,11 @@ public final class LargeResponseBudget {
   }
 
   /** Here is the answer for which room of {@code expected} bytes was awaited. */
-  public Bytes answered(int expected, Bytes answer) {
-    insist(answer);
+  public Bytes replied(int expected, Bytes reply) {
+    insist(reply);
     endTurn(expected);
     next();
-    return answer;
+    return reply;
   }
 
   /** An answer of {@code bytes} that had room has left, or never will. */

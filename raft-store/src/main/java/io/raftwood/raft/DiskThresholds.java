@@ -45,25 +45,25 @@ public record DiskThresholds(long alarmFreeBytes, long minFreeBytes, long quotaB
   /** The room on {@code disk}, where there was {@code before}. */
   public DiskSpace judge(DiskSpace before, Disk disk) {
     DiskSpace least = DiskSpace.AMPLE;
-    for (DiskSpace room : DiskSpace.values()) {
-      if (room != DiskSpace.AMPLE && begun(room, disk, before.atMost(room))) {
-        least = room;
+    for (DiskSpace space : DiskSpace.values()) {
+      if (space != DiskSpace.AMPLE && begun(space, disk, before.atMost(space))) {
+        least = space;
       }
     }
     return least;
   }
 
-  private boolean begun(DiskSpace room, Disk disk, boolean entered) {
-    long threshold = freeThreshold(room, disk.totalBytes());
+  private boolean begun(DiskSpace space, Disk disk, boolean entered) {
+    long threshold = freeThreshold(space, disk.totalBytes());
     long free = entered ? threshold + threshold / SLACK_SHARE : threshold;
     return disk.freeBytes() < free
-        || quotaBytes > 0 && disk.usedBytes() >= quotaShare(room, entered) * quotaBytes;
+        || quotaBytes > 0 && disk.usedBytes() >= quotaShare(space, entered) * quotaBytes;
   }
 
-  /** Below so many free bytes a disk of {@code totalBytes} has no more than {@code room}. */
-  public long freeThreshold(DiskSpace room, long totalBytes) {
+  /** Below so many free bytes a disk of {@code totalBytes} has no more than {@code space}. */
+  public long freeThreshold(DiskSpace space, long totalBytes) {
     long full = Math.min(minFreeBytes, totalBytes / MIN_SHARE);
-    switch (room) {
+    switch (space) {
       case AMPLE:
         return Long.MAX_VALUE;
       case SHORT:
@@ -83,19 +83,19 @@ public record DiskThresholds(long alarmFreeBytes, long minFreeBytes, long quotaB
 
   /**
    * Bytes that compactions may take of {@code disk} without making a write fail that succeeds while
-   * there is {@code room}. A full disk gives them its reserve, since only they make room again.
+   * there is {@code space}. A full disk gives them its reserve, since only they make room again.
    */
-  public long compactionBytes(DiskSpace room, Disk disk) {
+  public long compactionBytes(DiskSpace space, Disk disk) {
     return Math.max(
         0,
-        room.atMost(DiskSpace.FULL)
+        space.atMost(DiskSpace.FULL)
             ? disk.freeBytes() - freeThreshold(DiskSpace.EXHAUSTED, disk.totalBytes())
             : spareBytes(disk) - WRITERS_BYTES);
   }
 
   /** The quota is a wish, not the end of the disk: beyond it deletes go on. */
-  private static double quotaShare(DiskSpace room, boolean entered) {
-    switch (room) {
+  private static double quotaShare(DiskSpace space, boolean entered) {
+    switch (space) {
       case SHORT:
         return entered ? QUOTA_SHORT_OVER : QUOTA_SHORT;
       case FULL:

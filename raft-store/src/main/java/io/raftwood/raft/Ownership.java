@@ -2,6 +2,7 @@ package io.raftwood.raft;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.Layout;
+import io.raftwood.level.FeatureLevel;
 import java.util.List;
 
 /**

@@ -1,5 +1,6 @@
 package io.raftwood.raft;
 
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.failure.DiskFullException;
 import io.raftwood.raft.failure.GroupUnavailableException;
 import io.raftwood.raft.failure.LevelTooLowException;

@@ -3,6 +3,7 @@ package io.raftwood.raft;
 import io.raftwood.bytes.ByteReader;
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
+import io.raftwood.level.FeatureLevel;
 import java.util.Optional;
 
 /**

@@ -1,5 +1,7 @@
 package io.raftwood.raft;
 
+import io.raftwood.level.FeatureLevel;
+
 /**
  * The work of one command, query or transaction, in bytes read; a row and a step of a pattern count
  * as the bytes that take as long. It is charged where the work is done, by the storage view and the

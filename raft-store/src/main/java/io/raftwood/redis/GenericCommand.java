@@ -1,7 +1,7 @@
 package io.raftwood.redis;
 
-import io.raftwood.raft.FeatureLevel;
 import io.raftwood.bytes.Bytes;
+import io.raftwood.level.FeatureLevel;
 import java.util.List;
 import java.util.Set;
 
@@ -14,7 +14,7 @@ import java.util.Set;
  */
 public record GenericCommand(Invocation invocation, List<Bytes> keys, Set<CommandFlag> flags)
     implements RedisCommand {
-  /** The {@link io.raftwood.raft.FeatureLevel} of groups that have such commands. */
+  /** The {@link io.raftwood.level.FeatureLevel} of groups that have such commands. */
   public static final int FIRST_LEVEL = FeatureLevel.RELEASE_1_0;
 
   /** Copies the collections. */
@@ -29,7 +29,7 @@ public record GenericCommand(Invocation invocation, List<Bytes> keys, Set<Comman
   }
 
   @Override
-  public boolean answersWithValue() {
+  public boolean repliesWithValue() {
     return has(CommandFlag.RETURNS_DATA);
   }
 

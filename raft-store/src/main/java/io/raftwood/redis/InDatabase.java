@@ -41,8 +41,8 @@ public record InDatabase(int database, RedisCommand command) implements RedisCom
   }
 
   @Override
-  public boolean answersWithValue() {
-    return command.answersWithValue();
+  public boolean repliesWithValue() {
+    return command.repliesWithValue();
   }
 
   @Override

@@ -24,7 +24,7 @@ public sealed interface ObjectWrite extends RedisWrite.OfObjects {
   }
 
   /** Gives fields of a hash their values: {@code HSET HMSET HSETNX}. */
-  record SetFields(Bytes key, List<RedisWrite.Pair> fields, FieldReply answer)
+  record SetFields(Bytes key, List<RedisWrite.Pair> fields, FieldReply reply)
       implements ObjectWrite {
     public SetFields {
       fields = List.copyOf(fields);
@@ -116,7 +116,7 @@ public sealed interface ObjectWrite extends RedisWrite.OfObjects {
     public static final long ONE = -1;
 
     @Override
-    public boolean answersWithValue() {
+    public boolean repliesWithValue() {
       return true;
     }
 

@@ -1,6 +1,6 @@
 package io.raftwood.redis;
 
-import io.raftwood.raft.FeatureLevel;
+import io.raftwood.level.FeatureLevel;
 
 /** What a client of Redis asks for. Immutable; made by {@code CommandTable}. */
 public sealed interface RedisCommand
@@ -8,7 +8,7 @@ public sealed interface RedisCommand
   /** The family of these commands and queries ({@link io.raftwood.raft.machine.Machine#family}). */
   int FAMILY = 6;
 
-  /** The {@link io.raftwood.raft.FeatureLevel} of groups that have them. */
+  /** The {@link io.raftwood.level.FeatureLevel} of groups that have them. */
   int LEVEL = FeatureLevel.REDIS_STRINGS;
 
   /** The level of groups that have transactions of them, too. */
@@ -21,7 +21,7 @@ public sealed interface RedisCommand
   boolean writes();
 
   /** Whether it is a write whose reply shows stored data. */
-  default boolean answersWithValue() {
+  default boolean repliesWithValue() {
     return false;
   }
 

@@ -47,22 +47,22 @@ public final class RedisDoubles {
    * The number that a word is: decimal, hexadecimal or {@code inf}; empty if it is none, or too
    * large or too small for a double. Zero has no sign.
    */
-  public static OptionalDouble number(Bytes word) {
-    Optional<Said> said = read(word).filter(Said::fits);
+  public static OptionalDouble number(Bytes argument) {
+    Optional<Said> said = read(argument).filter(Said::fits);
     return said.isPresent() ? OptionalDouble.of(said.get().number) : OptionalDouble.empty();
   }
 
   /** As {@link #number}, but what a double does not reach is 0 or infinite. */
-  public static OptionalDouble nearest(Bytes word) {
-    Optional<Said> said = read(word);
+  public static OptionalDouble nearest(Bytes argument) {
+    Optional<Said> said = read(argument);
     return said.isPresent() ? OptionalDouble.of(said.get().number) : OptionalDouble.empty();
   }
 
-  private static Optional<Said> read(Bytes word) {
-    if (word.length() > StrictNumbers.TEXT_BYTES_MAX) {
+  private static Optional<Said> read(Bytes argument) {
+    if (argument.length() > StrictNumbers.TEXT_BYTES_MAX) {
       return Optional.empty();
     }
-    String text = new String(word.unsafeArray(), StandardCharsets.ISO_8859_1);
+    String text = new String(argument.unsafeArray(), StandardCharsets.ISO_8859_1);
     if (isPlain(text)) {
       return Optional.of(said(text, text));
     }

@@ -31,8 +31,6 @@ public final class RedisErrors {
   /** See {@link RedisRead.IfShort}. Clients are not told this. */
   public static final Error LONG = new Error("TRYAGAIN", "this takes longer");
 
-
-
   /** A name that must exist does not. */
   public static final Error NO_SUCH_KEY = Error.of("no such key");
 
@@ -47,7 +45,6 @@ public final class RedisErrors {
   /** A script has allocated all that it may. */
   public static final Error SCRIPT_MEMORY =
       Error.of("the script exceeded its limit of 64 MiB of memory, nothing was changed");
-
 
   private RedisErrors() {}
 }

@@ -10,8 +10,8 @@ public final class RedisLimits {
   public static final int KEYS_MAX = 100_000;
 
   /**
-   * Most bytes of a call, each word with {@link #WORD_BYTES} more: as long as the longest key with
-   * the longest value.
+   * Most bytes of a call, each word with {@link #ARGUMENT_BYTES} more: as long as the longest key
+   * with the longest value.
    */
   public static final int CALL_BYTES_MAX =
       KvLimits.FIRST_VALUE_BYTES_MAX + KvLimits.KEY_BYTES_MAX + 1024;
@@ -23,7 +23,7 @@ public final class RedisLimits {
   public static final int PINNED_KEYS_MAX = 256;
 
   /** What a word has beside its bytes, at most. */
-  private static final int WORD_BYTES = 8;
+  private static final int ARGUMENT_BYTES = 8;
 
   /** Most bytes of the values or names that one reply holds, but for that of a single key. */
   public static final int REPLY_BYTES_MAX = KvLimits.FIRST_VALUE_BYTES_MAX;
@@ -43,7 +43,7 @@ public final class RedisLimits {
   public static long callBytes(List<Bytes> arguments) {
     long bytes = 0;
     for (Bytes argument : arguments) {
-      bytes += argument.length() + WORD_BYTES;
+      bytes += argument.length() + ARGUMENT_BYTES;
     }
     return bytes;
   }

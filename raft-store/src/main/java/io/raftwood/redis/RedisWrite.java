@@ -39,11 +39,11 @@ public sealed interface RedisWrite extends RedisCommand {
   }
 
   /** Gives a key a value: {@code SET SETNX SETEX PSETEX GETSET}. */
-  record Set(Bytes key, Bytes value, Expiry expiry, When when, SetReply answer)
+  record Set(Bytes key, Bytes value, Expiry expiry, When when, SetReply reply)
       implements RedisWrite {
     @Override
-    public boolean answersWithValue() {
-      return answer == SetReply.OLD_VALUE;
+    public boolean repliesWithValue() {
+      return reply == SetReply.OLD_VALUE;
     }
 
     @Override
@@ -85,7 +85,7 @@ public sealed interface RedisWrite extends RedisCommand {
   /** Removes a key and answers with its value: {@code GETDEL}. */
   record GetAndDelete(Bytes key) implements RedisWrite {
     @Override
-    public boolean answersWithValue() {
+    public boolean repliesWithValue() {
       return true;
     }
 
@@ -103,7 +103,7 @@ public sealed interface RedisWrite extends RedisCommand {
   /** Changes a key's expiry and answers with its value: {@code GETEX}. */
   record GetAndExpire(Bytes key, Expiry expiry) implements RedisWrite {
     @Override
-    public boolean answersWithValue() {
+    public boolean repliesWithValue() {
       return true;
     }
 

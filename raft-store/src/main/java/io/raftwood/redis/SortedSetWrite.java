@@ -39,7 +39,7 @@ public sealed interface SortedSetWrite extends RedisWrite.OfObjects {
    *
    * @param when whether it is for new members, for others or for all
    */
-  record Add(Bytes key, RedisWrite.When when, Than than, AddReply answer, List<Scored> members)
+  record Add(Bytes key, RedisWrite.When when, Than than, AddReply reply, List<Scored> members)
       implements SortedSetWrite {
     public Add {
       members = List.copyOf(members);
@@ -86,14 +86,14 @@ public sealed interface SortedSetWrite extends RedisWrite.OfObjects {
    * @param greatest whether those with the greatest scores go
    * @param count how many at most
    */
-  record Pop(List<Bytes> keys, boolean greatest, long count, PopReply answer)
+  record Pop(List<Bytes> keys, boolean greatest, long count, PopReply reply)
       implements SortedSetWrite {
     public Pop {
       keys = List.copyOf(keys);
     }
 
     @Override
-    public boolean answersWithValue() {
+    public boolean repliesWithValue() {
       return true;
     }
 

@@ -1,7 +1,7 @@
 package io.raftwood.routing;
 
-import io.raftwood.concurrent.Futures;
 import io.raftwood.bytes.Bytes;
+import io.raftwood.concurrent.Futures;
 import io.raftwood.peer.NodeAddress;
 import io.raftwood.peer.PeerException;
 import io.raftwood.raft.Committed;
@@ -49,7 +49,7 @@ abstract class Attempts {
   }
 
   /** Whether {@code replica} may answer; if not, it would say who leads. */
-  abstract boolean mayAnswer(RaftGroup replica);
+  abstract boolean mayReply(RaftGroup replica);
 
   /** Asks this node's replica; fails with {@link NotLeaderException} if it cannot answer. */
   abstract CompletableFuture<Replicated<Bytes>> askHere(RaftGroup replica);
@@ -58,7 +58,7 @@ abstract class Attempts {
   abstract ForwardRequest forwardRequest(String group);
 
   /** Makes the answer of another node an answer of ours. */
-  abstract Replicated<Bytes> answer(ForwardReply.Result reply);
+  abstract Replicated<Bytes> reply(ForwardReply.Result reply);
 
   /** What a message that may have arrived, but was not answered, means. */
   abstract ReplicationException unanswered(String why);
@@ -84,7 +84,7 @@ abstract class Attempts {
 
   /** Runs {@code task} when the request has its outcome. */
   final void atEnd(Runnable task) {
-    result.whenComplete((answer, failure) -> task.run());
+    result.whenComplete((reply, failure) -> task.run());
   }
 
   final CompletableFuture<Replicated<Bytes>> run() {
@@ -137,7 +137,7 @@ abstract class Attempts {
       return;
     }
     Optional<RaftGroup> here = router.replicas().find(group.get());
-    if (here.isPresent() && mayAnswer(here.get())) {
+    if (here.isPresent() && mayReply(here.get())) {
       CompletableFuture<Replicated<Bytes>> asked = askHere(here.get());
       onceDone(asked, () -> finish(group.get(), asked));
     } else {
@@ -203,16 +203,16 @@ abstract class Attempts {
   }
 
   /** A command that was undone is not sent again, even with a key: it would throw again. */
-  static void complete(CompletableFuture<Replicated<Bytes>> result, Replicated<Bytes> answer) {
-    if (answer.value().equals(Committed.UNDONE)) {
+  static void complete(CompletableFuture<Replicated<Bytes>> result, Replicated<Bytes> reply) {
+    if (reply.value().equals(Committed.UNDONE)) {
       result.completeExceptionally(
           new OutcomeUnknownException(
               "the command met a bug in the server and was undone on the leader; see its log"));
-    } else if (answer.value().equals(Committed.FORGOTTEN)) {
+    } else if (reply.value().equals(Committed.FORGOTTEN)) {
       result.completeExceptionally(
           new OutcomeUnknownException("the reply was lost, and is too long to be repeated"));
     } else {
-      result.complete(answer);
+      result.complete(reply);
     }
   }
 
@@ -256,7 +256,7 @@ abstract class Attempts {
           }
         };
     Future<?> alarm = router.timer().schedule(check, millis, TimeUnit.MILLISECONDS);
-    sent.whenComplete((answer, failure) -> alarm.cancel(false));
+    sent.whenComplete((reply, failure) -> alarm.cancel(false));
   }
 
   /** Asks the node at {@code address}; fails with a {@link ReplicationException}. */
@@ -270,7 +270,7 @@ abstract class Attempts {
               if (failure != null) {
                 throw known(group, failure);
               }
-              return answer(reply);
+              return reply(reply);
             });
   }
 
@@ -284,9 +284,9 @@ abstract class Attempts {
     return maybe ? unanswered(why) : new GroupUnavailableException(group + ": " + why);
   }
 
-  private void forwarded(Replicated<Bytes> answer, Throwable failure) {
+  private void forwarded(Replicated<Bytes> reply, Throwable failure) {
     if (failure == null) {
-      complete(result, answer);
+      complete(result, reply);
       return;
     }
     ReplicationException known = ForwardService.known(failure);
@@ -346,9 +346,9 @@ abstract class Attempts {
         last,
         () ->
             last.whenComplete(
-                (answer, failure) -> {
+                (reply, failure) -> {
                   if (failure == null) {
-                    result.complete(answer);
+                    result.complete(reply);
                   } else if (SlotsMovedException.isCauseOf(failure)) {
                     retryOrFail(ForwardService.known(failure));
                   } else {

@@ -10,7 +10,8 @@ import io.raftwood.raft.ReadConsistency;
 import java.util.Optional;
 
 /**
- * A command or query on its way to a replica of its group, byte by byte in {@code docs/internals/formats}.
+ * A command or query on its way to a replica of its group, byte by byte in {@code
+ * docs/internals/formats}.
  */
 sealed interface ForwardRequest {
   int FORMAT = 1;

@@ -1,7 +1,7 @@
 package io.raftwood.routing;
 
-import io.raftwood.concurrent.Futures;
 import io.raftwood.bytes.Bytes;
+import io.raftwood.concurrent.Futures;
 import io.raftwood.peer.LargeResponseBudget;
 import io.raftwood.peer.PeerService;
 import io.raftwood.raft.Deadline;
@@ -32,7 +32,7 @@ public final class ForwardService implements PeerService {
    */
   private static final int READ_AT_ONCE = Runtime.getRuntime().maxMemory() < 768L << 20 ? 2 : 4;
 
-  private static final Bytes NO_ROOM =
+  private static final Bytes OVER_BUDGET =
       ForwardReply.encode(new OverloadedException("too many large responses are in flight"));
 
   private static final Bytes RESULT_DROPPED =
@@ -81,7 +81,7 @@ public final class ForwardService implements PeerService {
     }
     Deadline deadline = Deadline.after(Duration.ofMillis(request.timeLeftMillis()));
     return request instanceof ForwardRequest.Read read
-        ? new Reading(replica.get(), read, deadline).answer(unsent)
+        ? new Reading(replica.get(), read, deadline).response(unsent)
         : write(replica.get(), (ForwardRequest.Write) request, deadline)
             .thenApply(reply -> unlessOverdrawn(reply, unsent));
   }
@@ -116,7 +116,7 @@ public final class ForwardService implements PeerService {
     }
 
     /** Only who has read knows how long the answer is: if there is no room, it is read again. */
-    CompletableFuture<Bytes> answer(LargeResponseBudget unsent) {
+    CompletableFuture<Bytes> response(LargeResponseBudget unsent) {
       boolean takesLong = isLong.test(read.query());
       Executor afterwards = takesLong ? longQueries : peerThreads;
       return on(
@@ -127,19 +127,19 @@ public final class ForwardService implements PeerService {
                       reply ->
                           unsent.take(reply.length())
                               ? CompletableFuture.completedFuture(reply)
-                              : answerLater(unsent, reply.length())));
+                              : replyLater(unsent, reply.length())));
     }
 
     /** Half of the time is left for the answer, or the refusal, to arrive. */
-    private CompletableFuture<Bytes> answerLater(LargeResponseBudget unsent, int bytes) {
+    private CompletableFuture<Bytes> replyLater(LargeResponseBudget unsent, int bytes) {
       return unsent
           .await(bytes, Duration.ofMillis(deadline.remainingMillis() / 2))
           .thenCompose(
               given ->
                   given
                       ? on(longQueries, () -> ask(longQueries))
-                          .thenApply(reply -> unsent.answered(bytes, reply))
-                      : CompletableFuture.completedFuture(NO_ROOM));
+                          .thenApply(reply -> unsent.replied(bytes, reply))
+                      : CompletableFuture.completedFuture(OVER_BUDGET));
     }
 
     /** The future never fails: a failure is an answer as well. */
@@ -162,10 +162,10 @@ public final class ForwardService implements PeerService {
       return replica
           .query(read.query(), read.consistency(), deadline, afterwards)
           .thenApply(
-              answer ->
+              reply ->
                   ForwardReply.encode(
                       new ForwardReply.Result(
-                          answer.result(), answer.appliedIndex(), answer.consistency())));
+                          reply.result(), reply.appliedIndex(), reply.consistency())));
     }
   }
 

@@ -1,7 +1,7 @@
 package io.raftwood.routing;
 
-import io.raftwood.concurrent.Futures;
 import io.raftwood.bytes.Bytes;
+import io.raftwood.concurrent.Futures;
 import io.raftwood.peer.NodeAddress;
 import io.raftwood.peer.PeerMessageKind;
 import io.raftwood.peer.PeerTransport;
@@ -24,7 +24,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -84,7 +83,7 @@ final class Forwarder {
 
   /** A request that waits for its answer. */
   private record Asked(
-      ForwardRequest request, Deadline deadline, CompletableFuture<ForwardReply.Result> answer) {
+      ForwardRequest request, Deadline deadline, CompletableFuture<ForwardReply.Result> reply) {
     int bytes() {
       return request instanceof ForwardRequest.Write write ? write.command().payload().length() : 0;
     }
@@ -110,7 +109,7 @@ final class Forwarder {
             new Destination(address, request.group(), request.slotEpoch(), consistency, patience),
             Lane::new)
         .add(asked);
-    return asked.answer();
+    return asked.reply();
   }
 
   private boolean travelsWithOthers(ForwardRequest request) {
@@ -153,11 +152,11 @@ final class Forwarder {
       send(next);
     }
 
-    private void answered(long sentNanos, int requests) {
+    private void replied(long sentNanos, int requests) {
       List<Asked> next;
       synchronized (this) {
         underWay--;
-        delay.answered(sentNanos, requests, waiting.size());
+        delay.replied(sentNanos, requests, waiting.size());
         next = next();
       }
       send(next);
@@ -202,7 +201,7 @@ final class Forwarder {
           .whenComplete(
               (result, failure) -> {
                 // What has waited is under way before the answers go out.
-                answered(sentNanos, together.size());
+                replied(sentNanos, together.size());
                 settle(together, result, failure);
               });
     }
@@ -246,7 +245,7 @@ final class Forwarder {
       for (int i = 0; i < parts.size(); i++) {
         together
             .get(i)
-            .answer()
+            .reply()
             .complete(new ForwardReply.Result(parts.get(i), result.index(), result.consistency()));
       }
     }
@@ -259,9 +258,9 @@ final class Forwarder {
 
     private void settle(Asked asked, ForwardReply.Result result, Throwable failure) {
       if (failure == null) {
-        asked.answer().complete(result);
+        asked.reply().complete(result);
       } else {
-        asked.answer().completeExceptionally(Futures.cause(failure));
+        asked.reply().completeExceptionally(Futures.cause(failure));
       }
     }
   }

@@ -47,7 +47,7 @@ final class LargeCommands {
     }
     Waiting<T> command = new Waiting<>(bytes, options, send);
     synchronized (this) {
-      if (!waiting.isEmpty() || !hasRoom(bytes)) {
+      if (!waiting.isEmpty() || !hasCapacity(bytes)) {
         waiting.add(command);
         // The other half is for carrying it out: the next one can take much longer than the last.
         long half = options.deadline().remainingNanos() / 2;
@@ -60,7 +60,7 @@ final class LargeCommands {
     return command.result;
   }
 
-  private boolean hasRoom(int bytes) {
+  private boolean hasCapacity(int bytes) {
     return bytesUnderWay == 0 || bytesUnderWay + bytes <= BYTES_MAX;
   }
 
@@ -88,7 +88,7 @@ final class LargeCommands {
       boolean inTime;
       synchronized (this) {
         next = waiting.peek();
-        if (next == null || !hasRoom(next.bytes)) {
+        if (next == null || !hasCapacity(next.bytes)) {
           return;
         }
         waiting.remove();

@@ -37,7 +37,7 @@ final class ReadAttempts extends Attempts {
 
   /** A replica that could not answer may be far behind: every second attempt is the leader's. */
   @Override
-  boolean mayAnswer(RaftGroup replica) {
+  boolean mayReply(RaftGroup replica) {
     return (consistency != ReadConsistency.LEASE && !leaderIsNext)
         || replica.leads()
         || TestFault.STALE_READS.active();
@@ -48,11 +48,11 @@ final class ReadAttempts extends Attempts {
     return replica
         .query(query.routedBy(slotEpoch()), consistency, deadline(), this::execute)
         .thenApply(
-            answer -> {
-              if (isOutdated(answer.consistency())) {
+            reply -> {
+              if (isOutdated(reply.consistency())) {
                 throw new NotLeaderException(replica.group(), replica.leader());
               }
-              return new Replicated<>(answer.result(), answer.appliedIndex(), isStale());
+              return new Replicated<>(reply.result(), reply.appliedIndex(), isStale());
             });
   }
 
@@ -76,7 +76,7 @@ final class ReadAttempts extends Attempts {
   }
 
   @Override
-  Replicated<Bytes> answer(ForwardReply.Result reply) {
+  Replicated<Bytes> reply(ForwardReply.Result reply) {
     if (isOutdated(reply.consistency())) {
       throw new GroupUnavailableException("the node is not the leader");
     }
@@ -119,7 +119,7 @@ final class ReadAttempts extends Attempts {
     if (here.isPresent()) {
       return Optional.of(askHere(here.get()));
     }
-    CompletableFuture<Replicated<Bytes>> answer =
+    CompletableFuture<Replicated<Bytes>> reply =
         CompletableFuture.failedFuture(
             new GroupUnavailableException("no replica of " + group + " responds"));
     List<NodeAddress> hosts =
@@ -129,14 +129,14 @@ final class ReadAttempts extends Attempts {
     for (int i = 0; i < hosts.size(); i++) {
       NodeAddress host = hosts.get(i);
       int left = hosts.size() - i;
-      answer =
-          answer.exceptionallyCompose(
+      reply =
+          reply.exceptionallyCompose(
               failed ->
                   SlotsMovedException.isCauseOf(failed)
                       ? CompletableFuture.failedFuture(failed)
                       : send(group, host, share(left)));
     }
-    return Optional.of(answer);
+    return Optional.of(reply);
   }
 
   /** Each host has its share of the time: the first may be the one that does not answer. */

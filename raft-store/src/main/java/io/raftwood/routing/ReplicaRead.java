@@ -1,7 +1,7 @@
 package io.raftwood.routing;
 
-import io.raftwood.concurrent.Futures;
 import io.raftwood.bytes.Bytes;
+import io.raftwood.concurrent.Futures;
 import io.raftwood.peer.NodeAddress;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.QueryResult;
@@ -36,12 +36,12 @@ record ReplicaRead(
                     ? router.read(group, query, options).thenCompose(leaders -> ask())
                     : CompletableFuture.completedFuture(first))
         .whenComplete(
-            (answer, failure) -> {
+            (reply, failure) -> {
               if (failure != null && SlotsMovedException.isCauseOf(failure)) {
                 router.locator().moved(group, query.slotEpoch());
               }
             })
-        .thenApply(answer -> new Replicated<>(answer.result(), answer.appliedIndex(), false));
+        .thenApply(reply -> new Replicated<>(reply.result(), reply.appliedIndex(), false));
   }
 
   private CompletableFuture<QueryResult> ask() {
@@ -82,11 +82,11 @@ record ReplicaRead(
                 Duration.ofMillis(timeLeft))
             .thenApply(router.arrived()::admit);
     return sent.isDone()
-        ? sent.handle(this::answer)
-        : sent.handleAsync(this::answer, options.executor());
+        ? sent.handle(this::reply)
+        : sent.handleAsync(this::reply, options.executor());
   }
 
-  private QueryResult answer(ForwardReply.Result result, Throwable failure) {
+  private QueryResult reply(ForwardReply.Result result, Throwable failure) {
     if (failure == null) {
       router.arrived().taken(result.result().length());
       return new QueryResult(result.result(), result.index(), result.consistency());

@@ -64,7 +64,7 @@ final class RoutedBundle implements Bundle {
       Supplier<Optional<String>> owner,
       T what,
       RequestOptions options,
-      CompletableFuture<Replicated<Bytes>> answer) {}
+      CompletableFuture<Replicated<Bytes>> reply) {}
 
   /** Leaves by {@code router}. */
   RoutedBundle(RequestRouter router) {
@@ -82,7 +82,7 @@ final class RoutedBundle implements Bundle {
       Supplier<Optional<String>> owner, Command command, RequestOptions options) {
     Asked<Command> asked = new Asked<>(owner, command, options.alone(), new CompletableFuture<>());
     gatherCommand(asked);
-    return asked.answer();
+    return asked.reply();
   }
 
   @Override
@@ -90,14 +90,14 @@ final class RoutedBundle implements Bundle {
       Supplier<Optional<String>> owner, Query query, RequestOptions options) {
     Asked<Query> asked = new Asked<>(owner, query, options.alone(), new CompletableFuture<>());
     gatherQuery(asked);
-    return asked.answer();
+    return asked.reply();
   }
 
   private void gatherCommand(Asked<Command> asked) {
     Optional<String> group = stopped ? Optional.empty() : groupOf(asked);
     stopped = group.isEmpty();
     if (stopped) {
-      asked.answer().completeExceptionally(new SlotsMovedException("an earlier command's group"));
+      asked.reply().completeExceptionally(new SlotsMovedException("an earlier command's group"));
     } else {
       commands.computeIfAbsent(group.get(), key -> new ArrayList<>()).add(asked);
       inOrder.add(asked);
@@ -120,7 +120,7 @@ final class RoutedBundle implements Bundle {
       router.slotEpochOf(group, asked.options());
       return Optional.of(group);
     } catch (SlotsMovedException e) {
-      asked.answer().completeExceptionally(e);
+      asked.reply().completeExceptionally(e);
       return Optional.empty();
     }
   }
@@ -277,10 +277,10 @@ final class RoutedBundle implements Bundle {
     if (failure != null) {
       fail(part, ForwardService.known(failure));
     } else if (part.size() == 1) {
-      part.get(0).answer().complete(done);
+      part.get(0).reply().complete(done);
     } else {
       try {
-        answer(part, BundleCodec.parts(done.value(), part.size()), done);
+        reply(part, BundleCodec.parts(done.value(), part.size()), done);
       } catch (MalformedBytesException | OutOfMemoryError e) {
         // A future would swallow either, and these requests would never be answered.
         fail(part, new OutcomeUnknownException("bundle: " + e.getMessage()));
@@ -288,11 +288,10 @@ final class RoutedBundle implements Bundle {
     }
   }
 
-  private static <T> void answer(List<Asked<T>> part, List<Bytes> results, Replicated<Bytes> done) {
+  private static <T> void reply(List<Asked<T>> part, List<Bytes> results, Replicated<Bytes> done) {
     for (int i = 0; i < results.size(); i++) {
       Attempts.complete(
-          part.get(i).answer(),
-          new Replicated<>(results.get(i), done.appliedIndex(), done.stale()));
+          part.get(i).reply(), new Replicated<>(results.get(i), done.appliedIndex(), done.stale()));
     }
     fail(
         part.subList(results.size(), part.size()),
@@ -300,6 +299,6 @@ final class RoutedBundle implements Bundle {
   }
 
   private static <T> void fail(List<Asked<T>> part, ReplicationException failure) {
-    part.forEach(asked -> asked.answer().completeExceptionally(failure));
+    part.forEach(asked -> asked.reply().completeExceptionally(failure));
   }
 }

@@ -46,7 +46,7 @@ final class WriteAttempts extends Attempts {
   }
 
   @Override
-  boolean mayAnswer(RaftGroup replica) {
+  boolean mayReply(RaftGroup replica) {
     return replica.leads();
   }
 
@@ -83,7 +83,7 @@ final class WriteAttempts extends Attempts {
   }
 
   @Override
-  Replicated<Bytes> answer(ForwardReply.Result reply) {
+  Replicated<Bytes> reply(ForwardReply.Result reply) {
     return new Replicated<>(reply.result(), reply.index(), false);
   }
 

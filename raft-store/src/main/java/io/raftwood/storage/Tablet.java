@@ -86,7 +86,7 @@ public interface Tablet extends StorageView, AutoCloseable {
   default void demandFullReclaim() {}
 
   /** Whether its compactions are suspended because the disk has no room for them. Never blocks. */
-  default boolean awaitsRoom() {
+  default boolean awaitsSpace() {
     return false;
   }
 

@@ -35,7 +35,7 @@ public interface TabletStore extends AutoCloseable {
   List<String> groups();
 
   /** Bytes that compactions may still take of the disk, as last measured. Never blocks. */
-  default long room() {
+  default long freeBytes() {
     return Long.MAX_VALUE;
   }
 

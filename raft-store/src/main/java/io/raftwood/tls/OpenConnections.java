@@ -130,8 +130,6 @@ public final class OpenConnections {
   }
 
   private static ScheduledExecutorService timer() {
-    return new ScheduledThreadPoolExecutor(
-        1,
-        Daemons.named("tls-trust"));
+    return new ScheduledThreadPoolExecutor(1, Daemons.named("tls-trust"));
   }
 }

@@ -8,16 +8,16 @@ import io.raftwood.change.ChangePosition;
 import io.raftwood.change.EncodedChanges;
 
 /**
- * The answer to a {@link ChangeRequest}, byte by byte in {@code docs/internals/formats}. Tags are never
- * reused: 1 page, 2 too old, 3 not here, 4 answered, 5 answered with a slot epoch.
+ * The answer to a {@link ChangeRequest}, byte by byte in {@code docs/internals/formats}. Tags are
+ * never reused: 1 page, 2 too old, 3 not here, 4 answered, 5 answered with a slot epoch.
  */
 sealed interface ChangeReply {
   int FORMAT = 1;
   int PAGE = 1;
   int TOO_OLD = 2;
   int NOT_HERE = 3;
-  int ANSWERED = 4;
-  int ANSWERED_IN_EPOCH = 5;
+  int REPLIED = 4;
+  int REPLIED_IN_EPOCH = 5;
 
   Bytes encode();
 
@@ -60,7 +60,7 @@ sealed interface ChangeReply {
     @Override
     public Bytes encode() {
       ByteWriter out = new ByteWriter(18 + result.length()).u8(FORMAT);
-      ChangeRequest.writePlace(out.u8(slotEpoch == 0 ? ANSWERED : ANSWERED_IN_EPOCH), place);
+      ChangeRequest.writePlace(out.u8(slotEpoch == 0 ? REPLIED : REPLIED_IN_EPOCH), place);
       if (slotEpoch != 0) {
         out.u32(slotEpoch);
       }
@@ -77,7 +77,7 @@ sealed interface ChangeReply {
     ByteReader in = new ByteReader(bytes);
     int format = in.u8();
     int tag = in.u8();
-    if (format != FORMAT || tag < PAGE || tag > ANSWERED_IN_EPOCH) {
+    if (format != FORMAT || tag < PAGE || tag > REPLIED_IN_EPOCH) {
       throw new MalformedBytesException(
           "an answer about changes of format " + format + ", tag " + tag);
     }
@@ -93,7 +93,7 @@ sealed interface ChangeReply {
         in.expectEnd();
         return new NotHere();
       default:
-        return new Answered(ChangeRequest.readPlace(in), tag == ANSWERED ? 0 : in.u32(), in.rest());
+        return new Answered(ChangeRequest.readPlace(in), tag == REPLIED ? 0 : in.u32(), in.rest());
     }
   }
 }

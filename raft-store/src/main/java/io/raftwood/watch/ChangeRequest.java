@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What one node asks another about the changes of a group, byte by byte in {@code docs/internals/formats}.
- * Tags are never reused: 1 read, 2 end, 3 query, 4 await.
+ * What one node asks another about the changes of a group, byte by byte in {@code
+ * docs/internals/formats}. Tags are never reused: 1 read, 2 end, 3 query, 4 await.
  */
 sealed interface ChangeRequest {
   int FORMAT = 1;

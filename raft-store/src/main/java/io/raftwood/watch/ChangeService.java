@@ -61,25 +61,25 @@ public final class ChangeService implements PeerService {
       }
       if (question instanceof ChangeRequest.Await await) {
         return ring.news(await.from(), HOLD)
-            .thenApply(any -> answer(replica.get(), question).encode());
+            .thenApply(any -> reply(replica.get(), question).encode());
       }
       if (question instanceof ChangeRequest.Ask ask) {
-        return CompletableFuture.supplyAsync(() -> answer(replica.get(), ask), queries);
+        return CompletableFuture.supplyAsync(() -> reply(replica.get(), ask), queries);
       }
-      return CompletableFuture.completedFuture(answer(replica.get(), question).encode());
+      return CompletableFuture.completedFuture(reply(replica.get(), question).encode());
     } catch (MalformedBytesException | OverloadedException e) {
       return CompletableFuture.failedFuture(e);
     }
   }
 
-  private static Bytes answer(ChangeSource replica, ChangeRequest.Ask ask) {
+  private static Bytes reply(ChangeSource replica, ChangeRequest.Ask ask) {
     ChangeSource.Moment found = replica.queryMoment(ask.query());
     return new ChangeReply.Answered(
             ChangePosition.behind(found.revision()), found.slotEpoch(), found.result())
         .encode();
   }
 
-  private static ChangeReply answer(ChangeSource replica, ChangeRequest question) {
+  private static ChangeReply reply(ChangeSource replica, ChangeRequest question) {
     if (!(question instanceof ChangeRequest.Read read)) {
       return new ChangeReply.Page(replica.changes().end(), true, EncodedChanges.NONE);
     }

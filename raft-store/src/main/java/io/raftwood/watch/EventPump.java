@@ -175,9 +175,9 @@ final class EventPump implements EventFeed.Following {
     }
 
     /** Each step is a task of its own, so that groups and listeners take turns. */
-    private <T> void await(CompletableFuture<T> answer, Consumer<T> then) {
+    private <T> void await(CompletableFuture<T> reply, Consumer<T> then) {
       var unused =
-          answer.whenCompleteAsync(
+          reply.whenCompleteAsync(
               (found, failure) -> {
                 if (failure != null) {
                   again = true;

@@ -15,7 +15,7 @@ final class Mirror {
   private static final long LATER_MILLIS = 500;
 
   /** After so many answers without news another replica is asked, too: the first may be cut off. */
-  private static final int QUIET_ANSWERS = 25;
+  private static final int QUIET_REPLIES = 25;
 
   private final String group;
   private final RemoteChanges others;
@@ -56,7 +56,7 @@ final class Mirror {
         begun
             ? new ChangeRequest.Read(group, fetched, others.history().all(), PAGE_BYTES)
             : new ChangeRequest.End(group);
-    boolean anyWillDo = quiet < QUIET_ANSWERS && (quiet == 0 || !awaits());
+    boolean anyWillDo = quiet < QUIET_REPLIES && (quiet == 0 || !awaits());
     others
         .ask(question, reply -> isNew(reply) || anyWillDo && reply instanceof ChangeReply.Page)
         .handle((reply, failure) -> failure == null ? take(reply) : LATER_MILLIS)
@@ -100,7 +100,7 @@ final class Mirror {
     if (!(reply instanceof ChangeReply.Page page)) {
       return LATER_MILLIS;
     }
-    quiet = isNew(page) ? 0 : (quiet + 1) % (QUIET_ANSWERS + 1);
+    quiet = isNew(page) ? 0 : (quiet + 1) % (QUIET_REPLIES + 1);
     if (!begun) {
       ring.restart(page.next());
       fetched = page.next();

@@ -1,15 +1,15 @@
 package io.raftwood.watch;
 
-import io.raftwood.concurrent.Daemons;
 import io.raftwood.change.Change;
 import io.raftwood.change.ChangeFilter;
 import io.raftwood.change.ChangeKind;
 import io.raftwood.change.ChangePosition;
 import io.raftwood.change.ChangeRing;
 import io.raftwood.change.ChangeScan;
-import io.raftwood.change.SharedRoom;
+import io.raftwood.change.SharedBudget;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.NodeRecord;
+import io.raftwood.concurrent.Daemons;
 import io.raftwood.peer.NodeAddress;
 import io.raftwood.peer.PeerTransport;
 import io.raftwood.raft.Query;
@@ -88,19 +88,20 @@ public final class NodeChanges implements ChangeFeed, AutoCloseable {
    * The same for events.
    *
    * @param replicas with their rings of events
-   * @param room for the events of groups that have no replica here
+   * @param budget for the events of groups that have no replica here
    */
   public static NodeChanges ofEvents(
       ChangeHosts hosts,
       Supplier<Optional<ClusterMap>> cluster,
       Function<String, Optional<ChangeSource>> replicas,
       PeerTransport transport,
-      SharedRoom room) {
+      SharedBudget budget) {
     NodeChanges events =
-        new NodeChanges(History.EVENTS, hosts, cluster, replicas, transport, any -> room.newRing());
+        new NodeChanges(
+            History.EVENTS, hosts, cluster, replicas, transport, any -> budget.newRing());
     var unused =
         events.thread.scheduleWithFixedDelay(
-            room::trim, LOOK_MILLIS, LOOK_MILLIS, TimeUnit.MILLISECONDS);
+            budget::trim, LOOK_MILLIS, LOOK_MILLIS, TimeUnit.MILLISECONDS);
     return events;
   }
 
@@ -117,7 +118,8 @@ public final class NodeChanges implements ChangeFeed, AutoCloseable {
     this.replicas = replicas;
     // While the node stops, entries are still applied, and whoever applies them says so here.
     this.thread =
-        new ScheduledThreadPoolExecutor(1, Daemons.named(history.thread()), new ThreadPoolExecutor.DiscardPolicy());
+        new ScheduledThreadPoolExecutor(
+            1, Daemons.named(history.thread()), new ThreadPoolExecutor.DiscardPolicy());
     this.others = new RemoteChanges(history, transport, this::addresses);
     this.mirrors = new Mirrors(others, count -> watched(newMirrorRing.apply(count)), thread);
     this.refill = new Refill(others);
@@ -130,8 +132,6 @@ public final class NodeChanges implements ChangeFeed, AutoCloseable {
     ring.onChange(waker::changed);
     return ring;
   }
-
-  
 
   /** Where watchers are woken. */
   ScheduledExecutorService thread() {
@@ -240,8 +240,7 @@ public final class NodeChanges implements ChangeFeed, AutoCloseable {
       return others
           .ask(new ChangeRequest.Ask(group, query), reply -> reply instanceof ChangeReply.Answered)
           .thenApply(reply -> (ChangeReply.Answered) reply)
-          .thenApply(
-              answered -> new Placed(answered.result(), answered.place(), answered.slotEpoch()));
+          .thenApply(replied -> new Placed(replied.result(), replied.place(), replied.slotEpoch()));
     }
     try {
       ChangeSource.Moment found = replica.get().queryMoment(query);

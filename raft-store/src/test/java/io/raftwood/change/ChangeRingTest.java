@@ -16,10 +16,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class ChangeRingTest {
-  private static final long ROOM = 64 << 10;
+  private static final long CAPACITY = 64 << 10;
 
   private final PendingChanges pending = new PendingChanges();
-  private final ChangeRing ring = new ChangeRing(() -> ROOM);
+  private final ChangeRing ring = new ChangeRing(() -> CAPACITY);
   private long revision;
 
   @BeforeEach
@@ -59,7 +59,7 @@ class ChangeRingTest {
 
   @Test
   void aValueThatIsTooLongIsNotKept() {
-    ChangeRing large = new ChangeRing(() -> 4 * ROOM);
+    ChangeRing large = new ChangeRing(() -> 4 * CAPACITY);
     large.restart(ChangePosition.behind(0));
     pending.begin(1, 0);
     for (int bytes : new int[] {Change.VALUE_BYTES_MAX, Change.VALUE_BYTES_MAX + 1, 0}) {
@@ -140,7 +140,7 @@ class ChangeRingTest {
     older.add(
         encoded(ChangePosition.behind(0)).before(ChangePosition.behind(30)),
         ChangePosition.behind(30));
-    ChangeRing late = new ChangeRing(() -> ROOM);
+    ChangeRing late = new ChangeRing(() -> CAPACITY);
     late.restart(ChangePosition.behind(31));
     assertThat(late.prepend(older)).isFalse();
     late.restart(ChangePosition.behind(30));
@@ -207,7 +207,7 @@ class ChangeRingTest {
     show();
     EncodedChanges encoded = encoded(ChangePosition.behind(0));
     assertThat(encoded.decode()).isEqualTo(read(ChangePosition.behind(0)));
-    ChangeRing mirror = new ChangeRing(() -> ROOM);
+    ChangeRing mirror = new ChangeRing(() -> CAPACITY);
     mirror.restart(ChangePosition.behind(0));
     mirror.add(encoded, ring.end());
     assertThat(mirror.end()).isEqualTo(ring.end());

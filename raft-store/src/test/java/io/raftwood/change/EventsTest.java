@@ -44,7 +44,7 @@ class EventsTest {
     pending.begin(7, 9);
     pending.inDatabase(3).event(EventName.EXPIRE, 4, KEY);
     pending.message(Message.Scope.SHARDED, Bytes.EMPTY, Bytes.utf8("hi"));
-    ChangeRing ring = new SharedRoom(MIB).newRing();
+    ChangeRing ring = new SharedBudget(MIB).newRing();
     ring.addEvents(pending, 7);
     ByteWriter out = new ByteWriter();
     for (ChangeScan scan = ring.walk(ChangePosition.FIRST).orElseThrow(); scan.next(); ) {
@@ -93,8 +93,8 @@ class EventsTest {
 
   @Test
   void theLongestMessageStaysWholeAmongBusyGroups() {
-    SharedRoom room = new SharedRoom(16 * MIB);
-    List<ChangeRing> rings = Stream.generate(room::newRing).limit(8).toList();
+    SharedBudget budget = new SharedBudget(16 * MIB);
+    List<ChangeRing> rings = Stream.generate(budget::newRing).limit(8).toList();
     for (int i = 0; i < 400; i++) {
       publish(rings.get(i % 8), 50_000);
     }
@@ -105,14 +105,14 @@ class EventsTest {
     }
     Message first = (Message) Event.of(changes(rings.get(0), before).get(0));
     assertThat(first.payload().length()).isEqualTo(Message.PAYLOAD_BYTES_MAX);
-    assertThat(room.bytes()).isLessThanOrEqualTo(16 * MIB);
+    assertThat(budget.bytes()).isLessThanOrEqualTo(16 * MIB);
   }
 
   @Test
   void theRoomIsKeptAndAReaderGetsEverythingOrKnowsThatItDoesNot() {
     SplittableRandom random = new SplittableRandom(20261228);
-    SharedRoom room = new SharedRoom(MIB);
-    List<ChangeRing> rings = Stream.generate(room::newRing).limit(4).toList();
+    SharedBudget budget = new SharedBudget(MIB);
+    List<ChangeRing> rings = Stream.generate(budget::newRing).limit(4).toList();
     List<List<Long>> published = Stream.<List<Long>>generate(ArrayList::new).limit(4).toList();
     for (int i = 0; i < 3000; i++) {
       // Some groups are quiet.
@@ -121,7 +121,7 @@ class EventsTest {
       List<Long> all = published.get(group);
       publish(ring, random.nextInt(1 << random.nextInt(19)));
       all.add(revision);
-      assertThat(room.bytes()).isLessThanOrEqualTo(MIB);
+      assertThat(budget.bytes()).isLessThanOrEqualTo(MIB);
       assertThat(changes(ring, new ChangePosition(revision, 0))).hasSize(1);
       List<Long> wanted = all.subList(Math.max(0, all.size() - 1 - random.nextInt(30)), all.size());
       ChangePosition from = new ChangePosition(wanted.get(0), 0);
@@ -135,8 +135,8 @@ class EventsTest {
 
   @Test
   void whatAReaderHoldsMayOverdrawTheRoomUntilItIsRead() {
-    SharedRoom room = new SharedRoom(16 * MIB);
-    ChangeRing ring = room.newRing();
+    SharedBudget budget = new SharedBudget(16 * MIB);
+    ChangeRing ring = budget.newRing();
     ring.hold(this, ChangePosition.FIRST, Duration.ofHours(1));
     for (int i = 0; i < 5; i++) {
       publish(ring, Message.PAYLOAD_BYTES_MAX);
@@ -145,17 +145,17 @@ class EventsTest {
 
     publish(ring, Message.PAYLOAD_BYTES_MAX);
     assertThat(ring.walk(ChangePosition.FIRST)).isEmpty();
-    assertThat(room.bytes()).isBetween(32L * MIB, 16 * MIB + SharedRoom.OVERDRAFT_BYTES);
+    assertThat(budget.bytes()).isBetween(32L * MIB, 16 * MIB + SharedBudget.OVERDRAFT_BYTES);
 
     ring.hold(this, ring.end(), Duration.ofHours(1));
     ring.hold("gone", ChangePosition.FIRST, Duration.ZERO);
-    room.trim();
-    assertThat(room.bytes()).isLessThanOrEqualTo(16 * MIB);
+    budget.trim();
+    assertThat(budget.bytes()).isLessThanOrEqualTo(16 * MIB);
   }
 
   @Test
   void aCommitWithTooManyEventsKeepsItsMessagesAndSaysWhatIsMissing() {
-    ChangeRing ring = new SharedRoom(16 * MIB).newRing();
+    ChangeRing ring = new SharedBudget(16 * MIB).newRing();
     ring.hold(this, ChangePosition.FIRST, Duration.ofHours(1));
     Bytes longKey = Bytes.wrap(new byte[64 << 10]);
     pending.begin(1, 0);

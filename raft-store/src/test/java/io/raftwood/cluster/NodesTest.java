@@ -240,7 +240,7 @@ class NodesTest {
   }
 
   private ClusterMap map() {
-    return ClusterMachine.decodeAnswer(
+    return ClusterMachine.decodeReply(
             machine.query(new QueryContext(store, 0), ClusterMachine.mapQuery().payload()))
         .orElseThrow();
   }

@@ -124,7 +124,7 @@ class RecoverClusterTest {
   }
 
   private ClusterMap map() {
-    return ClusterMachine.decodeAnswer(
+    return ClusterMachine.decodeReply(
             machine.query(new QueryContext(store, 0), ClusterMachine.mapQuery().payload()))
         .orElseThrow();
   }

@@ -21,7 +21,7 @@ class ReplicatedKvGroupsTest {
       new KvResult.Totals(new KvStats(1, 2, 1024), KvStats.ZERO);
 
   private final List<String> asked = new ArrayList<>();
-  private CompletableFuture<Replicated<Bytes>> answer =
+  private CompletableFuture<Replicated<Bytes>> reply =
       CompletableFuture.completedFuture(new Replicated<>(KvResultCodec.encode(RESULT), 9, true));
   private final KvGroups groups = new ReplicatedKvGroups(new OneGroup());
 
@@ -36,7 +36,7 @@ class ReplicatedKvGroupsTest {
 
   @Test
   void failuresPassThrough() {
-    answer = CompletableFuture.failedFuture(new GroupUnavailableException("x"));
+    reply = CompletableFuture.failedFuture(new GroupUnavailableException("x"));
     assertThatThrownBy(
             () -> groups.queryReplica("n1", "data-0", QUERY, TestOptions.pooled()).join())
         .hasCauseInstanceOf(GroupUnavailableException.class);
@@ -62,20 +62,20 @@ class ReplicatedKvGroupsTest {
     @Override
     public CompletableFuture<Replicated<Bytes>> read(
         String group, Query query, RequestOptions options) {
-      return answer("leader " + group, query);
+      return reply("leader " + group, query);
     }
 
     @Override
     public CompletableFuture<Replicated<Bytes>> readReplica(
         String node, String group, Query query, RequestOptions options) {
-      return answer(node + " " + group, query);
+      return reply(node + " " + group, query);
     }
 
-    private CompletableFuture<Replicated<Bytes>> answer(String whom, Query query) {
+    private CompletableFuture<Replicated<Bytes>> reply(String whom, Query query) {
       assertThat(query.family()).isEqualTo(KvCommand.FAMILY);
       assertThat(KvQueryCodec.decode(query.payload())).isEqualTo(QUERY);
       asked.add(whom);
-      return answer;
+      return reply;
     }
   }
 }

@@ -37,7 +37,7 @@ public final class FakeReplica implements RaftGroup, GroupControl {
   private final Map<Bytes, Bytes> byKey = new HashMap<>();
   public final List<String> asked = new ArrayList<>();
   public final Map<Long, CompletableFuture<StateHash>> hashes = new HashMap<>();
-  public CompletableFuture<Void> controlAnswer = CompletableFuture.completedFuture(null);
+  public CompletableFuture<Void> controlReply = CompletableFuture.completedFuture(null);
   public GroupPlacement configuration = new GroupPlacement(List.of(), List.of());
   public ReplicaStatus.Role role = ReplicaStatus.Role.LEADER;
   Optional<RuntimeException> afterApply = Optional.empty();
@@ -170,6 +170,6 @@ public final class FakeReplica implements RaftGroup, GroupControl {
 
   private CompletableFuture<Void> ask(String what) {
     asked.add(what);
-    return controlAnswer;
+    return controlReply;
   }
 }

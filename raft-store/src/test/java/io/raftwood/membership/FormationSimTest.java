@@ -211,7 +211,7 @@ class FormationSimTest {
 
     ClusterMap map() {
       Bytes query = ClusterMachine.mapQuery().payload();
-      return ClusterMachine.decodeAnswer(machine.query(new QueryContext(rows, 0), query))
+      return ClusterMachine.decodeReply(machine.query(new QueryContext(rows, 0), query))
           .orElseThrow();
     }
   }

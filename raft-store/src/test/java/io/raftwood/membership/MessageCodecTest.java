@@ -46,14 +46,14 @@ class MessageCodecTest {
         List.of(FRESH, FRESH.prepared(FORMATION), FRESH.formed(FORMATION, 3))) {
       HelloRequest request = new HelloRequest(identity, FORMATION.plan());
       check(HelloCodec.encode(request), request, HelloCodec::decodeRequest, HelloCodec::encode);
-      HelloResponse answer =
+      HelloResponse reply =
           new HelloResponse(
               identity,
               true,
               FORMATION.plan(),
               Optional.of(InitialPlacement.of(FORMATION)),
               Map.of("meta", 7L, "data-0", 1000L));
-      check(HelloCodec.encode(answer), answer, HelloCodec::decodeAnswer, HelloCodec::encode);
+      check(HelloCodec.encode(reply), reply, HelloCodec::decodeReply, HelloCodec::encode);
     }
   }
 

@@ -62,16 +62,16 @@ final class VirtualNetwork {
   /** The transport of the process at {@code from}; its own address is served at once. */
   PeerTransport transport(NodeAddress from) {
     return (address, kind, request, timeout) -> {
-      CompletableFuture<Bytes> answer = new CompletableFuture<>();
+      CompletableFuture<Bytes> reply = new CompletableFuture<>();
       if (address.equals(from)) {
-        deliver(address, kind, request, answer, Duration.ZERO);
-        return answer;
+        deliver(address, kind, request, reply, Duration.ZERO);
+        return reply;
       }
-      after(timeout, () -> answer.completeExceptionally(new PeerException("time-out", true)));
+      after(timeout, () -> reply.completeExceptionally(new PeerException("time-out", true)));
       if (!lost()) {
-        after(delay(), () -> deliver(address, kind, request, answer, delay()));
+        after(delay(), () -> deliver(address, kind, request, reply, delay()));
       }
-      return answer;
+      return reply;
     };
   }
 
@@ -79,11 +79,11 @@ final class VirtualNetwork {
       NodeAddress address,
       PeerMessageKind kind,
       Bytes request,
-      CompletableFuture<Bytes> answer,
+      CompletableFuture<Bytes> reply,
       Duration back) {
     PeerService service = listeners.getOrDefault(address, Map.of()).get(kind);
     if (service == null) {
-      answer.completeExceptionally(new PeerException("refused", false));
+      reply.completeExceptionally(new PeerException("refused", false));
       return;
     }
     service
@@ -91,11 +91,11 @@ final class VirtualNetwork {
         .whenComplete(
             (bytes, failure) -> {
               if (failure != null) {
-                answer.completeExceptionally(new PeerException(failure.getMessage(), true));
+                reply.completeExceptionally(new PeerException(failure.getMessage(), true));
               } else if (back.isZero()) {
-                answer.complete(bytes);
+                reply.complete(bytes);
               } else if (!lost()) {
-                after(back, () -> answer.complete(bytes));
+                after(back, () -> reply.complete(bytes));
               }
             });
   }

@@ -24,8 +24,8 @@ class DiskThresholdsTest {
     "99, EXHAUSTED",
     "0, EXHAUSTED"
   })
-  void roomEndsWhereTheFreeBytesFallBelowAThreshold(long free, DiskSpace room) {
-    assertThat(BY_FREE.judge(DiskSpace.AMPLE, disk(free))).isEqualTo(room);
+  void roomEndsWhereTheFreeBytesFallBelowAThreshold(long free, DiskSpace space) {
+    assertThat(BY_FREE.judge(DiskSpace.AMPLE, disk(free))).isEqualTo(space);
   }
 
   @ParameterizedTest
@@ -42,8 +42,8 @@ class DiskThresholdsTest {
     "SHORT, 1250, AMPLE",
     "SHORT, 400, SHORT"
   })
-  void whatWasEnteredIsLeftAQuarterLater(DiskSpace before, long free, DiskSpace room) {
-    assertThat(BY_FREE.judge(before, disk(free))).isEqualTo(room);
+  void whatWasEnteredIsLeftAQuarterLater(DiskSpace before, long free, DiskSpace space) {
+    assertThat(BY_FREE.judge(before, disk(free))).isEqualTo(space);
   }
 
   @Test
@@ -66,13 +66,13 @@ class DiskThresholdsTest {
   void aDiskThatWaversAroundAThresholdChangesOnce() {
     SplittableRandom random = new SplittableRandom(1);
     for (long threshold : new long[] {1_000, 400, 100}) {
-      DiskSpace room = DiskSpace.AMPLE;
+      DiskSpace space = DiskSpace.AMPLE;
       int changes = 0;
       for (int i = 0; i < 1_000; i++) {
         long slack = threshold / 8;
-        DiskSpace next = BY_FREE.judge(room, disk(threshold + random.nextLong(2 * slack) - slack));
-        changes += next == room ? 0 : 1;
-        room = next;
+        DiskSpace next = BY_FREE.judge(space, disk(threshold + random.nextLong(2 * slack) - slack));
+        changes += next == space ? 0 : 1;
+        space = next;
       }
       // From ample into the level above the threshold, at most, and from there below it.
       assertThat(changes).as("around %d", threshold).isBetween(1, 2);
@@ -95,8 +95,8 @@ class DiskThresholdsTest {
     "AMPLE, 8999, AMPLE", "AMPLE, 9000, SHORT", "AMPLE, 10000, FULL", "AMPLE, 50000, FULL",
     "FULL, 9500, FULL", "FULL, 9499, SHORT", "SHORT, 8500, SHORT", "SHORT, 8499, AMPLE"
   })
-  void theQuotaIsADiskOfItsOwnButForDeletes(DiskSpace before, long used, DiskSpace room) {
-    assertThat(BY_QUOTA.judge(before, new Disk(LARGE, LARGE, used))).isEqualTo(room);
+  void theQuotaIsADiskOfItsOwnButForDeletes(DiskSpace before, long used, DiskSpace space) {
+    assertThat(BY_QUOTA.judge(before, new Disk(LARGE, LARGE, used))).isEqualTo(space);
   }
 
   @Test

@@ -44,7 +44,7 @@ class ObjectNamesTest {
     String cursor = "0";
     do {
       List<Bytes> call = new ArrayList<>(List.of(Bytes.utf8("scan"), Bytes.utf8(cursor)));
-      List.of(options).forEach(word -> call.add(Bytes.utf8(word)));
+      List.of(options).forEach(argument -> call.add(Bytes.utf8(argument)));
       RedisReply.Array step = (RedisReply.Array) redis.call(call);
       cursor = ((RedisReply.Bulk) step.replies().get(0)).value().toUtf8();
       List<String> names = texts(step.replies().get(1));

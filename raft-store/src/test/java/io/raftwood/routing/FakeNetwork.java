@@ -41,23 +41,23 @@ final class FakeNetwork implements PeerTransport, GroupLocator {
       new ConcurrentHashMap<>();
 
   /** From now on {@code node} answers so. */
-  void answers(String node, Function<ForwardRequest, CompletableFuture<Bytes>> answer) {
-    nodes.put(node, answer);
+  void replies(String node, Function<ForwardRequest, CompletableFuture<Bytes>> reply) {
+    nodes.put(node, reply);
   }
 
   /** From now on {@code node} answers with a copy of {@code reply}. */
-  void answers(String node, Bytes reply) {
-    answers(node, request -> CompletableFuture.completedFuture(reply));
+  void replies(String node, Bytes reply) {
+    replies(node, request -> CompletableFuture.completedFuture(reply));
   }
 
   /** From now on calls to {@code node} fail so. */
   void fails(String node, PeerException failure) {
-    answers(node, request -> CompletableFuture.failedFuture(failure));
+    replies(node, request -> CompletableFuture.failedFuture(failure));
   }
 
   /** From now on {@code node} takes requests and never answers. */
   void silent(String node) {
-    answers(node, request -> new CompletableFuture<>());
+    replies(node, request -> new CompletableFuture<>());
   }
 
   @Override

@@ -32,7 +32,7 @@ class ForwardServiceTest {
   private static final Query LONG = new Query(1, Bytes.utf8("long"));
 
   /** Who has so much is alone. */
-  private static final int ALL_ROOM = Integer.MAX_VALUE;
+  private static final int WHOLE_BUDGET = Integer.MAX_VALUE;
 
   private final LargeResponseBudget unsent = new LargeResponseBudget();
   private final FakeGroup replica = new FakeGroup();
@@ -135,21 +135,21 @@ class ForwardServiceTest {
 
   @Test
   void aLongAnswerWithoutRoomIsReadAgainOnceThereIsSome() {
-    Bytes found = answersLong();
-    unsent.take(ALL_ROOM);
+    Bytes found = repliesLong();
+    unsent.take(WHOLE_BUDGET);
     CompletableFuture<Bytes> reply = serveUnsent(read(ReadConsistency.LEASE));
     assertThat(reply).isNotDone();
-    unsent.left(ALL_ROOM);
+    unsent.left(WHOLE_BUDGET);
     assertThat(replica.queries).hasSize(2);
     assertThat(ForwardReply.decode(FakeGroup.NAME, reply.join()).result()).isEqualTo(found);
-    assertThat(unsent.take(ALL_ROOM)).as("the answer has room").isFalse();
+    assertThat(unsent.take(WHOLE_BUDGET)).as("the answer has room").isFalse();
     unsent.left(reply.join().length());
-    assertThat(unsent.take(ALL_ROOM)).as("it has left").isTrue();
+    assertThat(unsent.take(WHOLE_BUDGET)).as("it has left").isTrue();
   }
 
   @Test
   void theLongResultOfAWriteIsDroppedWhenThePeerHasStoppedReading() {
-    unsent.take(ALL_ROOM);
+    unsent.take(WHOLE_BUDGET);
     assertThat(
             ForwardReply.decode(FakeGroup.NAME, serveUnsent(write(FakeGroup.NAME)).join()).result())
         .isEqualTo(FakeGroup.RESULT);
@@ -164,8 +164,8 @@ class ForwardServiceTest {
 
   @Test
   void aLongAnswerForWhichNoRoomComesIsRefusedAsOverloaded() {
-    answersLong();
-    unsent.take(ALL_ROOM);
+    repliesLong();
+    unsent.take(WHOLE_BUDGET);
     for (int others = 0; others < 256; others++) {
       assertThat(unsent.await(100_000, Duration.ofHours(1))).isNotDone();
     }
@@ -177,8 +177,8 @@ class ForwardServiceTest {
 
   @Test
   void longAnswersThatCannotBeReadAgainLeaveTheirRoomToOthers() {
-    answersLong();
-    unsent.take(ALL_ROOM);
+    repliesLong();
+    unsent.take(WHOLE_BUDGET);
     List<CompletableFuture<Bytes>> replies = new ArrayList<>();
     for (int i = 0; i < 256; i++) {
       replies.add(serveUnsent(read(ReadConsistency.LEASE)));
@@ -187,12 +187,12 @@ class ForwardServiceTest {
         task -> {
           throw new OverloadedException("too many long queries");
         };
-    unsent.left(ALL_ROOM);
+    unsent.left(WHOLE_BUDGET);
     for (CompletableFuture<Bytes> reply : replies) {
       assertThatThrownBy(() -> ForwardReply.decode(FakeGroup.NAME, reply.join()))
           .isInstanceOf(OverloadedException.class);
     }
-    assertThat(unsent.take(ALL_ROOM)).isTrue();
+    assertThat(unsent.take(WHOLE_BUDGET)).isTrue();
   }
 
   @Test
@@ -226,7 +226,7 @@ class ForwardServiceTest {
     assertThat(most).hasValue(4);
   }
 
-  private Bytes answersLong() {
+  private Bytes repliesLong() {
     Bytes found = Bytes.wrap(new byte[100_000]);
     replica.onQuery = level -> CompletableFuture.completedFuture(new QueryResult(found, 7, level));
     return found;

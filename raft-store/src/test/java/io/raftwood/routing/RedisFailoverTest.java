@@ -64,14 +64,14 @@ class RedisFailoverTest {
   @BeforeEach
   void letTheFirstLeaderDie() {
     network.leader = Optional.of("node1");
-    network.answers(
+    network.replies(
         "node1",
         request -> {
           group.apply(sent(0));
           network.leader = Optional.of("node2");
           return CompletableFuture.failedFuture(new PeerException("connection lost", true));
         });
-    network.answers("node2", request -> applyLatest());
+    network.replies("node2", request -> applyLatest());
   }
 
   @AfterEach
@@ -119,7 +119,7 @@ class RedisFailoverTest {
   @Test
   void aBusyNewLeaderIsAskedAgain() {
     Bytes busy = ForwardReply.encode(new OverloadedException("full"));
-    network.answers(
+    network.replies(
         "node2",
         request ->
             network.requests.size() == 2 ? CompletableFuture.completedFuture(busy) : applyLatest());
@@ -146,7 +146,7 @@ class RedisFailoverTest {
   @Test
   void aSlowLeaderMayTakeTheWholeTimeout() {
     Executor late = CompletableFuture.delayedExecutor(10 * SILENCE.toMillis(), MILLISECONDS);
-    network.answers("node1", request -> applyLatest().thenApplyAsync(reply -> reply, late));
+    network.replies("node1", request -> applyLatest().thenApplyAsync(reply -> reply, late));
     assertThat(ask(command("eval", "return string.rep('x',70000)", "0")))
         .isInstanceOf(RedisReply.Bulk.class);
     assertThat(network.asked).containsExactly("node1");
@@ -155,7 +155,7 @@ class RedisFailoverTest {
 
   @Test
   void aSilentLeaderIsGivenUpOnceAnotherLeads() {
-    network.answers(
+    network.replies(
         "node1",
         request -> {
           group.apply(sent(0));
@@ -194,7 +194,7 @@ class RedisFailoverTest {
   @Test
   void aGroupThatIsRaisedBetweenTwoCopiesAppliesOne() {
     group = new InMemoryRedis(RetryKey.LEVEL - 1);
-    network.answers(
+    network.replies(
         "node2",
         request -> {
           group.apply(new KernelCommand.RaiseLevel(RetryKey.LEVEL).toCommand());
@@ -248,8 +248,8 @@ class RedisFailoverTest {
     return new RedisTransaction(Map.of(), List.of(calls));
   }
 
-  private static RedisCommand command(String... words) {
-    return CommandTable.parse(words[0], Stream.of(words).map(Bytes::utf8).toList(), 0)
+  private static RedisCommand command(String... arguments) {
+    return CommandTable.parse(arguments[0], Stream.of(arguments).map(Bytes::utf8).toList(), 0)
         .orElseThrow();
   }
 

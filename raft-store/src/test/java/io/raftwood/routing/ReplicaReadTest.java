@@ -70,7 +70,7 @@ class ReplicaReadTest {
 
   @Test
   void anotherNodeIsAskedForItsOwnStateThoughThereIsAReplicaHere() {
-    network.answers("node2", REPLY);
+    network.replies("node2", REPLY);
     assertThat(read("node2").join()).isEqualTo(new Replicated<>(FakeGroup.RESULT, 9, false));
     assertThat(network.asked).containsExactly("node2");
     ForwardRequest.Read sent = (ForwardRequest.Read) network.requests.get(0);
@@ -83,7 +83,7 @@ class ReplicaReadTest {
   @Test
   void aFollowerThatMayHaveShownWhatHasEndedIsAskedAgainAfterTheLeader() {
     Bytes ended = Bytes.utf8("ended");
-    network.answers(
+    network.replies(
         "node2",
         request -> {
           Bytes result = replica.queries.isEmpty() ? ended : FakeGroup.RESULT;
@@ -103,7 +103,7 @@ class ReplicaReadTest {
             CompletableFuture.completedFuture(
                 new QueryResult(Bytes.utf8("ended"), 7, ReadConsistency.LOCAL));
     network.leader = Optional.of("node2");
-    network.answers("node2", REPLY);
+    network.replies("node2", REPLY);
     assertThat(router.read(FakeGroup.NAME, QUERY, options(ReadConsistency.LINEARIZABLE)).join())
         .isEqualTo(new Replicated<>(FakeGroup.RESULT, 9, false));
   }
@@ -111,26 +111,26 @@ class ReplicaReadTest {
   @Test
   void anAnswerThatComesLaterIsHandedToTheExecutor() {
     CompletableFuture<Bytes> late = new CompletableFuture<>();
-    network.answers("node2", request -> late);
+    network.replies("node2", request -> late);
     CompletableFuture<String> thread =
-        read("node2").thenApply(answer -> Thread.currentThread().getName());
+        read("node2").thenApply(reply -> Thread.currentThread().getName());
     late.complete(REPLY);
     assertThat(thread.join()).isEqualTo("answers");
   }
 
   @Test
   void noOtherNodeStandsInForOneThatDoesNotAnswer() {
-    network.answers("node1", REPLY);
-    network.answers("node3", REPLY);
+    network.replies("node1", REPLY);
+    network.replies("node3", REPLY);
     network.fails("node2", new PeerException("node2: refused", false));
     assertUnavailable("node2", "data-0 on node2: node2: refused");
     network.fails("node2", new PeerException("node2: lost", true));
     assertUnavailable("node2", "data-0 on node2: node2: lost");
-    network.answers("node2", Bytes.utf8("garbage"));
+    network.replies("node2", Bytes.utf8("garbage"));
     assertUnavailable("node2", "data-0 on node2");
-    network.answers("node2", ForwardReply.encode(new OutcomeUnknownException("x")));
+    network.replies("node2", ForwardReply.encode(new OutcomeUnknownException("x")));
     assertUnavailable("node2", "data-0 on node2: x");
-    network.answers(
+    network.replies(
         "node2", ForwardReply.encode(new NotLeaderException("data-0", Optional.empty())));
     assertUnavailable("node2", "data-0 on node2");
     assertThat(network.asked).containsOnly("node2").hasSize(5);
@@ -147,7 +147,7 @@ class ReplicaReadTest {
 
   @Test
   void aNodeThatIsBusySaysSo() {
-    network.answers("node2", ForwardReply.encode(new OverloadedException("full")));
+    network.replies("node2", ForwardReply.encode(new OverloadedException("full")));
     CompletionException failure =
         catchThrowableOfType(CompletionException.class, () -> read("node2").join());
     assertThat(failure).hasCauseInstanceOf(OverloadedException.class);
@@ -156,9 +156,9 @@ class ReplicaReadTest {
   @Test
   void aGroupIsAskedByNameAsOneIsBySlot() {
     network.hosts = List.of();
-    CompletableFuture<Replicated<Bytes>> answer =
+    CompletableFuture<Replicated<Bytes>> reply =
         router.read(FakeGroup.NAME, QUERY, options(ReadConsistency.LEASE));
-    assertThat(answer.join()).isEqualTo(new Replicated<>(FakeGroup.RESULT, 7, false));
+    assertThat(reply.join()).isEqualTo(new Replicated<>(FakeGroup.RESULT, 7, false));
     assertThat(replica.queries).containsExactly(ReadConsistency.LEASE);
   }
 

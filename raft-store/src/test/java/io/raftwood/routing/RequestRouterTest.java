@@ -150,11 +150,11 @@ class RequestRouterTest {
     assertThat(replica.proposed).hasSize(1);
     here = Optional.empty();
     network.leader = Optional.of("node1");
-    network.answers("node1", ForwardReply.encode(new OutcomeUnknownException("in flight")));
+    network.replies("node1", ForwardReply.encode(new OutcomeUnknownException("in flight")));
     assertThat(failure(write(PATIENCE))).isInstanceOf(OutcomeUnknownException.class);
     network.fails("node1", new PeerException("connection lost", true));
     assertThat(failure(write(PATIENCE))).isInstanceOf(OutcomeUnknownException.class);
-    network.answers("node1", Bytes.utf8("garbage"));
+    network.replies("node1", Bytes.utf8("garbage"));
     assertThat(failure(write(PATIENCE))).isInstanceOf(OutcomeUnknownException.class);
     assertThat(network.asked).hasSize(3);
   }
@@ -164,8 +164,8 @@ class RequestRouterTest {
   void aWriteWithAnIdempotencyKeyGoesFromADeadLeaderToTheNext() {
     here = Optional.empty();
     network.leader = Optional.of("node1");
-    network.answers("node2", REPLY);
-    network.answers(
+    network.replies("node2", REPLY);
+    network.replies(
         "node1",
         request -> {
           network.leader = Optional.of("node2");
@@ -220,7 +220,7 @@ class RequestRouterTest {
     assertThat(replica.proposed).hasSize(1);
     here = Optional.empty();
     network.leader = Optional.of("node1");
-    network.answers("node1", ForwardReply.encode(new DiskFullException("no room")));
+    network.replies("node1", ForwardReply.encode(new DiskFullException("no room")));
     assertThat(failure(write(PATIENCE))).isInstanceOf(DiskFullException.class);
     assertThat(network.asked).hasSize(1);
   }
@@ -229,8 +229,8 @@ class RequestRouterTest {
   void aWriteThatDidNotArriveGoesToTheNextLeader() {
     here = Optional.empty();
     network.leader = Optional.of("node1");
-    network.answers("node2", REPLY);
-    network.answers(
+    network.replies("node2", REPLY);
+    network.replies(
         "node1",
         request -> {
           network.leader = Optional.of("node2");
@@ -243,7 +243,7 @@ class RequestRouterTest {
   @Test
   void theLocalReplicasHintIsFollowed() {
     replica.failsToPropose(9, new NotLeaderException(FakeGroup.NAME, Optional.of("node2")));
-    network.answers("node2", REPLY);
+    network.replies("node2", REPLY);
     assertThat(write(PATIENCE).join().appliedIndex()).isEqualTo(9);
     assertThat(network.asked).containsExactly("node2");
   }
@@ -253,8 +253,8 @@ class RequestRouterTest {
   void aNodesHintIsFollowedAlthoughTheLocatorStillNamesThatNode() {
     here = Optional.empty();
     network.leader = Optional.of("node1");
-    network.answers("node1", notLeaderBut("node2"));
-    network.answers("node2", REPLY);
+    network.replies("node1", notLeaderBut("node2"));
+    network.replies("node2", REPLY);
     assertThat(write(PATIENCE).join().appliedIndex()).isEqualTo(9);
     assertThat(network.asked).containsExactly("node1", "node2");
   }
@@ -263,7 +263,7 @@ class RequestRouterTest {
   void aHintThatLeadsNowhereIsForgotten() {
     here = Optional.empty();
     network.leader = Optional.of("node1");
-    network.answers(
+    network.replies(
         "node1",
         request -> {
           boolean first = network.asked.size() == 1;
@@ -277,14 +277,14 @@ class RequestRouterTest {
   void withoutAMapOrALeaderTheRequestWaitsForThem() {
     network.group = Optional.empty();
     here = Optional.empty();
-    CompletableFuture<Replicated<Bytes>> answer = write(PATIENCE);
+    CompletableFuture<Replicated<Bytes>> reply = write(PATIENCE);
     assertThat(failure(write(SHORT))).isInstanceOf(GroupUnavailableException.class);
     network.group = Optional.of(FakeGroup.NAME);
     assertThat(failure(write(SHORT))).isInstanceOf(GroupUnavailableException.class);
-    assertThat(answer).isNotDone();
-    network.answers("node1", REPLY);
+    assertThat(reply).isNotDone();
+    network.replies("node1", REPLY);
     network.leader = Optional.of("node1");
-    assertThat(answer.join().appliedIndex()).isEqualTo(9);
+    assertThat(reply.join().appliedIndex()).isEqualTo(9);
   }
 
   @Test
@@ -310,7 +310,7 @@ class RequestRouterTest {
   void readsAreRepeatedWhateverHappenedToTheFirst() {
     here = Optional.empty();
     network.leader = Optional.of("node1");
-    network.answers(
+    network.replies(
         "node1",
         request ->
             network.asked.size() < 3
@@ -326,7 +326,7 @@ class RequestRouterTest {
     replica.onQuery =
         level -> CompletableFuture.failedFuture(new GroupUnavailableException("far behind"));
     network.leader = Optional.of("node1");
-    network.answers("node1", REPLY);
+    network.replies("node1", REPLY);
     assertThat(read(ReadConsistency.LINEARIZABLE, PATIENCE).join().appliedIndex()).isEqualTo(9);
     assertThat(replica.queries).hasSize(1);
     assertThat(network.asked).containsExactly("node1");
@@ -345,7 +345,7 @@ class RequestRouterTest {
     here = Optional.empty();
     CompletableFuture<Bytes> reply = new CompletableFuture<>();
     network.leader = Optional.of("node1");
-    network.answers("node1", request -> reply);
+    network.replies("node1", request -> reply);
     noted = note(read(ReadConsistency.LEASE, PATIENCE), thread);
     thread.set("");
     reply.complete(REPLY);
@@ -353,7 +353,7 @@ class RequestRouterTest {
     assertThat(thread).hasValue("answers");
 
     CompletableFuture<Bytes> local = new CompletableFuture<>();
-    network.answers("node1", request -> local);
+    network.replies("node1", request -> local);
     noted = note(read(ReadConsistency.LOCAL, PATIENCE), thread);
     thread.set("");
     local.complete(REPLY);
@@ -372,7 +372,7 @@ class RequestRouterTest {
       List<CompletableFuture<?>> reads = new ArrayList<>();
       for (int i = 0; i < 3; i++) {
         CompletableFuture<Bytes> sent = new CompletableFuture<>();
-        network.answers("node1", request -> sent);
+        network.replies("node1", request -> sent);
         RequestOptions options =
             new RequestOptions(
                 ReadConsistency.LEASE,
@@ -431,9 +431,9 @@ class RequestRouterTest {
   }
 
   private static CompletableFuture<Void> note(
-      CompletableFuture<?> answer, AtomicReference<String> thread) {
-    assertThat(answer).isNotDone();
-    return answer.thenRun(() -> thread.set(Thread.currentThread().getName()));
+      CompletableFuture<?> reply, AtomicReference<String> thread) {
+    assertThat(reply).isNotDone();
+    return reply.thenRun(() -> thread.set(Thread.currentThread().getName()));
   }
 
   private static Bytes notLeaderBut(String leader) {
@@ -441,9 +441,9 @@ class RequestRouterTest {
   }
 
   private static void assertInTime(
-      CompletableFuture<?> answer, Class<? extends Throwable> expected) {
+      CompletableFuture<?> reply, Class<? extends Throwable> expected) {
     Deadline generous = Deadline.after(SHORT.multipliedBy(20));
-    assertThat(failure(answer)).isInstanceOf(expected);
+    assertThat(failure(reply)).isInstanceOf(expected);
     assertThat(generous.passed()).isFalse();
   }
 

@@ -56,21 +56,21 @@ class RoutedBundleTest {
   @Test
   void commandsOfAGroupAreProposedAsOneAndAnsweredOneByOne() {
     replica.onPropose = attempt -> committed(Bytes.of(1), Bytes.of(2));
-    List<CompletableFuture<Replicated<Bytes>>> answers = write(2);
+    List<CompletableFuture<Replicated<Bytes>>> replies = write(2);
     assertThat(replica.proposed).isEmpty();
     bundle.send();
     assertThat(replica.proposed).hasSize(1);
     assertThat(replica.proposed.get(0).family()).isEqualTo(BundleCodec.FAMILY);
-    assertThat(answers.get(0).join()).isEqualTo(new Replicated<>(Bytes.of(1), 7, false));
-    assertThat(answers.get(1).join()).isEqualTo(new Replicated<>(Bytes.of(2), 7, false));
+    assertThat(replies.get(0).join()).isEqualTo(new Replicated<>(Bytes.of(1), 7, false));
+    assertThat(replies.get(1).join()).isEqualTo(new Replicated<>(Bytes.of(2), 7, false));
   }
 
   @Test
   void aLoneCommandTravelsAsItIs() {
-    CompletableFuture<Replicated<Bytes>> answer = write(1).get(0);
+    CompletableFuture<Replicated<Bytes>> reply = write(1).get(0);
     bundle.send();
     assertThat(replica.proposed.get(0).family()).isEqualTo(FAMILY);
-    assertThat(answer.join().value()).isEqualTo(FakeGroup.RESULT);
+    assertThat(reply.join().value()).isEqualTo(FakeGroup.RESULT);
   }
 
   @Test
@@ -78,12 +78,12 @@ class RoutedBundleTest {
     here = Optional.empty();
     network.leader = Optional.of("node1");
     Bytes results = results(Bytes.of(5), Bytes.of(6), Bytes.of(7));
-    network.answers(
+    network.replies(
         "node1",
         ForwardReply.encode(new ForwardReply.Result(results, 9, ReadConsistency.LINEARIZABLE)));
-    List<CompletableFuture<Replicated<Bytes>>> answers = write(3);
+    List<CompletableFuture<Replicated<Bytes>>> replies = write(3);
     bundle.send();
-    assertThat(answers.get(2).join()).isEqualTo(new Replicated<>(Bytes.of(7), 9, false));
+    assertThat(replies.get(2).join()).isEqualTo(new Replicated<>(Bytes.of(7), 9, false));
     assertThat(network.asked).containsExactly("node1");
   }
 
@@ -91,22 +91,22 @@ class RoutedBundleTest {
   void theNextCommandsLeaveWhenTheFirstAreAnswered() {
     CompletableFuture<Committed> first = new CompletableFuture<>();
     replica.onPropose = attempt -> attempt == 1 ? first : committed(Bytes.of(3));
-    List<CompletableFuture<Replicated<Bytes>>> answers = write(BundleCodec.COMMANDS_MAX + 1);
+    List<CompletableFuture<Replicated<Bytes>>> replies = write(BundleCodec.COMMANDS_MAX + 1);
     assertThat(bundle.split()).contains("more than 512 commands");
     bundle.send();
     assertThat(replica.proposed).hasSize(1);
     first.completeExceptionally(new OutcomeUnknownException("in flight"));
     assertThat(replica.proposed).hasSize(2);
-    assertThat(failure(answers.get(0))).isInstanceOf(OutcomeUnknownException.class);
-    assertThat(failure(answers.get(511))).isInstanceOf(OutcomeUnknownException.class);
-    assertThat(answers.get(512).join().appliedIndex()).isEqualTo(7);
+    assertThat(failure(replies.get(0))).isInstanceOf(OutcomeUnknownException.class);
+    assertThat(failure(replies.get(511))).isInstanceOf(OutcomeUnknownException.class);
+    assertThat(replies.get(512).join().appliedIndex()).isEqualTo(7);
   }
 
   @Test
   void anAnswerOfAnotherShapeLeavesTheOutcomeUnknown() {
-    List<CompletableFuture<Replicated<Bytes>>> answers = write(2);
+    List<CompletableFuture<Replicated<Bytes>>> replies = write(2);
     bundle.send();
-    assertThat(failure(answers.get(0))).isInstanceOf(OutcomeUnknownException.class);
+    assertThat(failure(replies.get(0))).isInstanceOf(OutcomeUnknownException.class);
   }
 
   @Test
@@ -151,11 +151,11 @@ class RoutedBundleTest {
   }
 
   private List<CompletableFuture<Replicated<Bytes>>> write(int commands) {
-    List<CompletableFuture<Replicated<Bytes>>> answers = new ArrayList<>();
+    List<CompletableFuture<Replicated<Bytes>>> replies = new ArrayList<>();
     for (int i = 0; i < commands; i++) {
-      answers.add(router.write(0, FAMILY, Bytes.of(i & 0xff), options()));
+      replies.add(router.write(0, FAMILY, Bytes.of(i & 0xff), options()));
     }
-    return answers;
+    return replies;
   }
 
   private RequestOptions options() {

@@ -43,7 +43,7 @@ class SplitRoutingTest {
   @BeforeEach
   void split() {
     network.leader = Optional.of("node1");
-    network.answers("node1", request -> CompletableFuture.completedFuture(serve(request)));
+    network.replies("node1", request -> CompletableFuture.completedFuture(serve(request)));
   }
 
   @AfterEach
@@ -107,8 +107,7 @@ class SplitRoutingTest {
 
     send(900, 3)
         .forEach(
-            answer ->
-                assertThatThrownBy(answer::join).hasCauseInstanceOf(SlotsMovedException.class));
+            reply -> assertThatThrownBy(reply::join).hasCauseInstanceOf(SlotsMovedException.class));
     assertThat(applied).isEmpty();
     assertThat(bundle.split()).contains("the commands belong to 2 groups");
   }
@@ -130,13 +129,13 @@ class SplitRoutingTest {
   @Test
   void anAtomicBundleThatMeetsTheFenceCanBeRetried() {
     fenceLowerHalf();
-    List<CompletableFuture<Replicated<Bytes>>> answers =
+    List<CompletableFuture<Replicated<Bytes>>> replies =
         List.of(write(900, options()), write(3, options()));
 
     assertThat(bundle.split()).isEmpty();
     bundle.send();
 
-    answers.forEach(SplitRoutingTest::assertFenced);
+    replies.forEach(SplitRoutingTest::assertFenced);
     assertThat(bundle.split()).isEmpty();
     assertThat(applied).isEmpty();
   }
@@ -147,17 +146,17 @@ class SplitRoutingTest {
     network.group = Optional.empty();
   }
 
-  private static void assertFenced(CompletableFuture<?> answer) {
-    assertThatThrownBy(answer::join)
+  private static void assertFenced(CompletableFuture<?> reply) {
+    assertThatThrownBy(reply::join)
         .hasCauseInstanceOf(GroupUnavailableException.class)
         .hasMessageContaining("hash tags are being turned on or off");
   }
 
   private List<CompletableFuture<Replicated<Bytes>>> send(int... slots) {
-    List<CompletableFuture<Replicated<Bytes>>> answers =
+    List<CompletableFuture<Replicated<Bytes>>> replies =
         IntStream.of(slots).mapToObj(slot -> write(slot, options())).toList();
     bundle.send();
-    return answers;
+    return replies;
   }
 
   private CompletableFuture<Replicated<Bytes>> write(int slot, RequestOptions options) {

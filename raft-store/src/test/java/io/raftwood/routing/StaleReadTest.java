@@ -105,12 +105,12 @@ class StaleReadTest {
   void aLocalReadWithoutAReplicaHereGoesFromHostToHost() {
     here = Optional.empty();
     network.fails("node1", new PeerException("refused", false));
-    network.answers("node2", ForwardReply.encode(NOT_LEADER));
-    network.answers("node3", localReply());
+    network.replies("node2", ForwardReply.encode(NOT_LEADER));
+    network.replies("node3", localReply());
     assertThat(read(ReadConsistency.LOCAL, false, PATIENCE).join())
         .isEqualTo(new Replicated<>(FakeGroup.RESULT, 4, false));
     assertThat(network.asked).containsExactly("node1", "node2", "node3");
-    network.answers("node3", ForwardReply.encode(NOT_LEADER));
+    network.replies("node3", ForwardReply.encode(NOT_LEADER));
     assertThat(failure(read(ReadConsistency.LOCAL, false, PATIENCE)))
         .isInstanceOfAny(GroupUnavailableException.class, NotLeaderException.class);
   }
@@ -121,7 +121,7 @@ class StaleReadTest {
     here = Optional.empty();
     network.leader = Optional.of("node1");
     network.silent("node1");
-    network.answers("node2", localReply());
+    network.replies("node2", localReply());
     assertThat(read(ReadConsistency.LEASE, true, Duration.ofSeconds(2)).join())
         .isEqualTo(new Replicated<>(FakeGroup.RESULT, 4, true));
   }

@@ -9,9 +9,9 @@ import io.raftwood.change.Event;
 import io.raftwood.change.EventName;
 import io.raftwood.change.KeyEvent;
 import io.raftwood.change.Message;
-import io.raftwood.change.SharedRoom;
+import io.raftwood.change.SharedBudget;
 import io.raftwood.fixtures.Await;
-import io.raftwood.raft.FeatureLevel;
+import io.raftwood.level.FeatureLevel;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -107,7 +107,7 @@ class EventFeedTest {
   @ParameterizedTest
   @ValueSource(ints = {1, 4})
   void aBurstBeyondTheRoomWaitsForABusyReader(int node) {
-    try (FakeNodes small = new FakeNodes(() -> new SharedRoom(1 << 20).newRing())) {
+    try (FakeNodes small = new FakeNodes(() -> new SharedBudget(1 << 20).newRing())) {
       small.events(node).follow(BOTH, heard).begun().join();
       small.replicas.values().forEach(replica -> replica.publish("pause"));
       heard.is("pause");

@@ -9,7 +9,7 @@ import io.raftwood.change.EventName;
 import io.raftwood.change.KeyEvent;
 import io.raftwood.change.Message;
 import io.raftwood.change.PendingChanges;
-import io.raftwood.change.SharedRoom;
+import io.raftwood.change.SharedBudget;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.GroupRecord;
 import io.raftwood.cluster.NodeRecord;
@@ -155,7 +155,7 @@ final class FakeNodes implements PeerTransport, AutoCloseable {
             () -> Optional.of(map()),
             eventsOf(node),
             this,
-            new SharedRoom(1 << 20));
+            new SharedBudget(1 << 20));
     feeds.add(feed);
     return EventFeed.of(feed);
   }

@@ -66,16 +66,16 @@ final class AdminClient {
     boolean repeatable = method.equals("GET") || path.startsWith(HARMLESS);
     if (!repeatable && endpoints.size() > 1) {
       // A change goes to one node only, so it has to be one that answers.
-      new Round("GET", "/livez", NO_BODY, true).findAnswering();
+      new Round("GET", "/livez", NO_BODY, true).findResponding();
     }
-    return new Round(method, path, body, repeatable).answer();
+    return new Round(method, path, body, repeatable).response();
   }
 
   /** As {@link #ask}, for a job: the node that answers runs it, and is asked first from now on. */
   String poll(String path) {
     Round round = new Round("POST", path, NO_BODY, true);
-    String body = round.answer();
-    endpoints.sort(Comparator.comparing(endpoint -> !endpoint.equals(round.answering)));
+    String body = round.response();
+    endpoints.sort(Comparator.comparing(endpoint -> !endpoint.equals(round.responding)));
     return body;
   }
 
@@ -87,7 +87,7 @@ final class AdminClient {
    */
   String status(Consumer<List<String>> strangers) {
     Round round = new Round("GET", "/admin/status", NO_BODY, true);
-    String best = round.answer();
+    String best = round.response();
     if (ClusterView.of(best) == ClusterView.COMPLETE) {
       return best;
     }
@@ -109,7 +109,7 @@ final class AdminClient {
     private final Map<String, String> refusals = new LinkedHashMap<>();
     private final NodeClient.Request request;
     private final boolean repeatable;
-    private String answering = "";
+    private String responding = "";
     private boolean responded;
 
     Round(String method, String path, byte[] body, boolean repeatable) {
@@ -117,7 +117,7 @@ final class AdminClient {
       this.repeatable = repeatable;
     }
 
-    String answer() {
+    String response() {
       for (String endpoint : List.copyOf(endpoints)) {
         ask(endpoint);
         Optional<String> body = next(repeatable ? patience() : options.timeout().plusSeconds(1));
@@ -141,9 +141,9 @@ final class AdminClient {
     }
 
     /** Puts those that answer before those that do not. */
-    void findAnswering() {
+    void findResponding() {
       try {
-        answer();
+        response();
       } catch (CommandFailedException e) {
         // Whoever is asked next says so again, and why.
       }
@@ -151,15 +151,15 @@ final class AdminClient {
 
     /** What the others say beside {@code first}, by endpoint; who is slow is left out. */
     Map<String, String> othersToo(String first) {
-      Map<String, String> all = new LinkedHashMap<>(Map.of(answering, first));
+      Map<String, String> all = new LinkedHashMap<>(Map.of(responding, first));
       List<String> others =
-          endpoints.stream().filter(endpoint -> !endpoint.equals(answering)).toList();
+          endpoints.stream().filter(endpoint -> !endpoint.equals(responding)).toList();
       ParallelRequests.ofAll(others, patience(), this::question)
           .forEach(
               (endpoint, said) ->
-                  said.answer()
-                      .filter(answer -> answer.status() == OK)
-                      .ifPresent(answer -> all.put(endpoint, answer.body())));
+                  said.response()
+                      .filter(response -> response.status() == OK)
+                      .ifPresent(response -> all.put(endpoint, response.body())));
       return all;
     }
 
@@ -184,29 +184,29 @@ final class AdminClient {
       }
       String endpoint = next.get().endpoint();
       next.get().failure().ifPresent(failure -> failed(endpoint, failure));
-      Optional<String> body = next.get().answer().flatMap(answer -> taken(endpoint, answer));
+      Optional<String> body = next.get().response().flatMap(response -> taken(endpoint, response));
       if (body.isPresent()) {
-        answering = endpoint;
+        responding = endpoint;
         endpoints.sort(Comparator.comparing(questions::awaits));
       }
       return body;
     }
 
-    private Optional<String> taken(String endpoint, NodeClient.Response answer) {
-      if (answer.status() == OK) {
-        return Optional.of(answer.body());
+    private Optional<String> taken(String endpoint, NodeClient.Response response) {
+      if (response.status() == OK) {
+        return Optional.of(response.body());
       }
-      if (DEFINITE.contains(answer.status()) || answer.error().startsWith("no-such-")) {
+      if (DEFINITE.contains(response.status()) || response.error().startsWith("no-such-")) {
         throw new CommandFailedException(
-            exitCode(answer), endpoint + ": HTTP " + answer.status() + " " + advice(answer));
+            exitCode(response), endpoint + ": HTTP " + response.status() + " " + advice(response));
       }
-      if (!repeatable && answer.error().equals("outcome-unknown")) {
+      if (!repeatable && response.error().equals("outcome-unknown")) {
         throw unknown(endpoint);
       }
       responded = true;
-      String first = answer.body().lines().findFirst().map(line -> " " + line).orElse("");
-      String error = answer.error().isEmpty() ? "" : " " + answer.error();
-      refusals.put(endpoint, "HTTP " + answer.status() + error + first);
+      String first = response.body().lines().findFirst().map(line -> " " + line).orElse("");
+      String error = response.error().isEmpty() ? "" : " " + response.error();
+      refusals.put(endpoint, "HTTP " + response.status() + error + first);
       return Optional.empty();
     }
 
@@ -231,13 +231,13 @@ final class AdminClient {
     }
   }
 
-  private static int exitCode(NodeClient.Response answer) {
-    return answer.error().startsWith("change-") ? ExitCode.CONFLICT : ExitCode.FAILED;
+  private static int exitCode(NodeClient.Response response) {
+    return response.error().startsWith("change-") ? ExitCode.CONFLICT : ExitCode.FAILED;
   }
 
-  private String advice(NodeClient.Response answer) {
-    return answer.error()
-        + AuthFailures.advice(answer.error(), authorization.isPresent())
+  private String advice(NodeClient.Response response) {
+    return response.error()
+        + AuthFailures.advice(response.error(), authorization.isPresent())
             .map(text -> ": " + text)
             .orElse("");
   }

@@ -41,40 +41,40 @@ final class AdminConfigCommand extends CommandGroup {
       @Mixin AdminOptions options) {
     PrintWriter out = spec.commandLine().getOut();
     NodeFanOut nodes = new NodeFanOut(options);
-    Map<String, JSONObject> answers =
+    Map<String, JSONObject> responses =
         nodes.ask("GET", "/admin/config", node, spec.commandLine().getErr());
     if (options.json()) {
-      out.println(JSON.toJSONString(answers.values(), JSONWriter.Feature.PrettyFormat));
+      out.println(JSON.toJSONString(responses.values(), JSONWriter.Feature.PrettyFormat));
     } else if (node.isPresent()) {
-      out.print(withOrigins(answers.values().iterator().next()));
+      out.print(withOrigins(responses.values().iterator().next()));
     } else {
       GroupedNodeValues same = new GroupedNodeValues(nodes.areAll());
-      answers.forEach((name, answer) -> same.add(name, values(answer)));
+      responses.forEach((name, response) -> same.add(name, values(response)));
       out.print(same.table("SETTING", "VALUE"));
     }
     out.flush();
     return nodes.exitCode();
   }
 
-  private static TextTable withOrigins(JSONObject answer) {
+  private static TextTable withOrigins(JSONObject response) {
     TextTable table = new TextTable("SETTING", "VALUE", "ORIGIN");
-    for (JSONObject setting : settings(answer)) {
+    for (JSONObject setting : settings(response)) {
       table.add(
           setting.getString("key"), shown(setting.getString("value")), setting.getString("origin"));
     }
     return table;
   }
 
-  private static Map<String, String> values(JSONObject answer) {
+  private static Map<String, String> values(JSONObject response) {
     Map<String, String> values = new LinkedHashMap<>();
-    settings(answer)
+    settings(response)
         .forEach(
             setting -> values.put(setting.getString("key"), shown(setting.getString("value"))));
     return values;
   }
 
-  private static List<JSONObject> settings(JSONObject answer) {
-    return answer.getList("settings", JSONObject.class);
+  private static List<JSONObject> settings(JSONObject response) {
+    return response.getList("settings", JSONObject.class);
   }
 
   private static String shown(String value) {

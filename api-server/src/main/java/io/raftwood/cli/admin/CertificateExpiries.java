@@ -51,9 +51,9 @@ final class CertificateExpiries {
             url -> () -> client.ask(request, url, ParallelRequests.PATIENCE))
         .values()
         .stream()
-        .flatMap(said -> said.answer().stream())
-        .filter(answer -> answer.status() == OK)
-        .forEach(answer -> take(answer.body(), ends, new HashMap<>()));
+        .flatMap(said -> said.response().stream())
+        .filter(response -> response.status() == OK)
+        .forEach(response -> take(response.body(), ends, new HashMap<>()));
     return ends;
   }
 

@@ -61,31 +61,31 @@ final class LevelCommand implements Callable<Integer> {
       })
   int raise(@Mixin AdminOptions asked) {
     AdminClient calls = new AdminClient(asked);
-    String answer = calls.ask("POST", "/admin/level/raise", NO_BODY);
+    String response = calls.ask("POST", "/admin/level/raise", NO_BODY);
     long deadline = System.nanoTime() + PATIENCE.toNanos();
-    while (!raised(answer)) {
+    while (!raised(response)) {
       if (System.nanoTime() - deadline > 0) {
         throw new CommandFailedException(
             ExitCode.UNAVAILABLE, "not raised yet; the cluster keeps trying");
       }
       Pause.of(POLL);
-      answer = calls.ask("GET", "/admin/level", NO_BODY);
+      response = calls.ask("GET", "/admin/level", NO_BODY);
     }
-    show(answer, asked);
+    show(response, asked);
     return ExitCode.OK;
   }
 
-  private static boolean raised(String answer) {
-    JSONObject report = JSON.parseObject(answer);
+  private static boolean raised(String response) {
+    JSONObject report = JSON.parseObject(response);
     return report.getIntValue("level") >= report.getIntValue("newest");
   }
 
-  private void show(String answer, AdminOptions asked) {
+  private void show(String response, AdminOptions asked) {
     PrintWriter out = spec.commandLine().getOut();
     if (asked.json()) {
-      out.println(answer.strip());
+      out.println(response.strip());
     } else {
-      print(JSON.parseObject(answer), out);
+      print(JSON.parseObject(response), out);
     }
     out.flush();
   }

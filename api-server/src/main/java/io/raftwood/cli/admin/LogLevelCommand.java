@@ -50,7 +50,7 @@ final class LogLevelCommand implements Callable<Integer> {
         "LOGGER: a package or a class. The default is the root logger.",
         "LEVEL: trace, debug, info, warn, error, off; default = as configured."
       })
-  private List<String> words = List.of();
+  private List<String> arguments = List.of();
 
   @Option(names = "--node", paramLabel = "NODE", description = "Only this node.")
   private Optional<String> node = Optional.empty();
@@ -61,16 +61,16 @@ final class LogLevelCommand implements Callable<Integer> {
   public Integer call() {
     NodeFanOut nodes = new NodeFanOut(options);
     PrintWriter err = spec.commandLine().getErr();
-    Map<String, JSONObject> answers =
-        words.isEmpty()
+    Map<String, JSONObject> responses =
+        arguments.isEmpty()
             ? nodes.ask("GET", "/admin/log-levels", node, err)
             : nodes.ask("POST", "/admin/log-level?" + change(), node, err);
     PrintWriter out = spec.commandLine().getOut();
     if (options.json()) {
-      out.println(JSON.toJSONString(answers.values(), JSONWriter.Feature.PrettyFormat));
+      out.println(JSON.toJSONString(responses.values(), JSONWriter.Feature.PrettyFormat));
     } else {
       GroupedNodeValues same = new GroupedNodeValues(nodes.areAll());
-      answers.forEach((name, answer) -> same.add(name, levels(answer)));
+      responses.forEach((name, response) -> same.add(name, levels(response)));
       out.print(same.table("LOGGER", "LEVEL"));
     }
     out.flush();
@@ -78,20 +78,20 @@ final class LogLevelCommand implements Callable<Integer> {
   }
 
   private String change() {
-    String level = words.get(words.size() - 1).toLowerCase(Locale.ROOT);
+    String level = arguments.get(arguments.size() - 1).toLowerCase(Locale.ROOT);
     if (!LEVELS.contains(level)) {
       throw new ParameterException(
           spec.commandLine(), "'" + level + "' is not a log level: " + String.join(", ", LEVELS));
     }
     String query = PlacementClient.parameter("level", level);
-    return words.size() == 1
+    return arguments.size() == 1
         ? query
-        : query + "&" + PlacementClient.parameter("logger", words.get(0));
+        : query + "&" + PlacementClient.parameter("logger", arguments.get(0));
   }
 
-  private static Map<String, String> levels(JSONObject answer) {
+  private static Map<String, String> levels(JSONObject response) {
     Map<String, String> levels = new TreeMap<>();
-    answer.getJSONObject("levels").forEach((name, level) -> levels.put(name, level.toString()));
+    response.getJSONObject("levels").forEach((name, level) -> levels.put(name, level.toString()));
     return levels;
   }
 }

@@ -51,35 +51,35 @@ final class NodeFanOut {
             addresses.keySet(),
             options.timeout(),
             name -> () -> client.ask(request, addresses.get(name), options.timeout()));
-    Map<String, JSONObject> answers = new LinkedHashMap<>();
+    Map<String, JSONObject> responses = new LinkedHashMap<>();
     List<String> failures = new ArrayList<>();
     addresses.forEach(
         (name, address) ->
             all.get(name)
-                .answer()
+                .response()
                 .ifPresentOrElse(
-                    answer -> sort(name, answer, answers, failures),
+                    response -> sort(name, response, responses, failures),
                     () -> failures.add(name + " (" + address + ") does not respond")));
-    if (answers.isEmpty()) {
+    if (responses.isEmpty()) {
       throw new CommandFailedException(ExitCode.FAILED, String.join("; ", failures));
     }
     failures.forEach(failure -> err.println("raftwood: " + failure));
     err.flush();
     complete = failures.isEmpty();
     everybody = complete && only.isEmpty();
-    return answers;
+    return responses;
   }
 
   private void sort(
       String name,
-      NodeClient.Response answer,
-      Map<String, JSONObject> answers,
+      NodeClient.Response response,
+      Map<String, JSONObject> responses,
       List<String> failures) {
-    if (answer.status() == OK) {
-      answers.put(name, JSON.parseObject(answer.body()));
+    if (response.status() == OK) {
+      responses.put(name, JSON.parseObject(response.body()));
     } else {
-      unknownPath |= answer.status() == NOT_FOUND;
-      failures.add(name + ": HTTP " + answer.status() + " " + answer.error());
+      unknownPath |= response.status() == NOT_FOUND;
+      failures.add(name + ": HTTP " + response.status() + " " + response.error());
     }
   }
 

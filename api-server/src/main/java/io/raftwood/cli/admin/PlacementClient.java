@@ -53,14 +53,14 @@ final class PlacementClient {
 
   /** The same; {@code open} says what is still to be done, nothing when all is. */
   int change(String path, byte[] body, WaitOptions wait, Supplier<List<String>> open) {
-    String answer = calls.ask("POST", path, body);
+    String response = calls.ask("POST", path, body);
     if (options.json()) {
-      out().println(answer.strip());
+      out().println(response.strip());
     } else {
-      print(JSON.parseObject(answer));
+      print(JSON.parseObject(response));
     }
     out().flush();
-    JSONObject accepted = JSON.parseObject(answer);
+    JSONObject accepted = JSON.parseObject(response);
     if (wait.wanted() && accepted.getBooleanValue("growing")) {
       new GrowthWait(spec, options, calls).follow(accepted.getLongValue("epoch"), wait);
     } else if (wait.wanted()) {
@@ -69,9 +69,9 @@ final class PlacementClient {
     return ExitCode.OK;
   }
 
-  private void print(JSONObject answer) {
-    List<JSONObject> groups = objects(answer.getJSONArray("groups"));
-    out().println("accepted, epoch " + answer.getLongValue("epoch"));
+  private void print(JSONObject response) {
+    List<JSONObject> groups = objects(response.getJSONArray("groups"));
+    out().println("accepted, epoch " + response.getLongValue("epoch"));
     for (JSONObject group : groups) {
       out().println("  " + group.getString("name") + ": " + names(group, "voters"));
     }

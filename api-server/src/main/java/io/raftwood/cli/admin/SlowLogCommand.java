@@ -54,32 +54,32 @@ final class SlowLogCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     NodeFanOut nodes = new NodeFanOut(options);
-    Map<String, JSONObject> answers =
+    Map<String, JSONObject> responses =
         nodes.ask("GET", "/admin/slowlog", node, spec.commandLine().getErr());
     PrintWriter out = spec.commandLine().getOut();
     if (options.json()) {
-      out.println(JSON.toJSONString(answers.values(), JSONWriter.Feature.PrettyFormat));
+      out.println(JSON.toJSONString(responses.values(), JSONWriter.Feature.PrettyFormat));
     } else {
-      out.print(table(answers));
+      out.print(table(responses));
     }
     out.flush();
     return nodes.exitCode();
   }
 
-  private TextTable table(Map<String, JSONObject> answers) {
+  private TextTable table(Map<String, JSONObject> responses) {
     TextTable table =
         new TextTable(
             "BEGAN", "NODE", "OPERATION", "OUTCOME", "ANSWER", "TOTAL", "CLIENT", "ID", "TARGET");
-    answers.entrySet().stream()
-        .flatMap(answer -> lines(answer.getKey(), answer.getValue()).stream())
+    responses.entrySet().stream()
+        .flatMap(response -> lines(response.getKey(), response.getValue()).stream())
         .sorted(Comparator.comparing((Line line) -> line.request().getString("began")).reversed())
         .limit(limit)
         .forEach(line -> add(table, line));
     return table;
   }
 
-  private static List<Line> lines(String node, JSONObject answer) {
-    return answer.getJSONArray("requests").toList(JSONObject.class).stream()
+  private static List<Line> lines(String node, JSONObject response) {
+    return response.getJSONArray("requests").toList(JSONObject.class).stream()
         .map(request -> new Line(node, request))
         .toList();
   }

@@ -60,9 +60,9 @@ public record StatusReport(
    *
    * @param freeBytes free
    * @param totalBytes its size, 0 if unknown
-   * @param room what the node makes of it: ample, short, full, exhausted; a hyphen if unknown
+   * @param space what the node makes of it: ample, short, full, exhausted; a hyphen if unknown
    */
-  record Disk(long freeBytes, long totalBytes, String room) {
+  record Disk(long freeBytes, long totalBytes, String space) {
     /** {@code 12.5 GiB (31%)}, and that there is little room; a hyphen if unknown. */
     @Override
     public String toString() {
@@ -70,7 +70,7 @@ public record StatusReport(
         return "-";
       }
       double percent = 100.0 * freeBytes / totalBytes;
-      String remark = Set.of("-", "ample").contains(room) ? "" : ", " + room;
+      String remark = Set.of("-", "ample").contains(space) ? "" : ", " + space;
       return String.format(Locale.ROOT, "%s (%.0f%%)%s", size(freeBytes), percent, remark);
     }
   }

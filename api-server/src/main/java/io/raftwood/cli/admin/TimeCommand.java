@@ -48,9 +48,9 @@ final class TimeCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    String answer = new AdminClient(options).ask("GET", "/admin/time", NO_BODY);
-    print(spec.commandLine().getOut(), options.json() ? answer : lags(groups(answer)));
-    return complete(groups(answer)) ? ExitCode.OK : ExitCode.UNAVAILABLE;
+    String response = new AdminClient(options).ask("GET", "/admin/time", NO_BODY);
+    print(spec.commandLine().getOut(), options.json() ? response : lags(groups(response)));
+    return complete(groups(response)) ? ExitCode.OK : ExitCode.UNAVAILABLE;
   }
 
   @Command(
@@ -86,11 +86,11 @@ final class TimeCommand implements Callable<Integer> {
       throw new CommandFailedException(ExitCode.FAILED, "not confirmed: the time was not stepped");
     }
     err.flush();
-    String answer = calls.ask("POST", "/admin/time/step", NO_BODY);
+    String response = calls.ask("POST", "/admin/time/step", NO_BODY);
     TextTable table = new TextTable("GROUP", "STEPPED");
-    groups(answer).forEach(group -> table.add(group.getString("group"), lag(group)));
-    print(spec.commandLine().getOut(), asked.json() ? answer : table.toString());
-    return complete(groups(answer)) ? ExitCode.OK : ExitCode.UNKNOWN;
+    groups(response).forEach(group -> table.add(group.getString("group"), lag(group)));
+    print(spec.commandLine().getOut(), asked.json() ? response : table.toString());
+    return complete(groups(response)) ? ExitCode.OK : ExitCode.UNKNOWN;
   }
 
   private static String lags(List<JSONObject> groups) {
@@ -130,8 +130,8 @@ final class TimeCommand implements Callable<Integer> {
     return groups.stream().noneMatch(group -> group.containsKey(FAILURE));
   }
 
-  private static List<JSONObject> groups(String answer) {
-    return JSON.parseArray(answer).toList(JSONObject.class);
+  private static List<JSONObject> groups(String response) {
+    return JSON.parseArray(response).toList(JSONObject.class);
   }
 
   private static void print(PrintWriter writer, String text) {

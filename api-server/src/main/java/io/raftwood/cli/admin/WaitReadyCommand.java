@@ -63,8 +63,8 @@ final class WaitReadyCommand implements Callable<Integer> {
     OptionalLong process = pid == null ? OptionalLong.empty() : OptionalLong.of(pid);
     long deadline = System.nanoTime() + Duration.ofSeconds(timeoutSeconds).toNanos();
     while (true) {
-      String answer = answer(endpoint);
-      if (answer.isEmpty()) {
+      String response = response(endpoint);
+      if (response.isEmpty()) {
         spec.commandLine().getOut().println("ready");
         return ExitCode.OK;
       }
@@ -76,18 +76,18 @@ final class WaitReadyCommand implements Callable<Integer> {
       if (System.nanoTime() - deadline > 0) {
         throw new CommandFailedException(
             ExitCode.UNAVAILABLE,
-            endpoint + " is not ready after " + timeoutSeconds + " s; it says: " + answer);
+            endpoint + " is not ready after " + timeoutSeconds + " s; it says: " + response);
       }
       Pause.of(POLL);
     }
   }
 
   /** Why the node is not ready; empty when it is. */
-  private String answer(String endpoint) {
+  private String response(String endpoint) {
     try {
-      NodeClient.Response answer = client.ask("GET", endpoint, "/readyz", ASK_TIMEOUT);
-      String body = answer.body().strip().replace("\n", "; ");
-      return answer.status() == 200 ? "" : "HTTP " + answer.status() + " " + body;
+      NodeClient.Response response = client.ask("GET", endpoint, "/readyz", ASK_TIMEOUT);
+      String body = response.body().strip().replace("\n", "; ");
+      return response.status() == 200 ? "" : "HTTP " + response.status() + " " + body;
     } catch (IOException e) {
       return "nothing (no response on its HTTP port)";
     }

@@ -8,9 +8,9 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
 /**
- * The form of a backup file, byte by byte in {@code docs/internals/formats}: header, parts, manifest,
- * trailer. Every byte is covered: the header by what it must be, the parts by the manifest, the
- * manifest by the trailer, the trailer by what it must be.
+ * The form of a backup file, byte by byte in {@code docs/internals/formats}: header, parts,
+ * manifest, trailer. Every byte is covered: the header by what it must be, the parts by the
+ * manifest, the manifest by the trailer, the trailer by what it must be.
  */
 final class BackupFile {
   /** The format that is written, and the only one that is read. */

@@ -46,7 +46,7 @@ final class KindConflicts {
     return suspects.entrySet().stream()
         .filter(table -> table.getValue().size() > 1)
         .limit(SHOWN_MAX)
-        .map(table -> "table " + table.getKey().toUtf8() + " has " + inWords(table.getValue()))
+        .map(table -> "table " + table.getKey().toUtf8() + " has " + describe(table.getValue()))
         .toList();
   }
 
@@ -56,7 +56,7 @@ final class KindConflicts {
         .forEach(id -> suspects.get(id.table()).merge(id.kind(), 1L, Long::sum));
   }
 
-  private static String inWords(Map<RecordKind, Long> counts) {
+  private static String describe(Map<RecordKind, Long> counts) {
     return counts.entrySet().stream()
         .map(
             kind ->

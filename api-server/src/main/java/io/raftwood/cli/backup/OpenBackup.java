@@ -63,12 +63,12 @@ final class OpenBackup implements AutoCloseable {
         renewals.scheduleWithFixedDelay(
             this::renew, RENEWAL.toSeconds(), RENEWAL.toSeconds(), TimeUnit.SECONDS);
     for (Duration hold : HOLDS) {
-      List<ApiResponse> answers = renew();
-      if (answers.stream().anyMatch(answer -> answer.errorToken().equals("unknown-path"))) {
+      List<ApiResponse> responses = renew();
+      if (responses.stream().anyMatch(response -> response.errorToken().equals("unknown-path"))) {
         return false;
       }
-      requireAdmission(successes(answers).map(ApiResponse::endpoint).toList());
-      attempt(answers.stream().map(ApiResponse::endpoint).toList(), hold);
+      requireAdmission(successes(responses).map(ApiResponse::endpoint).toList());
+      attempt(responses.stream().map(ApiResponse::endpoint).toList(), hold);
       if (missing().isEmpty()) {
         return true;
       }
@@ -103,14 +103,14 @@ final class OpenBackup implements AutoCloseable {
     session.sendToEach(nodes, wait, node -> request("release"));
 
     List<JSONObject> revisions =
-        successes(held).map(answer -> JSON.parseObject(answer.body().toUtf8())).toList();
+        successes(held).map(response -> JSON.parseObject(response.body().toUtf8())).toList();
     views.clear();
-    for (ApiResponse answer : successes(opened).toList()) {
-      for (JSONObject view : JSON.parseArray(answer.body().toUtf8()).toList(JSONObject.class)) {
+    for (ApiResponse response : successes(opened).toList()) {
+      for (JSONObject view : JSON.parseArray(response.body().toUtf8()).toList(JSONObject.class)) {
         String group = view.getString("group");
         if (revisions.stream()
             .anyMatch(told -> view.getLong("revision").equals(told.getLong(group)))) {
-          viewsOf(group).put(answer.endpoint(), view);
+          viewsOf(group).put(response.endpoint(), view);
         }
       }
     }
@@ -156,8 +156,9 @@ final class OpenBackup implements AutoCloseable {
         .withBody(GroupReader.NOTHING);
   }
 
-  private static Stream<ApiResponse> successes(List<ApiResponse> answers) {
-    return answers.stream().filter(answer -> answer.status() == 200 && answer.error().isEmpty());
+  private static Stream<ApiResponse> successes(List<ApiResponse> responses) {
+    return responses.stream()
+        .filter(response -> response.status() == 200 && response.error().isEmpty());
   }
 
   @Override

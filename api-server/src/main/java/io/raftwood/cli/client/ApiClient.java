@@ -41,7 +41,7 @@ final class ApiClient {
 
   private final Duration limit;
   private final ApiRefusals refusals;
-  private String answeredLast;
+  private String respondedLast;
 
   /**
    * Asks {@code endpoints}.
@@ -56,7 +56,7 @@ final class ApiClient {
     endpoints.forEach(NodeUrl::parse);
     identity.encryption().prepare(endpoints);
     this.endpoints = new ArrayList<>(endpoints);
-    this.answeredLast = endpoints.get(0);
+    this.respondedLast = endpoints.get(0);
     this.limit = limit;
     this.refusals = refusals;
   }
@@ -79,14 +79,14 @@ final class ApiClient {
       }
     }
     endpoints.sort(Comparator.comparing(tries.questions::awaits));
-    answeredLast = tries.reply.endpoint();
+    respondedLast = tries.reply.endpoint();
     return tries.reply();
   }
 
   /** As {@link #send} with one attempt, at the node that answered last. */
   ApiResponse sendOnce(ApiRequest request) {
     Tries tries = new Tries(request, System.nanoTime() + limit.toNanos());
-    tries.ask(answeredLast);
+    tries.ask(respondedLast);
     if (!tries.settledWithin(least(ATTEMPT, limit))) {
       throw tries.failure();
     }
@@ -101,7 +101,7 @@ final class ApiClient {
             endpoint -> () -> http.send(endpoint, request, limit))
         .values()
         .stream()
-        .flatMap(said -> said.answer().stream())
+        .flatMap(said -> said.response().stream())
         .filter(said -> said.status() == 200 && said.error().isEmpty())
         .toList();
   }
@@ -174,10 +174,10 @@ final class ApiClient {
 
     private boolean settledBy(ParallelRequests.Result<ApiResponse> next) {
       next.failure().ifPresent(failure -> failed(next.endpoint(), failure));
-      if (next.answer().isEmpty()) {
+      if (next.response().isEmpty()) {
         return false;
       }
-      reply = next.answer().get();
+      reply = next.response().get();
       somebodyThere = true;
       mayBeDone |= reply.error().equals(UNKNOWN);
       reasons.put(reply.endpoint(), reply.error());

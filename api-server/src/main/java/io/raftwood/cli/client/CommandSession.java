@@ -137,7 +137,7 @@ public final class CommandSession {
             nodes, wait, node -> () -> http.send(node, request.apply(node), wait))
         .values()
         .stream()
-        .flatMap(said -> said.answer().stream())
+        .flatMap(said -> said.response().stream())
         .toList();
   }
 

@@ -89,9 +89,9 @@ public final class NodeEndpoints {
             endpoints, PATIENCE, url -> () -> status.send(url, identity.encryption(), PATIENCE))
         .forEach(
             (url, said) ->
-                said.answer()
-                    .filter(answer -> answer.status() == 200)
-                    .flatMap(answer -> speaker(answer.body().toUtf8()))
+                said.response()
+                    .filter(response -> response.status() == 200)
+                    .flatMap(response -> speaker(response.body().toUtf8()))
                     .ifPresent(name -> known.put(name, url)));
     return known;
   }

@@ -28,8 +28,8 @@ final class NodeHttpClient {
 
   /** Sends {@code request} as {@link HttpExchange#send} does. */
   ApiResponse send(String endpoint, ApiRequest request, Duration limit) throws IOException {
-    HttpExchange.Response answer = exchange(request).send(endpoint, identity.encryption(), limit);
-    return reply(endpoint, answer);
+    HttpExchange.Response response = exchange(request).send(endpoint, identity.encryption(), limit);
+    return reply(endpoint, response);
   }
 
   /**
@@ -76,19 +76,19 @@ final class NodeHttpClient {
     return new HttpExchange(posts ? "POST" : "GET", request.uri(), headers, body);
   }
 
-  private static ApiResponse reply(String endpoint, HttpExchange.Response answer) {
+  private static ApiResponse reply(String endpoint, HttpExchange.Response response) {
     return new ApiResponse(
         endpoint,
-        answer.status(),
-        answer.header("Error"),
-        number(answer.header("Version")),
-        number(answer.header("Ttl")),
-        answer.header("Stale").equals("true"),
+        response.status(),
+        response.header("Error"),
+        number(response.header("Version")),
+        number(response.header("Ttl")),
+        response.header("Stale").equals("true"),
         new ApiResponse.Copies(
-            number(answer.header("Version1")),
-            number(answer.header("Version2")),
-            number(answer.header("Val-Offset"))),
-        answer.body());
+            number(response.header("Version1")),
+            number(response.header("Version2")),
+            number(response.header("Val-Offset"))),
+        response.body());
   }
 
   private static OptionalLong number(String text) {

@@ -1,8 +1,8 @@
 package io.raftwood.cli.client;
 
-import io.raftwood.concurrent.Daemons;
 import io.raftwood.cli.command.CommandFailedException;
 import io.raftwood.cli.command.ExitCode;
+import io.raftwood.concurrent.Daemons;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
@@ -32,8 +32,7 @@ public final class ParallelRequests<A> {
 
   /** Threads end with the process; one that hangs is left alone and another one made. */
   private static final ExecutorService THREADS =
-      Executors.newCachedThreadPool(
-          Daemons.named("request"));
+      Executors.newCachedThreadPool(Daemons.named("request"));
 
   private final BlockingQueue<Result<A>> arrived = new LinkedBlockingQueue<>();
   private final Set<String> open = new HashSet<>();
@@ -55,7 +54,7 @@ public final class ParallelRequests<A> {
    * @param <A> its answer
    * @param endpoint who was asked
    */
-  public record Result<A>(String endpoint, Optional<A> answer, Optional<IOException> failure) {}
+  public record Result<A>(String endpoint, Optional<A> response, Optional<IOException> failure) {}
 
   /**
    * Asks all of {@code endpoints} at the same time.
@@ -69,7 +68,7 @@ public final class ParallelRequests<A> {
     endpoints.forEach(endpoint -> questions.ask(endpoint, limit, question.apply(endpoint)));
     Map<String, Result<A>> all = new LinkedHashMap<>();
     while (questions.awaitsSomebody()) {
-      questions.next(limit).ifPresent(answer -> all.put(answer.endpoint(), answer));
+      questions.next(limit).ifPresent(response -> all.put(response.endpoint(), response));
     }
     return all;
   }
@@ -81,11 +80,11 @@ public final class ParallelRequests<A> {
     future
         .orTimeout(limit.toMillis(), TimeUnit.MILLISECONDS)
         .whenComplete(
-            (answer, failure) ->
+            (response, failure) ->
                 arrived.add(
                     new Result<>(
                         endpoint,
-                        Optional.ofNullable(answer),
+                        Optional.ofNullable(response),
                         Optional.ofNullable(failure).map(cause -> reason(cause, limit)))));
     THREADS.execute(
         () -> {
@@ -107,10 +106,10 @@ public final class ParallelRequests<A> {
   /** The next answer to arrive; empty when none does within {@code wait}. */
   public Optional<Result<A>> next(Duration wait) {
     try {
-      Optional<Result<A>> answer =
+      Optional<Result<A>> response =
           Optional.ofNullable(arrived.poll(wait.toMillis(), TimeUnit.MILLISECONDS));
-      answer.ifPresent(one -> open.remove(one.endpoint()));
-      return answer;
+      response.ifPresent(one -> open.remove(one.endpoint()));
+      return response;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new CommandFailedException(ExitCode.FAILED, "interrupted");

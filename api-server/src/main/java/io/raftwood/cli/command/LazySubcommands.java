@@ -24,7 +24,7 @@ public final class LazySubcommands {
   public LazySubcommands(Object command) {
     line = new CommandLine(command);
     for (Method method : CommandLine.getCommandMethods(command.getClass(), null)) {
-      with(method.getAnnotation(Command.class).name(), words -> new CommandLine(method));
+      with(method.getAnnotation(Command.class).name(), arguments -> new CommandLine(method));
     }
   }
 
@@ -34,11 +34,11 @@ public final class LazySubcommands {
     return this;
   }
 
-  /** The command with what {@code words} name, which are those behind its own name. */
-  public CommandLine line(List<String> words) {
-    if (!words.isEmpty() && made.containsKey(words.get(0))) {
-      String name = words.get(0);
-      return line.addSubcommand(name, made.get(name).apply(words.subList(1, words.size())));
+  /** The command with what {@code arguments} name, which are those behind its own name. */
+  public CommandLine line(List<String> arguments) {
+    if (!arguments.isEmpty() && made.containsKey(arguments.get(0))) {
+      String name = arguments.get(0);
+      return line.addSubcommand(name, made.get(name).apply(arguments.subList(1, arguments.size())));
     }
     made.forEach((name, command) -> line.addSubcommand(name, command.apply(List.of())));
     return line;

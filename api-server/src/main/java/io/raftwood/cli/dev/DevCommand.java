@@ -97,7 +97,8 @@ public final class DevCommand implements Runnable {
   @Option(
       names = "--set",
       paramLabel = "KEY=VALUE",
-      description = "A setting of all nodes; may be repeated. See docs/operations/configuration.md.")
+      description =
+          "A setting of all nodes; may be repeated. See docs/operations/configuration.md.")
   private List<String> flags = new ArrayList<>();
 
   // One option for all forms of the command: "dev --data DIR stop" and "dev stop --data DIR".
@@ -382,8 +383,10 @@ public final class DevCommand implements Runnable {
   private String role(DevNode node) {
     try {
       String endpoint = node.node().http().toString();
-      NodeClient.Response answer = client.ask("GET", endpoint, "/admin/status", STATUS_TIMEOUT);
-      return answer.status() == 200 ? StatusReport.parse(answer.body()).roleOf(node.name()) : "-";
+      NodeClient.Response response = client.ask("GET", endpoint, "/admin/status", STATUS_TIMEOUT);
+      return response.status() == 200
+          ? StatusReport.parse(response.body()).roleOf(node.name())
+          : "-";
     } catch (IOException | CommandFailedException e) {
       return "-";
     }

@@ -103,9 +103,9 @@ final class ReadyWait {
   private Optional<String> reasonsOf(DevNode node) {
     try {
       String endpoint = node.node().http().toString();
-      NodeClient.Response answer = client.ask("GET", endpoint, "/readyz", ASK_TIMEOUT);
-      if (answer.status() != 200) {
-        return Optional.of(answer.body().strip().replace("\n", "; "));
+      NodeClient.Response response = client.ask("GET", endpoint, "/readyz", ASK_TIMEOUT);
+      if (response.status() != 200) {
+        return Optional.of(response.body().strip().replace("\n", "; "));
       }
       // A node is ready while it warms up if no other is warm, as in every new cluster.
       String checks = client.ask("GET", endpoint, "/readyz?verbose", ASK_TIMEOUT).body();

@@ -24,7 +24,7 @@ import picocli.CommandLine;
  */
 final class TrainingRun implements AutoCloseable {
   private static final Duration LIMIT = Duration.ofMinutes(3);
-  private static final Duration ANSWER = Duration.ofSeconds(20);
+  private static final Duration RESPONSE = Duration.ofSeconds(20);
 
   /** What a node is commonly asked. */
   private static final List<NodeClient.Request> REQUESTS =
@@ -75,7 +75,7 @@ final class TrainingRun implements AutoCloseable {
       }
       wait.await(LIMIT);
       for (NodeClient.Request request : REQUESTS) {
-        client.ask(request, first.node().http().toString(), ANSWER);
+        client.ask(request, first.node().http().toString(), RESPONSE);
       }
       if (NodeLaunch.keepsProfiles()) {
         long part = load.toMillis() / 18;

@@ -35,9 +35,9 @@ final class HashCommand extends RecordCommands {
     super(streams, new KvRefusals());
   }
 
-  /** The command with what {@code words} name below it. */
-  CommandLine line(List<String> words) {
-    return IntegerArgument.mayBeNegativeIn(new LazySubcommands(this).line(words), "incr");
+  /** The command with what {@code arguments} name below it. */
+  CommandLine line(List<String> arguments) {
+    return IntegerArgument.mayBeNegativeIn(new LazySubcommands(this).line(arguments), "incr");
   }
 
   @Command(

@@ -154,9 +154,9 @@ final class KvBatch implements Callable<Integer> {
         .toUtf8()
         .lines()
         .forEach(
-            answer -> {
-              failed += DONE.matcher(answer).matches() ? 0 : 1;
-              session.line(answer);
+            response -> {
+              failed += DONE.matcher(response).matches() ? 0 : 1;
+              session.line(response);
             });
     session.end();
     sent += numbers.size();

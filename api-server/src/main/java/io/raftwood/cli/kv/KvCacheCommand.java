@@ -40,11 +40,11 @@ final class KvCacheCommand extends RecordCommands {
     super(streams, new CacheRefusals());
   }
 
-  /** The command with what {@code words} name below it. */
-  CommandLine line(List<String> words) {
+  /** The command with what {@code arguments} name below it. */
+  CommandLine line(List<String> arguments) {
     return new LazySubcommands(this)
         .with("hash", more -> new CacheHashCommand(streams).line(more))
-        .line(words);
+        .line(arguments);
   }
 
   @Command(

@@ -62,14 +62,15 @@ public final class KvCli extends RecordCommands {
   /** The command with those below it, to be added to a program. */
   public static LazySubcommands with(StandardStreams streams) {
     return new LazySubcommands(new KvCli(streams))
-        .with("hash", words -> new HashCommand(streams).line(words))
-        .with("set", words -> new LazySubcommands(new SetCommand(streams)).line(words))
-        .with("zset", words -> new SortedSetCommand(streams).line(words))
-        .with("cache", words -> new KvCacheCommand(streams).line(words))
-        .with("redis", words -> new LazySubcommands(new KvRedisCommand(streams)).line(words))
-        .with("batch", words -> new KvBatch(streams))
-        .with("txn", words -> new KvTransaction(streams))
-        .with("watch", words -> new KvWatch(streams));
+        .with("hash", arguments -> new HashCommand(streams).line(arguments))
+        .with("set", arguments -> new LazySubcommands(new SetCommand(streams)).line(arguments))
+        .with("zset", arguments -> new SortedSetCommand(streams).line(arguments))
+        .with("cache", arguments -> new KvCacheCommand(streams).line(arguments))
+        .with(
+            "redis", arguments -> new LazySubcommands(new KvRedisCommand(streams)).line(arguments))
+        .with("batch", arguments -> new KvBatch(streams))
+        .with("txn", arguments -> new KvTransaction(streams))
+        .with("watch", arguments -> new KvWatch(streams));
   }
 
   @Command(

@@ -62,10 +62,10 @@ final class KvTransaction implements Callable<Integer> {
     ApiRequest request = options.request("/txn", KvTarget.CLUSTER).withBody(Bytes.utf8(text()));
     CommandSession session =
         new CommandSession(options, streams, spec.commandLine().getErr(), this::refusal);
-    String answer = session.send(request).body().toUtf8();
-    answer.lines().forEach(session::line);
+    String response = session.send(request).body().toUtf8();
+    response.lines().forEach(session::line);
     session.end();
-    return answer.startsWith(HELD) ? ExitCode.OK : ExitCode.CONFLICT;
+    return response.startsWith(HELD) ? ExitCode.OK : ExitCode.CONFLICT;
   }
 
   private String text() {

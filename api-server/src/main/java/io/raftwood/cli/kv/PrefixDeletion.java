@@ -81,8 +81,8 @@ final class PrefixDeletion {
   }
 
   /** Whatever was deleted by somebody else meanwhile is as it should be. */
-  private void count(JSONObject answer) {
-    String error = answer.getString("error");
+  private void count(JSONObject response) {
+    String error = response.getString("error");
     if (error == null) {
       deleted++;
     } else if (!error.equals("not-found")) {

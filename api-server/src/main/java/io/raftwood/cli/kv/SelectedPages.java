@@ -93,10 +93,10 @@ final class SelectedPages {
   }
 
   private static JSONObject parsed(ApiResponse reply) {
-    JSONObject answer = JSON.parseObject(reply.body().toUtf8());
-    if (answer == null) {
+    JSONObject response = JSON.parseObject(reply.body().toUtf8());
+    if (response == null) {
       throw new JSONException("the response is empty");
     }
-    return answer;
+    return response;
   }
 }

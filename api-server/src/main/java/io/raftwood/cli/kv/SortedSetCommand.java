@@ -44,9 +44,10 @@ final class SortedSetCommand extends RecordCommands {
     super(streams, new KvRefusals());
   }
 
-  /** The command with what {@code words} name below it. */
-  CommandLine line(List<String> words) {
-    return IntegerArgument.mayBeNegativeIn(new LazySubcommands(this).line(words), "add", "incr");
+  /** The command with what {@code arguments} name below it. */
+  CommandLine line(List<String> arguments) {
+    return IntegerArgument.mayBeNegativeIn(
+        new LazySubcommands(this).line(arguments), "add", "incr");
   }
 
   @Command(

@@ -68,8 +68,9 @@ final class Statistics {
             + " does not respond; 'raftwood admin status' lists the nodes");
   }
 
-  private void print(long peer, Object answer) {
-    List<Object> parts = answer instanceof JSONArray array ? List.copyOf(array) : List.of(answer);
+  private void print(long peer, Object response) {
+    List<Object> parts =
+        response instanceof JSONArray array ? List.copyOf(array) : List.of(response);
     for (Object part : parts) {
       if (!(part instanceof JSONObject object)) {
         throw new JSONException("the statistics are not a JSON object");

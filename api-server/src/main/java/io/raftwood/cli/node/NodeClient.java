@@ -60,9 +60,9 @@ public record NodeClient(Encryption encryption) {
         request.authorization().map(header -> Map.of("Authorization", header)).orElse(Map.of());
     Optional<Bytes> body =
         request.method().equals("GET") ? Optional.empty() : Optional.of(Bytes.wrap(request.body()));
-    HttpExchange.Response answer =
+    HttpExchange.Response response =
         new HttpExchange(request.method(), request.path(), headers, body)
             .send(endpoint, encryption, timeout);
-    return new Response(answer.status(), answer.body().toUtf8(), answer.header("Error"));
+    return new Response(response.status(), response.body().toUtf8(), response.header("Error"));
   }
 }

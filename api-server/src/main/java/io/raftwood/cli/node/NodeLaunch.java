@@ -50,13 +50,13 @@ public record NodeLaunch(List<String> jvmFlags, String classPath, String mainCla
         flags.add(flag);
       }
     }
-    flags.addAll(words(environment.getOrDefault("RAFTWOOD_SERVER_FLAGS", "")));
-    flags.addAll(words(environment.getOrDefault("RAFTWOOD_JAVA_OPTS", "")));
+    flags.addAll(arguments(environment.getOrDefault("RAFTWOOD_SERVER_FLAGS", "")));
+    flags.addAll(arguments(environment.getOrDefault("RAFTWOOD_JAVA_OPTS", "")));
     return new NodeLaunch(
         flags, nodeClassPath(System.getProperty("java.class.path")), mainClass.getName());
   }
 
-  private static List<String> words(String text) {
+  private static List<String> arguments(String text) {
     return Arrays.stream(text.split("\\s+")).filter(word -> !word.isEmpty()).toList();
   }
 

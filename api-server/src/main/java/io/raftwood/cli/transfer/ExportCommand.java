@@ -116,7 +116,7 @@ public final class ExportCommand implements Callable<Integer> {
 
   private CommandFailedException failure(IOException e) {
     return new CommandFailedException(
-        ExitCode.FAILED, "cannot write " + file + ": " + TextLines.inWords(e));
+        ExitCode.FAILED, "cannot write " + file + ": " + TextLines.describe(e));
   }
 
   /** One export. */

@@ -60,7 +60,7 @@ final class ImportProbe {
         .body()
         .toUtf8()
         .lines()
-        .filter(answer -> !CONFIRMED.matcher(answer).matches())
+        .filter(response -> !CONFIRMED.matcher(response).matches())
         .findFirst();
   }
 }

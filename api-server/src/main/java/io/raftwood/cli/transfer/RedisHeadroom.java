@@ -111,8 +111,8 @@ final class RedisHeadroom {
     return replies.iterator();
   }
 
-  RedisReply ask(Object... words) {
-    return pipeline(List.of(RedisSource.call(words))).next();
+  RedisReply ask(Object... arguments) {
+    return pipeline(List.of(RedisSource.call(arguments))).next();
   }
 
   private static long bytesOf(List<Bytes> call) {

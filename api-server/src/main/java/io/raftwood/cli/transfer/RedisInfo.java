@@ -19,7 +19,7 @@ final class RedisInfo {
   private final Map<String, String> fields = new LinkedHashMap<>();
 
   private final long askedMillis = System.currentTimeMillis();
-  private final long answeredMillis;
+  private final long repliedMillis;
 
   /**
    * Asks {@code source}.
@@ -29,7 +29,7 @@ final class RedisInfo {
   RedisInfo(RedisSource source) {
 
     take(source.text(source.ask("INFO")));
-    answeredMillis = System.currentTimeMillis();
+    repliedMillis = System.currentTimeMillis();
     if (fields.containsKey("raftwood_version")) {
       // It may be the target itself, where a large object would be removed before it is read.
       throw source.failure("is a Raftwood node: copy from it with 'raftwood export'");
@@ -100,7 +100,7 @@ final class RedisInfo {
   boolean hasOtherTime() {
     String micros = field("server_time_usec");
     long millis = micros.matches("\\d{1,18}") ? Long.parseLong(micros) / 1000 : askedMillis;
-    return Math.max(askedMillis - millis, millis - answeredMillis) > CLOCKS_APART_MILLIS;
+    return Math.max(askedMillis - millis, millis - repliedMillis) > CLOCKS_APART_MILLIS;
   }
 
   /** The databases that have keys, with their number of keys. */

@@ -108,16 +108,17 @@ final class RedisReads {
       if (isRefused(name, reply)) {
         continue;
       }
-      String word = source.text(reply);
-      Optional<ObjectType> type = ObjectType.of(word);
+      String argument = source.text(reply);
+      Optional<ObjectType> type = ObjectType.of(argument);
       if (type.isPresent() && !wanted.test(type.get())) {
-        position.leftOut(name, "a %s needs feature level %d".formatted(word, type.get().level()));
-      } else if (type.isPresent() || word.equals("string")) {
+        position.leftOut(
+            name, "a %s needs feature level %d".formatted(argument, type.get().level()));
+      } else if (type.isPresent() || argument.equals("string")) {
         types.put(name, type);
-      } else if (word.equals("none")) {
+      } else if (argument.equals("none")) {
         position.gone(name);
       } else {
-        position.leftOut(name, "Raftwood has no type " + PrintableBytes.escaped(word));
+        position.leftOut(name, "Raftwood has no type " + PrintableBytes.escaped(argument));
       }
     }
     return types;
@@ -332,12 +333,12 @@ final class RedisReads {
     return Optional.of(new Piece(key, expiryMillis, next, values));
   }
 
-  private Optional<Map<Bytes, Bytes>> values(RedisKey key, List<RedisReply> words) {
-    if (words.stream().anyMatch(word -> isRefused(key.name(), word))) {
+  private Optional<Map<Bytes, Bytes>> values(RedisKey key, List<RedisReply> arguments) {
+    if (arguments.stream().anyMatch(argument -> isRefused(key.name(), argument))) {
       return Optional.empty();
     }
     Map<Bytes, Bytes> values = new LinkedHashMap<>();
-    for (Iterator<RedisReply> rest = words.iterator(); rest.hasNext(); ) {
+    for (Iterator<RedisReply> rest = arguments.iterator(); rest.hasNext(); ) {
       Bytes element = source.bytes(rest.next());
       if (element.length() > KvLimits.ELEMENT_BYTES_MAX) {
         position.leftOut(key.name(), LONG_VALUE);
@@ -384,10 +385,10 @@ final class RedisReads {
   }
 
   private static List<Bytes> expiryOfFields(Piece piece) {
-    List<Bytes> words =
+    List<Bytes> arguments =
         new ArrayList<>(call("HPTTL", piece.key().name(), "FIELDS", piece.values().size()));
-    words.addAll(piece.values().keySet());
-    return words;
+    arguments.addAll(piece.values().keySet());
+    return arguments;
   }
 
   private boolean allLast(Bytes name, RedisReply reply) {

@@ -82,8 +82,8 @@ final class RedisSource implements AutoCloseable {
   }
 
   private void logIn(List<String> login) {
-    Object[] words = Stream.concat(Stream.of("AUTH"), login.stream()).toArray();
-    if (!login.isEmpty() && !ask(words).equals(RedisReply.OK)) {
+    Object[] arguments = Stream.concat(Stream.of("AUTH"), login.stream()).toArray();
+    if (!login.isEmpty() && !ask(arguments).equals(RedisReply.OK)) {
       // Not in its own words: an error may quote the call.
       throw failure("rejected the login: the user or password is wrong, or it requires none");
     }
@@ -94,14 +94,14 @@ final class RedisSource implements AutoCloseable {
   }
 
   /** A call of these words: bytes as they are, all else as text. */
-  static List<Bytes> call(Object... words) {
-    return Stream.of(words)
-        .map(word -> word instanceof Bytes bytes ? bytes : Bytes.utf8(word.toString()))
+  static List<Bytes> call(Object... arguments) {
+    return Stream.of(arguments)
+        .map(argument -> argument instanceof Bytes bytes ? bytes : Bytes.utf8(argument.toString()))
         .toList();
   }
 
-  RedisReply ask(Object... words) {
-    return pipeline(List.of(call(words))).next();
+  RedisReply ask(Object... arguments) {
+    return pipeline(List.of(call(arguments))).next();
   }
 
   /** The replies to calls that are sent together. */

@@ -63,8 +63,8 @@ public final class TreeCli extends EntryCommands {
   /** The command with those below it, to be added to a program. */
   public static LazySubcommands with(StandardStreams streams) {
     return new LazySubcommands(new TreeCli(streams))
-        .with("show", words -> new TreeShow(streams))
-        .with("load", words -> new TreeLoad(streams));
+        .with("show", arguments -> new TreeShow(streams))
+        .with("load", arguments -> new TreeLoad(streams));
   }
 
   @Command(
@@ -130,15 +130,15 @@ public final class TreeCli extends EntryCommands {
     boolean more = true;
     for (long left = limit.most(); more && left > 0; ) {
       ApiRequest page = request.withField("limit", Long.toString(Math.min(left, PAGE_MAX)));
-      JSONObject answer = session.send(last.isEmpty() ? page : page.withField("from", last));
-      JSONArray names = answer.getJSONArray("data");
+      JSONObject response = session.send(last.isEmpty() ? page : page.withField("from", last));
+      JSONArray names = response.getJSONArray("data");
       for (int at = 0; at < names.size(); at++) {
         last = names.getString(at);
         session.row(List.of(TreeSession.text("tree", last)));
       }
       session.end();
       left -= names.size();
-      more = answer.getBooleanValue("more");
+      more = response.getBooleanValue("more");
     }
     return ExitCode.OK;
   }

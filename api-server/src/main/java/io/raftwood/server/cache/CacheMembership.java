@@ -38,7 +38,7 @@ import java.util.stream.Collectors;
 public final class CacheMembership implements CacheAdmin, AutoCloseable {
   private static final long EPOCHS_TICK_MILLIS = 500;
   private static final long REGISTRAR_TICK_MILLIS = 100;
-  private static final long ROOM_TICK_MILLIS = 250;
+  private static final long SPACE_TICK_MILLIS = 250;
   private static final long RETIREMENT_TICK_MILLIS = 2_000;
 
   /** So long a node that starts holds its readiness back for a cache that has not begun. */
@@ -116,7 +116,7 @@ public final class CacheMembership implements CacheAdmin, AutoCloseable {
             follow.run();
           }
         };
-    tasks.every(ROOM_TICK_MILLIS, () -> later(look));
+    tasks.every(SPACE_TICK_MILLIS, () -> later(look));
     follow.run();
     cluster.onChange(map -> later(follow));
     later(follow);

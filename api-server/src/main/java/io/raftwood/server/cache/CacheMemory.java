@@ -47,11 +47,11 @@ final class CacheMemory implements AutoCloseable {
       new RocksDbSettings(8 * MIB, 32 * MIB, 4 * MIB, 2);
 
   private final CacheDirectory directory;
-  private final CacheRoom room;
+  private final CacheSpace space;
   private TabletStore tablets;
 
   private CacheMemory(CacheDirectory directory, CacheConfig config) {
-    room = new CacheRoom(DiskMeter.eager(directory.path(), true), neededBytes(config));
+    space = new CacheSpace(DiskMeter.eager(directory.path(), true), neededBytes(config));
     this.directory = directory;
     this.tablets = openTablets();
   }
@@ -94,10 +94,10 @@ final class CacheMemory implements AutoCloseable {
       Files.createDirectories(root);
       long needed = neededBytes(config);
       // Not by its FileStore, which Java does not find in a chroot: that has no mount point.
-      long room = root.toFile().getTotalSpace();
-      return room >= needed
+      long freeBytes = root.toFile().getTotalSpace();
+      return freeBytes >= needed
           ? Optional.empty()
-          : Optional.of("it has " + room / MIB + " MiB, and " + needed / MIB + " are needed");
+          : Optional.of("it has " + freeBytes / MIB + " MiB, and " + needed / MIB + " are needed");
     } catch (IOException e) {
       return Optional.of(e.toString());
     }
@@ -139,7 +139,7 @@ final class CacheMemory implements AutoCloseable {
   private RocksDbTabletStore openTablets() {
     RocksDbTabletStore store =
         new RocksDbTabletStore(directory.path().resolve(TABLETS), TABLET_MEMORY);
-    store.keepCompactionsWithin(() -> Math.max(0, freeBytes() - CacheRoom.STOP_FREE_BYTES));
+    store.keepCompactionsWithin(() -> Math.max(0, freeBytes() - CacheSpace.STOP_FREE_BYTES));
     return store;
   }
 
@@ -153,8 +153,8 @@ final class CacheMemory implements AutoCloseable {
     return directory.incarnation();
   }
 
-  CacheRoom room() {
-    return room;
+  CacheSpace space() {
+    return space;
   }
 
   /** Where tablets live. */

@@ -110,7 +110,7 @@ public final class CacheMetrics {
   }
 
   private static Optional<Bytes> now(CompletableFuture<QueryResult> asked) {
-    boolean answered = asked.isDone() && !asked.isCompletedExceptionally();
-    return answered ? Optional.of(asked.join().result()) : Optional.empty();
+    boolean replied = asked.isDone() && !asked.isCompletedExceptionally();
+    return replied ? Optional.of(asked.join().result()) : Optional.empty();
   }
 }

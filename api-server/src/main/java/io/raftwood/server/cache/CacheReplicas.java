@@ -37,7 +37,7 @@ final class CacheReplicas {
   private final long budget;
   private final Executor thread;
   private final Set<String> running = new TreeSet<>();
-  private boolean awaitsRoom;
+  private boolean awaitsSpace;
 
   /**
    * Replicas in {@code memory} that evict beyond {@code budget} bytes; {@code thread} runs all
@@ -62,7 +62,7 @@ final class CacheReplicas {
     for (CacheGroup group : map.cache().groups()) {
       Optional<GroupRecord> record = map.group(group.name());
       boolean wanted = group.epoch() > 0 && record.isPresent() && record.get().hostedBy(self);
-      if (wanted && !awaitsRoom && !running.contains(group.name())) {
+      if (wanted && !awaitsSpace && !running.contains(group.name())) {
         start(map, group, own.get());
       }
     }
@@ -70,12 +70,12 @@ final class CacheReplicas {
 
   /** Measures the room; whether the replicas, which had stopped for lack of it, may start again. */
   boolean look() {
-    memory.room().look();
+    memory.space().look();
     long free = memory.freeBytes();
-    if (free < CacheRoom.STOP_FREE_BYTES) {
-      awaitRoom();
-    } else if (awaitsRoom && free >= CacheRoom.RESTART_FREE_BYTES) {
-      awaitsRoom = false;
+    if (free < CacheSpace.STOP_FREE_BYTES) {
+      awaitSpace();
+    } else if (awaitsSpace && free >= CacheSpace.RESTART_FREE_BYTES) {
+      awaitsSpace = false;
       return true;
     }
     return false;
@@ -83,17 +83,17 @@ final class CacheReplicas {
 
   /** A full cache directory must not cost the data groups this node. From any thread. */
   private void fault(String what, Throwable cause) {
-    if (memory.freeBytes() < CacheRoom.FULL_FREE_BYTES) {
+    if (memory.freeBytes() < CacheSpace.FULL_FREE_BYTES) {
       LOG.warn("{}: {}", what, String.valueOf(cause));
-      thread.execute(this::awaitRoom);
+      thread.execute(this::awaitSpace);
     } else {
       host.faults().fault(what, cause);
     }
   }
 
   /** To Raft this is a crash of the replica: its files stay, and with them its vote. */
-  private void awaitRoom() {
-    awaitsRoom = true;
+  private void awaitSpace() {
+    awaitsSpace = true;
     for (String group : running) {
       LOG.warn("cache.directory has no room: stopping the cache's replica until it has");
       try {
@@ -165,9 +165,9 @@ final class CacheReplicas {
             List.of(new CacheMachine(activity)),
             List.of(new CacheKeeper(activity, budget)),
             host.budget(),
-            new ReplicaDiskSpace(memory.room()::room, memory.room()::room),
+            new ReplicaDiskSpace(memory.space()::space, memory.space()::space),
             host.newRing(),
-            host.eventRoom().newRing(),
+            host.eventBudget().newRing(),
             host::nodeName,
             this::fault,
             SplitHost.NONE),

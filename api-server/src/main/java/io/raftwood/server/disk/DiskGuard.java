@@ -1,7 +1,7 @@
 package io.raftwood.server.disk;
 
-import io.raftwood.concurrent.Daemons;
 import io.raftwood.admin.NodeStats;
+import io.raftwood.concurrent.Daemons;
 import io.raftwood.raft.DiskSpace;
 import io.raftwood.raft.DiskThresholds;
 import io.raftwood.raft.DiskThresholds.Disk;
@@ -37,13 +37,12 @@ public final class DiskGuard implements AutoCloseable {
   private final Consumer<DiskSpace> onLook;
   private final String version = BuildVersion.text();
   private final ScheduledExecutorService thread =
-      Executors.newSingleThreadScheduledExecutor(
-          Daemons.named("disk-guard"));
+      Executors.newSingleThreadScheduledExecutor(Daemons.named("disk-guard"));
 
   private volatile State state = new State(new Disk(0, 0, 0), DiskSpace.AMPLE);
 
   /** What was measured last, and what it means. */
-  private record State(Disk disk, DiskSpace room) {}
+  private record State(Disk disk, DiskSpace space) {}
 
   /**
    * Watches {@code directory}.
@@ -96,17 +95,17 @@ public final class DiskGuard implements AutoCloseable {
     State before = state;
     Optional<Disk> disk = meter.get();
     if (disk.isPresent()) {
-      State now = new State(disk.get(), thresholds.judge(before.room(), disk.get()));
+      State now = new State(disk.get(), thresholds.judge(before.space(), disk.get()));
       state = now;
-      if (now.room() != before.room()) {
-        say(before.room(), now);
+      if (now.space() != before.space()) {
+        say(before.space(), now);
       }
     }
-    onLook.accept(state.room());
+    onLook.accept(state.space());
   }
 
   private void say(DiskSpace before, State now) {
-    switch (now.room()) {
+    switch (now.space()) {
       case AMPLE:
         LOG.info("disk: there is enough free space again ({})", figures(now));
         break;
@@ -151,13 +150,13 @@ public final class DiskGuard implements AutoCloseable {
   /** Version and disk. */
   public NodeStats figures() {
     State now = state;
-    return new NodeStats(version, now.disk().freeBytes(), now.disk().totalBytes(), now.room());
+    return new NodeStats(version, now.disk().freeBytes(), now.disk().totalBytes(), now.space());
   }
 
   /** Why there is as much room as there is, with the figures. */
   public String reason() {
     State now = state;
-    return reasons().of(now.room(), now.disk());
+    return reasons().of(now.space(), now.disk());
   }
 
   /** Says such things of other nodes' disks. */
@@ -178,12 +177,12 @@ public final class DiskGuard implements AutoCloseable {
       LOG.warn("the disk did not respond: these values are from the last measurement");
     }
     State now = state;
-    return now.room().atMost(DiskSpace.FULL) ? "; the disk is full (" + figures(now) + ")" : "";
+    return now.space().atMost(DiskSpace.FULL) ? "; the disk is full (" + figures(now) + ")" : "";
   }
 
   /** The room of this node's disk. */
-  public DiskSpace room() {
-    return state.room();
+  public DiskSpace space() {
+    return state.space();
   }
 
   /** Bytes that can be added before writes are rejected. */
@@ -193,7 +192,10 @@ public final class DiskGuard implements AutoCloseable {
 
   /** How many bytes compactions may still take. Measures anew; for one thread. */
   public long compactionBytes() {
-    return fresh.get().map(disk -> thresholds.compactionBytes(room(), disk)).orElse(Long.MAX_VALUE);
+    return fresh
+        .get()
+        .map(disk -> thresholds.compactionBytes(space(), disk))
+        .orElse(Long.MAX_VALUE);
   }
 
   /** What was measured last. */

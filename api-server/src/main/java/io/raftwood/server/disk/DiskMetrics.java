@@ -16,7 +16,7 @@ public final class DiskMetrics {
         "room",
         "Free disk space: 0 ample, 1 short, 2 full (writes that add data are rejected), 3"
             + " exhausted (all writes are).",
-        () -> disk.room().ordinal());
+        () -> disk.space().ordinal());
     gauge(
         registry,
         "free_bytes",

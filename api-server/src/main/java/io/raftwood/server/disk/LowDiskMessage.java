@@ -14,18 +14,18 @@ import java.util.Locale;
 public record LowDiskMessage(DiskThresholds thresholds) {
   private static final double MIB = 1 << 20;
 
-  /** Of this node's {@code disk}, which has {@code room}. */
-  public String of(DiskSpace room, Disk disk) {
+  /** Of this node's {@code disk}, which has {@code space}. */
+  public String of(DiskSpace space, Disk disk) {
     boolean free =
         new DiskThresholds(thresholds.alarmFreeBytes(), thresholds.minFreeBytes(), 0)
-            .judge(room, disk)
-            .atMost(room);
+            .judge(space, disk)
+            .atMost(space);
     return free || thresholds.quotaBytes() == 0
-        ? free(room, disk)
+        ? free(space, disk)
         : String.format(
             Locale.ROOT,
             "%s: %s of disk.quota (%s) used; the file system has %s free",
-            room.word(),
+            space.word(),
             shown(disk.usedBytes()),
             shown(thresholds.quotaBytes()),
             shown(disk.freeBytes()));
@@ -33,28 +33,28 @@ public record LowDiskMessage(DiskThresholds thresholds) {
 
   /** Of another node, which reports free space and room, and not what counts against its quota. */
   public String of(NodeStats figures) {
-    DiskSpace room = figures.room();
+    DiskSpace space = figures.space();
     Disk disk = new Disk(figures.diskFreeBytes(), figures.diskTotalBytes(), 0);
-    boolean free = disk.freeBytes() < 2 * thresholds.freeThreshold(room, disk.totalBytes());
+    boolean free = disk.freeBytes() < 2 * thresholds.freeThreshold(space, disk.totalBytes());
     return free
-        ? free(room, disk)
+        ? free(space, disk)
         : String.format(
             Locale.ROOT,
             "%s: it has reached a threshold of its disk.quota%s; the file system has %s free",
-            room.word(),
+            space.word(),
             thresholds.quotaBytes() == 0 ? "" : " (here " + shown(thresholds.quotaBytes()) + ")",
             shown(disk.freeBytes()));
   }
 
-  private String free(DiskSpace room, Disk disk) {
+  private String free(DiskSpace space, Disk disk) {
     return String.format(
         Locale.ROOT,
         "%s: %s of %s free; the threshold is %s (%s)",
-        room.word(),
+        space.word(),
         shown(disk.freeBytes()),
         shown(disk.totalBytes()),
-        shown(thresholds.freeThreshold(room, disk.totalBytes())),
-        room == DiskSpace.SHORT ? "disk.alarm-free" : "disk.min-free");
+        shown(thresholds.freeThreshold(space, disk.totalBytes())),
+        space == DiskSpace.SHORT ? "disk.alarm-free" : "disk.min-free");
   }
 
   private static String shown(long bytes) {

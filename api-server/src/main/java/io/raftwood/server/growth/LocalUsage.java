@@ -33,7 +33,7 @@ public record LocalUsage(
     }
     return new NodeUsage(
         spareBytes.getAsLong(),
-        disk.get().room(),
+        disk.get().space(),
         hosted().flatMap(replica -> measure(replica).stream()).toList(),
         crossed);
   }

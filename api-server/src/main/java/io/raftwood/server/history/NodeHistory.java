@@ -1,13 +1,13 @@
 package io.raftwood.server.history;
 
-import io.raftwood.concurrent.Daemons;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.raftwood.admin.NodeSample;
 import io.raftwood.admin.NodeSample.Election;
 import io.raftwood.admin.NodeSample.Gauges;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.GroupRecord;
-import io.raftwood.kv.machine.Databases;
+import io.raftwood.concurrent.Daemons;
+import io.raftwood.kv.row.Databases;
 import io.raftwood.membership.meta.ClusterDirectory;
 import io.raftwood.membership.report.StatusBoard;
 import io.raftwood.peer.PeerMessageKind;

@@ -32,7 +32,7 @@ final class RegistryReader {
           "whoami");
 
   /** Outcomes that an application expects. */
-  private static final Set<String> ANSWERED =
+  private static final Set<String> REPLIED =
       Set.of("ok", "not-found", "version-conflict", "compare-failed", "no-expiry", "empty-range");
 
   /** Outcomes for which the cluster is to blame. */
@@ -71,7 +71,7 @@ final class RegistryReader {
       String outcome = point.getLabels().get("outcome");
       if (FAILED.contains(outcome)) {
         failed += count;
-      } else if (!ANSWERED.contains(outcome)) {
+      } else if (!REPLIED.contains(outcome)) {
         rejected += count;
       }
       return count;

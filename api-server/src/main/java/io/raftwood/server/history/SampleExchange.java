@@ -1,6 +1,5 @@
 package io.raftwood.server.history;
 
-import io.raftwood.raft.FeatureLevel;
 import io.raftwood.admin.NodeSample;
 import io.raftwood.admin.NodeSample.Election;
 import io.raftwood.admin.NodeSample.Gauges;
@@ -10,6 +9,7 @@ import io.raftwood.bytes.Layout;
 import io.raftwood.cluster.ClusterFields;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.NodeRecord;
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.peer.PeerMessageKind;
 import io.raftwood.peer.PeerService;
 import io.raftwood.peer.PeerTransport;

@@ -1,8 +1,8 @@
 package io.raftwood.server.http;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.server.http.call.ByteBudget;
-import io.raftwood.server.http.call.Outcome;
+import io.raftwood.server.client.ByteBudget;
+import io.raftwood.server.client.Outcome;
 import io.raftwood.server.http.call.Reply;
 import io.raftwood.server.http.call.RequestHead;
 import io.undertow.connector.PooledByteBuffer;

@@ -1,18 +1,18 @@
 package io.raftwood.server.http;
 
+import io.raftwood.server.client.ByteBudget;
+import io.raftwood.server.client.Outcome;
+import io.raftwood.server.client.SlowLog;
+import io.raftwood.server.client.settings.HttpSettings;
 import io.raftwood.server.http.access.AccessControl;
 import io.raftwood.server.http.access.CrossSiteGuard;
-import io.raftwood.server.http.call.ByteBudget;
 import io.raftwood.server.http.call.HttpMetrics;
-import io.raftwood.server.http.call.Outcome;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.OutcomeTable;
 import io.raftwood.server.http.call.Reply;
 import io.raftwood.server.http.call.RequestHead;
 import io.raftwood.server.http.call.Route;
 import io.raftwood.server.http.call.Routes;
-import io.raftwood.server.http.settings.HttpSettings;
-import io.raftwood.server.http.slow.SlowLog;
 import io.undertow.server.HttpServerExchange;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -24,7 +24,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * @param table what outcomes look like
  * @param responder puts them on the wire
  * @param budget for bodies being held
- * @param answers for long answers that clients have not taken yet
+ * @param responses for long answers that clients have not taken yet
  * @param metrics counts
  * @param access who may call what
  * @param pages refuses what other sites' web pages send
@@ -37,7 +37,7 @@ record HttpContext(
     OutcomeTable table,
     Responder responder,
     ByteBudget budget,
-    ByteBudget answers,
+    ByteBudget responses,
     HttpMetrics metrics,
     AccessControl access,
     CrossSiteGuard pages,

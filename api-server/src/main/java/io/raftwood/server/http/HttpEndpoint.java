@@ -1,75 +1,29 @@
 package io.raftwood.server.http;
 
-import io.raftwood.bytes.Bytes;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.raftwood.admin.ClusterAdmin;
 import io.raftwood.admin.SyncStatus;
+import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.KvStore;
+import io.raftwood.server.client.ByteBudget;
+import io.raftwood.server.client.LongReads;
+import io.raftwood.server.client.Outcome;
+import io.raftwood.server.client.access.PasswordWork;
+import io.raftwood.server.client.port.ClientPorts;
+import io.raftwood.server.client.port.ConnectionGate;
+import io.raftwood.server.client.port.PlaintextRejectionConduit;
+import io.raftwood.server.client.port.SharedContext;
+import io.raftwood.server.client.settings.HttpLimits;
+import io.raftwood.server.client.settings.HttpSettings;
+import io.raftwood.server.client.settings.HttpTimeouts;
 import io.raftwood.server.http.access.AccessControl;
-import io.raftwood.server.http.access.CredentialCheck;
 import io.raftwood.server.http.access.CrossSiteGuard;
-import io.raftwood.server.http.access.PasswordWork;
-import io.raftwood.server.http.admin.AdminHandler;
-import io.raftwood.server.http.admin.BackupHandler;
-import io.raftwood.server.http.admin.CacheResetHandler;
-import io.raftwood.server.http.admin.CertificateHandler;
-import io.raftwood.server.http.admin.ChangeHandler;
-import io.raftwood.server.http.admin.GrowthHandler;
-import io.raftwood.server.http.admin.HashTagsHandler;
-import io.raftwood.server.http.admin.HealthHandler;
-import io.raftwood.server.http.admin.HistoryHandler;
-import io.raftwood.server.http.admin.ImportKeysHandler;
-import io.raftwood.server.http.admin.LevelHandler;
-import io.raftwood.server.http.admin.NodeControlHandler;
-import io.raftwood.server.http.admin.PlacementHandler;
-import io.raftwood.server.http.admin.RestoreHandler;
-import io.raftwood.server.http.admin.ServiceHandler;
-import io.raftwood.server.http.admin.SlotTableHandler;
-import io.raftwood.server.http.admin.SlowLogHandler;
-import io.raftwood.server.http.admin.TimeHandler;
-import io.raftwood.server.http.admin.UserHandler;
-import io.raftwood.server.http.admin.WhoAmIHandler;
-import io.raftwood.server.http.batch.BatchHandler;
-import io.raftwood.server.http.batch.TransactionHandler;
 import io.raftwood.server.http.call.ApiExchange;
-import io.raftwood.server.http.call.ByteBudget;
 import io.raftwood.server.http.call.HttpMetrics;
-import io.raftwood.server.http.call.LongReads;
-import io.raftwood.server.http.call.Outcome;
-import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.OutcomeTable;
 import io.raftwood.server.http.call.Reply;
-import io.raftwood.server.http.call.Route;
 import io.raftwood.server.http.call.Routes;
-import io.raftwood.server.http.console.ConsoleFiles;
 import io.raftwood.server.http.framing.RequestConduit;
-import io.raftwood.server.http.hustdb.CacheHandler;
-import io.raftwood.server.http.hustdb.CacheRequests;
-import io.raftwood.server.http.hustdb.CompareHandler;
-import io.raftwood.server.http.hustdb.HashHandler;
-import io.raftwood.server.http.hustdb.InfoHandler;
-import io.raftwood.server.http.hustdb.KvHandler;
-import io.raftwood.server.http.hustdb.PeerHandler;
-import io.raftwood.server.http.hustdb.RangeHandler;
-import io.raftwood.server.http.hustdb.RecordRequests;
-import io.raftwood.server.http.hustdb.ScanHandler;
-import io.raftwood.server.http.hustdb.ScoreRangeHandler;
-import io.raftwood.server.http.hustdb.SetHandler;
-import io.raftwood.server.http.hustdb.SortedSetHandler;
-import io.raftwood.server.http.hustdb.SyncHandler;
-import io.raftwood.server.http.redis.RedisKeysHandler;
-import io.raftwood.server.http.settings.AccessSettings;
-import io.raftwood.server.http.settings.HttpLimits;
-import io.raftwood.server.http.settings.HttpSettings;
-import io.raftwood.server.http.settings.HttpTimeouts;
-import io.raftwood.server.http.settings.HttpsSettings;
-import io.raftwood.server.http.slow.SlowLog;
-import io.raftwood.server.http.tree.TreeExtensionHandler;
-import io.raftwood.server.http.tree.TreeHandler;
-import io.raftwood.server.http.tree.TreeLoadHandler;
-import io.raftwood.server.http.tree.TreeNodeHandler;
-import io.raftwood.server.http.tree.TreeRequests;
-import io.raftwood.server.http.watch.WatchHandler;
 import io.undertow.UndertowOptions;
 import io.undertow.connector.ByteBufferPool;
 import io.undertow.server.DefaultByteBufferPool;
@@ -78,30 +32,16 @@ import io.undertow.server.HttpServerExchange;
 import io.undertow.server.protocol.http.HttpOpenListener;
 import io.undertow.util.SameThreadExecutor;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import org.xnio.ChannelListener;
-import org.xnio.ChannelListeners;
 import org.xnio.IoUtils;
 import org.xnio.OptionMap;
-import org.xnio.Options;
 import org.xnio.StreamConnection;
-import org.xnio.Xnio;
 import org.xnio.XnioIoThread;
-import org.xnio.XnioWorker;
-import org.xnio.channels.AcceptingChannel;
 import org.xnio.conduits.ConduitStreamSinkChannel;
 import org.xnio.conduits.ConduitStreamSourceChannel;
 
@@ -113,23 +53,23 @@ import org.xnio.conduits.ConduitStreamSourceChannel;
  * <p>Life cycle: {@link #start}, {@link #drain}, {@link #stop}; each from one thread, once.
  */
 public final class HttpEndpoint {
-  
+
   private static final int BUFFER_BYTES = 16_384;
-  
+
   private static final long SWEEP_MILLIS_MAX = 250;
   private static final long DRAIN_POLL_MILLIS = 10;
 
-  private final HttpContext edge;
+  private final HttpContext context;
   private final SyncStatus sync;
   private final ByteBufferPool buffers = new DefaultByteBufferPool(true, BUFFER_BYTES);
   private final HttpOpenListener opener;
   private final ConnectionGate gate;
-  private final SharedServerContext shared;
+  private final SharedContext shared;
   private final PasswordWork passwords = new PasswordWork();
   private final Map<XnioIoThread, IoContext> contexts = new ConcurrentHashMap<>();
-  private volatile Consumer<ApiExchange> redis = call -> call.answer(Reply.of(Outcome.NOT_READY));
+  private volatile Consumer<ApiExchange> redis = call -> call.respond(Reply.of(Outcome.NOT_READY));
   private ClientPorts.Port plain;
- private Optional<ClientPorts.Port> encrypted = Optional.empty();
+  private Optional<ClientPorts.Port> encrypted = Optional.empty();
 
   /**
    * Composes the endpoint; binds nothing yet.
@@ -138,11 +78,11 @@ public final class HttpEndpoint {
    */
   public HttpEndpoint(
       HttpSettings settings, Stores stores, ClusterAdmin admin, PrometheusRegistry registry) {
-    this.shared = SharedServerContext.of(settings, admin::users, passwords);
+    this.shared = SharedContext.of(settings, admin::users, passwords);
     this.sync = admin.sync();
     OutcomeTable table = OutcomeTable.load(settings.dialect().strict());
     HttpMetrics metrics = new HttpMetrics(registry);
-    this.edge =
+    this.context =
         new HttpContext(
             settings,
             new RouteTable(shared, stores, admin)
@@ -150,19 +90,19 @@ public final class HttpEndpoint {
             table,
             new Responder(settings.dialect()),
             shared.budget(),
-            shared.answers(),
+            shared.replies(),
             metrics,
             new AccessControl(shared.access()),
             new CrossSiteGuard(settings.access().names()),
             shared.slow(),
             shared.draining());
-    this.opener = opener(edge);
+    this.opener = opener(context);
     this.gate =
         new ConnectionGate(
             settings.limits(),
             connection -> open(connection, opener),
-            edge.metrics()::connectionRefused);
-    
+            context.metrics()::connectionRefused);
+
     showGauges();
     JvmStats.register(registry);
   }
@@ -175,7 +115,7 @@ public final class HttpEndpoint {
   }
 
   void open(StreamConnection connection, HttpOpenListener served) {
-    HttpLimits limits = edge.settings().limits();
+    HttpLimits limits = context.settings().limits();
     ConduitStreamSourceChannel source = connection.getSourceChannel();
     source.setConduit(
         new RequestConduit(source.getConduit(), limits.headBytesMax(), limits.headersMax()));
@@ -190,7 +130,7 @@ public final class HttpEndpoint {
    * @throws IOException when the address cannot be bound
    */
   public void start() throws IOException {
-    HttpSettings settings = edge.settings();
+    HttpSettings settings = context.settings();
     ClientPorts ports = shared.ports();
     ports.start();
     try {
@@ -212,13 +152,13 @@ public final class HttpEndpoint {
   }
 
   /** What the port of another protocol shares with HTTP. */
-  public SharedServerContext shared() {
+  public SharedContext shared() {
     return shared;
   }
 
   /** A way in for this process alone, to other records than the node's; after {@link #start}. */
   public PrivatePort privatePort(KvStore records) {
-    return new PrivatePort(this, edge, records, sync);
+    return new PrivatePort(this, context, records, sync);
   }
 
   /** The port that {@link #start} bound. */
@@ -228,9 +168,7 @@ public final class HttpEndpoint {
 
   /** The port for TLS that {@link #start} bound, if there is one. */
   public OptionalInt encryptedPort() {
-    return encrypted.stream()
-        .mapToInt(ClientPorts.Port::number)
-        .findFirst();
+    return encrypted.stream().mapToInt(ClientPorts.Port::number).findFirst();
   }
 
   /**
@@ -238,7 +176,7 @@ public final class HttpEndpoint {
    * connections are still served, so that a load balancer has time to notice.
    */
   public void drain() {
-    edge.draining().set(true);
+    context.draining().set(true);
   }
 
   /**
@@ -250,7 +188,7 @@ public final class HttpEndpoint {
   public boolean stop(Duration grace) throws InterruptedException {
     drain();
     IoUtils.safeClose(plain);
- encrypted.ifPresent(ClientPorts.Port::close);
+    encrypted.ifPresent(ClientPorts.Port::close);
     long end = System.nanoTime() + grace.toNanos();
     while (requestsInFlight() > 0 && System.nanoTime() < end) {
       Thread.sleep(DRAIN_POLL_MILLIS);
@@ -260,7 +198,7 @@ public final class HttpEndpoint {
     shared.longReads().stop();
     passwords.stop();
     shared.ports().stop();
- shared.ports().awaitStopped();
+    shared.ports().awaitStopped();
     buffers.close();
     return clean;
   }
@@ -284,9 +222,10 @@ public final class HttpEndpoint {
   }
 
   private void showGauges() {
-    HttpMetrics metrics = edge.metrics();
+    HttpMetrics metrics = context.metrics();
     metrics.gauge("raftwood_http_inflight", "Requests in flight.", this::requestsInFlight);
-    metrics.gauge("raftwood_http_long_reads", "Listings and scans in flight.", shared.longReads()::underWay);
+    metrics.gauge(
+        "raftwood_http_long_reads", "Listings and scans in flight.", shared.longReads()::underWay);
     metrics.gauge(
         "raftwood_http_passwords_waiting", "Password checks in the queue.", passwords::waiting);
     metrics.gauge("raftwood_http_connections", "Open connections.", gate::open);
@@ -295,8 +234,8 @@ public final class HttpEndpoint {
     metrics.gauge(
         "raftwood_http_answer_bytes",
         "Large responses that clients have not read yet, in bytes.",
-        edge.answers()::used);
-    ByteBudget account = edge.budget().account();
+        context.responses()::used);
+    ByteBudget account = context.budget().account();
     metrics.gauge(
         "raftwood_client_memory_bytes", "Heap held for requests and replies.", account::used);
     metrics.gauge(
@@ -305,27 +244,25 @@ public final class HttpEndpoint {
 
   /** The endpoints. */
   Routes routes() {
-    return edge.routes();
+    return context.routes();
   }
 
   /** Requests whose answer is not yet taken. Thread-safe. */
   public int requestsInFlight() {
-    return contexts.values().stream().mapToInt(context -> context.open().count()).sum();
+    return contexts.values().stream().mapToInt(io -> io.open().count()).sum();
   }
 
   /** Bytes of request bodies being held. Thread-safe. */
   public long bodyBytesHeld() {
-    return edge.budget().used();
+    return context.budget().used();
   }
 
-  
-
-  private IoContext context(XnioIoThread thread) {
+  private IoContext ioContext(XnioIoThread thread) {
     return contexts.computeIfAbsent(thread, this::newContext);
   }
 
   private IoContext newContext(XnioIoThread thread) {
-    HttpTimeouts timeouts = edge.settings().timeouts();
+    HttpTimeouts timeouts = context.settings().timeouts();
     long shortest = Math.min(timeouts.stall().toMillis(), timeouts.linger().toMillis());
     long sweepMillis = Math.max(1, Math.min(SWEEP_MILLIS_MAX, shortest / 4));
     return new IoContext(new OpenRequests(thread, sweepMillis), shared.ports().executor(thread));
@@ -340,9 +277,9 @@ public final class HttpEndpoint {
 
     @Override
     public void handleRequest(HttpServerExchange exchange) {
-      IoContext context = context(exchange.getIoThread());
+      IoContext io = ioContext(exchange.getIoThread());
       // Dispatched to the same thread: the exchange stays open when this returns.
-      exchange.dispatch(SameThreadExecutor.INSTANCE, new OpenRequest(exchange, served, context));
+      exchange.dispatch(SameThreadExecutor.INSTANCE, new OpenRequest(exchange, served, io));
     }
   }
 }

@@ -3,36 +3,29 @@ package io.raftwood.server.http;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.raft.Bundle;
 import io.raftwood.raft.Deadline;
+import io.raftwood.server.client.Outcome;
+import io.raftwood.server.client.Reservation;
 import io.raftwood.server.http.call.Access;
 import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.ErrorMapper;
 import io.raftwood.server.http.call.IdempotencyKey;
 import io.raftwood.server.http.call.LongRequestListener;
-import io.raftwood.server.http.call.Outcome;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.OutcomeRow;
 import io.raftwood.server.http.call.RawQuery;
 import io.raftwood.server.http.call.Reply;
 import io.raftwood.server.http.call.RequestHead;
 import io.raftwood.server.http.call.RequestId;
-import io.raftwood.server.http.call.Reservation;
 import io.raftwood.server.http.call.Route;
 import io.raftwood.server.http.call.StreamedResponse;
-import io.raftwood.server.http.settings.HttpTimeouts;
-import io.raftwood.server.http.slow.SlowRequest;
 import io.undertow.server.ExchangeCompletionListener;
 import io.undertow.server.HttpServerExchange;
 import io.undertow.server.protocol.http.HttpContinue;
 import io.undertow.util.Methods;
-import java.net.InetSocketAddress;
-import java.time.Duration;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.xnio.IoUtils;
 import org.xnio.channels.ConnectedChannel;
@@ -43,12 +36,9 @@ import org.xnio.channels.ConnectedChannel;
  */
 final class OpenRequest
     implements Runnable, ApiExchange, BodyReader.Sink, ExchangeCompletionListener {
-  
 
   /** From this status on an answer tells the request's id. */
   private static final int FAULTS = 500;
-
-  
 
   private enum Phase {
     CHECKING,
@@ -72,7 +62,7 @@ final class OpenRequest
   OpenRequest next;
 
   private final HttpServerExchange exchange;
-  private final HttpContext edge;
+  private final HttpContext context;
   private final IoContext thread;
   private final RequestId id;
   private final RequestClock clock;
@@ -80,19 +70,19 @@ final class OpenRequest
   private Route route = NOT_KNOWN;
   private RawQuery query;
   private BodyReader reader;
-  private final ResponseMemory room;
+  private final ResponseMemory memory;
   private Outcome outcome = Outcome.INTERNAL_FAULT;
-  
+
   private StreamingExchange held;
 
   /** Takes over {@code exchange}. */
-  OpenRequest(HttpServerExchange exchange, HttpContext edge, IoContext thread) {
+  OpenRequest(HttpServerExchange exchange, HttpContext context, IoContext thread) {
     this.exchange = exchange;
-    this.edge = edge;
+    this.context = context;
     this.thread = thread;
     this.id = RequestId.of(exchange.getRequestHeaders());
-    this.clock = new RequestClock(edge.settings().timeouts());
- this.room = new ResponseMemory(edge.answers());
+    this.clock = new RequestClock(context.settings().timeouts());
+    this.memory = new ResponseMemory(context.responses());
     thread.open().add(this);
     exchange.addExchangeCompleteListener(this);
   }
@@ -102,7 +92,7 @@ final class OpenRequest
     try {
       begin();
     } catch (RuntimeException e) {
-      answer(ErrorMapper.reply(e, id));
+      respond(ErrorMapper.reply(e, id));
     }
   }
 
@@ -112,26 +102,28 @@ final class OpenRequest
     }
     Optional<Reply> refusal = RequestHead.refusal(exchange);
     if (refusal.isPresent()) {
-      answer(refusal.get());
+      respond(refusal.get());
       return;
     }
     Optional<RequestTarget> target =
         RequestTarget.parse(RequestHead.conduit(exchange).target())
-            .filter(parsed -> parsed.query().isWithin(edge.settings().limits().parametersMax()));
+            .filter(parsed -> parsed.query().isWithin(context.settings().limits().parametersMax()));
     if (target.isEmpty()) {
-      answer(Reply.of(Outcome.MALFORMED_REQUEST, "target"));
+      respond(Reply.of(Outcome.MALFORMED_REQUEST, "target"));
       return;
     }
     query = target.get().query();
-    route = edge.route(exchange, target.get().path());
+    route = context.route(exchange, target.get().path());
     // Links of other sites may lead to the console, whose files hold no data.
     Optional<Reply> foreign =
-        route.family() == OutcomeGroup.CONSOLE ? Optional.empty() : edge.pages().refusal(exchange);
+        route.family() == OutcomeGroup.CONSOLE
+            ? Optional.empty()
+            : context.pages().refusal(exchange);
     if (foreign.isPresent()) {
       judged(foreign.get());
       return;
     }
-    CompletableFuture<Reply> verdict = edge.access().verdict(route.access(), exchange, id);
+    CompletableFuture<Reply> verdict = context.access().verdict(route.access(), exchange, id);
     if (verdict.isDone()) {
       judged(verdict.join());
     } else {
@@ -160,8 +152,8 @@ final class OpenRequest
     reader =
         new BodyReader(
             exchange,
-            route.bodyBytesMax(edge.settings().limits()),
-            edge.budget(),
+            route.bodyBytesMax(context.settings().limits()),
+            context.budget(),
             route.takesBody(),
             this);
     reader.start();
@@ -180,13 +172,13 @@ final class OpenRequest
 
   private boolean refuseIfRevoked() {
     Optional<Reply> refusal = revocation();
-    refusal.ifPresent(this::answer);
+    refusal.ifPresent(this::respond);
     return refusal.isPresent();
   }
 
   @Override
   public Optional<Reply> revocation() {
-    return edge.access().revocation(route.access(), exchange);
+    return context.access().revocation(route.access(), exchange);
   }
 
   private void ask() {
@@ -199,13 +191,13 @@ final class OpenRequest
         reader.forget();
       }
     } catch (RuntimeException e) {
-      answer(ErrorMapper.reply(e, id));
+      respond(ErrorMapper.reply(e, id));
     }
   }
 
   @Override
   public void bodyRefused(Reply why) {
-    answer(why);
+    respond(why);
   }
 
   @Override
@@ -227,7 +219,7 @@ final class OpenRequest
 
   @Override
   public Reservation memory() {
-    return room.work();
+    return memory.work();
   }
 
   @Override
@@ -247,12 +239,12 @@ final class OpenRequest
 
   @Override
   public CompletableFuture<Reply> verdict(Access access) {
-    return edge.access().verdict(access, exchange, id);
+    return context.access().verdict(access, exchange, id);
   }
 
   @Override
   public Optional<String> user() {
-    return edge.access().user(exchange);
+    return context.access().user(exchange);
   }
 
   @Override
@@ -262,8 +254,8 @@ final class OpenRequest
 
   @Override
   public void hold(LongRequestListener holder) {
-    if (edge.draining().get()) {
-      answer(Reply.of(Outcome.NOT_READY));
+    if (context.draining().get()) {
+      respond(Reply.of(Outcome.NOT_READY));
     }
     if (phase != Phase.ASKING) {
       holder.over();
@@ -288,8 +280,8 @@ final class OpenRequest
     phase = Phase.STREAMING;
     clock.responseBegins();
     outcome = Outcome.OK;
-    OutcomeRow row = edge.table().row(route.family(), outcome);
-    StreamedResponse stream = held.begin(edge.responder().begin(exchange, row, contentType));
+    OutcomeRow row = context.table().row(route.family(), outcome);
+    StreamedResponse stream = held.begin(context.responder().begin(exchange, row, contentType));
     if (exchange.getRequestMethod().equals(Methods.HEAD)) {
       stream.end();
     }
@@ -297,14 +289,14 @@ final class OpenRequest
   }
 
   @Override
-  public <T> void answerWhen(CompletionStage<T> stage, Function<T, Reply> toReply) {
+  public <T> void respondWhen(CompletionStage<T> stage, Function<T, Reply> toReply) {
     stage.handle(
         (value, failure) -> {
           Reply reply = failure == null ? replyOf(value, toReply) : ErrorMapper.reply(failure, id);
           if (exchange.isInIoThread()) {
-            answer(reply);
+            respond(reply);
           } else {
-            thread.executor().execute(() -> answer(reply));
+            thread.executor().execute(() -> respond(reply));
           }
           return null;
         });
@@ -319,11 +311,11 @@ final class OpenRequest
   }
 
   @Override
-  public void answer(Reply reply) {
+  public void respond(Reply reply) {
     if (phase == Phase.STREAMING || phase == Phase.WRITING || phase == Phase.DONE) {
       return;
     }
-    if (!hasRoom(reply)) {
+    if (!hasCapacity(reply)) {
       // Unless its connection is closed, it is read again when other clients have taken theirs.
       return;
     }
@@ -333,29 +325,29 @@ final class OpenRequest
     phase = Phase.WRITING;
     clock.responseBegins();
     outcome = reply.outcome();
-    OutcomeRow row = edge.table().row(route.family(), outcome);
+    OutcomeRow row = context.table().row(route.family(), outcome);
     if (row.aborts()) {
       abort();
       return;
     }
-    if (row.close() || edge.draining().get()) {
+    if (row.close() || context.draining().get()) {
       exchange.setPersistent(false);
     }
     if (tellsId(row.status())) {
       exchange.getResponseHeaders().put(RequestId.HEADER, id.text());
     }
-    edge.responder().send(exchange, row, reply);
+    context.responder().send(exchange, row, reply);
   }
 
-  private boolean hasRoom(Reply reply) {
+  private boolean hasCapacity(Reply reply) {
     int bytes =
         exchange.getRequestMethod().equals(Methods.HEAD)
             ? 0
             : reply.body().length() + reply.moreBytes();
     if (phase == Phase.ASKING && route.family().readsOnly()) {
-      return room.take(bytes);
+      return memory.take(bytes);
     }
-    boolean kept = room.insist(bytes);
+    boolean kept = memory.insist(bytes);
     if (!kept) {
       abort();
     }
@@ -373,13 +365,13 @@ final class OpenRequest
   /** Ends the request if it has timed out. */
   void checkTime(long now) {
     switch (phase) {
-      case CHECKING -> answerIf(clock.isOverdue(now), Outcome.OVERLOADED);
+      case CHECKING -> respondIf(clock.isOverdue(now), Outcome.OVERLOADED);
       case READING ->
-          answerIf(clock.isBodyOverdue(now, reader.lastByteNanos()), Outcome.REQUEST_TIMEOUT);
+          respondIf(clock.isBodyOverdue(now, reader.lastByteNanos()), Outcome.REQUEST_TIMEOUT);
       case ASKING -> checkAsking(now);
       case HELD, STREAMING -> {
         // Only the end of a held request has a timeout.
-        boolean draining = edge.draining().get();
+        boolean draining = context.draining().get();
         held.tick(draining);
         checkWriting(held.endingFor(now), draining);
       }
@@ -389,18 +381,18 @@ final class OpenRequest
   }
 
   private void checkAsking(long now) {
-    if (!room.isMissing()) {
-      answerIf(clock.isStoreOverdue(now), route.takenTooLong());
+    if (!memory.isMissing()) {
+      respondIf(clock.isStoreOverdue(now), route.takenTooLong());
     } else if (clock.isOverdue(now)) {
-      answer(Reply.of(Outcome.OVERLOADED));
-    } else if (room.hasCome() && !refuseIfRevoked()) {
+      respond(Reply.of(Outcome.OVERLOADED));
+    } else if (memory.hasCome() && !refuseIfRevoked()) {
       ask();
     }
   }
 
-  private void answerIf(boolean overdue, Outcome timeout) {
+  private void respondIf(boolean overdue, Outcome timeout) {
     if (overdue) {
-      answer(Reply.of(timeout));
+      respond(Reply.of(timeout));
     }
   }
 
@@ -428,16 +420,15 @@ final class OpenRequest
     }
     phase = Phase.DONE;
     thread.open().remove(this);
-    room.release();
+    memory.release();
     if (reader != null) {
       reader.release();
     }
     // What a request waits for by its own wish is no delay.
     long endNanos = held == null ? System.nanoTime() : held.sinceNanos();
- clock.record(edge, exchange, id, route.operation(), outcome, endNanos);
+    clock.record(context, exchange, id, route.operation(), outcome, endNanos);
     if (held != null) {
       held.finish();
     }
   }
-
 }

@@ -3,13 +3,16 @@ package io.raftwood.server.http;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.raftwood.admin.SyncStatus;
 import io.raftwood.kv.KvStore;
-import io.raftwood.server.http.call.ByteBudget;
+import io.raftwood.server.client.ByteBudget;
+import io.raftwood.server.client.SlowLog;
+import io.raftwood.server.client.port.ClientPorts;
+import io.raftwood.server.client.port.ConnectionGate;
+import io.raftwood.server.client.port.SharedContext;
+import io.raftwood.server.client.settings.HttpSettings;
 import io.raftwood.server.http.call.HttpMetrics;
 import io.raftwood.server.http.call.Routes;
 import io.raftwood.server.http.hustdb.KvHandler;
 import io.raftwood.server.http.hustdb.RecordRequests;
-import io.raftwood.server.http.settings.HttpSettings;
-import io.raftwood.server.http.slow.SlowLog;
 import io.undertow.server.protocol.http.HttpOpenListener;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -63,7 +66,7 @@ public final class PrivatePort {
   /** Connects {@code sockets}, which are new. Blocks; their owner closes them. */
   public void connect(List<Socket> sockets) throws IOException, InterruptedException {
     InetAddress loopback = InetAddress.getLoopbackAddress();
-    SharedServerContext shared = endpoint.shared();
+    SharedContext shared = endpoint.shared();
     ConnectionGate gate = new ConnectionGate(shared.settings().limits(), this::admit, reason -> {});
     try (ClientPorts.Port port = shared.ports().open(loopback.getHostAddress(), 0, gate)) {
       for (Socket socket : sockets) {

@@ -1,42 +1,18 @@
 package io.raftwood.server.http;
 
-import io.raftwood.bytes.Bytes;
-import io.raftwood.raft.Bundle;
 import io.raftwood.raft.Deadline;
-import io.raftwood.server.http.call.Access;
-import io.raftwood.server.http.call.ApiExchange;
-import io.raftwood.server.http.call.ErrorMapper;
-import io.raftwood.server.http.call.IdempotencyKey;
-import io.raftwood.server.http.call.LongRequestListener;
-import io.raftwood.server.http.call.Outcome;
-import io.raftwood.server.http.call.OutcomeGroup;
-import io.raftwood.server.http.call.OutcomeRow;
-import io.raftwood.server.http.call.RawQuery;
-import io.raftwood.server.http.call.Reply;
+import io.raftwood.server.client.Outcome;
+import io.raftwood.server.client.SlowRequest;
+import io.raftwood.server.client.settings.HttpTimeouts;
 import io.raftwood.server.http.call.RequestHead;
 import io.raftwood.server.http.call.RequestId;
-import io.raftwood.server.http.call.Reservation;
-import io.raftwood.server.http.call.Route;
-import io.raftwood.server.http.call.StreamedResponse;
-import io.raftwood.server.http.settings.HttpTimeouts;
-import io.raftwood.server.http.slow.SlowRequest;
-import io.undertow.server.ExchangeCompletionListener;
 import io.undertow.server.HttpServerExchange;
-import io.undertow.server.protocol.http.HttpContinue;
-import io.undertow.util.Methods;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import java.util.function.Function;
-import org.xnio.IoUtils;
-import org.xnio.channels.ConnectedChannel;
 
 /** The times of one request: its timeouts, and its entry in the metrics and the slow log. */
 final class RequestClock {
@@ -91,15 +67,15 @@ final class RequestClock {
 
   /** Counts the request as ended at {@code endNanos}, and logs it if it was slow. */
   void record(
-      HttpContext edge,
+      HttpContext context,
       HttpServerExchange exchange,
       RequestId id,
       String operation,
       Outcome outcome,
       long endNanos) {
     long nanos = endNanos - startNanos;
-    edge.metrics().answered(operation, outcome, nanos);
-    if (!edge.slow().isSlow(nanos)) {
+    context.metrics().responded(operation, outcome, nanos);
+    if (!context.slow().isSlow(nanos)) {
       return;
     }
     // A closed connection has no address, and a client may have left before the response.
@@ -115,6 +91,6 @@ final class RequestClock {
             outcome.token(),
             TimeUnit.NANOSECONDS.toMillis(untilResponse),
             TimeUnit.NANOSECONDS.toMillis(nanos));
-    edge.slow().add(slow);
+    context.slow().add(slow);
   }
 }

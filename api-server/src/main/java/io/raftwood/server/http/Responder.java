@@ -1,11 +1,11 @@
 package io.raftwood.server.http;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.server.http.call.Outcome;
+import io.raftwood.server.client.Outcome;
+import io.raftwood.server.client.settings.HustdbDialect;
 import io.raftwood.server.http.call.OutcomeRow;
 import io.raftwood.server.http.call.Reply;
 import io.raftwood.server.http.call.TreeEnvelope;
-import io.raftwood.server.http.settings.HustdbDialect;
 import io.undertow.server.HttpServerExchange;
 import io.undertow.util.HeaderMap;
 import io.undertow.util.Headers;

@@ -1,7 +1,7 @@
 package io.raftwood.server.http;
 
-import io.raftwood.server.http.call.ByteBudget;
-import io.raftwood.server.http.call.Reservation;
+import io.raftwood.server.client.ByteBudget;
+import io.raftwood.server.client.Reservation;
 
 /**
  * What an answer has of the memory for answers, until its client has taken it: else a few who ask
@@ -62,7 +62,7 @@ final class ResponseMemory {
 
   /** Whether there is room now for the answer that was given up: once, then it is asked for. */
   boolean hasCome() {
-    if (missing == 0 || !budget.hasRoom(missing)) {
+    if (missing == 0 || !budget.hasCapacity(missing)) {
       return false;
     }
     missing = 0;

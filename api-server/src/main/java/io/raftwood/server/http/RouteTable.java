@@ -2,12 +2,11 @@ package io.raftwood.server.http;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.raftwood.admin.ClusterAdmin;
-import io.raftwood.admin.SyncStatus;
-import io.raftwood.kv.KvStore;
-import io.raftwood.server.http.access.AccessControl;
-import io.raftwood.server.http.access.CredentialCheck;
-import io.raftwood.server.http.access.CrossSiteGuard;
-import io.raftwood.server.http.access.PasswordWork;
+import io.raftwood.server.client.LongReads;
+import io.raftwood.server.client.access.PasswordWork;
+import io.raftwood.server.client.port.SharedContext;
+import io.raftwood.server.client.settings.AccessSettings;
+import io.raftwood.server.client.settings.HttpSettings;
 import io.raftwood.server.http.admin.AdminHandler;
 import io.raftwood.server.http.admin.BackupHandler;
 import io.raftwood.server.http.admin.CacheResetHandler;
@@ -31,17 +30,12 @@ import io.raftwood.server.http.admin.WhoAmIHandler;
 import io.raftwood.server.http.batch.BatchHandler;
 import io.raftwood.server.http.batch.TransactionHandler;
 import io.raftwood.server.http.call.ApiExchange;
-import io.raftwood.server.http.call.ByteBudget;
 import io.raftwood.server.http.call.HttpMetrics;
-import io.raftwood.server.http.call.LongReads;
-import io.raftwood.server.http.call.Outcome;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.OutcomeTable;
-import io.raftwood.server.http.call.Reply;
 import io.raftwood.server.http.call.Route;
 import io.raftwood.server.http.call.Routes;
 import io.raftwood.server.http.console.ConsoleFiles;
-import io.raftwood.server.http.framing.RequestConduit;
 import io.raftwood.server.http.hustdb.CacheHandler;
 import io.raftwood.server.http.hustdb.CacheRequests;
 import io.raftwood.server.http.hustdb.CompareHandler;
@@ -57,55 +51,19 @@ import io.raftwood.server.http.hustdb.SetHandler;
 import io.raftwood.server.http.hustdb.SortedSetHandler;
 import io.raftwood.server.http.hustdb.SyncHandler;
 import io.raftwood.server.http.redis.RedisKeysHandler;
-import io.raftwood.server.http.settings.AccessSettings;
-import io.raftwood.server.http.settings.HttpLimits;
-import io.raftwood.server.http.settings.HttpSettings;
-import io.raftwood.server.http.settings.HttpTimeouts;
-import io.raftwood.server.http.settings.HttpsSettings;
-import io.raftwood.server.http.slow.SlowLog;
 import io.raftwood.server.http.tree.TreeExtensionHandler;
 import io.raftwood.server.http.tree.TreeHandler;
 import io.raftwood.server.http.tree.TreeLoadHandler;
 import io.raftwood.server.http.tree.TreeNodeHandler;
 import io.raftwood.server.http.tree.TreeRequests;
 import io.raftwood.server.http.watch.WatchHandler;
-import io.undertow.UndertowOptions;
-import io.undertow.connector.ByteBufferPool;
-import io.undertow.server.DefaultByteBufferPool;
-import io.undertow.server.HttpHandler;
-import io.undertow.server.HttpServerExchange;
-import io.undertow.server.protocol.http.HttpOpenListener;
-import io.undertow.util.SameThreadExecutor;
-import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.OptionalInt;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import org.xnio.ChannelListener;
-import org.xnio.ChannelListeners;
-import org.xnio.IoUtils;
-import org.xnio.OptionMap;
-import org.xnio.Options;
-import org.xnio.StreamConnection;
-import org.xnio.Xnio;
-import org.xnio.XnioIoThread;
-import org.xnio.XnioWorker;
-import org.xnio.channels.AcceptingChannel;
-import org.xnio.conduits.ConduitStreamSinkChannel;
-import org.xnio.conduits.ConduitStreamSourceChannel;
 
 /** Lists the routes of all handlers. */
-record RouteTable(SharedServerContext shared, Stores stores, ClusterAdmin admin) {
+record RouteTable(SharedContext shared, Stores stores, ClusterAdmin admin) {
   /** All routes; {@code redis} serves {@code POST /redis}. */
   Routes routes(
       OutcomeTable table,
@@ -123,7 +81,7 @@ record RouteTable(SharedServerContext shared, Stores stores, ClusterAdmin admin)
     routes.addAll(administration(passwords));
     routes.addAll(new ConsoleFiles().routes());
     List<Route> nested = List.copyOf(routes);
-    BooleanSupplier crowded = () -> !shared.answers().hasRoom(1);
+    BooleanSupplier crowded = () -> !shared.replies().hasCapacity(1);
     routes.addAll(new BatchHandler(nested, stores.bundles(), table, metrics, crowded).routes());
     routes.addAll(
         new TransactionHandler(nested, stores.transactions(), table, metrics, crowded).routes());
@@ -173,17 +131,17 @@ record RouteTable(SharedServerContext shared, Stores stores, ClusterAdmin admin)
     LongReads longReads = shared.longReads();
     AccessSettings access = shared.settings().access();
     return concat(
-new HealthHandler(admin).routes(),
-new AdminHandler(admin).routes(),
-new LevelHandler(admin.levels()).routes(),
-new HashTagsHandler(admin).routes(),
-new TimeHandler(admin.time()).routes(),
-new CacheResetHandler(admin.cache()).routes(),
-new PlacementHandler(admin).routes(),
-new ChangeHandler(admin).routes(),
-new GrowthHandler(admin).routes(),
-new CertificateHandler(admin).routes(),
-new NodeControlHandler(admin.controls()).routes(),
+        new HealthHandler(admin).routes(),
+        new AdminHandler(admin).routes(),
+        new LevelHandler(admin.levels()).routes(),
+        new HashTagsHandler(admin).routes(),
+        new TimeHandler(admin.time()).routes(),
+        new CacheResetHandler(admin.cache()).routes(),
+        new PlacementHandler(admin).routes(),
+        new ChangeHandler(admin).routes(),
+        new GrowthHandler(admin).routes(),
+        new CertificateHandler(admin).routes(),
+        new NodeControlHandler(admin.controls()).routes(),
         new HistoryHandler(admin, longReads).routes(),
         new BackupHandler(stores.backups(), longReads).routes(),
         new RestoreHandler(stores.backups().restores(), admin, longReads).routes(),

@@ -5,6 +5,6 @@
  * <p>These packages see the stores through ports only, such as {@link io.raftwood.kv.KvStore} and
  * {@link io.raftwood.admin.ClusterAdmin}. Everything about a request happens on the I/O thread of
  * its connection; no method blocks. Answers of the stores come back through {@link
- * io.raftwood.server.http.IoThreadExecutor}.
+ * io.raftwood.server.client.port.IoThreadExecutor}.
  */
 package io.raftwood.server.http;

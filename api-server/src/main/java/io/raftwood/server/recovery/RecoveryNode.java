@@ -1,7 +1,7 @@
 package io.raftwood.server.recovery;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
-import io.raftwood.change.SharedRoom;
+import io.raftwood.change.SharedBudget;
 import io.raftwood.membership.join.DataDirectory;
 import io.raftwood.membership.join.JoinOutcome;
 import io.raftwood.membership.join.NodeIdentity;
@@ -79,7 +79,7 @@ final class RecoveryNode implements Survivor, AutoCloseable {
                 tablets,
                 group -> ReplicaDiskSpace.AMPLE,
                 0,
-                new SharedRoom(0)),
+                new SharedBudget(0)),
             machines,
             new ClusterDirectory(),
             new AdmissionBudget(config.raft().queueBytesMax()),

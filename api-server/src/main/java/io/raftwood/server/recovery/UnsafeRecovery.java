@@ -122,10 +122,9 @@ public final class UnsafeRecovery implements AutoCloseable {
 
   /** Whether {@code other} assists; a node that answers otherwise ends the recovery. */
   private boolean assists(NodeRecord other) {
-    Optional<Bytes> answer =
-        ask(other, PeerMessageKind.RECOVERY_FACTS, RecoveryMessages.question());
-    if (answer.isPresent()) {
-      SurvivorState facts = facts(other, answer.get());
+    Optional<Bytes> reply = ask(other, PeerMessageKind.RECOVERY_FACTS, RecoveryMessages.question());
+    if (reply.isPresent()) {
+      SurvivorState facts = facts(other, reply.get());
       others.add(new RemoteSurvivor(facts, other.raft(), node.runtime().transport()));
       return true;
     }
@@ -142,9 +141,9 @@ public final class UnsafeRecovery implements AutoCloseable {
     return false;
   }
 
-  private static SurvivorState facts(NodeRecord other, Bytes answer) {
+  private static SurvivorState facts(NodeRecord other, Bytes reply) {
     try {
-      return RecoveryMessages.decodeFacts(answer);
+      return RecoveryMessages.decodeFacts(reply);
     } catch (MalformedBytesException e) {
       throw new RecoveryRefusedException(
           "node '" + other.name() + "' runs another version: " + e.getMessage());
@@ -155,7 +154,7 @@ public final class UnsafeRecovery implements AutoCloseable {
     return node.runtime()
         .transport()
         .call(other.raft(), kind, message, ASK_TIME)
-        .handle((answer, failure) -> Optional.ofNullable(answer))
+        .handle((reply, failure) -> Optional.ofNullable(reply))
         .join();
   }
 

@@ -1,58 +1,74 @@
 package io.raftwood.server.redis;
 
-import io.raftwood.server.http.ConnectionGate;
-import io.raftwood.server.http.ClientPorts;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.raftwood.bytes.Bytes;
-import io.raftwood.pubsub.PubSub;
 import io.raftwood.raft.Bundle;
 import io.raftwood.redis.machine.CommandTable;
+import io.raftwood.redis.pubsub.PubSub;
 import io.raftwood.redis.store.RedisStore;
 import io.raftwood.redis.syntax.CommandSignature;
-import io.raftwood.server.http.SharedServerContext;
-import io.raftwood.server.http.access.ConnectionUser;
-import io.raftwood.server.http.call.ApiExchange;
-import io.raftwood.server.http.call.ByteBudget;
-import io.raftwood.server.http.call.Outcome;
-import io.raftwood.server.http.call.RequestRefusedException;
-import io.raftwood.server.http.settings.HttpsSettings;
+import io.raftwood.server.client.ByteBudget;
+import io.raftwood.server.client.access.ConnectionUser;
+import io.raftwood.server.client.port.ClientPorts;
+import io.raftwood.server.client.port.ConnectionGate;
+import io.raftwood.server.client.port.SharedContext;
+import io.raftwood.server.client.settings.HttpsSettings;
+import io.raftwood.server.redis.command.ClientCommands;
+import io.raftwood.server.redis.command.CommandList;
+import io.raftwood.server.redis.command.InfoCommand;
+import io.raftwood.server.redis.command.KeyspaceInfo;
+import io.raftwood.server.redis.command.LoginCommands;
+import io.raftwood.server.redis.command.PubSubMetrics;
+import io.raftwood.server.redis.command.RedisMetrics;
+import io.raftwood.server.redis.command.SentinelCommands;
+import io.raftwood.server.redis.command.ServerCommands;
+import io.raftwood.server.redis.command.Subcommands;
+import io.raftwood.server.redis.command.SubscribeCommands;
+import io.raftwood.server.redis.command.TransactionCommands;
+import io.raftwood.server.redis.command.TransactionRunner;
+import io.raftwood.server.redis.connection.ClientRegistry;
+import io.raftwood.server.redis.connection.RedisConnection;
+import io.raftwood.server.redis.connection.RedisContext;
 import io.raftwood.server.redis.resp.Reply;
+import io.raftwood.server.redis.session.LocalCommand;
+import io.raftwood.server.redis.session.LocalEndpoint;
+import io.raftwood.server.redis.session.NodeView;
+import io.raftwood.server.redis.session.Session;
+import io.raftwood.server.redis.store.NodeScriptStore;
+import io.raftwood.server.redis.store.NodeScripts;
+import io.raftwood.server.redis.store.OffloadingStore;
+import io.raftwood.server.redis.store.ScriptGuard;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLSession;
 import org.xnio.IoUtils;
 import org.xnio.StreamConnection;
-import org.xnio.XnioIoThread;
-import org.xnio.channels.ConnectedChannel;
 import org.xnio.ssl.SslConnection;
 
 /**
- * The Redis ports of a node, on the I/O threads of HTTP. Life cycle:
- * {@link #start} after HTTP has started, {@link #stop} before it stops; each from one thread, once.
+ * The Redis ports of a node, on the I/O threads of HTTP. Life cycle: {@link #start} after HTTP has
+ * started, {@link #stop} before it stops; each from one thread, once.
  */
 public final class RedisEndpoint {
-  
+
   private static final Bytes USE_TLS = Bytes.utf8("-ERR this port speaks TLS\r\n");
 
   private final RedisSettings settings;
-  private final RedisContext edge;
+  private final RedisContext context;
   private final NodeView view;
   private final PubSub pubSub;
   private final ClientRegistry clients;
   private final NodeScripts scripts = new NodeScripts();
-  
+
   private Optional<ClientPorts.Port> plain = Optional.empty();
   private Optional<ClientPorts.Port> encrypted = Optional.empty();
 
@@ -65,7 +81,7 @@ public final class RedisEndpoint {
    */
   public RedisEndpoint(
       RedisSettings settings,
-      SharedServerContext shared,
+      SharedContext shared,
       RedisStore store,
       PubSub pubSub,
       Supplier<Bundle> bundles,
@@ -73,8 +89,8 @@ public final class RedisEndpoint {
       PrometheusRegistry registry) {
     this.settings = settings;
     this.pubSub = pubSub;
- this.clients = new ClientRegistry(shared);
-    ByteBudget memory = shared.answers().account();
+    this.clients = new ClientRegistry(shared);
+    ByteBudget memory = shared.replies().account();
     pubSub.accountIn(memory::acquire, memory::release);
     new PubSubMetrics(pubSub).register(registry);
     this.view =
@@ -88,15 +104,15 @@ public final class RedisEndpoint {
         new OffloadingStore(
             new ScriptGuard(new NodeScriptStore(store, scripts), System::nanoTime, registry),
             shared.longReads());
-    this.edge =
+    this.context =
         new RedisContext(shared, patient, bundles, commands(patient, shared, metrics), metrics);
-    
+
     RedisMetrics.registerBlocked(
         registry, () -> clients.sessions().stream().filter(Session::isBlocked).count());
   }
 
   private Map<String, LocalCommand> commands(
-      RedisStore store, SharedServerContext shared, RedisMetrics metrics) {
+      RedisStore store, SharedContext shared, RedisMetrics metrics) {
     List<LocalCommand> own = new ArrayList<>(ServerCommands.all(view));
     own.addAll(LoginCommands.all());
     own.add(ClientCommands.command(clients::sessions, clients::kill));
@@ -134,12 +150,14 @@ public final class RedisEndpoint {
   }
 
   /** What its connections share. */
-  RedisContext edge() {
-    return edge;
+  public RedisContext context() {
+    return context;
   }
 
   /** Its open connections. */
- ClientRegistry clients() { return clients; }
+  public ClientRegistry clients() {
+    return clients;
+  }
 
   /**
    * Binds and serves.
@@ -147,7 +165,7 @@ public final class RedisEndpoint {
    * @throws IOException when an address cannot be bound
    */
   public void start() throws IOException {
-    ClientPorts ports = edge.shared().ports();
+    ClientPorts ports = context.shared().ports();
     if (settings.port().isPresent()) {
       plain = Optional.of(ports.open(settings.host(), settings.port().getAsInt(), newGate()));
     }
@@ -159,7 +177,7 @@ public final class RedisEndpoint {
   /** Each port has as many connections as HTTP. */
   private ConnectionGate newGate() {
     return new ConnectionGate(
-        edge.shared().settings().limits(), this::open, edge.metrics()::connectionRefused);
+        context.shared().settings().limits(), this::open, context.metrics()::connectionRefused);
   }
 
   private void open(StreamConnection connection) {
@@ -170,16 +188,17 @@ public final class RedisEndpoint {
       IoUtils.safeClose(connection);
       return;
     }
-    ConnectionUser user = edge.shared().access().userOf(client, () -> handshake(connection));
+    ConnectionUser user = context.shared().access().userOf(client, () -> handshake(connection));
     String bound = settings.encrypted().map(HttpsSettings::host).orElse(settings.host());
-    Session session = clients.newSession(
+    Session session =
+        clients.newSession(
             connection.getIoThread(),
             client,
             new LocalEndpoint(node, bound, () -> handshake(connection)),
             user);
-    RedisConnection opened = new RedisConnection(connection, edge, view, session);
+    RedisConnection opened = new RedisConnection(connection, context, view, session);
     clients.add(opened);
-    edge.metrics().statistics().connected();
+    context.metrics().statistics().connected();
     connection.setCloseListener(
         closed -> {
           clients.remove(session);
@@ -211,6 +230,6 @@ public final class RedisEndpoint {
   public void stop(Duration grace) throws InterruptedException {
     plain.ifPresent(ClientPorts.Port::close);
     encrypted.ifPresent(ClientPorts.Port::close);
-clients.closeAll(grace);
-}
+    clients.closeAll(grace);
+  }
 }

@@ -1,6 +1,6 @@
 package io.raftwood.server.redis;
 
-import io.raftwood.server.http.settings.HttpsSettings;
+import io.raftwood.server.client.settings.HttpsSettings;
 import java.util.Optional;
 import java.util.OptionalInt;
 

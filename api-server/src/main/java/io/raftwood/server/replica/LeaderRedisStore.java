@@ -66,7 +66,7 @@ public record LeaderRedisStore(RedisStore store, ClusterDirectory cluster, Repli
                         state.ownership().epoch() > epoch
                             ? Optional.<T>empty()
                             : reader.apply(state, firstIn(group, keys))))
-        .flatMap(answer -> answer);
+        .flatMap(reply -> reply);
   }
 
   private List<Bytes> firstIn(Optional<GroupRecord> group, List<Bytes> keys) {

@@ -14,9 +14,7 @@ public final class LifecycleThread implements Executor, AutoCloseable {
 
   /** A thread called {@code name}. */
   public LifecycleThread(String name) {
-    thread =
-        Executors.newSingleThreadExecutor(
-            Daemons.named(name));
+    thread = Executors.newSingleThreadExecutor(Daemons.named(name));
   }
 
   @Override

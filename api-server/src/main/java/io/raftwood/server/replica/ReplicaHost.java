@@ -1,7 +1,7 @@
 package io.raftwood.server.replica;
 
 import io.raftwood.change.ChangeRing;
-import io.raftwood.change.SharedRoom;
+import io.raftwood.change.SharedBudget;
 import io.raftwood.cluster.CacheRoster;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.GroupRecord;
@@ -82,16 +82,16 @@ public final class ReplicaHost implements LocalReplicas, LogPositions, AutoClose
    *
    * @param raft directory of their Raft state
    * @param tablets their tablets
-   * @param room that the replica of a group has for more
+   * @param space that the replica of a group has for more
    * @param changeBytes memory for the newest changes of all replicas
-   * @param eventRoom the same for their events
+   * @param eventBudget the same for their events
    */
   public record Disk(
       Path raft,
       TabletStore tablets,
-      Function<String, ReplicaDiskSpace> room,
+      Function<String, ReplicaDiskSpace> space,
       long changeBytes,
-      SharedRoom eventRoom) {}
+      SharedBudget eventBudget) {}
 
   /** Replicas of the groups that {@code cluster} names. */
   public ReplicaHost(
@@ -223,9 +223,11 @@ public final class ReplicaHost implements LocalReplicas, LogPositions, AutoClose
             machines.machines(group),
             machines.housekeepers(group),
             budget,
-            group.equals(ClusterMap.META_GROUP) ? ReplicaDiskSpace.AMPLE : disk.room().apply(group),
+            group.equals(ClusterMap.META_GROUP)
+                ? ReplicaDiskSpace.AMPLE
+                : disk.space().apply(group),
             newRing(),
-            eventRoom().newRing(),
+            eventBudget().newRing(),
             this::nodeName,
             faults,
             seeds);
@@ -240,8 +242,8 @@ public final class ReplicaHost implements LocalReplicas, LogPositions, AutoClose
   }
 
   /** The memory for events. */
-  public SharedRoom eventRoom() {
-    return disk.eventRoom();
+  public SharedBudget eventBudget() {
+    return disk.eventBudget();
   }
 
   /** Starts a replica, unless it is quarantined. */
@@ -414,7 +416,7 @@ public final class ReplicaHost implements LocalReplicas, LogPositions, AutoClose
               applier.position().index(),
               (index, term, entry) -> applier.apply(batch, index, term, entry));
       QueryContext context = new QueryContext(batch, applier.position().clockMillis());
-      return ClusterMachine.decodeAnswer(
+      return ClusterMachine.decodeReply(
           new ClusterMachine().query(context, ClusterMachine.mapQuery().payload()));
     }
   }

@@ -130,7 +130,7 @@ public final class SplitDriver {
 
   /** A seed that finds no room is a fault, and would be one on all founders at once. */
   private static boolean canClone(JRaftGroup parent) {
-    return parent.isSettled() && !parent.gate().room().atMost(DiskSpace.FULL);
+    return parent.isSettled() && !parent.gate().space().atMost(DiskSpace.FULL);
   }
 
   private void finish(JRaftGroup child, GroupSplit split) {

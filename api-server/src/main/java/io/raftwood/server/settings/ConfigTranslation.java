@@ -7,6 +7,14 @@ import io.raftwood.raft.DiskThresholds;
 import io.raftwood.raft.ProposalSettings;
 import io.raftwood.raft.SnapshotSettings;
 import io.raftwood.raft.jraft.JRaftGroupSettings;
+import io.raftwood.server.client.settings.AccessSettings;
+import io.raftwood.server.client.settings.HttpLimits;
+import io.raftwood.server.client.settings.HttpSettings;
+import io.raftwood.server.client.settings.HttpTimeouts;
+import io.raftwood.server.client.settings.HttpsSettings;
+import io.raftwood.server.client.settings.HustdbDialect;
+import io.raftwood.server.client.settings.TreeSettings;
+import io.raftwood.server.client.settings.WatchSettings;
 import io.raftwood.server.config.BetweenNodes;
 import io.raftwood.server.config.ClientPortsConfig;
 import io.raftwood.server.config.DiskConfig;
@@ -19,14 +27,6 @@ import io.raftwood.server.config.ServerConfig;
 import io.raftwood.server.config.StorageConfig;
 import io.raftwood.server.config.TlsConfig;
 import io.raftwood.server.config.WatchConfig;
-import io.raftwood.server.http.settings.AccessSettings;
-import io.raftwood.server.http.settings.HttpLimits;
-import io.raftwood.server.http.settings.HttpSettings;
-import io.raftwood.server.http.settings.HttpTimeouts;
-import io.raftwood.server.http.settings.HttpsSettings;
-import io.raftwood.server.http.settings.HustdbDialect;
-import io.raftwood.server.http.settings.TreeSettings;
-import io.raftwood.server.http.settings.WatchSettings;
 import io.raftwood.server.redis.RedisSettings;
 import io.raftwood.storage.rocksdb.RocksDbSettings;
 import io.raftwood.tls.BadCertificateException;
@@ -206,7 +206,7 @@ public final class ConfigTranslation {
         storage.blobFiles());
   }
 
-  public static DiskThresholds room(DiskConfig disk) {
+  public static DiskThresholds thresholds(DiskConfig disk) {
     return new DiskThresholds(disk.alarmFree(), disk.minFree(), disk.quota());
   }
 

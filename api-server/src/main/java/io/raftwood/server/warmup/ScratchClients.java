@@ -14,7 +14,7 @@ final class ScratchClients implements AutoCloseable {
   private static final int CONNECTIONS_PER_PORT = 8;
   private static final int KEYS = 2_000;
   private static final int VALUE_BYTES_MAX = 300;
-  private static final int ANSWER_MILLIS = 5_000;
+  private static final int RESPONSE_MILLIS = 5_000;
   private static final String HEAD =
       " HTTP/1.1\r\nHost: localhost\r\nUser-Agent: raftwood\r\nAccept: */*\r\n";
   private static final String HEAD_END = "\r\n\r\n";
@@ -31,7 +31,7 @@ final class ScratchClients implements AutoCloseable {
       Socket socket = new Socket();
       sockets.add(socket);
       socket.setTcpNoDelay(true);
-      socket.setSoTimeout(ANSWER_MILLIS);
+      socket.setSoTimeout(RESPONSE_MILLIS);
     }
     port.connect(sockets.subList(first, sockets.size()));
   }
@@ -49,7 +49,7 @@ final class ScratchClients implements AutoCloseable {
       socket.getOutputStream().write(request(choice).getBytes(StandardCharsets.ISO_8859_1));
     }
     for (Socket socket : sockets) {
-      takeAnswer(socket);
+      takeResponse(socket);
     }
     return sockets.size();
   }
@@ -65,28 +65,29 @@ final class ScratchClients implements AutoCloseable {
     return "GET " + call + key + consistency + HEAD + "\r\n";
   }
 
-  private void takeAnswer(Socket socket) throws IOException {
-    String answer = "";
-    while (!isComplete(answer)) {
+  private void takeResponse(Socket socket) throws IOException {
+    String response = "";
+    while (!isComplete(response)) {
       int count = socket.getInputStream().read(buffer);
       if (count < 0) {
         throw new EOFException("a connection was closed");
       }
-      answer = answer.concat(new String(buffer, 0, count, StandardCharsets.ISO_8859_1));
+      response = response.concat(new String(buffer, 0, count, StandardCharsets.ISO_8859_1));
     }
-    if (!answer.startsWith("HTTP/1.1 200") && !answer.startsWith("HTTP/1.1 404")) {
-      throw new IOException("a request got " + answer.lines().findFirst().orElseThrow());
+    if (!response.startsWith("HTTP/1.1 200") && !response.startsWith("HTTP/1.1 404")) {
+      throw new IOException("a request got " + response.lines().findFirst().orElseThrow());
     }
   }
 
-  private static boolean isComplete(String answer) {
-    int end = answer.indexOf(HEAD_END);
-    int field = answer.indexOf(LENGTH);
+  private static boolean isComplete(String response) {
+    int end = response.indexOf(HEAD_END);
+    int field = response.indexOf(LENGTH);
     if (end < 0 || field < 0) {
       return end >= 0;
     }
-    int length = Integer.parseInt(answer, field + LENGTH.length(), answer.indexOf('\r', field), 10);
-    return answer.length() >= end + HEAD_END.length() + length;
+    int length =
+        Integer.parseInt(response, field + LENGTH.length(), response.indexOf('\r', field), 10);
+    return response.length() >= end + HEAD_END.length() + length;
   }
 
   @Override

@@ -1,14 +1,14 @@
 package io.raftwood.server.warmup;
 
 import io.raftwood.change.ChangeRing;
-import io.raftwood.change.SharedRoom;
+import io.raftwood.change.SharedBudget;
 import io.raftwood.kv.KvStore;
 import io.raftwood.kv.ReplicatedKvStore;
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.peer.NodeAddress;
 import io.raftwood.raft.AdmissionBudget;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.FaultHandler;
-import io.raftwood.raft.FeatureLevel;
 import io.raftwood.raft.PeerId;
 import io.raftwood.raft.RaftGroup;
 import io.raftwood.raft.ReadConsistency;
@@ -107,7 +107,7 @@ final class ScratchGroup implements AutoCloseable {
             new AdmissionBudget(MIB),
             ReplicaDiskSpace.AMPLE,
             new ChangeRing(() -> MIB),
-            new SharedRoom(MIB).newRing(),
+            new SharedBudget(MIB).newRing(),
             peer -> Optional.of(peer.equals(peer(LEADER)) ? LEADER : LEARNER),
             faults,
             SplitHost.NONE);

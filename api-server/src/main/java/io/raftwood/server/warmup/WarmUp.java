@@ -92,19 +92,19 @@ public final class WarmUp implements AutoCloseable {
     // A disk that hangs must not keep the node from being ready.
     var unused =
         runtime.ticker().schedule(() -> enough = true, limit.toNanos(), TimeUnit.NANOSECONDS);
-    int answered = 0;
+    int responded = 0;
     try (ScratchGroup group = new ScratchGroup(runtime, directory, this::fault);
         ScratchClients clients = new ScratchClients()) {
       scratch = Optional.of(group);
       for (KvStore records : group.start()) {
         clients.connect(ports.apply(records));
       }
-      while (!enough && answered < REQUESTS) {
-        answered += clients.round();
+      while (!enough && responded < REQUESTS) {
+        responded += clients.round();
       }
     }
     long millis = Duration.ofNanos(System.nanoTime() - start).toMillis();
-    LOG.info("warmed up with {} requests in {} ms", answered, millis);
+    LOG.info("warmed up with {} requests in {} ms", responded, millis);
   }
 
   private void fault(String what, Throwable cause) {

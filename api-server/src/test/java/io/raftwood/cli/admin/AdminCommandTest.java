@@ -50,7 +50,7 @@ class AdminCommandTest {
 
   @Test
   void statusShowsRolesAndLagAndNoDeadLeader() {
-    answer("/admin/status", "GET", 200, STATUS);
+    respond("/admin/status", "GET", 200, STATUS);
 
     CliRun run = CliRun.of("admin", "status", "--endpoints", endpoint);
 
@@ -80,7 +80,7 @@ class AdminCommandTest {
 
   @Test
   void jsonOutputIsTheAnswerItself() {
-    answer("/admin/status", "GET", 200, STATUS);
+    respond("/admin/status", "GET", 200, STATUS);
 
     CliRun run = CliRun.of("admin", "status", "-o", "json", "-e", endpoint);
 
@@ -89,7 +89,7 @@ class AdminCommandTest {
 
   @Test
   void nextEndpointIsAskedWhenOneCannotAnswer() throws IOException {
-    answer("/admin/status", "GET", 200, STATUS);
+    respond("/admin/status", "GET", 200, STATUS);
 
     CliRun run = CliRun.of("admin", "status", "-e", "127.0.0.1:" + unusedPort() + "," + endpoint);
 
@@ -98,7 +98,7 @@ class AdminCommandTest {
 
   @Test
   void noAnswerAtAllEndsWith3AndTheReasons() throws IOException {
-    answer("/admin/status", "GET", 503, "no leader\nx");
+    respond("/admin/status", "GET", 503, "no leader\nx");
     int unused = unusedPort();
 
     CliRun run = CliRun.of("admin", "status", "-e", "127.0.0.1:" + unused + "," + endpoint);
@@ -112,7 +112,7 @@ class AdminCommandTest {
 
   @Test
   void answerThatIsNotJsonEndsWith1() {
-    answer("/admin/status", "GET", 200, "<html>");
+    respond("/admin/status", "GET", 200, "<html>");
 
     CliRun run = CliRun.of("admin", "status", "-e", endpoint);
 
@@ -168,7 +168,7 @@ class AdminCommandTest {
   }
 
   private CliRun check(String body) {
-    answer("/admin/check", "POST", 200, body);
+    respond("/admin/check", "POST", 200, body);
     CliRun run = CliRun.of("admin", "check", "-e", endpoint);
     server.removeContext("/admin/check");
     return run;
@@ -181,7 +181,7 @@ class AdminCommandTest {
         one, other);
   }
 
-  private void answer(String path, String method, int status, String body) {
+  private void respond(String path, String method, int status, String body) {
     server.createContext(
         path,
         exchange -> {

@@ -22,7 +22,7 @@ class LevelCommandTest {
   private static final String HELD =
       "[{\"name\":\"n1\",\"newest\":2},{\"name\":\"n2\",\"newest\":0,\"obstacle\":\"upgrade it\"}]";
 
-  private final Deque<String> answers = new ArrayDeque<>();
+  private final Deque<String> responses = new ArrayDeque<>();
   private String refusal = "";
   private HttpServer server;
 
@@ -32,7 +32,7 @@ class LevelCommandTest {
     server.createContext(
         "/",
         exchange -> {
-          byte[] body = answers.removeFirst().getBytes(StandardCharsets.UTF_8);
+          byte[] body = responses.removeFirst().getBytes(StandardCharsets.UTF_8);
           if (!refusal.isEmpty()) {
             exchange.getResponseHeaders().set("Error", refusal);
           }
@@ -50,7 +50,7 @@ class LevelCommandTest {
 
   @Test
   void showsWhoHoldsTheLevelBack() {
-    answers.add(report(1, HELD));
+    responses.add(report(1, HELD));
     CliRun run = run("admin", "level");
     assertThat(run.exitCode()).isZero();
     assertThat(run.out().lines().map(line -> line.replaceAll(" +", " ")))
@@ -63,24 +63,24 @@ class LevelCommandTest {
 
   @Test
   void saysHowTheLevelIsRaisedOnceNobodyHoldsItBack() {
-    answers.add(report(1, FREE));
+    responses.add(report(1, FREE));
     assertThat(run("admin", "level").out()).contains("'raftwood admin level raise' raises it");
-    answers.add(report(2, FREE));
+    responses.add(report(2, FREE));
     assertThat(run("admin", "level").out()).contains("level 2, the newest").doesNotContain("raise");
   }
 
   @Test
   void raisesAndWaitsUntilItIsDone() {
-    answers.addAll(List.of(report(1, FREE), report(1, FREE), report(2, FREE)));
+    responses.addAll(List.of(report(1, FREE), report(1, FREE), report(2, FREE)));
     CliRun run = run("admin", "level", "raise");
     assertThat(run.exitCode()).isZero();
     assertThat(run.out()).contains("feature level 2, the newest");
-    assertThat(answers).isEmpty();
+    assertThat(responses).isEmpty();
   }
 
   @Test
   void aRefusalEndsWith5AndNamesTheNode() {
-    answers.add("");
+    responses.add("");
     refusal = "change-refused:n2: upgrade it";
     CliRun run = run("admin", "level", "raise");
     assertThat(run.exitCode()).isEqualTo(5);
@@ -89,18 +89,18 @@ class LevelCommandTest {
 
   @Test
   void theStatusTellsAsLongAsTheLevelCouldBeHigher() {
-    answers.addAll(List.of(status(1), report(1, HELD)));
+    responses.addAll(List.of(status(1), report(1, HELD)));
     assertThat(run("admin", "status").out())
         .contains("feature level 1 of 2\n  held back by n2: upgrade it\n");
-    answers.addAll(List.of(status(1), report(1, FREE)));
+    responses.addAll(List.of(status(1), report(1, FREE)));
     assertThat(run("admin", "status").out()).contains("1 of 2\n  'raftwood admin level raise'");
-    answers.add(status(2));
+    responses.add(status(2));
     assertThat(run("admin", "status").out()).doesNotContain("level");
   }
 
   @Test
   void theStatusTellsHowFarRecordsAreInTheirNewOrder() {
-    answers.add(status(2).replaceFirst("\\{", "{\"moves\":{\"data-0\":0.425},"));
+    responses.add(status(2).replaceFirst("\\{", "{\"moves\":{\"data-0\":0.425},"));
     assertThat(run("admin", "status").out())
         .contains("data-0: 43% of the records have been migrated to key order\n");
   }

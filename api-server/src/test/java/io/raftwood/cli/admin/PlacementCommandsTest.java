@@ -45,7 +45,7 @@ class PlacementCommandsTest {
   @TempDir Path directory;
 
   private final List<String> asked = Collections.synchronizedList(new ArrayList<>());
-  private final Map<String, String> answers = new ConcurrentHashMap<>();
+  private final Map<String, String> responses = new ConcurrentHashMap<>();
   private final AtomicInteger unsettled = new AtomicInteger();
   private HttpServer server;
 
@@ -59,27 +59,27 @@ class PlacementCommandsTest {
               new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
           String target = exchange.getRequestURI().toString();
           asked.add(exchange.getRequestMethod() + " " + target + body);
-          String refusal = answers.get("refusal");
+          String refusal = responses.get("refusal");
           if (refusal != null) {
             exchange.getResponseHeaders().set("Error", refusal);
             exchange.sendResponseHeaders(409, -1);
           } else {
-            byte[] answer = answer(exchange.getRequestURI().getPath());
-            exchange.sendResponseHeaders(200, answer.length);
-            exchange.getResponseBody().write(answer);
+            byte[] response = response(exchange.getRequestURI().getPath());
+            exchange.sendResponseHeaders(200, response.length);
+            exchange.getResponseBody().write(response);
           }
           exchange.close();
         });
     server.start();
   }
 
-  private byte[] answer(String path) {
+  private byte[] response(String path) {
     String text =
         path.equals("/admin/groups")
             ? unsettled.getAndDecrement() > 0
                 ? GROUPS.formatted("false", "n1")
                 : GROUPS.formatted("true", "n2")
-            : answers.getOrDefault(path, MADE);
+            : responses.getOrDefault(path, MADE);
     return text.getBytes(StandardCharsets.UTF_8);
   }
 
@@ -90,10 +90,10 @@ class PlacementCommandsTest {
 
   @Test
   void reconcileAddsMissingNodesAndRemovesOnlyUnusedOnes() {
-    answers.put("/admin/nodes", NODES.replace("never-started", "down"));
+    responses.put("/admin/nodes", NODES.replace("never-started", "down"));
     assertThat(run("nodes", "reconcile", "n1=h:1/r:1,n5=h:5/r:5").err())
         .contains("n4 is not drained");
-    answers.put("/admin/nodes", NODES);
+    responses.put("/admin/nodes", NODES);
     assertThat(run("nodes", "reconcile", "n4=h:4/r:4").err()).contains("n1 is not drained");
     assertThat(run("nodes", "reconcile", "n1=h:1/r:2").exitCode()).isEqualTo(5);
     assertThat(run("nodes", "reconcile", "n1=h:1/r:1", "n1=h:2/r:2").exitCode()).isEqualTo(2);
@@ -168,16 +168,16 @@ class PlacementCommandsTest {
     assertThat(run.err()).isEmpty();
     unsettled.set(1);
     assertThat(run("leader", "transfer", "data-0", "n2", "--wait").out()).endsWith("done\n");
-    answers.put("/admin/nodes", NODES);
+    responses.put("/admin/nodes", NODES);
     assertThat(run("nodes", "remove", "n1", "--wait", "--wait-timeout", "0").exitCode())
         .isEqualTo(3);
-    answers.put("/admin/nodes", "[]");
+    responses.put("/admin/nodes", "[]");
     assertThat(run("nodes", "remove", "n1", "--wait").exitCode()).isZero();
   }
 
   @Test
   void aRefusalIsExitCode5WithTheReason() {
-    answers.put("refusal", "change-refused:no other node");
+    responses.put("refusal", "change-refused:no other node");
     CliRun run = run("nodes", "drain", "n1");
     assertThat(run.exitCode()).isEqualTo(5);
     assertThat(run.err()).contains("HTTP 409 change-refused:no other node");
@@ -185,7 +185,7 @@ class PlacementCommandsTest {
 
   @Test
   void nodesGroupsAndSnapshotsAreTables() {
-    answers.put("/admin/nodes", NODES);
+    responses.put("/admin/nodes", NODES);
     assertThat(lines(run("nodes", "list")))
         .containsExactly(
             "NODE HTTP RAFT STANDING STATE VOTES LEADS",
@@ -198,19 +198,19 @@ class PlacementCommandsTest {
             "data-0 0..1024 n1 no n2,n1 n1 n2 n3");
     run("groups", "show", "data-0");
     assertThat(asked).contains("GET /admin/groups?group=data-0");
-    answers.put(
+    responses.put(
         "/admin/snapshot",
         "[{\"group\":\"data-0\",\"node\":\"n1\",\"done\":false,\"detail\":\"no answer\"}]");
     CliRun snapshot = run("snapshot", "--group", "data-0");
     assertThat(lines(snapshot)).containsExactly("GROUP NODE SNAPSHOT", "data-0 n1 no answer");
     assertThat(snapshot.exitCode()).isEqualTo(3);
-    answers.put("/admin/table", "{\"table\": []}\n");
+    responses.put("/admin/table", "{\"table\": []}\n");
     assertThat(run("table", "show").out()).isEqualTo("{\"table\": []}\n");
   }
 
   @Test
   void jsonIsTheAnswerItself() {
-    answers.put("/admin/nodes", NODES);
+    responses.put("/admin/nodes", NODES);
     assertThat(run("nodes", "list", "-o", "json").out()).isEqualTo(NODES);
     assertThat(run("leader", "balance", "-o", "json").out()).isEqualTo(MADE + "\n");
   }
@@ -219,9 +219,9 @@ class PlacementCommandsTest {
     return run.out().lines().map(line -> line.replaceAll(" +", " ")).toList();
   }
 
-  private CliRun run(String... words) {
+  private CliRun run(String... arguments) {
     List<String> all = new ArrayList<>(List.of("admin"));
-    all.addAll(List.of(words));
+    all.addAll(List.of(arguments));
     all.addAll(List.of("-e", "127.0.0.1:" + server.getAddress().getPort()));
     return CliRun.of(all.toArray(new String[0]));
   }

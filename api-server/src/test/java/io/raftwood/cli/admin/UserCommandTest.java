@@ -167,22 +167,22 @@ class UserCommandTest {
     return Files.writeString(directory.resolve(name), content);
   }
 
-  private CliRun user(String input, Object... words) {
-    return run("user", input, words);
+  private CliRun user(String input, Object... arguments) {
+    return run("user", input, arguments);
   }
 
-  private CliRun kv(Object... words) {
-    return run("kv", "", words);
+  private CliRun kv(Object... arguments) {
+    return run("kv", "", arguments);
   }
 
   /** Behind {@code --user NAME} comes the file with the password. */
-  private CliRun run(String command, String input, Object... words) {
+  private CliRun run(String command, String input, Object... arguments) {
     List<String> args = new ArrayList<>(List.of(command));
-    for (int i = 0; i < words.length; i++) {
-      if (i >= 2 && words[i - 2].equals("--user")) {
+    for (int i = 0; i < arguments.length; i++) {
+      if (i >= 2 && arguments[i - 2].equals("--user")) {
         args.add("--password-file");
       }
-      args.add(words[i].toString());
+      args.add(arguments[i].toString());
     }
     args.addAll(List.of("--endpoints", node.address(), "--timeout", "20"));
     return CliRun.withInput(input.getBytes(StandardCharsets.UTF_8), args.toArray(String[]::new));

@@ -43,7 +43,7 @@ class BackupSaveTest {
     for (String name : List.of("n0", "n1")) {
       HttpServer node =
           HttpServer.create(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), 0), 0);
-      node.createContext("/", exchange -> answer(name, exchange));
+      node.createContext("/", exchange -> respond(name, exchange));
       node.start();
       nodes.add(node);
     }
@@ -154,7 +154,7 @@ class BackupSaveTest {
     return "127.0.0.1:" + nodes.get(node).getAddress().getPort();
   }
 
-  private synchronized void answer(String node, HttpExchange exchange) throws IOException {
+  private synchronized void respond(String node, HttpExchange exchange) throws IOException {
     String call = exchange.getRequestURI().getPath().replaceAll(".*/", "");
     calls.add(node + " " + call);
     String error = script.apply(node + " " + call);

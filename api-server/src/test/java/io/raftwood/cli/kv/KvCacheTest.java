@@ -79,9 +79,9 @@ class KvCacheTest {
   }
 
   private CliRun cache(String line) {
-    List<String> words = new ArrayList<>(List.of("kv", "cache"));
-    words.addAll(List.of(line.split(" ")));
-    words.addAll(List.of("-e", node.address()));
-    return CliRun.of(words.toArray(String[]::new));
+    List<String> arguments = new ArrayList<>(List.of("kv", "cache"));
+    arguments.addAll(List.of(line.split(" ")));
+    arguments.addAll(List.of("-e", node.address()));
+    return CliRun.of(arguments.toArray(String[]::new));
   }
 }

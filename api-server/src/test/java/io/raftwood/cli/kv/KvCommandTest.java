@@ -238,8 +238,8 @@ class KvCommandTest {
     notFound("stat none", "raftwood kv stat --tables");
     for (String question : List.of("hash exist h other", "set has s other", "zset has z other")) {
       assertThat(kv(question).exitCode()).isEqualTo(7);
-      JSONObject answer = JSON.parseObject(kv(question + " -o json").out());
-      assertThat(answer.getBoolean("exists")).isFalse();
+      JSONObject response = JSON.parseObject(kv(question + " -o json").out());
+      assertThat(response.getBoolean("exists")).isFalse();
     }
   }
 
@@ -289,7 +289,7 @@ class KvCommandTest {
     assertThat(node.lastConsistency()).isEqualTo(ReadConsistency.LINEARIZABLE);
     done("exist k --consistency local");
     assertThat(node.lastConsistency()).isEqualTo(ReadConsistency.LOCAL);
-    node.answerStale();
+    node.respondStale();
     CliRun stale = done("get k -o json");
     assertThat(JSON.parseObject(stale.out()).getBoolean("stale")).isTrue();
     assertThat(stale.err()).contains("warning").contains("raftwood admin status");
@@ -428,10 +428,10 @@ class KvCommandTest {
     return args(line.isEmpty() ? new String[0] : line.split(" "));
   }
 
-  private String[] args(String... words) {
+  private String[] args(String... arguments) {
     List<String> all = new ArrayList<>(List.of("kv"));
-    all.addAll(Arrays.asList(words));
-    boolean leaf = words.length > 1;
+    all.addAll(Arrays.asList(arguments));
+    boolean leaf = arguments.length > 1;
     if (leaf) {
       all.addAll(List.of("-e", node.address()));
     }

@@ -129,12 +129,13 @@ class KvListingTest {
       send("/put?key=s:" + at + "&val=v");
     }
     kv("put other x");
-    CliRun refused = answered("no\n", "del --prefix s:");
+    CliRun refused = responded("no\n", "del --prefix s:");
     assertThat(refused.exitCode()).isEqualTo(1);
     assertThat(refused.err()).contains("600 keys that begin with 's:'", "nothing was deleted");
-    assertThat(answered("", "del --prefix s:").exitCode()).isEqualTo(1);
+    assertThat(responded("", "del --prefix s:").exitCode()).isEqualTo(1);
     assertThat(raw("keys --count")).containsExactly("601");
-    assertThat(answered("yes\n", "del --prefix s: -o json").out()).isEqualTo("{\"deleted\":600}\n");
+    assertThat(responded("yes\n", "del --prefix s: -o json").out())
+        .isEqualTo("{\"deleted\":600}\n");
     assertThat(raw("del --prefix s:")).containsExactly("0");
     assertThat(raw("keys")).containsExactly("other\t1");
     for (String usage :
@@ -149,7 +150,7 @@ class KvListingTest {
     kv("hash set h b 1");
     kv("set add s ab");
     kv("zset add z ab 1");
-    assertThat(answered("y\n", "hash del h --prefix a").err()).contains("1 fields of 'h'");
+    assertThat(responded("y\n", "hash del h --prefix a").err()).contains("1 fields of 'h'");
     assertThat(raw("hash list h")).containsExactly("b\t1");
     assertThat(kv("set remove s --prefix a --file one.txt --yes").exitCode()).isEqualTo(2);
     assertThat(raw("set remove s --prefix a --yes")).containsExactly("1");
@@ -158,7 +159,7 @@ class KvListingTest {
     assertThat(raw("stat --tables")).hasSize(6);
   }
 
-  private CliRun answered(String input, String line) {
+  private CliRun responded(String input, String line) {
     List<String> all = new ArrayList<>(List.of("kv"));
     all.addAll(List.of(line.split(" ")));
     all.addAll(List.of("-e", node.address()));

@@ -30,7 +30,7 @@ class KvRetryTest {
 
   @Test
   void whereNobodyListensTheNextNodeIsAsked() throws IOException {
-    String good = answering(200, "");
+    String good = responding(200, "");
     assertThat(put(nobody() + "," + good).exitCode()).isZero();
     assertThat(seen).hasSize(1);
   }
@@ -38,7 +38,7 @@ class KvRetryTest {
   @Test
   void aWriteWhoseConnectionBreaksIsRepeatedWithTheSameKey() throws IOException {
     String broken = start(exchange -> exchange.close());
-    String good = answering(200, "");
+    String good = responding(200, "");
     CliRun run = put(broken + "," + good);
     assertThat(run.exitCode()).as(run.err()).isZero();
     assertThat(run.out()).isEqualTo("4\n");
@@ -91,8 +91,8 @@ class KvRetryTest {
 
   @Test
   void aDefiniteAnswerIsNotAskedForTwice() throws IOException {
-    String no = answering(404, "not-found");
-    String other = answering(200, "");
+    String no = responding(404, "not-found");
+    String other = responding(200, "");
     CliRun run = CliRun.of("kv", "del", "k", "-e", no + "," + other);
     assertThat(run.exitCode()).isEqualTo(7);
     assertThat(seen)
@@ -102,7 +102,7 @@ class KvRetryTest {
 
   @Test
   void aStrangeServerIsToldFromANode() throws IOException {
-    CliRun run = put(answering(404, ""));
+    CliRun run = put(responding(404, ""));
     assertThat(run.exitCode()).isEqualTo(1);
     assertThat(run.err()).contains("is it a Raftwood node?");
     CliRun list = CliRun.of("kv", "keys", "-e", start(exchange -> reply(exchange, 200, "")));
@@ -115,7 +115,7 @@ class KvRetryTest {
     Map<String, String> variables =
         Map.of(
             "RAFTWOOD_ENDPOINTS",
-            answering(200, ""),
+            responding(200, ""),
             "RAFTWOOD_VER",
             "7",
             "RAFTWOOD_IDEMPOTENCY_KEY",
@@ -129,7 +129,7 @@ class KvRetryTest {
     return CliRun.of("kv", "put", "k", "v", "-e", endpoints, "--timeout", "30");
   }
 
-  private String answering(int status, String error) throws IOException {
+  private String responding(int status, String error) throws IOException {
     return start(exchange -> reply(exchange, status, error));
   }
 
@@ -147,7 +147,7 @@ class KvRetryTest {
     }
   }
 
-  private String start(java.util.function.Consumer<HttpExchange> answer) throws IOException {
+  private String start(java.util.function.Consumer<HttpExchange> response) throws IOException {
     HttpServer server =
         HttpServer.create(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), 0), 0);
     server.createContext(
@@ -159,7 +159,7 @@ class KvRetryTest {
                   + exchange.getRequestURI()
                   + " "
                   + exchange.getRequestHeaders().getFirst("Idempotency-Key"));
-          answer.accept(exchange);
+          response.accept(exchange);
         });
     server.start();
     servers.add(server);

@@ -33,7 +33,7 @@ class DiskGuardTest {
         guard.look();
         assertThat(guard.figures().diskFreeBytes()).isEqualTo(free);
         assertThat(guard.figures().diskTotalBytes()).isEqualTo(SIZE);
-        assertThat(guard.figures().room()).isEqualTo(guard.room());
+        assertThat(guard.figures().space()).isEqualTo(guard.space());
       }
     }
     assertThat(told)
@@ -51,12 +51,12 @@ class DiskGuardTest {
   void aDiskThatTellsNothingIsTakenToBeAsItWas() {
     try (DiskGuard guard = new DiskGuard(THRESHOLDS, () -> measured, told::add)) {
       guard.look();
-      assertThat(guard.room()).isEqualTo(DiskSpace.AMPLE);
+      assertThat(guard.space()).isEqualTo(DiskSpace.AMPLE);
       measured = Optional.of(new Disk(300, SIZE, 0));
       guard.look();
       measured = Optional.empty();
       guard.look();
-      assertThat(guard.room()).isEqualTo(DiskSpace.FULL);
+      assertThat(guard.space()).isEqualTo(DiskSpace.FULL);
       assertThat(guard.disk().freeBytes()).isEqualTo(300);
     }
   }

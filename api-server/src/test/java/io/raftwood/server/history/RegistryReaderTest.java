@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.raftwood.admin.NodeSample.Traffic;
+import io.raftwood.server.client.Outcome;
 import io.raftwood.server.http.call.HttpMetrics;
-import io.raftwood.server.http.call.Outcome;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -19,13 +19,13 @@ class RegistryReaderTest {
 
   @Test
   void aSampleHasTheRequestsSinceThePreviousOne() {
-    http.answered("put", Outcome.OK, MILLI);
+    http.responded("put", Outcome.OK, MILLI);
     assertThat(reader.traffic().http()).isEqualTo(1);
 
-    http.answered("get", Outcome.OK, MILLI / 10);
-    http.answered("get", Outcome.NOT_FOUND, MILLI / 3);
-    http.answered("put", Outcome.MISSING_PARAMETER, 40 * MILLI);
-    http.answered("put", Outcome.NO_QUORUM, 10_000 * MILLI);
+    http.responded("get", Outcome.OK, MILLI / 10);
+    http.responded("get", Outcome.NOT_FOUND, MILLI / 3);
+    http.responded("put", Outcome.MISSING_PARAMETER, 40 * MILLI);
+    http.responded("put", Outcome.NO_QUORUM, 10_000 * MILLI);
     nanos += 5_200 * MILLI;
     assertThat(reader.traffic())
         .isEqualTo(new Traffic(5_200, 4, 0, 1, 1, List.of(1L, 1L, 0L, 0L, 0L, 0L, 1L, 0L, 0L, 1L)));
@@ -34,7 +34,7 @@ class RegistryReaderTest {
   @Test
   void monitoringIsNoTraffic() {
     for (String operation : List.of("console", "health", "metrics/history", "admin/status")) {
-      http.answered(operation, Outcome.NOT_READY, MILLI);
+      http.responded(operation, Outcome.NOT_READY, MILLI);
     }
     Traffic traffic = reader.traffic();
     assertThat(traffic.http() + traffic.failed()).isZero();

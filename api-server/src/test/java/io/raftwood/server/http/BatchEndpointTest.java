@@ -10,11 +10,11 @@ import io.raftwood.cluster.command.ClusterCommand;
 import io.raftwood.cluster.command.ClusterCommand.UserRule;
 import io.raftwood.cluster.user.PasswordHash;
 import io.raftwood.cluster.user.Role;
+import io.raftwood.server.client.ByteBudget;
+import io.raftwood.server.client.access.CredentialCheckTest;
+import io.raftwood.server.client.settings.AccessSettings;
 import io.raftwood.server.http.RawClient.Response;
-import io.raftwood.server.http.access.CredentialCheckTest;
 import io.raftwood.server.http.batch.BatchLine;
-import io.raftwood.server.http.call.ByteBudget;
-import io.raftwood.server.http.settings.AccessSettings;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -35,7 +35,7 @@ class BatchEndpointTest {
   void callsOfAllFamiliesAreAnsweredLineByLine() throws IOException {
     try (TestServer server = new TestServer(TestServer.settings())) {
       assertThat(
-              answers(
+              responses(
                   server,
                   FIRST,
                   "{\"call\":\"put\",\"key\":\"a\",\"body\":\"two & more\",\"ver\":1}",
@@ -71,7 +71,7 @@ class BatchEndpointTest {
   void aLineFailsAloneAndAsTheCallAloneWould() throws IOException {
     try (TestServer server = new TestServer(TestServer.settings())) {
       assertThat(
-              answers(
+              responses(
                   server,
                   "{\"call\":\"get\",\"key\":\"none\"}",
                   "{\"call\":\"put\",\"key\":\"a\"}",
@@ -97,7 +97,7 @@ class BatchEndpointTest {
     String entry = "\"tree_id\":\"t\",\"key\":\"%41+&=\"";
     try (TestServer server = new TestServer(TestServer.settings())) {
       List<String> lines =
-          answers(
+          responses(
               server,
               "{\"call\":\"dt/create\",\"tree_id\":\"t\"}",
               "{\"call\":\"dt/insert\"," + entry + ",\"value\":\"%zz+ \"}",
@@ -121,7 +121,7 @@ class BatchEndpointTest {
     String encoded = Base64.getEncoder().encodeToString(key);
     try (TestServer server = new TestServer(TestServer.settings())) {
       assertThat(
-              answers(
+              responses(
                   server,
                   "{\"call\":\"put\",\"key64\":\"" + encoded + "\",\"body64\":\"AP8=\"}",
                   "{\"call\":\"get\",\"key64\":\"" + encoded + "\"}",
@@ -179,7 +179,7 @@ class BatchEndpointTest {
       for (String number :
           List.of("1e2", "0.00000001", "2e308", "-0", "1.50", "1.23456789012345678901e2")) {
         assertThat(
-                answers(
+                responses(
                     server,
                     "{\"call\":\"put\",\"key\":\"" + number + "\",\"val\":" + number + "}",
                     "{\"call\":\"get\",\"key\":" + number + "}"))
@@ -189,17 +189,17 @@ class BatchEndpointTest {
       String line = "{\"call\":\"%s\",\"tb\":\"%s\",\"key\":\"k\",\"%s\":%s}";
       for (String number : List.of("1.9", "1e2", "9223372036854775808", "18446744073709551617")) {
         assertThat(
-                answers(
+                responses(
                     server,
                     line.formatted("zadd", "z", "score", number),
                     line.formatted("hincrby", "h", "val", number),
                     line.formatted("put", "x", "val", "1,\"ttl\":" + number),
                     line.formatted("put", "x", "val", "1,\"ver\":" + number)))
             .satisfiesExactly(
-                answer -> assertThat(answer).contains("malformed-parameter:score"),
-                answer -> assertThat(answer).contains("malformed-parameter:val"),
-                answer -> assertThat(answer).contains("malformed-parameter:ttl"),
-                answer -> assertThat(answer).contains("malformed-parameter:ver"));
+                response -> assertThat(response).contains("malformed-parameter:score"),
+                response -> assertThat(response).contains("malformed-parameter:val"),
+                response -> assertThat(response).contains("malformed-parameter:ttl"),
+                response -> assertThat(response).contains("malformed-parameter:ver"));
       }
     }
   }
@@ -208,8 +208,8 @@ class BatchEndpointTest {
   void marksAndBlankLinesMeanNothingAndOtherEncodingsAreRefused() throws IOException {
     try (TestServer server = new TestServer(TestServer.settings())) {
       String body = "\ufeff" + FIRST + "\r\n\r\n \t\n" + FIRST + "\r\n\n";
-      Response answer = server.ask("POST", "/batch", body.getBytes(StandardCharsets.UTF_8));
-      assertThat(answer.text())
+      Response response = server.ask("POST", "/batch", body.getBytes(StandardCharsets.UTF_8));
+      assertThat(response.text())
           .isEqualTo("{\"status\":200,\"version\":1}\n{\"status\":200,\"version\":2}\n");
       String latin = "\n" + FIRST + "\n" + FIRST.replace('1', '\u00e9') + "\n";
       for (String[] wrong :
@@ -231,7 +231,7 @@ class BatchEndpointTest {
       assertThat(post(server, "/batch").header("Error")).isEqualTo("missing-parameter:body");
       String[] lines = Collections.nCopies(1001, FIRST).toArray(String[]::new);
       assertThat(post(server, "/batch", lines).header("Error")).isEqualTo("too-long:body");
-      assertThat(answers(server, Arrays.copyOf(lines, 1000))).hasSize(1000);
+      assertThat(responses(server, Arrays.copyOf(lines, 1000))).hasSize(1000);
       assertThat(server.ask("GET", "/batch").status()).isEqualTo(405);
       assertThat(server.ask("GET", "/batchx").status()).isEqualTo(404);
     }
@@ -241,7 +241,7 @@ class BatchEndpointTest {
   void linesThatWriteOrReadNextToEachOtherTravelTogether() throws IOException {
     try (TestServer server = new TestServer(TestServer.settings())) {
       String get = "{\"call\":\"get\",\"key\":\"a\"}";
-      answers(server, FIRST, FIRST, get, get, get, FIRST);
+      responses(server, FIRST, FIRST, get, get, get, FIRST);
       assertThat(server.bundle.sent).hasValue(3);
     }
   }
@@ -264,28 +264,28 @@ class BatchEndpointTest {
         .varint(0);
     calls.text("dt/create").text("tree_id").text("t").varint(0);
     try (TestServer server = new TestServer(TestServer.settings())) {
-      Response answer = binary(server, "/batch", calls.toBytes());
-      assertThat(answer.header("Content-Type")).isEqualTo(BINARY);
-      ByteReader answers = new ByteReader(Bytes.wrap(answer.body()));
-      assertAnswer(answers, 200, "version", Bytes.utf8("1"));
-      assertAnswer(answers, 200, "version", Bytes.utf8("1"), "body", any);
-      assertAnswer(answers, 404, "version", Bytes.utf8("0"), "error", Bytes.utf8("not-found"));
-      assertAnswer(answers, 200, "body", Bytes.utf8("3"));
-      assertThat(answers.varint()).isEqualTo(200);
-      assertThat(answers.text()).isEqualTo("body");
-      assertThat(answers.text()).startsWith("{\"status\":\"success\"");
-      assertThat(answers.varint()).isZero();
-      answers.expectEnd();
+      Response response = binary(server, "/batch", calls.toBytes());
+      assertThat(response.header("Content-Type")).isEqualTo(BINARY);
+      ByteReader responses = new ByteReader(Bytes.wrap(response.body()));
+      assertResponse(responses, 200, "version", Bytes.utf8("1"));
+      assertResponse(responses, 200, "version", Bytes.utf8("1"), "body", any);
+      assertResponse(responses, 404, "version", Bytes.utf8("0"), "error", Bytes.utf8("not-found"));
+      assertResponse(responses, 200, "body", Bytes.utf8("3"));
+      assertThat(responses.varint()).isEqualTo(200);
+      assertThat(responses.text()).isEqualTo("body");
+      assertThat(responses.text()).startsWith("{\"status\":\"success\"");
+      assertThat(responses.varint()).isZero();
+      responses.expectEnd();
     }
   }
 
-  private static void assertAnswer(ByteReader answers, int status, Object... fields) {
-    assertThat(answers.varint()).isEqualTo(status);
+  private static void assertResponse(ByteReader responses, int status, Object... fields) {
+    assertThat(responses.varint()).isEqualTo(status);
     for (int i = 0; i < fields.length; i += 2) {
-      assertThat(answers.text()).isEqualTo(fields[i]);
-      assertThat(answers.sized()).isEqualTo(fields[i + 1]);
+      assertThat(responses.text()).isEqualTo(fields[i]);
+      assertThat(responses.sized()).isEqualTo(fields[i + 1]);
     }
-    assertThat(answers.varint()).isZero();
+    assertThat(responses.varint()).isZero();
   }
 
   @Test
@@ -339,10 +339,10 @@ class BatchEndpointTest {
       String text = "a\u20ac\"\n\u0001\ud83d\ude00".repeat(50_000);
       byte[] binary = new byte[300_001];
       Arrays.fill(binary, (byte) 0xfe);
-      answers(server, JSON.toJSONString(Map.of("call", "put", "key", "text", "val", text)));
+      responses(server, JSON.toJSONString(Map.of("call", "put", "key", "text", "val", text)));
       server.ask("POST", "/put?key=binary", binary);
       server.ask("POST", "/put?key=zeros", new byte[12 << 20]);
-      List<String> lines = answers(server, get("text"), get("binary"), get("zeros"));
+      List<String> lines = responses(server, get("text"), get("binary"), get("zeros"));
       assertThat(JSON.parseObject(lines.get(0)).getString("body").equals(text)).isTrue();
       assertThat(Base64.getDecoder().decode(JSON.parseObject(lines.get(1)).getString("body64")))
           .isEqualTo(binary);
@@ -356,7 +356,7 @@ class BatchEndpointTest {
       server.ask("POST", "/put?key=long", "v".repeat(1 << 20).getBytes(StandardCharsets.UTF_8));
       ByteBudget account = server.shared().budget().account();
       account.acquire(account.limit() - (5 << 20));
-      assertThat(answers(server, get("long"), get("long"), FIRST))
+      assertThat(responses(server, get("long"), get("long"), FIRST))
           .extracting(line -> JSON.parseObject(line).getString("error"))
           .containsExactly(null, "overloaded", null);
     }
@@ -371,7 +371,7 @@ class BatchEndpointTest {
       String parameter = ",\"a\":\"" + " ".repeat(2 << 20) + "\"";
       assertThat(post(server, "/batch", call + parameter.repeat(5) + "}").header("Error"))
           .isEqualTo("malformed-line:line 1: parameters of more than 8388608 bytes");
-      assertThat(answers(server, get(" ".repeat(10 << 20))).get(0)).contains("too-long:key");
+      assertThat(responses(server, get(" ".repeat(10 << 20))).get(0)).contains("too-long:key");
     }
   }
 
@@ -409,7 +409,7 @@ class BatchEndpointTest {
   void anIdempotencyKeyBelongsToItsLine() throws IOException {
     try (TestServer server = new TestServer(TestServer.settings())) {
       String keyed = "{\"call\":\"put\",\"key\":\"a\",\"val\":\"x\",\"idempotency-key\":\"";
-      assertThat(answers(server, keyed + "\"}", keyed + "k".repeat(129) + "\"}", keyed + "k\"}"))
+      assertThat(responses(server, keyed + "\"}", keyed + "k".repeat(129) + "\"}", keyed + "k\"}"))
           .containsExactly(
               "{\"status\":404,\"version\":0,\"error\":\"malformed-parameter:Idempotency-Key\"}",
               "{\"status\":404,\"version\":0,\"error\":\"too-long:Idempotency-Key\"}",
@@ -447,7 +447,7 @@ class BatchEndpointTest {
   @Test
   void commandsAreCountedByNameAndOutcome() throws IOException {
     try (TestServer server = new TestServer(TestServer.settings())) {
-      answers(server, FIRST, FIRST, "{\"call\":\"get\",\"key\":\"none\"}");
+      responses(server, FIRST, FIRST, "{\"call\":\"get\",\"key\":\"none\"}");
       String[] counts = {
         "raftwood_http_batch_commands_total{op=\"put\",outcome=\"ok\"} 2.0",
         "raftwood_http_batch_commands_total{op=\"get\",outcome=\"not-found\"} 1.0",
@@ -467,11 +467,11 @@ class BatchEndpointTest {
         .join();
   }
 
-  private static List<String> answers(TestServer server, String... lines) throws IOException {
-    Response answer = post(server, "/batch", lines);
-    assertThat(answer.status()).as(answer.header("Error")).isEqualTo(200);
-    assertThat(answer.header("Content-Type")).isEqualTo("application/x-ndjson");
-    return new String(answer.body(), StandardCharsets.UTF_8).lines().toList();
+  private static List<String> responses(TestServer server, String... lines) throws IOException {
+    Response response = post(server, "/batch", lines);
+    assertThat(response.status()).as(response.header("Error")).isEqualTo(200);
+    assertThat(response.header("Content-Type")).isEqualTo("application/x-ndjson");
+    return new String(response.body(), StandardCharsets.UTF_8).lines().toList();
   }
 
   private static Response binary(TestServer server, String target, Bytes body) throws IOException {

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Assumptions;
  */
 public final class Browser implements AutoCloseable {
   private static final Pattern LISTENING = Pattern.compile("DevTools listening on ws://([^/]+)/");
-  private static final long ANSWER_SECONDS = 120;
+  private static final long RESPONSE_SECONDS = 120;
 
   private final Process process;
   private final HttpClient client = HttpClient.newHttpClient();
@@ -175,23 +175,23 @@ public final class Browser implements AutoCloseable {
   }
 
   private String evaluate(String expression) {
-    JSONObject answer =
+    JSONObject response =
         ask(
             "Runtime.evaluate",
             Map.of("expression", expression, "awaitPromise", true, "returnByValue", true));
-    if (answer.containsKey("exceptionDetails")) {
-      throw new AssertionError(expression + ": " + answer.get("exceptionDetails"));
+    if (response.containsKey("exceptionDetails")) {
+      throw new AssertionError(expression + ": " + response.get("exceptionDetails"));
     }
-    return String.valueOf(answer.getJSONObject("result").get("value"));
+    return String.valueOf(response.getJSONObject("result").get("value"));
   }
 
   private JSONObject ask(String method, Map<String, Object> parameters) {
     int id = lastId.incrementAndGet();
-    CompletableFuture<JSONObject> answer = new CompletableFuture<>();
-    asked.put(id, answer);
+    CompletableFuture<JSONObject> response = new CompletableFuture<>();
+    asked.put(id, response);
     String text = JSON.toJSONString(Map.of("id", id, "method", method, "params", parameters));
     socket.sendText(text, true).join();
-    JSONObject said = answer.orTimeout(ANSWER_SECONDS, TimeUnit.SECONDS).join();
+    JSONObject said = response.orTimeout(RESPONSE_SECONDS, TimeUnit.SECONDS).join();
     return Optional.ofNullable(said.getJSONObject("result"))
         .orElseThrow(() -> new AssertionError(method + ": " + said));
   }
@@ -216,7 +216,7 @@ public final class Browser implements AutoCloseable {
         // Events have no id.
         Optional.ofNullable(message.getInteger("id"))
             .map(asked::remove)
-            .ifPresent(answer -> answer.complete(message));
+            .ifPresent(response -> response.complete(message));
       }
       from.request(1);
       return null;

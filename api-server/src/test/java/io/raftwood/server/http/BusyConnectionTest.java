@@ -8,7 +8,7 @@ import io.raftwood.kv.KvResult;
 import io.raftwood.kv.KvStore;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
-import io.raftwood.server.http.settings.HttpSettings;
+import io.raftwood.server.client.settings.HttpSettings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Optional;

@@ -41,9 +41,9 @@ class CompareEndpointsTest {
   void differentValuesOfOneVersionAreBothSent() throws IOException {
     on(0, "/put?key=k&val=first");
     on(1, "/put?key=k&val=second!");
-    Response answer = ask("/get2?key=k");
-    check(answer, 409, "firstsecond!", "version", "1", "val-offset", "5", "error", "diverged");
-    assertThat(answer.reason()).isEqualTo("Conflict");
+    Response response = ask("/get2?key=k");
+    check(response, 409, "firstsecond!", "version", "1", "val-offset", "5", "error", "diverged");
+    assertThat(response.reason()).isEqualTo("Conflict");
     on(0, "/hset?tb=h&key=k&val=a");
     on(1, "/hset?tb=h&key=k&val=b");
     check(
@@ -181,11 +181,11 @@ class CompareEndpointsTest {
             "/zscore2?tb=z&key=k",
             "/sismember2?x=1",
             "/sismember2?tb=s")) {
-      Response answer = ask(target);
-      assertThat(answer.status()).as(target).isEqualTo(404);
-      assertThat(answer.header("Version")).as(target).isEqualTo("0");
-      assertThat(answer.header("Error")).as(target).isNotEmpty();
-      assertThat(answer.body()).as(target).isEmpty();
+      Response response = ask(target);
+      assertThat(response.status()).as(target).isEqualTo(404);
+      assertThat(response.header("Version")).as(target).isEqualTo("0");
+      assertThat(response.header("Error")).as(target).isNotEmpty();
+      assertThat(response.body()).as(target).isEmpty();
     }
   }
 
@@ -194,8 +194,8 @@ class CompareEndpointsTest {
     try (TestServer brief = new TestServer(TestServer.settings().with(TestServer.briefly()))) {
       brief.ask("GET", "/put?key=k&val=one");
       brief.groups.stop("n2");
-      Response answer = brief.ask("GET", "/get2?key=k");
-      check(answer, 404, "", "version", "0", "error", "no-quorum");
+      Response response = brief.ask("GET", "/get2?key=k");
+      check(response, 404, "", "version", "0", "error", "no-quorum");
     }
   }
 
@@ -224,12 +224,12 @@ class CompareEndpointsTest {
     return server.ask("POST", target, body.getBytes(StandardCharsets.UTF_8));
   }
 
-  private static void check(Response answer, int status, String body, String... headers) {
-    assertThat(answer.status()).isEqualTo(status);
-    assertThat(answer.text()).isEqualTo(body);
+  private static void check(Response response, int status, String body, String... headers) {
+    assertThat(response.status()).isEqualTo(status);
+    assertThat(response.text()).isEqualTo(body);
     for (String name : List.of("version", "version1", "version2", "val-offset", "error")) {
       int at = List.of(headers).indexOf(name);
-      assertThat(answer.header(name)).as(name).isEqualTo(at < 0 ? "" : headers[at + 1]);
+      assertThat(response.header(name)).as(name).isEqualTo(at < 0 ? "" : headers[at + 1]);
     }
   }
 }

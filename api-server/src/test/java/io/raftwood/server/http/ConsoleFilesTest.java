@@ -39,10 +39,10 @@ class ConsoleFilesTest {
     next.add("/console");
     while (!next.isEmpty()) {
       String path = next.remove();
-      Response answer = server.ask("GET", path);
-      assertThat(answer.status()).as(path).isEqualTo(200);
-      loaded.put(path, answer.text());
-      Matcher parts = PART.matcher(answer.text());
+      Response response = server.ask("GET", path);
+      assertThat(response.status()).as(path).isEqualTo(200);
+      loaded.put(path, response.text());
+      Matcher parts = PART.matcher(response.text());
       while (parts.find()) {
         String part = parts.group(1) == null ? "/console/" + parts.group(2) : parts.group(1);
         if (!loaded.containsKey(part) && !next.contains(part)) {

@@ -34,7 +34,8 @@ class DocumentedExamplesTest {
         "range.md|# Range scans|10",
         "watch.md|## Long polling|7"
       })
-  void examplesAreAnsweredAsThePageSays(String name, String title, int atLeast) throws IOException {
+  void examplesAreRespondedAsThePageSays(String name, String title, int atLeast)
+      throws IOException {
     String heading = title + "\n";
     String page = Files.readString(PAGES.resolve(name));
     String from = page.substring(page.indexOf(heading) + heading.length());

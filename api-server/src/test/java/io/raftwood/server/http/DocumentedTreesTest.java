@@ -26,8 +26,8 @@ class DocumentedTreesTest {
         TreeClient client = new TreeClient(server)) {
       Matcher examples = EXAMPLE.matcher(page);
       while (examples.find()) {
-        String answer = play(client, examples);
-        assertThat(NODE_ID.matcher(answer).replaceAll("\"...\""))
+        String response = play(client, examples);
+        assertThat(NODE_ID.matcher(response).replaceAll("\"...\""))
             .as(examples.group())
             .isEqualTo(examples.group(4));
         played++;

@@ -1,6 +1,6 @@
 package io.raftwood.server.http;
 
-import io.raftwood.server.http.settings.HttpSettings;
+import io.raftwood.server.client.settings.HttpSettings;
 
 /** The framing rules hold above TLS as they do on the bare socket. */
 class EncryptedHostileInputTest extends HostileInputTest {

@@ -53,7 +53,7 @@ final class FakeAdmin implements ClusterAdmin {
   private volatile List<Alarm> alarms = List.of();
   private volatile int level = 1;
   private volatile String obstacle = "";
-  private volatile NodeChangeResult answer = NodeChangeResult.made(7, List.of());
+  private volatile NodeChangeResult response = NodeChangeResult.made(7, List.of());
   private final List<String> changes = new CopyOnWriteArrayList<>();
   private final List<NodeSample> samples = new CopyOnWriteArrayList<>();
 
@@ -294,17 +294,17 @@ final class FakeAdmin implements ClusterAdmin {
   public CompletableFuture<NodeChangeResult> change(
       NodeChange change, boolean force, Deadline deadline) {
     changes.add(change + (force ? " by force" : ""));
-    return CompletableFuture.completedFuture(answer);
+    return CompletableFuture.completedFuture(response);
   }
 
   @Override
   public NodeChangeResult plan(NodeChange change, boolean force) {
-    return answer;
+    return response;
   }
 
   /** From now on changes are answered so. */
-  void answerChanges(NodeChangeResult next) {
-    answer = next;
+  void respondChanges(NodeChangeResult next) {
+    response = next;
   }
 
   /** The changes that were asked for. */

@@ -53,13 +53,13 @@ final class FakeCacheStore implements CacheStore {
   @Override
   public synchronized CompletableFuture<Replicated<CacheResult>> execute(
       CacheCommand command, RequestOptions options) {
-    return answer(() -> apply(command), options);
+    return response(() -> apply(command), options);
   }
 
   @Override
   public synchronized CompletableFuture<Replicated<CacheResult>> query(
       CacheQuery query, RequestOptions options) {
-    return answer(
+    return response(
         () ->
             CacheResultCodec.decode(
                 machine.query(
@@ -76,15 +76,15 @@ final class FakeCacheStore implements CacheStore {
     return CacheResultCodec.decode(result);
   }
 
-  private CompletableFuture<Replicated<CacheResult>> answer(
+  private CompletableFuture<Replicated<CacheResult>> response(
       Supplier<CacheResult> result, RequestOptions options) {
     CompletableFuture<Replicated<CacheResult>> future = new CompletableFuture<>();
     Optional<RuntimeException> failed = failure;
     if (failed.isPresent()) {
       options.executor().execute(() -> future.completeExceptionally(failed.get()));
     } else {
-      Replicated<CacheResult> answer = new Replicated<>(result.get(), index, false);
-      options.executor().execute(() -> future.complete(answer));
+      Replicated<CacheResult> response = new Replicated<>(result.get(), index, false);
+      options.executor().execute(() -> future.complete(response));
     }
     return future;
   }

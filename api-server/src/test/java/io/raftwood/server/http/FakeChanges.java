@@ -3,7 +3,7 @@ package io.raftwood.server.http;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.change.ChangeFilter;
 import io.raftwood.change.ChangePosition;
-import io.raftwood.change.SharedRoom;
+import io.raftwood.change.SharedBudget;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.GroupRecord;
 import io.raftwood.cluster.NodeRecord;
@@ -71,7 +71,7 @@ final class FakeChanges implements ChangeFeed, AutoCloseable {
             () -> Optional.of(map),
             group -> Optional.of(store.events()),
             alone,
-            new SharedRoom(0));
+            new SharedBudget(0));
     this.real =
         new NodeChanges(
             ChangeHosts.asWanted("n1"),
@@ -127,10 +127,10 @@ final class FakeChanges implements ChangeFeed, AutoCloseable {
 
   @Override
   public CompletableFuture<Placed> query(String group, Query query) {
-    CompletableFuture<Placed> answer = real.query(group, query);
+    CompletableFuture<Placed> response = real.query(group, query);
     queries.incrementAndGet();
     whenQueried.getAndSet(() -> {}).run();
-    return answer;
+    return response;
   }
 
   @Override

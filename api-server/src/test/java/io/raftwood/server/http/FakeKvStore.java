@@ -14,7 +14,7 @@ import io.raftwood.kv.KvResultCodec;
 import io.raftwood.kv.KvStore;
 import io.raftwood.kv.RecordId;
 import io.raftwood.kv.machine.KvMachine;
-import io.raftwood.raft.FeatureLevel;
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.Replicated;
@@ -73,7 +73,7 @@ final class FakeKvStore implements KvStore, ChangeSource {
   }
 
   /** From now on reads are marked stale. */
-  synchronized void answerStale() {
+  synchronized void respondStale() {
     stale = true;
   }
 
@@ -119,7 +119,7 @@ final class FakeKvStore implements KvStore, ChangeSource {
   /** Answers from the second replica. */
   synchronized CompletableFuture<Replicated<KvResult>> queryOfSecond(
       KvQuery query, RequestOptions options) {
-    return complete(options, () -> answer(second, query), true);
+    return complete(options, () -> response(second, query), true);
   }
 
   @Override
@@ -178,12 +178,12 @@ final class FakeKvStore implements KvStore, ChangeSource {
 
   /** Number of keys. */
   synchronized long size() {
-    return ((KvResult.Totals) answer(new KvQuery.CountAll())).keys().count();
+    return ((KvResult.Totals) response(new KvQuery.CountAll())).keys().count();
   }
 
   /** The value of a key. */
   synchronized Optional<Bytes> value(Bytes key) {
-    KvResult found = answer(new KvQuery.Get(RecordId.key(key)));
+    KvResult found = response(new KvQuery.Get(RecordId.key(key)));
     return found instanceof KvResult.Found
         ? Optional.of(((KvResult.Found) found).value())
         : Optional.empty();
@@ -198,7 +198,7 @@ final class FakeKvStore implements KvStore, ChangeSource {
   @Override
   public synchronized CompletableFuture<Replicated<KvResult>> query(
       KvQuery query, RequestOptions options) {
-    return complete(options, () -> answer(query), true);
+    return complete(options, () -> response(query), true);
   }
 
   private CompletableFuture<Replicated<KvResult>> complete(
@@ -260,11 +260,11 @@ final class FakeKvStore implements KvStore, ChangeSource {
     return result;
   }
 
-  private KvResult answer(KvQuery query) {
-    return answer(tablet, query);
+  private KvResult response(KvQuery query) {
+    return response(tablet, query);
   }
 
-  private KvResult answer(InMemoryTablet replica, KvQuery query) {
+  private KvResult response(InMemoryTablet replica, KvQuery query) {
     QueryContext context = new QueryContext(replica, clockMillis, FeatureLevel.NEWEST);
     return KvResultCodec.decode(MACHINE.query(context, KvQueryCodec.encode(query)));
   }

@@ -72,7 +72,7 @@ final class FakeMeta {
   }
 
   synchronized ClusterMap map() {
-    return ClusterMachine.decodeAnswer(query(ClusterMachine.mapQuery().payload())).orElseThrow();
+    return ClusterMachine.decodeReply(query(ClusterMachine.mapQuery().payload())).orElseThrow();
   }
 
   /** From now on this node knows of no users, as just after its start. */

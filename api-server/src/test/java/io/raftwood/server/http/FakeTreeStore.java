@@ -61,7 +61,7 @@ final class FakeTreeStore implements TreeStore {
 
   @Override
   public CompletableFuture<Replicated<TreeResult>> query(TreeQuery query, RequestOptions options) {
-    return complete(options, () -> answer(query));
+    return complete(options, () -> response(query));
   }
 
   @Override
@@ -99,7 +99,7 @@ final class FakeTreeStore implements TreeStore {
     return TreeResultCodec.decode(result);
   }
 
-  private TreeResult answer(TreeQuery query) {
+  private TreeResult response(TreeQuery query) {
     QueryContext context = new QueryContext(tablet, 0);
     return TreeResultCodec.decode(MACHINE.query(context, TreeQueryCodec.encode(query)));
   }

@@ -3,8 +3,8 @@ package io.raftwood.server.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.server.client.settings.AccessSettings;
 import io.raftwood.server.http.RawClient.Response;
-import io.raftwood.server.http.settings.AccessSettings;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -47,9 +47,9 @@ class ForeignPagesTest {
     String more = headers.length == 0 ? "" : String.join("\r\n", headers) + "\r\n";
     try (RawClient client = server.connect()) {
       client.send(method + " " + target + " HTTP/1.1\r\nHost: " + host + "\r\n" + more + "\r\n");
-      Response answer = client.read(method.equals("HEAD")).orElseThrow();
+      Response response = client.read(method.equals("HEAD")).orElseThrow();
       assertThat(client.ask("GET", "/get?key=a").text()).isEqualTo("value");
-      return (answer.status() + " " + answer.header("Error")).strip();
+      return (response.status() + " " + response.header("Error")).strip();
     }
   }
 
@@ -78,8 +78,8 @@ class ForeignPagesTest {
   void otherSitesReachNothing(String target) throws IOException {
     for (String site : List.of("cross-site", "same-site", "new-word")) {
       for (String method : List.of("GET", "POST", "OPTIONS", "HEAD")) {
-        String answer = ask(method, target, "127.0.0.1:8082", "sec-fetch-site:" + site);
-        assertThat(answer).isEqualTo(REFUSED);
+        String response = ask(method, target, "127.0.0.1:8082", "sec-fetch-site:" + site);
+        assertThat(response).isEqualTo(REFUSED);
       }
     }
     assertThat(ask("GET", target, "evil.example", OWN)).isEqualTo("403 unknown-host:evil.example");

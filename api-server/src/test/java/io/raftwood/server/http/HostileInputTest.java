@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.KvLimits;
+import io.raftwood.server.client.settings.HttpLimits;
+import io.raftwood.server.client.settings.HttpSettings;
 import io.raftwood.server.http.RawClient.Response;
-import io.raftwood.server.http.settings.HttpLimits;
-import io.raftwood.server.http.settings.HttpSettings;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -316,7 +316,7 @@ class HostileInputTest {
   }
 
   @TestFactory
-  List<DynamicTest> answersAndGoesOn() {
+  List<DynamicTest> responsesAndGoesOn() {
     List<Case> cases = new ArrayList<>(heads());
     cases.addAll(lengthsAndCodings());
     cases.addAll(chunks());

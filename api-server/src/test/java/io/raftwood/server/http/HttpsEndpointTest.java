@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.TestCertificates;
+import io.raftwood.server.client.settings.HttpSettings;
+import io.raftwood.server.client.settings.HttpTimeouts;
+import io.raftwood.server.client.settings.HttpsSettings;
 import io.raftwood.server.http.RawClient.Response;
-import io.raftwood.server.http.settings.HttpSettings;
-import io.raftwood.server.http.settings.HttpTimeouts;
-import io.raftwood.server.http.settings.HttpsSettings;
 import io.raftwood.tls.CertificateAuthority;
 import io.raftwood.tls.ClientContext;
 import io.raftwood.tls.IssuedCertificate;
@@ -91,10 +91,10 @@ class HttpsEndpointTest {
   @Test
   void aRequestInTheClearIsToldWhatToDo() throws IOException {
     try (RawClient client = new RawClient(server.port())) {
-      Response answer = client.ask("GET", "/get?key=a");
-      assertThat(answer.status()).isEqualTo(400);
-      assertThat(answer.header("Error")).isEqualTo("https-required");
-      assertThat(answer.text()).contains("https://");
+      Response response = client.ask("GET", "/get?key=a");
+      assertThat(response.status()).isEqualTo(400);
+      assertThat(response.header("Error")).isEqualTo("https-required");
+      assertThat(response.text()).contains("https://");
       assertThat(client.closed()).isTrue();
     }
   }

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.KvCommand;
 import io.raftwood.raft.ReadConsistency;
+import io.raftwood.server.client.settings.HttpSettings;
+import io.raftwood.server.client.settings.HustdbDialect;
 import io.raftwood.server.http.RawClient.Response;
-import io.raftwood.server.http.settings.HttpSettings;
-import io.raftwood.server.http.settings.HustdbDialect;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -166,7 +166,7 @@ class KvEndpointsTest {
   @Test
   void staleAnswersSaySo() throws IOException {
     server.ask("GET", "/put?key=k&val=x");
-    server.store.answerStale();
+    server.store.respondStale();
     Response stale = server.ask("GET", "/get?key=k");
     assertThat(stale.text()).isEqualTo("x");
     assertThat(stale.header("Stale")).isEqualTo("true");

@@ -3,8 +3,8 @@ package io.raftwood.server.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.server.client.settings.HustdbDialect;
 import io.raftwood.server.http.RawClient.Response;
-import io.raftwood.server.http.settings.HustdbDialect;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -83,10 +83,10 @@ class MisspelledGuardTest {
             PUT + ",\"idempotency_key\":\"a\",\"idempotency-key\":\"a\",\"note\":1}");
     assertThat(post("/batch?atomic=true", lines).header("Error"))
         .isEqualTo("not-atomic:line 1: misspelled-guard:version, use ver");
-    List<String> answers = post("/batch", lines).text().lines().toList();
-    assertThat(answers.subList(0, 3))
+    List<String> responses = post("/batch", lines).text().lines().toList();
+    assertThat(responses.subList(0, 3))
         .allMatch(line -> line.startsWith("{\"status\":400,\"error\":\"misspelled-guard:"));
-    assertThat(answers.get(3)).isEqualTo("{\"status\":200,\"version\":1}");
+    assertThat(responses.get(3)).isEqualTo("{\"status\":200,\"version\":1}");
   }
 
   @Test

@@ -23,10 +23,10 @@ class NodeControlEndpointsTest {
 
   @Test
   void settingsCarryTheirOrigins() throws IOException {
-    JSONObject answer = body("GET", "/admin/config");
+    JSONObject response = body("GET", "/admin/config");
 
-    assertThat(answer.getString("node")).isEqualTo("n1");
-    assertThat(answer.getJSONArray("settings").getJSONObject(0))
+    assertThat(response.getString("node")).isEqualTo("n1");
+    assertThat(response.getJSONArray("settings").getJSONObject(0))
         .containsEntry("key", "node.name")
         .containsEntry("value", "n1")
         .containsEntry("origin", "n1.yaml:2");
@@ -58,13 +58,13 @@ class NodeControlEndpointsTest {
   }
 
   private JSONObject body(String method, String target) throws IOException {
-    RawClient.Response answer = server.ask(method, target);
-    assertThat(answer.status()).isEqualTo(200);
-    return JSON.parseObject(answer.text());
+    RawClient.Response response = server.ask(method, target);
+    assertThat(response.status()).isEqualTo(200);
+    return JSON.parseObject(response.text());
   }
 
   private String error(String target) throws IOException {
-    RawClient.Response answer = server.ask("POST", target);
-    return answer.status() + " " + answer.header("Error");
+    RawClient.Response response = server.ask("POST", target);
+    return response.status() + " " + response.header("Error");
   }
 }

@@ -95,9 +95,9 @@ final class OneReplica implements GroupClient, Transactions {
     if (options.bundle().isPresent()) {
       return options.bundle().get().add(owner(slot), query, options);
     }
-    QueryResult answer = state.query(query, ReadConsistency.LOCAL);
+    QueryResult response = state.query(query, ReadConsistency.LOCAL);
     return CompletableFuture.completedFuture(
-        new Replicated<>(answer.result(), answer.appliedIndex(), false));
+        new Replicated<>(response.result(), response.appliedIndex(), false));
   }
 
   @Override

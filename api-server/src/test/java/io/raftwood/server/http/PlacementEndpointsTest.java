@@ -56,7 +56,7 @@ class PlacementEndpointsTest {
 
   @Test
   void anAnswerSaysWhatIsWished() throws IOException {
-    server.admin.answerChanges(
+    server.admin.respondChanges(
         NodeChangeResult.made(9, List.of(new GroupPreference("data-0", List.of("n2", "n1")))));
     JSONObject said = JSON.parseObject(text(server.ask("POST", "/admin/nodes/drain?node=n1")));
     assertThat(said.toString())
@@ -65,13 +65,13 @@ class PlacementEndpointsTest {
 
   @Test
   void aPlanChangesNothing() throws IOException {
-    server.admin.answerChanges(
+    server.admin.respondChanges(
         NodeChangeResult.made(8, List.of(new GroupPreference("data-0", List.of("n2", "n1")))));
     JSONObject said = JSON.parseObject(text(server.ask("GET", "/admin/plan/nodes/drain?node=n1")));
     assertThat(said.getJSONArray("groups")).hasSize(1);
     assertThat(server.admin.changes()).isEmpty();
     assertThat(server.ask("POST", "/admin/plan/nodes/drain?node=n1").status()).isEqualTo(405);
-    server.admin.answerChanges(NodeChangeResult.not(Verdict.REFUSED, "no node: add one"));
+    server.admin.respondChanges(NodeChangeResult.not(Verdict.REFUSED, "no node: add one"));
     assertThat(server.ask("GET", "/admin/plan/leader/balance").header("Error"))
         .isEqualTo("change-refused:no node: add one");
   }
@@ -83,12 +83,12 @@ class PlacementEndpointsTest {
         .isEqualTo("400 malformed-parameter:http");
     assertThat(error("/admin/nodes/add?node=n%0a4&http=h:1&raft=h:2"))
         .isEqualTo("400 malformed-parameter:node");
-    server.admin.answerChanges(NodeChangeResult.not(Verdict.REFUSED, "no node: add one"));
+    server.admin.respondChanges(NodeChangeResult.not(Verdict.REFUSED, "no node: add one"));
     assertThat(error("/admin/nodes/drain?node=n1"))
         .isEqualTo("409 change-refused:no node: add one");
-    server.admin.answerChanges(NodeChangeResult.not(Verdict.UNDER_WAY, "wait"));
+    server.admin.respondChanges(NodeChangeResult.not(Verdict.UNDER_WAY, "wait"));
     assertThat(error("/admin/nodes/drain?node=n1")).isEqualTo("409 change-under-way:wait");
-    server.admin.answerChanges(NodeChangeResult.not(Verdict.NO_SUCH_NODE, "n9"));
+    server.admin.respondChanges(NodeChangeResult.not(Verdict.NO_SUCH_NODE, "n9"));
     assertThat(error("/admin/nodes/drain?node=n9")).isEqualTo("404 no-such-cluster-node:n9");
     assertThat(error("/admin/snapshot?group=data-9")).isEqualTo("404 no-such-group:data-9");
   }

@@ -49,9 +49,9 @@ class PlainProgramsTest {
       for (String host : new String[] {"127.0.0.1:8082", "db1.internal:8082", "store_1"}) {
         String head = "Host: " + host + "|" + headers + "||";
         client.send("GET /get?key=a HTTP/1.1\r\n" + head.replace("|", "\r\n"));
-        Response answer = client.read().orElseThrow();
-        assertThat(answer.text()).isEqualTo("value");
-        assertThat(answer.headers().keySet())
+        Response response = client.read().orElseThrow();
+        assertThat(response.text()).isEqualTo("value");
+        assertThat(response.headers().keySet())
             .containsExactlyInAnyOrder(
                 "connection", "version", "server", "content-type", "content-length", "date");
       }

@@ -11,8 +11,8 @@ import io.raftwood.kv.RecordId;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.failure.GroupUnavailableException;
 import io.raftwood.raft.failure.LevelTooLowException;
+import io.raftwood.server.client.settings.HustdbDialect;
 import io.raftwood.server.http.RawClient.Response;
-import io.raftwood.server.http.settings.HustdbDialect;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -180,7 +180,7 @@ class RangeEndpointTest {
     assertThat(server.store.lastOptions().consistency()).isEqualTo(ReadConsistency.LINEARIZABLE);
     ask("/range");
     assertThat(server.store.lastOptions().staleFallback()).isTrue();
-    server.store.answerStale();
+    server.store.respondStale();
     assertThat(ask("/range").header("Stale")).isEqualTo("true");
     server.store.failWith(new GroupUnavailableException("no leader"));
     refused("/range", 503, "no-quorum");

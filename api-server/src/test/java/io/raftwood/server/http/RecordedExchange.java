@@ -67,7 +67,7 @@ record RecordedExchange(
     List<String> setup = cells[1].equals("-") ? List.of() : List.of(cells[1].split(" ; "));
     String deviation = cells[11].equals("-") ? "" : cells[11];
     List<String> headers = parts(cells[5]).stream().map(RecordedExchange::expanded).toList();
-    Answer theirs = answer(cells, 7);
+    Answer theirs = response(cells, 7);
     return new RecordedExchange(
         cells[0],
         setup,
@@ -75,10 +75,10 @@ record RecordedExchange(
         theirs,
         cells[10].equals("strict"),
         deviation,
-        deviation.isEmpty() ? theirs : answer(cells, 12));
+        deviation.isEmpty() ? theirs : response(cells, 12));
   }
 
-  private static Answer answer(String[] cells, int from) {
+  private static Answer response(String[] cells, int from) {
     Map<String, String> headers = new LinkedHashMap<>();
     for (String header : parts(cells[from + 1])) {
       String[] sides = header.split(": ", 2);

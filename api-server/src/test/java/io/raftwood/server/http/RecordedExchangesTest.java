@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.raftwood.cluster.GroupRecord;
 import io.raftwood.cluster.command.ClusterCommand;
 import io.raftwood.raft.failure.GroupUnavailableException;
+import io.raftwood.server.client.settings.AccessSettings;
+import io.raftwood.server.client.settings.HttpSettings;
+import io.raftwood.server.client.settings.HustdbDialect;
 import io.raftwood.server.http.RawClient.Response;
 import io.raftwood.server.http.RecordedExchange.Answer;
 import io.raftwood.server.http.RecordedExchange.Request;
-import io.raftwood.server.http.settings.AccessSettings;
-import io.raftwood.server.http.settings.HttpSettings;
-import io.raftwood.server.http.settings.HustdbDialect;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,7 +41,7 @@ class RecordedExchangesTest {
       Pattern.compile("(?m)^\\| `([a-z-]+)` \\| [^|]+ \\| ([^|]*) \\| ([^|]+) \\|$");
 
   @TestFactory
-  List<DynamicTest> answersAsRecorded() throws IOException {
+  List<DynamicTest> responsesAsRecorded() throws IOException {
     return RecordedExchange.all().stream()
         .map(exchange -> DynamicTest.dynamicTest(exchange.id(), () -> replay(exchange)))
         .toList();
@@ -110,44 +110,48 @@ class RecordedExchangesTest {
   }
 
   private static void prepare(TestServer server, String step) throws IOException {
-    String[] words = step.split(" ");
-    if (words[0].equals("only")) {
-      server.store.onlyOn(Integer.parseInt(words[1]));
+    String[] arguments = step.split(" ");
+    if (arguments[0].equals("only")) {
+      server.store.onlyOn(Integer.parseInt(arguments[1]));
       prepare(server, step.substring("only 0 ".length()));
       server.store.onBoth();
-    } else if (words[0].endsWith("x")) {
-      int times = Integer.parseInt(words[0].substring(0, words[0].length() - 1));
+    } else if (arguments[0].endsWith("x")) {
+      int times = Integer.parseInt(arguments[0].substring(0, arguments[0].length() - 1));
       for (int time = 0; time < times; time++) {
-        prepare(server, step.substring(words[0].length() + 1));
+        prepare(server, step.substring(arguments[0].length() + 1));
       }
-    } else if (!arrange(server, words)) {
-      byte[] body = words.length > 2 ? RecordedExchange.body(words[2]) : new byte[0];
-      server.ask(words[0], words[1], body);
+    } else if (!arrange(server, arguments)) {
+      byte[] body = arguments.length > 2 ? RecordedExchange.body(arguments[2]) : new byte[0];
+      server.ask(arguments[0], arguments[1], body);
     }
   }
 
   /** Does a step that is no request; false if it is one. */
-  private static boolean arrange(TestServer server, String[] words) {
-    switch (words[0]) {
+  private static boolean arrange(TestServer server, String[] arguments) {
+    switch (arguments[0]) {
       case "auth" -> {} // a matter of the server's settings
       case "groups" -> {
-        int boundary = Integer.parseInt(words[1]);
+        int boundary = Integer.parseInt(arguments[1]);
         GroupRecord low = group(0, boundary, "n1", "n2");
         server.admin.meta().groups(20_084, low, group(boundary, 1024, "n2", "n1"));
       }
       case "issue" ->
-          server.admin.meta().propose(new ClusterCommand.IssueTableId(Long.parseLong(words[1])));
+          server
+              .admin
+              .meta()
+              .propose(new ClusterCommand.IssueTableId(Long.parseLong(arguments[1])));
       case "down" -> {
         server.store.failWith(new GroupUnavailableException("both nodes are down"));
         server.cache.failWith(new GroupUnavailableException("both nodes are down"));
       }
-      case "lag" -> server.cache.lag(words[1]);
-      case "lagging" -> server.admin.lagging(words[1]);
-      case "peer-down" -> server.groups.stop(server.groups.nodes().get(Integer.parseInt(words[1])));
-      case "hosts" -> server.admin.hosts(Integer.parseInt(words[1]));
+      case "lag" -> server.cache.lag(arguments[1]);
+      case "lagging" -> server.admin.lagging(arguments[1]);
+      case "peer-down" ->
+          server.groups.stop(server.groups.nodes().get(Integer.parseInt(arguments[1])));
+      case "hosts" -> server.admin.hosts(Integer.parseInt(arguments[1]));
       case "wait" -> {
-        server.store.passTime(Long.parseLong(words[1]));
-        server.admin.meta().passTime(Long.parseLong(words[1]));
+        server.store.passTime(Long.parseLong(arguments[1]));
+        server.admin.meta().passTime(Long.parseLong(arguments[1]));
       }
       default -> {
         return false;

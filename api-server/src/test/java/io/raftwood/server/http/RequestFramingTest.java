@@ -38,24 +38,24 @@ class RequestFramingTest {
   }
 
   /** All answers until the connection closes, each as its status and what is wrong. */
-  private List<String> answers(String... parts) throws IOException {
-    List<String> answers = new ArrayList<>();
+  private List<String> responses(String... parts) throws IOException {
+    List<String> responses = new ArrayList<>();
     try (RawClient client = server.connect()) {
       for (String part : parts) {
         client.send(part);
       }
       for (Optional<Response> next = client.read(); next.isPresent(); next = client.read()) {
-        answers.add((next.get().status() + " " + next.get().header("Error")).strip());
+        responses.add((next.get().status() + " " + next.get().header("Error")).strip());
       }
     }
     assertThat(server.store.value(Bytes.utf8("smuggled"))).isEmpty();
     assertThat(server.store.value(Bytes.utf8("damaged"))).isEmpty();
-    return answers;
+    return responses;
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"\r\n", "\r\n\r\n", "\n", "GET /get?key=a HTTP/1.1\r\nHo", "G"})
-  void answerIsSentWhateverFollows(String more) throws IOException {
+  void respondIsSentWhateverFollows(String more) throws IOException {
     try (RawClient client = server.connect()) {
       client.send(GET + more);
       assertThat(client.read().orElseThrow().text()).isEqualTo("value");
@@ -66,9 +66,9 @@ class RequestFramingTest {
 
   @Test
   void earlierAnswersArriveBeforeTheRefusal() throws IOException {
-    assertThat(answers(GET + GET + "garbage\r\n\r\n" + SMUGGLED))
+    assertThat(responses(GET + GET + "garbage\r\n\r\n" + SMUGGLED))
         .containsExactly("200", "200", "400 malformed-request:method");
-    assertThat(answers(GET, "GET /x HTTP/1.1\nHost: t\n\n", SMUGGLED.repeat(10_000)))
+    assertThat(responses(GET, "GET /x HTTP/1.1\nHost: t\n\n", SMUGGLED.repeat(10_000)))
         .containsExactly("200", "400 malformed-request:version");
   }
 
@@ -113,7 +113,7 @@ class RequestFramingTest {
       })
   void lengthThatIsNoneIsRefused(String length) throws IOException {
     String head = RawClient.head("PUT", "/put?key=damaged&val=x", "Content-Length: " + length);
-    assertThat(answers(head + SMUGGLED)).containsExactly("400 malformed-request:Content-Length");
+    assertThat(responses(head + SMUGGLED)).containsExactly("400 malformed-request:Content-Length");
   }
 
   @ParameterizedTest
@@ -136,8 +136,8 @@ class RequestFramingTest {
         "ffffffffffffffff\r\nhello\r\n0\r\n\r\n"
       })
   void damagedChunksAreRefusedAndNothingIsStored(String body) throws IOException {
-    assertThat(answers(CHUNKED + body + SMUGGLED)).containsExactly("400 malformed-request:body");
-    assertThat(answers(CHUNKED, body, SMUGGLED)).containsExactly("400 malformed-request:body");
+    assertThat(responses(CHUNKED + body + SMUGGLED)).containsExactly("400 malformed-request:body");
+    assertThat(responses(CHUNKED, body, SMUGGLED)).containsExactly("400 malformed-request:body");
   }
 
   @Test
@@ -169,11 +169,11 @@ class RequestFramingTest {
     for (String coding :
         List.of("gzip", "chunked, gzip", "gzip, chunked", "chunked, chunked", "")) {
       String head = RawClient.head("PUT", "/put?key=damaged", "Transfer-Encoding: " + coding);
-      assertThat(answers(head + "0\r\n\r\n" + SMUGGLED))
+      assertThat(responses(head + "0\r\n\r\n" + SMUGGLED))
           .containsExactly("501 unsupported-encoding");
     }
     String older = "PUT /put?key=damaged HTTP/1.0\r\nTransfer-Encoding: chunked\r\n\r\n0\r\n\r\n";
-    assertThat(answers(older)).containsExactly("400 malformed-request:Transfer-Encoding");
+    assertThat(responses(older)).containsExactly("400 malformed-request:Transfer-Encoding");
   }
 
   @Test
@@ -184,7 +184,7 @@ class RequestFramingTest {
       assertThat(server.store.lastOptions().idempotencyKey()).contains(PercentCode.raw(key));
     }
     String two = RawClient.head("GET", "/get", "Idempotency-Key: a", "Idempotency-Key: b");
-    assertThat(answers(two)).containsExactly("400 malformed-request:Idempotency-Key");
+    assertThat(responses(two)).containsExactly("400 malformed-request:Idempotency-Key");
   }
 
   @ParameterizedTest
@@ -192,14 +192,14 @@ class RequestFramingTest {
   void hostsOfEveryForm(String host) throws IOException {
     String request =
         "GET /livez HTTP/1.1\r\nX: y\r\nHOST:" + host + "\r\nConnection: close\r\n\r\n";
-    assertThat(answers("\r\n" + request)).containsExactly("200");
+    assertThat(responses("\r\n" + request)).containsExactly("200");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"a b", "a/b", "a:x", "a:1:2", "[::1", "[]", "::1", "a@b", "a,b:99999"})
   void hostsOfNoForm(String host) throws IOException {
     String request = "GET /livez HTTP/1.1\r\nHost: " + host + "\r\n\r\n";
-    assertThat(answers(request)).containsExactly("400 malformed-request:Host");
+    assertThat(responses(request)).containsExactly("400 malformed-request:Host");
   }
 
   @ParameterizedTest
@@ -207,30 +207,31 @@ class RequestFramingTest {
       strings = {"close", "TE, close", "Close", "keep-alive,\tCLOSE", "te\r\nConnection: close"})
   void connectionClosesWhenAsked(String options) throws IOException {
     String request = RawClient.head("GET", "/get?key=a", "Connection: " + options);
-    assertThat(answers(request + SMUGGLED)).containsExactly("200");
+    assertThat(responses(request + SMUGGLED)).containsExactly("200");
   }
 
   @ParameterizedTest
   @ValueSource(
       strings = {"http:///get", "http://", "get", "*", "//", "http://a b/", "a:80", "/get /get"})
   void targetsOfNoForm(String target) throws IOException {
-    List<String> answers =
-        answers("GET " + target + " HTTP/1.1\r\nHost: t\r\nConnection: close\r\n\r\n");
-    assertThat(answers).hasSize(1);
-    assertThat(answers.get(0)).startsWith("40");
+    List<String> responses =
+        responses("GET " + target + " HTTP/1.1\r\nHost: t\r\nConnection: close\r\n\r\n");
+    assertThat(responses).hasSize(1);
+    assertThat(responses.get(0)).startsWith("40");
   }
 
   @Test
   void limitOfTheHeadIsNamed() throws IOException {
     String limit = "too-long:request line and headers, 16384 bytes at most";
     String key = "k".repeat(20_000);
-    assertThat(answers(RawClient.head("PUT", "/put?key=" + key, "Content-Length: 1") + "v"))
+    assertThat(responses(RawClient.head("PUT", "/put?key=" + key, "Content-Length: 1") + "v"))
         .containsExactly("414 " + limit);
-    assertThat(answers(RawClient.head("GET", "/get", "X: " + key))).containsExactly("400 " + limit);
-    assertThat(answers("HEAD /" + key)).containsExactly("414 " + limit);
+    assertThat(responses(RawClient.head("GET", "/get", "X: " + key)))
+        .containsExactly("400 " + limit);
+    assertThat(responses("HEAD /" + key)).containsExactly("414 " + limit);
     String[] many = new String[101];
     java.util.Arrays.fill(many, "X: y");
-    assertThat(answers(RawClient.head("GET", "/get", many)))
+    assertThat(responses(RawClient.head("GET", "/get", many)))
         .containsExactly("400 too-long:100 headers at most");
   }
 
@@ -247,9 +248,9 @@ class RequestFramingTest {
   void bodyThatNobodyReadsIsNotAskedFor() throws IOException {
     for (String target : List.of("/nosuch", "/sadd?tb=t", "/get?key=a")) {
       String head = RawClient.head("PUT", target, "Expect: 100-continue", "Content-Length: 900000");
-      List<String> answers = answers(head);
-      assertThat(answers).hasSize(1);
-      assertThat(answers.get(0)).doesNotStartWith("100");
+      List<String> responses = responses(head);
+      assertThat(responses).hasSize(1);
+      assertThat(responses.get(0)).doesNotStartWith("100");
     }
   }
 
@@ -257,13 +258,14 @@ class RequestFramingTest {
   void partOfAValueIsNotStoredAsTheWhole() throws IOException {
     String range = "Content-Range: bytes 0-4/9";
     String head = RawClient.head("PUT", "/put?key=damaged", range, "Content-Length: 5");
-    assertThat(answers(head + "hello")).containsExactly("400 malformed-request:Content-Range");
+    assertThat(responses(head + "hello")).containsExactly("400 malformed-request:Content-Range");
   }
 
   @Test
   void whatFollowsTheLastRequestTakesNoAnswerAway() throws IOException {
     String last =
         RawClient.head("PUT", "/put?key=last", "Connection: TE, close", "Content-Length: 5");
-    assertThat(answers(GET + last + "hello" + SMUGGLED.repeat(5000))).containsExactly("200", "200");
+    assertThat(responses(GET + last + "hello" + SMUGGLED.repeat(5000)))
+        .containsExactly("200", "200");
   }
 }

@@ -2,8 +2,8 @@ package io.raftwood.server.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftwood.server.client.settings.HustdbDialect;
 import io.raftwood.server.http.RawClient.Response;
-import io.raftwood.server.http.settings.HustdbDialect;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.params.ParameterizedTest;

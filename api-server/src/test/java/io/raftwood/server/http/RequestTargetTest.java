@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.server.http.call.Outcome;
+import io.raftwood.server.client.Outcome;
+import io.raftwood.server.client.RequestRefusedException;
+import io.raftwood.server.client.settings.HustdbDialect;
 import io.raftwood.server.http.call.PercentCode;
 import io.raftwood.server.http.call.RawQuery;
 import io.raftwood.server.http.call.RequestParameters;
-import io.raftwood.server.http.call.RequestRefusedException;
-import io.raftwood.server.http.settings.HustdbDialect;
 import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;

@@ -3,9 +3,9 @@ package io.raftwood.server.http;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.RequestOptions;
-import io.raftwood.server.http.settings.AccessSettings;
-import io.raftwood.server.http.settings.HustdbDialect;
-import io.raftwood.server.http.settings.TreeSettings;
+import io.raftwood.server.client.settings.AccessSettings;
+import io.raftwood.server.client.settings.HustdbDialect;
+import io.raftwood.server.client.settings.TreeSettings;
 import io.raftwood.tree.model.Fanout;
 import java.io.IOException;
 import java.util.Optional;
@@ -83,8 +83,8 @@ public final class RunningEndpoint implements AutoCloseable {
   }
 
   /** From now on reads are marked stale. */
-  public void answerStale() {
-    server.store.answerStale();
+  public void respondStale() {
+    server.store.respondStale();
   }
 
   /** From now on the cluster map says that node n1 is this one. */

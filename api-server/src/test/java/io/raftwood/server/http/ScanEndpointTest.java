@@ -10,8 +10,8 @@ import io.raftwood.kv.RecordId;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.failure.GroupUnavailableException;
 import io.raftwood.raft.failure.OverloadedException;
+import io.raftwood.server.client.settings.HustdbDialect;
 import io.raftwood.server.http.RawClient.Response;
-import io.raftwood.server.http.settings.HustdbDialect;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -163,7 +163,7 @@ class ScanEndpointTest {
     ask("/scan");
     assertThat(server.store.lastOptions().consistency()).isEqualTo(ReadConsistency.LEASE);
     assertThat(server.store.lastOptions().staleFallback()).isTrue();
-    server.store.answerStale();
+    server.store.respondStale();
     assertThat(ask("/scan").header("Stale")).isEqualTo("true");
   }
 

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.KvLimits;
+import io.raftwood.server.client.settings.HttpLimits;
 import io.raftwood.server.http.RawClient.Response;
-import io.raftwood.server.http.settings.HttpLimits;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -57,7 +57,7 @@ class ServerLimitsTest {
     try (RawClient idle = server.connect();
         RawClient patient = server.connect()) {
       idle.send(RawClient.head("GET", "/get?key=big"));
-      TestServer.await("an answer is held", () -> answerBytes() == value.length);
+      TestServer.await("an answer is held", () -> responseBytes() == value.length);
       patient.send(RawClient.head("GET", "/get?key=big"));
       TestServer.await("both are under way", () -> inFlight() == 2);
       assertThat(server.ask("GET", "/get?key=a").text()).as("short ones").isEqualTo("value");
@@ -66,10 +66,10 @@ class ServerLimitsTest {
                   .ask("POST", "/batch", Bytes.utf8("{\"call\":\"get\",\"key\":\"a\"}").toArray())
                   .text())
           .contains("overloaded");
-      assertThat(answerBytes()).isEqualTo(value.length);
+      assertThat(responseBytes()).isEqualTo(value.length);
       idle.close();
       assertThat(patient.read().orElseThrow().body()).hasSize(value.length);
-      TestServer.await("nothing is held", () -> answerBytes() == 0);
+      TestServer.await("nothing is held", () -> responseBytes() == 0);
     }
   }
 
@@ -82,13 +82,13 @@ class ServerLimitsTest {
         RawClient late = hasty.connect()) {
       hasty.store.record(Bytes.utf8("big"), Bytes.wrap(new byte[30_000_000]), 1);
       idle.send(RawClient.head("GET", "/get?key=big"));
-      TestServer.await("it is held", () -> hasty.shared().answers().used() > 0);
+      TestServer.await("it is held", () -> hasty.shared().replies().used() > 0);
       assertThat(late.ask("GET", "/get?key=big").header("Error")).isEqualTo("overloaded");
     }
   }
 
-  private long answerBytes() {
-    return server.shared().answers().used();
+  private long responseBytes() {
+    return server.shared().replies().used();
   }
 
   @Test

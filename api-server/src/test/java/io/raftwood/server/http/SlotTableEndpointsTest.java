@@ -6,7 +6,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.command.ClusterCommand;
 import io.raftwood.raft.failure.GroupUnavailableException;
 import io.raftwood.raft.failure.OutcomeUnknownException;
-import io.raftwood.server.http.settings.AccessSettings;
+import io.raftwood.server.client.settings.AccessSettings;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -127,26 +127,26 @@ class SlotTableEndpointsTest {
   @Test
   void manyAtOnceMostlyFailAndNothingBreaks() throws Exception {
     ExecutorService clients = Executors.newFixedThreadPool(20);
-    ConcurrentLinkedQueue<String> answers = new ConcurrentLinkedQueue<>();
+    ConcurrentLinkedQueue<String> responses = new ConcurrentLinkedQueue<>();
     try {
       List<CompletableFuture<Void>> running = new ArrayList<>();
       for (int client = 0; client < 20; client++) {
-        running.add(CompletableFuture.runAsync(() -> rounds(answers), clients));
+        running.add(CompletableFuture.runAsync(() -> rounds(responses), clients));
       }
       running.forEach(CompletableFuture::join);
     } finally {
       clients.shutdownNow();
     }
-    assertThat(answers).hasSize(200).allMatch(answer -> answer.matches("200|404.*|400.*"));
-    assertThat(answers).contains("200");
+    assertThat(responses).hasSize(200).allMatch(response -> response.matches("200|404.*|400.*"));
+    assertThat(responses).contains("200");
     assertThat(server.ask("GET", "/get_table").status()).isEqualTo(200);
   }
 
-  private void rounds(ConcurrentLinkedQueue<String> answers) {
+  private void rounds(ConcurrentLinkedQueue<String> responses) {
     try {
       for (int round = 0; round < 10; round++) {
         RawClient.Response issued = server.ask("POST", "/set_table");
-        answers.add(
+        responses.add(
             issued.status() == 200 ? set(decrypted(issued.body()), SWAPPED) : "" + issued.status());
       }
     } catch (IOException | GeneralSecurityException e) {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.raft.failure.OutcomeUnknownException;
-import io.raftwood.server.http.settings.HttpTimeouts;
+import io.raftwood.server.client.settings.HttpTimeouts;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

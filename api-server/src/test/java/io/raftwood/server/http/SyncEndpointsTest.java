@@ -38,11 +38,11 @@ class SyncEndpointsTest {
   void writesNameANodeThatLagsAndNoLongerOnceItHasCaughtUp() throws IOException {
     server.admin.lagging("127.0.0.1:8082");
     for (String target : WRITES) {
-      Response answer = post(target);
-      assertThat(answer.status()).as(target).isEqualTo(200);
-      assertThat(answer.header("Sync")).as(target).isEqualTo("127.0.0.1:8082");
-      assertThat(answer.header("Sync-All")).as(target).isEmpty();
-      assertThat(answer.header("Version")).as(target).isEqualTo("1");
+      Response response = post(target);
+      assertThat(response.status()).as(target).isEqualTo(200);
+      assertThat(response.header("Sync")).as(target).isEqualTo("127.0.0.1:8082");
+      assertThat(response.header("Sync-All")).as(target).isEmpty();
+      assertThat(response.header("Version")).as(target).isEqualTo("1");
     }
     server.admin.lagging();
     for (String target : WRITES) {
@@ -53,9 +53,9 @@ class SyncEndpointsTest {
   @Test
   void severalNodesAreAllNamedInAHeaderOfTheirOwn() throws IOException {
     server.admin.lagging("127.0.0.1:8081", "127.0.0.1:8082");
-    Response answer = post("/put?key=k&val=x");
-    assertThat(answer.header("Sync")).isEqualTo("127.0.0.1:8081");
-    assertThat(answer.header("Sync-All")).isEqualTo("127.0.0.1:8081,127.0.0.1:8082");
+    Response response = post("/put?key=k&val=x");
+    assertThat(response.header("Sync")).isEqualTo("127.0.0.1:8081");
+    assertThat(response.header("Sync-All")).isEqualTo("127.0.0.1:8081,127.0.0.1:8082");
   }
 
   @Test
@@ -76,10 +76,10 @@ class SyncEndpointsTest {
   @Test
   void syncStatusIsPrintedAsTheOriginalPrintsIt() throws IOException {
     server.admin.lagging("127.0.0.1:8082");
-    Response answer = server.ask("GET", "/sync_status");
-    assertThat(answer.status()).isEqualTo(200);
-    assertThat(answer.header("Content-Type")).isEqualTo("text/plain");
-    assertThat(answer.text())
+    Response response = server.ask("GET", "/sync_status");
+    assertThat(response.status()).isEqualTo(200);
+    assertThat(response.header("Content-Type")).isEqualTo("text/plain");
+    assertThat(response.text())
         .isEqualTo(
             """
             {
@@ -104,9 +104,9 @@ class SyncEndpointsTest {
 
   @Test
   void syncAliveIsOkOnceTheClusterMapIsKnown() throws IOException {
-    Response answer = server.ask("GET", "/sync_alive");
-    assertThat(answer.status()).isEqualTo(200);
-    assertThat(answer.text()).isEqualTo("ok\n");
+    Response response = server.ask("GET", "/sync_alive");
+    assertThat(response.status()).isEqualTo(200);
+    assertThat(response.text()).isEqualTo("ok\n");
     server.admin.joined(false);
     for (String path : List.of("/sync_alive", "/sync_status")) {
       Response refused = server.ask("GET", path);

@@ -218,7 +218,7 @@ class TableEndpointsTest {
       assertThat(server.store.lastOptions().consistency()).isEqualTo(ReadConsistency.LEASE);
       assertThat(server.store.lastOptions().staleFallback()).isTrue();
     }
-    server.store.answerStale();
+    server.store.respondStale();
     Response stale = get("/zrangebyrank?tb=z&offset=0&size=1");
     assertThat(stale.header("Stale")).isEqualTo("true");
     assertThat(stale.header("Keys")).isEqualTo("1");

@@ -1,7 +1,5 @@
 package io.raftwood.server.http;
 
-import io.raftwood.server.http.call.ApiExchange;
-import java.util.function.Consumer;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.command.ClusterCommand;
@@ -14,10 +12,12 @@ import io.raftwood.kv.compare.ReplicatedCompareStore;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.RequestOptions;
+import io.raftwood.server.client.port.SharedContext;
+import io.raftwood.server.client.settings.HttpSettings;
+import io.raftwood.server.client.settings.HttpTimeouts;
+import io.raftwood.server.client.settings.HttpsSettings;
+import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.hustdb.CacheService;
-import io.raftwood.server.http.settings.HttpSettings;
-import io.raftwood.server.http.settings.HttpTimeouts;
-import io.raftwood.server.http.settings.HttpsSettings;
 import io.raftwood.tls.ClientContext;
 import io.raftwood.tls.TlsIdentity;
 import java.io.IOException;
@@ -26,6 +26,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import javax.net.SocketFactory;
@@ -131,10 +132,14 @@ public final class TestServer implements AutoCloseable {
   }
 
   /** What ports of other protocols share. */
-  public SharedServerContext shared() { return endpoint.shared(); }
+  public SharedContext shared() {
+    return endpoint.shared();
+  }
 
- /** Has {@code handler} serve {@code POST /redis}. */
- public void serveRedis(Consumer<ApiExchange> handler) { endpoint.serveRedis(handler); }
+  /** Has {@code handler} serve {@code POST /redis}. */
+  public void serveRedis(Consumer<ApiExchange> handler) {
+    endpoint.serveRedis(handler);
+  }
 
   /** The port that {@link #connect} leads to. */
   public int port() {

@@ -37,7 +37,7 @@ class TransactionEndpointTest {
   @Test
   void theAnswersAreThoseOfTheBranchWhereverItsLinesStand() throws IOException {
     assertThat(
-            answers(
+            responses(
                 "{\"else\":\"put\",\"key\":\"b\",\"val\":\"2\"}",
                 PUT,
                 "{\"if-not\":\"exist\",\"key\":\"a\"}",
@@ -48,7 +48,7 @@ class TransactionEndpointTest {
             "{\"status\":200,\"version\":1}",
             "{\"status\":200,\"version\":1,\"body\":\"1\"}");
     assertThat(
-            answers(
+            responses(
                 "{\"if\":\"exist\",\"key\":\"a\"}",
                 "",
                 "{\"if\":\"exist\",\"key\":\"b\"}",
@@ -113,7 +113,7 @@ class TransactionEndpointTest {
     replica.secondGroupFrom = 98;
     assertRefused(post(PUT, other), 400, "not-atomic:line 1 is in data-0, line 2 in data-1");
     assertThat(server.ask("GET", "/get?key=a").status()).isEqualTo(404);
-    assertThat(answers(PUT, PUT)).hasSize(3);
+    assertThat(responses(PUT, PUT)).hasSize(3);
   }
 
   @Test
@@ -165,14 +165,15 @@ class TransactionEndpointTest {
             "\"if\":\"get\",\"ver\":1",
             "\"if\":\"get\",\"val\":\"\"",
             "\"if\":\"get\",\"max\":0")) {
-      assertThat(answers("{" + unmet + ",\"key\":\"a\"}", PUT, "{\"else\":\"get\",\"key\":\"a\"}"))
+      assertThat(
+              responses("{" + unmet + ",\"key\":\"a\"}", PUT, "{\"else\":\"get\",\"key\":\"a\"}"))
           .as(unmet)
           .containsExactly(
               "{\"status\":200,\"branch\":\"else\",\"unmet-line\":1}",
               "{\"status\":404,\"version\":0,\"error\":\"wrong-kind\"}");
     }
     assertThat(server.ask("GET", "/exist?key=a").header("Error")).isEqualTo("not-found");
-    assertThat(answers("{\"if\":\"exist\",\"key\":\"a\"}", PUT).get(0)).contains("then");
+    assertThat(responses("{\"if\":\"exist\",\"key\":\"a\"}", PUT).get(0)).contains("then");
     assertThat(server.ask("GET", "/get?key=a").text()).isEqualTo("1");
   }
 
@@ -180,7 +181,8 @@ class TransactionEndpointTest {
   void belowItsLevelAConditionSeesNoObjectAsOnOlderReplicas() throws IOException {
     replica.raise(KvLimits.OBJECT_GUARD_LEVEL - 1);
     replica.redis(new ObjectWrite.AddMembers(Bytes.utf8("a"), List.of(Bytes.utf8("m"))));
-    assertThat(answers("{\"if-not\":\"exist\",\"key\":\"a\"}", "{\"then\":\"get\",\"key\":\"a\"}"))
+    assertThat(
+            responses("{\"if-not\":\"exist\",\"key\":\"a\"}", "{\"then\":\"get\",\"key\":\"a\"}"))
         .containsExactly(
             "{\"status\":200,\"branch\":\"then\"}",
             "{\"status\":404,\"version\":0,\"error\":\"not-found\"}");
@@ -189,7 +191,7 @@ class TransactionEndpointTest {
   @Test
   void aLineKeepsAnExpiryOrGivesALongOne() throws IOException {
     replica.raise(Ttl.LEVEL);
-    answers(
+    responses(
         "{\"then\":\"put\",\"key\":\"a\",\"val\":\"1\",\"expires-in\":7776000}",
         "{\"then\":\"put\",\"key\":\"a\",\"val\":\"\",\"allow-empty\":true,\"keep-ttl\":true}");
     Response kept = server.ask("GET", "/get?key=a");
@@ -229,11 +231,11 @@ class TransactionEndpointTest {
     calls.text("if-not exist").text("key").sized(any).varint(0);
     calls.text("put").text("key").sized(any).text("val").sized(any).varint(0);
     calls.text("then get").text("key").sized(any).varint(0);
-    ByteReader answers = new ByteReader(Bytes.wrap(binary(calls.toBytes()).body()));
-    assertThat(answers.varint()).isEqualTo(200);
-    assertThat(List.of(answers.text(), answers.text())).containsExactly("branch", "then");
-    assertThat(answers.varint()).isZero();
-    assertThat(answers.rest())
+    ByteReader responses = new ByteReader(Bytes.wrap(binary(calls.toBytes()).body()));
+    assertThat(responses.varint()).isEqualTo(200);
+    assertThat(List.of(responses.text(), responses.text())).containsExactly("branch", "then");
+    assertThat(responses.varint()).isZero();
+    assertThat(responses.rest())
         .isEqualTo(
             new ByteWriter()
                 .varint(200)
@@ -254,8 +256,8 @@ class TransactionEndpointTest {
 
   @Test
   void transactionsAreCountedByTheirBranch() throws IOException {
-    answers(PUT);
-    answers("{\"if-not\":\"exist\",\"key\":\"a\"}", PUT);
+    responses(PUT);
+    responses("{\"if-not\":\"exist\",\"key\":\"a\"}", PUT);
     String[] counts = {
       "raftwood_http_transactions_total{branch=\"then\"} 1.0",
       "raftwood_http_transactions_total{branch=\"else\"} 1.0",
@@ -265,10 +267,10 @@ class TransactionEndpointTest {
     assertThat(server.metricsWith(counts).text()).contains(counts);
   }
 
-  private List<String> answers(String... lines) throws IOException {
-    Response answer = post(lines);
-    assertThat(answer.status()).as(answer.header("Error")).isEqualTo(200);
-    return answer.text().lines().toList();
+  private List<String> responses(String... lines) throws IOException {
+    Response response = post(lines);
+    assertThat(response.status()).as(response.header("Error")).isEqualTo(200);
+    return response.text().lines().toList();
   }
 
   private Response post(String... lines) throws IOException {

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.raft.failure.OverloadedException;
+import io.raftwood.server.client.settings.TreeSettings;
 import io.raftwood.server.http.RawClient.Response;
-import io.raftwood.server.http.settings.TreeSettings;
 import io.raftwood.server.http.tree.LoadLines;
 import io.raftwood.tree.model.Fanout;
 import io.raftwood.tree.model.TreeCommand;

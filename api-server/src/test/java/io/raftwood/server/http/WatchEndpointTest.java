@@ -13,10 +13,10 @@ import io.raftwood.cluster.user.PasswordHash;
 import io.raftwood.cluster.user.Role;
 import io.raftwood.kv.RecordId;
 import io.raftwood.raft.failure.GroupUnavailableException;
+import io.raftwood.server.client.access.CredentialCheckTest;
+import io.raftwood.server.client.settings.AccessSettings;
+import io.raftwood.server.client.settings.WatchSettings;
 import io.raftwood.server.http.RawClient.Response;
-import io.raftwood.server.http.access.CredentialCheckTest;
-import io.raftwood.server.http.settings.AccessSettings;
-import io.raftwood.server.http.settings.WatchSettings;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -108,8 +108,8 @@ class WatchEndpointTest {
       client.send(RawClient.head("GET", "/watch?wait=1m" + from));
       TestServer.await("it waits", () -> changes.watchers() == 1);
       changes.put("a", Bytes.of(1));
-      String answer = client.read().orElseThrow().text();
-      assertThat(answer)
+      String response = client.read().orElseThrow().text();
+      assertThat(response)
           .startsWith(
               "{\"changes\":[{\"op\":\"put\",\"kind\":\"key\",\"key\":\"YQ==\",\"val\":\"AQ==\","
                   + "\"ver\":1}],\"cursor\":\"");
@@ -459,9 +459,9 @@ class WatchEndpointTest {
   }
 
   private JSONObject poll(String target) throws IOException {
-    Response answer = server.ask("GET", target);
-    assertThat(answer.status()).as(target + answer.header("Error")).isEqualTo(200);
-    return JSON.parseObject(new String(answer.body(), StandardCharsets.UTF_8));
+    Response response = server.ask("GET", target);
+    assertThat(response.status()).as(target + response.header("Error")).isEqualTo(200);
+    return JSON.parseObject(new String(response.body(), StandardCharsets.UTF_8));
   }
 
   private void refused(String target, int status, String error) throws IOException {

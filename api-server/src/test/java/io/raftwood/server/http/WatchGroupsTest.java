@@ -262,7 +262,7 @@ class WatchGroupsTest {
       return stores
           .get(group)
           .query(query, options)
-          .whenComplete((answer, failure) -> whenAsked.getAndSet(() -> {}).run());
+          .whenComplete((response, failure) -> whenAsked.getAndSet(() -> {}).run());
     }
 
     @Override

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.KvLimits;
+import io.raftwood.server.client.settings.HttpLimits;
 import io.raftwood.server.http.RawClient.Response;
-import io.raftwood.server.http.settings.HttpLimits;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Random;

@@ -203,7 +203,9 @@ class BlockingComparisonIT {
 
   private String[] expand(String template) {
     return Stream.of(template.split(" "))
-        .map(word -> word.equals("$v") ? "" + ++values : PARTS.getOrDefault(word, word))
+        .map(
+            argument ->
+                argument.equals("$v") ? "" + ++values : PARTS.getOrDefault(argument, argument))
         .map(choices -> choices.split(" ", 0))
         .map(choices -> choices[random.nextInt(choices.length)])
         .toArray(String[]::new);

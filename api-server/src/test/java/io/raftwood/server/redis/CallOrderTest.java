@@ -27,7 +27,7 @@ class CallOrderTest {
           + RespClient.request("GET", "k")
           + RespClient.request("GET", "k")
           + RespClient.request("INCR", "k");
-  private static final String ANSWERS = "+OK\r\n:2\r\n$1\r\n2\r\n$1\r\n2\r\n:3\r\n";
+  private static final String REPLIES = "+OK\r\n:2\r\n$1\r\n2\r\n$1\r\n2\r\n:3\r\n";
 
   private static final Duration LIMIT = Duration.ofMinutes(5);
 
@@ -51,14 +51,14 @@ class CallOrderTest {
 
   @Test
   void neighbouringWritesTravelTogetherAndReadsSeeThem() throws IOException {
-    assertThat(replies(SET_GET)).isEqualTo(ANSWERS);
+    assertThat(replies(SET_GET)).isEqualTo(REPLIES);
     assertThat(server.store.bundles()).containsExactly(2);
   }
 
   @Test
   void neighbouringReadsOfAnotherNodeTravelTogetherToo() throws IOException {
     server.store.follow();
-    assertThat(replies("GET a\r\n" + SET_GET)).isEqualTo("$-1\r\n" + ANSWERS);
+    assertThat(replies("GET a\r\n" + SET_GET)).isEqualTo("$-1\r\n" + REPLIES);
     assertThat(server.store.bundles()).containsExactly(2, 2);
   }
 
@@ -92,7 +92,7 @@ class CallOrderTest {
   @Test
   void writesThatHadNoRoomTogetherAreRepeatedInTheirOrder() throws IOException {
     server.store.crowd();
-    assertThat(replies(SET_GET)).isEqualTo(ANSWERS);
+    assertThat(replies(SET_GET)).isEqualTo(REPLIES);
   }
 
   @Test

@@ -35,7 +35,7 @@ public record Dialogue(String name, String sent, String replies, boolean closed)
     return FILES.stream().flatMap(file -> read(file).stream()).toList();
   }
 
-  static List<Dialogue> read(String file) {
+  public static List<Dialogue> read(String file) {
     try (InputStream in = Dialogue.class.getResourceAsStream(file)) {
       String text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
       List<Dialogue> all = new ArrayList<>();

@@ -26,7 +26,7 @@ import java.util.function.Supplier;
  * A few commands on a map: enough to see order and answers. Writes are answered later, reads at
  * once unless told otherwise. Thread-safe.
  */
-final class FakeRedisStore implements RedisStore {
+public final class FakeRedisStore implements RedisStore {
   private final Map<Bytes, Bytes> values = new TreeMap<>();
   private final List<Integer> bundles = new ArrayList<>();
   private boolean leading = true;
@@ -35,7 +35,7 @@ final class FakeRedisStore implements RedisStore {
   private Predicate<RequestOptions> failing = options -> true;
 
   /** From now on reads are answered later too, as by another node. */
-  synchronized void follow() {
+  public synchronized void follow() {
     leading = false;
   }
 
@@ -45,7 +45,7 @@ final class FakeRedisStore implements RedisStore {
   }
 
   /** From now on calls whose options pass {@code which} fail with {@code exception}. */
-  synchronized void fail(RuntimeException exception, Predicate<RequestOptions> which) {
+  public synchronized void fail(RuntimeException exception, Predicate<RequestOptions> which) {
     failure = Optional.of(exception);
     failing = which;
   }
@@ -58,8 +58,8 @@ final class FakeRedisStore implements RedisStore {
   @Override
   public CompletableFuture<Replicated<RedisReply>> execute(
       RedisCommand command, RequestOptions options) {
-    CompletableFuture<Replicated<RedisReply>> answer = new CompletableFuture<>();
-    Runnable work = () -> complete(answer, command, options);
+    CompletableFuture<Replicated<RedisReply>> reply = new CompletableFuture<>();
+    Runnable work = () -> complete(reply, command, options);
     if (options.bundle().isPresent()) {
       ((Held) options.bundle().get()).calls.add(() -> options.executor().execute(work));
     } else if (command instanceof RedisRead && isLeading()) {
@@ -67,7 +67,7 @@ final class FakeRedisStore implements RedisStore {
     } else {
       options.executor().execute(work);
     }
-    return answer;
+    return reply;
   }
 
   private synchronized boolean isLeading() {
@@ -75,15 +75,15 @@ final class FakeRedisStore implements RedisStore {
   }
 
   private synchronized void complete(
-      CompletableFuture<Replicated<RedisReply>> answer,
+      CompletableFuture<Replicated<RedisReply>> reply,
       RedisCommand command,
       RequestOptions options) {
     if (failure.isPresent() && failing.test(options)) {
-      answer.completeExceptionally(failure.get());
+      reply.completeExceptionally(failure.get());
     } else if (crowded && options.bundle().isPresent()) {
-      answer.complete(new Replicated<>(RedisErrors.CROWDED, 1, false));
+      reply.complete(new Replicated<>(RedisErrors.CROWDED, 1, false));
     } else {
-      answer.complete(new Replicated<>(reply(command), 1, false));
+      reply.complete(new Replicated<>(reply(command), 1, false));
     }
   }
 
@@ -118,7 +118,7 @@ final class FakeRedisStore implements RedisStore {
   }
 
   /** What calls travel with. */
-  Bundle bundle() {
+  public Bundle bundle() {
     return new Held();
   }
 

@@ -25,10 +25,10 @@ final class FuzzInput {
           + "XREADGROUP GROUP a a COUNT 2 STREAMS e >\r\nXREADGROUP GROUP a b COUNT 1 STREAMS e >\r\n"
           + "XDEL e 2\r\n";
 
-  private static final List<String> KEYS = words("s n h t u z y p g l m e f absent");
+  private static final List<String> KEYS = arguments("s n h t u z y p g l m e f absent");
 
   private static final List<String> NUMBERS =
-      words(
+      arguments(
           "0 1 -1 2 -2 3 100 -100 2147483647 2147483648 -2147483648 -2147483649 4294967295"
               + " 4294967296 4611686018427387904 -4611686018427387904 9223372036854775"
               + " 9223372036854775806 9223372036854775807 -9223372036854775807"
@@ -36,20 +36,20 @@ final class FuzzInput {
               + " 1.7976931348623157e308 -1.7976931348623157e308 4.9e-324 1e4000");
 
   private static final List<String> OPTIONS =
-      words(
+      arguments(
           "aggregate bylex byscore ch count ex exat get gt incr keepttl limit lt match max min"
               + " novalues nx persist px pxat rev sum type weights withscores withvalues xx");
 
   /** Of bitmaps, geo, {@code SORT}, {@code LCS} and databases. */
   private static final List<String> RARER_OPTIONS =
-      words(
+      arguments(
           "alpha and any asc bit by bybox byradius byte db desc fail fromlonlat frommember h*->a"
               + " i64 idx incrby km len minmatchlen not overflow replace sat set store storedist"
               + " u63 u8 withcoord withdist withhash withmatchlen xor # #1");
 
   private static final List<String> OTHERS =
       Stream.concat(
-              words("a b c x - + (1 (inf [a (b [ ( * *a* [^a-]?\\ zset").stream(),
+              arguments("a b c x - + (1 (inf [a (b [ ( * *a* [^a-]?\\ zset").stream(),
               Stream.of(
                   "",
                   "\0",
@@ -69,14 +69,14 @@ final class FuzzInput {
   /** What may stand for each capital letter of a shape. With the first of each, it succeeds. */
   private static final Map<String, List<String>> BLANKS =
       Map.of(
-          "L", words("l m l m absent s e"),
-          "S", words("e f e e absent s l"),
-          "A", words("a b c 1"),
+          "L", arguments("l m l m absent s e"),
+          "S", arguments("e f e e absent s l"),
+          "A", arguments("a b c 1"),
           "N", Stream.concat(Stream.of("1"), NUMBERS.stream()).toList(),
-          "E", words("left right"),
-          "T", words("maxlen minid"),
+          "E", arguments("left right"),
+          "T", arguments("maxlen minid"),
           "I",
-              words(
+              arguments(
                   "1 0 2 2-1 3 4 0-1 3-* * $ > - + (1 (2-1 1700000000010 9223372036854775808"
                       + " 1-18446744073709551615 18446744073709551615-* 18446744073709551616"
                       + " 18446744073709551615-18446744073709551615"));
@@ -115,7 +115,7 @@ final class FuzzInput {
   /** From here on a byte announces an argument that is spelled out. */
   private static final int LITERAL = 232;
 
-  private static final List<String> KEY_COUNTS = words("1 2 3");
+  private static final List<String> KEY_COUNTS = arguments("1 2 3");
   private static final List<Integer> OPTIONAL_ARGUMENTS =
       List.of(0, 0, 0, 0, 1, 1, 2, 2, 3, 3, 4, 5, 6, 7, 9, 12);
 
@@ -128,7 +128,8 @@ final class FuzzInput {
 
   /** An input that makes one call of {@link #SHAPES}, itself or through a script. */
   static byte[] seed(String shape, boolean scripted) {
-    byte[] input = new byte[3 + (int) words(shape).stream().filter(BLANKS::containsKey).count()];
+    byte[] input =
+        new byte[3 + (int) arguments(shape).stream().filter(BLANKS::containsKey).count()];
     input[0] = Byte.MIN_VALUE;
     input[1] = (byte) SHAPES.indexOf(shape);
     input[2] = (byte) (scripted ? SHAPED | SCRIPTED : SHAPED);
@@ -155,34 +156,34 @@ final class FuzzInput {
   private String request(ByteBuffer in) {
     int choice = next(in);
     int style = next(in);
-    List<String> words = new ArrayList<>();
+    List<String> arguments = new ArrayList<>();
     if ((style & SCRIPTED) != 0) {
-      words.addAll(List.of("eval", "return redis.call(unpack(ARGV))", "0"));
+      arguments.addAll(List.of("eval", "return redis.call(unpack(ARGV))", "0"));
     }
     if ((style & SHAPED) == 0) {
-      words.addAll(call(pick(forms, choice), style, in));
+      arguments.addAll(call(pick(forms, choice), style, in));
     } else {
-      for (String word : words(pick(SHAPES, choice))) {
-        words.add(BLANKS.containsKey(word) ? argument(in, BLANKS.get(word)) : word);
+      for (String argument : arguments(pick(SHAPES, choice))) {
+        arguments.add(BLANKS.containsKey(argument) ? argument(in, BLANKS.get(argument)) : argument);
       }
     }
-    return RespClient.request(words.toArray(String[]::new));
+    return RespClient.request(arguments.toArray(String[]::new));
   }
 
   private static List<String> call(CommandSignature form, int style, ByteBuffer in) {
     List<String> likely = style % 2 == 0 ? NUMBERS : ARGUMENTS;
     int optional = form.arity() < 0 ? pick(OPTIONAL_ARGUMENTS, style / 2) : 0;
-    List<String> words = new ArrayList<>(List.of(form.name()));
+    List<String> arguments = new ArrayList<>(List.of(form.name()));
     int countedKeysEnd = 0;
     for (int at = 1; at < Math.max(countedKeysEnd, Math.abs(form.arity()) + optional); at++) {
       if (at == form.keyCount()) {
-        words.add(argument(in, KEY_COUNTS));
-        countedKeysEnd = at + 2 + KEY_COUNTS.indexOf(words.get(at));
+        arguments.add(argument(in, KEY_COUNTS));
+        countedKeysEnd = at + 2 + KEY_COUNTS.indexOf(arguments.get(at));
       } else {
-        words.add(argument(in, at < countedKeysEnd || isKey(form, at) ? KEYS : likely));
+        arguments.add(argument(in, at < countedKeysEnd || isKey(form, at) ? KEYS : likely));
       }
     }
-    return words;
+    return arguments;
   }
 
   private static boolean isKey(CommandSignature form, int at) {
@@ -210,7 +211,7 @@ final class FuzzInput {
     return in.hasRemaining() ? Byte.toUnsignedInt(in.get()) : 0;
   }
 
-  private static List<String> words(String text) {
+  private static List<String> arguments(String text) {
     return List.of(text.split(" "));
   }
 }

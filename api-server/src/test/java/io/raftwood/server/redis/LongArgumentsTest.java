@@ -6,12 +6,17 @@ import com.sun.management.ThreadMXBean;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.user.Role;
 import io.raftwood.redis.RedisSyntaxException;
+import io.raftwood.server.client.access.ConnectionUser;
+import io.raftwood.server.client.settings.AccessSettings;
 import io.raftwood.server.http.TestServer;
-import io.raftwood.server.http.access.ConnectionUser;
-import io.raftwood.server.http.settings.AccessSettings;
+import io.raftwood.server.redis.connection.RedisContext;
 import io.raftwood.server.redis.resp.Reply;
 import io.raftwood.server.redis.resp.ReplyWriter;
 import io.raftwood.server.redis.resp.Request;
+import io.raftwood.server.redis.session.ConnectionMemory;
+import io.raftwood.server.redis.session.LocalEndpoint;
+import io.raftwood.server.redis.session.ParsedRequest;
+import io.raftwood.server.redis.session.Session;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.net.InetSocketAddress;
@@ -59,9 +64,9 @@ class LongArgumentsTest {
       server.http.user("anna", "p", Role.ADMIN);
       for (String request : REQUESTS) {
         // The first time loads classes.
-        answer(server, request, invalidUtf8(100_000));
+        reply(server, request, invalidUtf8(100_000));
         long before = allocated();
-        answer(server, request, argument);
+        reply(server, request, argument);
         softly.assertThat(allocated() - before).as(request).isLessThan(LENGTH / 2);
       }
     }
@@ -90,25 +95,25 @@ class LongArgumentsTest {
   }
 
   /** Does on this thread what an I/O thread does. */
-  private static void answer(TestRedis server, String request, Bytes argument) {
-    RedisContext edge = server.edge();
+  private static void reply(TestRedis server, String request, Bytes argument) {
+    RedisContext context = server.context();
     InetSocketAddress address = new InetSocketAddress("127.0.0.1", 1);
-    ConnectionUser user = edge.shared().access().userOf(address, Optional::empty);
+    ConnectionUser user = context.shared().access().userOf(address, Optional::empty);
     user.become(user.find("anna", Bytes.utf8("p")).join().orElseThrow());
-    ConnectionMemory memory = new ConnectionMemory(edge.shared(), user);
+    ConnectionMemory memory = new ConnectionMemory(context.shared(), user);
     Session session =
         new Session(0, address, LocalEndpoint.plain(address), user, memory, Runnable::run);
-    List<Bytes> words =
+    List<Bytes> arguments =
         Stream.of(request.split(" "))
-            .map(word -> word.equals("%") ? argument : Bytes.utf8(word))
+            .map(arg -> arg.equals("%") ? argument : Bytes.utf8(arg))
             .toList();
     ParsedRequest call =
-        ParsedRequest.of(new Request(words, Optional.empty(), 0, 0), edge.commands(), 0, 0);
+        ParsedRequest.of(new Request(arguments, Optional.empty(), 0, 0), context.commands(), 0, 0);
     Reply reply;
     try {
       reply =
           call.own().isPresent()
-              ? call.own().get().run(session, words).join()
+              ? call.own().get().run(session, arguments).join()
               : out -> out.reply(call.refusal().orElseThrow());
     } catch (RedisSyntaxException e) {
       reply = out -> out.reply(e.reply());

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.cluster.user.Role;
 import io.raftwood.fixtures.InMemoryBlocking;
+import io.raftwood.server.client.settings.AccessSettings;
 import io.raftwood.server.http.TestServer;
-import io.raftwood.server.http.settings.AccessSettings;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -168,14 +168,14 @@ class PubSubComparisonIT {
     return pattern ? "p" + lines.get(4) : frame.contains("message\r\n") ? "message" : "";
   }
 
-  private String word(String word) {
+  private String word(String argument) {
     boolean special = random.nextInt(3) == 0;
-    return switch (word) {
+    return switch (argument) {
       case "c" -> one(ofKeys && special ? OF_KEYS : CHANNELS);
       case "p" -> special ? one(ofKeys ? PATTERNS_OF_KEYS : List.of("*")) : one(PATTERNS);
       case "k" -> "k" + random.nextInt(2);
       case "m" -> special ? "" : "m" + random.nextInt(100);
-      default -> word;
+      default -> argument;
     };
   }
 

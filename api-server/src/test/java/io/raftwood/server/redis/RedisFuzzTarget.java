@@ -7,15 +7,22 @@ import ch.qos.logback.classic.spi.ThrowableProxy;
 import ch.qos.logback.core.read.ListAppender;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.raftwood.fixtures.InMemoryRedis;
-import io.raftwood.raft.FeatureLevel;
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.redis.machine.CommandTable;
 import io.raftwood.redis.syntax.CommandSignature;
+import io.raftwood.server.client.access.ConnectionUser;
 import io.raftwood.server.http.TestServer;
-import io.raftwood.server.http.access.ConnectionUser;
+import io.raftwood.server.redis.connection.RedisContext;
+import io.raftwood.server.redis.connection.RequestQueue;
 import io.raftwood.server.redis.resp.ProtocolException;
 import io.raftwood.server.redis.resp.ReplyWriter;
 import io.raftwood.server.redis.resp.Request;
 import io.raftwood.server.redis.resp.RequestReader;
+import io.raftwood.server.redis.session.ConnectionMemory;
+import io.raftwood.server.redis.session.LocalCommand;
+import io.raftwood.server.redis.session.LocalEndpoint;
+import io.raftwood.server.redis.session.NodeView;
+import io.raftwood.server.redis.session.Session;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
@@ -48,12 +55,12 @@ public final class RedisFuzzTarget implements AutoCloseable {
   private final Logger log = (Logger) LoggerFactory.getLogger("io.raftwood");
   private final ListAppender<ILoggingEvent> logged = new ListAppender<>();
   private final BlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>();
-  private final RedisContext edge;
+  private final RedisContext context;
   private final FuzzInput inputs;
   private InMemoryRedis store;
 
   RedisFuzzTarget() throws IOException {
-    edge =
+    context =
         new RedisEndpoint(
                 new RedisSettings("127.0.0.1", OptionalInt.empty(), Optional.empty(), "1.2.3"),
                 http.shared(),
@@ -62,7 +69,7 @@ public final class RedisFuzzTarget implements AutoCloseable {
                 new FakeRedisStore()::bundle,
                 new NodeView(() -> true, Set::of, () -> 0, () -> FeatureLevel.NEWEST),
                 new PrometheusRegistry())
-            .edge();
+            .context();
     inputs = new FuzzInput(forms());
     logged.start();
     log.addAppender(logged);
@@ -93,7 +100,7 @@ public final class RedisFuzzTarget implements AutoCloseable {
   }
 
   private List<CommandSignature> forms() {
-    Stream<CommandSignature> own = edge.commands().values().stream().map(LocalCommand::form);
+    Stream<CommandSignature> own = context.commands().values().stream().map(LocalCommand::form);
     return Stream.concat(CommandTable.forms().stream(), own)
         .sorted(Comparator.comparing(CommandSignature::name))
         .toList();
@@ -109,7 +116,7 @@ public final class RedisFuzzTarget implements AutoCloseable {
     Session session =
         new Session(1, address, LocalEndpoint.plain(address), user, memory, tasks::add);
     ReplyWriter replies = new ReplyWriter();
-    RequestQueue calls = new RequestQueue(edge, session, replies, () -> {});
+    RequestQueue calls = new RequestQueue(context, session, replies, () -> {});
     RequestReader requests = new RequestReader(memory);
     Client client = new Client();
     byte[] sent = inputs.sent(input);
@@ -119,7 +126,7 @@ public final class RedisFuzzTarget implements AutoCloseable {
             requests,
             ByteBuffer.wrap(sent, from, Math.min(PIECE_BYTES, sent.length - from)),
             calls);
-        answer(calls, replies, client);
+        reply(calls, replies, client);
         store.pass(1);
       }
     } finally {
@@ -143,7 +150,7 @@ public final class RedisFuzzTarget implements AutoCloseable {
     }
   }
 
-  private void answer(RequestQueue calls, ReplyWriter replies, Client client)
+  private void reply(RequestQueue calls, ReplyWriter replies, Client client)
       throws IOException, InterruptedException {
     while (!calls.isIdle()) {
       if (calls.isReady()) {

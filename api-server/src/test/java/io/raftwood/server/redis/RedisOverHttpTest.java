@@ -8,9 +8,10 @@ import com.alibaba.fastjson2.JSONObject;
 import io.raftwood.cluster.user.Role;
 import io.raftwood.redis.machine.CommandTable;
 import io.raftwood.redis.syntax.CommandSignature;
+import io.raftwood.server.client.settings.AccessSettings;
+import io.raftwood.server.gateway.HttpCommands;
 import io.raftwood.server.http.RawClient;
 import io.raftwood.server.http.TestServer;
-import io.raftwood.server.http.settings.AccessSettings;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -196,7 +197,7 @@ class RedisOverHttpTest {
       assertThat(client.read().orElseThrow().status()).isEqualTo(200);
       assertThat(run("CLIENT LIST")).contains("flags=P", "user=reader");
     }
-    TestServer.await("it is gone", () -> server.edge().metrics().connections() == 0);
+    TestServer.await("it is gone", () -> server.context().metrics().connections() == 0);
   }
 
   @Test

@@ -30,7 +30,7 @@ class RedisPageIT {
       List<String> all = new ArrayList<>(RedisPageTest.commands(client));
       // Redis has it only when it runs as a Sentinel.
       all.add("SENTINEL");
-      assertThat(RedisPageTest.listed(answer -> true)).containsExactlyInAnyOrderElementsOf(all);
+      assertThat(RedisPageTest.listed(reply -> true)).containsExactlyInAnyOrderElementsOf(all);
     }
   }
 }

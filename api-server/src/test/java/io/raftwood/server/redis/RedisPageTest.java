@@ -29,14 +29,14 @@ class RedisPageTest {
     }
   }
 
-  /** The commands in the rows whose second column is such an {@code answer}. */
-  static List<String> listed(Predicate<String> answer) throws IOException {
+  /** The commands in the rows whose second column is such an {@code reply}. */
+  static List<String> listed(Predicate<String> reply) throws IOException {
     String page = Files.readString(PAGE);
     return page.substring(page.indexOf("## Commands"), page.indexOf("## Limits"))
         .lines()
         .filter(line -> line.startsWith("| `"))
         .map(line -> line.split("\\|"))
-        .filter(columns -> answer.test(columns[2]))
+        .filter(columns -> reply.test(columns[2]))
         .flatMap(columns -> names(NAME, columns[1]))
         .toList();
   }

@@ -4,10 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.cluster.user.Role;
 import io.raftwood.fixtures.Await;
+import io.raftwood.server.client.ByteBudget;
+import io.raftwood.server.client.settings.AccessSettings;
+import io.raftwood.server.client.settings.HttpLimits;
 import io.raftwood.server.http.TestServer;
-import io.raftwood.server.http.call.ByteBudget;
-import io.raftwood.server.http.settings.AccessSettings;
-import io.raftwood.server.http.settings.HttpLimits;
+import io.raftwood.server.redis.connection.ConnectionQuota;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Arrays;
@@ -57,16 +58,16 @@ class RedisPortTest {
         RespClient lazy = server.connect();
         RespClient other = server.connect()) {
       int held = 30_000_000;
-      ByteBudget answers = server.http.shared().answers();
+      ByteBudget replies = server.http.shared().replies();
       assertThat(lazy.ask("SET", "k", "v".repeat(held))).isEqualTo("+OK\r\n");
       lazy.send("GET k\r\n");
-      Await.until(Duration.ofSeconds(60), () -> "held", () -> answers.used() > held);
-      answers.acquire(50_000_000);
+      Await.until(Duration.ofSeconds(60), () -> "held", () -> replies.used() > held);
+      replies.acquire(50_000_000);
       assertThat(other.ask("GET", "k")).startsWith("-TRYAGAIN ");
       assertThat(other.ask("SET", "k", "1")).isEqualTo("+OK\r\n");
       assertThat(other.ask("GET", "k")).isEqualTo("$1\r\n1\r\n");
       assertThat(lazy.reply()).hasSizeGreaterThan(held);
-      Await.until(Duration.ofSeconds(60), () -> "taken", () -> answers.used() == 50_000_000);
+      Await.until(Duration.ofSeconds(60), () -> "taken", () -> replies.used() == 50_000_000);
     }
   }
 
@@ -137,11 +138,11 @@ class RedisPortTest {
   void whoLooksUpSettingsNamesAFew() throws IOException {
     try (TestRedis server = new TestRedis(TestServer.settings());
         RespClient client = server.connect()) {
-      String[] words = new String[400];
-      Arrays.fill(words, "?".repeat(60_000));
-      words[0] = "CONFIG";
-      words[1] = "GET";
-      assertThat(client.ask(words)).startsWith("-ERR CONFIG GET takes patterns of");
+      String[] arguments = new String[400];
+      Arrays.fill(arguments, "?".repeat(60_000));
+      arguments[0] = "CONFIG";
+      arguments[1] = "GET";
+      assertThat(client.ask(arguments)).startsWith("-ERR CONFIG GET takes patterns of");
       assertThat(client.ask("CONFIG", "GET", "save", "maxmem*")).startsWith("*6\r\n");
     }
   }

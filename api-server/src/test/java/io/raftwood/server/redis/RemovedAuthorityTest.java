@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.cluster.user.Role;
 import io.raftwood.fixtures.TestCertificates;
+import io.raftwood.server.client.settings.AccessSettings;
+import io.raftwood.server.client.settings.HttpsSettings;
 import io.raftwood.server.http.RawClient;
 import io.raftwood.server.http.TestServer;
-import io.raftwood.server.http.settings.AccessSettings;
-import io.raftwood.server.http.settings.HttpsSettings;
 import io.raftwood.tls.ClientContext;
 import io.raftwood.tls.TlsFiles;
 import io.raftwood.tls.TlsIdentity;

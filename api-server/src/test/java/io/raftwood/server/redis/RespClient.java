@@ -24,17 +24,17 @@ public final class RespClient implements AutoCloseable {
   }
 
   /** The bytes of a request. */
-  public static String request(String... words) {
-    StringBuilder request = new StringBuilder("*" + words.length + "\r\n");
-    for (String word : words) {
-      request.append('$').append(word.length()).append("\r\n").append(word).append("\r\n");
+  public static String request(String... arguments) {
+    StringBuilder request = new StringBuilder("*" + arguments.length + "\r\n");
+    for (String argument : arguments) {
+      request.append('$').append(argument.length()).append("\r\n").append(argument).append("\r\n");
     }
     return request.toString();
   }
 
   /** Sends a request and reads its reply. */
-  public String ask(String... words) throws IOException {
-    return send(request(words)).reply();
+  public String ask(String... arguments) throws IOException {
+    return send(request(arguments)).reply();
   }
 
   /** Sends {@code text} as it is. */

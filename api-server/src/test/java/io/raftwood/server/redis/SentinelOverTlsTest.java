@@ -3,8 +3,8 @@ package io.raftwood.server.redis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.fixtures.TestCertificates;
+import io.raftwood.server.client.settings.HttpsSettings;
 import io.raftwood.server.http.TestServer;
-import io.raftwood.server.http.settings.HttpsSettings;
 import io.raftwood.tls.CertificateAuthority;
 import io.raftwood.tls.ClientContext;
 import io.raftwood.tls.TlsFiles;

@@ -2,11 +2,14 @@ package io.raftwood.server.redis;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.raftwood.fixtures.InMemoryRedis;
-import io.raftwood.raft.FeatureLevel;
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.redis.store.RedisStore;
+import io.raftwood.server.client.settings.HttpSettings;
+import io.raftwood.server.client.settings.HttpsSettings;
+import io.raftwood.server.gateway.RedisGateway;
 import io.raftwood.server.http.TestServer;
-import io.raftwood.server.http.settings.HttpSettings;
-import io.raftwood.server.http.settings.HttpsSettings;
+import io.raftwood.server.redis.connection.RedisContext;
+import io.raftwood.server.redis.session.NodeView;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -17,10 +20,10 @@ import java.util.Set;
 import java.util.concurrent.atomic.LongAdder;
 
 /** A port for clients of Redis on the loopback address, over a store in memory. */
-final class TestRedis implements AutoCloseable {
+public final class TestRedis implements AutoCloseable {
   final FakeRedisStore store = new FakeRedisStore();
-  final TestServer http;
-  final PrometheusRegistry registry = new PrometheusRegistry();
+  public final TestServer http;
+  public final PrometheusRegistry registry = new PrometheusRegistry();
   final LongAdder expiredKeys = new LongAdder();
   private final RedisEndpoint endpoint;
   private volatile boolean ready = true;
@@ -28,7 +31,7 @@ final class TestRedis implements AutoCloseable {
   private volatile Set<String> heard = Set.of();
 
   /** Under the rules of {@code settings}. */
-  TestRedis(HttpSettings settings) throws IOException {
+  public TestRedis(HttpSettings settings) throws IOException {
     this(settings, Optional.empty());
   }
 
@@ -38,7 +41,7 @@ final class TestRedis implements AutoCloseable {
   }
 
   /** Over {@code real} instead of {@link #store}. */
-  TestRedis(HttpSettings settings, RedisStore real) throws IOException {
+  public TestRedis(HttpSettings settings, RedisStore real) throws IOException {
     this(settings, Optional.empty(), Optional.of(real));
   }
 
@@ -71,14 +74,14 @@ final class TestRedis implements AutoCloseable {
             new NodeView(() -> ready, () -> heard, expiredKeys::sum, () -> level),
             registry);
     http.serveRedis(new RedisGateway(endpoint));
- endpoint.start();
+    endpoint.start();
   }
 
-  RedisContext edge() {
-    return endpoint.edge();
+  RedisContext context() {
+    return endpoint.context();
   }
 
-  int port() {
+  public int port() {
     return endpoint.port().orElseThrow();
   }
 
@@ -92,16 +95,16 @@ final class TestRedis implements AutoCloseable {
   }
 
   /** From now on the cluster has this feature level. */
-  void hasLevel(int other) {
+  public void hasLevel(int other) {
     level = other;
   }
 
   /** From now on the node hears from {@code nodes}. */
-  void hears(String... nodes) {
+  public void hears(String... nodes) {
     heard = Set.of(nodes);
   }
 
-  RespClient connect() throws IOException {
+  public RespClient connect() throws IOException {
     return new RespClient(new Socket(InetAddress.getLoopbackAddress(), port()));
   }
 

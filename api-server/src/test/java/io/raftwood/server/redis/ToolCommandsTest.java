@@ -6,11 +6,16 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.user.Role;
 import io.raftwood.fixtures.InMemoryRedis;
 import io.raftwood.fixtures.TestCertificates;
+import io.raftwood.server.client.access.ConnectionUser;
+import io.raftwood.server.client.settings.AccessSettings;
+import io.raftwood.server.client.settings.HttpSettings;
 import io.raftwood.server.http.TestServer;
-import io.raftwood.server.http.access.ConnectionUser;
-import io.raftwood.server.http.settings.AccessSettings;
-import io.raftwood.server.http.settings.HttpSettings;
+import io.raftwood.server.redis.connection.RedisContext;
 import io.raftwood.server.redis.resp.Request;
+import io.raftwood.server.redis.session.ConnectionMemory;
+import io.raftwood.server.redis.session.LocalEndpoint;
+import io.raftwood.server.redis.session.ParsedRequest;
+import io.raftwood.server.redis.session.Session;
 import io.raftwood.tls.TlsIdentity;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -86,7 +91,7 @@ class ToolCommandsTest {
   void theSlowLogHasTheNewestCommandsInRedisShape() throws IOException {
     try (TestRedis server = new TestRedis(PATIENT);
         RespClient client = server.connect()) {
-      answerSlowly(server, "SET k " + "v".repeat(130), 20);
+      replySlowly(server, "SET k " + "v".repeat(130), 20);
       String rest =
           "*3\r\n$3\r\nSET\r\n$1\r\nk\r\n"
               + bulk("v".repeat(128) + "... (2 more bytes)")
@@ -94,10 +99,10 @@ class ToolCommandsTest {
               + bulk("me");
       assertThat(ask(client, "SLOWLOG GET 1"))
           .matches("\\*1\r\n\\*6\r\n:0\r\n:\\d{10}\r\n:1\\d{9}\r\n" + Pattern.quote(rest));
-      answerSlowly(server, "DEL " + String.join(" ", Collections.nCopies(40, "k")), 20);
+      replySlowly(server, "DEL " + String.join(" ", Collections.nCopies(40, "k")), 20);
       assertThat(ask(client, "SLOWLOG GET 1")).contains("*32\r\n", bulk("... (10 more arguments)"));
       for (int i = 0; i < 130; i++) {
-        answerSlowly(server, "PING", 20);
+        replySlowly(server, "PING", 20);
       }
       assertThat(ask(client, "SLOWLOG LEN")).isEqualTo(":128\r\n");
       assertThat(ask(client, "SLOWLOG GET")).startsWith("*10\r\n*6\r\n:131\r\n");
@@ -120,7 +125,7 @@ class ToolCommandsTest {
               "ACL SETUSER a >secret",
               "MIGRATE h 1 k 0 1 AUTH secret",
               "secret")) {
-        answerSlowly(server, request, 20);
+        replySlowly(server, request, 20);
       }
       assertThat(ask(client, "SLOWLOG GET -1")).startsWith("*5\r\n").doesNotContain("secret");
     }
@@ -132,31 +137,31 @@ class ToolCommandsTest {
         RespClient client = server.connect()) {
       ask(client, "GET k");
       assertThat(ask(client, "LATENCY LATEST")).isEqualTo("*0\r\n");
-      answerSlowly(server, "GET k", 50);
-      answerSlowly(server, "GET k", 20);
+      replySlowly(server, "GET k", 50);
+      replySlowly(server, "GET k", 20);
       assertThat(ask(client, "LATENCY LATEST"))
           .matches("\\*1\r\n\\*4\r\n\\$7\r\ncommand\r\n:\\d{10}\r\n:1\\d{6}\r\n:3\\d{6}\r\n");
       assertThat(exec(client, "LATENCY RESET other", "LATENCY RESET", "LATENCY LATEST"))
           .isEqualTo("*3\r\n:0\r\n:1\r\n*0\r\n");
-      answerSlowly(server, "GET k", 20);
+      replySlowly(server, "GET k", 20);
       assertThat(ask(client, "LATENCY RESET other COMMAND")).isEqualTo(":1\r\n");
       assertThat(ask(client, "LATENCY LATEST")).isEqualTo("*0\r\n");
     }
   }
 
   /** Reports {@code request} as answered {@code minutes} after it arrived. */
-  private static void answerSlowly(TestRedis server, String request, int minutes) {
-    RedisContext edge = server.edge();
+  private static void replySlowly(TestRedis server, String request, int minutes) {
+    RedisContext context = server.context();
     InetSocketAddress address = new InetSocketAddress("127.0.0.1", 1);
-    ConnectionUser user = edge.shared().access().userOf(address, Optional::empty);
-    ConnectionMemory memory = new ConnectionMemory(edge.shared(), user);
+    ConnectionUser user = context.shared().access().userOf(address, Optional::empty);
+    ConnectionMemory memory = new ConnectionMemory(context.shared(), user);
     Session session =
         new Session(0, address, LocalEndpoint.plain(address), user, memory, Runnable::run);
     session.call("me");
-    List<Bytes> words = Stream.of(request.split(" ")).map(Bytes::utf8).toList();
+    List<Bytes> arguments = Stream.of(request.split(" ")).map(Bytes::utf8).toList();
     long arrival = System.nanoTime() - TimeUnit.MINUTES.toNanos(minutes);
-    Request read = new Request(words, Optional.empty(), 0, 0);
-    edge.answered(session, ParsedRequest.of(read, edge.commands(), arrival, 0), "ok");
+    Request read = new Request(arguments, Optional.empty(), 0, 0);
+    context.replied(session, ParsedRequest.of(read, context.commands(), arrival, 0), "ok");
   }
 
   @Test

@@ -152,9 +152,9 @@ class TransactionComparisonIT {
       List<String> choices = kind < 2 ? WRITES : kind == 2 ? OTHERS : OF_TRANSACTIONS;
       String call = choices.get(random.nextInt(choices.size()));
       StringBuilder named = new StringBuilder();
-      for (String word : call.split(" ")) {
-        String chosen = word.equals("d") ? "" + random.nextInt(2) : word;
-        named.append(word.equals("k") ? "k" + random.nextInt(3) : chosen).append(' ');
+      for (String argument : call.split(" ")) {
+        String chosen = argument.equals("d") ? "" + random.nextInt(2) : argument;
+        named.append(argument.equals("k") ? "k" + random.nextInt(3) : chosen).append(' ');
       }
       calls.add(new Said(byOther, named.toString().strip(), ""));
     }

@@ -6,11 +6,11 @@ import io.raftwood.cluster.user.Role;
 import io.raftwood.fixtures.Await;
 import io.raftwood.fixtures.InMemoryRedis;
 import io.raftwood.raft.failure.OutcomeUnknownException;
+import io.raftwood.server.client.ByteBudget;
+import io.raftwood.server.client.settings.AccessSettings;
+import io.raftwood.server.client.settings.HttpLimits;
+import io.raftwood.server.client.settings.HttpTimeouts;
 import io.raftwood.server.http.TestServer;
-import io.raftwood.server.http.call.ByteBudget;
-import io.raftwood.server.http.settings.AccessSettings;
-import io.raftwood.server.http.settings.HttpLimits;
-import io.raftwood.server.http.settings.HttpTimeouts;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;
@@ -119,15 +119,15 @@ class TransactionsTest {
   @Test
   void longRepliesTakeTheMemoryForAnswers() throws IOException {
     int length = 20_000_000;
-    ByteBudget answers = server.http.shared().answers();
+    ByteBudget replies = server.http.shared().replies();
     assertThat(client.ask("SET", "k", "v".repeat(length))).isEqualTo(OK);
     client.send("MULTI\r\nGET k\r\nEXEC\r\n");
-    Await.until(Duration.ofSeconds(60), () -> "held", () -> answers.used() > length);
-    answers.acquire(50_000_000);
+    Await.until(Duration.ofSeconds(60), () -> "held", () -> replies.used() > length);
+    replies.acquire(50_000_000);
     assertThat(last(other, "MULTI", "GET k", "EXEC")).startsWith("-TRYAGAIN ");
     assertThat(client.reply() + client.reply()).isEqualTo(OK + QUEUED);
     assertThat(client.reply()).hasSizeGreaterThan(length);
-    Await.until(Duration.ofSeconds(60), () -> "taken", () -> answers.used() == 50_000_000);
+    Await.until(Duration.ofSeconds(60), () -> "taken", () -> replies.used() == 50_000_000);
   }
 
   @Test
@@ -192,7 +192,7 @@ class TransactionsTest {
   void whatWouldBeAnsweredAtLengthNeedsRoom() throws IOException {
     String value = "v".repeat(100_000);
     assertThat(client.ask("SET", "k", value)).isEqualTo(OK);
-    server.http.shared().answers().acquire(1L << 40);
+    server.http.shared().replies().acquire(1L << 40);
     assertThat(last(client, "MULTI", "GET k", "EXEC")).startsWith("-TRYAGAIN ");
     assertThat(client.ask("ECHO", value)).startsWith("-TRYAGAIN ");
     assertThat(last(client, "MULTI", "ECHO " + value.substring(1, 20_000), "EXEC"))
@@ -218,11 +218,11 @@ class TransactionsTest {
   @Test
   void aWriteThatAnswersWithValuesNeedsRoomBeforeItIsDone() throws IOException {
     assertThat(client.ask("SET", "k", "v")).isEqualTo(OK);
-    ByteBudget answers = server.http.shared().answers();
-    answers.acquire(answers.limit());
+    ByteBudget replies = server.http.shared().replies();
+    replies.acquire(replies.limit());
     assertThat(last(client, "SET other 1", "GETDEL k")).startsWith("-TRYAGAIN ");
     assertThat(last(client, "MULTI", "GET k", "DEL k", "EXEC")).startsWith("-TRYAGAIN ");
-    answers.release(answers.limit());
+    replies.release(replies.limit());
     assertThat(last(client, "GETDEL k")).isEqualTo("$1\r\nv\r\n");
   }
 

@@ -69,7 +69,7 @@ public record KvResponse(Meaning meaning, Optional<HttpReply> reply, String deta
 
   /** The {@code Version} header; 0 when there is none. */
   public long version() {
-    String text = reply.flatMap(answer -> answer.header("Version")).orElse("0");
+    String text = reply.flatMap(response -> response.header("Version")).orElse("0");
     return text.matches("[0-9]{1,10}") ? Long.parseLong(text) : 0;
   }
 
@@ -80,6 +80,6 @@ public record KvResponse(Meaning meaning, Optional<HttpReply> reply, String deta
 
   /** Whether the answer came from a replica that may lag: header {@code Stale: true}. */
   public boolean stale() {
-    return reply.flatMap(answer -> answer.header("Stale")).orElse("").equals("true");
+    return reply.flatMap(response -> response.header("Stale")).orElse("").equals("true");
   }
 }

@@ -22,7 +22,7 @@ public final class LineStream implements Closeable {
   private final Socket socket = new Socket();
   private final byte[] buffer = new byte[65_536];
   private final Deque<String> waiting = new ArrayDeque<>();
-  private final ResponseLines answer =
+  private final ResponseLines response =
       new ResponseLines(
           (bytes, length) -> waiting.add(new String(bytes, 0, length, StandardCharsets.UTF_8)));
 
@@ -60,7 +60,7 @@ public final class LineStream implements Closeable {
   public Optional<String> next(Duration wait) throws IOException {
     long end = System.nanoTime() + wait.toNanos();
     long left = wait.toMillis();
-    while (waiting.isEmpty() && !answer.ended() && left > 0) {
+    while (waiting.isEmpty() && !response.ended() && left > 0) {
       receive(left);
       left = (end - System.nanoTime()) / 1_000_000;
     }
@@ -75,7 +75,7 @@ public final class LineStream implements Closeable {
       if (count < 0) {
         throw new EOFException("the answer breaks off");
       }
-      answer.take(ByteBuffer.wrap(buffer, 0, count));
+      response.take(ByteBuffer.wrap(buffer, 0, count));
     } catch (SocketTimeoutException e) {
       // Nothing has come.
     }
@@ -83,17 +83,17 @@ public final class LineStream implements Closeable {
 
   /** Whether all lines were returned. */
   public boolean ended() {
-    return answer.ended() && waiting.isEmpty();
+    return response.ended() && waiting.isEmpty();
   }
 
   /** The status; 0 while nothing has come. */
   public int status() {
-    return answer.begun() ? answer.status() : 0;
+    return response.begun() ? response.status() : 0;
   }
 
   /** The header {@code Error}, or empty. */
   public String error() {
-    return answer.error();
+    return response.error();
   }
 
   @Override

@@ -31,9 +31,9 @@ record ColdReport(List<Turn> turns) {
             row(turn, Integer.toString(i + 1), seconds.get(i), turn.events().getOrDefault(i, "")));
       }
       LoadReport load = turn.load();
-      long answers = seconds.stream().mapToLong(LoadReport.Second::operations).sum();
+      long responses = seconds.stream().mapToLong(LoadReport.Second::operations).sum();
       LoadReport.Second all =
-          new LoadReport.Second(answers, load.micros(50), load.micros(99), load.micros(100));
+          new LoadReport.Second(responses, load.micros(50), load.micros(99), load.micros(100));
       lines.add(row(turn, "all", all, load.failed() + " failed"));
     }
     return String.join(System.lineSeparator(), lines);

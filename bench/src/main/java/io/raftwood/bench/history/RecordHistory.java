@@ -20,7 +20,7 @@ import java.util.Set;
  * order of invocation ({@link OpenWrite#predecessor()}), which turns 2^n subsets into n + 1.
  */
 final class RecordHistory {
-  private final List<Operation> answered = new ArrayList<>();
+  private final List<Operation> responded = new ArrayList<>();
   private final List<OpenWrite> open = new ArrayList<>();
 
   /** Prepares the operations of one record; the order does not matter. */
@@ -43,7 +43,7 @@ final class RecordHistory {
     for (Operation operation : relevant) {
       Action action = canonical(operation.action(), known, placeholder);
       if (operation.outcome().definite()) {
-        answered.add(with(action, operation));
+        responded.add(with(action, operation));
       } else {
         Set<Long> versions = possibleVersions(action, observed, writers);
         int predecessor = newest.getOrDefault(action, -1);
@@ -54,8 +54,8 @@ final class RecordHistory {
   }
 
   /** Operations with a definite outcome, in order of invocation. */
-  List<Operation> answered() {
-    return answered;
+  List<Operation> responded() {
+    return responded;
   }
 
   /** Writes that may or may not have happened, in order of invocation. */

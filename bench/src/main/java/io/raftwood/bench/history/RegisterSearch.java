@@ -21,7 +21,7 @@ import java.util.Set;
 final class RegisterSearch {
   private static final int STEPS_PER_CLOCK_READ = 1024;
 
-  private final List<Operation> answered;
+  private final List<Operation> responded;
   private final List<RecordHistory.OpenWrite> open;
   private final EventList events;
   private final long deadline;
@@ -50,9 +50,9 @@ final class RegisterSearch {
    * @param deadline on {@link System#nanoTime()}
    */
   RegisterSearch(RecordHistory history, long deadline) {
-    this.answered = history.answered();
+    this.responded = history.responded();
     this.open = history.open();
-    this.events = new EventList(answered);
+    this.events = new EventList(responded);
     this.deadline = deadline;
     this.cursor = events.first();
   }
@@ -78,7 +78,7 @@ final class RegisterSearch {
 
   /** Places the operation at the cursor if its answer fits, else looks further; never stuck. */
   private boolean tryCall() {
-    Operation operation = answered.get(cursor.id);
+    Operation operation = responded.get(cursor.id);
     Step step = RegisterModel.apply(state, operation.action());
     if (step.outcome().equals(operation.outcome()) && visit(cursor.id, step.next())) {
       EventList.Event call = cursor;
@@ -105,8 +105,8 @@ final class RegisterSearch {
 
   private boolean tryOpen(int candidate) {
     RecordHistory.OpenWrite write = open.get(candidate);
-    int id = answered.size() + candidate;
-    boolean itsTurn = write.predecessor() < 0 || placed.get(answered.size() + write.predecessor());
+    int id = responded.size() + candidate;
+    boolean itsTurn = write.predecessor() < 0 || placed.get(responded.size() + write.predecessor());
     if (placed.get(id) || !itsTurn) {
       return false;
     }
@@ -154,7 +154,7 @@ final class RegisterSearch {
     toggle(frame.id());
     state = frame.before();
     openCursor = frame.openCursor();
-    if (frame.id() < answered.size()) {
+    if (frame.id() < responded.size()) {
       events.unlift(frame.at());
       cursor = frame.at().next();
     } else {

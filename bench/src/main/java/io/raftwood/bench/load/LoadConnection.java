@@ -29,7 +29,7 @@ final class LoadConnection {
   private final InetSocketAddress endpoint;
   private final int pipeline;
   private final Requests requests;
-  private final ResponseFramer answers;
+  private final ResponseFramer responses;
   private final InFlightRequests underWay;
 
   /** What is not sent yet, up to its position. */
@@ -47,7 +47,7 @@ final class LoadConnection {
     this.endpoint = endpoint;
     this.pipeline = pipeline;
     this.requests = workload.dialect().requests(endpoint, workload.shape());
-    this.answers = workload.dialect().answers(workload.shape());
+    this.responses = workload.dialect().responses(workload.shape());
     this.underWay = new InFlightRequests(pipeline);
     this.output =
         ByteBuffer.allocateDirect(
@@ -82,7 +82,7 @@ final class LoadConnection {
 
   private void begin() {
     underWay.clear();
-    answers.reset();
+    responses.reset();
     input.clear();
     output.clear();
     requests.greet(output);
@@ -124,7 +124,7 @@ final class LoadConnection {
   }
 
   /** Whether one more request may be under way. */
-  boolean hasRoom() {
+  boolean hasCapacity() {
     return underWay.count() + offered < pipeline;
   }
 
@@ -175,7 +175,7 @@ final class LoadConnection {
     return wire.hasMore();
   }
 
-  /** Reads what is there; then {@link #answered} until there is no more. */
+  /** Reads what is there; then {@link #responded} until there is no more. */
   void read() throws IOException {
     if (wire.read(input) < 0) {
       throw new EOFException("closed by the server");
@@ -184,8 +184,8 @@ final class LoadConnection {
   }
 
   /** Whether one more answer is complete. */
-  boolean answered() throws IOException {
-    boolean complete = answers.scan(input, output);
+  boolean responded() throws IOException {
+    boolean complete = responses.scan(input, output);
     if (!complete) {
       input.compact();
     }
@@ -197,17 +197,17 @@ final class LoadConnection {
 
   /** The status of the complete answer. */
   int status() {
-    return answers.status();
+    return responses.status();
   }
 
   /** Whether the complete answer has an {@code Error}: trees refuse with status 200. */
   boolean refused() {
-    return answers.refused();
+    return responses.refused();
   }
 
   /** Whether the server closes the connection behind the answer. */
   boolean ending() {
-    return answers.close();
+    return responses.close();
   }
 
   /**

@@ -11,7 +11,7 @@ final class LoadControl {
   private final int keys;
   private final AtomicInteger nextPreload;
   private final LongAdder preloaded = new LongAdder();
-  private final LongAdder answered = new LongAdder();
+  private final LongAdder responded = new LongAdder();
   private final Set<InetSocketAddress> withheld = ConcurrentHashMap.newKeySet();
   private volatile long measuredFrom;
   private volatile Phase phase = Phase.UNMEASURED;
@@ -70,13 +70,13 @@ final class LoadControl {
   }
 
   /** Notes an answer. */
-  void answered() {
-    answered.increment();
+  void responded() {
+    responded.increment();
   }
 
   /** Number of answers so far, of any status, in any phase. */
-  long answeredCount() {
-    return answered.sum();
+  long respondedCount() {
+    return responded.sum();
   }
 
   private int claim() {

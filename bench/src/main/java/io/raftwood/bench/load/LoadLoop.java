@@ -21,7 +21,7 @@ final class LoadLoop implements Runnable {
   private static final long HOUSEKEEPING_MILLIS = 100;
   private static final long NANOS_PER_MILLI = 1_000_000;
   private static final long ARRIVAL_POLL_NANOS = 50_000;
-  private static final long ANSWER_POLL_NANOS = 20_000;
+  private static final long RESPONSE_POLL_NANOS = 20_000;
 
   private final LoadPlan plan;
   private final LoadControl control;
@@ -57,7 +57,7 @@ final class LoadLoop implements Runnable {
         if (arrivals.isPresent() && !idle.isEmpty()) {
           awaitArrival(selector, arrivals.get());
         } else {
-          awaitAnswers(selector);
+          awaitResponses(selector);
         }
         keepHouse(selector);
       }
@@ -72,10 +72,10 @@ final class LoadLoop implements Runnable {
    * Looks a few times before it sleeps: waking it would be work of the server that answers, since
    * the kernel does it in the server's write. Clients on other machines are not woken by it.
    */
-  private void awaitAnswers(Selector selector) throws IOException {
+  private void awaitResponses(Selector selector) throws IOException {
     long start = System.nanoTime();
     while (selector.selectNow(this::handle) == 0) {
-      if (System.nanoTime() - start > ANSWER_POLL_NANOS) {
+      if (System.nanoTime() - start > RESPONSE_POLL_NANOS) {
         selector.select(this::handle, HOUSEKEEPING_MILLIS);
         return;
       }
@@ -129,7 +129,7 @@ final class LoadLoop implements Runnable {
   private void receive(LoadConnection connection, SelectionKey key) throws IOException {
     do {
       connection.read();
-      while (connection.answered()) {
+      while (connection.responded()) {
         count(connection);
         if (connection.ending()) {
           connection.close();
@@ -143,14 +143,14 @@ final class LoadLoop implements Runnable {
   }
 
   private void count(LoadConnection connection) {
-    control.answered();
+    control.responded();
     long now = System.nanoTime();
     long latency = connection.latency(now);
     if (control.phase() == LoadControl.Phase.MEASURED) {
       if (connection.status() == ResponseFramer.OK && connection.refused()) {
         statistics.error("refusal with status 200");
       } else {
-        statistics.answer(connection.status(), latency, now - control.measuredFrom());
+        statistics.respond(connection.status(), latency, now - control.measuredFrom());
       }
     }
     if (connection.preloading() >= 0 && connection.status() == ResponseFramer.OK) {
@@ -170,7 +170,7 @@ final class LoadLoop implements Runnable {
       }
       return;
     }
-    while (connection.hasRoom()) {
+    while (connection.hasCapacity()) {
       if (arrivals.isPresent()) {
         connection.offer();
         idle.add(key);

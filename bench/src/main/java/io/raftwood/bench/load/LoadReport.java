@@ -65,11 +65,11 @@ public record LoadReport(
    * known or nothing was answered.
    */
   public Optional<Double> cpuMicrosPerOperation() {
-    long answered = statistics.answered();
-    return answered == 0
+    long responded = statistics.responded();
+    return responded == 0
         ? Optional.empty()
         : servers.map(
-            all -> all.stream().mapToLong(ServerUse::cpuMicros).sum() / (double) answered);
+            all -> all.stream().mapToLong(ServerUse::cpuMicros).sum() / (double) responded);
   }
 
   /**
@@ -77,14 +77,14 @@ public record LoadReport(
    * that is not known of all of them.
    */
   public Optional<Double> writtenBytesPerOperation() {
-    long answered = statistics.answered();
+    long responded = statistics.responded();
     return servers
-        .filter(all -> answered > 0 && !all.isEmpty())
+        .filter(all -> responded > 0 && !all.isEmpty())
         .filter(all -> all.stream().allMatch(server -> server.writtenBytes().isPresent()))
         .map(
             all ->
                 all.stream().mapToLong(server -> server.writtenBytes().getAsLong()).sum()
-                    / (double) answered);
+                    / (double) responded);
   }
 
   /** Memory of all servers in RAM at the end; empty if they are not known. */

@@ -162,11 +162,11 @@ public final class LoadRun {
       throws IOException, InterruptedException {
     long begin = System.nanoTime();
     long end = begin + length.toNanos();
-    long answered = control.answeredCount();
+    long responded = control.respondedCount();
     for (long left = end - begin; left > 0; left = end - System.nanoTime()) {
       check(running, Math.min(left, STEP.toNanos()));
       double seconds = (System.nanoTime() - begin) / 1e9;
-      long rate = (long) ((control.answeredCount() - answered) / seconds);
+      long rate = (long) ((control.respondedCount() - responded) / seconds);
       progress.accept(what + " " + (int) seconds + " s, " + rate + " answers/s");
     }
   }

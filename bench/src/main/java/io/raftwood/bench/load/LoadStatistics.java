@@ -15,15 +15,15 @@ public final class LoadStatistics {
   private final Histogram nanos = new Histogram(1_000, HIGHEST_NANOS, 3);
   private final Map<String, Long> errors = new TreeMap<>();
   private final List<Histogram> seconds = new ArrayList<>();
-  private long answered;
+  private long responded;
 
   /**
    * Counts an answer.
    *
    * @param sinceNanos when it came, counted from the beginning of the measured window
    */
-  void answer(int status, long latencyNanos, long sinceNanos) {
-    answered++;
+  void respond(int status, long latencyNanos, long sinceNanos) {
+    responded++;
     if (status == STATUS_OK) {
       long latency = Math.min(latencyNanos, HIGHEST_NANOS);
       nanos.recordValue(latency);
@@ -49,15 +49,15 @@ public final class LoadStatistics {
   void add(LoadStatistics other) {
     nanos.add(other.nanos);
     other.errors.forEach((kind, count) -> errors.merge(kind, count, Long::sum));
-    answered += other.answered;
+    responded += other.responded;
     for (int i = 0; i < other.seconds.size(); i++) {
       second(i).add(other.seconds.get(i));
     }
   }
 
   /** Answers of any status. */
-  long answered() {
-    return answered;
+  long responded() {
+    return responded;
   }
 
   /** Latencies of the answers with status 200, in nanoseconds. */

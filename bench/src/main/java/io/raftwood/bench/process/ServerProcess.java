@@ -20,16 +20,16 @@ public final class ServerProcess {
   }
 
   /**
-   * Starts {@code words}; does not wait until it serves.
+   * Starts {@code arguments}; does not wait until it serves.
    *
    * @param directory in which it works
    * @param log gets what it prints, after what is there
    * @param environment is added to that of this process
    */
   public static ServerProcess start(
-      List<String> words, Path directory, Path log, Map<String, String> environment)
+      List<String> arguments, Path directory, Path log, Map<String, String> environment)
       throws IOException {
-    ProcessBuilder builder = new ProcessBuilder(words).redirectErrorStream(true);
+    ProcessBuilder builder = new ProcessBuilder(arguments).redirectErrorStream(true);
     builder.redirectInput(new File("/dev/null"));
     builder.redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
     builder.directory(directory.toFile());
@@ -55,7 +55,7 @@ public final class ServerProcess {
   }
 
   /** Whether it runs and is not paused. */
-  public boolean answering() {
+  public boolean responding() {
     return !paused && process.isAlive();
   }
 

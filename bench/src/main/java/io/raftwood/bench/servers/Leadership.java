@@ -59,8 +59,8 @@ final class Leadership {
       socket.connect(endpoint, (int) TIMEOUT.toMillis());
       socket.setSoTimeout((int) TIMEOUT.toMillis());
       socket.getOutputStream().write("srvr".getBytes(StandardCharsets.US_ASCII));
-      byte[] answer = socket.getInputStream().readAllBytes();
-      return new String(answer, StandardCharsets.US_ASCII).contains("Mode: leader");
+      byte[] response = socket.getInputStream().readAllBytes();
+      return new String(response, StandardCharsets.US_ASCII).contains("Mode: leader");
     }
   }
 

@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
 /** Three NATS servers with a key-value bucket of JetStream on all of them. */
 final class NatsServers {
   private static final int SERVERS = 3;
-  private static final int ANSWER_MILLIS = 3_000;
+  private static final int RESPONSE_MILLIS = 3_000;
 
   private static final String STREAM =
       ("{'name':'KV_%1$s','subjects':['$KV.%1$s.>'],'storage':'file','num_replicas':3,"
@@ -69,23 +69,23 @@ final class NatsServers {
 
   private static boolean makesBucket(InetSocketAddress endpoint) throws IOException {
     try (Socket socket = new Socket()) {
-      socket.connect(endpoint, ANSWER_MILLIS);
-      socket.setSoTimeout(ANSWER_MILLIS);
+      socket.connect(endpoint, RESPONSE_MILLIS);
+      socket.setSoTimeout(RESPONSE_MILLIS);
       String request =
           "CONNECT {\"verbose\":false}\r\nSUB made 1\r\nPUB $JS.API.STREAM.CREATE.KV_%s made %d\r\n%s\r\n"
               .formatted(NatsRequests.BUCKET, STREAM.length(), STREAM);
       socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
       InputStream input = socket.getInputStream();
-      StringBuilder answer = new StringBuilder();
-      byte[] bytes = new byte[ANSWER_MILLIS];
-      while (!answer.toString().matches("(?s).*stream_create_response.*}\r\n")) {
+      StringBuilder response = new StringBuilder();
+      byte[] bytes = new byte[RESPONSE_MILLIS];
+      while (!response.toString().matches("(?s).*stream_create_response.*}\r\n")) {
         int read = input.read(bytes);
         if (read < 0) {
           return false;
         }
-        answer.append(new String(bytes, 0, read, StandardCharsets.ISO_8859_1));
+        response.append(new String(bytes, 0, read, StandardCharsets.ISO_8859_1));
       }
-      return answer.indexOf("\"error\"") < 0;
+      return response.indexOf("\"error\"") < 0;
     }
   }
 }

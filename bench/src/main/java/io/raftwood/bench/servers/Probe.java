@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
 /** Finds out whether servers that were just started are ready: whether they store a value. */
 final class Probe {
   private static final Duration START = Duration.ofSeconds(60);
-  private static final int ANSWER_MILLIS = 3_000;
+  private static final int RESPONSE_MILLIS = 3_000;
   private static final long PAUSE_MILLIS = 100;
   private static final int BYTES = 16_384;
 
@@ -63,13 +63,13 @@ final class Probe {
   private static boolean stores(InetSocketAddress endpoint, Dialect dialect) throws IOException {
     RequestShape shape = new RequestShape(Optional.empty(), 1, 1, 1);
     Requests requests = dialect.requests(endpoint, shape);
-    ResponseFramer answers = dialect.answers(shape);
+    ResponseFramer responses = dialect.responses(shape);
     ByteBuffer output = ByteBuffer.allocate(requests.requestBytesMax(LoadOperation.PUT) + BYTES);
     requests.greet(output);
     requests.renderFirst(output, LoadOperation.PUT, 0, 0);
     try (Socket socket = new Socket()) {
-      socket.connect(endpoint, ANSWER_MILLIS);
-      socket.setSoTimeout(ANSWER_MILLIS);
+      socket.connect(endpoint, RESPONSE_MILLIS);
+      socket.setSoTimeout(RESPONSE_MILLIS);
       ByteBuffer input = ByteBuffer.allocate(BYTES);
       InputStream stream = socket.getInputStream();
       while (true) {
@@ -80,8 +80,8 @@ final class Probe {
           throw new EOFException("closed by the server");
         }
         input.position(input.position() + read).flip();
-        if (answers.scan(input, output)) {
-          return answers.status() == ResponseFramer.OK;
+        if (responses.scan(input, output)) {
+          return responses.status() == ResponseFramer.OK;
         }
         input.compact();
       }

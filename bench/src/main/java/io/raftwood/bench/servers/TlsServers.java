@@ -26,7 +26,7 @@ import javax.net.ssl.SSLContext;
  */
 public record TlsServers(UnaryOperator<List<String>> program, TlsOptions.Contexts contexts) {
   private static final int NODES = 3;
-  private static final Duration ANSWER_TIME = Duration.ofSeconds(3);
+  private static final Duration RESPONSE_TIME = Duration.ofSeconds(3);
   private static final String DURABILITY = "as raftwood, with TLS between the nodes; asked by ";
   private static final Map<ComparedWorkload, Optional<String>> READS =
       ComparedWorkload.OF_HTTP.stream()
@@ -89,7 +89,7 @@ public record TlsServers(UnaryOperator<List<String>> program, TlsOptions.Context
 
   /** A node of a new cluster calls itself ready while it warms up. */
   private static boolean isWarm(InetSocketAddress node) throws IOException {
-    try (HustdbClient client = new HustdbClient(node, ANSWER_TIME)) {
+    try (HustdbClient client = new HustdbClient(node, RESPONSE_TIME)) {
       HttpReply checks = client.request("GET", "/readyz?verbose", new byte[0]);
       return checks.status() == 200 && !checks.text().contains("warm-up");
     }

@@ -24,7 +24,7 @@ final class TimedPuts implements Runnable {
   static final long FIRST = 9_000_000_000L;
 
   private static final int BYTES = 16_384;
-  private static final int ANSWER_MILLIS = 5_000;
+  private static final int RESPONSE_MILLIS = 5_000;
   private static final long PAUSE_NANOS = 20_000_000;
 
   private final Peer peer;
@@ -36,9 +36,9 @@ final class TimedPuts implements Runnable {
    * A put.
    *
    * @param sent when it was sent, on {@link System#nanoTime()}
-   * @param answered when it was acknowledged
+   * @param responded when it was acknowledged
    */
-  record Put(long sent, long answered) {}
+  record Put(long sent, long responded) {}
 
   TimedPuts(Peer peer, int valueBytes) {
     this.peer = peer;
@@ -63,8 +63,8 @@ final class TimedPuts implements Runnable {
     while (!stopped) {
       try (Socket socket = new Socket()) {
         socket.setTcpNoDelay(true);
-        socket.setSoTimeout(ANSWER_MILLIS);
-        socket.connect(endpoint, ANSWER_MILLIS);
+        socket.setSoTimeout(RESPONSE_MILLIS);
+        socket.connect(endpoint, RESPONSE_MILLIS);
         while (!stopped) {
           LockSupport.parkNanos(PAUSE_NANOS);
           long sent = System.nanoTime();
@@ -84,7 +84,7 @@ final class TimedPuts implements Runnable {
     ByteBuffer output = ByteBuffer.allocate(requests.requestBytesMax(LoadOperation.PUT));
     requests.render(output, LoadOperation.PUT, number, (int) number);
     socket.getOutputStream().write(output.array(), 0, output.position());
-    ResponseFramer answers = peer.dialect().answers(shape);
+    ResponseFramer responses = peer.dialect().responses(shape);
     ByteBuffer input = ByteBuffer.allocate(BYTES);
     while (true) {
       int read = socket.getInputStream().read(input.array(), input.position(), input.remaining());
@@ -92,8 +92,8 @@ final class TimedPuts implements Runnable {
         throw new EOFException("closed by the server");
       }
       input.position(input.position() + read).flip();
-      if (answers.scan(input, output)) {
-        return answers.status() == ResponseFramer.OK;
+      if (responses.scan(input, output)) {
+        return responses.status() == ResponseFramer.OK;
       }
       input.compact();
     }

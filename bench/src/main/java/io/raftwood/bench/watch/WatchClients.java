@@ -38,7 +38,7 @@ final class WatchClients implements Runnable, AutoCloseable {
   private final Selector selector = Selector.open();
   private final List<SocketChannel> channels = new ArrayList<>();
   private final AtomicLong changes = new AtomicLong();
-  private final AtomicInteger answered = new AtomicInteger();
+  private final AtomicInteger responded = new AtomicInteger();
   private final AtomicInteger lost = new AtomicInteger();
   private final Queue<Arrival> arrivals = new ConcurrentLinkedQueue<>();
   private final ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES);
@@ -92,8 +92,8 @@ final class WatchClients implements Runnable, AutoCloseable {
   }
 
   /** How many clients have had an answer. */
-  int answered() {
-    return answered.get();
+  int responded() {
+    return responded.get();
   }
 
   /** How many clients were refused, or lost their connection. */
@@ -121,8 +121,8 @@ final class WatchClients implements Runnable, AutoCloseable {
     try {
       buffer.clear();
       int count = channel.read(buffer);
-      watcher.answer.take(buffer.flip());
-      if (count < 0 || watcher.answer.ended()) {
+      watcher.response.take(buffer.flip());
+      if (count < 0 || watcher.response.ended()) {
         throw new IOException("the answer has ended");
       }
       watcher.begin();
@@ -150,7 +150,7 @@ final class WatchClients implements Runnable, AutoCloseable {
   /** One client. */
   private final class Watcher {
     private final boolean timing;
-    private final ResponseLines answer = new ResponseLines(this::line);
+    private final ResponseLines response = new ResponseLines(this::line);
     private boolean begun;
 
     Watcher(boolean timing) {
@@ -158,9 +158,9 @@ final class WatchClients implements Runnable, AutoCloseable {
     }
 
     void begin() {
-      if (!begun && answer.begun()) {
+      if (!begun && response.begun()) {
         begun = true;
-        answered.incrementAndGet();
+        responded.incrementAndGet();
       }
     }
 

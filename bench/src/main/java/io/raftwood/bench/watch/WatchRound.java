@@ -28,7 +28,7 @@ final class WatchRound {
   /** What is under way at the end of the load may still arrive. */
   private static final Duration LATE = Duration.ofSeconds(2);
 
-  private static final Duration ANSWERED = Duration.ofSeconds(60);
+  private static final Duration RESPONDED = Duration.ofSeconds(60);
   private static final long NANOS_PER_MICRO = 1_000;
   private static final String MEASURING = "measuring";
 
@@ -68,7 +68,7 @@ final class WatchRound {
         new WatchClients(
             WatchRequest.of(peer.dialect()), peer.endpoints(), count, settings.apart())) {
       threads.execute(watchers);
-      awaitAnswers(watchers, count);
+      awaitResponses(watchers, count);
       CountDownLatch measuring = new CountDownLatch(1);
       Future<LoadReport> load = threads.submit(() -> load(measuring).run());
       threads.execute(timed);
@@ -104,14 +104,14 @@ final class WatchRound {
     }
   }
 
-  private void awaitAnswers(WatchClients watchers, int count)
+  private void awaitResponses(WatchClients watchers, int count)
       throws IOException, InterruptedException {
-    long deadline = System.nanoTime() + ANSWERED.toNanos();
-    while (watchers.answered() + watchers.lost() < count) {
-      progress.accept(peer.name() + ": " + watchers.answered() + " of " + count + " watch");
+    long deadline = System.nanoTime() + RESPONDED.toNanos();
+    while (watchers.responded() + watchers.lost() < count) {
+      progress.accept(peer.name() + ": " + watchers.responded() + " of " + count + " watch");
       if (System.nanoTime() - deadline > 0) {
         throw new IOException(
-            peer.name() + " has answered only " + watchers.answered() + " of " + count);
+            peer.name() + " has answered only " + watchers.responded() + " of " + count);
       }
       TimeUnit.MILLISECONDS.sleep(100);
     }
@@ -159,7 +159,7 @@ final class WatchRound {
     long[] putMicros() {
       return puts.values().stream()
           .filter(this::counts)
-          .mapToLong(put -> (put.answered() - put.sent()) / NANOS_PER_MICRO)
+          .mapToLong(put -> (put.responded() - put.sent()) / NANOS_PER_MICRO)
           .sorted()
           .toArray();
     }
@@ -170,7 +170,7 @@ final class WatchRound {
       for (WatchClients.Arrival arrival : watchers.arrivals()) {
         TimedPuts.Put put = puts.get(arrival.number());
         if (counts(put)) {
-          delays.add(Math.max(0, arrival.nanos() - put.answered()) / NANOS_PER_MICRO);
+          delays.add(Math.max(0, arrival.nanos() - put.responded()) / NANOS_PER_MICRO);
         }
       }
       return delays.stream().mapToLong(Long::longValue).sorted().toArray();

@@ -12,7 +12,7 @@ public enum Dialect {
     }
 
     @Override
-    public ResponseFramer answers(RequestShape shape) {
+    public ResponseFramer responses(RequestShape shape) {
       return new HttpResponses();
     }
   },
@@ -24,7 +24,7 @@ public enum Dialect {
     }
 
     @Override
-    public ResponseFramer answers(RequestShape shape) {
+    public ResponseFramer responses(RequestShape shape) {
       return new HttpResponses();
     }
   },
@@ -36,7 +36,7 @@ public enum Dialect {
     }
 
     @Override
-    public ResponseFramer answers(RequestShape shape) {
+    public ResponseFramer responses(RequestShape shape) {
       return new GrpcResponses();
     }
   },
@@ -48,7 +48,7 @@ public enum Dialect {
     }
 
     @Override
-    public ResponseFramer answers(RequestShape shape) {
+    public ResponseFramer responses(RequestShape shape) {
       return new ZooKeeperResponses();
     }
   },
@@ -60,7 +60,7 @@ public enum Dialect {
     }
 
     @Override
-    public ResponseFramer answers(RequestShape shape) {
+    public ResponseFramer responses(RequestShape shape) {
       return new RedisResponses(shape, false);
     }
   },
@@ -72,7 +72,7 @@ public enum Dialect {
     }
 
     @Override
-    public ResponseFramer answers(RequestShape shape) {
+    public ResponseFramer responses(RequestShape shape) {
       return new RedisResponses(shape, true);
     }
   },
@@ -84,7 +84,7 @@ public enum Dialect {
     }
 
     @Override
-    public ResponseFramer answers(RequestShape shape) {
+    public ResponseFramer responses(RequestShape shape) {
       return new NatsResponses();
     }
   };
@@ -93,5 +93,5 @@ public enum Dialect {
   public abstract Requests requests(InetSocketAddress endpoint, RequestShape shape);
 
   /** The answers on one connection. */
-  public abstract ResponseFramer answers(RequestShape shape);
+  public abstract ResponseFramer responses(RequestShape shape);
 }

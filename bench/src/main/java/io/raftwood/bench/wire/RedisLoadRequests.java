@@ -29,12 +29,12 @@ final class RedisLoadRequests implements Requests {
   }
 
   private void encode(String command, int valueBytes, StringBuilder text) {
-    String[] words = command.replace("#", "#".repeat(KeyDigits.COUNT)).split(" ", -1);
-    text.append('*').append(words.length).append("\r\n");
-    for (String word : words) {
-      String sent = word.equals("?") ? word.repeat(valueBytes) : word;
+    String[] arguments = command.replace("#", "#".repeat(KeyDigits.COUNT)).split(" ", -1);
+    text.append('*').append(arguments.length).append("\r\n");
+    for (String argument : arguments) {
+      String sent = argument.equals("?") ? argument.repeat(valueBytes) : argument;
       text.append('$').append(sent.length()).append("\r\n");
-      if (word.equals("?")) {
+      if (argument.equals("?")) {
         valuesAt.add(text.length());
       }
       text.append(sent).append("\r\n");

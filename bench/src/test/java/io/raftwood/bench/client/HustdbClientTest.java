@@ -22,7 +22,7 @@ class HustdbClientTest {
 
   @Test
   void sendsEveryByteOfKeyAndValueUnchanged() throws IOException {
-    try (LoopbackServer server = answering(LoopbackServer.response("200 OK\r\nVersion: 7", ""));
+    try (LoopbackServer server = responding(LoopbackServer.response("200 OK\r\nVersion: 7", ""));
         HustdbClient client = new HustdbClient(server.address(), TIMEOUT)) {
       RequestDetails options =
           RequestDetails.NONE
@@ -30,9 +30,9 @@ class HustdbClientTest {
               .withTtlSeconds(9)
               .withConsistency("lease")
               .withIdempotencyKey("id-1");
-      KvResponse answer = client.put(KEY, VALUE, options);
-      assertThat(answer.meaning()).isEqualTo(Meaning.OK);
-      assertThat(answer.version()).isEqualTo(7);
+      KvResponse response = client.put(KEY, VALUE, options);
+      assertThat(response.meaning()).isEqualTo(Meaning.OK);
+      assertThat(response.version()).isEqualTo(7);
       String host = server.address().getHostString() + ":" + server.address().getPort();
       assertThat(server.requests())
           .containsExactly(
@@ -48,12 +48,12 @@ class HustdbClientTest {
   void readsValueVersionAndStaleness() throws IOException {
     String value = new String(VALUE, StandardCharsets.ISO_8859_1);
     String response = LoopbackServer.response("200 OK\r\nversion: 3\r\nStale: true", value);
-    try (LoopbackServer server = answering(response);
+    try (LoopbackServer server = responding(response);
         HustdbClient client = new HustdbClient(server.address(), TIMEOUT)) {
-      KvResponse answer = client.get(KEY, RequestDetails.NONE);
-      assertThat(answer.value()).isEqualTo(VALUE);
-      assertThat(answer.version()).isEqualTo(3);
-      assertThat(answer.stale()).isTrue();
+      KvResponse reply = client.get(KEY, RequestDetails.NONE);
+      assertThat(reply.value()).isEqualTo(VALUE);
+      assertThat(reply.version()).isEqualTo(3);
+      assertThat(reply.stale()).isTrue();
       assertThat(client.exist(KEY, RequestDetails.NONE).meaning()).isEqualTo(Meaning.OK);
       assertThat(server.connections()).isEqualTo(1);
     }
@@ -77,7 +77,7 @@ class HustdbClientTest {
   void anErrorMeansWhatItsTokenSays(String status, String token, Meaning write, Meaning read)
       throws IOException {
     String error = token.isEmpty() ? "" : "\r\nError: " + token;
-    try (LoopbackServer server = answering(LoopbackServer.response(status + error, ""));
+    try (LoopbackServer server = responding(LoopbackServer.response(status + error, ""));
         HustdbClient client = new HustdbClient(server.address(), TIMEOUT)) {
       assertThat(client.put(KEY, VALUE, RequestDetails.NONE).meaning()).isEqualTo(write);
       assertThat(client.del(KEY, RequestDetails.NONE).meaning()).isEqualTo(write);
@@ -87,7 +87,7 @@ class HustdbClientTest {
 
   @Test
   void aBrokenConnectionLeavesAWriteUnknownAndTheNextCallConnectsAgain() throws IOException {
-    try (LoopbackServer server = answering("");
+    try (LoopbackServer server = responding("");
         HustdbClient client = new HustdbClient(server.address(), TIMEOUT)) {
       assertThat(client.put(KEY, VALUE, RequestDetails.NONE).meaning()).isEqualTo(Meaning.UNKNOWN);
       assertThat(client.get(KEY, RequestDetails.NONE).meaning()).isEqualTo(Meaning.FAILED);
@@ -97,7 +97,7 @@ class HustdbClientTest {
 
   @Test
   void aHalfAnswerIsNoAnswer() throws IOException {
-    try (LoopbackServer server = answering("HTTP/1.1 200 OK\r\nContent-Length: 9\r\n\r\nhalf");
+    try (LoopbackServer server = responding("HTTP/1.1 200 OK\r\nContent-Length: 9\r\n\r\nhalf");
         HustdbClient client = new HustdbClient(server.address(), Duration.ofMillis(100))) {
       assertThat(client.put(KEY, VALUE, RequestDetails.NONE).meaning()).isEqualTo(Meaning.UNKNOWN);
     }
@@ -118,7 +118,7 @@ class HustdbClientTest {
 
   @Test
   void aRefusedConnectionIsACertainFailure() throws IOException {
-    LoopbackServer server = answering("");
+    LoopbackServer server = responding("");
     server.close();
     try (HustdbClient client = new HustdbClient(server.address(), TIMEOUT)) {
       assertThat(client.put(KEY, VALUE, RequestDetails.NONE).meaning()).isEqualTo(Meaning.FAILED);
@@ -130,7 +130,7 @@ class HustdbClientTest {
     String chunked =
         "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n"
             + "5\r\nhello\r\nA;x=y\r\n, world..!\r\n0\r\n\r\n";
-    try (LoopbackServer server = answering(chunked);
+    try (LoopbackServer server = responding(chunked);
         HustdbClient client = new HustdbClient(server.address(), TIMEOUT)) {
       assertThat(client.request("GET", "/metrics", new byte[0]).text())
           .isEqualTo("hello, world..!");
@@ -142,7 +142,7 @@ class HustdbClientTest {
   @Test
   void aConnectionThatTheServerEndsIsNotUsedAgain() throws IOException {
     try (LoopbackServer server =
-            answering(LoopbackServer.response("200 OK\r\nConnection: close", "x"));
+            responding(LoopbackServer.response("200 OK\r\nConnection: close", "x"));
         HustdbClient client = new HustdbClient(server.address(), TIMEOUT)) {
       client.get(KEY, RequestDetails.NONE);
       client.get(KEY, RequestDetails.NONE);
@@ -150,7 +150,7 @@ class HustdbClientTest {
     }
   }
 
-  private static LoopbackServer answering(String response) throws IOException {
+  private static LoopbackServer responding(String response) throws IOException {
     Function<String, String> always = request -> response;
     return new LoopbackServer(always);
   }

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class ResponseLinesTest {
   private final List<String> seen = new ArrayList<>();
-  private final ResponseLines answer =
+  private final ResponseLines response =
       new ResponseLines(
           (bytes, length) -> seen.add(new String(bytes, 0, length, StandardCharsets.US_ASCII)));
 
@@ -22,28 +22,28 @@ class ResponseLinesTest {
         "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n"
             + "3\r\none\r\n6;x=y\r\n\ntwo\nt\r\n4\r\nhree\r\n0\r\n\r\n";
     for (char one : text.toCharArray()) {
-      assertThat(answer.ended()).isFalse();
+      assertThat(response.ended()).isFalse();
       take("" + one);
     }
     assertThat(seen).containsExactly("one", "two", "three");
-    assertThat(answer.ended()).isTrue();
+    assertThat(response.ended()).isTrue();
   }
 
   @Test
   void knowsWhyItWasRefused() throws IOException {
     take("HTTP/1.1 410 Gone\r\nError: gone:too-old\r\n");
-    assertThat(answer.begun()).isFalse();
+    assertThat(response.begun()).isFalse();
     take("Content-Length: 0\r\n\r\n");
-    assertThat(answer.ended()).isTrue();
-    assertThat(answer.status()).isEqualTo(410);
-    assertThat(answer.error()).isEqualTo("gone:too-old");
+    assertThat(response.ended()).isTrue();
+    assertThat(response.status()).isEqualTo(410);
+    assertThat(response.error()).isEqualTo("gone:too-old");
   }
 
   @Test
   void endsWithTheLengthThatWasAnnounced() throws IOException {
     take("HTTP/1.1 200 OK\r\nContent-Length: 5\r\n\r\nab\ncd");
     assertThat(seen).containsExactly("ab", "cd");
-    assertThat(answer.ended()).isTrue();
+    assertThat(response.ended()).isTrue();
   }
 
   @Test
@@ -52,6 +52,6 @@ class ResponseLinesTest {
   }
 
   private void take(String text) throws IOException {
-    answer.take(ByteBuffer.wrap(text.getBytes(StandardCharsets.US_ASCII)));
+    response.take(ByteBuffer.wrap(text.getBytes(StandardCharsets.US_ASCII)));
   }
 }

@@ -32,7 +32,7 @@ class CompareCommandTest {
   private static final Floors FLOORS =
       new Floors(20, new SyncedWrites(1000, 50), new SyncedWrites(20_000, 10));
   private static final TlsServers NO_TLS =
-      new TlsServers(words -> fail("nothing is started"), (ca, own, key) -> fail("nor read"));
+      new TlsServers(arguments -> fail("nothing is started"), (ca, own, key) -> fail("nor read"));
   private static final String OK = LoopbackServer.response("200 OK\r\nVersion: 1", "");
 
   @Test

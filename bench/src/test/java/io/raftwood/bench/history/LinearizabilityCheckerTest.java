@@ -184,7 +184,7 @@ class LinearizabilityCheckerTest {
       List<Operation> history = source.next(2 + random.nextInt(6));
       int spoiled = random.nextInt(3);
       for (int i = 0; i < spoiled; i++) {
-        spoilAnyAnswer(history, random);
+        spoilAnyResponse(history, random);
       }
       boolean expected = BruteForceChecker.linearizable(history);
       assertThat(checker.check(history) instanceof Verdict.Linearizable)
@@ -214,7 +214,7 @@ class LinearizabilityCheckerTest {
             history.get(index), new OperationOutcome.Done(read.version() + 1, read.value())));
   }
 
-  private static void spoilAnyAnswer(List<Operation> history, Random random) {
+  private static void spoilAnyResponse(List<Operation> history, Random random) {
     int index = random.nextInt(history.size());
     Operation operation = history.get(index);
     if (!operation.outcome().definite()) {

@@ -138,7 +138,7 @@ class LoadCommandTest {
   void aPipelineSendsBeforeItIsAnswered() throws Exception {
     try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       CompletableFuture<Integer> requests =
-          CompletableFuture.supplyAsync(() -> requestsWithoutAnswer(silent));
+          CompletableFuture.supplyAsync(() -> requestsWithoutResponse(silent));
       int exit =
           new CommandLine(new LoadCommand())
               .setOut(new PrintWriter(out))
@@ -156,7 +156,7 @@ class LoadCommandTest {
   }
 
   /** How many heads of requests the second connection brings, until it ends. */
-  private static int requestsWithoutAnswer(ServerSocket silent) {
+  private static int requestsWithoutResponse(ServerSocket silent) {
     try {
       silent.accept().close();
       try (Socket socket = silent.accept()) {
@@ -219,8 +219,8 @@ class LoadCommandTest {
 
   @Test
   void countsErrorsByStatusAndFailsWhenNothingSucceeds() throws IOException {
-    String answer = LoopbackServer.response("404 Not Found\r\nError: no-quorum", "");
-    try (LoopbackServer server = new LoopbackServer(request -> answer)) {
+    String response = LoopbackServer.response("404 Not Found\r\nError: no-quorum", "");
+    try (LoopbackServer server = new LoopbackServer(request -> response)) {
       assertThat(run(server, "--mix=put")).isEqualTo(1);
       assertThat(out.toString()).contains("x status 404").contains("server CPU    unknown");
     }

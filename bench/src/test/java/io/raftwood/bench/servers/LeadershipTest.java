@@ -26,8 +26,8 @@ class LeadershipTest {
 
   @Test
   void withoutLeaderItIsAllOfThem() throws IOException {
-    try (LoopbackServer one = answering("{}");
-        LoopbackServer two = answering("{}")) {
+    try (LoopbackServer one = responding("{}");
+        LoopbackServer two = responding("{}")) {
       Peer peer = peer(Dialect.HUSTDB, one, two);
       assertThat(Leadership.endpoints(peer)).isEqualTo(peer.endpoints());
     }
@@ -35,14 +35,14 @@ class LeadershipTest {
 
   private static void assertFirstIsFound(Dialect dialect, String leader, String follower)
       throws IOException {
-    try (LoopbackServer first = answering(leader);
-        LoopbackServer second = answering(follower)) {
+    try (LoopbackServer first = responding(leader);
+        LoopbackServer second = responding(follower)) {
       assertThat(Leadership.endpoints(peer(dialect, first, second)))
           .containsExactly(first.address());
     }
   }
 
-  private static LoopbackServer answering(String body) throws IOException {
+  private static LoopbackServer responding(String body) throws IOException {
     return new LoopbackServer(request -> LoopbackServer.response("200 OK", body));
   }
 

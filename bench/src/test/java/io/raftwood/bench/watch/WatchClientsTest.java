@@ -28,13 +28,13 @@ class WatchClientsTest {
   @EnumSource(WatchRequest.class)
   void countsChangesAndNotesTimedOnes(WatchRequest request) throws Exception {
     String lines = request == WatchRequest.ETCD ? ETCD : RAFTWOOD;
-    String answer =
+    String response =
         "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n"
             + Integer.toHexString(lines.length())
             + "\r\n"
             + lines
             + "\r\n0\r\n\r\n";
-    try (LoopbackServer server = new LoopbackServer(asked -> answer);
+    try (LoopbackServer server = new LoopbackServer(asked -> response);
         WatchClients watchers = new WatchClients(request, List.of(server.address()), 12, false)) {
       CompletableFuture<Void> running = CompletableFuture.runAsync(watchers);
       while (watchers.lost() < 12) {

@@ -56,8 +56,8 @@ class RedisPipelinesTest {
   @Test
   void arraysAreReadWholeAndZeroFailsOnlyAWait() throws IOException {
     String job = ":0\r\n*2\r\n$1\r\nj\r\n$1\r\n7\r\n";
-    ResponseFramer answers = Dialect.REDIS.answers(shape(RedisLoad.ZSET_QUEUE));
-    assertThat(statuses(answers, job + ":1\r\n" + job + ":0\r\n:1\r\n*-1\r\n:1\r\n" + job))
+    ResponseFramer replies = Dialect.REDIS.responses(shape(RedisLoad.ZSET_QUEUE));
+    assertThat(statuses(replies, job + ":1\r\n" + job + ":0\r\n:1\r\n*-1\r\n:1\r\n" + job))
         .containsExactly(200, 500, 500);
   }
 
@@ -83,15 +83,16 @@ class RedisPipelinesTest {
 
   /** The replies arrive byte by byte. */
   private static List<Integer> statuses(Dialect dialect, String replies) throws IOException {
-    return statuses(dialect.answers(THREE), replies);
+    return statuses(dialect.responses(THREE), replies);
   }
 
-  private static List<Integer> statuses(ResponseFramer answers, String replies) throws IOException {
+  private static List<Integer> statuses(ResponseFramer responses, String replies)
+      throws IOException {
     ByteBuffer input = ByteBuffer.allocate(100);
     List<Integer> statuses = new ArrayList<>();
     for (byte next : Ascii.bytes(replies)) {
-      if (answers.scan(input.put(next).flip(), ByteBuffer.allocate(0))) {
-        statuses.add(answers.status());
+      if (responses.scan(input.put(next).flip(), ByteBuffer.allocate(0))) {
+        statuses.add(responses.status());
       }
       input.compact();
     }

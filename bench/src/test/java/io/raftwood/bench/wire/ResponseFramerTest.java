@@ -90,17 +90,17 @@ class ResponseFramerTest {
   /** Reads up to {@code cut} first; {@code replies}: what must be told the server, if known. */
   private static List<Integer> statuses(Dialect dialect, byte[] all, int cut, String replies)
       throws IOException {
-    ResponseFramer answers = dialect.answers(new RequestShape(Optional.empty(), 1, 1, 1));
-    answers.reset();
+    ResponseFramer responses = dialect.responses(new RequestShape(Optional.empty(), 1, 1, 1));
+    responses.reset();
     ByteBuffer output = ByteBuffer.allocate(1000);
     ByteBuffer input = ByteBuffer.allocate(1000).put(all, 0, cut).flip();
     List<Integer> statuses = new ArrayList<>();
-    while (answers.scan(input, output)) {
-      statuses.add(answers.status());
+    while (responses.scan(input, output)) {
+      statuses.add(responses.status());
     }
     input.compact().put(all, cut, all.length - cut).flip();
-    while (answers.scan(input, output)) {
-      statuses.add(answers.status());
+    while (responses.scan(input, output)) {
+      statuses.add(responses.status());
     }
     assertThat(input.hasRemaining()).isFalse();
     if (replies != null) {

@@ -14,8 +14,8 @@ import java.util.List;
 
 /**
  * One part of a group's trees as backups and exports carry it; byte by byte in {@code
- * docs/internals/formats}. Tags are never reused: 1 begin, 2 leaf, 3 inner node, 4 entry, 5 property, 6
- * end, 7 sequence.
+ * docs/internals/formats}. Tags are never reused: 1 begin, 2 leaf, 3 inner node, 4 entry, 5
+ * property, 6 end, 7 sequence.
  */
 public sealed interface TreeItem {
   /** The slot that it belongs to. */

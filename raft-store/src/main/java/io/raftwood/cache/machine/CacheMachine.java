@@ -34,7 +34,7 @@ public final class CacheMachine implements Machine {
 
   @Override
   public Bytes apply(ApplyContext context, Bytes command) {
-    if (!context.room().isLeft()) {
+    if (!context.budget().isLeft()) {
       return CacheResultCodec.CROWDED;
     }
     CacheState state = new CacheState(context);

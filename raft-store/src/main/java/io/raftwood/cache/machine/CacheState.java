@@ -19,7 +19,7 @@ final class CacheState {
   private static final int LONG_ROW_BYTES = 4 << 10;
 
   private final StorageBatch batch;
-  private final Optional<EntryBudget> room;
+  private final Optional<EntryBudget> budget;
   private final CacheReports reports;
   private final long revision;
   private final long clockMillis;
@@ -29,8 +29,8 @@ final class CacheState {
 
   CacheState(ApplyContext context) {
     this.batch = context.batch();
-    this.room =
-        Optional.of(context.room()).filter(any -> context.level() >= EntryBudget.LOOKUP_LEVEL);
+    this.budget =
+        Optional.of(context.budget()).filter(any -> context.level() >= EntryBudget.LOOKUP_LEVEL);
     this.reports = new CacheReports(context);
     this.revision = context.revision();
     this.clockMillis = context.clockMillis();
@@ -62,7 +62,7 @@ final class CacheState {
     Optional<NameRow> row = row(name);
     int bytes = row.map(found -> found.value().length()).orElse(0);
     if (bytes > LONG_ROW_BYTES) {
-      room.ifPresent(shared -> shared.takeLookup(name, bytes));
+      budget.ifPresent(shared -> shared.takeLookup(name, bytes));
     }
     return row.filter(found -> found.liveAt(clockMillis));
   }
@@ -166,7 +166,7 @@ final class CacheState {
   }
 
   /** Removes the oldest records until {@code bytes} more are within the budget. */
-  void makeRoom(long bytes) {
+  void makeSpace(long bytes) {
     if (figures.bytes() + bytes <= figures.budget()) {
       return;
     }

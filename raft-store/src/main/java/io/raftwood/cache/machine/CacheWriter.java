@@ -163,7 +163,7 @@ record CacheWriter(CacheState state) implements CacheCommand.Handler<CacheResult
       return new CacheResult.TooLarge();
     }
     state.makeWay(key);
-    state.makeRoom(bytes);
+    state.makeSpace(bytes);
     state.putPlain(key, value, expiryMillis);
     return new CacheResult.Done();
   }
@@ -177,7 +177,7 @@ record CacheWriter(CacheState state) implements CacheCommand.Handler<CacheResult
       return new CacheResult.TooLarge();
     }
     // For a field that is there already this is more than it takes; the room is made all the same.
-    state.makeRoom(bytes);
+    state.makeSpace(bytes);
     state.putField(id, value);
     return new CacheResult.Done();
   }

@@ -18,8 +18,8 @@ record OrderRow(CacheId id, long generation) {
   private static final int OVERHEAD_BYTES = 14;
 
   Bytes encode() {
-    int room = OVERHEAD_BYTES + id.table().length() + id.key().length();
-    return new ByteWriter(room)
+    int capacity = OVERHEAD_BYTES + id.table().length() + id.key().length();
+    return new ByteWriter(capacity)
         .u8(FORMAT)
         .u64(generation)
         .sized(id.table())

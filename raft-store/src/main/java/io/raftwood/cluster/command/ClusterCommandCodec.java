@@ -38,7 +38,7 @@ import io.raftwood.cluster.command.ClusterCommand.SetRule;
 import io.raftwood.cluster.command.ClusterCommand.UserRule;
 import io.raftwood.cluster.user.PasswordHash;
 import io.raftwood.cluster.user.Role;
-import io.raftwood.raft.FeatureLevel;
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.Ownership;
 import io.raftwood.raft.SlotRule;
 import java.util.List;

@@ -10,12 +10,12 @@ import java.util.Optional;
  * What a node answers to a survey.
  *
  * @param freeBytes that it can add before it rejects writes; from 1.0.0, all that its disk has free
- * @param room what it makes of that
+ * @param space what it makes of that
  * @param replicas those of data groups
  * @param crossings of the cuts that it was asked about
  */
 public record NodeUsage(
-    long freeBytes, DiskSpace room, List<Replica> replicas, List<Crossing> crossings) {
+    long freeBytes, DiskSpace space, List<Replica> replicas, List<Crossing> crossings) {
   private static final long WORKING_BYTES_MIN = 32 << 20;
   private static final long WORKING_BYTES_MAX = 1 << 30;
 
@@ -37,7 +37,7 @@ public record NodeUsage(
           f ->
               new NodeUsage(
                   f.counter(NodeUsage::freeBytes),
-                  f.oneOf(NodeUsage::room, List.of(DiskSpace.values())),
+                  f.oneOf(NodeUsage::space, List.of(DiskSpace.values())),
                   f.list(NodeUsage::replicas, REPLICA),
                   f.list(NodeUsage::crossings, CROSSING)));
 
@@ -90,6 +90,6 @@ public record NodeUsage(
 
   /** Whether it can take copies of that size. Compaction writes a second set of their files. */
   boolean canReceive(long bytes) {
-    return room == DiskSpace.AMPLE && freeBytes / 2 >= bytes;
+    return space == DiskSpace.AMPLE && freeBytes / 2 >= bytes;
   }
 }

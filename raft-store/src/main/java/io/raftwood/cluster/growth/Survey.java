@@ -92,7 +92,7 @@ public record Survey(
       }
       long bytes = node.bytesToSplit(replica.getValue());
       if (group.hostedBy(replica.getKey())
-          && (node.room().atMost(DiskSpace.FULL) || node.freeBytes() < bytes)) {
+          && (node.space().atMost(DiskSpace.FULL) || node.freeBytes() < bytes)) {
         return Optional.of(shortage(replica.getKey(), "split " + group.name(), bytes));
       }
     }

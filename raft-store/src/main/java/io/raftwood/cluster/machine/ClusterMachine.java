@@ -30,7 +30,7 @@ public final class ClusterMachine implements Machine {
   private static final int WHOLE_MAP = 1;
   private static final int ALL_USERS = 20;
 
-  /** The query for the whole map; {@link #decodeAnswer} reads its answer. */
+  /** The query for the whole map; {@link #decodeReply} reads its answer. */
   public static Query mapQuery() {
     return new Query(FAMILY, Bytes.of(QUERY_FORMAT, WHOLE_MAP));
   }
@@ -50,8 +50,8 @@ public final class ClusterMachine implements Machine {
    *
    * @throws MalformedBytesException when it is something else
    */
-  public static Optional<ClusterMap> decodeAnswer(Bytes answer) {
-    return answer.isEmpty() ? Optional.empty() : Optional.of(ClusterMapCodec.decode(answer));
+  public static Optional<ClusterMap> decodeReply(Bytes reply) {
+    return reply.isEmpty() ? Optional.empty() : Optional.of(ClusterMapCodec.decode(reply));
   }
 
   @Override

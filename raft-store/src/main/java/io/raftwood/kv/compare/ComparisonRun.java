@@ -143,7 +143,7 @@ final class ComparisonRun {
             .plannedAt(options.plannedAt().orElseThrow());
     return groups
         .queryReplica(node, group.name(), query, asked)
-        .thenApply(answer -> kept(node, (Observed) answer.value()));
+        .thenApply(reply -> kept(node, (Observed) reply.value()));
   }
 
   private Copy kept(String node, Observed observed) {

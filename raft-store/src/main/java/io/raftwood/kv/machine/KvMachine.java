@@ -7,6 +7,10 @@ import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.KvQueryCodec;
 import io.raftwood.kv.KvResult;
 import io.raftwood.kv.KvResultCodec;
+import io.raftwood.kv.object.FoundObject;
+import io.raftwood.kv.row.RecordLocation;
+import io.raftwood.kv.row.RecordMove;
+import io.raftwood.kv.row.RowKeys;
 import io.raftwood.raft.CorruptEntryException;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.machine.QueryContext;
@@ -78,10 +82,10 @@ public final class KvMachine implements TransactionalMachine {
   public Bytes query(QueryContext context, Bytes query) {
     if (KvQueryCodec.isOfOneRecord(query) || isOneWalk(context, query)) {
       // So few looks are cheaper than a snapshot.
-      return answer(context, query);
+      return reply(context, query);
     }
     try (StorageSnapshot moment = context.view().moment()) {
-      return answer(context.with(moment), query);
+      return reply(context.with(moment), query);
     }
   }
 
@@ -92,7 +96,7 @@ public final class KvMachine implements TransactionalMachine {
         && !RecordMove.isUnderWay(context.view());
   }
 
-  private static Bytes answer(QueryContext context, Bytes query) {
+  private static Bytes reply(QueryContext context, Bytes query) {
     return KvResultCodec.encode(KvQueryCodec.decode(query).dispatch(new RecordReader(context)));
   }
 
@@ -118,8 +122,8 @@ public final class KvMachine implements TransactionalMachine {
   }
 
   @Override
-  public Optional<RecordState> finding(Bytes answer) {
-    KvResult read = KvResultCodec.decode(answer);
+  public Optional<RecordState> finding(Bytes reply) {
+    KvResult read = KvResultCodec.decode(reply);
     KvResult result = read instanceof KvResult.Expiring expiring ? expiring.record() : read;
     if (result instanceof KvResult.Found found) {
       return Optional.of(new RecordState(found.version(), found.value()));

@@ -6,6 +6,8 @@ import io.raftwood.kv.KvQuery;
 import io.raftwood.kv.KvResult;
 import io.raftwood.kv.KvResult.Ranged;
 import io.raftwood.kv.RecordKind;
+import io.raftwood.kv.row.ForeignRows;
+import io.raftwood.kv.row.RecordRow;
 import io.raftwood.raft.machine.QueryClock;
 import io.raftwood.raft.machine.QueryContext;
 import io.raftwood.storage.StorageCursor;

@@ -2,6 +2,7 @@ package io.raftwood.kv.machine;
 
 import io.raftwood.kv.KvCommand;
 import io.raftwood.kv.KvCommandCodec;
+import io.raftwood.kv.row.RecordMove;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.machine.Housekeeper;
 import io.raftwood.storage.StorageView;

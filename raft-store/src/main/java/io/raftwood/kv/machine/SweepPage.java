@@ -1,6 +1,7 @@
 package io.raftwood.kv.machine;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.kv.row.SweepRow;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.machine.RowSweep;
 import io.raftwood.storage.KeyRange;

@@ -1,5 +1,7 @@
 package io.raftwood.kv.machine;
 
+import io.raftwood.kv.row.Databases;
+import io.raftwood.kv.row.SweepRow;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.machine.Housekeeper;
 import io.raftwood.storage.StorageView;

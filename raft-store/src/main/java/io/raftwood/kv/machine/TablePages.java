@@ -3,6 +3,7 @@ package io.raftwood.kv.machine;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.KvResult;
 import io.raftwood.kv.KvResult.TableStats;
+import io.raftwood.kv.row.Catalogue;
 import io.raftwood.storage.StorageCursor;
 import io.raftwood.storage.StorageView;
 import java.util.ArrayList;

@@ -1,9 +1,8 @@
 /**
- * How records are kept in a tablet: the rows, and {@link io.raftwood.kv.machine.KvMachine}, which
- * applies commands to them and answers queries from them.
+ * The state machines of records: {@link io.raftwood.kv.machine.KvMachine} for hustdb's commands and
+ * queries, {@link io.raftwood.kv.machine.SweepMachine} for the work of a split, and the tasks and
+ * the archive that go with them.
  *
- * <p>Belongs here: row formats, counters, the order of sorted sets, purging. Does not belong here:
- * routing, HTTP, threads, clocks. Commands are applied on the group's apply thread, queries on any
- * thread; nothing here keeps state outside the tablet.
+ * <p>Commands run on the group's apply thread, queries on any thread. All state is in the tablet.
  */
 package io.raftwood.kv.machine;

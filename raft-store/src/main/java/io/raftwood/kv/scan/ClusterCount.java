@@ -33,7 +33,7 @@ public final class ClusterCount {
   private final Bytes table;
   private final NameRange all;
   private final RequestOptions options;
-  private final Freshness answers = new Freshness();
+  private final Freshness replies = new Freshness();
   private final Deque<KvGroups.Group> rest;
 
   /** A group and those that have split off from it. */
@@ -92,7 +92,7 @@ public final class ClusterCount {
           new GroupUnavailableException("this node does not know the cluster map yet"));
     }
     nextFamily();
-    return StepLoop.run(this::step).thenApply(done -> answers.together(new Part(count, next)));
+    return StepLoop.run(this::step).thenApply(done -> replies.together(new Part(count, next)));
   }
 
   private void nextFamily() {
@@ -106,18 +106,18 @@ public final class ClusterCount {
     String group = family.get(turn % family.size()).name();
     NameRange upToLast = new NameRange(Bytes.EMPTY, last.map(name -> name.concat(Bytes.of(0))));
     KvQuery part = new KvQuery.CountRange(kind, table, names.intersect(upToLast));
-    return answers
+    return replies
         .of(group, options, () -> groups.query(group, part, options))
-        .thenApply(answer -> take(group, answer));
+        .thenApply(reply -> take(group, reply));
   }
 
   /** Takes one answer; whether to ask on. */
-  private boolean take(String group, KvResult answer) {
-    if (answer instanceof KvResult.WrongKind) {
+  private boolean take(String group, KvResult reply) {
+    if (reply instanceof KvResult.WrongKind) {
       kind = kind.otherOfTables();
       return true;
     }
-    KvResult.RangeCount counted = (KvResult.RangeCount) answer;
+    KvResult.RangeCount counted = (KvResult.RangeCount) reply;
     if (counted.last().isPresent() && !counted.last().equals(last)) {
       // It has stopped earlier than the others, so they count again.
       last = counted.last();

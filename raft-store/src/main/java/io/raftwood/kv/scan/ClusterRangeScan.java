@@ -108,7 +108,7 @@ public final class ClusterRangeScan {
       return CompletableFuture.failedFuture(
           new GroupUnavailableException("this node does not know the cluster map yet"));
     }
-    return StepLoop.run(this::round).thenApply(done -> answer());
+    return StepLoop.run(this::round).thenApply(done -> reply());
   }
 
   /** Asks all whose records are used up, at the same time, and merges; whether to do so again. */
@@ -124,7 +124,7 @@ public final class ClusterRangeScan {
                 .filter(RangePart::isDry)
                 .map(part -> part.ask(groups, limit, options))
                 .toArray(CompletableFuture<?>[]::new))
-        .thenApply(answered -> merge());
+        .thenApply(replied -> merge());
   }
 
   /** Takes records as long as it is known which comes next; whether a part must be asked again. */
@@ -179,7 +179,7 @@ public final class ClusterRangeScan {
     return records.size() >= request.limit() || bytes >= KvLimits.RANGE_BYTES_MAX;
   }
 
-  private Replicated<Page> answer() {
+  private Replicated<Page> reply() {
     boolean more = parts.stream().anyMatch(part -> part.hasNext() || part.isDry());
     Optional<Bytes> last = more ? Optional.of(lastName()) : Optional.empty();
     return new Replicated<>(

@@ -32,7 +32,7 @@ public final class ClusterScan {
   private final KvGroups groups;
   private final Request request;
   private final RequestOptions options;
-  private final Freshness answers = new Freshness();
+  private final Freshness replies = new Freshness();
   private final List<Shard> shards;
   private final Iterator<Shard> rest;
   private final List<Listed> records = new ArrayList<>();
@@ -87,7 +87,7 @@ public final class ClusterScan {
     }
     boolean overlapping = shards.size() > 1 && shards.get(0).slots().equals(SlotRange.ALL);
     return (overlapping ? merge() : StepLoop.run(this::step))
-        .thenApply(done -> answers.together(new Page(List.copyOf(records), next)));
+        .thenApply(done -> replies.together(new Page(List.copyOf(records), next)));
   }
 
   private CompletableFuture<Void> merge() {
@@ -117,7 +117,7 @@ public final class ClusterScan {
             request.size() - records.size(),
             request.withValues(),
             before);
-    return answers
+    return replies
         .of(shard.name(), options, () -> groups.query(shard.name(), query, options))
         .thenApply(KvResult.Page.class::cast);
   }

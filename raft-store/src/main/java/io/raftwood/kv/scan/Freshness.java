@@ -27,15 +27,15 @@ final class Freshness {
       return CompletableFuture.failedFuture(
           new GroupUnavailableException("the deadline passed before querying " + asked));
     }
-    return query.get().thenApply(answer -> take(asked, answer));
+    return query.get().thenApply(reply -> take(asked, reply));
   }
 
-  private KvResult take(String asked, Replicated<KvResult> answer) {
+  private KvResult take(String asked, Replicated<KvResult> reply) {
     severalGroups |= !group.isEmpty() && !group.equals(asked);
     group = asked;
-    appliedIndex = answer.appliedIndex();
-    stale |= answer.stale();
-    return answer.value();
+    appliedIndex = reply.appliedIndex();
+    stale |= reply.stale();
+    return reply.value();
   }
 
   /** {@code value}, stale if any answer was; with the last answer's index if one group answered. */

@@ -28,7 +28,7 @@ final class NodeReplicas {
   private final KvGroups groups;
   private final String node;
   private final RequestOptions options;
-  private final Freshness answers = new Freshness();
+  private final Freshness replies = new Freshness();
   private final Iterator<Shard> hosted;
   private final boolean mapKnown;
 
@@ -79,7 +79,7 @@ final class NodeReplicas {
   }
 
   private CompletableFuture<KvResult> ask(String group, KvQuery query, int retries) {
-    return answers
+    return replies
         .of(group, options, () -> groups.queryReplica(node, group, query, options))
         .exceptionallyCompose(
             failure -> {
@@ -107,6 +107,6 @@ final class NodeReplicas {
 
   /** {@code value} with what the answers say about how fresh it is. */
   <T> Replicated<T> together(T value) {
-    return answers.together(value);
+    return replies.together(value);
   }
 }

@@ -128,12 +128,12 @@ public final class PeerListing {
   }
 
   /** Takes one group's answer; whether the next group is to be asked. */
-  private boolean take(KvResult answer) {
-    if (answer instanceof KvResult.Page) {
-      return take((KvResult.Page) answer);
+  private boolean take(KvResult reply) {
+    if (reply instanceof KvResult.Page) {
+      return take((KvResult.Page) reply);
     }
-    otherKind |= answer instanceof KvResult.WrongKind;
-    tooLarge |= answer instanceof KvResult.PageTooLarge;
+    otherKind |= reply instanceof KvResult.WrongKind;
+    tooLarge |= reply instanceof KvResult.PageTooLarge;
     return !tooLarge;
   }
 

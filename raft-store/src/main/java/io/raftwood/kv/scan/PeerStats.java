@@ -106,12 +106,12 @@ public final class PeerStats {
   }
 
   /** Adds one answer; whether to go on. */
-  private boolean add(KvResult answer) {
-    if (answer instanceof KvResult.Totals) {
-      keys = keys.plus(((KvResult.Totals) answer).keys());
-      hashes = hashes.plus(((KvResult.Totals) answer).hashes());
-    } else if (answer instanceof KvResult.Tables) {
-      KvResult.Tables page = (KvResult.Tables) answer;
+  private boolean add(KvResult reply) {
+    if (reply instanceof KvResult.Totals) {
+      keys = keys.plus(((KvResult.Totals) reply).keys());
+      hashes = hashes.plus(((KvResult.Totals) reply).hashes());
+    } else if (reply instanceof KvResult.Tables) {
+      KvResult.Tables page = (KvResult.Tables) reply;
       page.tables().forEach(this::add);
       groupListed = page.end() || page.tables().isEmpty();
     }

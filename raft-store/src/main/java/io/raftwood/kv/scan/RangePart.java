@@ -50,18 +50,18 @@ final class RangePart {
     return groups
         .query(group, query, options)
         .thenCompose(
-            answer -> {
-              if (answer.value() instanceof KvResult.WrongKind) {
+            reply -> {
+              if (reply.value() instanceof KvResult.WrongKind) {
                 kind = kind.otherOfTables();
                 return ask(groups, limit, options);
               }
-              take(answer);
+              take(reply);
               return CompletableFuture.completedFuture(null);
             });
   }
 
-  private void take(Replicated<KvResult> answer) {
-    KvResult.Range page = (KvResult.Range) answer.value();
+  private void take(Replicated<KvResult> reply) {
+    KvResult.Range page = (KvResult.Range) reply.value();
     records = page.records();
     at = 0;
     followed = page.last().isPresent();
@@ -71,8 +71,8 @@ final class RangePart {
       boolean listed = hasNext() && records.get(records.size() - 1).name().equals(last);
       rest = listed ? request.behind(last).names() : rest.behind(last, request.reverse());
     }
-    appliedIndex = answer.appliedIndex();
-    stale |= answer.stale();
+    appliedIndex = reply.appliedIndex();
+    stale |= reply.stale();
   }
 
   /** Whether it must be asked for its next record. */

@@ -37,18 +37,18 @@ public final class SnapshotRequests {
   /** Asks for one of every replica of {@code group}, or of all groups; does not fail. */
   public CompletableFuture<List<SnapshotReport>> take(
       Optional<String> group, JobProgress progress) {
-    List<CompletableFuture<SnapshotReport>> answers = new ArrayList<>();
+    List<CompletableFuture<SnapshotReport>> replies = new ArrayList<>();
     for (GroupRecord record : directory.map().map(ClusterMap::begunGroups).orElse(List.of())) {
       if (group.isEmpty() || group.get().equals(record.name())) {
         for (NodeRecord node : directory.map().orElseThrow().nodes()) {
           if (node.registered() && record.hostedBy(node.name())) {
-            answers.add(take(record.name(), node, progress));
+            replies.add(take(record.name(), node, progress));
           }
         }
       }
     }
-    return CompletableFuture.allOf(answers.toArray(new CompletableFuture<?>[0]))
-        .thenApply(done -> answers.stream().map(CompletableFuture::join).toList());
+    return CompletableFuture.allOf(replies.toArray(new CompletableFuture<?>[0]))
+        .thenApply(done -> replies.stream().map(CompletableFuture::join).toList());
   }
 
   private CompletableFuture<SnapshotReport> take(

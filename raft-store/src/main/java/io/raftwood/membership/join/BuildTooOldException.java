@@ -1,6 +1,6 @@
 package io.raftwood.membership.join;
 
-import io.raftwood.raft.FeatureLevel;
+import io.raftwood.level.FeatureLevel;
 
 /** A data directory or a cluster has a feature level that this build does not know. */
 public final class BuildTooOldException extends DataDirectoryException {

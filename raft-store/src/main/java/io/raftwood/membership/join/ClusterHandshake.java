@@ -49,7 +49,7 @@ public final class ClusterHandshake {
   private final LogPositions positions;
   private final LongSupplier nanoClock;
   private final ClusterCommands commands;
-  private final Map<String, HelloResponse> answers = new ConcurrentHashMap<>();
+  private final Map<String, HelloResponse> replies = new ConcurrentHashMap<>();
   private final Set<String> outstanding = ConcurrentHashMap.newKeySet();
   private final CompletableFuture<JoinOutcome> outcome = new CompletableFuture<>();
   private final long startedNanos;
@@ -118,7 +118,7 @@ public final class ClusterHandshake {
     }
     boolean patienceOver = nanoClock.getAsLong() - startedNanos >= PATIENCE.toNanos();
     return new JoinState(
-        identities.current(), plan, others().keySet(), answers, lastLogIndexes.get(), patienceOver);
+        identities.current(), plan, others().keySet(), replies, lastLogIndexes.get(), patienceOver);
   }
 
   /**
@@ -148,9 +148,9 @@ public final class ClusterHandshake {
   }
 
   private Optional<ClusterMap> newestMap(NodeIdentity self) {
-    return answers.values().stream()
-        .filter(answer -> answer.identity().formed())
-        .flatMap(answer -> answer.map().stream())
+    return replies.values().stream()
+        .filter(reply -> reply.identity().formed())
+        .flatMap(reply -> reply.map().stream())
         .filter(map -> self.clusterId().map(map.clusterId()::equals).orElse(true))
         .max(Comparator.comparingLong(ClusterMap::epoch));
   }
@@ -162,16 +162,16 @@ public final class ClusterHandshake {
     Bytes request = HelloCodec.encode(new HelloRequest(identities.current(), plan));
     transport
         .call(address, PeerMessageKind.HELLO, request, POLL_TIMEOUT)
-        .thenApply(HelloCodec::decodeAnswer)
+        .thenApply(HelloCodec::decodeReply)
         .whenComplete(
-            (answer, failure) -> {
-              if (failure == null && !OldBuildAdvice.given(answer)) {
-                answers.put(name, answer);
+            (reply, failure) -> {
+              if (failure == null && !OldBuildAdvice.given(reply)) {
+                replies.put(name, reply);
               } else if (failure == null) {
                 // An older build ran here before; the others are about to notice.
-                answers.remove(name);
+                replies.remove(name);
               } else {
-                answers.remove(name);
+                replies.remove(name);
                 undecodable(name, failure);
               }
               outstanding.remove(name);
@@ -213,7 +213,7 @@ public final class ClusterHandshake {
           "node '{}' abandons an unfinished cluster formation: {}", self.name(), step.reason());
       // A new incarnation, because this one has promised itself to the old formation for good.
       identities.save(NodeIdentity.fresh(self.name(), identities.newIncarnation(), self.starts()));
-      answers.clear();
+      replies.clear();
       return true;
     }
 

@@ -1,8 +1,8 @@
 package io.raftwood.membership.join;
 
 import io.raftwood.bytes.MalformedBytesException;
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.membership.level.LevelFile;
-import io.raftwood.raft.FeatureLevel;
 import io.raftwood.raft.TestFault;
 import io.raftwood.storage.DurableFiles;
 import java.io.IOException;

@@ -49,7 +49,7 @@ public final class HelloCodec {
               new HelloRequest(
                   f.field(HelloRequest::identity, IDENTITY), f.field(HelloRequest::plan, PLAN)));
 
-  private static final Layout<HelloResponse> ANSWER =
+  private static final Layout<HelloResponse> REPLY =
       Layout.inFormat(
           1,
           f ->
@@ -70,11 +70,11 @@ public final class HelloCodec {
     return REQUEST.decode(bytes);
   }
 
-  public static Bytes encode(HelloResponse answer) {
-    return ANSWER.encode(answer);
+  public static Bytes encode(HelloResponse reply) {
+    return REPLY.encode(reply);
   }
 
-  public static HelloResponse decodeAnswer(Bytes bytes) {
-    return ANSWER.decode(bytes);
+  public static HelloResponse decodeReply(Bytes bytes) {
+    return REPLY.decode(bytes);
   }
 }

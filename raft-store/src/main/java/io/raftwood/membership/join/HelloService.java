@@ -51,14 +51,14 @@ public final class HelloService implements PeerService {
       if (refusal.isPresent()) {
         return refusal.get();
       }
-      HelloResponse answer =
+      HelloResponse reply =
           new HelloResponse(
               identities.current(),
               serving.getAsBoolean(),
               plan,
               directory.map().map(map -> shownTo(asking, map)),
               board.reportedCommits(asking.name(), asking.incarnation()));
-      return CompletableFuture.completedFuture(HelloCodec.encode(answer));
+      return CompletableFuture.completedFuture(HelloCodec.encode(reply));
     } catch (MalformedBytesException e) {
       return CompletableFuture.failedFuture(e);
     }

@@ -5,7 +5,7 @@ import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.cluster.ClusterFields;
 import io.raftwood.cluster.formation.Formation;
 import io.raftwood.cluster.formation.FormationCodec;
-import io.raftwood.raft.FeatureLevel;
+import io.raftwood.level.FeatureLevel;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

@@ -40,7 +40,7 @@ final class JoinRules {
 
   private Optional<JoinStep> misnamed() {
     // A member may have the address of one that was removed since.
-    return facts.answers().entrySet().stream()
+    return facts.replies().entrySet().stream()
         .filter(entry -> !entry.getKey().equals(entry.getValue().identity().name()))
         .filter(entry -> !self.formed() || !entry.getValue().identity().formed())
         .findFirst()
@@ -58,7 +58,7 @@ final class JoinRules {
     if (refusal.isPresent()) {
       return refusal.get();
     }
-    if (!facts.everyoneAnswered() && !facts.patienceOver()) {
+    if (!facts.everyoneReplied() && !facts.patienceOver()) {
       return new JoinStep.Wait("a response from " + facts.silent());
     }
     Formation formation = self.formation().orElseThrow();
@@ -72,7 +72,7 @@ final class JoinRules {
   private Optional<JoinStep> foreign() {
     List<HelloResponse> others =
         facts.members().stream()
-            .filter(answer -> !answer.identity().clusterId().equals(self.clusterId()))
+            .filter(reply -> !reply.identity().clusterId().equals(self.clusterId()))
             .toList();
     boolean serving = others.stream().anyMatch(HelloResponse::serving);
     boolean half = 2 * others.size() >= facts.asked().size() + 1;
@@ -122,9 +122,9 @@ final class JoinRules {
 
   private JoinStep joinRunning() {
     NodeIdentity one = facts.members().get(0).identity();
-    for (HelloResponse answer : facts.members()) {
-      if (!answer.identity().clusterId().equals(one.clusterId())) {
-        return JoinRefusals.contradictory(one, answer.identity());
+    for (HelloResponse reply : facts.members()) {
+      if (!reply.identity().clusterId().equals(one.clusterId())) {
+        return JoinRefusals.contradictory(one, reply.identity());
       }
     }
     Formation formation = one.formation().orElseThrow();
@@ -149,7 +149,7 @@ final class JoinRules {
   /** Those who have answered may not have heard of a node that was added just now. */
   private JoinStep unknown(Formation formation) {
     boolean told = facts.newestMap(formation.clusterId()).isPresent();
-    if (told && (facts.everyoneAnswered() || facts.patienceOver())) {
+    if (told && (facts.everyoneReplied() || facts.patienceOver())) {
       return JoinRefusals.unknown(
           self, formation.clusterId(), facts.plan().node(self.name()).orElseThrow());
     }
@@ -182,12 +182,12 @@ final class JoinRules {
   // ---- nobody is a member yet
 
   private JoinStep form() {
-    for (HelloResponse answer : facts.answers().values()) {
-      if (!answer.plan().equals(facts.plan())) {
-        return JoinRefusals.planDiffers(self, answer.identity());
+    for (HelloResponse reply : facts.replies().values()) {
+      if (!reply.plan().equals(facts.plan())) {
+        return JoinRefusals.planDiffers(self, reply.identity());
       }
     }
-    if (!facts.everyoneAnswered()) {
+    if (!facts.everyoneReplied()) {
       return new JoinStep.Wait(
           "a response from "
               + facts.silent()
@@ -209,10 +209,10 @@ final class JoinRules {
             facts.plan().dataGroups(), facts.plan().nodes().stream().map(this::member).toList());
     Set<String> committedElsewhere = new TreeSet<>();
     facts
-        .answers()
+        .replies()
         .forEach(
-            (name, answer) -> {
-              Optional<Formation> agreed = answer.identity().formation();
+            (name, reply) -> {
+              Optional<Formation> agreed = reply.identity().formation();
               if (agreed.isPresent() && !agreed.get().equals(formation)) {
                 committedElsewhere.add(name);
               }
@@ -228,8 +228,8 @@ final class JoinRules {
       return new JoinStep.Abandon("the configuration has changed");
     }
     Set<String> undecided = new TreeSet<>();
-    for (HelloResponse answer : facts.answers().values()) {
-      NodeIdentity other = answer.identity();
+    for (HelloResponse reply : facts.replies().values()) {
+      NodeIdentity other = reply.identity();
       Optional<Formation.Member> listed = formation.member(other.name());
       if (listed.isEmpty() || !listed.get().incarnation().equals(other.incarnation())) {
         return new JoinStep.Abandon("node '" + other.name() + "' has lost its data directory");
@@ -247,7 +247,7 @@ final class JoinRules {
     String incarnation =
         node.name().equals(self.name())
             ? self.incarnation()
-            : facts.answers().get(node.name()).identity().incarnation();
+            : facts.replies().get(node.name()).identity().incarnation();
     return new Formation.Member(node.name(), node.http(), node.raft(), incarnation);
   }
 }

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
  * @param self its identity
  * @param plan what its configuration says; names the node itself too
  * @param asked the names of the nodes that it asks, itself not among them
- * @param answers the latest answer of each node that can be reached, by the name it was asked by
+ * @param replies the latest answer of each node that can be reached, by the name it was asked by
  * @param lastLogIndexes what its disk holds
  * @param patienceOver whether it has waited long enough for nodes that do not answer
  */
@@ -25,40 +25,40 @@ record JoinState(
     NodeIdentity self,
     FormationPlan plan,
     Set<String> asked,
-    Map<String, HelloResponse> answers,
+    Map<String, HelloResponse> replies,
     Map<String, Long> lastLogIndexes,
     boolean patienceOver) {
   JoinState {
-    answers = new TreeMap<>(answers);
+    replies = new TreeMap<>(replies);
   }
 
   /** The answers of members of some cluster. */
   List<HelloResponse> members() {
-    return answers.values().stream().filter(answer -> answer.identity().formed()).toList();
+    return replies.values().stream().filter(reply -> reply.identity().formed()).toList();
   }
 
-  boolean everyoneAnswered() {
-    return answers.keySet().containsAll(asked);
+  boolean everyoneReplied() {
+    return replies.keySet().containsAll(asked);
   }
 
   Set<String> silent() {
     Set<String> silent = new TreeSet<>(asked);
-    silent.removeAll(answers.keySet());
+    silent.removeAll(replies.keySet());
     return silent;
   }
 
   /** The newest cluster map told by members of {@code clusterId}. */
   Optional<ClusterMap> newestMap(String clusterId) {
     return members().stream()
-        .flatMap(answer -> answer.map().stream())
+        .flatMap(reply -> reply.map().stream())
         .filter(map -> map.clusterId().equals(clusterId))
         .max(Comparator.comparingLong(ClusterMap::epoch));
   }
 
   /** Per group the most that any node remembers of our reports. */
   Map<String, Long> reportedCommits() {
-    return answers.values().stream()
-        .flatMap(answer -> answer.reportedCommits().entrySet().stream())
+    return replies.values().stream()
+        .flatMap(reply -> reply.reportedCommits().entrySet().stream())
         .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, Math::max, TreeMap::new));
   }
 }

@@ -29,9 +29,9 @@ public final class OldBuildAdvice implements PeerService {
     this.tooOld = tooOld;
   }
 
-  /** Whether {@code answer} was meant for an older build than this one. */
-  static boolean given(HelloResponse answer) {
-    return answer.identity().name().equals(NAME);
+  /** Whether {@code reply} was meant for an older build than this one. */
+  static boolean given(HelloResponse reply) {
+    return reply.identity().name().equals(NAME);
   }
 
   @Override
@@ -41,25 +41,25 @@ public final class OldBuildAdvice implements PeerService {
 
   @Override
   public CompletableFuture<Bytes> serve(Optional<String> sender, Bytes request) {
-    CompletableFuture<Bytes> answer = hello.serve(sender, request);
+    CompletableFuture<Bytes> reply = hello.serve(sender, request);
     try {
       NodeIdentity asking = HelloCodec.decodeRequest(request).identity();
       return asking.formed() || !tooOld.test(asking.name())
-          ? answer
-          : answer.thenApply(bytes -> HelloCodec.encode(advise(HelloCodec.decodeAnswer(bytes))));
+          ? reply
+          : reply.thenApply(bytes -> HelloCodec.encode(advise(HelloCodec.decodeReply(bytes))));
     } catch (MalformedBytesException e) {
-      return answer;
+      return reply;
     }
   }
 
-  private static HelloResponse advise(HelloResponse answer) {
-    NodeIdentity self = answer.identity();
+  private static HelloResponse advise(HelloResponse reply) {
+    NodeIdentity self = reply.identity();
     return new HelloResponse(
         new NodeIdentity(
             NAME, self.incarnation(), self.starts(), self.phase(), self.index(), self.formation()),
-        answer.serving(),
-        answer.plan(),
-        answer.map(),
-        answer.reportedCommits());
+        reply.serving(),
+        reply.plan(),
+        reply.map(),
+        reply.reportedCommits());
   }
 }

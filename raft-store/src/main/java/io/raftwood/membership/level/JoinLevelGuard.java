@@ -3,7 +3,7 @@ package io.raftwood.membership.level;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.NodeRecord;
 import io.raftwood.cluster.command.ClusterCommand;
-import io.raftwood.raft.FeatureLevel;
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.failure.GroupUnavailableException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -92,8 +92,8 @@ public final class JoinLevelGuard {
     return members
         .ask(map.get().orElseThrow().clusterId(), node.get(), level)
         .thenCompose(
-            answer ->
-                answer
+            reply ->
+                reply
                     .filter(said -> said.incarnation().equals(newcomer.incarnation()))
                     .filter(said -> said.noted() >= level)
                     .map(said -> admit(newcomer, said.noted(), proposal))

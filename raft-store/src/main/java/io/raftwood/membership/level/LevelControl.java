@@ -3,7 +3,7 @@ package io.raftwood.membership.level;
 import io.raftwood.admin.LevelAdmin;
 import io.raftwood.admin.LevelReport;
 import io.raftwood.cluster.ClusterMap;
-import io.raftwood.raft.FeatureLevel;
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.failure.GroupUnavailableException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

@@ -2,9 +2,9 @@ package io.raftwood.membership.level;
 
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.machine.ClusterMachine;
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.Committed;
 import io.raftwood.raft.Deadline;
-import io.raftwood.raft.FeatureLevel;
 import io.raftwood.raft.RaftGroup;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.entry.KernelCommand;
@@ -81,7 +81,7 @@ public final class LevelRaiser {
         () ->
             members
                 .ask(known.get(), rested ? FeatureLevel.NEWEST : FeatureLevel.FIRST)
-                .thenCompose(answered -> raiseToWhatIsNoted(meta, known.get())));
+                .thenCompose(replied -> raiseToWhatIsNoted(meta, known.get())));
   }
 
   private CompletableFuture<?> raiseToWhatIsNoted(RaftGroup meta, ClusterMap known) {
@@ -139,7 +139,7 @@ public final class LevelRaiser {
             ReadConsistency.LOCAL,
             Deadline.after(TIMEOUT),
             Runnable::run)
-        .thenApply(answer -> ClusterMachine.decodeAnswer(answer.result()).orElseThrow());
+        .thenApply(reply -> ClusterMachine.decodeReply(reply.result()).orElseThrow());
   }
 
   private static CompletableFuture<Committed> propose(RaftGroup group, KernelCommand command) {

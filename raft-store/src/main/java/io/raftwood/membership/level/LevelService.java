@@ -2,8 +2,8 @@ package io.raftwood.membership.level;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.peer.PeerService;
-import io.raftwood.raft.FeatureLevel;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -58,15 +58,15 @@ public final class LevelService implements PeerService {
         tooOld.accept(question.note());
       } else if (question.note() > note.level()) {
         return CompletableFuture.runAsync(() -> note.raise(question.note()), files)
-            .thenApply(done -> answer());
+            .thenApply(done -> reply());
       }
-      return CompletableFuture.completedFuture(answer());
+      return CompletableFuture.completedFuture(reply());
     } catch (MalformedBytesException e) {
       return CompletableFuture.failedFuture(e);
     }
   }
 
-  private Bytes answer() {
+  private Bytes reply() {
     Self now = self.get();
     return new LevelResponse(
             now.node(),

@@ -4,9 +4,9 @@ import io.raftwood.admin.LevelReport;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.NodeRecord;
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.peer.PeerMessageKind;
 import io.raftwood.peer.PeerTransport;
-import io.raftwood.raft.FeatureLevel;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -35,10 +35,10 @@ public final class MemberLevels {
   /**
    * What was last heard of a node.
    *
-   * @param answer its last answer. What a disk has noted stays true while its node is down
+   * @param reply its last answer. What a disk has noted stays true while its node is down
    * @param failure why it did not answer the last question; empty if it did
    */
-  private record Heard(Optional<LevelResponse> answer, String failure) {}
+  private record Heard(Optional<LevelResponse> reply, String failure) {}
 
   /** Asks all members of {@code map}; completes once each has answered or failed to. */
   public CompletableFuture<Void> ask(ClusterMap map) {
@@ -61,16 +61,16 @@ public final class MemberLevels {
         .call(node.raft(), PeerMessageKind.FEATURE_LEVEL, question, TIMEOUT)
         .thenApply(LevelResponse::decode)
         .handle(
-            (answer, failure) -> {
+            (reply, failure) -> {
               if (failure == null) {
-                heard.put(node.name(), new Heard(Optional.of(answer), ""));
-                return Optional.of(answer);
+                heard.put(node.name(), new Heard(Optional.of(reply), ""));
+                return Optional.of(reply);
               }
               String why = String.valueOf(failure.getMessage());
               heard.compute(
                   node.name(),
                   (name, before) ->
-                      new Heard(before == null ? Optional.empty() : before.answer(), why));
+                      new Heard(before == null ? Optional.empty() : before.reply(), why));
               return Optional.empty();
             });
   }
@@ -85,7 +85,7 @@ public final class MemberLevels {
   int notedByAll(ClusterMap map) {
     return map.nodes().stream()
         .filter(NodeRecord::registered)
-        .mapToInt(node -> answer(node).map(LevelResponse::noted).orElse(FeatureLevel.FIRST))
+        .mapToInt(node -> reply(node).map(LevelResponse::noted).orElse(FeatureLevel.FIRST))
         .min()
         .orElse(FeatureLevel.FIRST);
   }
@@ -97,8 +97,8 @@ public final class MemberLevels {
             .filter(NodeRecord::registered)
             .mapToLong(
                 node ->
-                    answer(node)
-                        .filter(answer -> failure(node).isEmpty() && answer.newest() >= level)
+                    reply(node)
+                        .filter(reply -> failure(node).isEmpty() && reply.newest() >= level)
                         .map(LevelResponse::secondsKnown)
                         .orElse(0L))
             .min()
@@ -106,10 +106,10 @@ public final class MemberLevels {
     return Duration.ofSeconds(seconds);
   }
 
-  private Optional<LevelResponse> answer(NodeRecord node) {
+  private Optional<LevelResponse> reply(NodeRecord node) {
     return Optional.ofNullable(heard.get(node.name()))
-        .flatMap(Heard::answer)
-        .filter(answer -> answer.incarnation().equals(node.incarnation()));
+        .flatMap(Heard::reply)
+        .filter(reply -> reply.incarnation().equals(node.incarnation()));
   }
 
   private String failure(NodeRecord node) {
@@ -124,24 +124,24 @@ public final class MemberLevels {
             node ->
                 new LevelReport.Node(
                     node.name(),
-                    answer(node).map(LevelResponse::newest).orElse(0),
+                    reply(node).map(LevelResponse::newest).orElse(0),
                     present >= level ? Optional.empty() : obstacle(node, level)))
         .toList();
   }
 
   private Optional<String> obstacle(NodeRecord node, int level) {
-    Optional<LevelResponse> answer = answer(node);
-    if (answer.filter(said -> said.noted() >= level).isPresent()) {
+    Optional<LevelResponse> reply = reply(node);
+    if (reply.filter(said -> said.noted() >= level).isPresent()) {
       return Optional.empty();
     }
     if (knowsNone(node.name())) {
       return Optional.of("its build knows no feature levels: upgrade it");
     }
-    if (!failure(node).isEmpty() || answer.isEmpty()) {
+    if (!failure(node).isEmpty() || reply.isEmpty()) {
       return Optional.of("it does not answer: start it, or remove it from the cluster");
     }
-    return answer.get().newest() < level
-        ? Optional.of("its build knows levels up to " + answer.get().newest() + ": upgrade it")
+    return reply.get().newest() < level
+        ? Optional.of("its build knows levels up to " + reply.get().newest() + ": upgrade it")
         : Optional.empty();
   }
 }

@@ -1,12 +1,12 @@
 package io.raftwood.membership.meta;
 
-import io.raftwood.concurrent.Futures;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.command.ClusterCommand;
 import io.raftwood.cluster.command.ClusterResultCodec;
 import io.raftwood.cluster.machine.ClusterMachine;
+import io.raftwood.concurrent.Futures;
 import io.raftwood.membership.level.JoinLevelGuard;
 import io.raftwood.peer.PeerService;
 import io.raftwood.raft.Command;
@@ -19,7 +19,6 @@ import io.raftwood.raft.failure.ReplicationException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 
 /** Proposes the commands of {@code CLUSTER_COMMAND} messages, if this node leads the meta group. */
@@ -57,7 +56,7 @@ public final class ClusterCommandService implements PeerService {
       ClusterCommandRequest asked = ClusterCommandRequest.decode(request);
       Optional<CompletableFuture<Bytes>> refusal =
           subject(asked.command()).flatMap(node -> PeerService.refusal(sender, node));
-      return refusal.isPresent() ? refusal.get() : answer(asked);
+      return refusal.isPresent() ? refusal.get() : reply(asked);
     } catch (MalformedBytesException e) {
       return CompletableFuture.failedFuture(e);
     }
@@ -74,7 +73,7 @@ public final class ClusterCommandService implements PeerService {
     return Optional.empty();
   }
 
-  private CompletableFuture<Bytes> answer(ClusterCommandRequest request) {
+  private CompletableFuture<Bytes> reply(ClusterCommandRequest request) {
     return handle(request).thenApply(ClusterCommandReply.Codec::encode);
   }
 
@@ -104,7 +103,7 @@ public final class ClusterCommandService implements PeerService {
                 ReadConsistency.LOCAL,
                 Deadline.after(TIMEOUT),
                 Runnable::run)
-            .thenApply(answer -> ClusterMachine.decodeAnswer(answer.result()))
+            .thenApply(reply -> ClusterMachine.decodeReply(reply.result()))
             .exceptionally(e -> Optional.empty());
     return new ClusterCommandReply.Decided(
         ClusterResultCodec.decode(committed.result()), map.getNow(Optional.empty()));

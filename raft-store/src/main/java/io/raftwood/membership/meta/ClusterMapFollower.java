@@ -44,14 +44,14 @@ public final class ClusterMapFollower {
         .thenAccept(this::seen);
   }
 
-  private void seen(QueryResult answer) {
-    Bytes map = answer.result();
+  private void seen(QueryResult reply) {
+    Bytes map = reply.result();
     if (map.isEmpty()) {
       found();
     } else if (!map.equals(last)) {
       last = map;
       // After an unsafe recovery a replica may still hold the map of the cluster that was.
-      ClusterMachine.decodeAnswer(map)
+      ClusterMachine.decodeReply(map)
           .filter(found -> found.clusterId().equals(formation.clusterId()))
           .ifPresent(directory::offer);
     }

@@ -107,8 +107,7 @@ public final class MetaGroupAccess {
     return replica
         .get()
         .query(ClusterMachine.mapQuery(), ReadConsistency.LINEARIZABLE, deadline, scheduler)
-        .thenAccept(
-            answer -> ClusterMachine.decodeAnswer(answer.result()).ifPresent(directory::offer))
+        .thenAccept(reply -> ClusterMachine.decodeReply(reply.result()).ifPresent(directory::offer))
         .exceptionally(failure -> null);
   }
 
@@ -125,7 +124,7 @@ public final class MetaGroupAccess {
     return replica
         .get()
         .query(ClusterMachine.usersQuery(), consistency, deadline, scheduler)
-        .thenAccept(answer -> take(answer.result(), consistency == ReadConsistency.LINEARIZABLE));
+        .thenAccept(reply -> take(reply.result(), consistency == ReadConsistency.LINEARIZABLE));
   }
 
   private void take(Bytes encoded, boolean confirmed) {

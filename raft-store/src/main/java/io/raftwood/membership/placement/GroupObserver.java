@@ -129,7 +129,7 @@ public final class GroupObserver {
   private Set<PeerId> full(ClusterMap map, String group) {
     return map.nodes().stream()
         .flatMap(node -> board.report(node.name(), StatusBoard.FRESH).stream())
-        .filter(report -> report.figures().room().atMost(DiskSpace.FULL))
+        .filter(report -> report.figures().space().atMost(DiskSpace.FULL))
         .flatMap(report -> map.peerOf(group, report.node()).stream())
         .collect(Collectors.toSet());
   }

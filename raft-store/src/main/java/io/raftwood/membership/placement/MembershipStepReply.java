@@ -1,11 +1,10 @@
 package io.raftwood.membership.placement;
 
-import io.raftwood.concurrent.Futures;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.Layout;
+import io.raftwood.concurrent.Futures;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 
 /**
  * The answer to {@link MembershipStepRequest}.

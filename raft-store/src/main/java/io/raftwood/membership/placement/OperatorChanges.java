@@ -67,11 +67,11 @@ public final class OperatorChanges {
     long epoch = directory.epoch();
     return attempt(change, force, deadline, REPETITIONS_MAX)
         .thenCompose(
-            answer ->
-                answer.verdict() == Verdict.MADE
-                    ? CompletableFuture.completedFuture(answer)
+            reply ->
+                reply.verdict() == Verdict.MADE
+                    ? CompletableFuture.completedFuture(reply)
                     : reconsider(
-                        answer,
+                        reply,
                         epoch,
                         () -> attempt(change, force, deadline, REPETITIONS_MAX),
                         deadline));
@@ -144,7 +144,7 @@ public final class OperatorChanges {
             result ->
                 result instanceof ClusterResult.EpochMismatch && repetitions > 0
                     ? attempt(change, force, deadline, repetitions - 1)
-                    : CompletableFuture.completedFuture(answer(wish, result)));
+                    : CompletableFuture.completedFuture(reply(wish, result)));
   }
 
   private Optional<String> busy(ClusterMap map, Wish wish) {
@@ -155,7 +155,7 @@ public final class OperatorChanges {
         .findFirst();
   }
 
-  private NodeChangeResult answer(Wish wish, ClusterResult result) {
+  private NodeChangeResult reply(Wish wish, ClusterResult result) {
     if (result instanceof ClusterResult.Accepted accepted) {
       if (wish.handsOver()) {
         wish.groups().forEach(group -> handOver.accept(group.group()));

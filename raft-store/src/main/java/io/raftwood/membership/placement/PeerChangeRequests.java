@@ -135,10 +135,10 @@ public final class PeerChangeRequests implements PeerChanges {
     return changes
         .make(change, false, Deadline.after(PROPOSAL_TIME))
         .thenCompose(
-            answer ->
-                answer.verdict() == NodeChangeResult.Verdict.MADE
+            reply ->
+                reply.verdict() == NodeChangeResult.Verdict.MADE
                     ? awaited(before, group, done)
-                    : refused(answer.message()))
+                    : refused(reply.message()))
         .exceptionally(
             failure ->
                 new Outcome.UnderWay(

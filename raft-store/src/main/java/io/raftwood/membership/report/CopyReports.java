@@ -1,10 +1,10 @@
 package io.raftwood.membership.report;
 
-import io.raftwood.raft.FeatureLevel;
 import io.raftwood.admin.Alarm;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.Layout;
 import io.raftwood.cluster.ClusterFields;
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.peer.PeerService;
 import io.raftwood.raft.CopyProgress;
 import java.time.Duration;

@@ -23,7 +23,7 @@ public final class GroupDiskSpace {
   private final StatusBoard board;
 
   /** Without those that have ample room. */
-  private volatile Map<String, DiskSpace> rooms = Map.of();
+  private volatile Map<String, DiskSpace> spaces = Map.of();
 
   /** The groups of {@code cluster}, as the node called {@code self} sees them. */
   public GroupDiskSpace(String self, ClusterDirectory cluster, StatusBoard board) {
@@ -34,7 +34,7 @@ public final class GroupDiskSpace {
 
   /** The room of {@code group}. */
   public DiskSpace of(String group) {
-    Map<String, DiskSpace> now = rooms;
+    Map<String, DiskSpace> now = spaces;
     return now.isEmpty() ? DiskSpace.AMPLE : now.getOrDefault(group, DiskSpace.AMPLE);
   }
 
@@ -42,22 +42,23 @@ public final class GroupDiskSpace {
   public void look(DiskSpace own) {
     Map<String, DiskSpace> found = new HashMap<>();
     for (GroupRecord group : cluster.map().map(ClusterMap::groups).orElse(List.of())) {
-      DiskSpace room = group.voters().contains(self) ? room(group.voters(), own) : DiskSpace.AMPLE;
-      if (room != DiskSpace.AMPLE) {
-        found.put(group.name(), room);
+      DiskSpace space =
+          group.voters().contains(self) ? space(group.voters(), own) : DiskSpace.AMPLE;
+      if (space != DiskSpace.AMPLE) {
+        found.put(group.name(), space);
       }
     }
-    rooms = Map.copyOf(found);
+    spaces = Map.copyOf(found);
   }
 
-  private DiskSpace room(List<String> voters, DiskSpace own) {
+  private DiskSpace space(List<String> voters, DiskSpace own) {
     List<DiskSpace> known = new ArrayList<>(List.of(own));
     for (String voter : voters) {
       if (!voter.equals(self)) {
         board
             .report(voter, StatusBoard.FRESH)
             .map(NodeReport::figures)
-            .map(NodeStats::room)
+            .map(NodeStats::space)
             .ifPresent(known::add);
       }
     }

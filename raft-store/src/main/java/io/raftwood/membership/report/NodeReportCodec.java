@@ -24,7 +24,7 @@ public final class NodeReportCodec {
           ReplicaStatus.Role.LEARNER,
           ReplicaStatus.Role.STOPPED);
 
-  private static final List<DiskSpace> ROOMS_BY_TAG =
+  private static final List<DiskSpace> SPACES_BY_TAG =
       List.of(DiskSpace.AMPLE, DiskSpace.SHORT, DiskSpace.FULL, DiskSpace.EXHAUSTED);
 
   private static final Layout<ReplicaStatus> REPLICA =
@@ -48,7 +48,7 @@ public final class NodeReportCodec {
               f.text(NodeStats::version),
               f.counter(NodeStats::diskFreeBytes),
               f.counter(NodeStats::diskTotalBytes),
-              f.oneOf(NodeStats::room, ROOMS_BY_TAG));
+              f.oneOf(NodeStats::space, SPACES_BY_TAG));
 
   private static final Layout<NodeReport> LAYOUT =
       Layout.inFormat(

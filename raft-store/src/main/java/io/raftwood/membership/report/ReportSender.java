@@ -52,7 +52,7 @@ public final class ReportSender {
               if (outstanding.add(name)) {
                 transport
                     .call(address, PeerMessageKind.REPORT, encoded, TIMEOUT)
-                    .whenComplete((answer, failure) -> outstanding.remove(name));
+                    .whenComplete((reply, failure) -> outstanding.remove(name));
               }
             });
   }

@@ -1,8 +1,8 @@
 package io.raftwood.peer.tls;
 
-import io.raftwood.concurrent.Daemons;
 import io.netty.channel.ChannelHandler;
 import io.netty.handler.ssl.SslHandler;
+import io.raftwood.concurrent.Daemons;
 import io.raftwood.peer.NodeAddress;
 import io.raftwood.tls.CertificateNames;
 import io.raftwood.tls.OpenConnections;
@@ -13,8 +13,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import javax.net.ssl.SSLContext;

@@ -20,24 +20,24 @@ import java.util.function.Supplier;
 public final class DiskSpaceGate {
   private final String group;
   private final MachineTable machines;
-  private final Supplier<DiskSpace> room;
+  private final Supplier<DiskSpace> space;
   private final LongAdder refused = new LongAdder();
 
   /**
    * A gate of {@code group}.
    *
    * @param machines know which commands add data
-   * @param room of the group now; cheap
+   * @param space of the group now; cheap
    */
-  public DiskSpaceGate(String group, List<Machine> machines, Supplier<DiskSpace> room) {
+  public DiskSpaceGate(String group, List<Machine> machines, Supplier<DiskSpace> space) {
     this.group = group;
     this.machines = new MachineTable(machines);
-    this.room = room;
+    this.space = space;
   }
 
   /** Why {@code command} must not be proposed now, if so. */
   public Optional<DiskFullException> refusal(Command command) {
-    DiskSpace now = room.get();
+    DiskSpace now = space.get();
     if (!now.atMost(DiskSpace.FULL) || passes(command, now)) {
       return Optional.empty();
     }
@@ -76,7 +76,7 @@ public final class DiskSpaceGate {
   }
 
   /** The room of the group now. */
-  public DiskSpace room() {
-    return room.get();
+  public DiskSpace space() {
+    return space.get();
   }
 }

@@ -3,11 +3,11 @@ package io.raftwood.raft.apply;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.change.ChangeSink;
 import io.raftwood.change.PendingChanges;
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.memory.MemoryMeter;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Committed;
 import io.raftwood.raft.CorruptEntryException;
-import io.raftwood.raft.FeatureLevel;
 import io.raftwood.raft.Ownership;
 import io.raftwood.raft.RetryKey;
 import io.raftwood.raft.TestFault;
@@ -244,7 +244,7 @@ public final class EntryApplier {
   private final class Round {
     private final StorageBatch batch;
     private final Position start;
-    private final EntryBudget room = new EntryBudget();
+    private final EntryBudget budget = new EntryBudget();
     private long revision;
     private int commands;
     private int transactionResultBytes;
@@ -335,7 +335,7 @@ public final class EntryApplier {
       revision++;
       changes.begin(revision, start.clockMillis());
       ApplyContext context =
-          new ApplyContext(batch, revision, start.clockMillis(), level, changes, room, ownership);
+          new ApplyContext(batch, revision, start.clockMillis(), level, changes, budget, ownership);
       int family = command.family();
       Optional<Machine> machine = machines.find(family);
       if (machine.isEmpty()) {
@@ -362,7 +362,7 @@ public final class EntryApplier {
 
     private Bytes applyTransaction(Command command) {
       ApplyContext context =
-          new ApplyContext(batch, revision, start.clockMillis(), level, changes, room, ownership);
+          new ApplyContext(batch, revision, start.clockMillis(), level, changes, budget, ownership);
       TransactionRun run = new TransactionRun(machines, context, changes);
       long reported = changes.mark();
       int bytesMax = TRANSACTION_RESULTS_BYTES_MAX - transactionResultBytes;
@@ -376,7 +376,7 @@ public final class EntryApplier {
         changes.dropBehind(reported);
       }
       if (result instanceof TransactionResult.Crowded) {
-        room.end();
+        budget.end();
       }
       Optional<RetryKey> retryKey = retryKey(command);
       if (transaction.writes() && retryKey.isPresent()) {

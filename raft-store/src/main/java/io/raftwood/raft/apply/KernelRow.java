@@ -1,6 +1,6 @@
 package io.raftwood.raft.apply;
 
-import io.raftwood.raft.FeatureLevel;
+import io.raftwood.level.FeatureLevel;
 
 /** The kernel's kinds of rows: the second byte of keys in the META space. Never reused. */
 enum KernelRow {

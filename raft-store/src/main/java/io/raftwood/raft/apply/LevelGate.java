@@ -1,7 +1,7 @@
 package io.raftwood.raft.apply;
 
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.Command;
-import io.raftwood.raft.FeatureLevel;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.entry.BundleCodec;
 import io.raftwood.raft.failure.LevelTooLowException;

@@ -4,9 +4,9 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.change.ChangeSink;
 import io.raftwood.change.PendingChanges;
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.memory.MemoryMeter;
 import io.raftwood.raft.CorruptEntryException;
-import io.raftwood.raft.FeatureLevel;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.entry.BundleCodec;
 import io.raftwood.raft.machine.ApplyContext;
@@ -63,20 +63,20 @@ public final class QueryRunner {
 
   /** Answers in order until they are long enough; the asker sees how many there are. */
   private Bytes bundle(QueryReads reads, Query query) {
-    List<Bytes> answers = new ArrayList<>();
+    List<Bytes> replies = new ArrayList<>();
     long bytes = 0;
     for (Query part : BundleCodec.queries(query.payload())) {
-      if (bytes >= BundleCodec.ANSWERS_BYTES_MAX) {
+      if (bytes >= BundleCodec.REPLIES_BYTES_MAX) {
         break;
       }
       long memory = MemoryMeter.mark();
-      Bytes answer = reads.read(context -> one(context, part));
+      Bytes reply = reads.read(context -> one(context, part));
       MemoryMeter.reset(memory);
-      MemoryMeter.useValue(answer.length());
-      answers.add(answer);
-      bytes += answer.length();
+      MemoryMeter.useValue(reply.length());
+      replies.add(reply);
+      bytes += reply.length();
     }
-    return BundleCodec.results(answers);
+    return BundleCodec.results(replies);
   }
 
   private Bytes one(QueryContext context, Query query) {

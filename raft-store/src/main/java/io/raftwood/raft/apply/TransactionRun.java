@@ -37,7 +37,7 @@ final class TransactionRun {
   private final PendingChanges reported;
   private final long clockMillis;
   private final int level;
-  private final EntryBudget room;
+  private final EntryBudget budget;
   private final Ownership ownership;
   private long revision;
   private QueryClock queryClock;
@@ -59,7 +59,7 @@ final class TransactionRun {
     this.reported = reported;
     this.clockMillis = start.clockMillis();
     this.level = start.level();
-    this.room = start.room();
+    this.budget = start.budget();
     this.ownership = start.ownership();
     this.revision = start.revision();
     this.queryClock = new QueryClock(clockMillis, QueryClock.APPLIED_ONLY);
@@ -80,7 +80,7 @@ final class TransactionRun {
     if (transaction.size() != Transaction.Size.LARGE) {
       return runSmall(transaction, bytesMax);
     }
-    if (!room.hasWorkLeft()) {
+    if (!budget.hasWorkLeft()) {
       return new TransactionResult.Crowded();
     }
     WorkAccount account = account(transaction);
@@ -90,7 +90,7 @@ final class TransactionRun {
     } catch (WorkAccount.ExceededException e) {
       return new TransactionResult.TooLong();
     } finally {
-      room.takeWork(account);
+      budget.takeWork(account);
     }
   }
 
@@ -119,7 +119,7 @@ final class TransactionRun {
   }
 
   private TransactionResult carryOut(Transaction transaction, int unmet, int bytesMax) {
-    boolean alone = room.isWhole();
+    boolean alone = budget.isWhole();
     List<Step> steps = unmet == 0 ? transaction.then() : transaction.otherwise();
     List<Bytes> results = new ArrayList<>(steps.size());
     int most = Math.min(bytesMax, transaction.resultsBytesMax());
@@ -187,7 +187,7 @@ final class TransactionRun {
   private ApplyContext nextRevision() {
     revision++;
     reported.begin(revision, clockMillis);
-    return new ApplyContext(seen, revision, clockMillis, level, reported, room, ownership);
+    return new ApplyContext(seen, revision, clockMillis, level, reported, budget, ownership);
   }
 
   private QueryContext view() {

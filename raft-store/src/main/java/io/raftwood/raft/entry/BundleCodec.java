@@ -13,7 +13,8 @@ import java.util.function.Function;
 
 /**
  * Several commands as one, and several queries as one, format 1, byte by byte in {@code
- * docs/internals/formats}. The kernel takes them apart: no machine sees them. Pure functions; thread-safe.
+ * docs/internals/formats}. The kernel takes them apart: no machine sees them. Pure functions;
+ * thread-safe.
  */
 public final class BundleCodec {
   /** The family of bundles; no machine has it. */
@@ -29,7 +30,7 @@ public final class BundleCodec {
   public static final int QUERIES_MAX = 64;
 
   /** Once the answers of a bundle are as long as this, its further queries are not answered. */
-  public static final int ANSWERS_BYTES_MAX = 4 << 20;
+  public static final int REPLIES_BYTES_MAX = 4 << 20;
 
   /** What a command or an answer has beside its content, at most. */
   private static final int OVERHEAD_BYTES = 8;

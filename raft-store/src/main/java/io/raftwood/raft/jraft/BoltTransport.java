@@ -71,7 +71,7 @@ public final class BoltTransport implements PeerTransport {
     } else {
       dial(call);
     }
-    return call.answer;
+    return call.reply;
   }
 
   private void dial(PendingRequest call) {
@@ -87,7 +87,7 @@ public final class BoltTransport implements PeerTransport {
             }
           });
     } catch (RejectedExecutionException e) {
-      call.answer.completeExceptionally(
+      call.reply.completeExceptionally(
           new PeerException("too many requests are waiting for a connection", false));
     }
   }
@@ -118,7 +118,7 @@ public final class BoltTransport implements PeerTransport {
     final PeerMessageKind kind;
     final PeerFrame.Request request;
     final Deadline deadline;
-    final CompletableFuture<Bytes> answer = new CompletableFuture<>();
+    final CompletableFuture<Bytes> reply = new CompletableFuture<>();
 
     PendingRequest(NodeAddress address, PeerMessageKind kind, Bytes request, Duration timeout) {
       this.address = address;
@@ -167,9 +167,9 @@ public final class BoltTransport implements PeerTransport {
     @Override
     public void onResponse(Object result) {
       try {
-        answer.complete(unwrap((PeerFrame.Response) result));
+        reply.complete(unwrap((PeerFrame.Response) result));
       } catch (PeerException e) {
-        answer.completeExceptionally(e);
+        reply.completeExceptionally(e);
       } catch (ClassCastException e) {
         fail("sent an unexpected response", true);
       }
@@ -187,7 +187,7 @@ public final class BoltTransport implements PeerTransport {
     }
 
     private void fail(String why, boolean maybeDelivered) {
-      answer.completeExceptionally(new PeerException(address + ": " + why, maybeDelivered));
+      reply.completeExceptionally(new PeerException(address + ": " + why, maybeDelivered));
     }
   }
 }

@@ -14,25 +14,25 @@ import java.util.function.Function;
 final class CliChangeProcessor<T extends Message> extends RpcRequestProcessor<T> {
   private final Class<T> type;
   private final Function<T, CompletableFuture<Outcome>> change;
-  private final Function<Outcome.Done, Message> answer;
+  private final Function<Outcome.Done, Message> reply;
 
   /**
    * Answers requests of {@code type}.
    *
    * @param failing what JRaft makes an error's answer of
    * @param change begins the change; IllegalArgumentException for a request that names no peer
-   * @param answer to a change that is done
+   * @param reply to a change that is done
    */
   CliChangeProcessor(
       Class<T> type,
       Executor executor,
       Message failing,
       Function<T, CompletableFuture<Outcome>> change,
-      Function<Outcome.Done, Message> answer) {
+      Function<Outcome.Done, Message> reply) {
     super(executor, failing);
     this.type = type;
     this.change = change;
-    this.answer = answer;
+    this.reply = reply;
   }
 
   /** Refuses all requests of {@code type} because of {@code reason}. */
@@ -55,13 +55,13 @@ final class CliChangeProcessor<T extends Message> extends RpcRequestProcessor<T>
       done.run(new Status(RaftError.EINVAL, "%s", e.getMessage()));
       return null;
     }
-    outcome.thenAccept(is -> answer(is, done));
+    outcome.thenAccept(is -> reply(is, done));
     return null;
   }
 
-  private void answer(Outcome outcome, RpcRequestClosure done) {
+  private void reply(Outcome outcome, RpcRequestClosure done) {
     if (outcome instanceof Outcome.Done carriedOut) {
-      done.sendResponse(answer.apply(carriedOut));
+      done.sendResponse(reply.apply(carriedOut));
     } else if (outcome instanceof Outcome.UnderWay underWay) {
       done.run(new Status(RaftError.ETIMEDOUT, "%s", underWay.reason()));
     } else if (outcome instanceof Outcome.Refused refused) {

@@ -73,7 +73,7 @@ final class GroupReads {
   /** From the state as it stands, which is said to be of {@code consistency}. */
   CompletableFuture<QueryResult> local(
       Query query, ReadConsistency consistency, Deadline deadline, Executor executor) {
-    return answer(query, consistency, QueryClock.APPLIED_ONLY, deadline, executor);
+    return reply(query, consistency, QueryClock.APPLIED_ONLY, deadline, executor);
   }
 
   /** By the lease of {@code term} if it holds, else as {@link #linearizable}. */
@@ -102,7 +102,7 @@ final class GroupReads {
             applied ->
                 role.leaderTerm() >= 0
                     ? current(query, ReadConsistency.LINEARIZABLE, deadline, executor)
-                    : answer(
+                    : reply(
                         query, ReadConsistency.LINEARIZABLE, () -> toldMillis, deadline, executor),
             executor);
   }
@@ -118,7 +118,7 @@ final class GroupReads {
    */
   private CompletableFuture<QueryResult> current(
       Query query, ReadConsistency consistency, Deadline deadline, Executor executor) {
-    return answer(query, consistency, time, deadline, executor)
+    return reply(query, consistency, time, deadline, executor)
         .thenCompose(
             first ->
                 first.consistency() == consistency
@@ -132,7 +132,7 @@ final class GroupReads {
    * A query that waits for memory needs no new lease or read index: it reads a later state, which
    * has only entries that were committed meanwhile.
    */
-  private CompletableFuture<QueryResult> answer(
+  private CompletableFuture<QueryResult> reply(
       Query query,
       ReadConsistency consistency,
       LongSupplier leaderMillis,

@@ -58,7 +58,7 @@ final class GroupStateMachine extends StateMachineAdapter {
 
   @Override
   public void onApply(Iterator entries) {
-    List<Runnable> answers = new ArrayList<>();
+    List<Runnable> replies = new ArrayList<>();
     long bytes = 0;
     try (ReplicaState.Round round = state.beginRound()) {
       while (entries.hasNext()) {
@@ -71,11 +71,11 @@ final class GroupStateMachine extends StateMachineAdapter {
                 : apply(round, index, entries.getTerm(), toBytes(entries.getData()));
         if (entries.done() instanceof EntryClosure) {
           EntryClosure closure = (EntryClosure) entries.done();
-          answers.add(() -> closure.applied(result.results(), index));
+          replies.add(() -> closure.applied(result.results(), index));
         }
         if (round.isCommitted()) {
           // Results are working memory too, and the next entry may have to wait for some.
-          answer(answers, bytes);
+          reply(replies, bytes);
           bytes = 0;
         }
         entries.next();
@@ -86,14 +86,14 @@ final class GroupStateMachine extends StateMachineAdapter {
       role.faulted("cannot apply entry " + entries.getIndex(), e);
       return;
     }
-    answer(answers, bytes);
+    reply(replies, bytes);
   }
 
-  private void answer(List<Runnable> answers, long appliedBytes) {
+  private void reply(List<Runnable> replies, long appliedBytes) {
     announce.accept(state.urgentIndex());
     role.applied(appliedBytes);
-    answers.forEach(Runnable::run);
-    answers.clear();
+    replies.forEach(Runnable::run);
+    replies.clear();
   }
 
   private Bytes load(long index) {

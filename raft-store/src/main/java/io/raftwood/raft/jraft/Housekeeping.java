@@ -49,7 +49,7 @@ final class Housekeeping {
   private boolean postponed;
   private long snapshotNanos;
   private long flushNanos;
-  private DiskSpace roomSeen = DiskSpace.AMPLE;
+  private DiskSpace spaceSeen = DiskSpace.AMPLE;
 
   /** The log up to this index has piled up while snapshots were postponed. */
   private long backlogIndex = -1;
@@ -127,7 +127,7 @@ final class Housekeeping {
 
   /** Begins a snapshot if one is due. */
   private boolean tookSnapshot(JRaftGroup group, long now, boolean flushDue) {
-    if (snapshotDue(group, now) || flushDue && spec.room().here().get() == DiskSpace.FULL) {
+    if (snapshotDue(group, now) || flushDue && spec.space().here().get() == DiskSpace.FULL) {
       // One at the same index as the last takes nothing, but lets go of the log before it.
       snapshotNanos = now;
       flushNanos = now;
@@ -139,7 +139,7 @@ final class Housekeeping {
   }
 
   private boolean scarce() {
-    return spec.room().here().get().atMost(DiskSpace.SHORT);
+    return spec.space().here().get().atMost(DiskSpace.SHORT);
   }
 
   private Cleanup effort() {
@@ -166,11 +166,11 @@ final class Housekeeping {
    * again than otherwise.
    */
   private boolean snapshotDue(JRaftGroup group, long now) {
-    DiskSpace room = spec.room().here().get();
-    boolean less = room != roomSeen && room.atMost(roomSeen);
-    boolean scarce = room.atMost(DiskSpace.SHORT);
-    roomSeen = room;
-    if (room == DiskSpace.EXHAUSTED) {
+    DiskSpace space = spec.space().here().get();
+    boolean less = space != spaceSeen && space.atMost(spaceSeen);
+    boolean scarce = space.atMost(DiskSpace.SHORT);
+    spaceSeen = space;
+    if (space == DiskSpace.EXHAUSTED) {
       return false; // it would take the last bytes, and a snapshot that fails ends the node
     }
     long bytesMax = settings.snapshotLogBytes() / (scarce ? SHORT_LOG_SHARE : 1);

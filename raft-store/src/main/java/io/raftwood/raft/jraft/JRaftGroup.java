@@ -116,7 +116,7 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
         new TimeKeeper(
             spec.group(), settings.timeStepMax(), state, clock, walls, proposals, this::append);
     role = new ReplicaRole(spec, state, clock, time);
-    gate = new DiskSpaceGate(spec.group(), spec.machines(), spec.room().group());
+    gate = new DiskSpaceGate(spec.group(), spec.machines(), spec.space().group());
     handle =
         JRaftNodeHandle.start(
             runtime, spec, settings, state, role, lease, proposals::largeEntryWritten);

@@ -228,22 +228,22 @@ final class JRaftGroupControl implements GroupControl {
 
   /** Completes when every voter has answered, or could not; fails if {@code target} could not. */
   private CompletableFuture<Void> announce(long term, PeerId target) {
-    List<CompletableFuture<?>> answers = new ArrayList<>();
+    List<CompletableFuture<?>> replies = new ArrayList<>();
     for (PeerId voter : Peers.fromJRaft(node().getCurrentConf().getPeers())) {
       String key =
           ElectionGuard.key(JRaftNodeHandle.groupId(spec), Peers.toJRaft(voter).toString());
       Bytes message = TransferAnnouncement.encode(key, term, Peers.toJRaft(target).toString());
       NodeAddress address = new NodeAddress(voter.host(), voter.port());
-      CompletableFuture<Bytes> answer =
+      CompletableFuture<Bytes> reply =
           runtime
               .transport()
               .call(address, PeerMessageKind.TRANSFER_ANNOUNCEMENT, message, ANNOUNCEMENT_TIME);
-      answers.add(
+      replies.add(
           voter.equals(target)
-              ? answer.exceptionallyCompose(failure -> unreachable(target, failure))
-              : answer.exceptionally(failure -> Bytes.EMPTY));
+              ? reply.exceptionallyCompose(failure -> unreachable(target, failure))
+              : reply.exceptionally(failure -> Bytes.EMPTY));
     }
-    return CompletableFuture.allOf(answers.toArray(new CompletableFuture<?>[0]));
+    return CompletableFuture.allOf(replies.toArray(new CompletableFuture<?>[0]));
   }
 
   /** It would not stand for election. */

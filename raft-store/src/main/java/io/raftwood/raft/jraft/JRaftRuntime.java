@@ -1,6 +1,5 @@
 package io.raftwood.raft.jraft;
 
-import io.raftwood.concurrent.Daemons;
 import com.alipay.remoting.Connection;
 import com.alipay.remoting.ConnectionEventType;
 import com.alipay.remoting.config.BoltServerOption;
@@ -12,6 +11,7 @@ import com.alipay.sofa.jraft.rpc.impl.BoltRpcServer;
 import com.alipay.sofa.jraft.rpc.impl.PingRequestProcessor;
 import com.alipay.sofa.jraft.rpc.impl.core.TimeoutNowRequestProcessor;
 import com.alipay.sofa.jraft.util.Endpoint;
+import io.raftwood.concurrent.Daemons;
 import io.raftwood.peer.NodeAddress;
 import io.raftwood.peer.PeerMessageKind;
 import io.raftwood.peer.PeerService;
@@ -243,7 +243,8 @@ public final class JRaftRuntime implements AutoCloseable {
 
   /** Requests set alarms that nearly all are cancelled: those must neither pile up nor wake it. */
   private static ScheduledExecutorService newTicker() {
-    ScheduledThreadPoolExecutor ticker = new ScheduledThreadPoolExecutor(1, Daemons.named("raft-ticker"));
+    ScheduledThreadPoolExecutor ticker =
+        new ScheduledThreadPoolExecutor(1, Daemons.named("raft-ticker"));
     ticker.setRemoveOnCancelPolicy(true);
     return ticker;
   }
@@ -257,5 +258,4 @@ public final class JRaftRuntime implements AutoCloseable {
         new ArrayBlockingQueue<>(DIAL_QUEUE),
         Daemons.named("peer-dial"));
   }
-
 }

@@ -164,7 +164,7 @@ final class NodeOptionsFactory {
               uri,
               raftOptions,
               damage -> spec.faults().fault(spec.group() + ": its log is damaged", damage),
-              () -> spec.room().here().get().atMost(DiskSpace.SHORT));
+              () -> spec.space().here().get().atMost(DiskSpace.SHORT));
       storage.serve(NodeOptionsFactory.this::written);
       log.set(storage);
       return storage;

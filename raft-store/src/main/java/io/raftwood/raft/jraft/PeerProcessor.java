@@ -33,7 +33,7 @@ public final class PeerProcessor extends AsyncUserProcessor<PeerFrame.Request>
   }
 
   @Override
-  public void handleRequest(BizContext context, AsyncContext answer, PeerFrame.Request request) {
+  public void handleRequest(BizContext context, AsyncContext reply, PeerFrame.Request request) {
     Channel channel = context.getConnection().getChannel();
     LargeResponseBudget unsent = unsent(channel);
     services
@@ -46,7 +46,7 @@ public final class PeerProcessor extends AsyncUserProcessor<PeerFrame.Request>
             response -> {
               int bytes = response.failed() ? 0 : response.content().length;
               try {
-                answer.sendResponse(response);
+                reply.sendResponse(response);
               } finally {
                 watch(channel, unsent, bytes);
               }

@@ -41,13 +41,13 @@ public final class PeerServices {
       return CompletableFuture.completedFuture(
           failed("message kind " + tag + " is not served yet"));
     }
-    CompletableFuture<Bytes> answer;
+    CompletableFuture<Bytes> reply;
     try {
-      answer = service.serve(sender, unsent, request);
+      reply = service.serve(sender, unsent, request);
     } catch (RuntimeException e) {
-      answer = CompletableFuture.failedFuture(e);
+      reply = CompletableFuture.failedFuture(e);
     }
-    return answer.handle(
+    return reply.handle(
         (bytes, failure) ->
             failure == null
                 ? new PeerFrame.Response(false, bytes.unsafeArray())

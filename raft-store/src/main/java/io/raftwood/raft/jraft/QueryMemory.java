@@ -99,7 +99,7 @@ record QueryMemory(WorkingMemory memory) {
               }
             },
             executor)
-        .thenCompose(answer -> answer);
+        .thenCompose(reply -> reply);
   }
 
   private static OverloadedException overloaded() {

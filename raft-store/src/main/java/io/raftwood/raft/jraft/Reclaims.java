@@ -38,12 +38,12 @@ final class Reclaims {
 
   /** Begins with {@code snapshot} what is due. */
   void run(Function<Cleanup, CompletableFuture<Void>> snapshot) {
-    if (!step.isDone() || spec.room().here().get() == DiskSpace.EXHAUSTED) {
+    if (!step.isDone() || spec.space().here().get() == DiskSpace.EXHAUSTED) {
       return;
     }
     long shortages = spec.tablets().shortages();
     boolean goesOn = taker.isUnfinished() && !step.isCompletedExceptionally();
-    if (taker.isWasteful() && !tablet.get().awaitsRoom() && (goesOn || pause.passed())) {
+    if (taker.isWasteful() && !tablet.get().awaitsSpace() && (goesOn || pause.passed())) {
       step = snapshot.apply(Cleanup.THOROUGH); // whether it came to anything shows at the next look
     } else if (shortages != shortagesSeen && pause.passed()) {
       // The room that any tablet waits for may be in files that only this snapshot keeps.
@@ -61,7 +61,7 @@ final class Reclaims {
   }
 
   /** Whether something has lately. From any thread. */
-  boolean awaitsRoom() {
+  boolean awaitsSpace() {
     return !alarmEnd.passed();
   }
 }

@@ -68,7 +68,7 @@ public final class ReplicaSnapshots {
   /** One round, on the ticker. */
   void tick() {
     if (!retention.isIdle()) {
-      boolean diskShort = spec.room().here().get().atMost(DiskSpace.SHORT);
+      boolean diskShort = spec.space().here().get().atMost(DiskSpace.SHORT);
       List<String> learners =
           handle.node().knownConfiguration().getLearners().stream().map(String::valueOf).toList();
       retention.update(followers(), learners, handle.durableIndex(), diskShort);
@@ -81,7 +81,7 @@ public final class ReplicaSnapshots {
           });
     }
     scrub.tick();
-    if (tablet.get().awaitsRoom()) {
+    if (tablet.get().awaitsSpace()) {
       reclaims.noteWaiting();
     }
   }
@@ -109,8 +109,8 @@ public final class ReplicaSnapshots {
   }
 
   /** Whether a compaction or the trim of this replica waits for disk space, or has just now. */
-  public boolean awaitsRoom() {
-    return reclaims.awaitsRoom();
+  public boolean awaitsSpace() {
+    return reclaims.awaitsSpace();
   }
 
   /**

@@ -26,7 +26,7 @@ import java.util.function.Function;
  * @param machines what applies its commands
  * @param housekeepers what the leader proposes by itself
  * @param budget the node's budget for proposals
- * @param room that it has for more
+ * @param space that it has for more
  * @param changes gets what is changed
  * @param events gets the events
  * @param nodeName names the node behind a peer id, if known
@@ -43,7 +43,7 @@ public record ReplicaSpec(
     List<Machine> machines,
     List<Housekeeper> housekeepers,
     AdmissionBudget budget,
-    ReplicaDiskSpace room,
+    ReplicaDiskSpace space,
     ChangeRing changes,
     ChangeRing events,
     Function<PeerId, Optional<String>> nodeName,

@@ -174,18 +174,18 @@ final class ReplicationClient extends BoltRpcClient {
       throws InterruptedException, RemotingException {
     if (request instanceof AppendEntriesRequest append) {
       toldCommitted.accumulateAndGet(append.getCommittedIndex(), Math::max);
-      InvokeCallback answered = observed(append, callback);
+      InvokeCallback replied = observed(append, callback);
       if (append.hasData()) {
-        append(endpoint, append, context, answered, timeoutMillis);
+        append(endpoint, append, context, replied, timeoutMillis);
       } else {
-        super.invokeAsync(endpoint, request, context, answered, timeoutMillis);
+        super.invokeAsync(endpoint, request, context, replied, timeoutMillis);
       }
     } else if (request instanceof RequestVoteRequest vote) {
       if (!mayStand.test(vote)) {
         throw hearsLeader();
       }
-      InvokeCallback answered = vote.getPreVote() ? new PreVote(vote, callback) : callback;
-      super.invokeAsync(endpoint, request, context, answered, timeoutMillis);
+      InvokeCallback replied = vote.getPreVote() ? new PreVote(vote, callback) : callback;
+      super.invokeAsync(endpoint, request, context, replied, timeoutMillis);
     } else if (request instanceof InstallSnapshotRequest offer) {
       report(offer);
       install(endpoint, request, context, callback, timeoutMillis);

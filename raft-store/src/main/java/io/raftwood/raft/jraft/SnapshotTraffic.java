@@ -1,8 +1,8 @@
 package io.raftwood.raft.jraft;
 
-import io.raftwood.concurrent.Daemons;
 import com.alipay.sofa.jraft.rpc.RpcServer;
 import com.alipay.sofa.jraft.rpc.impl.core.InstallSnapshotRequestProcessor;
+import io.raftwood.concurrent.Daemons;
 import io.raftwood.raft.jraft.patch.SnapshotPieces;
 import io.raftwood.raft.jraft.snapshot.RateLimiter;
 import java.util.concurrent.ExecutorService;

@@ -24,7 +24,7 @@ final class SplitHousekeeping {
   private static final Duration RETRY_PAUSE = Duration.ofSeconds(1);
 
   /** A trim writes tombstones, a memtable of them at a time, before it frees anything. */
-  private static final long TRIM_ROOM_BYTES = 16 << 20;
+  private static final long TRIM_SPACE_BYTES = 16 << 20;
 
   /** The steps of freeing the other half's space, in their order. */
   private enum Stage {
@@ -74,7 +74,7 @@ final class SplitHousekeeping {
   void run(JRaftGroup group) {
     Ownership own = state.ownership();
     int epoch = own.epoch();
-    if (group.leads() && !trimAwaitsRoom(group)) {
+    if (group.leads() && !trimAwaitsSpace(group)) {
       try {
         keepers.propose(
             state.tablet(),
@@ -104,8 +104,9 @@ final class SplitHousekeeping {
     }
   }
 
-  private boolean trimAwaitsRoom(JRaftGroup group) {
-    boolean waits = spec.tablets().room() < TRIM_ROOM_BYTES && !hasFreed() && !state.isSettled();
+  private boolean trimAwaitsSpace(JRaftGroup group) {
+    boolean waits =
+        spec.tablets().freeBytes() < TRIM_SPACE_BYTES && !hasFreed() && !state.isSettled();
     if (waits) {
       group.snapshots().reclaims().noteWaiting();
     }
@@ -114,7 +115,7 @@ final class SplitHousekeeping {
 
   private boolean mayFree(JRaftGroup group, int epoch) {
     return spec.splits().isFinished(epoch)
-        && spec.room().here().get() != DiskSpace.EXHAUSTED
+        && spec.space().here().get() != DiskSpace.EXHAUSTED
         && !group.snapshots().taker().isHeld();
   }
 

@@ -1,7 +1,7 @@
 package io.raftwood.raft.machine;
 
 import io.raftwood.change.ChangeSink;
-import io.raftwood.raft.FeatureLevel;
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.Ownership;
 import io.raftwood.storage.StorageBatch;
 
@@ -14,7 +14,7 @@ import io.raftwood.storage.StorageBatch;
  * @param clockMillis replicated time: milliseconds since 1970, never decreasing within a group
  * @param level the group's {@link FeatureLevel} at this command, the same on every replica
  * @param changes is told what the command changes, for those who watch
- * @param room what the commands of this log entry share
+ * @param budget what the commands of this log entry share
  * @param ownership the slots that the group serves at this command
  */
 public record ApplyContext(
@@ -23,7 +23,7 @@ public record ApplyContext(
     long clockMillis,
     int level,
     ChangeSink changes,
-    EntryBudget room,
+    EntryBudget budget,
     Ownership ownership) {
   /** In a group that has never split. */
   public ApplyContext(
@@ -32,8 +32,8 @@ public record ApplyContext(
       long clockMillis,
       int level,
       ChangeSink changes,
-      EntryBudget room) {
-    this(batch, revision, clockMillis, level, changes, room, Ownership.INITIAL);
+      EntryBudget budget) {
+    this(batch, revision, clockMillis, level, changes, budget, Ownership.INITIAL);
   }
 
   /** Alone in its log entry. */
@@ -44,7 +44,7 @@ public record ApplyContext(
 
   /** The same, with another view of the same batch. */
   public ApplyContext with(StorageBatch sameRows) {
-    return new ApplyContext(sameRows, revision, clockMillis, level, changes, room, ownership);
+    return new ApplyContext(sameRows, revision, clockMillis, level, changes, budget, ownership);
   }
 
   /**

@@ -1,7 +1,7 @@
 package io.raftwood.raft.machine;
 
-import io.raftwood.raft.FeatureLevel;
 import io.raftwood.bytes.Bytes;
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.WorkAccount;
 import java.util.HashSet;
 import java.util.Set;

@@ -1,8 +1,8 @@
 package io.raftwood.raft.machine;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.CorruptEntryException;
-import io.raftwood.raft.FeatureLevel;
 import io.raftwood.raft.Ownership;
 import io.raftwood.storage.StorageView;
 import java.util.Optional;
@@ -17,7 +17,9 @@ import java.util.Optional;
  * nothing else: no clock, no randomness, no configuration, no map iteration order.
  */
 public interface Machine {
-  /** The tag of this family in log entries, 1..253; never reused ({@code docs/internals/formats}). */
+  /**
+   * The tag of this family in log entries, 1..253; never reused ({@code docs/internals/formats}).
+   */
   int family();
 
   /**

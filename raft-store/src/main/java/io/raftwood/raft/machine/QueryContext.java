@@ -1,6 +1,6 @@
 package io.raftwood.raft.machine;
 
-import io.raftwood.raft.FeatureLevel;
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.Ownership;
 import io.raftwood.storage.StorageView;
 

@@ -40,7 +40,7 @@ public interface TransactionalMachine extends Machine {
    *
    * @throws CorruptEntryException when it is the answer to another kind of query
    */
-  Optional<RecordState> finding(Bytes answer);
+  Optional<RecordState> finding(Bytes reply);
 
   /** Whether {@code result} says that {@code command} was refused. Then it has changed nothing. */
   boolean isRefusal(Bytes command, Bytes result);

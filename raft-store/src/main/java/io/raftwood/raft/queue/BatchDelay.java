@@ -102,12 +102,12 @@ public final class BatchDelay {
   }
 
   /**
-   * A shipment of {@code answered} requests that left at {@code sentNanos} is answered; {@code
+   * A shipment of {@code replied} requests that left at {@code sentNanos} is answered; {@code
    * waits} others wait for the next one.
    */
-  public synchronized void answered(long sentNanos, int answered, int waits) {
-    learn(4 * waits <= answered ? 1 : -TRUST_LOST);
-    int there = answered + waits;
+  public synchronized void replied(long sentNanos, int replied, int waits) {
+    learn(4 * waits <= replied ? 1 : -TRUST_LOST);
+    int there = replied + waits;
     long now = now();
     long journey = now - sentNanos;
     if (returning()) {

@@ -107,7 +107,7 @@ final class LargeCommandThrottle {
   }
 
   /** It has an outcome, after {@code nanos}. */
-  void answered(long bytes, long nanos) {
+  void replied(long bytes, long nanos) {
     if (isLarge(bytes)) {
       nanosPerByte = (double) nanos / bytes;
       inFlight.decrementAndGet();

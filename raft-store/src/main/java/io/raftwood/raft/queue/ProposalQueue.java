@@ -416,8 +416,8 @@ public final class ProposalQueue {
       }
       inFlightBatches.remove(this);
       int waits = commands.get() - inFlightCommands.addAndGet(-batch.size());
-      delay.answered(sentNanos, batch.size(), waits);
-      large.answered(firstBytes(), delay.now() - sentNanos);
+      delay.replied(sentNanos, batch.size(), waits);
+      large.replied(firstBytes(), delay.now() - sentNanos);
       inFlight.decrementAndGet();
       large.ended(this);
       pump();

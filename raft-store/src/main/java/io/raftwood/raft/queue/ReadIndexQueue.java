@@ -137,7 +137,7 @@ public final class ReadIndexQueue {
         return;
       }
       round = null;
-      delay.answered(finished.startNanos, finished.waiters.size(), waiting.size());
+      delay.replied(finished.startNanos, finished.waiters.size(), waiting.size());
       started = nextRound();
     }
     run(started);

@@ -71,7 +71,7 @@ public final class WallClocks {
       transport
           .call(address, PeerMessageKind.WALL_CLOCK, Bytes.of(FORMAT), TIMEOUT)
           .thenApply(WallClocks::decode)
-          .whenComplete((wall, failure) -> poll.answered(Optional.ofNullable(wall)));
+          .whenComplete((wall, failure) -> poll.replied(Optional.ofNullable(wall)));
     }
     if (asked.isEmpty()) {
       poll.finish();
@@ -79,8 +79,8 @@ public final class WallClocks {
     return poll.result;
   }
 
-  private static long decode(Bytes answer) {
-    ByteReader reader = new ByteReader(answer);
+  private static long decode(Bytes reply) {
+    ByteReader reader = new ByteReader(reply);
     if (reader.u8() != FORMAT) {
       throw new IllegalArgumentException("a wall clock in an unknown format");
     }
@@ -104,7 +104,7 @@ public final class WallClocks {
       outstanding = voters;
     }
 
-    void answered(Optional<Long> wall) {
+    void replied(Optional<Long> wall) {
       boolean last = add(wall);
       Optional<Reading> reading = reading();
       if (last || reading.filter(r -> r.latest - r.earliest <= TOLERANCE_MILLIS).isPresent()) {

@@ -1,8 +1,8 @@
 package io.raftwood.raft.transaction;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.Command;
-import io.raftwood.raft.FeatureLevel;
 import io.raftwood.raft.Query;
 import java.util.List;
 import java.util.stream.Stream;

@@ -1,7 +1,7 @@
 package io.raftwood.redis.blocking;
 
-import io.raftwood.concurrent.Futures;
 import io.raftwood.bytes.Bytes;
+import io.raftwood.concurrent.Futures;
 import io.raftwood.raft.Deadline;
 import io.raftwood.raft.failure.DiskFullException;
 import io.raftwood.raft.failure.LevelTooLowException;
@@ -15,7 +15,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -35,11 +34,13 @@ public final class BlockedCall {
   private static final Duration ASKING_AGAIN = ReceiptSweeper.SILENCE.dividedBy(2);
 
   private static final RedisReply TOO_MANY_KEYS =
-      RedisReply.Error.of("the keys to wait for exceed %d bytes: use several connections".formatted(BlockingCall.BYTES_MAX));
+      RedisReply.Error.of(
+          "the keys to wait for exceed %d bytes: use several connections"
+              .formatted(BlockingCall.BYTES_MAX));
 
   private final Blocking node;
   private final Caller caller;
-  private final CompletableFuture<Answer> answer = new CompletableFuture<>();
+  private final CompletableFuture<BlockingReply> response = new CompletableFuture<>();
   private final long sinceNanos = System.nanoTime();
 
   /** Whether it only waits. Whoever clears this takes the next step. */
@@ -65,17 +66,17 @@ public final class BlockedCall {
   }
 
   /** Begins. The future completes on the caller's thread, and fails as a request can. */
-  public CompletableFuture<Answer> start() {
+  public CompletableFuture<BlockingReply> start() {
     if (call.timeoutMillis() > 0) {
       timer = Optional.of(later(call.timeoutMillis(), this::timeOut));
     }
     guarded(call.isOwnProbe() ? this::attempt : this::probe);
-    return answer;
+    return response;
   }
 
   /** Whether the leader has given it a place, and it has not ended. */
   public boolean isBlocked() {
-    return queued && !answer.isDone();
+    return queued && !response.isDone();
   }
 
   /** Ends it with {@code reply} if it only waits; whether it did. From any thread. */
@@ -155,7 +156,7 @@ public final class BlockedCall {
     } else {
       caller.refusal().ifPresent(this::reply);
     }
-    return answer.isDone();
+    return response.isDone();
   }
 
   private void attempt() {
@@ -202,10 +203,10 @@ public final class BlockedCall {
     private Optional<Throwable> doubt = Optional.empty();
 
     void send() {
-      ask(call.take(node.self(), serial, wait.isPresent()), this::answered, this::failed);
+      ask(call.take(node.self(), serial, wait.isPresent()), this::replied, this::failed);
     }
 
-    private void answered(RedisReply reply) {
+    private void replied(RedisReply reply) {
       if (!(reply instanceof RedisReply.Array taken)) {
         // Refused before the replica has looked for a receipt.
         if (doubt.isPresent()) {
@@ -224,7 +225,7 @@ public final class BlockedCall {
         receipts.putBack(serial);
         end(Optional.empty(), Optional.empty());
       } else {
-        Answer.Receipt receipt = new Answer.Receipt(receipts, serial, revision);
+        BlockingReply.Receipt receipt = new BlockingReply.Receipt(receipts, serial, revision);
         end(Optional.of(taken.replies().get(1)), Optional.of(receipt));
       }
     }
@@ -301,8 +302,7 @@ public final class BlockedCall {
                           if (failure == null) {
                             then.accept(done.value());
                           } else {
-                            failed.accept(
-                                Futures.cause(failure));
+                            failed.accept(Futures.cause(failure));
                           }
                         }));
   }
@@ -329,14 +329,14 @@ public final class BlockedCall {
     end(Optional.of(reply), Optional.empty());
   }
 
-  private void end(Optional<RedisReply> reply, Optional<Answer.Receipt> receipt) {
+  private void end(Optional<RedisReply> reply, Optional<BlockingReply.Receipt> receipt) {
     leave();
-    answer.complete(new Answer(reply, receipt, waitEndNanos));
+    response.complete(new BlockingReply(reply, receipt, waitEndNanos));
   }
 
   private void fail(Throwable failure) {
     leave();
-    answer.completeExceptionally(failure);
+    response.completeExceptionally(failure);
   }
 
   private void leave() {

@@ -1,7 +1,7 @@
 package io.raftwood.redis.blocking;
 
-import io.raftwood.concurrent.Daemons;
 import io.raftwood.bytes.Bytes;
+import io.raftwood.concurrent.Daemons;
 import io.raftwood.peer.PeerService;
 import io.raftwood.raft.Deadline;
 import io.raftwood.redis.ReceiptOwner;
@@ -31,9 +31,7 @@ public final class Blocking implements PeerService {
   private final ReceiptOwner self;
   private final ScheduledThreadPoolExecutor thread =
       new ScheduledThreadPoolExecutor(
-          1,
-          Daemons.named("blocking"),
-          new ThreadPoolExecutor.DiscardPolicy());
+          1, Daemons.named("blocking"), new ThreadPoolExecutor.DiscardPolicy());
   private final LeaderWaits led;
   private final WaitRouter waits;
   private final NodeReceipts receipts;

@@ -120,7 +120,7 @@ final class NodeReceipts {
                           InternalCommand.SETTLE.with(settle, 0),
                           thread)
                       .whenCompleteAsync(
-                          (finished, failure) -> answered(group.name(), owned, settle, finished),
+                          (finished, failure) -> replied(group.name(), owned, settle, finished),
                           thread);
             });
   }
@@ -151,7 +151,7 @@ final class NodeReceipts {
   }
 
   /** What has failed, which leaves {@code finished} null, is sent again at the next tick. */
-  private void answered(
+  private void replied(
       String group, Predicate<Bytes> owned, InternalCommand.Settle settle, Boolean finished) {
     synchronized (this) {
       sending.remove(group);

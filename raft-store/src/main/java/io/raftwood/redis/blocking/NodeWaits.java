@@ -126,7 +126,7 @@ final class NodeWaits {
         host.send(target.get(), update)
             .thenApply(WaitMessage.Verdict.LAYOUT::decode)
             .exceptionally(failure -> WaitMessage.Verdict.BEGIN_AGAIN)
-            .thenAcceptAsync(verdict -> answered(target, update, verdict), thread);
+            .thenAcceptAsync(verdict -> replied(target, update, verdict), thread);
   }
 
   private List<WaitMessage.Entry> takeUnsent() {
@@ -142,7 +142,7 @@ final class NodeWaits {
     return entries;
   }
 
-  private void answered(
+  private void replied(
       Optional<String> target, WaitMessage.Update update, WaitMessage.Verdict verdict) {
     sending = false;
     if (verdict.accepted()) {

@@ -8,7 +8,8 @@ import io.raftwood.redis.RedisCommand;
 import java.util.Optional;
 
 /**
- * Commands and queries for a database other than 0; see {@code docs/internals/formats}. Pure functions.
+ * Commands and queries for a database other than 0; see {@code docs/internals/formats}. Pure
+ * functions.
  */
 public final class DatabaseCodec {
 

@@ -37,7 +37,7 @@ final class ObjectWriteCodec {
   private static final int MOVE_MEMBER = 34;
   private static final int STORE_SET = 35;
 
-  private static final FieldReply[] ANSWERS = FieldReply.values();
+  private static final FieldReply[] REPLIES = FieldReply.values();
   private static final SetOperation[] OPERATIONS = SetOperation.values();
   private static final ObjectWrite.Handler<ByteWriter> ENCODER = new Encoder();
 
@@ -56,7 +56,7 @@ final class ObjectWriteCodec {
     Bytes key = readKey(reader);
     return switch (tag) {
       case SET_FIELDS ->
-          new ObjectWrite.SetFields(key, readFields(reader), RedisFields.readOne(reader, ANSWERS));
+          new ObjectWrite.SetFields(key, readFields(reader), RedisFields.readOne(reader, REPLIES));
       case INCREMENT_FIELD ->
           new ObjectWrite.IncrementField(key, readElement(reader), reader.u64());
       case INCREMENT_FIELD_DECIMAL ->
@@ -108,7 +108,7 @@ final class ObjectWriteCodec {
       ByteWriter writer = start(SET_FIELDS, command.key(), bytes).varint(fields.size());
       fields.forEach(
           pair -> RedisFields.writeValue(writeElement(writer, pair.key()), pair.value()));
-      return writer.u8(command.answer().ordinal());
+      return writer.u8(command.reply().ordinal());
     }
 
     @Override

@@ -70,9 +70,9 @@ final class RedisFields {
     return writer;
   }
 
-  /** What {@code words} need, each with its length. */
-  static long bytes(List<Bytes> words) {
-    return words.stream().mapToLong(ByteWriter::sizedLength).sum();
+  /** What {@code arguments} need, each with its length. */
+  static long bytes(List<Bytes> arguments) {
+    return arguments.stream().mapToLong(ByteWriter::sizedLength).sum();
   }
 
   /** Refuses none, and more keys or elements than a command may have. */

@@ -96,7 +96,7 @@ public final class RedisReadCodec {
     }
   }
 
-  /** The {@link io.raftwood.raft.FeatureLevel} of groups that read {@code bytes}. */
+  /** The {@link io.raftwood.level.FeatureLevel} of groups that read {@code bytes}. */
   public static int level(Bytes bytes) {
     if (isOfObjects(bytes)) {
       return ObjectReadCodec.level(bytes);

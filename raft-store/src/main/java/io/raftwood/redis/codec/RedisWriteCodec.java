@@ -50,7 +50,7 @@ public final class RedisWriteCodec {
   private static final int FLUSH = 14;
 
   private static final When[] WHEN = When.values();
-  private static final SetReply[] ANSWERS = SetReply.values();
+  private static final SetReply[] REPLIES = SetReply.values();
   private static final ExpireWhen[] EXPIRE_WHEN = ExpireWhen.values();
   private static final RedisWrite.Handler<ByteWriter> ENCODER = new Encoder();
 
@@ -162,8 +162,8 @@ public final class RedisWriteCodec {
       return new RedisWrite.Expire(key, expiry, readOne(reader, EXPIRE_WHEN));
     }
     When when = readOne(reader, WHEN);
-    SetReply answer = readOne(reader, ANSWERS);
-    return new RedisWrite.Set(key, readValue(reader), expiry, when, answer);
+    SetReply reply = readOne(reader, REPLIES);
+    return new RedisWrite.Set(key, readValue(reader), expiry, when, reply);
   }
 
   private static RedisWrite readChange(ByteReader reader, int tag, Bytes key) {
@@ -211,7 +211,7 @@ public final class RedisWriteCodec {
       ByteWriter writer = start(SET, command.key(), command.value().length());
       RedisFields.writeExpiry(writer, command.expiry())
           .u8(command.when().ordinal())
-          .u8(command.answer().ordinal());
+          .u8(command.reply().ordinal());
       return writeValue(writer, command.value());
     }
 

@@ -31,8 +31,8 @@ final class SortedSetWriteCodec {
 
   private static final RedisWrite.When[] WHEN = RedisWrite.When.values();
   private static final Than[] THAN = Than.values();
-  private static final AddReply[] ADD_ANSWERS = AddReply.values();
-  private static final PopReply[] POP_ANSWERS = PopReply.values();
+  private static final AddReply[] ADD_REPLIES = AddReply.values();
+  private static final PopReply[] POP_REPLIES = PopReply.values();
   private static final SortedSetWrite.Handler<ByteWriter> ENCODER = new Encoder();
 
   private SortedSetWriteCodec() {}
@@ -61,7 +61,7 @@ final class SortedSetWriteCodec {
               RedisFields.readKeys(reader),
               RedisFields.readFlag(reader),
               SortedSetFields.readNumber(reader),
-              readOne(reader, POP_ANSWERS));
+              readOne(reader, POP_REPLIES));
       case STORE_SELECTION ->
           new SortedSetWrite.StoreSelection(readKey(reader), SortedSetFields.readSelection(reader));
       case STORE_COMBINATION ->
@@ -75,13 +75,13 @@ final class SortedSetWriteCodec {
     Bytes key = readKey(reader);
     RedisWrite.When when = readOne(reader, WHEN);
     Than than = readOne(reader, THAN);
-    AddReply answer = readOne(reader, ADD_ANSWERS);
+    AddReply reply = readOne(reader, ADD_REPLIES);
     int count = RedisFields.readCount(reader);
     List<Scored> members = new ArrayList<>(Math.min(count, reader.remaining()));
     for (int i = 0; i < count; i++) {
       members.add(new Scored(RedisFields.readDouble(reader), RedisFields.readElement(reader)));
     }
-    return new SortedSetWrite.Add(key, when, than, answer, members);
+    return new SortedSetWrite.Add(key, when, than, reply, members);
   }
 
   private static final class Encoder implements SortedSetWrite.Handler<ByteWriter> {
@@ -102,7 +102,7 @@ final class SortedSetWriteCodec {
           start(ADD, command.key(), bytes)
               .u8(command.when().ordinal())
               .u8(command.than().ordinal())
-              .u8(command.answer().ordinal())
+              .u8(command.reply().ordinal())
               .varint(members.size());
       for (Scored one : members) {
         RedisFields.writeElement(RedisFields.writeDouble(writer, one.score()), one.member());
@@ -120,7 +120,7 @@ final class SortedSetWriteCodec {
       ByteWriter writer = RedisFields.start(POP, 0);
       RedisFields.writeKeys(writer, command.keys());
       RedisFields.writeFlag(writer, command.greatest());
-      return SortedSetFields.writeNumber(writer, command.count()).u8(command.answer().ordinal());
+      return SortedSetFields.writeNumber(writer, command.count()).u8(command.reply().ordinal());
     }
 
     @Override

@@ -1,14 +1,38 @@
 package io.raftwood.redis.machine;
 
-import io.raftwood.redis.RedisWrite;
-import io.raftwood.redis.RedisRead;
-import io.raftwood.redis.RedisReply;
-import io.raftwood.raft.machine.QueryContext;
-import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.bytes.Bytes;
+import io.raftwood.raft.machine.ApplyContext;
+import io.raftwood.raft.machine.QueryContext;
 import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.InDatabase;
 import io.raftwood.redis.RedisCommand;
+import io.raftwood.redis.RedisRead;
+import io.raftwood.redis.RedisReply;
+import io.raftwood.redis.RedisWrite;
+import io.raftwood.redis.machine.blocking.BlockingCommands;
+import io.raftwood.redis.machine.blocking.ReceiptCommands;
+import io.raftwood.redis.machine.blocking.WaitQueries;
+import io.raftwood.redis.machine.command.CommandContext;
+import io.raftwood.redis.machine.command.CommandSpec;
+import io.raftwood.redis.machine.geo.GeoCommands;
+import io.raftwood.redis.machine.key.DatabaseCommands;
+import io.raftwood.redis.machine.key.KeyReader;
+import io.raftwood.redis.machine.key.KeyWriter;
+import io.raftwood.redis.machine.key.MemoryCommands;
+import io.raftwood.redis.machine.key.SortCommand;
+import io.raftwood.redis.machine.list.ListEdits;
+import io.raftwood.redis.machine.list.ListReads;
+import io.raftwood.redis.machine.list.QueueCommands;
+import io.raftwood.redis.machine.script.ScriptingCommands;
+import io.raftwood.redis.machine.stream.ClaimCommands;
+import io.raftwood.redis.machine.stream.PendingCommands;
+import io.raftwood.redis.machine.stream.StreamCommands;
+import io.raftwood.redis.machine.stream.StreamGroupCommands;
+import io.raftwood.redis.machine.stream.StreamInfoCommands;
+import io.raftwood.redis.machine.stream.StreamReadCommands;
+import io.raftwood.redis.machine.string.BitmapCommands;
+import io.raftwood.redis.machine.string.HyperLogLogCommands;
+import io.raftwood.redis.machine.string.LcsCommand;
 import io.raftwood.redis.syntax.Arguments;
 import io.raftwood.redis.syntax.CommandSignature;
 import io.raftwood.redis.syntax.RedisSyntax;
@@ -72,7 +96,8 @@ public final class CommandTable {
   static final CommandContext.Commands COMMANDS =
       new CommandContext.Commands() {
         @Override
-        public Optional<CommandSpec> find(String name, List<Bytes> arguments) { return CommandTable.find(name, arguments);
+        public Optional<CommandSpec> find(String name, List<Bytes> arguments) {
+          return CommandTable.find(name, arguments);
         }
 
         @Override

@@ -2,9 +2,6 @@ package io.raftwood.redis.machine;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.change.Message;
-import io.raftwood.pubsub.Topic;
-import io.raftwood.pubsub.Topic.Kind;
-import io.raftwood.pubsub.machine.FoundSubscriptions;
 import io.raftwood.raft.TestFault;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.machine.QueryContext;
@@ -14,6 +11,13 @@ import io.raftwood.redis.Invocation;
 import io.raftwood.redis.RedisErrors;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisSyntaxException;
+import io.raftwood.redis.machine.command.AbortedException;
+import io.raftwood.redis.machine.command.CommandContext;
+import io.raftwood.redis.machine.command.CommandSpec;
+import io.raftwood.redis.machine.command.WorkLimit;
+import io.raftwood.redis.pubsub.Topic;
+import io.raftwood.redis.pubsub.Topic.Kind;
+import io.raftwood.redis.pubsub.machine.FoundSubscriptions;
 import io.raftwood.redis.syntax.Arguments;
 import io.raftwood.redis.syntax.CommandSignature;
 import java.util.ArrayList;
@@ -75,7 +79,7 @@ final class PubSubCommands {
   private static RedisReply publish(CommandContext context, Kind kind, Bytes name, Bytes payload) {
     Topic channel = check(new Topic(kind, name), payload);
     ApplyContext group = context.stored(0).context();
-    if (!group.room().takeMessage(MESSAGE_OVERHEAD + name.length() + payload.length())) {
+    if (!group.budget().takeMessage(MESSAGE_OVERHEAD + name.length() + payload.length())) {
       throw new AbortedException(RedisErrors.CROWDED);
     }
     FoundSubscriptions found = found(context);
@@ -106,7 +110,7 @@ final class PubSubCommands {
               limit.look();
               if (pattern.isEmpty()
                   || Topic.matches(pattern.get(), name, context.account()::steps)) {
-                names.computeIfAbsent(name, limit::answer);
+                names.computeIfAbsent(name, limit::reply);
               }
             });
     return new RedisReply.Array(List.copyOf(names.values()));
@@ -118,7 +122,7 @@ final class PubSubCommands {
     WorkLimit limit = limit(context);
     List<RedisReply> replies = new ArrayList<>();
     for (Bytes name : arguments.rest()) {
-      replies.add(limit.answer(name));
+      replies.add(limit.reply(name));
       replies.add(new RedisReply.Number(found.subscribers(new Topic(kind, name))));
     }
     return new RedisReply.Array(replies);

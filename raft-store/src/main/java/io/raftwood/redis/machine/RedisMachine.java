@@ -1,14 +1,13 @@
 package io.raftwood.redis.machine;
 
-import io.raftwood.redis.LimitErrors;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.change.Event;
 import io.raftwood.kv.KvLimits;
-import io.raftwood.kv.machine.Databases;
 import io.raftwood.kv.machine.KvMachine;
-import io.raftwood.kv.machine.StoredKey;
-import io.raftwood.kv.machine.StoredObject;
+import io.raftwood.kv.object.StoredKey;
+import io.raftwood.kv.object.StoredObject;
+import io.raftwood.kv.row.Databases;
 import io.raftwood.raft.CorruptEntryException;
 import io.raftwood.raft.SlotSpan;
 import io.raftwood.raft.WorkAccount;
@@ -22,6 +21,7 @@ import io.raftwood.raft.transaction.RecordState;
 import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.GenericCommand;
 import io.raftwood.redis.Invocation;
+import io.raftwood.redis.LimitErrors;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisErrors;
 import io.raftwood.redis.RedisLimits;
@@ -35,6 +35,13 @@ import io.raftwood.redis.codec.InvocationCodec;
 import io.raftwood.redis.codec.RedisReadCodec;
 import io.raftwood.redis.codec.RedisReplyCodec;
 import io.raftwood.redis.codec.RedisWriteCodec;
+import io.raftwood.redis.machine.blocking.StoredReceipts;
+import io.raftwood.redis.machine.command.CommandContext;
+import io.raftwood.redis.machine.command.CommandSpec;
+import io.raftwood.redis.machine.command.RefusedException;
+import io.raftwood.redis.machine.key.DatabaseCommands;
+import io.raftwood.redis.machine.key.KeyReader;
+import io.raftwood.redis.machine.key.KeyWriter;
 import io.raftwood.storage.StorageSnapshot;
 import java.util.ArrayList;
 import java.util.List;
@@ -88,18 +95,22 @@ public final class RedisMachine implements TransactionalMachine {
   @Override
   public Bytes applyWithin(
       ApplyContext context, Bytes command, Supplier<ApplyContext> nextRevision) {
-    if (!context.room().isLeft()) {
+    if (!context.budget().isLeft()) {
       return CROWDED;
     }
     Function<ApplyContext, RedisReply> write =
         decode(AllowanceCodec.unmarked(command), nextRevision);
     // The steps of a large transaction share its account, and are undone together.
-    return encode(context.level(), context.batch() instanceof MeteredBatch ? write.apply(context) : metered(context, write));
+    return encode(
+        context.level(),
+        context.batch() instanceof MeteredBatch ? write.apply(context) : metered(context, write));
   }
 
-  private static Bytes encode(int level, RedisReply reply) { return RedisReplyCodec.encode(LimitErrors.atLevel(level, reply)); }
+  private static Bytes encode(int level, RedisReply reply) {
+    return RedisReplyCodec.encode(LimitErrors.atLevel(level, reply));
+  }
 
- private static RedisReply metered(
+  private static RedisReply metered(
       ApplyContext context, Function<ApplyContext, RedisReply> write) {
     WorkAccount account =
         context.level() < WorkAccount.LEVEL
@@ -112,7 +123,7 @@ public final class RedisMachine implements TransactionalMachine {
       undo.run();
       return LimitErrors.WORK;
     } finally {
-      context.room().takeWork(account);
+      context.budget().takeWork(account);
     }
   }
 
@@ -127,7 +138,9 @@ public final class RedisMachine implements TransactionalMachine {
     try {
       Invocation invocation = InvocationCodec.decode(command);
       CommandSpec spec = spec(invocation);
-      return context -> new CommandContext(CommandTable.COMMANDS, invocation, context, nextRevision).run(spec, crossings);
+      return context ->
+          new CommandContext(CommandTable.COMMANDS, invocation, context, nextRevision)
+              .run(spec, crossings);
     } catch (MalformedBytesException e) {
       throw new CorruptEntryException("redis command: " + e.getMessage(), e);
     }
@@ -225,7 +238,7 @@ public final class RedisMachine implements TransactionalMachine {
           : read(database, inner);
     }
     if (query.equals(DatabaseCodec.SIZES)) {
-      return encode(context.level(), answerMetered(context, false, false, DatabaseCommands::sizes));
+      return encode(context.level(), replyMetered(context, false, false, DatabaseCommands::sizes));
     }
     return InvocationCodec.isInvocation(query)
         ? encode(context.level(), query(context, InvocationCodec.decode(query)))
@@ -233,21 +246,29 @@ public final class RedisMachine implements TransactionalMachine {
   }
 
   private static Bytes read(QueryContext context, Bytes query) {
-    return encode(context.level(), query(context, RedisReadCodec.decode(query), RedisReadCodec.isOfOneKey(query)));
+    return encode(
+        context.level(),
+        query(context, RedisReadCodec.decode(query), RedisReadCodec.isOfOneKey(query)));
   }
 
   private RedisReply query(QueryContext context, Invocation invocation) {
     CommandSpec spec = spec(invocation);
     boolean brief = invocation.mode() == Invocation.Mode.BRIEF;
-    return answerMetered(
-        context, brief, brief, view -> new CommandContext(CommandTable.COMMANDS, invocation, view).run(spec, crossings));
+    return replyMetered(
+        context,
+        brief,
+        brief,
+        view -> new CommandContext(CommandTable.COMMANDS, invocation, view).run(spec, crossings));
   }
 
   private static RedisReply query(QueryContext context, RedisRead read, boolean ofOneKey) {
     return ofOneKey
-        ? answer(context, read)
-        : answerMetered(
-            context, isShort(read), read instanceof RedisRead.IfShort, view -> answer(view, read));
+        ? response(context, read)
+        : replyMetered(
+            context,
+            isShort(read),
+            read instanceof RedisRead.IfShort,
+            view -> response(view, read));
   }
 
   /**
@@ -277,7 +298,7 @@ public final class RedisMachine implements TransactionalMachine {
    */
   public static RedisReply readBriefly(QueryContext context, int database, RedisRead read) {
     boolean brief = read instanceof RedisRead.IfShort || read.keys().size() > RedisLimits.FEW_KEYS;
-    return answerMetered(Databases.in(database, context), true, brief, view -> answer(view, read));
+    return replyMetered(Databases.in(database, context), true, brief, view -> response(view, read));
   }
 
   /** Whether it looks at few rows, so that it may be answered twice if they change meanwhile. */
@@ -295,7 +316,7 @@ public final class RedisMachine implements TransactionalMachine {
    * @param repeatable whether it is short enough to do without a snapshot
    * @param brief whether it has the limit of an I/O thread
    */
-  private static RedisReply answerMetered(
+  private static RedisReply replyMetered(
       QueryContext context,
       boolean repeatable,
       boolean brief,
@@ -317,14 +338,14 @@ public final class RedisMachine implements TransactionalMachine {
     }
   }
 
-  private static RedisReply answer(QueryContext context, RedisRead read) {
+  private static RedisReply response(QueryContext context, RedisRead read) {
     return reply(() -> read.dispatch(new KeyReader(context)));
   }
 
   /** Conditions are about the revision of a key, which stands for its version. */
   @Override
-  public Optional<RecordState> finding(Bytes answer) {
-    if (RedisReplyCodec.decode(answer) instanceof RedisReply.Number revision) {
+  public Optional<RecordState> finding(Bytes reply) {
+    if (RedisReplyCodec.decode(reply) instanceof RedisReply.Number revision) {
       return revision.number() == 0
           ? Optional.empty()
           : Optional.of(new RecordState(revision.number(), Bytes.EMPTY));

@@ -2,7 +2,7 @@ package io.raftwood.redis.machine;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.change.ChangeSink;
-import io.raftwood.raft.FeatureLevel;
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.WorkAccount;
 import io.raftwood.raft.apply.OwnershipRow;
 import io.raftwood.raft.machine.ApplyContext;
@@ -11,6 +11,8 @@ import io.raftwood.raft.machine.MeteredBatch;
 import io.raftwood.redis.InternalCommand;
 import io.raftwood.redis.Invocation;
 import io.raftwood.redis.ReceiptOwner;
+import io.raftwood.redis.machine.blocking.StoredReceipts;
+import io.raftwood.redis.machine.command.CommandContext;
 import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.OverlayBatch;
 import io.raftwood.storage.StorageCursor;
@@ -58,7 +60,8 @@ public final class UndeliveredElements implements StorageSnapshot {
     ApplyContext unlimited =
         context.with(MeteredBatch.ofCommand(context.batch(), WorkAccount.of(Long.MAX_VALUE)));
     Invocation any = InternalCommand.OWNERS.with(Bytes.EMPTY, 0);
-    new StoredReceipts(new CommandContext(CommandTable.COMMANDS, any, unlimited, () -> unlimited), owner)
+    new StoredReceipts(
+            new CommandContext(CommandTable.COMMANDS, any, unlimited, () -> unlimited), owner)
         .removeBelow(Long.MAX_VALUE, true, () -> true);
   }
 

@@ -1,7 +1,5 @@
 /**
- * Carries out what Redis' clients ask, on the records of {@code kv.machine}.
- *
- * <p>Belongs here: what each command does and answers. Does not belong here: where records stand,
- * words and errors of the syntax. Deterministic: see {@link io.raftwood.raft.machine.Machine}.
+ * The state machine of Redis commands, and the table that lists them. The packages below implement
+ * them, by data type. Deterministic: see {@link io.raftwood.raft.machine.Machine}.
  */
 package io.raftwood.redis.machine;

@@ -1,16 +1,15 @@
 package io.raftwood.redis.store;
 
-import io.raftwood.redis.LimitErrors;
-import io.raftwood.concurrent.Futures;
 import io.raftwood.bytes.Bytes;
+import io.raftwood.concurrent.Futures;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.failure.OutcomeUnknownException;
 import io.raftwood.raft.failure.ReplicationException;
 import io.raftwood.raft.transaction.Transaction;
 import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.InDatabase;
+import io.raftwood.redis.LimitErrors;
 import io.raftwood.redis.RedisCommand;
-import io.raftwood.redis.RedisErrors;
 import io.raftwood.redis.RedisLimits;
 import io.raftwood.redis.RedisRead;
 import io.raftwood.redis.RedisReply;
@@ -25,7 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 
 /** A command whose keys lie in several groups, run as one part for each group. Used once. */
@@ -152,9 +150,9 @@ final class DividedCommand {
     replies.add(reply);
     bytes += length(reply);
     if (command instanceof RedisTransaction && bytes > Transaction.LARGE_RESULTS_BYTES_MAX) {
-      fail(ReplicatedRedisStore.answered(TransactionSteps.TOO_MUCH), "the replies are too long");
+      fail(ReplicatedRedisStore.replied(TransactionSteps.TOO_MUCH), "the replies are too long");
     } else if (bytes > RedisLimits.REPLY_BYTES_MAX) {
-      fail(ReplicatedRedisStore.answered(LimitErrors.VALUES), "the values are too long");
+      fail(ReplicatedRedisStore.replied(LimitErrors.VALUES), "the values are too long");
     }
   }
 
@@ -175,9 +173,10 @@ final class DividedCommand {
 
   private CompletableFuture<Replicated<RedisReply>> result() {
     if (failed.isPresent() && maybeApplied) {
-      throw new OutcomeUnknownException("the command may have been applied in only some groups: " + why);
+      throw new OutcomeUnknownException(
+          "the command may have been applied in only some groups: " + why);
     }
-    return failed.orElseGet(() -> ReplicatedRedisStore.answered(merged()));
+    return failed.orElseGet(() -> ReplicatedRedisStore.replied(merged()));
   }
 
   private RedisReply merged() {

@@ -1,8 +1,7 @@
 package io.raftwood.redis.store;
 
-import io.raftwood.redis.LimitErrors;
-import io.raftwood.concurrent.Futures;
 import io.raftwood.bytes.Bytes;
+import io.raftwood.concurrent.Futures;
 import io.raftwood.kv.KvGroups;
 import io.raftwood.kv.KvQuery;
 import io.raftwood.kv.KvResult;
@@ -16,8 +15,8 @@ import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.Slot;
 import io.raftwood.raft.SlotRange;
 import io.raftwood.raft.WorkAccount;
+import io.raftwood.redis.LimitErrors;
 import io.raftwood.redis.RedisCommand;
-import io.raftwood.redis.RedisErrors;
 import io.raftwood.redis.RedisListing;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.codec.DatabaseCodec;
@@ -26,7 +25,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.LongConsumer;
 
@@ -37,7 +35,7 @@ record KeyListing(
   private static final int CHOICE = 100;
 
   /** Fails as {@link KvGroups#query}. */
-  CompletableFuture<Replicated<RedisReply>> answer(RedisListing listing) {
+  CompletableFuture<Replicated<RedisReply>> reply(RedisListing listing) {
     if (listing instanceof RedisListing.Keys keys) {
       return bounded(KeySearch.search(client, groups, keys.pattern(), options, memory));
     }
@@ -81,8 +79,7 @@ record KeyListing(
         failure -> {
           Throwable cause = Futures.cause(failure);
           return cause instanceof WorkAccount.ExceededException
-              ? CompletableFuture.completedFuture(
-                  new Replicated<>(LimitErrors.WORK, -1, false))
+              ? CompletableFuture.completedFuture(new Replicated<>(LimitErrors.WORK, -1, false))
               : search;
         });
   }

@@ -1,8 +1,7 @@
 package io.raftwood.redis.store;
 
-import io.raftwood.redis.LimitErrors;
-import io.raftwood.concurrent.Futures;
 import io.raftwood.bytes.Bytes;
+import io.raftwood.concurrent.Futures;
 import io.raftwood.kv.KvGroups;
 import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.KvQuery;
@@ -16,6 +15,7 @@ import io.raftwood.raft.SlotRange;
 import io.raftwood.raft.failure.LevelTooLowException;
 import io.raftwood.raft.failure.ReplicationException;
 import io.raftwood.redis.InternalCommand;
+import io.raftwood.redis.LimitErrors;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisErrors;
 import io.raftwood.redis.RedisReply;
@@ -132,7 +132,7 @@ final class KeyRemoval {
         new KvQuery.Scan(Bytes.EMPTY, Bytes.EMPTY, place, KvLimits.PAGE_RECORDS_MAX, false);
     return database
         .query(group.name(), next, options)
-        .thenCompose(answer -> remove((KvResult.Page) answer.value()));
+        .thenCompose(reply -> remove((KvResult.Page) reply.value()));
   }
 
   private CompletableFuture<Boolean> remove(KvResult.Page page) {

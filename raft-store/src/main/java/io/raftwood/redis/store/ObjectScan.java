@@ -1,7 +1,7 @@
 package io.raftwood.redis.store;
 
-import io.raftwood.concurrent.Futures;
 import io.raftwood.bytes.Bytes;
+import io.raftwood.concurrent.Futures;
 import io.raftwood.kv.KvGroups;
 import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.ObjectType;
@@ -118,9 +118,9 @@ final class ObjectScan implements MergedPage.Source<Bytes> {
     return name.length();
   }
 
-  private MergedPage.Part<Bytes> take(Replicated<RedisReply> answer) {
-    stale |= answer.stale();
-    List<RedisReply> parts = ((RedisReply.Array) answer.value()).replies();
+  private MergedPage.Part<Bytes> take(Replicated<RedisReply> reply) {
+    stale |= reply.stale();
+    List<RedisReply> parts = ((RedisReply.Array) reply.value()).replies();
     return new MergedPage.Part<>(
         parts.stream().skip(1).map(name -> ((RedisReply.Bulk) name).value()).toList(),
         parts.get(0) instanceof RedisReply.Bulk last
@@ -139,13 +139,12 @@ final class ObjectScan implements MergedPage.Source<Bytes> {
     return client
         .read(slot, new Query(RedisCommand.FAMILY, RedisReadCodec.encode(query)), options)
         .handle(
-            (answer, failure) -> {
+            (reply, failure) -> {
               if (failure == null) {
                 return new Replicated<>(
-                    RedisReplyCodec.decode(answer.value()), answer.appliedIndex(), answer.stale());
+                    RedisReplyCodec.decode(reply.value()), reply.appliedIndex(), reply.stale());
               }
-              Throwable cause =
-                  Futures.cause(failure);
+              Throwable cause = Futures.cause(failure);
               if (cause instanceof LevelTooLowException) {
                 return new Replicated<>(none, -1, false);
               }

@@ -43,7 +43,8 @@ import java.util.stream.IntStream;
 /** The store of Redis' clients over replicated groups: encodes, sends by key, decodes. */
 public final class ReplicatedRedisStore implements RedisStore {
   private static final RedisReply NOT_CLEARED =
-      RedisReply.Error.of("this would also delete the keys of HTTP clients: set redis.allow-flush to allow it");
+      RedisReply.Error.of(
+          "this would also delete the keys of HTTP clients: set redis.allow-flush to allow it");
   private static final RedisReply NO_FLUSH =
       RedisReply.Error.of("flushing a database is not allowed here: redis.allow-flush is false");
 
@@ -124,7 +125,7 @@ public final class ReplicatedRedisStore implements RedisStore {
           new GroupUnavailableException("hash tags are being turned on or off"));
     }
     if (!DividedCommand.isDivisible(command, dividesWrites)) {
-      return answered(apart(route.groupCount()));
+      return replied(apart(route.groupCount()));
     }
     if (options.bundle().isPresent()) {
       // Its parts could not be sent again in their place among the others.
@@ -132,7 +133,7 @@ public final class ReplicatedRedisStore implements RedisStore {
     }
     return DividedCommand.of(command, route)
         .map(divided -> divided.run(part -> execute(part, options)))
-        .orElseGet(() -> answered(apart(route.groupCount())));
+        .orElseGet(() -> replied(apart(route.groupCount())));
   }
 
   /** As a transaction, which is undone whole if a reply does not fit: that keeps the order. */
@@ -280,7 +281,7 @@ public final class ReplicatedRedisStore implements RedisStore {
         .write(key, Transaction.FAMILY, payload, options)
         .thenApply(
             done ->
-                answer(done, TransactionSteps.scriptReply(TransactionCodec.result(done.value()))));
+                reply(done, TransactionSteps.scriptReply(TransactionCodec.result(done.value()))));
   }
 
   /** Commands of strangers that share its log entry must not make a write fail. */
@@ -311,7 +312,7 @@ public final class ReplicatedRedisStore implements RedisStore {
           options);
     }
     DatabaseClient database = new DatabaseClient(selected, client, groups);
-    return new KeyListing(database, database, options.alone(), memory).answer(plain);
+    return new KeyListing(database, database, options.alone(), memory).reply(plain);
   }
 
   private CompletableFuture<Replicated<RedisReply>> clear(
@@ -321,7 +322,7 @@ public final class ReplicatedRedisStore implements RedisStore {
     if (databases.stream().allMatch(one -> mayClear.test(one.database()))) {
       return KeyRemoval.run(databases, options.alone());
     }
-    return answered(databases.get(0).database() == 0 ? NOT_CLEARED : NO_FLUSH);
+    return replied(databases.get(0).database() == 0 ? NOT_CLEARED : NO_FLUSH);
   }
 
   private static CompletableFuture<Replicated<RedisReply>> withoutMap() {
@@ -329,14 +330,15 @@ public final class ReplicatedRedisStore implements RedisStore {
         new GroupUnavailableException("this node does not know the cluster map yet"));
   }
 
-  static CompletableFuture<Replicated<RedisReply>> answered(RedisReply reply) {
+  static CompletableFuture<Replicated<RedisReply>> replied(RedisReply reply) {
     return CompletableFuture.completedFuture(new Replicated<>(reply, -1, false));
   }
 
   private static RedisReply apart(int groups) {
     return new RedisReply.Error(
         "CROSSSLOT",
-        ("the keys are in several of this cluster's %d data groups: give them a common hash" + " tag, or use one command for each key")
+        ("the keys are in several of this cluster's %d data groups: give them a common hash"
+                + " tag, or use one command for each key")
             .formatted(groups));
   }
 
@@ -344,15 +346,15 @@ public final class ReplicatedRedisStore implements RedisStore {
       RoutingKey key, Bytes query, RequestOptions options) {
     return client
         .read(key, new Query(RedisCommand.FAMILY, query), options)
-        .thenApply(done -> answer(done, RedisReplyCodec.decode(done.value())));
+        .thenApply(done -> reply(done, RedisReplyCodec.decode(done.value())));
   }
 
   private CompletableFuture<Replicated<RedisReply>> write(
       RoutingKey key, Step step, RedisCommand command, RequestOptions options) {
-    if (!command.answersWithValue()) {
+    if (!command.repliesWithValue()) {
       return client
           .write(key, RedisCommand.FAMILY, step.payload(), options)
-          .thenApply(done -> answer(done, RedisReplyCodec.decode(done.value())));
+          .thenApply(done -> reply(done, RedisReplyCodec.decode(done.value())));
     }
     // A value may be longer than the result of a command; a transaction is undone if it is.
     Transaction alone = TransactionSteps.alone(step, command.has(CommandFlag.LONG_REPLY));
@@ -360,7 +362,7 @@ public final class ReplicatedRedisStore implements RedisStore {
         .write(key, Transaction.FAMILY, TransactionCodec.encode(alone), options)
         .thenApply(
             done ->
-                answer(done, TransactionSteps.reply(alone, TransactionCodec.result(done.value()))));
+                reply(done, TransactionSteps.reply(alone, TransactionCodec.result(done.value()))));
   }
 
   /** What only reads needs no place in the log. */
@@ -372,10 +374,10 @@ public final class ReplicatedRedisStore implements RedisStore {
             ? client.write(key, Transaction.FAMILY, payload, options)
             : client.read(key, new Query(Transaction.FAMILY, payload), options);
     return result.thenApply(
-        done -> answer(done, TransactionSteps.replies(TransactionCodec.result(done.value()))));
+        done -> reply(done, TransactionSteps.replies(TransactionCodec.result(done.value()))));
   }
 
-  private static Replicated<RedisReply> answer(Replicated<Bytes> done, RedisReply reply) {
+  private static Replicated<RedisReply> reply(Replicated<Bytes> done, RedisReply reply) {
     return new Replicated<>(reply, done.appliedIndex(), done.stale());
   }
 }

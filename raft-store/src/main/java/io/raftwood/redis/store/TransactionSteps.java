@@ -1,6 +1,5 @@
 package io.raftwood.redis.store;
 
-import io.raftwood.redis.LimitErrors;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.SlotRange;
@@ -13,6 +12,7 @@ import io.raftwood.redis.CommandFlag;
 import io.raftwood.redis.GenericCommand;
 import io.raftwood.redis.InDatabase;
 import io.raftwood.redis.Invocation.Route;
+import io.raftwood.redis.LimitErrors;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisErrors;
 import io.raftwood.redis.RedisRead;
@@ -34,7 +34,8 @@ import java.util.concurrent.ThreadLocalRandom;
 final class TransactionSteps {
   private static final RedisReply TOO_LONG =
       RedisReply.Error.of(
-          ("the reply would have more than %d bytes, nothing was changed: read the old value with" + " GET first, or use a smaller count")
+          ("the reply would have more than %d bytes, nothing was changed: read the old value with"
+                  + " GET first, or use a smaller count")
               .formatted(Transaction.RESULTS_BYTES_MAX));
 
   private static final RedisReply TOO_MANY =
@@ -44,7 +45,8 @@ final class TransactionSteps {
 
   static final RedisReply TOO_MUCH =
       RedisReply.Error.of(
-          "nothing was done: the transaction exceeds a size limit (if it writes: 384 MiB of" + " work, 32 MiB of arguments, 8 MiB of replies); split it into several transactions");
+          "nothing was done: the transaction exceeds a size limit (if it writes: 384 MiB of"
+              + " work, 32 MiB of arguments, 8 MiB of replies); split it into several transactions");
 
   private TransactionSteps() {}
 

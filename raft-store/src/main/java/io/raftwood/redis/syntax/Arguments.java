@@ -49,18 +49,19 @@ public final class Arguments {
   }
 
   /**
-   * {@code word} in lower case, to be compared with keywords; only letters of ASCII matter. A long
-   * one is cut, still longer than any keyword, since no budget counts its copies.
+   * {@code argument} in lower case, to be compared with keywords; only letters of ASCII matter. A
+   * long one is cut, still longer than any keyword, since no budget counts its copies.
    */
-  public static String lower(Bytes word) {
-    int length = Math.min(word.length(), SHOWN_BYTES_MAX);
-    return new String(word.unsafeArray(), 0, length, StandardCharsets.ISO_8859_1)
+  public static String lower(Bytes argument) {
+    int length = Math.min(argument.length(), SHOWN_BYTES_MAX);
+    return new String(argument.unsafeArray(), 0, length, StandardCharsets.ISO_8859_1)
         .toLowerCase(Locale.ROOT);
   }
 
-  /** {@code word} as a message shows it: its beginning, on one line. */
-  public static String shown(Bytes word) {
-    return word.slice(0, Math.min(word.length(), SHOWN_BYTES_MAX))
+  /** {@code argument} as a message shows it: its beginning, on one line. */
+  public static String shown(Bytes argument) {
+    return argument
+        .slice(0, Math.min(argument.length(), SHOWN_BYTES_MAX))
         .toUtf8()
         .replaceAll("\\p{Cntrl}", " ");
   }
@@ -202,15 +203,15 @@ public final class Arguments {
     return number(any());
   }
 
-  /** {@code word} as an integer of 64 bits. */
-  public static long number(Bytes word) {
-    OptionalLong number = RedisNumbers.whole(word);
+  /** {@code argument} as an integer of 64 bits. */
+  public static long number(Bytes argument) {
+    OptionalLong number = RedisNumbers.whole(argument);
     return number.orElseThrow(() -> new RedisSyntaxException(RedisErrors.NOT_AN_INTEGER));
   }
 
-  /** The database that {@code word} names. */
-  public static int database(Bytes word) {
-    long database = number(word);
+  /** The database that {@code argument} names. */
+  public static int database(Bytes argument) {
+    long database = number(argument);
     if (database != (int) database) {
       throw RedisSyntaxException.of(
           "value is out of range, value must between %d and %d"

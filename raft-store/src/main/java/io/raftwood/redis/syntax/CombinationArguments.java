@@ -14,24 +14,24 @@ import java.util.List;
 
 /** The sets that a call of {@code ZUNION} and its like names, and its options. For one call. */
 final class CombinationArguments {
-  private final Arguments words;
+  private final Arguments arguments;
   private final Kind kind;
   private final List<Bytes> keys;
   private List<Double> weights = List.of();
   private Sum sum = Sum.SUM;
   private boolean withScores;
 
-  private CombinationArguments(Arguments words, Kind kind) {
-    this.words = words;
+  private CombinationArguments(Arguments arguments, Kind kind) {
+    this.arguments = arguments;
     this.kind = kind;
-    this.keys = keys(words);
+    this.keys = keys(arguments);
   }
 
   /** {@code number key ... [options]}, as a question. */
-  static RedisCommand combine(Arguments words, Kind kind) {
-    CombinationArguments options = new CombinationArguments(words, kind);
-    while (words.hasNext()) {
-      String option = words.option();
+  static RedisCommand combine(Arguments arguments, Kind kind) {
+    CombinationArguments options = new CombinationArguments(arguments, kind);
+    while (arguments.hasNext()) {
+      String option = arguments.option();
       if (option.equals("withscores")) {
         options.withScores = true;
       } else {
@@ -42,40 +42,40 @@ final class CombinationArguments {
   }
 
   /** {@code destination number key ... [options]}. */
-  static RedisCommand store(Arguments words, Kind kind) {
-    Bytes to = words.key();
-    CombinationArguments options = new CombinationArguments(words, kind);
-    while (words.hasNext()) {
-      options.take(words.option());
+  static RedisCommand store(Arguments arguments, Kind kind) {
+    Bytes to = arguments.key();
+    CombinationArguments options = new CombinationArguments(arguments, kind);
+    while (arguments.hasNext()) {
+      options.take(arguments.option());
     }
     return new SortedSetWrite.StoreCombination(to, options.combination());
   }
 
   /** {@code number key ... [LIMIT limit]}. */
-  static RedisCommand countCommon(Arguments words) {
-    List<Bytes> keys = keys(words);
-    return new SortedSetRead.CountCommon(keys, ElementCommands.limit(words));
+  static RedisCommand countCommon(Arguments arguments) {
+    List<Bytes> keys = keys(arguments);
+    return new SortedSetRead.CountCommon(keys, ElementCommands.limit(arguments));
   }
 
-  private static List<Bytes> keys(Arguments words) {
-    long count = words.number();
+  private static List<Bytes> keys(Arguments arguments) {
+    long count = arguments.number();
     if (count < 1) {
       throw RedisSyntaxException.of(
-          "at least 1 input key is needed for '" + words.name() + "' command");
+          "at least 1 input key is needed for '" + arguments.name() + "' command");
     }
-    if (count > words.left()) {
-      throw words.syntaxError();
+    if (count > arguments.left()) {
+      throw arguments.syntaxError();
     }
-    return words.keys((int) count);
+    return arguments.keys((int) count);
   }
 
   private void take(String option) {
-    if (kind != Kind.DIFFERENCE && option.equals("weights") && words.left() >= keys.size()) {
+    if (kind != Kind.DIFFERENCE && option.equals("weights") && arguments.left() >= keys.size()) {
       weights = weights();
-    } else if (kind != Kind.DIFFERENCE && option.equals("aggregate") && words.hasNext()) {
-      sum = sum(words.option());
+    } else if (kind != Kind.DIFFERENCE && option.equals("aggregate") && arguments.hasNext()) {
+      sum = sum(arguments.option());
     } else {
-      throw words.syntaxError();
+      throw arguments.syntaxError();
     }
   }
 
@@ -83,7 +83,7 @@ final class CombinationArguments {
     List<Double> given = new ArrayList<>();
     for (int i = 0; i < keys.size(); i++) {
       given.add(
-          RedisDoubles.number(words.any())
+          RedisDoubles.number(arguments.any())
               .orElseThrow(() -> RedisSyntaxException.of("weight value is not a float")));
     }
     return given;
@@ -94,7 +94,7 @@ final class CombinationArguments {
       case "sum" -> Sum.SUM;
       case "min" -> Sum.LEAST;
       case "max" -> Sum.GREATEST;
-      default -> throw words.syntaxError();
+      default -> throw arguments.syntaxError();
     };
   }
 

@@ -25,8 +25,8 @@ public record CommandSignature(
   }
 
   /** Whether a call may have so many words, its name included. */
-  public boolean takes(int words) {
-    return arity < 0 ? words >= -arity : words == arity;
+  public boolean takes(int arguments) {
+    return arity < 0 ? arguments >= -arity : arguments == arity;
   }
 
   /** Whether it may name keys. */

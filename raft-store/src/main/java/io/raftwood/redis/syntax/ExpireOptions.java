@@ -13,10 +13,10 @@ final class ExpireOptions {
   private ExpireOptions() {}
 
   /** {@code [NX | XX | GT | LT | XX GT | XX LT]}. */
-  static ExpireWhen read(Arguments words) {
+  static ExpireWhen read(Arguments arguments) {
     Set<String> given = new HashSet<>();
-    while (words.hasNext()) {
-      Bytes option = words.any();
+    while (arguments.hasNext()) {
+      Bytes option = arguments.any();
       if (!KNOWN.contains(Arguments.lower(option))) {
         throw RedisSyntaxException.of("Unsupported option " + Arguments.shown(option));
       }

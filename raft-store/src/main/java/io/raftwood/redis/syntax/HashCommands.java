@@ -25,60 +25,67 @@ final class HashCommands {
 
   static final List<CommandParser> ALL =
       List.of(
-          read("hget", 3, words -> getFields(words, false)),
-          read("hmget", -3, words -> getFields(words, true)),
-          read("hgetall", 2, words -> list(words, Part.BOTH)),
-          read("hkeys", 2, words -> list(words, Part.NAME)),
-          read("hvals", 2, words -> list(words, Part.VALUE)),
-          read("hlen", 2, words -> new ObjectRead.CountElements(HASH, words.key())),
-          read("hstrlen", 3, words -> new ObjectRead.FieldLength(words.key(), words.element())),
+          read("hget", 3, arguments -> getFields(arguments, false)),
+          read("hmget", -3, arguments -> getFields(arguments, true)),
+          read("hgetall", 2, arguments -> list(arguments, Part.BOTH)),
+          read("hkeys", 2, arguments -> list(arguments, Part.NAME)),
+          read("hvals", 2, arguments -> list(arguments, Part.VALUE)),
+          read("hlen", 2, arguments -> new ObjectRead.CountElements(HASH, arguments.key())),
+          read(
+              "hstrlen",
+              3,
+              arguments -> new ObjectRead.FieldLength(arguments.key(), arguments.element())),
           read(
               "hexists",
               3,
-              words -> new ObjectRead.HasElements(HASH, words.key(), words.elements(), false)),
-          read("hrandfield", -2, words -> ElementCommands.choose(HASH, "withvalues", words)),
-          read("hscan", -3, words -> ElementCommands.scan(HASH, words)),
-          write("hset", -4, words -> setFields(words, FieldReply.NEW)),
-          write("hmset", -4, words -> setFields(words, FieldReply.STATUS)),
-          write("hsetnx", 4, words -> setFields(words, FieldReply.IF_ABSENT)),
+              arguments ->
+                  new ObjectRead.HasElements(HASH, arguments.key(), arguments.elements(), false)),
+          read(
+              "hrandfield", -2, arguments -> ElementCommands.choose(HASH, "withvalues", arguments)),
+          read("hscan", -3, arguments -> ElementCommands.scan(HASH, arguments)),
+          write("hset", -4, arguments -> setFields(arguments, FieldReply.NEW)),
+          write("hmset", -4, arguments -> setFields(arguments, FieldReply.STATUS)),
+          write("hsetnx", 4, arguments -> setFields(arguments, FieldReply.IF_ABSENT)),
           write(
               "hdel",
               -3,
-              words -> new ObjectWrite.RemoveElements(HASH, words.key(), words.elements())),
+              arguments ->
+                  new ObjectWrite.RemoveElements(HASH, arguments.key(), arguments.elements())),
           write(
               "hincrby",
               4,
-              words ->
-                  new ObjectWrite.IncrementField(words.key(), words.element(), words.number())),
+              arguments ->
+                  new ObjectWrite.IncrementField(
+                      arguments.key(), arguments.element(), arguments.number())),
           write("hincrbyfloat", 4, HashCommands::incrementDecimal));
 
   private HashCommands() {}
 
-  private static RedisCommand getFields(Arguments words, boolean together) {
-    return new ObjectRead.GetFields(words.key(), words.elements(), together);
+  private static RedisCommand getFields(Arguments arguments, boolean together) {
+    return new ObjectRead.GetFields(arguments.key(), arguments.elements(), together);
   }
 
-  private static RedisCommand list(Arguments words, Part part) {
-    return new ObjectRead.ListElements(HASH, words.key(), part);
+  private static RedisCommand list(Arguments arguments, Part part) {
+    return new ObjectRead.ListElements(HASH, arguments.key(), part);
   }
 
-  private static RedisCommand setFields(Arguments words, FieldReply answer) {
-    Bytes key = words.key();
-    if (words.left() % 2 != 0) {
-      throw words.wrongNumber();
+  private static RedisCommand setFields(Arguments arguments, FieldReply reply) {
+    Bytes key = arguments.key();
+    if (arguments.left() % 2 != 0) {
+      throw arguments.wrongNumber();
     }
-    Arguments.requireElements(words.left() / 2);
-    List<Pair> fields = new ArrayList<>(words.left() / 2);
-    while (words.hasNext()) {
-      fields.add(new Pair(words.element(), words.value()));
+    Arguments.requireElements(arguments.left() / 2);
+    List<Pair> fields = new ArrayList<>(arguments.left() / 2);
+    while (arguments.hasNext()) {
+      fields.add(new Pair(arguments.element(), arguments.value()));
     }
-    return new ObjectWrite.SetFields(key, fields, answer);
+    return new ObjectWrite.SetFields(key, fields, reply);
   }
 
-  private static RedisCommand incrementDecimal(Arguments words) {
-    Bytes key = words.key();
-    Bytes field = words.element();
-    Bytes delta = words.any();
+  private static RedisCommand incrementDecimal(Arguments arguments) {
+    Bytes key = arguments.key();
+    Bytes field = arguments.element();
+    Bytes delta = arguments.any();
     if (StrictNumbers.decimal(delta).isEmpty()) {
       boolean infinite = RedisDoubles.number(delta).stream().anyMatch(Double::isInfinite);
       throw new RedisSyntaxException(

@@ -24,46 +24,60 @@ import java.util.Set;
 final class KeyCommands {
   static final List<CommandParser> ALL =
       List.of(
-          write("del", -2, words -> new RedisWrite.Delete(words.keys())).keysTo(-1, 1),
-          write("unlink", -2, words -> new RedisWrite.Delete(words.keys())).keysTo(-1, 1),
-          write("expire", -3, words -> expire(words, Rule.AFTER, true)),
-          write("pexpire", -3, words -> expire(words, Rule.AFTER, false)),
-          write("expireat", -3, words -> expire(words, Rule.AT, true)),
-          write("pexpireat", -3, words -> expire(words, Rule.AT, false)),
-          write("persist", 2, words -> new RedisWrite.Persist(words.key())),
-          write("rename", 3, words -> new RedisWrite.Rename(words.key(), words.key(), false))
+          write("del", -2, arguments -> new RedisWrite.Delete(arguments.keys())).keysTo(-1, 1),
+          write("unlink", -2, arguments -> new RedisWrite.Delete(arguments.keys())).keysTo(-1, 1),
+          write("expire", -3, arguments -> expire(arguments, Rule.AFTER, true)),
+          write("pexpire", -3, arguments -> expire(arguments, Rule.AFTER, false)),
+          write("expireat", -3, arguments -> expire(arguments, Rule.AT, true)),
+          write("pexpireat", -3, arguments -> expire(arguments, Rule.AT, false)),
+          write("persist", 2, arguments -> new RedisWrite.Persist(arguments.key())),
+          write(
+                  "rename",
+                  3,
+                  arguments -> new RedisWrite.Rename(arguments.key(), arguments.key(), false))
               .keysTo(2, 1),
-          write("renamenx", 3, words -> new RedisWrite.Rename(words.key(), words.key(), true))
+          write(
+                  "renamenx",
+                  3,
+                  arguments -> new RedisWrite.Rename(arguments.key(), arguments.key(), true))
               .keysTo(2, 1),
-          read("exists", -2, words -> new RedisRead.Exists(words.keys())).keysTo(-1, 1),
-          read("touch", -2, words -> new RedisRead.Exists(words.keys())).keysTo(-1, 1),
-          read("type", 2, words -> new RedisRead.Inspect(words.key(), Trait.TYPE)),
-          read("ttl", 2, words -> new RedisRead.Inspect(words.key(), Trait.SECONDS_LEFT)),
-          read("pttl", 2, words -> new RedisRead.Inspect(words.key(), Trait.MILLIS_LEFT)),
-          read("expiretime", 2, words -> new RedisRead.Inspect(words.key(), Trait.EXPIRY_SECONDS)),
-          read("pexpiretime", 2, words -> new RedisRead.Inspect(words.key(), Trait.EXPIRY_MILLIS)),
+          read("exists", -2, arguments -> new RedisRead.Exists(arguments.keys())).keysTo(-1, 1),
+          read("touch", -2, arguments -> new RedisRead.Exists(arguments.keys())).keysTo(-1, 1),
+          read("type", 2, arguments -> new RedisRead.Inspect(arguments.key(), Trait.TYPE)),
+          read("ttl", 2, arguments -> new RedisRead.Inspect(arguments.key(), Trait.SECONDS_LEFT)),
+          read("pttl", 2, arguments -> new RedisRead.Inspect(arguments.key(), Trait.MILLIS_LEFT)),
+          read(
+              "expiretime",
+              2,
+              arguments -> new RedisRead.Inspect(arguments.key(), Trait.EXPIRY_SECONDS)),
+          read(
+              "pexpiretime",
+              2,
+              arguments -> new RedisRead.Inspect(arguments.key(), Trait.EXPIRY_MILLIS)),
           new CommandParser(
               new CommandSignature("object", -2, false, 2, 2, 1), KeyCommands::object),
-          list("keys", 2, words -> new RedisListing.Keys(new GlobPattern(words.any()))),
+          list("keys", 2, arguments -> new RedisListing.Keys(new GlobPattern(arguments.any()))),
           list("scan", -2, KeyCommands::scan),
-          list("dbsize", 1, words -> new RedisListing.Size()),
-          list("randomkey", 1, words -> new RedisListing.AnyKey()),
+          list("dbsize", 1, arguments -> new RedisListing.Size()),
+          list("randomkey", 1, arguments -> new RedisListing.AnyKey()),
           new CommandParser(new CommandSignature("flushdb", -1, true, 0, 0, 0), KeyCommands::clear),
           new CommandParser(
               new CommandSignature("flushall", -1, true, 0, 0, 0), KeyCommands::clear));
 
   private KeyCommands() {}
 
-  private static RedisCommand expire(Arguments words, Rule rule, boolean seconds) {
-    Bytes key = words.key();
-    Bytes number = words.any();
-    ExpireWhen when = ExpireOptions.read(words);
+  private static RedisCommand expire(Arguments arguments, Rule rule, boolean seconds) {
+    Bytes key = arguments.key();
+    Bytes number = arguments.any();
+    ExpireWhen when = ExpireOptions.read(arguments);
     return new RedisWrite.Expire(
-        key, ExpiryArguments.expiry(rule, Arguments.number(number), seconds, words.name()), when);
+        key,
+        ExpiryArguments.expiry(rule, Arguments.number(number), seconds, arguments.name()),
+        when);
   }
 
-  private static RedisCommand object(Arguments words) {
-    Bytes subcommand = words.any();
+  private static RedisCommand object(Arguments arguments) {
+    Bytes subcommand = arguments.any();
     String name = Arguments.lower(subcommand);
     Trait trait =
         switch (name) {
@@ -75,42 +89,43 @@ final class KeyCommands {
                   "unknown subcommand '%s' of OBJECT; there are ENCODING, REFCOUNT, IDLETIME"
                       .formatted(Arguments.shown(subcommand)));
         };
-    if (!words.hasNext()) {
+    if (!arguments.hasNext()) {
       throw Arguments.wrongNumber("object|" + name);
     }
-    Bytes key = words.key();
-    if (words.hasNext()) {
+    Bytes key = arguments.key();
+    if (arguments.hasNext()) {
       throw Arguments.wrongNumber("object|" + name);
     }
     return new RedisRead.Inspect(key, trait);
   }
 
-  private static RedisCommand scan(Arguments words) {
+  private static RedisCommand scan(Arguments arguments) {
     ScanPosition from =
-        ScanPosition.ofCursor(RedisNumbers.whole(words.any()).orElse(-1))
+        ScanPosition.ofCursor(RedisNumbers.whole(arguments.any()).orElse(-1))
             .orElseThrow(() -> RedisSyntaxException.of("invalid cursor"));
     GlobPattern pattern = GlobPattern.ALL;
     long count = 10;
     Optional<Bytes> type = Optional.empty();
-    while (words.hasNext()) {
-      switch (words.option()) {
-        case "match" -> pattern = new GlobPattern(words.any());
-        case "count" -> count = words.number();
-        case "type" -> type = Optional.of(Bytes.utf8(words.option()));
-        default -> throw words.syntaxError();
+    while (arguments.hasNext()) {
+      switch (arguments.option()) {
+        case "match" -> pattern = new GlobPattern(arguments.any());
+        case "count" -> count = arguments.number();
+        case "type" -> type = Optional.of(Bytes.utf8(arguments.option()));
+        default -> throw arguments.syntaxError();
       }
     }
     if (count < 1) {
-      throw words.syntaxError();
+      throw arguments.syntaxError();
     }
     return new RedisListing.Scan(from, pattern, count, type);
   }
 
   /** Whether to wait is Redis' question; here the keys are gone when the answer comes. */
-  private static RedisCommand clear(Arguments words) {
-    if (words.hasNext() && !Set.of("sync", "async").contains(words.option()) || words.hasNext()) {
-      throw words.syntaxError();
+  private static RedisCommand clear(Arguments arguments) {
+    if (arguments.hasNext() && !Set.of("sync", "async").contains(arguments.option())
+        || arguments.hasNext()) {
+      throw arguments.syntaxError();
     }
-    return new RedisListing.Clear(words.name().equals("flushall"));
+    return new RedisListing.Clear(arguments.name().equals("flushall"));
   }
 }

@@ -131,7 +131,8 @@ public enum LockScript {
     return call("pexpireat", key, Bytes.utf8(Long.toString(expiryMillis + more)));
   }
 
-  private static Optional<RedisCommand> call(String name, Bytes... words) {
-    return RedisSyntax.read(Stream.concat(Stream.of(Bytes.utf8(name)), Stream.of(words)).toList());
+  private static Optional<RedisCommand> call(String name, Bytes... arguments) {
+    return RedisSyntax.read(
+        Stream.concat(Stream.of(Bytes.utf8(name)), Stream.of(arguments)).toList());
   }
 }

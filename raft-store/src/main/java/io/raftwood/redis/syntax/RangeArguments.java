@@ -27,8 +27,8 @@ final class RangeArguments {
     return new MemberRange.ByRank(rank(first), rank(last));
   }
 
-  private static long rank(Bytes word) {
-    return Math.max(-RANK_MAX, Math.min(RANK_MAX, Arguments.number(word)));
+  private static long rank(Bytes argument) {
+    return Math.max(-RANK_MAX, Math.min(RANK_MAX, Arguments.number(argument)));
   }
 
   /** {@code 1.5 (3}, {@code -inf +inf}. */
@@ -40,13 +40,13 @@ final class RangeArguments {
         new ScoreBound(score(greatest, beforeGreatest), !beforeGreatest));
   }
 
-  private static boolean isOpen(Bytes word) {
-    return !word.isEmpty() && word.at(0) == '(';
+  private static boolean isOpen(Bytes argument) {
+    return !argument.isEmpty() && argument.at(0) == '(';
   }
 
   /** For Redis nothing is 0 here. */
-  private static double score(Bytes word, boolean open) {
-    Bytes text = word.slice(open ? 1 : 0);
+  private static double score(Bytes argument, boolean open) {
+    Bytes text = argument.slice(open ? 1 : 0);
     OptionalDouble score = text.isEmpty() ? OptionalDouble.of(0) : RedisDoubles.nearest(text);
     return score.orElseThrow(() -> RedisSyntaxException.of("min or max is not a float"));
   }
@@ -56,17 +56,18 @@ final class RangeArguments {
     return new MemberRange.ByName(name(least, true), name(greatest, false));
   }
 
-  private static LexBound name(Bytes word, boolean isLeast) {
-    if (word.equals(LEAST)) {
+  private static LexBound name(Bytes argument, boolean isLeast) {
+    if (argument.equals(LEAST)) {
       return LexBound.START;
     }
-    if (word.equals(GREATEST)) {
+    if (argument.equals(GREATEST)) {
       return LexBound.END;
     }
-    int kind = word.isEmpty() ? 0 : word.at(0);
+    int kind = argument.isEmpty() ? 0 : argument.at(0);
     if (kind != '(' && kind != '[') {
       throw RedisSyntaxException.of("min or max not valid string range item");
     }
-    return new LexBound(Optional.of(Arguments.element(word.slice(1))), isLeast == (kind == '('));
+    return new LexBound(
+        Optional.of(Arguments.element(argument.slice(1))), isLeast == (kind == '('));
   }
 }

@@ -43,14 +43,14 @@ public final class RedisSyntax {
   }
 
   /**
-   * The command that {@code words} ask for; empty if its name is not known here.
+   * The command that {@code arguments} ask for; empty if its name is not known here.
    *
-   * @param words the name first, in upper or lower case; at least one
+   * @param arguments the name first, in upper or lower case; at least one
    * @throws RedisSyntaxException when they do not fit; it has the reply
    */
-  public static Optional<RedisCommand> read(List<Bytes> words) {
-    return Optional.ofNullable(BY_NAME.get(Arguments.lower(words.get(0))))
-        .map(known -> known.parse(words));
+  public static Optional<RedisCommand> read(List<Bytes> arguments) {
+    return Optional.ofNullable(BY_NAME.get(Arguments.lower(arguments.get(0))))
+        .map(known -> known.parse(arguments));
   }
 
   /** The parsers of the commands that are logged as records. */
@@ -63,8 +63,8 @@ public final class RedisSyntax {
    *
    * @throws RedisSyntaxException when there are too many, or one is too long
    */
-  public static List<Bytes> keys(List<Bytes> words) {
-    return new Arguments(Arguments.lower(words.get(0)), words).keys();
+  public static List<Bytes> keys(List<Bytes> arguments) {
+    return new Arguments(Arguments.lower(arguments.get(0)), arguments).keys();
   }
 
   /**
@@ -72,11 +72,11 @@ public final class RedisSyntax {
    *
    * @throws RedisSyntaxException when they do not fit
    */
-  public static void check(CommandSignature form, List<Bytes> words) {
-    if (!form.takes(words.size())) {
+  public static void check(CommandSignature form, List<Bytes> arguments) {
+    if (!form.takes(arguments.size())) {
       throw Arguments.wrongNumber(form.name());
     }
-    long bytes = RedisLimits.callBytes(words);
+    long bytes = RedisLimits.callBytes(arguments);
     if (bytes > RedisLimits.CALL_BYTES_MAX) {
       throw RedisSyntaxException.of(
           "a command has at most %d bytes, not %d".formatted(RedisLimits.CALL_BYTES_MAX, bytes));

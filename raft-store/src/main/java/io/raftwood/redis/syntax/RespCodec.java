@@ -50,11 +50,11 @@ public final class RespCodec {
   }
 
   private void send(List<List<Bytes>> calls) throws IOException {
-    for (List<Bytes> words : calls) {
-      writeLine("*" + words.size());
-      for (Bytes word : words) {
-        writeLine("$" + word.length());
-        out.write(word.unsafeArray());
+    for (List<Bytes> arguments : calls) {
+      writeLine("*" + arguments.size());
+      for (Bytes argument : arguments) {
+        writeLine("$" + argument.length());
+        out.write(argument.unsafeArray());
         writeLine("");
       }
     }

@@ -36,39 +36,39 @@ final class SelectionArguments {
     BACKWARD
   }
 
-  private final Arguments words;
+  private final Arguments arguments;
   private By by;
   private Order order;
   private boolean withScores;
   private long offset;
   private long limit = -1;
 
-  private SelectionArguments(Arguments words, By by, Order order) {
-    this.words = words;
+  private SelectionArguments(Arguments arguments, By by, Order order) {
+    this.arguments = arguments;
     this.by = by;
     this.order = order;
   }
 
   /** {@code key first last [options]}, as a question. */
-  static RedisCommand select(Arguments words, By by, Order order) {
-    SelectionArguments options = new SelectionArguments(words, by, order);
+  static RedisCommand select(Arguments arguments, By by, Order order) {
+    SelectionArguments options = new SelectionArguments(arguments, by, order);
     MemberSelection selection = options.read(true);
     return new SortedSetRead.Select(selection, options.withScores);
   }
 
   /** {@code destination key first last [options]}. */
-  static RedisCommand store(Arguments words) {
-    Bytes to = words.key();
+  static RedisCommand store(Arguments arguments) {
+    Bytes to = arguments.key();
     return new SortedSetWrite.StoreSelection(
-        to, new SelectionArguments(words, By.ANY, Order.ANY).read(false));
+        to, new SelectionArguments(arguments, By.ANY, Order.ANY).read(false));
   }
 
   private MemberSelection read(boolean maySayScores) {
-    Bytes key = words.key();
-    Bytes first = words.any();
-    Bytes last = words.any();
-    while (words.hasNext()) {
-      take(words.option(), maySayScores);
+    Bytes key = arguments.key();
+    Bytes first = arguments.any();
+    Bytes last = arguments.any();
+    while (arguments.hasNext()) {
+      take(arguments.option(), maySayScores);
     }
     boolean byRank = by == By.ANY || by == By.RANK;
     if (limit != -1 && byRank) {
@@ -95,9 +95,9 @@ final class SelectionArguments {
   private void take(String option, boolean maySayScores) {
     if (option.equals("withscores") && maySayScores) {
       withScores = true;
-    } else if (option.equals("limit") && words.left() >= 2) {
-      offset = words.number();
-      limit = words.number();
+    } else if (option.equals("limit") && arguments.left() >= 2) {
+      offset = arguments.number();
+      limit = arguments.number();
     } else if (option.equals("rev") && order == Order.ANY) {
       order = Order.BACKWARD;
     } else if (option.equals("bylex") && by == By.ANY) {
@@ -105,7 +105,7 @@ final class SelectionArguments {
     } else if (option.equals("byscore") && by == By.ANY) {
       by = By.SCORE;
     } else {
-      throw words.syntaxError();
+      throw arguments.syntaxError();
     }
   }
 }

@@ -23,54 +23,66 @@ final class SetCommands {
 
   static final List<CommandParser> ALL =
       List.of(
-          read("scard", 2, words -> new ObjectRead.CountElements(SET, words.key())),
-          read("sismember", 3, words -> hasMembers(words, false)),
-          read("smismember", -3, words -> hasMembers(words, true)),
-          read("smembers", 2, words -> new ObjectRead.ListElements(SET, words.key(), Part.NAME)),
-          read("srandmember", -2, words -> ElementCommands.choose(SET, "", words)),
-          read("sscan", -3, words -> ElementCommands.scan(SET, words)),
-          read("sinter", -2, words -> combine(words, SetOperation.INTERSECTION)).keysTo(-1, 1),
-          read("sunion", -2, words -> combine(words, SetOperation.UNION)).keysTo(-1, 1),
-          read("sdiff", -2, words -> combine(words, SetOperation.DIFFERENCE)).keysTo(-1, 1),
+          read("scard", 2, arguments -> new ObjectRead.CountElements(SET, arguments.key())),
+          read("sismember", 3, arguments -> hasMembers(arguments, false)),
+          read("smismember", -3, arguments -> hasMembers(arguments, true)),
+          read(
+              "smembers",
+              2,
+              arguments -> new ObjectRead.ListElements(SET, arguments.key(), Part.NAME)),
+          read("srandmember", -2, arguments -> ElementCommands.choose(SET, "", arguments)),
+          read("sscan", -3, arguments -> ElementCommands.scan(SET, arguments)),
+          read("sinter", -2, arguments -> combine(arguments, SetOperation.INTERSECTION))
+              .keysTo(-1, 1),
+          read("sunion", -2, arguments -> combine(arguments, SetOperation.UNION)).keysTo(-1, 1),
+          read("sdiff", -2, arguments -> combine(arguments, SetOperation.DIFFERENCE)).keysTo(-1, 1),
           counted("sintercard", -3, false, SetCommands::countCommon),
-          write("sadd", -3, words -> new ObjectWrite.AddMembers(words.key(), words.elements())),
+          write(
+              "sadd",
+              -3,
+              arguments -> new ObjectWrite.AddMembers(arguments.key(), arguments.elements())),
           write(
               "srem",
               -3,
-              words -> new ObjectWrite.RemoveElements(SET, words.key(), words.elements())),
+              arguments ->
+                  new ObjectWrite.RemoveElements(SET, arguments.key(), arguments.elements())),
           write("spop", -2, SetCommands::pop),
           write(
                   "smove",
                   4,
-                  words -> new ObjectWrite.MoveMember(words.key(), words.key(), words.element()))
+                  arguments ->
+                      new ObjectWrite.MoveMember(
+                          arguments.key(), arguments.key(), arguments.element()))
               .keysTo(2, 1),
-          write("sinterstore", -3, words -> store(words, SetOperation.INTERSECTION)).keysTo(-1, 1),
-          write("sunionstore", -3, words -> store(words, SetOperation.UNION)).keysTo(-1, 1),
-          write("sdiffstore", -3, words -> store(words, SetOperation.DIFFERENCE)).keysTo(-1, 1));
+          write("sinterstore", -3, arguments -> store(arguments, SetOperation.INTERSECTION))
+              .keysTo(-1, 1),
+          write("sunionstore", -3, arguments -> store(arguments, SetOperation.UNION)).keysTo(-1, 1),
+          write("sdiffstore", -3, arguments -> store(arguments, SetOperation.DIFFERENCE))
+              .keysTo(-1, 1));
 
   private SetCommands() {}
 
-  private static RedisCommand hasMembers(Arguments words, boolean together) {
-    return new ObjectRead.HasElements(SET, words.key(), words.elements(), together);
+  private static RedisCommand hasMembers(Arguments arguments, boolean together) {
+    return new ObjectRead.HasElements(SET, arguments.key(), arguments.elements(), together);
   }
 
-  private static RedisCommand combine(Arguments words, SetOperation operation) {
-    return new ObjectRead.CombineSets(operation, words.keys());
+  private static RedisCommand combine(Arguments arguments, SetOperation operation) {
+    return new ObjectRead.CombineSets(operation, arguments.keys());
   }
 
-  private static RedisCommand store(Arguments words, SetOperation operation) {
-    return new ObjectWrite.StoreSet(words.key(), operation, words.keys());
+  private static RedisCommand store(Arguments arguments, SetOperation operation) {
+    return new ObjectWrite.StoreSet(arguments.key(), operation, arguments.keys());
   }
 
-  private static RedisCommand pop(Arguments words) {
-    Bytes key = words.key();
-    long seed = words.seed();
-    if (!words.hasNext()) {
+  private static RedisCommand pop(Arguments arguments) {
+    Bytes key = arguments.key();
+    long seed = arguments.seed();
+    if (!arguments.hasNext()) {
       return new PopMembers(key, PopMembers.ONE, seed);
     }
-    OptionalLong count = RedisNumbers.whole(words.any());
-    if (words.hasNext()) {
-      throw words.syntaxError();
+    OptionalLong count = RedisNumbers.whole(arguments.any());
+    if (arguments.hasNext()) {
+      throw arguments.syntaxError();
     }
     if (count.isEmpty() || count.getAsLong() < 0) {
       throw RedisSyntaxException.of("value is out of range, must be positive");
@@ -79,8 +91,8 @@ final class SetCommands {
   }
 
   /** {@code SINTERCARD numkeys key ... [LIMIT n]}. */
-  private static RedisCommand countCommon(Arguments words) {
-    List<Bytes> keys = ElementCommands.countedKeys(words);
-    return new ObjectRead.CountCommon(keys, ElementCommands.limit(words));
+  private static RedisCommand countCommon(Arguments arguments) {
+    List<Bytes> keys = ElementCommands.countedKeys(arguments);
+    return new ObjectRead.CountCommon(keys, ElementCommands.limit(arguments));
   }
 }

@@ -11,37 +11,37 @@ import java.util.Optional;
 
 /** The options behind the value of {@code SET} and the key of {@code GETEX}. For one call. */
 final class SetOptions {
-  private final Arguments words;
+  private final Arguments arguments;
   private When when = When.ALWAYS;
-  private SetReply answer = SetReply.STATUS;
+  private SetReply reply = SetReply.STATUS;
 
   /** The option that is about the expiry; one kind of them is allowed. */
   private String expiring = "";
 
   private Bytes number = Bytes.EMPTY;
 
-  private SetOptions(Arguments words) {
-    this.words = words;
+  private SetOptions(Arguments arguments) {
+    this.arguments = arguments;
   }
 
   /** {@code SET key value [NX | XX] [GET] [EX n | PX n | EXAT n | PXAT n | KEEPTTL]}. */
-  static RedisCommand set(Arguments words) {
-    Bytes key = words.key();
-    Bytes value = words.value();
-    SetOptions options = new SetOptions(words);
-    while (words.hasNext()) {
-      options.takeOfSet(words.option());
+  static RedisCommand set(Arguments arguments) {
+    Bytes key = arguments.key();
+    Bytes value = arguments.value();
+    SetOptions options = new SetOptions(arguments);
+    while (arguments.hasNext()) {
+      options.takeOfSet(arguments.option());
     }
     Expiry expiry = options.expiry().orElse(Expiry.NEVER);
-    return new RedisWrite.Set(key, value, expiry, options.when, options.answer);
+    return new RedisWrite.Set(key, value, expiry, options.when, options.reply);
   }
 
   /** {@code GETEX key [EX n | PX n | EXAT n | PXAT n | PERSIST]}. */
-  static RedisCommand getAndExpire(Arguments words) {
-    Bytes key = words.key();
-    SetOptions options = new SetOptions(words);
-    while (words.hasNext()) {
-      String option = words.option();
+  static RedisCommand getAndExpire(Arguments arguments) {
+    Bytes key = arguments.key();
+    SetOptions options = new SetOptions(arguments);
+    while (arguments.hasNext()) {
+      String option = arguments.option();
       if (option.equals("persist")) {
         options.expireBy(option);
       } else {
@@ -58,7 +58,7 @@ final class SetOptions {
     switch (option) {
       case "nx" -> only(When.ABSENT);
       case "xx" -> only(When.PRESENT);
-      case "get" -> answer = SetReply.OLD_VALUE;
+      case "get" -> reply = SetReply.OLD_VALUE;
       case "keepttl" -> expireBy(option);
       default -> takeTime(option);
     }
@@ -66,7 +66,7 @@ final class SetOptions {
 
   private void only(When wanted) {
     if (when != When.ALWAYS && when != wanted) {
-      throw words.syntaxError();
+      throw arguments.syntaxError();
     }
     when = wanted;
   }
@@ -75,15 +75,15 @@ final class SetOptions {
     switch (option) {
       case "ex", "px", "exat", "pxat" -> {
         expireBy(option);
-        number = words.any();
+        number = arguments.any();
       }
-      default -> throw words.syntaxError();
+      default -> throw arguments.syntaxError();
     }
   }
 
   private void expireBy(String option) {
     if (!expiring.isEmpty() && !expiring.equals(option)) {
-      throw words.syntaxError();
+      throw arguments.syntaxError();
     }
     expiring = option;
   }
@@ -93,7 +93,7 @@ final class SetOptions {
       case "" -> Optional.empty();
       case "keepttl" -> Optional.of(Expiry.KEPT);
       case "persist" -> Optional.of(Expiry.NEVER);
-      default -> Optional.of(ExpiryArguments.future(expiring, number, words.name()));
+      default -> Optional.of(ExpiryArguments.future(expiring, number, arguments.name()));
     };
   }
 }

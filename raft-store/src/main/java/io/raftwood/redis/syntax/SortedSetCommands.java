@@ -29,42 +29,56 @@ final class SortedSetCommands {
 
   private static final List<CommandParser> WRITES =
       List.of(
-          write("zadd", -4, words -> ZaddArguments.read(words, false)),
-          write("zincrby", 4, words -> ZaddArguments.read(words, true)),
+          write("zadd", -4, arguments -> ZaddArguments.read(arguments, false)),
+          write("zincrby", 4, arguments -> ZaddArguments.read(arguments, true)),
           write("zrem", -3, SortedSetCommands::removeMembers),
-          write("zremrangebyrank", 4, words -> remove(words, RangeArguments::ranks)),
-          write("zremrangebyscore", 4, words -> remove(words, RangeArguments::scores)),
-          write("zremrangebylex", 4, words -> remove(words, RangeArguments::names)),
-          write("zpopmin", -2, words -> pop(words, false)),
-          write("zpopmax", -2, words -> pop(words, true)),
+          write("zremrangebyrank", 4, arguments -> remove(arguments, RangeArguments::ranks)),
+          write("zremrangebyscore", 4, arguments -> remove(arguments, RangeArguments::scores)),
+          write("zremrangebylex", 4, arguments -> remove(arguments, RangeArguments::names)),
+          write("zpopmin", -2, arguments -> pop(arguments, false)),
+          write("zpopmax", -2, arguments -> pop(arguments, true)),
           counted("zmpop", -4, true, SortedSetCommands::popOfSeveral),
           write("zrangestore", -5, SelectionArguments::store).keysTo(2, 1),
-          store("zunionstore", words -> CombinationArguments.store(words, Kind.UNION)),
-          store("zinterstore", words -> CombinationArguments.store(words, Kind.INTERSECTION)),
-          store("zdiffstore", words -> CombinationArguments.store(words, Kind.DIFFERENCE)));
+          store("zunionstore", arguments -> CombinationArguments.store(arguments, Kind.UNION)),
+          store(
+              "zinterstore", arguments -> CombinationArguments.store(arguments, Kind.INTERSECTION)),
+          store("zdiffstore", arguments -> CombinationArguments.store(arguments, Kind.DIFFERENCE)));
 
   private static final List<CommandParser> READS =
       List.of(
-          read("zcard", 2, words -> new ObjectRead.CountElements(TYPE, words.key())),
-          read("zrandmember", -2, words -> ElementCommands.choose(TYPE, "withscores", words)),
-          read("zscan", -3, words -> ElementCommands.scan(TYPE, words)),
-          read("zscore", 3, words -> scores(words, false)),
-          read("zmscore", -3, words -> scores(words, true)),
-          read("zrank", 3, words -> rank(words, false)),
-          read("zrevrank", 3, words -> rank(words, true)),
-          read("zcount", 4, words -> count(words, RangeArguments::scores)),
-          read("zlexcount", 4, words -> count(words, RangeArguments::names)),
+          read("zcard", 2, arguments -> new ObjectRead.CountElements(TYPE, arguments.key())),
+          read(
+              "zrandmember",
+              -2,
+              arguments -> ElementCommands.choose(TYPE, "withscores", arguments)),
+          read("zscan", -3, arguments -> ElementCommands.scan(TYPE, arguments)),
+          read("zscore", 3, arguments -> scores(arguments, false)),
+          read("zmscore", -3, arguments -> scores(arguments, true)),
+          read("zrank", 3, arguments -> rank(arguments, false)),
+          read("zrevrank", 3, arguments -> rank(arguments, true)),
+          read("zcount", 4, arguments -> count(arguments, RangeArguments::scores)),
+          read("zlexcount", 4, arguments -> count(arguments, RangeArguments::names)),
           select("zrange", By.ANY, Order.ANY),
           select("zrevrange", By.RANK, Order.BACKWARD),
           select("zrangebyscore", By.SCORE, Order.FORWARD),
           select("zrevrangebyscore", By.SCORE, Order.BACKWARD),
           select("zrangebylex", By.NAME, Order.FORWARD),
           select("zrevrangebylex", By.NAME, Order.BACKWARD),
-          counted("zunion", -3, false, words -> CombinationArguments.combine(words, Kind.UNION)),
           counted(
-              "zinter", -3, false, words -> CombinationArguments.combine(words, Kind.INTERSECTION)),
+              "zunion",
+              -3,
+              false,
+              arguments -> CombinationArguments.combine(arguments, Kind.UNION)),
           counted(
-              "zdiff", -3, false, words -> CombinationArguments.combine(words, Kind.DIFFERENCE)),
+              "zinter",
+              -3,
+              false,
+              arguments -> CombinationArguments.combine(arguments, Kind.INTERSECTION)),
+          counted(
+              "zdiff",
+              -3,
+              false,
+              arguments -> CombinationArguments.combine(arguments, Kind.DIFFERENCE)),
           counted("zintercard", -3, false, CombinationArguments::countCommon));
 
   static final List<CommandParser> ALL = Stream.of(WRITES, READS).flatMap(List::stream).toList();
@@ -72,19 +86,20 @@ final class SortedSetCommands {
   private SortedSetCommands() {}
 
   private static CommandParser select(String name, By by, Order order) {
-    return read(name, -4, words -> SelectionArguments.select(words, by, order));
+    return read(name, -4, arguments -> SelectionArguments.select(arguments, by, order));
   }
 
-  private static RedisCommand removeMembers(Arguments words) {
-    return new ObjectWrite.RemoveElements(TYPE, words.key(), words.elements());
+  private static RedisCommand removeMembers(Arguments arguments) {
+    return new ObjectWrite.RemoveElements(TYPE, arguments.key(), arguments.elements());
   }
 
-  private static RedisCommand remove(Arguments words, RangeReader range) {
-    return new SortedSetWrite.RemoveRange(words.key(), range.read(words.any(), words.any()));
+  private static RedisCommand remove(Arguments arguments, RangeReader range) {
+    return new SortedSetWrite.RemoveRange(
+        arguments.key(), range.read(arguments.any(), arguments.any()));
   }
 
-  private static RedisCommand count(Arguments words, RangeReader range) {
-    return new SortedSetRead.Count(words.key(), range.read(words.any(), words.any()));
+  private static RedisCommand count(Arguments arguments, RangeReader range) {
+    return new SortedSetRead.Count(arguments.key(), range.read(arguments.any(), arguments.any()));
   }
 
   /** Reads the two ends of a range. */
@@ -92,23 +107,23 @@ final class SortedSetCommands {
     MemberRange read(Bytes first, Bytes last);
   }
 
-  private static RedisCommand scores(Arguments words, boolean inArray) {
-    return new SortedSetRead.Scores(words.key(), inArray, words.elements());
+  private static RedisCommand scores(Arguments arguments, boolean inArray) {
+    return new SortedSetRead.Scores(arguments.key(), inArray, arguments.elements());
   }
 
-  private static RedisCommand rank(Arguments words, boolean backward) {
-    return new SortedSetRead.Rank(words.key(), backward, words.element());
+  private static RedisCommand rank(Arguments arguments, boolean backward) {
+    return new SortedSetRead.Rank(arguments.key(), backward, arguments.element());
   }
 
-  private static RedisCommand pop(Arguments words, boolean greatest) {
-    Bytes key = words.key();
-    if (words.left() > 1) {
-      throw words.syntaxError();
+  private static RedisCommand pop(Arguments arguments, boolean greatest) {
+    Bytes key = arguments.key();
+    if (arguments.left() > 1) {
+      throw arguments.syntaxError();
     }
-    if (!words.hasNext()) {
+    if (!arguments.hasNext()) {
       return new SortedSetWrite.Pop(List.of(key), greatest, 1, PopReply.ONE);
     }
-    long count = RedisNumbers.whole(words.any()).orElse(-1);
+    long count = RedisNumbers.whole(arguments.any()).orElse(-1);
     if (count < 0) {
       throw RedisSyntaxException.of("value is out of range, must be positive");
     }
@@ -116,30 +131,30 @@ final class SortedSetCommands {
   }
 
   /** {@code number key ... MIN | MAX [COUNT count]}. */
-  private static RedisCommand popOfSeveral(Arguments words) {
-    long number = fromOne(words.any(), "numkeys");
-    if (number >= words.left()) {
-      throw words.syntaxError();
+  private static RedisCommand popOfSeveral(Arguments arguments) {
+    long number = fromOne(arguments.any(), "numkeys");
+    if (number >= arguments.left()) {
+      throw arguments.syntaxError();
     }
-    List<Bytes> keys = words.keys((int) number);
+    List<Bytes> keys = arguments.keys((int) number);
     boolean greatest =
-        switch (words.option()) {
+        switch (arguments.option()) {
           case "min" -> false;
           case "max" -> true;
-          default -> throw words.syntaxError();
+          default -> throw arguments.syntaxError();
         };
     long count = 1;
-    if (words.hasNext()) {
-      if (!words.option().equals("count") || words.left() != 1) {
-        throw words.syntaxError();
+    if (arguments.hasNext()) {
+      if (!arguments.option().equals("count") || arguments.left() != 1) {
+        throw arguments.syntaxError();
       }
-      count = fromOne(words.any(), "count");
+      count = fromOne(arguments.any(), "count");
     }
     return new SortedSetWrite.Pop(keys, greatest, count, PopReply.NAMED);
   }
 
-  static long fromOne(Bytes word, String what) {
-    OptionalLong number = RedisNumbers.whole(word);
+  static long fromOne(Bytes argument, String what) {
+    OptionalLong number = RedisNumbers.whole(argument);
     if (number.isEmpty() || number.getAsLong() < 1) {
       throw RedisSyntaxException.of(what + " should be greater than 0");
     }

@@ -23,63 +23,74 @@ import java.util.List;
 final class StringCommands {
   static final List<CommandParser> ALL =
       List.of(
-          read("get", 2, words -> new RedisRead.Get(words.key())),
-          read("mget", -2, words -> new RedisRead.GetMany(words.keys())).keysTo(-1, 1),
-          read("strlen", 2, words -> new RedisRead.Inspect(words.key(), RedisRead.Trait.LENGTH)),
+          read("get", 2, arguments -> new RedisRead.Get(arguments.key())),
+          read("mget", -2, arguments -> new RedisRead.GetMany(arguments.keys())).keysTo(-1, 1),
+          read(
+              "strlen",
+              2,
+              arguments -> new RedisRead.Inspect(arguments.key(), RedisRead.Trait.LENGTH)),
           read("getrange", 4, StringCommands::getRange),
           read("substr", 4, StringCommands::getRange),
           write("set", -3, SetOptions::set),
-          write("setnx", 3, words -> set(words, Expiry.NEVER, When.ABSENT, SetReply.NUMBER)),
-          write("getset", 3, words -> set(words, Expiry.NEVER, When.ALWAYS, SetReply.OLD_VALUE)),
-          write("setex", 4, words -> setFor(words, "ex")),
-          write("psetex", 4, words -> setFor(words, "px")),
-          write("mset", -3, words -> setMany(words, false)).keysTo(-1, 2),
-          write("msetnx", -3, words -> setMany(words, true)).keysTo(-1, 2),
-          write("getdel", 2, words -> new RedisWrite.GetAndDelete(words.key())),
+          write(
+              "setnx", 3, arguments -> set(arguments, Expiry.NEVER, When.ABSENT, SetReply.NUMBER)),
+          write(
+              "getset",
+              3,
+              arguments -> set(arguments, Expiry.NEVER, When.ALWAYS, SetReply.OLD_VALUE)),
+          write("setex", 4, arguments -> setFor(arguments, "ex")),
+          write("psetex", 4, arguments -> setFor(arguments, "px")),
+          write("mset", -3, arguments -> setMany(arguments, false)).keysTo(-1, 2),
+          write("msetnx", -3, arguments -> setMany(arguments, true)).keysTo(-1, 2),
+          write("getdel", 2, arguments -> new RedisWrite.GetAndDelete(arguments.key())),
           write("getex", -2, SetOptions::getAndExpire),
-          write("append", 3, words -> new RedisWrite.Append(words.key(), words.value())),
+          write(
+              "append", 3, arguments -> new RedisWrite.Append(arguments.key(), arguments.value())),
           write("setrange", 4, StringCommands::setRange),
-          write("incr", 2, words -> new RedisWrite.Increment(words.key(), 1)),
-          write("decr", 2, words -> new RedisWrite.Increment(words.key(), -1)),
-          write("incrby", 3, words -> new RedisWrite.Increment(words.key(), words.number())),
+          write("incr", 2, arguments -> new RedisWrite.Increment(arguments.key(), 1)),
+          write("decr", 2, arguments -> new RedisWrite.Increment(arguments.key(), -1)),
+          write(
+              "incrby",
+              3,
+              arguments -> new RedisWrite.Increment(arguments.key(), arguments.number())),
           write("decrby", 3, StringCommands::decrement),
           write("incrbyfloat", 3, StringCommands::incrementDecimal));
 
   private StringCommands() {}
 
-  private static RedisCommand set(Arguments words, Expiry expiry, When when, SetReply answer) {
-    return new RedisWrite.Set(words.key(), words.value(), expiry, when, answer);
+  private static RedisCommand set(Arguments arguments, Expiry expiry, When when, SetReply reply) {
+    return new RedisWrite.Set(arguments.key(), arguments.value(), expiry, when, reply);
   }
 
-  private static RedisCommand setFor(Arguments words, String unit) {
-    Bytes key = words.key();
-    Expiry expiry = ExpiryArguments.future(unit, words.any(), words.name());
-    return new RedisWrite.Set(key, words.value(), expiry, When.ALWAYS, SetReply.STATUS);
+  private static RedisCommand setFor(Arguments arguments, String unit) {
+    Bytes key = arguments.key();
+    Expiry expiry = ExpiryArguments.future(unit, arguments.any(), arguments.name());
+    return new RedisWrite.Set(key, arguments.value(), expiry, When.ALWAYS, SetReply.STATUS);
   }
 
-  private static RedisCommand setMany(Arguments words, boolean ifNoneExists) {
-    if (words.left() % 2 != 0) {
-      throw words.wrongNumber();
+  private static RedisCommand setMany(Arguments arguments, boolean ifNoneExists) {
+    if (arguments.left() % 2 != 0) {
+      throw arguments.wrongNumber();
     }
-    Arguments.requireKeys(words.left() / 2);
-    List<Pair> pairs = new ArrayList<>(words.left() / 2);
-    while (words.hasNext()) {
-      pairs.add(new Pair(words.key(), words.value()));
+    Arguments.requireKeys(arguments.left() / 2);
+    List<Pair> pairs = new ArrayList<>(arguments.left() / 2);
+    while (arguments.hasNext()) {
+      pairs.add(new Pair(arguments.key(), arguments.value()));
     }
     return new RedisWrite.SetMany(pairs, ifNoneExists);
   }
 
-  private static RedisCommand getRange(Arguments words) {
-    return new RedisRead.GetRange(words.key(), words.number(), words.number());
+  private static RedisCommand getRange(Arguments arguments) {
+    return new RedisRead.GetRange(arguments.key(), arguments.number(), arguments.number());
   }
 
-  private static RedisCommand setRange(Arguments words) {
-    Bytes key = words.key();
-    long offset = words.number();
+  private static RedisCommand setRange(Arguments arguments) {
+    Bytes key = arguments.key();
+    long offset = arguments.number();
     if (offset < 0) {
       throw RedisSyntaxException.of("offset is out of range");
     }
-    Bytes part = words.value();
+    Bytes part = arguments.value();
     if (part.isEmpty()) {
       return new RedisWrite.SetRange(key, 0, part);
     }
@@ -89,18 +100,18 @@ final class StringCommands {
     return new RedisWrite.SetRange(key, (int) offset, part);
   }
 
-  private static RedisCommand decrement(Arguments words) {
-    Bytes key = words.key();
-    long by = words.number();
+  private static RedisCommand decrement(Arguments arguments) {
+    Bytes key = arguments.key();
+    long by = arguments.number();
     if (by == Long.MIN_VALUE) {
       throw RedisSyntaxException.of("decrement would overflow");
     }
     return new RedisWrite.Increment(key, -by);
   }
 
-  private static RedisCommand incrementDecimal(Arguments words) {
-    Bytes key = words.key();
-    Bytes by = words.any();
+  private static RedisCommand incrementDecimal(Arguments arguments) {
+    Bytes key = arguments.key();
+    Bytes by = arguments.any();
     if (StrictNumbers.decimal(by).isEmpty()) {
       boolean infinite = RedisDoubles.number(by).stream().anyMatch(Double::isInfinite);
       throw new RedisSyntaxException(infinite ? RedisErrors.INFINITE : RedisErrors.NOT_A_NUMBER);

@@ -26,19 +26,19 @@ final class ZaddArguments {
    *
    * @param increments whether the command's name says {@code INCR} already
    */
-  static RedisCommand read(Arguments words, boolean increments) {
-    Bytes key = words.key();
+  static RedisCommand read(Arguments arguments, boolean increments) {
+    Bytes key = arguments.key();
     Set<String> options = new HashSet<>();
-    while (words.hasNext() && OPTIONS.contains(Arguments.lower(words.peek()))) {
-      options.add(words.option());
+    while (arguments.hasNext() && OPTIONS.contains(Arguments.lower(arguments.peek()))) {
+      options.add(arguments.option());
     }
     boolean adds = increments || options.contains("incr");
-    if (words.left() == 0 || words.left() % 2 != 0) {
-      throw words.syntaxError();
+    if (arguments.left() == 0 || arguments.left() % 2 != 0) {
+      throw arguments.syntaxError();
     }
-    requireCompatible(options, adds && words.left() > 2);
+    requireCompatible(options, adds && arguments.left() > 2);
     return new SortedSetWrite.Add(
-        key, when(options), than(options), answer(options, adds), members(words));
+        key, when(options), than(options), reply(options, adds), members(arguments));
   }
 
   private static void requireCompatible(Set<String> options, boolean addsToSeveral) {
@@ -68,21 +68,21 @@ final class ZaddArguments {
     return options.contains("lt") ? Than.GREATER : Than.ANY;
   }
 
-  private static AddReply answer(Set<String> options, boolean adds) {
+  private static AddReply reply(Set<String> options, boolean adds) {
     if (adds) {
       return AddReply.SCORE;
     }
     return options.contains("ch") ? AddReply.CHANGED : AddReply.ADDED;
   }
 
-  private static List<Scored> members(Arguments words) {
-    Arguments.requireElements(words.left() / 2);
-    List<Scored> members = new ArrayList<>(words.left() / 2);
-    while (words.hasNext()) {
+  private static List<Scored> members(Arguments arguments) {
+    Arguments.requireElements(arguments.left() / 2);
+    List<Scored> members = new ArrayList<>(arguments.left() / 2);
+    while (arguments.hasNext()) {
       double score =
-          RedisDoubles.number(words.any())
+          RedisDoubles.number(arguments.any())
               .orElseThrow(() -> new RedisSyntaxException(RedisErrors.NOT_A_NUMBER));
-      members.add(new Scored(score, words.element()));
+      members.add(new Scored(score, arguments.element()));
     }
     return members;
   }

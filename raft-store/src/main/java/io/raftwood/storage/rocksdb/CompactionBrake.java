@@ -49,12 +49,12 @@ final class CompactionBrake implements AutoCloseable {
   private final LongConsumer rate;
   private final Executor aborts;
   private final Map<Braked, Attempts> watched = new ConcurrentHashMap<>();
-  private volatile long room = Long.MAX_VALUE;
+  private volatile long freeBytes = Long.MAX_VALUE;
   private final AtomicLong shortages = new AtomicLong();
   private volatile boolean closed;
 
   /** The room when last nothing ran, or the most since. */
-  private long roomAtRest = Long.MAX_VALUE;
+  private long freeBytesAtRest = Long.MAX_VALUE;
 
   private boolean settled;
   private long measuredNanos;
@@ -76,7 +76,7 @@ final class CompactionBrake implements AutoCloseable {
     private CompletableFuture<Void> aborted = CompletableFuture.completedFuture(null);
     private long suspendedNanos;
     private long pauseNanos;
-    private long promisingRoom;
+    private long promisingBytes;
 
     Attempts(String name) {
       this.name = name;
@@ -113,7 +113,7 @@ final class CompactionBrake implements AutoCloseable {
       long millis = LOOK_MILLIS_MAX;
       try {
         look(meter, System.nanoTime());
-        millis = Math.min(millis, (room - MARGIN_BYTES_MAX) / BYTES_PER_MILLI);
+        millis = Math.min(millis, (freeBytes - MARGIN_BYTES_MAX) / BYTES_PER_MILLI);
       } catch (RocksDBException | RuntimeException e) {
         LOG.error("compactions cannot be kept within the free disk space", e);
       }
@@ -137,13 +137,13 @@ final class CompactionBrake implements AutoCloseable {
         && TimeUnit.NANOSECONDS.toMillis(now - measuredNanos) < LOOK_MILLIS_MAX) {
       return; // under a quota, a measurement looks at every file
     }
-    room = meter.getAsLong();
+    freeBytes = meter.getAsLong();
     measuredNanos = now;
     settled = resting;
-    roomAtRest = resting ? room : Math.max(room, roomAtRest);
-    long margin = Math.max(0, Math.min(MARGIN_BYTES_MAX, roomAtRest / MARGIN_PART));
-    pace(room - margin);
-    if (room <= margin) {
+    freeBytesAtRest = resting ? freeBytes : Math.max(freeBytes, freeBytesAtRest);
+    long margin = Math.max(0, Math.min(MARGIN_BYTES_MAX, freeBytesAtRest / MARGIN_PART));
+    pace(freeBytes - margin);
+    if (freeBytes <= margin) {
       for (Braked compactions : running) {
         suspend(compactions, now);
       }
@@ -168,12 +168,13 @@ final class CompactionBrake implements AutoCloseable {
     attempts.suspendedNanos = now;
     attempts.pauseNanos =
         again ? Math.min(RETRY_NANOS_MAX, 2 * attempts.pauseNanos) : RETRY_NANOS_MIN;
-    attempts.promisingRoom = (long) (Math.max(0, roomAtRest) * 1.25 + MIB);
+    attempts.promisingBytes = (long) (Math.max(0, freeBytesAtRest) * 1.25 + MIB);
     attempts.aborted = CompletableFuture.runAsync(() -> abort(compactions), aborts);
     shortages.incrementAndGet();
     if (!again) {
       LOG.warn(
-          "{}: compactions wait for disk space; see docs/operations/runbook.md, Disk full", attempts.name);
+          "{}: compactions wait for disk space; see docs/operations/runbook.md, Disk full",
+          attempts.name);
     }
   }
 
@@ -189,15 +190,15 @@ final class CompactionBrake implements AutoCloseable {
   private void retry(Braked compactions, Attempts attempts, long now) {
     if (attempts.suspended
         && attempts.aborted.isDone()
-        && (room >= attempts.promisingRoom
+        && (freeBytes >= attempts.promisingBytes
             || now - attempts.suspendedNanos >= attempts.pauseNanos)) {
       attempts.suspended = false;
       compactions.resume();
     }
   }
 
-  long room() {
-    return room;
+  long freeBytes() {
+    return freeBytes;
   }
 
   long shortages() {

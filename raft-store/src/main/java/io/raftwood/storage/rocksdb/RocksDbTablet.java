@@ -223,7 +223,7 @@ final class RocksDbTablet implements Tablet {
   }
 
   @Override
-  public boolean awaitsRoom() {
+  public boolean awaitsSpace() {
     return compactions.areSuspended();
   }
 

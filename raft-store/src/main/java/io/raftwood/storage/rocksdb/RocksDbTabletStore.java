@@ -132,17 +132,18 @@ public final class RocksDbTabletStore implements TabletStore {
   }
 
   /**
-   * From now on, compactions that would use up {@code room} are suspended and tried again later.
+   * From now on, compactions that would use up {@code freeBytes} are suspended and tried again
+   * later.
    *
-   * @param room measures the bytes that they may still take; asked by one thread, and often
+   * @param freeBytes measures the bytes that they may still take; asked by one thread, and often
    */
-  public void keepCompactionsWithin(LongSupplier room) {
-    shared.brake().start(room);
+  public void keepCompactionsWithin(LongSupplier freeBytes) {
+    shared.brake().start(freeBytes);
   }
 
   @Override
-  public long room() {
-    return shared.brake().room();
+  public long freeBytes() {
+    return shared.brake().freeBytes();
   }
 
   @Override

@@ -37,7 +37,7 @@ final class RowRing {
   private static final int ROW_AT = OWNER_AT + Long.BYTES;
 
   /** Room comes in steps of this size: what is left beside a row can still say how long it is. */
-  private static final int ROOM_STEP = OWNER_AT;
+  private static final int CAPACITY_STEP = OWNER_AT;
 
   private static final int NOWHERE = -1;
 
@@ -133,9 +133,9 @@ final class RowRing {
     if (bytes > ROW_BYTES_MAX) {
       return;
     }
-    int needed = ROW_AT + PackedRow.bytes(key, value) + ROOM_STEP - 1 & -ROOM_STEP;
-    if (at == NOWHERE || room(at) < needed) {
-      at = makeRoom(place, needed);
+    int needed = ROW_AT + PackedRow.bytes(key, value) + CAPACITY_STEP - 1 & -CAPACITY_STEP;
+    if (at == NOWHERE || capacity(at) < needed) {
+      at = makeSpace(place, needed);
     }
     write(at, owner, key, value);
     START.setRelease(places, place, at + 1);
@@ -185,7 +185,7 @@ final class RowRing {
   }
 
   /** Has the oldest rows go until there is room for one that needs so much, at what it answers. */
-  private int makeRoom(int place, int needed) {
+  private int makeSpace(int place, int needed) {
     if (PIECE_BYTES - filled < needed) {
       beginNextPiece();
     }
@@ -212,8 +212,8 @@ final class RowRing {
   }
 
   /** From {@code at} on there is so much room, for a row in that place or for none. */
-  private void divide(int at, int place, int room) {
-    INT.set(piece(at), offset(at), room);
+  private void divide(int at, int place, int capacity) {
+    INT.set(piece(at), offset(at), capacity);
     INT.set(piece(at), offset(at) + PLACE_AT, place);
   }
 
@@ -223,10 +223,10 @@ final class RowRing {
     if (places[place] == at + 1) {
       places[place] = 0;
     }
-    return room(at);
+    return capacity(at);
   }
 
-  private int room(int at) {
+  private int capacity(int at) {
     return (int) INT.get(piece(at), offset(at));
   }
 

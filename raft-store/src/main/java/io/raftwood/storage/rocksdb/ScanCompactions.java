@@ -1,7 +1,7 @@
 package io.raftwood.storage.rocksdb;
 
-import io.raftwood.concurrent.Daemons;
 import io.raftwood.bytes.Bytes;
+import io.raftwood.concurrent.Daemons;
 import io.raftwood.storage.KeyRange;
 import java.util.Collections;
 import java.util.HashMap;
@@ -28,12 +28,7 @@ final class ScanCompactions {
   /** One for the process, while it has work. */
   private static final Executor THREAD =
       new ThreadPoolExecutor(
-          0,
-          1,
-          1,
-          TimeUnit.MINUTES,
-          new LinkedBlockingQueue<>(),
-          Daemons.named("scan-compaction"));
+          0, 1, 1, TimeUnit.MINUTES, new LinkedBlockingQueue<>(), Daemons.named("scan-compaction"));
 
   private final Compactor compactor;
   private final Map<Bytes, Cost> bySection = new HashMap<>();

@@ -158,13 +158,13 @@ final class UnwrittenRows implements ChangedRows {
       repetitions++;
     }
     int needed = bytes(key, value);
-    int room = isNew ? 0 : room(at);
-    if (room < needed) {
+    int capacity = isNew ? 0 : capacity(at);
+    if (capacity < needed) {
       if (!isNew) {
         INT.set(piece(at), offset(at), MOVED);
       }
-      at = makeRoom(needed);
-      rowBytes += needed - room;
+      at = makeSpace(needed);
+      rowBytes += needed - capacity;
     }
     PackedRow.write(piece(at), offset(at) + ROW_AT, key, value);
     if (isNew) {
@@ -177,11 +177,11 @@ final class UnwrittenRows implements ChangedRows {
     }
   }
 
-  private int room(int at) {
+  private int capacity(int at) {
     return (int) INT.get(piece(at), offset(at));
   }
 
-  private int makeRoom(int needed) {
+  private int makeSpace(int needed) {
     if (RowMemory.PIECE_BYTES - filled < needed) {
       pieces[piecesTaken] = memory.lend();
       piecesTaken++;
@@ -290,7 +290,7 @@ final class UnwrittenRows implements ChangedRows {
     for (int number : numbers) {
       int at = begun[number];
       Bytes key = PackedRow.key(piece(at), offset(at) + ROW_AT);
-      at = room(at) == MOVED ? start(key) : at;
+      at = capacity(at) == MOVED ? start(key) : at;
       read.add(new UnwrittenStart.Row(key, PackedRow.value(piece(at), offset(at) + ROW_AT, key)));
     }
     return read;

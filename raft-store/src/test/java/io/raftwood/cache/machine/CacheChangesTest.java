@@ -20,7 +20,7 @@ import io.raftwood.change.ChangeType;
 import io.raftwood.change.PendingChanges;
 import io.raftwood.fixtures.ChangeFollower;
 import io.raftwood.fixtures.SortedMapView;
-import io.raftwood.raft.FeatureLevel;
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.machine.QueryContext;
 import io.raftwood.storage.OverlayBatch;
@@ -79,10 +79,10 @@ class CacheChangesTest {
 
   private void assertKnown(String where, CacheId id) {
     Change known = follower.present().get(new ChangeTarget(ChangeKind.CACHE, id.table(), id.key()));
-    Bytes answer =
+    Bytes reply =
         machine.query(
             new QueryContext(batch, clock), CacheQueryCodec.encode(new CacheQuery.Get(id)));
-    if (CacheResultCodec.decode(answer) instanceof CacheResult.Found found) {
+    if (CacheResultCodec.decode(reply) instanceof CacheResult.Found found) {
       assertThat(known).as("%s: %s", where, id).isNotNull();
       assertThat(known.value()).as("%s: %s", where, id).contains(found.value());
     } else if (known != null) {

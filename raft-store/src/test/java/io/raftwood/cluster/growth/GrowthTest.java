@@ -291,7 +291,7 @@ class GrowthTest {
   }
 
   private ClusterMap map() {
-    return ClusterMachine.decodeAnswer(
+    return ClusterMachine.decodeReply(
             machine.query(new QueryContext(store, 0), ClusterMachine.mapQuery().payload()))
         .orElseThrow();
   }

@@ -167,7 +167,7 @@ class CacheEpochTest {
   }
 
   private ClusterMap map() {
-    Optional<ClusterMap> map = ClusterMachine.decodeAnswer(ClusterState.encodedMap(store));
+    Optional<ClusterMap> map = ClusterMachine.decodeReply(ClusterState.encodedMap(store));
     return map.orElseThrow();
   }
 

@@ -190,7 +190,7 @@ class ClusterMachineTest {
   }
 
   private Optional<ClusterMap> map() {
-    return ClusterMachine.decodeAnswer(
+    return ClusterMachine.decodeReply(
         machine.query(new QueryContext(store, 0), ClusterMachine.mapQuery().payload()));
   }
 

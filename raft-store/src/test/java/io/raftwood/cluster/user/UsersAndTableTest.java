@@ -230,7 +230,7 @@ class UsersAndTableTest {
   }
 
   private ClusterMap map() {
-    return ClusterMachine.decodeAnswer(query(ClusterMachine.mapQuery().payload())).orElseThrow();
+    return ClusterMachine.decodeReply(query(ClusterMachine.mapQuery().payload())).orElseThrow();
   }
 
   private Users users() {

@@ -51,8 +51,8 @@ class ReplicatedCompareStoreTest {
 
   @Test
   void asksTheFirstAtAReadIndexAndTheSecondAsItStands() {
-    replicas.answers("n1", at(9, 9, found(1, 5, "a")));
-    replicas.answers("n2", at(10, 10, found(1, 5, "a")));
+    replicas.replies("n1", at(9, 9, found(1, 5, "a")));
+    replicas.replies("n2", at(10, 10, found(1, 5, "a")));
     assertThat(compare()).isEqualTo(new Comparison.Agreed(found(1, 5, "a"), 10));
     assertThat(replicas.asked).containsExactly("n1 LINEARIZABLE", "n2 LOCAL");
     assertThat(told).containsExactly("agreed data-0");
@@ -60,24 +60,24 @@ class ReplicatedCompareStoreTest {
 
   @Test
   void aSecondThatIsBehindButHoldsTheSameIsNotAskedAgain() {
-    replicas.answers("n1", at(9, 9, found(1, 5, "a")));
-    replicas.answers("n2", at(7, 7, found(1, 5, "a")));
+    replicas.replies("n1", at(9, 9, found(1, 5, "a")));
+    replicas.replies("n2", at(7, 7, found(1, 5, "a")));
     assertThat(compare()).isEqualTo(new Comparison.Agreed(found(1, 5, "a"), 9));
     assertThat(replicas.asked).containsExactly("n1 LINEARIZABLE", "n2 LOCAL");
   }
 
   @Test
   void waitsForASecondThatHasNotReachedTheReadIndex() {
-    replicas.answers("n1", at(9, 9, found(2, 9, "b")));
-    replicas.answers("n2", at(7, 7, found(1, 5, "a")), at(9, 9, found(2, 9, "b")));
+    replicas.replies("n1", at(9, 9, found(2, 9, "b")));
+    replicas.replies("n2", at(7, 7, found(1, 5, "a")), at(9, 9, found(2, 9, "b")));
     assertThat(compare()).isEqualTo(new Comparison.Agreed(found(2, 9, "b"), 9));
     assertThat(replicas.asked).containsExactly("n1 LINEARIZABLE", "n2 LOCAL", "n2 LINEARIZABLE");
   }
 
   @Test
   void readsTheOneThatIsBehindAgain() {
-    replicas.answers("n1", at(9, 9, found(2, 9, "b")), at(11, 11, found(3, 11, "c")));
-    replicas.answers("n2", at(11, 11, found(3, 11, "c")));
+    replicas.replies("n1", at(9, 9, found(2, 9, "b")), at(11, 11, found(3, 11, "c")));
+    replicas.replies("n2", at(11, 11, found(3, 11, "c")));
     assertThat(compare()).isEqualTo(new Comparison.Agreed(found(3, 11, "c"), 11));
     assertThat(replicas.asked).containsExactly("n1 LINEARIZABLE", "n2 LOCAL", "n1 LINEARIZABLE");
     assertThat(told).containsExactly("agreed data-0");
@@ -85,24 +85,24 @@ class ReplicatedCompareStoreTest {
 
   @Test
   void answersFromTheNewerOfARecordThatIsWrittenWithoutPause() {
-    replicas.answers("n1", at(9, 9, found(9, 9, "9")), at(14, 14, found(14, 14, "14")));
-    replicas.answers("n2", at(12, 12, found(12, 12, "12")), at(16, 16, found(16, 16, "16")));
-    replicas.answers("n1", at(18, 18, found(18, 18, "18")));
+    replicas.replies("n1", at(9, 9, found(9, 9, "9")), at(14, 14, found(14, 14, "14")));
+    replicas.replies("n2", at(12, 12, found(12, 12, "12")), at(16, 16, found(16, 16, "16")));
+    replicas.replies("n1", at(18, 18, found(18, 18, "18")));
     assertThat(compare()).isEqualTo(new Comparison.Agreed(found(18, 18, "18"), 18));
     assertThat(told).isEmpty();
   }
 
   @Test
   void aDeletedRecordIsAnsweredAsAbsent() {
-    replicas.answers("n1", at(9, 9, found(1, 5, "a")), at(12, 12, NOTHING));
-    replicas.answers("n2", at(12, 12, NOTHING));
+    replicas.replies("n1", at(9, 9, found(1, 5, "a")), at(12, 12, NOTHING));
+    replicas.replies("n2", at(12, 12, NOTHING));
     assertThat(compare()).isEqualTo(new Comparison.Agreed(NOTHING, 12));
   }
 
   @Test
   void aDivergenceIsToldWithBothCopies() {
-    replicas.answers("n1", at(9, 9, found(1, 5, "a")));
-    replicas.answers("n2", at(9, 9, found(1, 5, "b")));
+    replicas.replies("n1", at(9, 9, found(1, 5, "a")));
+    replicas.replies("n2", at(9, 9, found(1, 5, "b")));
     assertThat(compare())
         .isEqualTo(
             new Comparison.Diverged(
@@ -123,8 +123,8 @@ class ReplicatedCompareStoreTest {
 
   @Test
   void aReplicaThatStopsAnsweringInBetweenLeavesTheNewerCopy() {
-    replicas.answers("n1", at(9, 9, found(1, 5, "a")));
-    replicas.answers("n2", at(12, 12, found(2, 10, "b")));
+    replicas.replies("n1", at(9, 9, found(1, 5, "a")));
+    replicas.replies("n2", at(12, 12, found(2, 10, "b")));
     assertThat(compare()).isEqualTo(new Comparison.Agreed(found(2, 10, "b"), 12));
     assertThat(told).isEmpty();
   }
@@ -148,7 +148,7 @@ class ReplicatedCompareStoreTest {
   @Test
   void aGroupOfOneReplicaHasNothingToDiffer() {
     replicas.hosts = List.of("n1");
-    replicas.answers("n1", at(9, 9, found(1, 5, "a")));
+    replicas.replies("n1", at(9, 9, found(1, 5, "a")));
     assertThat(compare()).isEqualTo(new Comparison.Agreed(found(1, 5, "a"), 9));
   }
 
@@ -205,15 +205,15 @@ class ReplicatedCompareStoreTest {
 
   /** One group whose replicas answer what they were told to, one after another, and then not. */
   private static final class Script implements KvGroups {
-    private final Map<String, Deque<Observed>> answers = new HashMap<>();
+    private final Map<String, Deque<Observed>> replies = new HashMap<>();
     private final Map<String, Observed> standing = new HashMap<>();
     private final Map<String, CompletableFuture<Replicated<KvResult>>> slow = new HashMap<>();
     private final List<String> asked = new ArrayList<>();
     private List<String> hosts = List.of("n1", "n2", "n3");
     private int refusals;
 
-    void answers(String node, Observed... observed) {
-      answers.computeIfAbsent(node, name -> new ArrayDeque<>()).addAll(List.of(observed));
+    void replies(String node, Observed... observed) {
+      replies.computeIfAbsent(node, name -> new ArrayDeque<>()).addAll(List.of(observed));
     }
 
     void always(String node, Observed observed) {
@@ -244,10 +244,10 @@ class ReplicatedCompareStoreTest {
       if (slow.containsKey(node)) {
         return slow.remove(node);
       }
-      Deque<Observed> next = answers.getOrDefault(node, new ArrayDeque<>());
-      Optional<Observed> answer =
+      Deque<Observed> next = replies.getOrDefault(node, new ArrayDeque<>());
+      Optional<Observed> reply =
           Optional.ofNullable(next.poll()).or(() -> Optional.ofNullable(standing.get(node)));
-      return answer
+      return reply
           .filter(one -> refusals-- <= 0)
           .map(one -> new Replicated<KvResult>(one, one.index(), false))
           .map(CompletableFuture::completedFuture)

@@ -12,7 +12,8 @@ import io.raftwood.kv.KvQuery;
 import io.raftwood.kv.KvQueryCodec;
 import io.raftwood.kv.KvResult;
 import io.raftwood.kv.KvResultCodec;
-import io.raftwood.raft.FeatureLevel;
+import io.raftwood.kv.row.RecordMove;
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.machine.QueryContext;
 import io.raftwood.storage.OverlayBatch;
@@ -154,8 +155,8 @@ class KvMachineModelTest {
     return new KvQuery.Scan(query.table(), query.prefix(), place, query.size(), query.withValues());
   }
 
-  private void count(Object asked, KvResult answer) {
-    String pair = asked.getClass().getSimpleName() + " " + answer.getClass().getSimpleName();
+  private void count(Object asked, KvResult reply) {
+    String pair = asked.getClass().getSimpleName() + " " + reply.getClass().getSimpleName();
     seen.merge(pair, 1, Integer::sum);
   }
 

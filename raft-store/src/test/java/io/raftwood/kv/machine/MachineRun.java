@@ -10,21 +10,21 @@ import io.raftwood.kv.KvQueryCodec;
 import io.raftwood.kv.KvResult;
 import io.raftwood.kv.KvResultCodec;
 import io.raftwood.kv.RecordId;
-import io.raftwood.raft.FeatureLevel;
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.raft.machine.QueryContext;
 import io.raftwood.storage.StorageBatch;
 
 /** A machine over a tablet of its own, one command a batch. */
-final class MachineRun {
-  final InMemoryTablet tablet = new InMemoryTablet("g");
+public final class MachineRun {
+  public final InMemoryTablet tablet = new InMemoryTablet("g");
   private final KvMachine machine = new KvMachine();
   private long clock = 1_700_000_000_000L;
   private long revision;
   private int level = FeatureLevel.FIRST;
 
   /** Raises the group to the level from which on records stand by name. */
-  void raise() {
+  public void raise() {
     int before = level;
     level = KvLimits.BY_NAME_LEVEL;
     StorageBatch batch = tablet.newBatch();
@@ -32,7 +32,7 @@ final class MachineRun {
     tablet.commit(batch);
   }
 
-  void advanceClock(long millis) {
+  public void advanceClock(long millis) {
     clock += millis;
   }
 
@@ -40,7 +40,7 @@ final class MachineRun {
     return new QueryContext(tablet, clock, level);
   }
 
-  KvResult apply(KvCommand command) {
+  public KvResult apply(KvCommand command) {
     revision++;
     StorageBatch batch = tablet.newBatch();
     Bytes result =
@@ -50,15 +50,15 @@ final class MachineRun {
     return KvResultCodec.decode(result);
   }
 
-  KvResult query(KvQuery query) {
+  public KvResult query(KvQuery query) {
     return KvResultCodec.decode(machine.query(context(), KvQueryCodec.encode(query)));
   }
 
-  KvResult put(RecordId id, Bytes value, long ttlSeconds) {
+  public KvResult put(RecordId id, Bytes value, long ttlSeconds) {
     return apply(new KvCommand.Put(id, value, ttlSeconds, 0));
   }
 
-  KvResult score(Bytes table, Bytes member, long score) {
+  public KvResult score(Bytes table, Bytes member, long score) {
     return apply(
         new KvCommand.SetScore(
             RecordId.scored(table, member), KvCommand.ScoreChange.SET, score, 0, 0));

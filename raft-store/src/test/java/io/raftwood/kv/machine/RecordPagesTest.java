@@ -10,6 +10,7 @@ import io.raftwood.kv.KvResult;
 import io.raftwood.kv.KvResult.Listed;
 import io.raftwood.kv.RecordId;
 import io.raftwood.kv.RecordKind;
+import io.raftwood.kv.row.RowKeys;
 import io.raftwood.raft.SlotRange;
 import java.util.ArrayList;
 import java.util.Comparator;

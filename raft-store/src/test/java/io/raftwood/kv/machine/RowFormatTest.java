@@ -7,6 +7,8 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.GoldenFile;
 import io.raftwood.kv.KvCommand;
 import io.raftwood.kv.RecordId;
+import io.raftwood.kv.row.RecordRow;
+import io.raftwood.kv.row.RowKeys;
 import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.Keyspace;
 import io.raftwood.storage.StorageCursor;

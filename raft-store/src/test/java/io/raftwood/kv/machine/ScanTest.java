@@ -9,6 +9,7 @@ import io.raftwood.kv.KvResult;
 import io.raftwood.kv.KvResult.Listed;
 import io.raftwood.kv.RecordId;
 import io.raftwood.kv.RecordKind;
+import io.raftwood.kv.row.RowKeys;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

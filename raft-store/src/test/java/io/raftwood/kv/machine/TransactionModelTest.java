@@ -170,7 +170,7 @@ class TransactionModelTest {
     List<Bytes> results = new ArrayList<>();
     for (Object call : calls) {
       revision += call instanceof KvCommand ? 1 : 0;
-      KvResult result = answer(trial.at(revision, clock), call);
+      KvResult result = reply(trial.at(revision, clock), call);
       if (call instanceof KvCommand command && isRefused(command, result)) {
         return new TransactionResult.Refused(
             unmet, results.size() + 1, KvResultCodec.encode(result));
@@ -180,12 +180,12 @@ class TransactionModelTest {
     revision = applier.position().revision();
     for (Object call : calls) {
       revision += call instanceof KvCommand ? 1 : 0;
-      answer(model.at(revision, clock), call);
+      reply(model.at(revision, clock), call);
     }
     return new TransactionResult.Done(unmet, results);
   }
 
-  private static KvResult answer(KvModel records, Object call) {
+  private static KvResult reply(KvModel records, Object call) {
     return call instanceof KvCommand command
         ? command.dispatch(records)
         : ((KvQuery) call).dispatch(records);

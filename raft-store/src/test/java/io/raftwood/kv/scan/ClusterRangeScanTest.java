@@ -193,7 +193,7 @@ class ClusterRangeScanTest {
     InMemoryKvGroups groups = new InMemoryKvGroups(8, NODES);
     WalkModel model = new WalkModel(groups);
     model.populate(new SplittableRandom(SEED), 1000);
-    groups.answerLater();
+    groups.replyLater();
     ClusterRangeScan.Request request =
         new ClusterRangeScan.Request(Bytes.EMPTY, NameRange.ALL, true, 50, true);
     assertThat(walk(groups, request, () -> {})).isEqualTo(expected(model, request));

@@ -205,7 +205,7 @@ class ClusterScanTest {
     InMemoryKvGroups groups = new InMemoryKvGroups(8, NODES);
     WalkModel model = new WalkModel(groups);
     model.populate(new SplittableRandom(SEED), 1000);
-    groups.answerLater();
+    groups.replyLater();
     assertThat(walk(groups, Bytes.EMPTY, Bytes.EMPTY, 10, true, page -> {}))
         .isEqualTo(model.all(id -> id.kind() == RecordKind.KEY, true));
   }

@@ -239,7 +239,7 @@ class PeerListingTest {
     InMemoryKvGroups groups = new InMemoryKvGroups(8, NODES);
     WalkModel model = new WalkModel(groups);
     model.populate(new SplittableRandom(SEED), 2000);
-    groups.answerLater();
+    groups.replyLater();
     assertThat(records(groups, SlotRange.ALL, 100, 1000, true))
         .isEqualTo(model.page(id -> true, 100, 1000, true));
   }

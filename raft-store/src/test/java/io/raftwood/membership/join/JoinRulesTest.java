@@ -29,7 +29,7 @@ class JoinRulesTest {
   private static final NodeIdentity MEMBER = PREPARED.formed(FORMATION, 0);
   private static final NodeIdentity WIPED = NodeIdentity.fresh("n1", Formations.incarnation(50), 1);
 
-  private final Map<String, HelloResponse> answers = new TreeMap<>();
+  private final Map<String, HelloResponse> replies = new TreeMap<>();
   private final Map<String, Long> disk = new TreeMap<>();
   private FormationPlan plan = PLAN;
   private boolean patienceOver;
@@ -38,7 +38,7 @@ class JoinRulesTest {
   class WhileNobodyIsAMember {
     @Test
     void newNodesWaitUntilAllAnswered() {
-      answer(fresh(2));
+      reply(fresh(2));
       assertThat(next(FRESH)).isInstanceOf(JoinStep.Wait.class);
       assertThat(((JoinStep.Wait) next(FRESH)).reason())
           .contains("[n3]", "all initial nodes must be up for the first start");
@@ -46,60 +46,60 @@ class JoinRulesTest {
 
     @Test
     void newNodesAgreeOnceAllAnswered() {
-      answer(fresh(2));
-      answer(fresh(3));
+      reply(fresh(2));
+      reply(fresh(3));
       assertThat(next(FRESH)).isEqualTo(new JoinStep.Prepare(FORMATION));
     }
 
     @Test
     void aNewNodeFollowsThoseThatHaveAgreedToTheSame() {
-      answer(fresh(2).prepared(FORMATION));
-      answer(fresh(3));
+      reply(fresh(2).prepared(FORMATION));
+      reply(fresh(3));
       assertThat(next(FRESH)).isEqualTo(new JoinStep.Prepare(FORMATION));
     }
 
     @Test
     void aNewNodeWaitsForThoseThatHaveAgreedToSomethingElse() {
-      answer(fresh(2).prepared(FORMATION));
-      answer(fresh(3));
+      reply(fresh(2).prepared(FORMATION));
+      reply(fresh(3));
       assertThat(next(WIPED)).isInstanceOf(JoinStep.Wait.class);
     }
 
     @Test
     void theFormationIsDecidedOnlyWhenAllHaveAgreed() {
-      answer(fresh(2).prepared(FORMATION));
-      answer(fresh(3));
+      reply(fresh(2).prepared(FORMATION));
+      reply(fresh(3));
       assertThat(next(PREPARED)).isInstanceOf(JoinStep.Wait.class);
-      answer(fresh(3).prepared(FORMATION));
+      reply(fresh(3).prepared(FORMATION));
       assertThat(next(PREPARED)).isEqualTo(new JoinStep.Enter(FORMATION, 0, Optional.empty()));
     }
 
     @Test
     void anUndecidedFormationIsGivenUpWhenAMemberWasWiped() {
-      answer(fresh(2).prepared(FORMATION));
+      reply(fresh(2).prepared(FORMATION));
       assertThat(next(PREPARED)).isInstanceOf(JoinStep.Wait.class);
-      answer(NodeIdentity.fresh("n3", Formations.incarnation(51), 1));
+      reply(NodeIdentity.fresh("n3", Formations.incarnation(51), 1));
       assertThat(next(PREPARED)).isInstanceOf(JoinStep.Abandon.class);
     }
 
     @Test
     void anUndecidedFormationIsGivenUpWhenTheConfigurationChanged() {
       plan = Formations.of(3, 5).plan();
-      answer(fresh(2));
-      answer(fresh(3));
+      reply(fresh(2));
+      reply(fresh(3));
       assertThat(next(PREPARED)).isInstanceOf(JoinStep.Abandon.class);
     }
 
     @Test
     void differentConfigurationsAreRefused() {
       plan = Formations.of(3, 5).plan();
-      answers.put("n2", new HelloResponse(fresh(2), false, PLAN, Optional.empty(), Map.of()));
+      replies.put("n2", new HelloResponse(fresh(2), false, PLAN, Optional.empty(), Map.of()));
       refused(FRESH, Reason.PLAN_DIFFERS, "different initial nodes or numbers of groups");
     }
 
     @Test
     void aNodeUnderAnotherNameIsRefused() {
-      answers.put("n2", new HelloResponse(fresh(3), false, PLAN, Optional.empty(), Map.of()));
+      replies.put("n2", new HelloResponse(fresh(3), false, PLAN, Optional.empty(), Map.of()));
       refused(FRESH, Reason.PLAN_DIFFERS, "as 'n2' calls itself 'n3'");
     }
 
@@ -117,17 +117,17 @@ class JoinRulesTest {
   class WhileTheClusterRuns {
     @Test
     void anAgreedNodeEnters() {
-      answer(member(2));
+      reply(member(2));
       assertThat(next(PREPARED)).isEqualTo(new JoinStep.Enter(FORMATION, 0, Optional.empty()));
-      answer(member(3), MAP, Map.of());
+      reply(member(3), MAP, Map.of());
       assertThat(next(PREPARED)).isEqualTo(new JoinStep.Enter(FORMATION, 0, Optional.of(MAP)));
     }
 
     @Test
     void aWipedNodeRegisters() {
-      answer(member(2));
+      reply(member(2));
       assertThat(next(WIPED)).isEqualTo(new JoinStep.Register(FORMATION));
-      answer(member(3), MAP, Map.of());
+      reply(member(3), MAP, Map.of());
       assertThat(next(WIPED)).isEqualTo(new JoinStep.Register(FORMATION));
       assertThat(next(WIPED.joining(FORMATION))).isEqualTo(new JoinStep.Register(FORMATION));
     }
@@ -135,20 +135,20 @@ class JoinRulesTest {
     @Test
     void aRegisteredNodeEntersWithItsIndex() {
       ClusterMap map = mapWith(1, WIPED.incarnation(), 1, 0);
-      answer(member(2), map, Map.of());
+      reply(member(2), map, Map.of());
       assertThat(next(WIPED.joining(FORMATION)))
           .isEqualTo(new JoinStep.Enter(FORMATION, 1, Optional.of(map)));
     }
 
     @Test
     void aListedNodeThatNeverAgreedIsAnOldCopy() {
-      answer(member(2));
+      reply(member(2));
       refused(FRESH, Reason.IDENTITY_ROLLED_BACK, "it is an old copy");
     }
 
     @Test
     void anAgreedNodeWhoseReportsAreRememberedIsAnOldCopy() {
-      answer(member(2), MAP, Map.of("data-0", 1L));
+      reply(member(2), MAP, Map.of("data-0", 1L));
       refused(PREPARED, Reason.LOG_ROLLED_BACK, "ends at 0");
     }
 
@@ -156,9 +156,9 @@ class JoinRulesTest {
     void anUnknownNameIsRefused() {
       Formation others = new Formation(2, FORMATION.members().subList(1, 3));
       NodeIdentity other = fresh(2).prepared(others).formed(others, 0);
-      answer(other);
+      reply(other);
       assertThat(next(FRESH)).isInstanceOf(JoinStep.Wait.class);
-      answer(other, InitialPlacement.of(others), Map.of());
+      reply(other, InitialPlacement.of(others), Map.of());
       assertThat(next(FRESH)).isInstanceOf(JoinStep.Wait.class);
       patienceOver = true;
       refused(FRESH, Reason.UNKNOWN_NODE, "has no node 'n1'");
@@ -173,15 +173,15 @@ class JoinRulesTest {
       List<NodeRecord> nodes = new ArrayList<>(formed.nodes());
       FormationPlan.Node self = PLAN.node("n1").orElseThrow();
       nodes.add(new NodeRecord("n1", self.http(), self.raft(), NodeRecord.NONE, 0, 0));
-      answer(other, new ClusterMap(formed.clusterId(), 2, nodes, formed.groups()), Map.of());
+      reply(other, new ClusterMap(formed.clusterId(), 2, nodes, formed.groups()), Map.of());
       assertThat(next(FRESH)).isEqualTo(new JoinStep.Register(others));
     }
 
     @Test
     void membersOfTwoClustersAreRefused() {
-      answer(member(2));
+      reply(member(2));
       Formation other = Formations.of(3, 1);
-      answer(fresh(3).prepared(other).formed(other, 0));
+      reply(fresh(3).prepared(other).formed(other, 0));
       refused(FRESH, Reason.FOREIGN_CLUSTER, "belong to different clusters");
     }
 
@@ -196,7 +196,7 @@ class JoinRulesTest {
                       "n1", new NodeAddress("10.0.0.9", 80), nodes.get(0).raft()),
                   nodes.get(1),
                   nodes.get(2)));
-      answer(member(2));
+      reply(member(2));
       refused(WIPED, Reason.ADDRESS_DIFFERS, "knows node 'n1' at http 127.0.0.1:8081");
       refused(MEMBER, Reason.ADDRESS_DIFFERS, "configure the known addresses");
     }
@@ -208,10 +208,10 @@ class JoinRulesTest {
 
     @Test
     void itEntersOnceAllAnswered() {
-      answer(member(2), mapWith(1, MEMBER.incarnation(), 0, 2), Map.of("data-0", 10L));
+      reply(member(2), mapWith(1, MEMBER.incarnation(), 0, 2), Map.of("data-0", 10L));
       disk.put("data-0", 10L);
       assertThat(next(again)).isInstanceOf(JoinStep.Wait.class);
-      answer(member(3));
+      reply(member(3));
       assertThat(next(again))
           .isEqualTo(
               new JoinStep.Enter(
@@ -227,13 +227,13 @@ class JoinRulesTest {
 
     @Test
     void aSupersededIncarnationIsRefused() {
-      answer(member(2), mapWith(1, WIPED.incarnation(), 1, 0), Map.of());
+      reply(member(2), mapWith(1, WIPED.incarnation(), 1, 0), Map.of());
       refused(again, Reason.SUPERSEDED, "was replaced by " + WIPED.incarnation());
     }
 
     @Test
     void aMapThatIsBehindDoesNotSupersede() {
-      answer(member(2), MAP, Map.of());
+      reply(member(2), MAP, Map.of());
       patienceOver = true;
       NodeIdentity replacement = WIPED.joining(FORMATION).formed(FORMATION, 1);
       assertThat(next(replacement)).isEqualTo(new JoinStep.Enter(FORMATION, 1, Optional.of(MAP)));
@@ -241,15 +241,15 @@ class JoinRulesTest {
 
     @Test
     void startsNotAboveTheRecordedAreRefused() {
-      answer(member(2), mapWith(1, MEMBER.incarnation(), 0, again.starts()), Map.of());
+      reply(member(2), mapWith(1, MEMBER.incarnation(), 0, again.starts()), Map.of());
       refused(again, Reason.STARTS_ROLLED_BACK, "the cluster has seen 3");
     }
 
     @Test
     void aLogThatEndsBeforeWhatWasReportedIsRefused() {
       disk.put("data-0", 99L);
-      answer(member(2), MAP, Map.of("data-0", 50L));
-      answer(member(3), MAP, Map.of("data-0", 100L));
+      reply(member(2), MAP, Map.of("data-0", 50L));
+      reply(member(3), MAP, Map.of("data-0", 100L));
       refused(again, Reason.LOG_ROLLED_BACK, "ends at 99 but the node had reported 100");
       disk.put("data-0", 100L);
       assertThat(next(again)).isInstanceOf(JoinStep.Enter.class);
@@ -257,7 +257,7 @@ class JoinRulesTest {
 
     @Test
     void aForeignClusterThatServesIsRefused() {
-      answers.put(
+      replies.put(
           "n2",
           new HelloResponse(
               foreign(2),
@@ -270,22 +270,22 @@ class JoinRulesTest {
 
     @Test
     void aMemberMayHaveTheAddressOfARemovedOne() {
-      answers.put("n2", new HelloResponse(member(3), true, PLAN, Optional.of(MAP), Map.of()));
-      answer(member(3), MAP, Map.of());
+      replies.put("n2", new HelloResponse(member(3), true, PLAN, Optional.of(MAP), Map.of()));
+      reply(member(3), MAP, Map.of());
       assertThat(next(again)).isInstanceOf(JoinStep.Enter.class);
     }
 
     @Test
     void oneForeignNodeThatStartsTooDoesNotStopTheOthers() {
-      answer(foreign(2));
-      answer(member(3));
+      reply(foreign(2));
+      reply(member(3));
       assertThat(next(again)).isInstanceOf(JoinStep.Enter.class);
     }
 
     @Test
     void theForeignNodeAmongManyIsRefused() {
-      answer(foreign(2));
-      answer(foreign(3));
+      reply(foreign(2));
+      reply(foreign(3));
       refused(again, Reason.FOREIGN_CLUSTER, "belongs to cluster");
     }
 
@@ -316,13 +316,13 @@ class JoinRulesTest {
     return new ClusterMap(MAP.clusterId(), MAP.epoch() + 1, nodes, MAP.groups());
   }
 
-  private void answer(NodeIdentity identity) {
-    answers.put(
+  private void reply(NodeIdentity identity) {
+    replies.put(
         identity.name(), new HelloResponse(identity, false, plan, Optional.empty(), Map.of()));
   }
 
-  private void answer(NodeIdentity identity, ClusterMap map, Map<String, Long> commits) {
-    answers.put(
+  private void reply(NodeIdentity identity, ClusterMap map, Map<String, Long> commits) {
+    replies.put(
         identity.name(), new HelloResponse(identity, true, plan, Optional.of(map), commits));
   }
 
@@ -330,7 +330,7 @@ class JoinRulesTest {
     Set<String> asked = new TreeSet<>();
     plan.nodes().forEach(node -> asked.add(node.name()));
     asked.remove(self.name());
-    return JoinRules.next(new JoinState(self, plan, asked, answers, disk, patienceOver));
+    return JoinRules.next(new JoinState(self, plan, asked, replies, disk, patienceOver));
   }
 
   private void refused(NodeIdentity self, Reason reason, String text) {

@@ -41,11 +41,11 @@ class OldBuildAdviceTest {
   @Test
   void aNewcomerThatIsTooOldEndsWithTheAdvice() {
     tooOld.add("n2");
-    HelloResponse answer = answer(NEWCOMER);
-    assertThat(OldBuildAdvice.given(answer)).isTrue();
+    HelloResponse reply = reply(NEWCOMER);
+    assertThat(OldBuildAdvice.given(reply)).isTrue();
     JoinStep step =
         JoinRules.next(
-            new JoinState(NEWCOMER, PLAN, Set.of("n1"), Map.of("n1", answer), Map.of(), false));
+            new JoinState(NEWCOMER, PLAN, Set.of("n1"), Map.of("n1", reply), Map.of(), false));
     assertThat(step).isInstanceOf(JoinStep.Refuse.class);
     assertThat(((JoinStep.Refuse) step).outcome().message())
         .contains("this-cluster-needs-a-newer-build");
@@ -53,9 +53,9 @@ class OldBuildAdviceTest {
 
   @Test
   void allOthersAreAnsweredAsEver() {
-    assertThat(answer(NEWCOMER).identity()).isEqualTo(MEMBER);
+    assertThat(reply(NEWCOMER).identity()).isEqualTo(MEMBER);
     tooOld.add("n1");
-    assertThat(answer(MEMBER).identity()).as("a member").isEqualTo(MEMBER);
+    assertThat(reply(MEMBER).identity()).as("a member").isEqualTo(MEMBER);
   }
 
   @Test
@@ -69,8 +69,8 @@ class OldBuildAdviceTest {
         .isEqualTo(map);
   }
 
-  private HelloResponse answer(NodeIdentity asking) {
+  private HelloResponse reply(NodeIdentity asking) {
     Bytes request = HelloCodec.encode(new HelloRequest(asking, PLAN));
-    return HelloCodec.decodeAnswer(service.serve(request).join());
+    return HelloCodec.decodeReply(service.serve(request).join());
   }
 }

@@ -41,7 +41,7 @@ class RemovalWatchTest {
   private final List<JoinOutcome.Refused> removed = new ArrayList<>();
   private long nanos;
   private final StatusBoard board = new StatusBoard(() -> nanos);
-  private ClusterResult answer = new ClusterResult.RolledBack(2);
+  private ClusterResult reply = new ClusterResult.RolledBack(2);
   private final RemovalWatch watch =
       new RemovalWatch(SELF, directory, board, commands(), () -> nanos, removed::add);
 
@@ -68,7 +68,7 @@ class RemovalWatchTest {
         .hasSizeBetween(3, 6)
         .containsOnly(new ClusterCommand.RecordStart("n3", Formations.incarnation(3), 0));
     assertThat(removed).isEmpty();
-    answer = new ClusterResult.UnknownNode("n3");
+    reply = new ClusterResult.UnknownNode("n3");
     for (int i = 0; i < 12; i++) {
       pass();
     }
@@ -84,7 +84,7 @@ class RemovalWatchTest {
         new NodeRecord(
             "n3", self.http(), self.raft(), self.incarnation(), 0, 2, MemberState.LEAVING));
     directory.offer(new ClusterMap(MAP.clusterId(), 2, nodes, MAP.groups(), MAP.cache()));
-    answer = new ClusterResult.UnknownNode("n3");
+    reply = new ClusterResult.UnknownNode("n3");
     for (int i = 0; i < 8; i++) {
       report();
       pass();
@@ -112,7 +112,7 @@ class RemovalWatchTest {
           asked.add(ClusterCommandRequest.decode(request).command());
           return CompletableFuture.completedFuture(
               ClusterCommandReply.Codec.encode(
-                  new ClusterCommandReply.Decided(answer, Optional.empty())));
+                  new ClusterCommandReply.Decided(reply, Optional.empty())));
         },
         () -> Map.of("n1", first));
   }

@@ -17,11 +17,11 @@ class LevelMessagesTest {
     LevelRequest question = new LevelRequest(Formations.incarnation(0xab), 2);
     assertThat(question.encode()).isEqualTo(Bytes.fromHex("01" + "0".repeat(30) + "ab" + "0002"));
     assertThat(LevelRequest.decode(question.encode())).isEqualTo(question);
-    LevelResponse answer = new LevelResponse("n1", Formations.incarnation(0xcd), 3, 2, 300);
-    assertThat(answer.encode())
+    LevelResponse reply = new LevelResponse("n1", Formations.incarnation(0xcd), 3, 2, 300);
+    assertThat(reply.encode())
         .isEqualTo(
             Bytes.fromHex("01" + "026e31" + "0".repeat(30) + "cd" + "0003" + "0002" + "ac02"));
-    assertThat(LevelResponse.decode(answer.encode())).isEqualTo(answer);
+    assertThat(LevelResponse.decode(reply.encode())).isEqualTo(reply);
   }
 
   @Test

@@ -9,11 +9,11 @@ import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.command.ClusterCommand;
 import io.raftwood.cluster.formation.Formation;
 import io.raftwood.fixtures.Formations;
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.peer.NodeAddress;
 import io.raftwood.peer.PeerException;
 import io.raftwood.peer.PeerMessageKind;
 import io.raftwood.peer.PeerTransport;
-import io.raftwood.raft.FeatureLevel;
 import io.raftwood.raft.failure.GroupUnavailableException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -254,7 +254,7 @@ class LevelRaiserTest {
   private PeerTransport transport() {
     return (address, kind, request, timeout) -> {
       assertThat(kind).isEqualTo(PeerMessageKind.FEATURE_LEVEL);
-      return nodes.get(nameOf(address)).answer(request);
+      return nodes.get(nameOf(address)).reply(request);
     };
   }
 
@@ -295,7 +295,7 @@ class LevelRaiserTest {
           tooOld);
     }
 
-    CompletableFuture<Bytes> answer(Bytes request) {
+    CompletableFuture<Bytes> reply(Bytes request) {
       return switch (state) {
         case UP -> service(level -> {}).serve(request);
         case DOWN -> CompletableFuture.failedFuture(new PeerException("no answer in time", true));

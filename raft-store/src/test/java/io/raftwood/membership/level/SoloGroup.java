@@ -48,7 +48,7 @@ final class SoloGroup implements RaftGroup {
   }
 
   ClusterMap map() {
-    return ClusterMachine.decodeAnswer(
+    return ClusterMachine.decodeReply(
             state.query(ClusterMachine.mapQuery(), ReadConsistency.LOCAL).result())
         .orElseThrow();
   }

@@ -38,7 +38,7 @@ class MetaGroupAccessTest {
   private final MetaGroupAccess meta =
       new MetaGroupAccess(
           new ClusterCommands(
-              (address, kind, request, timeout) -> answer(request),
+              (address, kind, request, timeout) -> response(request),
               () -> Map.of("n1", new NodeAddress("h", 1))),
           () -> clusterId,
           Optional::empty,
@@ -113,7 +113,7 @@ class MetaGroupAccessTest {
     replies.add(CompletableFuture.completedFuture(reply));
   }
 
-  private CompletableFuture<Bytes> answer(Bytes request) {
+  private CompletableFuture<Bytes> response(Bytes request) {
     requests.add(ClusterCommandRequest.decode(request));
     return replies.remove().thenApply(ClusterCommandReply.Codec::encode);
   }

@@ -64,8 +64,8 @@ class OperatorChangesTest {
 
   @Test
   void aDrainIsOneCommandFromTheEpochItWasPlannedOn() {
-    NodeChangeResult answer = make(new NodeChange.Drain("n2"));
-    assertThat(answer.verdict()).isEqualTo(Verdict.MADE);
+    NodeChangeResult reply = make(new NodeChange.Drain("n2"));
+    assertThat(reply.verdict()).isEqualTo(Verdict.MADE);
     assertThat(proposed)
         .containsExactly(
             new ClusterCommand.ChangePlacement(
@@ -104,9 +104,9 @@ class OperatorChangesTest {
   @Test
   void aChangeThatCrossesAnotherIsRefusedUnlessForced() {
     report(PEERS.subList(0, 2));
-    NodeChangeResult answer = make(new NodeChange.Drain("n2"));
-    assertThat(answer.verdict()).isEqualTo(Verdict.UNDER_WAY);
-    assertThat(answer.message()).contains("a change of data-0 is under way");
+    NodeChangeResult reply = make(new NodeChange.Drain("n2"));
+    assertThat(reply.verdict()).isEqualTo(Verdict.UNDER_WAY);
+    assertThat(reply.message()).contains("a change of data-0 is under way");
     assertThat(proposed).isEmpty();
     assertThat(changes.make(new NodeChange.Drain("n2"), true, soon()).join().verdict())
         .isEqualTo(Verdict.MADE);
@@ -145,8 +145,8 @@ class OperatorChangesTest {
   @Test
   void whatTheMapRefusesIsSaid() {
     results.add(new ClusterResult.InvalidPlacement("no"));
-    NodeChangeResult answer = make(NodeChange.Add.at("n5", "h:1", "h:2"));
-    assertThat(answer).isEqualTo(NodeChangeResult.not(Verdict.REFUSED, "no"));
+    NodeChangeResult reply = make(NodeChange.Add.at("n5", "h:1", "h:2"));
+    assertThat(reply).isEqualTo(NodeChangeResult.not(Verdict.REFUSED, "no"));
   }
 
   private NodeChangeResult make(NodeChange change) {

@@ -158,7 +158,7 @@ class PlacementExecutorTest {
 
   @Test
   void aStepUnderWayIsNotRepeated() {
-    replicas.get("meta").controlAnswer = new CompletableFuture<>();
+    replicas.get("meta").controlReply = new CompletableFuture<>();
     reportAll();
     executor.tick();
     executor.tick();
@@ -188,7 +188,7 @@ class PlacementExecutorTest {
 
   @Test
   void aFailedStepIsTriedAgain() {
-    replicas.get("meta").controlAnswer =
+    replicas.get("meta").controlReply =
         CompletableFuture.failedFuture(new IllegalStateException("busy"));
     reportAll();
     executor.tick();

@@ -22,7 +22,7 @@ class GroupDiskSpaceTest {
   private final ClusterDirectory directory = new ClusterDirectory();
   private long nanos = 1_000_000_000_000L;
   private final StatusBoard board = new StatusBoard(() -> nanos);
-  private final GroupDiskSpace rooms = new GroupDiskSpace("n1", directory, board);
+  private final GroupDiskSpace spaces = new GroupDiskSpace("n1", directory, board);
 
   @BeforeEach
   void begin() {
@@ -57,8 +57,8 @@ class GroupDiskSpaceTest {
       DiskSpace own, DiskSpace second, DiskSpace third, DiskSpace group) {
     report(2, second);
     report(3, third);
-    rooms.look(own);
-    assertThat(rooms.of("data-0")).isEqualTo(group);
+    spaces.look(own);
+    assertThat(spaces.of("data-0")).isEqualTo(group);
   }
 
   @Test
@@ -66,49 +66,49 @@ class GroupDiskSpaceTest {
     for (int node = 2; node <= 5; node++) {
       report(node, node <= 3 ? DiskSpace.FULL : DiskSpace.AMPLE);
     }
-    rooms.look(DiskSpace.AMPLE);
-    assertThat(rooms.of("data-2")).isEqualTo(DiskSpace.AMPLE);
+    spaces.look(DiskSpace.AMPLE);
+    assertThat(spaces.of("data-2")).isEqualTo(DiskSpace.AMPLE);
     report(4, DiskSpace.FULL);
-    rooms.look(DiskSpace.AMPLE);
-    assertThat(rooms.of("data-2")).isEqualTo(DiskSpace.FULL);
+    spaces.look(DiskSpace.AMPLE);
+    assertThat(spaces.of("data-2")).isEqualTo(DiskSpace.FULL);
   }
 
   @Test
   void withASilentVoterTheOthersAreTheQuorum() {
     report(2, DiskSpace.FULL);
-    rooms.look(DiskSpace.AMPLE);
-    assertThat(rooms.of("data-0")).isEqualTo(DiskSpace.FULL);
+    spaces.look(DiskSpace.AMPLE);
+    assertThat(spaces.of("data-0")).isEqualTo(DiskSpace.FULL);
     report(3, DiskSpace.AMPLE);
-    rooms.look(DiskSpace.AMPLE);
-    assertThat(rooms.of("data-0")).isEqualTo(DiskSpace.AMPLE);
+    spaces.look(DiskSpace.AMPLE);
+    assertThat(spaces.of("data-0")).isEqualTo(DiskSpace.AMPLE);
     nanos += 4_000_000_000L;
     report(2, DiskSpace.FULL);
-    rooms.look(DiskSpace.AMPLE);
-    assertThat(rooms.of("data-0")).isEqualTo(DiskSpace.FULL);
+    spaces.look(DiskSpace.AMPLE);
+    assertThat(spaces.of("data-0")).isEqualTo(DiskSpace.FULL);
   }
 
   @Test
   void silenceAloneIsNoWantOfRoom() {
-    rooms.look(DiskSpace.AMPLE);
-    assertThat(rooms.of("data-0")).isEqualTo(DiskSpace.AMPLE);
+    spaces.look(DiskSpace.AMPLE);
+    assertThat(spaces.of("data-0")).isEqualTo(DiskSpace.AMPLE);
     report(2, DiskSpace.FULL);
     report(3, DiskSpace.FULL);
-    rooms.look(DiskSpace.AMPLE);
-    assertThat(rooms.of("data-0")).isEqualTo(DiskSpace.FULL);
+    spaces.look(DiskSpace.AMPLE);
+    assertThat(spaces.of("data-0")).isEqualTo(DiskSpace.FULL);
     nanos += 4_000_000_000L;
-    rooms.look(DiskSpace.AMPLE);
-    assertThat(rooms.of("data-0")).isEqualTo(DiskSpace.AMPLE);
+    spaces.look(DiskSpace.AMPLE);
+    assertThat(spaces.of("data-0")).isEqualTo(DiskSpace.AMPLE);
   }
 
   @Test
   void whatThisNodeDoesNotVoteInIsNotItsBusiness() {
-    rooms.look(DiskSpace.EXHAUSTED);
-    assertThat(rooms.of("data-0")).isEqualTo(DiskSpace.EXHAUSTED);
-    assertThat(rooms.of("data-1")).isEqualTo(DiskSpace.AMPLE);
-    assertThat(rooms.of("strange")).isEqualTo(DiskSpace.AMPLE);
+    spaces.look(DiskSpace.EXHAUSTED);
+    assertThat(spaces.of("data-0")).isEqualTo(DiskSpace.EXHAUSTED);
+    assertThat(spaces.of("data-1")).isEqualTo(DiskSpace.AMPLE);
+    assertThat(spaces.of("strange")).isEqualTo(DiskSpace.AMPLE);
   }
 
-  private void report(int node, DiskSpace room) {
+  private void report(int node, DiskSpace space) {
     board.accept(
         new NodeReport(
             CLUSTER,
@@ -116,6 +116,6 @@ class GroupDiskSpaceTest {
             Formations.incarnation(node),
             1,
             List.of(),
-            new NodeStats("", 1, 2, room)));
+            new NodeStats("", 1, 2, space)));
   }
 }

@@ -152,23 +152,23 @@ class PeerTlsTest {
       for (Socket one : silent) {
         one.close();
       }
-      Await.until(PATIENCE, () -> strict.log + "", () -> asking.answered(strict));
+      Await.until(PATIENCE, () -> strict.log + "", () -> asking.replied(strict));
     }
   }
 
   @Test
   void whoAnswersMustBeWhoWasMeant() {
     try (TlsNode asking = node("n1", TlsMigrationStage.REQUIRE);
-        TlsNode answering = node("n3", TlsMigrationStage.REQUIRE)) {
-      TlsNode.introduce("n1", asking, "n3", answering);
+        TlsNode replying = node("n3", TlsMigrationStage.REQUIRE)) {
+      TlsNode.introduce("n1", asking, "n3", replying);
       asking.map.remove("n3");
-      asking.map.put("n2", answering.address);
+      asking.map.put("n2", replying.address);
       asking.epoch.set(0);
-      assertThat(asking.failure(answering).maybeDelivered()).isFalse();
+      assertThat(asking.failure(replying).maybeDelivered()).isFalse();
       assertThat(asking.log).singleElement().asString().contains("it is node 'n3', but 'n2' was");
-      Await.until(PATIENCE, () -> answering.log + "", () -> !answering.log.isEmpty());
-      assertThat(answering.log).singleElement().asString().contains("but 'n2' was expected");
-      assertThat(answering.served).hasValue(0);
+      Await.until(PATIENCE, () -> replying.log + "", () -> !replying.log.isEmpty());
+      assertThat(replying.log).singleElement().asString().contains("but 'n2' was expected");
+      assertThat(replying.served).hasValue(0);
     }
   }
 
@@ -213,7 +213,7 @@ class PeerTlsTest {
       assertThat(other.served).as("over the connection that it had").hasValue(1);
       assertThat(other.log).first().asString().contains("was revoked");
       copy(TestCertificates.newerNode("n1"), directory);
-      Await.until(PATIENCE, () -> revoked.log + "", () -> revoked.answered(other));
+      Await.until(PATIENCE, () -> revoked.log + "", () -> revoked.replied(other));
     }
   }
 
@@ -224,7 +224,7 @@ class PeerTlsTest {
       TlsNode.introduce("n1", asking, "n2", revoked);
       assertThat(asking.reaches(revoked)).isTrue();
       asking.certificatesFrom.put("n2", Long.MAX_VALUE);
-      Await.until(PATIENCE, () -> asking.log + "", () -> !asking.answered(revoked));
+      Await.until(PATIENCE, () -> asking.log + "", () -> !asking.replied(revoked));
       assertThat(asking.log).first().asString().contains("was revoked");
     }
   }
@@ -251,7 +251,7 @@ class PeerTlsTest {
       assertThat(one.reaches(two)).isTrue();
       assertThat(two.reaches(one)).isTrue();
       Files.copy(own.ca(), shrinking, StandardCopyOption.REPLACE_EXISTING);
-      Await.until(PATIENCE, () -> one.log + "", () -> !one.answered(two) && !two.answered(one));
+      Await.until(PATIENCE, () -> one.log + "", () -> !one.replied(two) && !two.replied(one));
       assertThat(one.log).anyMatch(line -> line.contains("not issued by this cluster's CA"));
     }
   }
@@ -264,7 +264,7 @@ class PeerTlsTest {
       TlsNode.introduce("n1", renewed, "n2", other);
       assertThat(renewed.failure(other).maybeDelivered()).isFalse();
       copy(TestCertificates.node("n1"), directory);
-      Await.until(PATIENCE, () -> renewed.log + "", () -> renewed.answered(other));
+      Await.until(PATIENCE, () -> renewed.log + "", () -> renewed.replied(other));
     }
   }
 

@@ -72,8 +72,8 @@ final class TlsNode implements AutoCloseable {
   }
 
   /** Whether {@code other} answers now. */
-  boolean answered(TlsNode other) {
-    return call(other.address, PATIENCE).handle((answer, failure) -> failure == null).join();
+  boolean replied(TlsNode other) {
+    return call(other.address, PATIENCE).handle((reply, failure) -> failure == null).join();
   }
 
   /** Why {@code other} does not answer. */

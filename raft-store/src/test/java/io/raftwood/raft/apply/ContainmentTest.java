@@ -80,7 +80,7 @@ class ContainmentTest {
     }
 
     @Override
-    public Optional<RecordState> finding(Bytes answer) {
+    public Optional<RecordState> finding(Bytes reply) {
       return Optional.empty();
     }
 

@@ -22,13 +22,13 @@ class DiskSpaceGateTest {
   private static final Command STRANGE = Command.of(9, Bytes.utf8("-less"));
   private static final Command BARRIER = new KernelCommand.Barrier(1).toCommand();
 
-  private DiskSpace room = DiskSpace.AMPLE;
-  private final DiskSpaceGate gate = new DiskSpaceGate("data-0", List.of(new Sign()), () -> room);
+  private DiskSpace space = DiskSpace.AMPLE;
+  private final DiskSpaceGate gate = new DiskSpaceGate("data-0", List.of(new Sign()), () -> space);
 
   @Test
   void nothingIsRefusedWhileThereIsRoom() {
     for (DiskSpace enough : List.of(DiskSpace.AMPLE, DiskSpace.SHORT)) {
-      room = enough;
+      space = enough;
       for (Command command : List.of(ADDING, REMOVING, STRANGE, BARRIER)) {
         assertThat(gate.refusal(command)).isEmpty();
       }
@@ -38,7 +38,7 @@ class DiskSpaceGateTest {
 
   @Test
   void onAFullDiskWhatAddsIsRefusedAndSaysThatNothingWasDone() {
-    room = DiskSpace.FULL;
+    space = DiskSpace.FULL;
     assertThat(gate.refusal(ADDING))
         .hasValueSatisfying(
             refusal -> {
@@ -53,20 +53,20 @@ class DiskSpaceGateTest {
 
   @Test
   void aBundleIsRefusedIfOneOfItsCommandsIs() {
-    room = DiskSpace.FULL;
+    space = DiskSpace.FULL;
     assertThat(gate.refusal(BundleCodec.ofCommands(List.of(REMOVING, REMOVING)))).isEmpty();
     assertThat(gate.refusal(BundleCodec.ofCommands(List.of(REMOVING, ADDING)))).isPresent();
   }
 
   @Test
   void aTransactionIsRefusedIfOneOfItsBranchesMayAdd() {
-    room = DiskSpace.FULL;
+    space = DiskSpace.FULL;
     Step removes = new Step(true, 7, REMOVING.payload());
     Step adds = new Step(true, 7, ADDING.payload());
     Step reads = new Step(false, 7, Bytes.EMPTY);
     assertThat(gate.refusal(transaction(removes, reads))).isEmpty();
     assertThat(gate.refusal(transaction(removes, adds))).isPresent();
-    room = DiskSpace.EXHAUSTED;
+    space = DiskSpace.EXHAUSTED;
     assertThat(gate.refusal(transaction(reads))).isPresent();
   }
 
@@ -77,11 +77,11 @@ class DiskSpaceGateTest {
 
   @Test
   void onAnExhaustedDiskOnlyTheKernelGoesOnUntilThereIsRoomAgain() {
-    room = DiskSpace.EXHAUSTED;
+    space = DiskSpace.EXHAUSTED;
     assertThat(gate.refusal(ADDING)).isPresent();
     assertThat(gate.refusal(REMOVING)).isPresent();
     assertThat(gate.refusal(BARRIER)).isEmpty();
-    room = DiskSpace.SHORT;
+    space = DiskSpace.SHORT;
     assertThat(gate.refusal(ADDING)).isEmpty();
   }
 

@@ -1,6 +1,6 @@
 package io.raftwood.raft.apply;
 
-import static io.raftwood.raft.apply.JournalMachine.answer;
+import static io.raftwood.raft.apply.JournalMachine.reply;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -46,9 +46,9 @@ class EntryApplierTest {
   @Test
   void appliesCommandsInOrderWithARevisionEach() {
     AppliedEntry applied = apply(T, command(1), command(2));
-    assertThat(applied.results()).containsExactly(answer(1, T), answer(2, T));
+    assertThat(applied.results()).containsExactly(reply(1, T), reply(2, T));
     assertThat(applied.barrier()).isEmpty();
-    assertThat(apply(T + 5, command(3)).results()).containsExactly(answer(3, T + 5));
+    assertThat(apply(T + 5, command(3)).results()).containsExactly(reply(3, T + 5));
     assertThat(machine.applied).containsExactly(Bytes.of(1), Bytes.of(2), Bytes.of(3));
   }
 
@@ -58,12 +58,12 @@ class EntryApplierTest {
     AppliedEntry applied =
         apply(T, command(1), BundleCodec.ofCommands(List.of(keyed, command(3), keyed)), command(4));
     assertThat(applied.results()).hasSize(3);
-    assertThat(applied.results().get(2)).isEqualTo(answer(4, T));
+    assertThat(applied.results().get(2)).isEqualTo(reply(4, T));
     assertThat(BundleCodec.parts(applied.results().get(1), 3))
-        .containsExactly(answer(2, T), answer(3, T), answer(2, T));
+        .containsExactly(reply(2, T), reply(3, T), reply(2, T));
     assertThat(machine.applied).containsExactly(Bytes.of(1), Bytes.of(2), Bytes.of(3), Bytes.of(4));
     assertThat(applier.position().revision()).isEqualTo(4);
-    assertThat(apply(T, keyed).results()).containsExactly(answer(2, T));
+    assertThat(apply(T, keyed).results()).containsExactly(reply(2, T));
   }
 
   @Test
@@ -71,10 +71,10 @@ class EntryApplierTest {
     apply(T, command(42));
     QueryRunner queries = new QueryRunner(List.of(machine));
     Query one = new Query(JournalMachine.FAMILY, Bytes.of(1));
-    Bytes answers =
+    Bytes replies =
         queries.query(tablet, Position.read(tablet), 1, BundleCodec.ofQueries(List.of(one, one)));
-    Bytes answer = answer(1, T).concat(Bytes.of(42));
-    assertThat(BundleCodec.parts(answers, 2)).containsExactly(answer, answer);
+    Bytes reply = reply(1, T).concat(Bytes.of(42));
+    assertThat(BundleCodec.parts(replies, 2)).containsExactly(reply, reply);
   }
 
   @ParameterizedTest
@@ -127,10 +127,10 @@ class EntryApplierTest {
   @Test
   void neverTurnsReplicatedTimeBack() {
     apply(T, command(1));
-    assertThat(apply(T - 1000, command(2)).results()).containsExactly(answer(2, T));
+    assertThat(apply(T - 1000, command(2)).results()).containsExactly(reply(2, T));
     restart();
-    assertThat(apply(0, command(3)).results()).containsExactly(answer(3, T));
-    assertThat(apply(T + 1, command(4)).results()).containsExactly(answer(4, T + 1));
+    assertThat(apply(0, command(3)).results()).containsExactly(reply(3, T));
+    assertThat(apply(T + 1, command(4)).results()).containsExactly(reply(4, T + 1));
   }
 
   @Test
@@ -139,9 +139,9 @@ class EntryApplierTest {
     QueryRunner queries = new QueryRunner(List.of(machine));
     Query query = new Query(JournalMachine.FAMILY, Bytes.of(1));
     assertThat(queries.query(tablet, Position.read(tablet), 1, query))
-        .isEqualTo(answer(1, T).concat(Bytes.of(42)));
+        .isEqualTo(reply(1, T).concat(Bytes.of(42)));
     assertThat(queries.query(tablet, new Position(1, 1, 1, T - 7), 1, query))
-        .isEqualTo(answer(1, T - 7).concat(Bytes.of(42)));
+        .isEqualTo(reply(1, T - 7).concat(Bytes.of(42)));
     for (int family : new int[] {-1, 0, 8, 256}) {
       assertThatThrownBy(
               () -> queries.query(tablet, Position.read(tablet), 1, new Query(family, Bytes.EMPTY)))
@@ -225,7 +225,7 @@ class EntryApplierTest {
       assertThat(applier.position()).isEqualTo(new Position(2, 1, 100, T + 500));
       apply(T + 2, new KernelCommand.Raise(99, T).toCommand());
       assertThat(applier.position()).isEqualTo(new Position(3, 1, 100, T + 500));
-      assertThat(apply(T + 3, command(2)).results()).containsExactly(answer(101, T + 500));
+      assertThat(apply(T + 3, command(2)).results()).containsExactly(reply(101, T + 500));
       assertThat(applier.position()).isEqualTo(new Position(4, 1, 101, T + 500));
       restart();
       assertThat(applier.position()).isEqualTo(new Position(4, 1, 101, T + 500));
@@ -258,11 +258,11 @@ class EntryApplierTest {
       }
       apply(T + DAY + 7, keyed("after", 2));
       long end = T + DAY + MEMORY;
-      assertThat(apply(end - 1, keyed("before", 1)).results()).containsExactly(answer(1, T));
-      assertThat(apply(end, keyed("before", 1)).results()).containsExactly(answer(3, end));
+      assertThat(apply(end - 1, keyed("before", 1)).results()).containsExactly(reply(1, T));
+      assertThat(apply(end, keyed("before", 1)).results()).containsExactly(reply(3, end));
       assertThat(apply(end + 6, keyed("after", 2)).results())
-          .containsExactly(answer(2, T + DAY + 7));
-      assertThat(apply(end + 7, keyed("after", 2)).results()).containsExactly(answer(4, end + 7));
+          .containsExactly(reply(2, T + DAY + 7));
+      assertThat(apply(end + 7, keyed("after", 2)).results()).containsExactly(reply(4, end + 7));
     }
   }
 
@@ -271,21 +271,21 @@ class EntryApplierTest {
     @Test
     void answersADuplicateInTheSameEntryWithTheFirstResult() {
       assertThat(apply(T, keyed("k", 1), keyed("k", 1), command(2)).results())
-          .containsExactly(answer(1, T), answer(1, T), answer(2, T));
+          .containsExactly(reply(1, T), reply(1, T), reply(2, T));
       assertThat(machine.applied).containsExactly(Bytes.of(1), Bytes.of(2));
     }
 
     @Test
     void answersADuplicateInALaterEntryWithoutAdvancingTheRevision() {
       apply(T, keyed("k", 1));
-      assertThat(apply(T + 9, keyed("k", 1)).results()).containsExactly(answer(1, T));
+      assertThat(apply(T + 9, keyed("k", 1)).results()).containsExactly(reply(1, T));
       assertThat(applier.position()).isEqualTo(new Position(2, 1, 1, T + 9));
     }
 
     @Test
     void letsTheKeyAloneDecideWithinAFamily() {
       apply(T, keyed("k", 1));
-      assertThat(apply(T, keyed("k", 2)).results()).containsExactly(answer(1, T));
+      assertThat(apply(T, keyed("k", 2)).results()).containsExactly(reply(1, T));
       assertThat(machine.applied).containsExactly(Bytes.of(1));
     }
 
@@ -296,7 +296,7 @@ class EntryApplierTest {
       Optional<Bytes> key = Optional.of(Bytes.utf8("k"));
       Command command = new Command(other.family(), key, Bytes.of(3));
       assertThat(apply(T, keyed("k", 1), command, keyed("k", 1), command).results())
-          .containsExactly(answer(1, T), Bytes.of(3), answer(1, T), Bytes.of(3));
+          .containsExactly(reply(1, T), Bytes.of(3), reply(1, T), Bytes.of(3));
       assertThat(applier.position().revision()).isEqualTo(2);
     }
 
@@ -304,18 +304,18 @@ class EntryApplierTest {
     void remembersAcrossARestart() {
       apply(T, keyed("k", 1));
       restart();
-      assertThat(apply(T + MEMORY - 1, keyed("k", 1)).results()).containsExactly(answer(1, T));
+      assertThat(apply(T + MEMORY - 1, keyed("k", 1)).results()).containsExactly(reply(1, T));
       assertThat(machine.applied).isEmpty();
     }
 
     @Test
     void forgetsAfterTenMinutesOfReplicatedTime() {
       apply(T, keyed("k", 1));
-      assertThat(apply(T + MEMORY - 1, keyed("k", 1)).results()).containsExactly(answer(1, T));
-      assertThat(apply(T + MEMORY, keyed("k", 1)).results()).containsExactly(answer(2, T + MEMORY));
+      assertThat(apply(T + MEMORY - 1, keyed("k", 1)).results()).containsExactly(reply(1, T));
+      assertThat(apply(T + MEMORY, keyed("k", 1)).results()).containsExactly(reply(2, T + MEMORY));
       // The second life of the key lasts as long as the first one did.
       assertThat(apply(T + 2 * MEMORY - 1, keyed("k", 1)).results())
-          .containsExactly(answer(2, T + MEMORY));
+          .containsExactly(reply(2, T + MEMORY));
       assertThat(apply(T + 2 * MEMORY, command(0)).skipped()).isFalse();
       assertThat(idempotencyRows()).isZero();
     }
@@ -328,10 +328,10 @@ class EntryApplierTest {
       }
       // One command: 17 rows are purged, k99's is not among them.
       assertThat(apply(T + MEMORY, keyed("k99", 1)).results())
-          .containsExactly(answer(keys + 1, T + MEMORY));
+          .containsExactly(reply(keys + 1, T + MEMORY));
       assertThat(idempotencyRows()).isEqualTo(2L * (keys - 17));
       assertThat(apply(T + MEMORY, keyed("k99", 1)).results())
-          .containsExactly(answer(keys + 1, T + MEMORY));
+          .containsExactly(reply(keys + 1, T + MEMORY));
     }
 
     @Test
@@ -371,7 +371,7 @@ class EntryApplierTest {
       apply(T, new Command(9, Optional.of(Bytes.utf8("k")), Bytes.of(1)));
       Bytes row = golden.get("result-row");
       assertThat(tablet.get(golden.get("result-key")))
-          .contains(row.slice(0, 8).concat(answer(3, T)));
+          .contains(row.slice(0, 8).concat(reply(3, T)));
       assertThat(tablet.get(golden.get("result-expiry-key")))
           .contains(golden.get("result-expiry-row"));
     }

@@ -39,7 +39,7 @@ final class JournalMachine implements Machine {
     if (command.length() == 5 && command.at(0) == 0xff) {
       return Bytes.wrap(new byte[command.at(2) << 16 | command.at(3) << 8 | command.at(4)]);
     }
-    return answer(context.revision(), context.clockMillis());
+    return reply(context.revision(), context.clockMillis());
   }
 
   @Override
@@ -49,11 +49,11 @@ final class JournalMachine implements Machine {
 
   @Override
   public Bytes query(QueryContext context, Bytes query) {
-    return answer(query.at(0), context.clock().appliedMillis())
+    return reply(query.at(0), context.clock().appliedMillis())
         .concat(context.view().get(row(query.at(0))).orElse(Bytes.EMPTY));
   }
 
-  static Bytes answer(long revision, long clockMillis) {
+  static Bytes reply(long revision, long clockMillis) {
     return new ByteWriter(16).u64(revision).u64(clockMillis).toBytes();
   }
 

@@ -88,7 +88,7 @@ class OwnershipTest {
     assertThat(apply(keyed("before"))).isEqualTo(first);
     assertThat(apply(keyed("after"))).isEqualTo(Committed.MOVED);
     assertThat(apply(BundleCodec.ofCommands(List.of(WRITE, WRITE)))).isEqualTo(Committed.MOVED);
-    assertThat(apply(keyed("after").routedBy(1))).isEqualTo(JournalMachine.answer(2, 0));
+    assertThat(apply(keyed("after").routedBy(1))).isEqualTo(JournalMachine.reply(2, 0));
   }
 
   @Test

@@ -21,8 +21,8 @@ import io.raftwood.kv.NameRange;
 import io.raftwood.kv.RecordId;
 import io.raftwood.kv.RecordKind;
 import io.raftwood.kv.machine.KvMachine;
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.Command;
-import io.raftwood.raft.FeatureLevel;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.QueryResult;
 import io.raftwood.raft.ReadConsistency;
@@ -148,11 +148,11 @@ class QueryReadsTest {
           replica.afterEachLook(looks::incrementAndGet);
           writeAll();
         });
-    QueryResult answer =
+    QueryResult reply =
         replica.state().query(read("get plain"), ReadConsistency.LEASE, () -> QueryClock.UNKNOWN);
-    assertThat(RedisReplyCodec.decode(answer.result()))
+    assertThat(RedisReplyCodec.decode(reply.result()))
         .isEqualTo(new RedisReply.Bulk(Bytes.utf8("1")));
-    assertThat(answer.consistency()).isEqualTo(ReadConsistency.LEASE);
+    assertThat(reply.consistency()).isEqualTo(ReadConsistency.LEASE);
     assertThat(looks).as("after the commit: for its position").hasValue(1);
   }
 
@@ -206,9 +206,9 @@ class QueryReadsTest {
             }
           }
         });
-    Bytes answer = replica.ask(query);
+    Bytes reply = replica.ask(query);
     replica.afterEachLook(() -> {});
-    assertThat(answer).as(name).isIn(possible);
+    assertThat(reply).as(name).isIn(possible);
   }
 
   /** Gives everything a new value and a new life, with expired keys between the live ones. */

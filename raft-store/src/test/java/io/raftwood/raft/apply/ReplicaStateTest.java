@@ -55,7 +55,7 @@ class ReplicaStateTest {
   void aRoundIsVisibleOnlyAfterItsCommit() {
     ReplicaState.Round round = state.beginRound();
     assertThat(round.apply(5, 2, entry(T, Bytes.utf8("a"))).results())
-        .containsExactly(JournalMachine.answer(1, T));
+        .containsExactly(JournalMachine.reply(1, T));
     assertThat(state.applied()).isEqualTo(Position.ZERO);
     assertThat(row(state, 1).appliedIndex()).isZero();
     assertThat(content(row(state, 1))).isEmpty();
@@ -232,11 +232,11 @@ class ReplicaStateTest {
   private static long readUntil(AtomicBoolean done, ReplicaState replica) {
     long reads = 0;
     do {
-      QueryResult answer = row(replica, 1);
-      ByteReader reader = new ByteReader(answer.result());
+      QueryResult reply = row(replica, 1);
+      ByteReader reader = new ByteReader(reply.result());
       reader.u64();
       long number = reader.u64() - T;
-      assertThat(answer.appliedIndex()).isEqualTo(number * 10);
+      assertThat(reply.appliedIndex()).isEqualTo(number * 10);
       assertThat(reader.rest().toUtf8()).isEqualTo("row" + number);
       reads++;
     } while (!done.get());
@@ -300,8 +300,8 @@ class ReplicaStateTest {
     return replica.query(query, ReadConsistency.LOCAL);
   }
 
-  private static String content(QueryResult answer) {
-    return answer.result().slice(16).toUtf8();
+  private static String content(QueryResult reply) {
+    return reply.result().slice(16).toUtf8();
   }
 
   /** Always writes the row that {@link JournalMachine} shows as the first. */

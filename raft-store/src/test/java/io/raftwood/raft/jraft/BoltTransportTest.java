@@ -65,10 +65,10 @@ class BoltTransportTest {
 
   @Test
   void manyRequestsShareAConnectionAndGetTheirOwnAnswers() {
-    List<CompletableFuture<Bytes>> answers =
+    List<CompletableFuture<Bytes>> replies =
         IntStream.range(0, 500).mapToObj(i -> call(there, PATIENCE, number(i))).toList();
-    for (int i = 0; i < answers.size(); i++) {
-      assertThat(answers.get(i).join()).isEqualTo(number(i).concat(Bytes.of(1)));
+    for (int i = 0; i < replies.size(); i++) {
+      assertThat(replies.get(i).join()).isEqualTo(number(i).concat(Bytes.of(1)));
     }
   }
 
@@ -150,9 +150,9 @@ class BoltTransportTest {
   @Test
   void aRefusedConnectionIsAFailureAtOnceAndNothingWasDelivered() {
     Deadline generous = Deadline.after(PATIENCE.dividedBy(2));
-    List<CompletableFuture<Bytes>> answers =
+    List<CompletableFuture<Bytes>> replies =
         IntStream.range(0, 100).mapToObj(i -> call(nobody, PATIENCE, Bytes.EMPTY)).toList();
-    assertThat(answers).noneMatch(answer -> failure(answer).maybeDelivered());
+    assertThat(replies).noneMatch(reply -> failure(reply).maybeDelivered());
     assertThat(generous.passed()).isFalse();
   }
 
@@ -212,7 +212,7 @@ class BoltTransportTest {
       List<CompletableFuture<Bytes>> hanging =
           IntStream.range(0, 60).mapToObj(i -> call(nobody, SHORT, Bytes.EMPTY)).toList();
       assertThat(call(there, PATIENCE, Bytes.of(4)).join()).isEqualTo(Bytes.of(4, 1));
-      assertThat(hanging).allMatch(answer -> failure(answer) != null);
+      assertThat(hanging).allMatch(reply -> failure(reply) != null);
       assertThat(soon.passed()).as("one dial at a time fails all that wait for it").isFalse();
     } finally {
       for (Socket filler : fillers) {
@@ -243,7 +243,7 @@ class BoltTransportTest {
     return Bytes.utf8(Integer.toString(i));
   }
 
-  private static PeerException failure(CompletableFuture<Bytes> answer) {
-    return (PeerException) catchThrowableOfType(CompletionException.class, answer::join).getCause();
+  private static PeerException failure(CompletableFuture<Bytes> reply) {
+    return (PeerException) catchThrowableOfType(CompletionException.class, reply::join).getCause();
   }
 }

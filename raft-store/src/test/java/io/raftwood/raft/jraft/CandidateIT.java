@@ -97,13 +97,13 @@ class CandidateIT {
               .setPrevLogTerm(0)
               .setCommittedIndex(0)
               .build();
-      Object answer =
+      Object reply =
           client.invokeSync(
               new Endpoint(to.host(), to.port()),
               request,
               null,
               InProcessCluster.PATIENCE.toMillis());
-      return ((AppendEntriesResponse) answer).getSuccess();
+      return ((AppendEntriesResponse) reply).getSuccess();
     } finally {
       client.shutdown();
     }

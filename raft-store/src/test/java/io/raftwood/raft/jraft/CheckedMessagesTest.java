@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class CheckedMessagesTest {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
   private static final Bytes QUESTION = Bytes.utf8("?".repeat(1000));
-  private static final Bytes ANSWER = Bytes.utf8("!".repeat(1000));
+  private static final Bytes REPLY = Bytes.utf8("!".repeat(1000));
 
   private final List<Integer> ports = FreePorts.take(3);
   private final JRaftRuntime asking = new JRaftRuntime(at(0));
@@ -35,7 +35,7 @@ class CheckedMessagesTest {
         PeerMessageKind.HELLO,
         request -> {
           served.add(request);
-          return CompletableFuture.completedFuture(ANSWER);
+          return CompletableFuture.completedFuture(REPLY);
         });
   }
 
@@ -66,7 +66,7 @@ class CheckedMessagesTest {
   @Test
   void whatTheNetworkLeavesAloneArrives() throws IOException {
     try (Relay relay = relay()) {
-      assertThat(call()).isCompletedWithValue(ANSWER);
+      assertThat(call()).isCompletedWithValue(REPLY);
     }
   }
 
@@ -80,9 +80,9 @@ class CheckedMessagesTest {
 
   /** Asks through the relay, until there is an answer or a failure. */
   private CompletableFuture<Bytes> call() {
-    CompletableFuture<Bytes> answer =
+    CompletableFuture<Bytes> reply =
         asking.transport().call(at(2), PeerMessageKind.HELLO, QUESTION, PATIENCE);
-    answer.handle((bytes, failure) -> true).join();
-    return answer;
+    reply.handle((bytes, failure) -> true).join();
+    return reply;
   }
 }

@@ -118,7 +118,7 @@ class EveryMessageCheckedTest {
 
   @ParameterizedTest
   @MethodSource("messages")
-  void aRequestThatWasAlteredIsNotAnswered(Message request) throws Exception {
+  void aRequestThatWasAlteredIsNotReplied(Message request) throws Exception {
     connect();
     relay.there = Relay.altering('~');
     assertThat(ask(request)).isCompletedExceptionally();
@@ -126,7 +126,7 @@ class EveryMessageCheckedTest {
 
   @ParameterizedTest
   @MethodSource("messages")
-  void anAnswerThatWasAlteredIsNotTaken(Message request) throws Exception {
+  void anReplyThatWasAlteredIsNotTaken(Message request) throws Exception {
     connect();
     relay.back = Relay.alteringEnd();
     assertThat(ask(request)).isCompletedExceptionally();
@@ -134,7 +134,7 @@ class EveryMessageCheckedTest {
 
   @ParameterizedTest
   @MethodSource("messages")
-  void whatWasNotAlteredIsAnswered(Message request) throws Exception {
+  void whatWasNotAlteredIsReplied(Message request) throws Exception {
     connect();
     assertThat(ask(request)).isCompleted();
   }
@@ -153,8 +153,8 @@ class EveryMessageCheckedTest {
   }
 
   private CompletableFuture<Object> ask(Message request) {
-    CompletableFuture<Object> answer = PeerQuestions.ask(client, peer, request, PATIENCE);
-    answer.handle((result, failure) -> true).join();
-    return answer;
+    CompletableFuture<Object> reply = PeerQuestions.ask(client, peer, request, PATIENCE);
+    reply.handle((result, failure) -> true).join();
+    return reply;
   }
 }

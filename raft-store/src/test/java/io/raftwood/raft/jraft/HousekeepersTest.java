@@ -27,11 +27,11 @@ class HousekeepersTest {
   @Test
   void oneWhoseCommandWasUndoneBacksOffAndTheNextHasItsTurn() {
     Housekeepers keepers = keepers(asksFor(FIRST), asksFor(SECOND));
-    round(keepers, answer(Bytes.EMPTY));
-    round(keepers, answer(Committed.UNDONE));
-    round(keepers, answer(Bytes.EMPTY));
+    round(keepers, reply(Bytes.EMPTY));
+    round(keepers, reply(Committed.UNDONE));
+    round(keepers, reply(Bytes.EMPTY));
     nanos += Housekeepers.BACKOFF.toNanos();
-    round(keepers, answer(Bytes.EMPTY));
+    round(keepers, reply(Bytes.EMPTY));
     assertThat(proposed).containsExactly(FIRST, FIRST, SECOND, FIRST);
   }
 
@@ -40,10 +40,10 @@ class HousekeepersTest {
     Housekeepers keepers = keepers(asksFor(FIRST), asksFor(SECOND));
     CompletableFuture<Committed> pending = new CompletableFuture<>();
     round(keepers, pending);
-    round(keepers, answer(Bytes.EMPTY));
+    round(keepers, reply(Bytes.EMPTY));
     assertThat(proposed).containsExactly(FIRST);
     pending.completeExceptionally(new IllegalStateException("no quorum"));
-    round(keepers, answer(Bytes.EMPTY));
+    round(keepers, reply(Bytes.EMPTY));
     assertThat(proposed).containsExactly(FIRST, FIRST);
   }
 
@@ -53,7 +53,7 @@ class HousekeepersTest {
         (view, clockMillis) -> {
           throw new IllegalStateException("a bug");
         };
-    round(keepers(throwing, asksFor(SECOND)), answer(Bytes.EMPTY));
+    round(keepers(throwing, asksFor(SECOND)), reply(Bytes.EMPTY));
     assertThat(proposed).containsExactly(SECOND);
   }
 
@@ -67,17 +67,17 @@ class HousekeepersTest {
     return (view, clockMillis) -> Optional.of(command);
   }
 
-  private static CompletableFuture<Committed> answer(Bytes result) {
+  private static CompletableFuture<Committed> reply(Bytes result) {
     return CompletableFuture.completedFuture(new Committed(result, 1));
   }
 
-  private void round(Housekeepers keepers, CompletableFuture<Committed> answer) {
+  private void round(Housekeepers keepers, CompletableFuture<Committed> reply) {
     keepers.propose(
         new SortedMapView(),
         0,
         command -> {
           proposed.add(command);
-          return answer;
+          return reply;
         });
   }
 }

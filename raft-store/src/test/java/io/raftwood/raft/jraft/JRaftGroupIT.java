@@ -144,8 +144,8 @@ class JRaftGroupIT {
       int leader = cluster.awaitLeader();
       put(cluster, leader, "k", "v");
       get(cluster, leader, "k", ReadConsistency.LINEARIZABLE);
-      QueryResult answer = query(cluster, leader, "k", ReadConsistency.LEASE);
-      assertThat(answer.consistency()).isEqualTo(ReadConsistency.LEASE);
+      QueryResult reply = query(cluster, leader, "k", ReadConsistency.LEASE);
+      assertThat(reply.consistency()).isEqualTo(ReadConsistency.LEASE);
 
       int target = (leader + 1) % 3;
       Await.until(

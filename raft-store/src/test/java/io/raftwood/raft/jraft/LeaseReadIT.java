@@ -17,7 +17,7 @@ import io.raftwood.kv.KvCommandCodec;
 import io.raftwood.kv.KvResult;
 import io.raftwood.kv.KvResultCodec;
 import io.raftwood.kv.RecordId;
-import io.raftwood.kv.machine.FoundKey;
+import io.raftwood.kv.object.FoundKey;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Committed;
 import io.raftwood.raft.DiskSpace;

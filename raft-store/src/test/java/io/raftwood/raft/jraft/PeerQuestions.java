@@ -20,13 +20,13 @@ final class PeerQuestions {
 
   static CompletableFuture<Object> ask(
       ReplicationClient client, Endpoint peer, Message request, Duration patience) {
-    Answer answer = new Answer(new CompletableFuture<>());
+    Answer reply = new Answer(new CompletableFuture<>());
     try {
-      client.invokeAsync(peer, request, null, answer, patience.toMillis());
+      client.invokeAsync(peer, request, null, reply, patience.toMillis());
     } catch (Exception e) {
-      answer.future.completeExceptionally(e);
+      reply.future.completeExceptionally(e);
     }
-    return answer.future;
+    return reply.future;
   }
 
   private record Answer(CompletableFuture<Object> future) implements InvokeCallback {

@@ -17,9 +17,9 @@ class PeerServicesTest {
   void theServiceOfTheKindAnswers() {
     services.register(PeerMessageKind.HELLO, request -> CompletableFuture.completedFuture(request));
     services.register(PeerMessageKind.REPORT, request -> new CompletableFuture<>());
-    PeerFrame.Response answer = services.serve(TAG, Bytes.of(1, 2)).join();
-    assertThat(answer.failed()).isFalse();
-    assertThat(answer.content()).containsExactly(1, 2);
+    PeerFrame.Response reply = services.serve(TAG, Bytes.of(1, 2)).join();
+    assertThat(reply.failed()).isFalse();
+    assertThat(reply.content()).containsExactly(1, 2);
   }
 
   @Test
@@ -51,8 +51,8 @@ class PeerServicesTest {
     assertFailed(services.serve(TAG, Bytes.EMPTY), "IllegalArgumentException: failed");
   }
 
-  private static void assertFailed(CompletableFuture<PeerFrame.Response> answer, String why) {
-    assertThat(answer.join().failed()).isTrue();
-    assertThat(Bytes.wrap(answer.join().content()).toUtf8()).contains(why);
+  private static void assertFailed(CompletableFuture<PeerFrame.Response> reply, String why) {
+    assertThat(reply.join().failed()).isTrue();
+    assertThat(Bytes.wrap(reply.join().content()).toUtf8()).contains(why);
   }
 }

@@ -208,7 +208,7 @@ class QuorumLossIT {
         Runnable::run);
   }
 
-  private static String value(QueryResult answer) {
-    return ((KvResult.Found) KvResultCodec.decode(answer.result())).value().toUtf8();
+  private static String value(QueryResult reply) {
+    return ((KvResult.Found) KvResultCodec.decode(reply.result())).value().toUtf8();
   }
 }

@@ -169,12 +169,12 @@ class RaftPortTest {
     JRaftRuntime other = new JRaftRuntime(new NodeAddress("127.0.0.1", FreePorts.take(1).get(0)));
     other.start();
     try (other) {
-      Bytes answer =
+      Bytes reply =
           other
               .transport()
               .call(address, PeerMessageKind.HELLO, Bytes.of(1), Duration.ofSeconds(20))
               .join();
-      assertThat(answer).as("the port still serves").isEqualTo(Bytes.of(1));
+      assertThat(reply).as("the port still serves").isEqualTo(Bytes.of(1));
     }
   }
 

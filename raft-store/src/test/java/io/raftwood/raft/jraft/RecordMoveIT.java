@@ -73,7 +73,7 @@ class RecordMoveIT {
   private static long count(InProcessCluster cluster, int number) {
     Bytes count =
         KvQueryCodec.encode(new KvQuery.CountRange(RecordKind.KEY, Bytes.EMPTY, NameRange.ALL));
-    Bytes answer =
+    Bytes reply =
         cluster
             .replica(number)
             .query(
@@ -83,6 +83,6 @@ class RecordMoveIT {
                 Runnable::run)
             .join()
             .result();
-    return ((KvResult.RangeCount) KvResultCodec.decode(answer)).count();
+    return ((KvResult.RangeCount) KvResultCodec.decode(reply)).count();
   }
 }

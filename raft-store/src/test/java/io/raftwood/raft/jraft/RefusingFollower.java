@@ -65,7 +65,7 @@ final class RefusingFollower implements AutoCloseable {
       append = append == null ? context : append;
       return;
     }
-    context.sendResponse(answer(request.getTerm(), heartbeat && !refusesHeartbeats));
+    context.sendResponse(reply(request.getTerm(), heartbeat && !refusesHeartbeats));
     if (heartbeat && install != null && --heartbeatsLeft == 0) {
       install.sendResponse(
           InstallSnapshotResponse.newBuilder()
@@ -76,7 +76,7 @@ final class RefusingFollower implements AutoCloseable {
     }
   }
 
-  private static AppendEntriesResponse answer(long term, boolean success) {
+  private static AppendEntriesResponse reply(long term, boolean success) {
     return AppendEntriesResponse.newBuilder()
         .setTerm(term)
         .setSuccess(success)
@@ -90,7 +90,7 @@ final class RefusingFollower implements AutoCloseable {
     install = context;
     heartbeatsLeft = HEARTBEATS_BETWEEN;
     if (snapshots == 1) {
-      append.sendResponse(answer(request.getTerm(), false));
+      append.sendResponse(reply(request.getTerm(), false));
     }
   }
 

@@ -48,8 +48,8 @@ final class ReplicaCalls {
     return value(query(cluster, number, key, consistency));
   }
 
-  static String value(QueryResult answer) {
-    return ((KvResult.Found) KvResultCodec.decode(answer.result())).value().toUtf8();
+  static String value(QueryResult reply) {
+    return ((KvResult.Found) KvResultCodec.decode(reply.result())).value().toUtf8();
   }
 
   static QueryResult query(

@@ -80,12 +80,12 @@ class SnapshotCopyTest {
             (method, arguments) ->
                 method.equals("connect")
                     ? true
-                    : answer((GetFileRequest) arguments[1], (RpcResponseClosure<?>) arguments[3]));
+                    : reply((GetFileRequest) arguments[1], (RpcResponseClosure<?>) arguments[3]));
     return new SnapshotCopierOptions("data-0", leader, scheduler, raft, new NodeOptions());
   }
 
   private interface Call {
-    Object answer(String method, Object... arguments);
+    Object reply(String method, Object... arguments);
   }
 
   private static <T> T proxy(Class<T> type, Call call) {
@@ -94,13 +94,13 @@ class SnapshotCopyTest {
             type.getClassLoader(),
             new Class<?>[] {type},
             (proxy, method, arguments) -> {
-              call.answer(method.getName(), arguments);
+              call.reply(method.getName(), arguments);
               return method.getReturnType() == boolean.class ? true : null;
             }));
   }
 
   @SuppressWarnings("unchecked") // a file is asked for
-  private Object answer(GetFileRequest request, RpcResponseClosure<?> done) {
+  private Object reply(GetFileRequest request, RpcResponseClosure<?> done) {
     var closure = (RpcResponseClosure<GetFileResponse>) done;
     boolean contents = request.getFilename().equals(Snapshot.JRAFT_SNAPSHOT_META_FILE);
     if (contents) {

@@ -97,8 +97,8 @@ class SnapshotTransferIT {
               .setCommittedIndex(0)
               .setData(ByteString.EMPTY)
               .build();
-      Message answer = cluster.replica(follower).node().handleAppendEntriesRequest(question, null);
-      assertThat(((AppendEntriesResponse) answer).getSuccess()).isTrue();
+      Message reply = cluster.replica(follower).node().handleAppendEntriesRequest(question, null);
+      assertThat(((AppendEntriesResponse) reply).getSuccess()).isTrue();
       assertThat(cluster.faults).isEmpty();
     }
   }

@@ -59,8 +59,8 @@ class TimeStepIT {
         new Command(KvCommand.FAMILY, Optional.of(Bytes.utf8("once")), put("k", 0).payload());
     assertThat(write(retried)).isEqualTo(new KvResult.Stored(1));
 
-    CompletableFuture<Void> clocksAnswer = new CompletableFuture<>();
-    cluster.holdWallClocks(clocksAnswer);
+    CompletableFuture<Void> clocksReply = new CompletableFuture<>();
+    cluster.holdWallClocks(clocksReply);
     restartWithClocks(2 * DAY, 2 * DAY, 2 * DAY);
     int leader = cluster.awaitLeader();
     List<CompletableFuture<QueryResult>> reads =
@@ -69,7 +69,7 @@ class TimeStepIT {
             ReplicaCalls.ask(cluster, (leader + 1) % 3, "session", ReadConsistency.LINEARIZABLE));
     Deadline end = lockEnd();
     var lock = cluster.replica(leader).propose(put("lock", LOCK_SECONDS), deadline());
-    clocksAnswer.complete(null);
+    clocksReply.complete(null);
 
     for (CompletableFuture<QueryResult> read : reads) {
       assertThat(KvResultCodec.decode(read.join().result())).isEqualTo(new KvResult.Absent());
@@ -171,9 +171,9 @@ class TimeStepIT {
   }
 
   private boolean found(String key) {
-    QueryResult answer =
+    QueryResult reply =
         ReplicaCalls.query(cluster, cluster.awaitLeader(), key, ReadConsistency.LEASE);
-    return KvResultCodec.decode(answer.result()) instanceof KvResult.Expiring;
+    return KvResultCodec.decode(reply.result()) instanceof KvResult.Expiring;
   }
 
   private long hoursStepped() {

@@ -39,7 +39,7 @@ class VoterChangeIT {
    */
   @ParameterizedTest
   @ValueSource(ints = {1, 2})
-  void aLeaderWithoutTheOldVotersAnswersNoReadWhileTheirReplacementIsOpen(int kept) {
+  void aLeaderWithoutTheOldVotersRepliesNoReadWhileTheirReplacementIsOpen(int kept) {
     try (InProcessCluster cluster = new InProcessCluster(directory, 3, 1, SETTINGS)) {
       int leader = cluster.awaitLeader();
       put(cluster, leader, "k", "v");

@@ -27,14 +27,14 @@ class BatchDelayTest {
   @Test
   void theFirstShipmentAndALoneClientsLeaveAtOnce() {
     assertThat(complete(returning, 1)).isTrue();
-    answered(returning, 1, 0);
+    replied(returning, 1, 0);
     assertThat(complete(returning, 1)).isTrue();
     assertThat(alarms).isEmpty();
   }
 
   @Test
   void allWhoWereThereAreWaitedForAndTheAlarmRingsOnce() {
-    answered(returning, 12, 4);
+    replied(returning, 12, 4);
     assertThat(complete(returning, 4)).isFalse();
     assertThat(complete(returning, 15)).isFalse();
     assertThat(alarms).as("two journeys, and 50 us for each").containsExactly(2_800_000L);
@@ -43,10 +43,10 @@ class BatchDelayTest {
 
   @Test
   void theAlarmOfAShipmentThatLeftInTimeDoesForTheNextAndIsSetAnewWhenItRings() {
-    answered(returning, 16, 0);
+    replied(returning, 16, 0);
     assertThat(complete(returning, 15)).isFalse();
     assertThat(complete(returning, 16)).isTrue();
-    answered(returning, 16, 0);
+    replied(returning, 16, 0);
     assertThat(complete(returning, 15)).isFalse();
     assertThat(alarms).containsExactly(2_800_000L);
 
@@ -59,15 +59,15 @@ class BatchDelayTest {
   @Test
   void anAlarmSetsTheNextOneWhileShipmentsKeepWaiting() {
     for (int i = 0; i < 2; i++) {
-      answered(returning, 16, 0);
+      replied(returning, 16, 0);
       assertThat(complete(returning, 15)).isFalse();
       assertThat(complete(returning, 16)).isTrue();
     }
     ringing.remove().run();
     assertThat(alarms).containsExactly(2_800_000L, 2_800_000L);
 
-    answered(returning, 1, 0);
-    answered(returning, 1, 0);
+    replied(returning, 1, 0);
+    replied(returning, 1, 0);
     ringing.remove().run();
     assertThat(ringing).as("a lone client needs none").isEmpty();
   }
@@ -75,27 +75,27 @@ class BatchDelayTest {
   @Test
   void anAlarmThatRingsTooLateIsNotWaitedFor() {
     now += 100 * JOURNEY;
-    returning.answered(1, 400, 0);
+    returning.replied(1, 400, 0);
     assertThat(complete(returning, 399)).isFalse();
-    answered(returning, 16, 0);
+    replied(returning, 16, 0);
     assertThat(complete(returning, 15)).isFalse();
     assertThat(alarms).containsExactly(20_000_000L, 2_800_000L);
   }
 
   @Test
   void whoDoesNotComeBackIsWaitedForOnce() {
-    answered(returning, 16, 0);
+    replied(returning, 16, 0);
     assertThat(complete(returning, 15)).isFalse();
     now += 2_800_000;
     assertThat(complete(returning, 15)).isTrue();
-    answered(returning, 15, 0);
+    replied(returning, 15, 0);
     assertThat(complete(returning, 15)).isTrue();
   }
 
   @Test
   void nobodyWaitsForLong() {
     now += 100 * JOURNEY;
-    returning.answered(1, 400, 0);
+    returning.replied(1, 400, 0);
     assertThat(complete(returning, 1)).isFalse();
     assertThat(alarms).containsExactly(20_000_000L);
   }
@@ -106,13 +106,13 @@ class BatchDelayTest {
     for (int trial = 0; trial < 7; trial++) {
       int shipments = 0;
       for (; returning.returning(); shipments++) {
-        answered(returning, 8, 8);
+        replied(returning, 8, 8);
       }
       assertThat(shipments).isEqualTo(2);
       assertThat(complete(returning, 8)).isTrue();
       shipments = 0;
       for (; !returning.returning(); shipments++) {
-        answered(returning, 8, 8);
+        replied(returning, 8, 8);
       }
       atOnce.add(shipments);
     }
@@ -122,7 +122,7 @@ class BatchDelayTest {
   @Test
   void waitsInVainAreLearnedFromToo() {
     for (int i = 0; i < 10; i++) {
-      answered(returning, 16, 0);
+      replied(returning, 16, 0);
       complete(returning, 8);
       now += 10 * JOURNEY;
       complete(returning, 8);
@@ -133,7 +133,7 @@ class BatchDelayTest {
   @Test
   void dearShipmentsWaitForStrangersTooButNotAsLong() {
     while (all.returning()) {
-      answered(all, 8, 8);
+      replied(all, 8, 8);
     }
     assertThat(complete(all, 13)).isFalse();
     assertThat(alarms).containsExactly(JOURNEY);
@@ -143,7 +143,7 @@ class BatchDelayTest {
   @Test
   void noneNeverWaits() {
     BatchDelay none = BatchDelay.none();
-    none.answered(0, 100, 0);
+    none.replied(0, 100, 0);
     assertThat(complete(none, 1)).isTrue();
   }
 
@@ -155,7 +155,7 @@ class BatchDelayTest {
             (nanos, task) -> {
               throw new RejectedExecutionException();
             });
-    answered(stopping, 8, 0);
+    replied(stopping, 8, 0);
     assertThat(complete(stopping, 1)).isTrue();
   }
 
@@ -163,9 +163,9 @@ class BatchDelayTest {
     return delay.complete(requests, () -> {});
   }
 
-  private void answered(BatchDelay delay, int requests, int waits) {
+  private void replied(BatchDelay delay, int requests, int waits) {
     long sent = now;
     now += JOURNEY;
-    delay.answered(sent, requests, waits);
+    delay.replied(sent, requests, waits);
   }
 }

@@ -226,19 +226,19 @@ class ProposalQueueFailureTest {
 
   @Test
   void aSinkThatAnswersOnAnotherThreadWhileItBlocksDoesNotDeadlock() {
-    CountDownLatch answered = new CountDownLatch(1);
+    CountDownLatch replied = new CountDownLatch(1);
     RecordingSink waiting =
         new RecordingSink(
             outcome -> {
               CompletableFuture.runAsync(
                       () -> outcome.failed(new OutcomeUnknownException("elsewhere")))
                   .join();
-              answered.countDown();
+              replied.countDown();
             });
     ProposalQueue other = queue(10, waiting);
     assertThat(failure(other.submit(command("a"), LATER)))
         .isInstanceOf(OutcomeUnknownException.class);
-    assertThat(answered.getCount()).isZero();
+    assertThat(replied.getCount()).isZero();
     assertNothingIsHeld();
   }
 

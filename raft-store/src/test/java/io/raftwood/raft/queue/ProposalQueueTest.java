@@ -32,11 +32,11 @@ class ProposalQueueTest {
 
   @Test
   void aLoneCommandGoesAtOnceAndIsAnsweredWithItsResultAndIndex() {
-    CompletableFuture<Committed> answer = submit("a");
+    CompletableFuture<Committed> reply = submit("a");
     assertThat(sink.sent).hasSize(1);
-    assertThat(answer).isNotDone();
+    assertThat(reply).isNotDone();
     sink.sent.get(0).applied(7);
-    assertThat(answer).isCompletedWithValue(new Committed(Bytes.utf8("a"), 7));
+    assertThat(reply).isCompletedWithValue(new Committed(Bytes.utf8("a"), 7));
     assertThat(queue.size()).isZero();
     assertThat(budget.used()).isZero();
   }
@@ -175,12 +175,12 @@ class ProposalQueueTest {
 
   @Test
   void theNextEntryIsSentBeforeTheAnswersGoOut() {
-    List<Integer> sentAtAnswer = new ArrayList<>();
-    submit("a").thenRun(() -> sentAtAnswer.add(sink.sent.size()));
+    List<Integer> sentAtReply = new ArrayList<>();
+    submit("a").thenRun(() -> sentAtReply.add(sink.sent.size()));
     submit("b");
     submit("c");
     sink.sent.get(0).applied(1);
-    assertThat(sentAtAnswer).containsExactly(3);
+    assertThat(sentAtReply).containsExactly(3);
   }
 
   @Test
@@ -259,10 +259,10 @@ class ProposalQueueTest {
   @Test
   void aLargeCommandWithoutTimeToBeAppliedIsRefused() {
     Command large = new Command(1, Optional.empty(), payload(32 << 20));
-    CompletableFuture<Committed> answer =
+    CompletableFuture<Committed> reply =
         queue.submit(large, Deadline.after(Duration.ofMillis(500)));
     assertThat(sink.sent).isEmpty();
-    assertThat(answer.handle((done, failure) -> failure).join())
+    assertThat(reply.handle((done, failure) -> failure).join())
         .isInstanceOf(OverloadedException.class);
     assertThat(budget.used()).isZero();
   }

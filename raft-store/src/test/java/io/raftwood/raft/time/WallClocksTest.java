@@ -24,49 +24,49 @@ class WallClocksTest {
   @Test
   void aMajorityThatAgreesWaitsForNobody() {
     CompletableFuture<Reading> reading = ask(3);
-    answer(0, T);
+    reply(0, T);
     assertThat(reading).isNotDone();
-    answer(2, T + 5);
+    reply(2, T + 5);
     assertThat(reading).isCompletedWithValue(new Reading(T, T + 5, 0));
   }
 
   @Test
   void oneWrongClockIsOutvoted() {
     CompletableFuture<Reading> reading = ask(3);
-    answer(0, T + DAY);
-    answer(1, T);
-    answer(2, T + 2);
+    reply(0, T + DAY);
+    reply(1, T);
+    reply(2, T + 2);
     assertThat(reading.join().earliest()).isBetween(T, T + 2);
   }
 
   @Test
   void twoThatDisagreeGiveBothBoundsIfTheThirdIsSilent() {
     CompletableFuture<Reading> reading = ask(3);
-    answer(0, T + DAY);
-    answer(1, T);
+    reply(0, T + DAY);
+    reply(1, T);
     assertThat(reading.join()).isEqualTo(new Reading(T, T + DAY, 0));
   }
 
   @Test
   void earlyAnswersAreCountedOnToTheLast() {
     CompletableFuture<Reading> reading = ask(2);
-    answer(0, T);
+    reply(0, T);
     nanos += 700_000_000;
-    answer(1, T + 690);
+    reply(1, T + 690);
     assertThat(reading).isCompletedWithValue(new Reading(T + 690, T + 700, 700));
   }
 
   @Test
   void aSingleVoterTrustsItself() {
     CompletableFuture<Reading> reading = ask(1);
-    answer(0, T);
+    reply(0, T);
     assertThat(reading).isCompletedWithValue(new Reading(T, T, 0));
   }
 
   @Test
   void aMinorityTellsNothing() {
     CompletableFuture<Reading> reading = ask(3);
-    answer(0, T);
+    reply(0, T);
     calls.get(1).completeExceptionally(new PeerException("down", false));
     calls.get(2).complete(Bytes.of(9));
     assertThatThrownBy(reading::join).hasCauseInstanceOf(GroupUnavailableException.class);
@@ -86,7 +86,7 @@ class WallClocksTest {
         .read();
   }
 
-  private void answer(int voter, long wall) {
+  private void reply(int voter, long wall) {
     calls.get(voter).complete(WallClocks.service(() -> wall).serve(Bytes.EMPTY).join());
   }
 }

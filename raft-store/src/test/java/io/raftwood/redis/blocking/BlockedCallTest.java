@@ -43,26 +43,26 @@ class BlockedCallTest {
   private final class Client implements Caller {
     private final RedisStore store;
     private final BlockedCall call;
-    private final CompletableFuture<Answer> answer;
+    private final CompletableFuture<BlockingReply> response;
     private volatile boolean gone;
 
     Client(String node, String command) {
       store = cluster.store(node);
-      List<Bytes> words = Stream.of(command.split(" ")).map(Bytes::utf8).toList();
-      BlockingCall parsed = CommandTable.parse(words).flatMap(BlockingCall::of).orElseThrow();
+      List<Bytes> arguments = Stream.of(command.split(" ")).map(Bytes::utf8).toList();
+      BlockingCall parsed = CommandTable.parse(arguments).flatMap(BlockingCall::of).orElseThrow();
       call = new BlockedCall(store.blocking().orElseThrow(), parsed, this);
-      answer = CompletableFuture.supplyAsync(call::start, ioThread).thenCompose(begun -> begun);
+      response = CompletableFuture.supplyAsync(call::start, ioThread).thenCompose(begun -> begun);
     }
 
     Client blocked() {
-      Await.until(LIMIT, () -> "it is blocked: " + answer, call::isBlocked);
+      Await.until(LIMIT, () -> "it is blocked: " + response, call::isBlocked);
       return this;
     }
 
     /** The reply, which the client gets. */
     String reply() {
-      answer.join().receipt().ifPresent(Answer.Receipt::delivered);
-      return text(answer.join().reply().orElseThrow());
+      response.join().receipt().ifPresent(BlockingReply.Receipt::delivered);
+      return text(response.join().reply().orElseThrow());
     }
 
     @Override
@@ -155,8 +155,8 @@ class BlockedCallTest {
   void receiptsFromBeforeASplitAreSettledWhereTheirKeyIs() {
     cluster.call("rpush q a b c");
     Client delivered = new Client("n2", "blpop p q 0");
-    delivered.answer.join();
-    Answer undelivered = new Client("n2", "blpop p q 0").answer.join();
+    delivered.response.join();
+    BlockingReply undelivered = new Client("n2", "blpop p q 0").response.join();
     cluster.split(CUT);
     assertThat(new Client("n2", "blpop q 0").reply()).isEqualTo("q c");
     Await.until(LIMIT, () -> "the last pop is settled", () -> cluster.receipts() == 2);
@@ -252,7 +252,7 @@ class BlockedCallTest {
     cluster.call("rpush q a");
 
     assertThat(second.reply()).isEqualTo("q a");
-    assertThat(first.answer.join().reply()).isEmpty();
+    assertThat(first.response.join().reply()).isEmpty();
     awaitSettled("");
   }
 
@@ -267,14 +267,14 @@ class BlockedCallTest {
 
     cluster.call("rpush q a");
 
-    assertThatThrownBy(client.answer::join).hasCauseInstanceOf(OutcomeUnknownException.class);
+    assertThatThrownBy(client.response::join).hasCauseInstanceOf(OutcomeUnknownException.class);
   }
 
   @Test
   void theLeaderPutsBackWhatANodeHeldThatRestartedOrWasRemoved() {
     cluster.call("rpush q a b c");
-    new Client("n2", "blpop q 0").answer.join();
-    new Client("n3", "brpop q 0").answer.join();
+    new Client("n2", "blpop q 0").response.join();
+    new Client("n3", "brpop q 0").response.join();
 
     cluster.start("n2");
     cluster.remove("n3");
@@ -286,8 +286,8 @@ class BlockedCallTest {
   void theLeaderPutsBackWhatASilentNodeHoldsButNotWhatALiveOneDoes() {
     cluster.call("rpush q a b c");
     Client live = new Client("n2", "blpop q 0");
-    live.answer.join();
-    new Client("n3", "brpop q 0").answer.join();
+    live.response.join();
+    new Client("n3", "brpop q 0").response.join();
 
     cluster.cutOff("n3");
 
@@ -301,7 +301,7 @@ class BlockedCallTest {
     cluster.close();
     cluster = new InMemoryBlocking(false);
     cluster.call("rpush q a b");
-    new Client("n2", "blpop q 0").answer.join();
+    new Client("n2", "blpop q 0").response.join();
 
     cluster.start("n2");
 

@@ -64,12 +64,12 @@ class CallsTogetherTest {
 
   private RedisCommand next() {
     while (true) {
-      List<Bytes> words = random.nextInt(3) == 0 ? sortedSetCalls.next() : calls.next();
+      List<Bytes> arguments = random.nextInt(3) == 0 ? sortedSetCalls.next() : calls.next();
       try {
-        Optional<RedisCommand> command = CommandTable.parse(words);
+        Optional<RedisCommand> command = CommandTable.parse(arguments);
         if (command.isPresent()
             && !(command.get() instanceof RedisListing)
-            && !CHOOSING.contains(words.get(0).toUtf8())) {
+            && !CHOOSING.contains(arguments.get(0).toUtf8())) {
           return command.get();
         }
       } catch (RedisSyntaxException e) {

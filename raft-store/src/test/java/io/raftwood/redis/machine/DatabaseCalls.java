@@ -53,11 +53,11 @@ record DatabaseCalls(SplittableRandom random) {
         rare < 3 ? "flushdb" : rare == 3 ? "flushall" : FORMS.get(random.nextInt(FORMS.size()));
     return Stream.of(form.split(" "))
         .map(
-            word ->
-                switch (word) {
+            argument ->
+                switch (argument) {
                   case "k" -> "k" + random.nextInt(4);
                   case "d" -> DATABASES.get(random.nextInt(DATABASES.size()));
-                  default -> word;
+                  default -> argument;
                 })
         .map(Bytes::utf8)
         .toList();

@@ -16,10 +16,10 @@ import io.raftwood.kv.KvQuery;
 import io.raftwood.kv.KvResult;
 import io.raftwood.kv.RecordId;
 import io.raftwood.kv.RecordItem;
-import io.raftwood.kv.machine.Databases;
 import io.raftwood.kv.machine.ExpiryPurger;
 import io.raftwood.kv.machine.RecordArchive;
-import io.raftwood.kv.machine.StoredKey;
+import io.raftwood.kv.object.StoredKey;
+import io.raftwood.kv.row.Databases;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.GroupClient;
 import io.raftwood.raft.Query;
@@ -70,16 +70,16 @@ class DatabasesTest {
   private final InMemoryRedis redis = new InMemoryRedis();
   private final RedisMachine machine = new RedisMachine();
 
-  private static List<Bytes> words(String call) {
+  private static List<Bytes> arguments(String call) {
     return Stream.of(call.split(" ")).map(Bytes::utf8).toList();
   }
 
   private RedisReply call(int database, String call) {
-    return redis.callIn(database, words(call));
+    return redis.callIn(database, arguments(call));
   }
 
   private static RedisCommand parse(int database, String call) {
-    return CommandTable.parse(call.split(" ")[0], words(call), database).orElseThrow();
+    return CommandTable.parse(call.split(" ")[0], arguments(call), database).orElseThrow();
   }
 
   private static RedisReply number(long number) {
@@ -177,9 +177,9 @@ class DatabasesTest {
             new SortedSetCalls(random)::next);
     InMemoryRedis plain = new InMemoryRedis();
     for (int i = 0; i < 4000; i++) {
-      List<Bytes> words = extreme.any(kinds.get(random.nextInt(kinds.size())).get());
+      List<Bytes> arguments = extreme.any(kinds.get(random.nextInt(kinds.size())).get());
       // Parsed once, since some commands draw a seed.
-      for (RedisCommand command : accepted(words)) {
+      for (RedisCommand command : accepted(arguments)) {
         boolean together = random.nextInt(5) == 0 && !(command instanceof RedisListing);
         assertThat(execute(redis, InDatabase.of(15, command), together))
             .as("seed %d, call %d", SEED, i)
@@ -199,19 +199,19 @@ class DatabasesTest {
     for (String template : templates) {
       GenericCalls calls = new GenericCalls(new SplittableRandom(SEED), template);
       for (int i = 0; i < 300; i++) {
-        List<Bytes> words = calls.next();
-        assertThat(redis.callIn(15, words))
+        List<Bytes> arguments = calls.next();
+        assertThat(redis.callIn(15, arguments))
             .as("seed %d, call %d", SEED, i)
-            .isEqualTo(plain.call(words));
+            .isEqualTo(plain.call(arguments));
       }
     }
     assertThat(rows(Databases.in(15, redis.tablet()))).isNotEmpty().isEqualTo(rows(plain.tablet()));
   }
 
   /** None if the syntax refuses it, or it may name another database. */
-  private static List<RedisCommand> accepted(List<Bytes> words) {
+  private static List<RedisCommand> accepted(List<Bytes> arguments) {
     try {
-      return CommandTable.parse(words)
+      return CommandTable.parse(arguments)
           .filter(command -> !(command instanceof GenericCommand))
           .stream()
           .toList();
@@ -231,9 +231,9 @@ class DatabasesTest {
     ExtremeArguments extreme = new ExtremeArguments(random);
     DatabaseCalls calls = new DatabaseCalls(random);
     for (int i = 1; i <= 3000; i++) {
-      List<Bytes> words = extreme.any(calls.next());
-      if (!words.get(0).toUtf8().equals("select")) {
-        assertThat(redis.callIn(SOME.get(random.nextInt(SOME.size())), words)).isNotNull();
+      List<Bytes> arguments = extreme.any(calls.next());
+      if (!arguments.get(0).toUtf8().equals("select")) {
+        assertThat(redis.callIn(SOME.get(random.nextInt(SOME.size())), arguments)).isNotNull();
       }
       if (i % 500 == 0) {
         assertRestorable();

@@ -35,7 +35,7 @@ class EventComparisonIT {
   private static final int CALLS = Integer.getInteger("raftwood.redis.calls", 3000);
   private static final long SEED = Long.getLong("raftwood.redis.seed", 20261228);
   private static final int CALLS_PER_ROUND = 100;
-  private static final List<Bytes> MARK = words("publish mark between-calls");
+  private static final List<Bytes> MARK = arguments("publish mark between-calls");
 
   @TempDir Path directory;
 
@@ -52,7 +52,7 @@ class EventComparisonIT {
             RedisServer.start(program.get(), directory, "--notify-keyspace-events", "EA");
         SocketChannel channel = redis.another()) {
       new RespCodec(Channels.newInputStream(channel), Channels.newOutputStream(channel))
-          .call(List.of(words("psubscribe *")));
+          .call(List.of(arguments("psubscribe *")));
       // It sends nothing, and reads one message for each call.
       RespCodec subscriber =
           new RespCodec(Channels.newInputStream(channel), OutputStream.nullOutputStream());
@@ -81,7 +81,7 @@ class EventComparisonIT {
 
   private void compare(RedisServer redis, RespCodec subscriber, List<List<Bytes>> calls)
       throws IOException {
-    redis.call(List.of(words("flushall"), words("select 0"), MARK));
+    redis.call(List.of(arguments("flushall"), arguments("select 0"), MARK));
     upToMark(subscriber);
     List<RedisReply> replies =
         redis.call(calls.stream().flatMap(call -> Stream.of(call, MARK)).toList());
@@ -137,7 +137,7 @@ class EventComparisonIT {
     }
   }
 
-  private static List<Bytes> words(String call) {
+  private static List<Bytes> arguments(String call) {
     return Stream.of(call.split(" ")).map(Bytes::utf8).toList();
   }
 }

@@ -13,19 +13,20 @@ import java.util.stream.Stream;
 /** Replaces arguments of ordinary calls by extreme ones. */
 record ExtremeArguments(SplittableRandom random) {
   private static final List<Bytes> ENDS_OF_64_BITS =
-      words(
+      arguments(
           "9223372036854775807 9223372036854775806 9223372036854775808 4611686018427387904"
               + " -9223372036854775808 -9223372036854775807 -9223372036854775809"
               + " -4611686018427387905");
   private static final List<Bytes> INTEGERS =
       Stream.concat(
               ENDS_OF_64_BITS.stream(),
-              words("0 1 -1 100 2147483647 2147483648 -2147483648 -2147483649 4294967296").stream())
+              arguments("0 1 -1 100 2147483647 2147483648 -2147483648 -2147483649 4294967296")
+                  .stream())
           .toList();
 
   /** Without -0, which Redis shows and Raftwood does not have. */
   private static final List<Bytes> DOUBLES =
-      words("inf -inf nan 1.7976931348623157e308 -1.7976931348623157e308 1e-300 1e999");
+      arguments("inf -inf nan 1.7976931348623157e308 -1.7976931348623157e308 1e-300 1e999");
 
   /** As long as a key may be, and a member; and one byte more. */
   private static final List<Bytes> LONG =
@@ -51,7 +52,7 @@ record ExtremeArguments(SplittableRandom random) {
     return !INCOMPARABLE.contains(name) && !name.endsWith("scan") && !ofOneScore;
   }
 
-  private static List<Bytes> words(String text) {
+  private static List<Bytes> arguments(String text) {
     return Stream.of(text.split(" ")).map(Bytes::utf8).toList();
   }
 
@@ -61,18 +62,19 @@ record ExtremeArguments(SplittableRandom random) {
 
   /** {@code call} with any arguments, perhaps with one of them many times. */
   List<Bytes> any(List<Bytes> call) {
-    List<Bytes> words = new ArrayList<>(call);
-    for (int at = 1; at < words.size(); at++) {
-      if (RedisNumbers.whole(words.get(at)).isPresent() && random.nextInt(3) == 0) {
-        words.set(at, one(random.nextInt(5) == 0 ? DOUBLES : INTEGERS));
+    List<Bytes> arguments = new ArrayList<>(call);
+    for (int at = 1; at < arguments.size(); at++) {
+      if (RedisNumbers.whole(arguments.get(at)).isPresent() && random.nextInt(3) == 0) {
+        arguments.set(at, one(random.nextInt(5) == 0 ? DOUBLES : INTEGERS));
       } else if (random.nextInt(25) == 0) {
-        words.set(at, random.nextInt(8) == 0 ? one(LONG) : Bytes.EMPTY);
+        arguments.set(at, random.nextInt(8) == 0 ? one(LONG) : Bytes.EMPTY);
       }
     }
-    if (words.size() > 1 && random.nextInt(30) == 0) {
-      words.addAll(Collections.nCopies(random.nextInt(1000), words.get(words.size() - 1)));
+    if (arguments.size() > 1 && random.nextInt(30) == 0) {
+      arguments.addAll(
+          Collections.nCopies(random.nextInt(1000), arguments.get(arguments.size() - 1)));
     }
-    return words;
+    return arguments;
   }
 
   /** {@code call} with those extreme numbers for which Redis has to give the same reply. */
@@ -83,13 +85,13 @@ record ExtremeArguments(SplittableRandom random) {
     String name = call.get(0).toUtf8();
     // A time near the present would depend on the clock.
     boolean timed = name.contains("ex") && !name.contains("lex") || name.equals("set");
-    List<Bytes> words = new ArrayList<>(call);
-    for (int at = 2; at < words.size(); at++) {
-      if (RedisNumbers.whole(words.get(at)).isPresent() && random.nextInt(5) == 0) {
+    List<Bytes> arguments = new ArrayList<>(call);
+    for (int at = 2; at < arguments.size(); at++) {
+      if (RedisNumbers.whole(arguments.get(at)).isPresent() && random.nextInt(5) == 0) {
         boolean score = name.startsWith("z") && random.nextInt(4) == 0;
-        words.set(at, one(timed ? ENDS_OF_64_BITS.subList(4, 7) : score ? DOUBLES : INTEGERS));
+        arguments.set(at, one(timed ? ENDS_OF_64_BITS.subList(4, 7) : score ? DOUBLES : INTEGERS));
       }
     }
-    return words;
+    return arguments;
   }
 }

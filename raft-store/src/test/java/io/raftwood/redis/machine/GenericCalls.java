@@ -182,17 +182,21 @@ record GenericCalls(SplittableRandom random, String template) {
   }
 
   List<Bytes> next() {
-    List<String> words = new ArrayList<>(List.of(expand(template).split(" +", 0)));
-    if (DAMAGED.matcher(words.get(0)).matches() && words.size() > 2 && random.nextInt(15) == 0) {
-      int at = random.nextInt(2, words.size());
+    List<String> arguments = new ArrayList<>(List.of(expand(template).split(" +", 0)));
+    if (DAMAGED.matcher(arguments.get(0)).matches()
+        && arguments.size() > 2
+        && random.nextInt(15) == 0) {
+      int at = random.nextInt(2, arguments.size());
       switch (random.nextInt(3)) {
-        case 0 -> words.remove(words.size() - 1);
-        case 1 -> words.set(at, "what");
-        default -> words.add("what");
+        case 0 -> arguments.remove(arguments.size() - 1);
+        case 1 -> arguments.set(at, "what");
+        default -> arguments.add("what");
       }
     }
-    return words.stream()
-        .map(word -> Bytes.wrap(word.replace("''", "").getBytes(StandardCharsets.ISO_8859_1)))
+    return arguments.stream()
+        .map(
+            argument ->
+                Bytes.wrap(argument.replace("''", "").getBytes(StandardCharsets.ISO_8859_1)))
         .toList();
   }
 

@@ -83,10 +83,10 @@ class GenericWorkTest {
   }
 
   /** Applies a call to {@code rows}, always with the same seed. */
-  private long work(StorageBatch rows, String... words) {
+  private long work(StorageBatch rows, String... arguments) {
     GenericCommand command =
         (GenericCommand)
-            CommandTable.parse(Stream.of(words).map(Bytes::utf8).toList()).orElseThrow();
+            CommandTable.parse(Stream.of(arguments).map(Bytes::utf8).toList()).orElseThrow();
     WorkAccount account = WorkAccount.of(WorkAccount.COMMAND_MAX);
     MeteredBatch batch = MeteredBatch.ofCommand(rows, account);
     ApplyContext context =

@@ -13,8 +13,8 @@ import io.raftwood.kv.KvCommand;
 import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.KvResult;
 import io.raftwood.kv.ObjectType;
-import io.raftwood.kv.machine.StoredObject;
-import io.raftwood.raft.FeatureLevel;
+import io.raftwood.kv.object.StoredObject;
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.SlotRange;
 import io.raftwood.raft.WorkAccount;
 import io.raftwood.raft.machine.ApplyContext;
@@ -46,12 +46,12 @@ class ListsTest {
 
   private final InMemoryRedis redis = new InMemoryRedis();
 
-  private static List<Bytes> words(String call) {
+  private static List<Bytes> arguments(String call) {
     return Stream.of(call.split(" ")).map(Bytes::utf8).toList();
   }
 
   private String call(String call) {
-    return text(redis.call(words(call)));
+    return text(redis.call(arguments(call)));
   }
 
   private static String text(RedisReply reply) {
@@ -188,7 +188,7 @@ class ListsTest {
   void workAndEventsAreFixed(String call, long work, String events) {
     fill(20);
     call("rpush one x");
-    GenericCommand command = (GenericCommand) CommandTable.parse(words(call)).orElseThrow();
+    GenericCommand command = (GenericCommand) CommandTable.parse(arguments(call)).orElseThrow();
     WorkAccount account = WorkAccount.of(WorkAccount.COMMAND_MAX);
     StorageBatch batch = MeteredBatch.ofCommand(redis.tablet().newBatch(), account);
     PendingChanges changes = new PendingChanges();
@@ -217,10 +217,10 @@ class ListsTest {
     assertThat(call("memory usage q samples 0")).isEqualTo("" + (1 + 100 * Long.BYTES + 190));
     call("expire q 10");
     assertThat(call("move q 1")).isEqualTo("1");
-    assertThat(text(redis.callIn(1, words("lrange q 98 -1")))).isEqualTo("98 99");
+    assertThat(text(redis.callIn(1, arguments("lrange q 98 -1")))).isEqualTo("98 99");
     redis.pass(10_000);
-    assertThat(text(redis.callIn(1, words("rpush q new")))).isEqualTo("1");
-    assertThat(text(redis.callIn(1, words("ttl q")))).isEqualTo("-1");
+    assertThat(text(redis.callIn(1, arguments("rpush q new")))).isEqualTo("1");
+    assertThat(text(redis.callIn(1, arguments("ttl q")))).isEqualTo("-1");
   }
 
   /** Nodes of earlier builds could not read a query for names of that type. */
@@ -314,13 +314,13 @@ class ListsTest {
   })
   void queuesCanBeDrainedWhileDisksAreFull(String command, boolean allowed) {
     fill(3);
-    GenericCommand plain = (GenericCommand) CommandTable.parse(words(command)).orElseThrow();
+    GenericCommand plain = (GenericCommand) CommandTable.parse(arguments(command)).orElseThrow();
     assertThat(new RedisMachine().adds(InvocationCodec.encode(plain.invocation())))
         .isEqualTo(!allowed);
 
     GenericCommand script =
         (GenericCommand)
-            CommandTable.parse(words("eval return(redis.call(unpack(ARGV))) 0 " + command))
+            CommandTable.parse(arguments("eval return(redis.call(unpack(ARGV))) 0 " + command))
                 .orElseThrow();
     RedisReply reply =
         redis

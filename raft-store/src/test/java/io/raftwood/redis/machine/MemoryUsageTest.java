@@ -29,12 +29,12 @@ class MemoryUsageTest {
 
   private final InMemoryRedis redis = new InMemoryRedis();
 
-  private static List<Bytes> words(String call) {
+  private static List<Bytes> arguments(String call) {
     return Stream.of(call.split(" ")).map(Bytes::utf8).toList();
   }
 
   private static RedisCommand command(String call) {
-    return CommandTable.parse(words(call)).orElseThrow();
+    return CommandTable.parse(arguments(call)).orElseThrow();
   }
 
   private static RedisReply number(long number) {
@@ -55,21 +55,21 @@ class MemoryUsageTest {
     for (int i = 1000; i < 1010; i++) {
       redis.call("hdel", "h", "f" + i);
     }
-    assertThat(redis.call(words("memory usage h samples " + samples)))
+    assertThat(redis.call(arguments("memory usage h samples " + samples)))
         .isEqualTo(number(1 + 1500 * 10));
   }
 
   @Test
   void eachDatabaseReportsItsOwnKey() {
     for (int database = 0; database < KvLimits.DATABASES; database++) {
-      assertThat(redis.callIn(database, words(ALL))).isEqualTo(RedisReply.NIL);
-      redis.callIn(database, words("set s " + "v".repeat(5000 + database)));
-      redis.callIn(database, words("hset h a 1 b " + "v".repeat(1 + database)));
+      assertThat(redis.callIn(database, arguments(ALL))).isEqualTo(RedisReply.NIL);
+      redis.callIn(database, arguments("set s " + "v".repeat(5000 + database)));
+      redis.callIn(database, arguments("hset h a 1 b " + "v".repeat(1 + database)));
     }
     for (int database = 0; database < KvLimits.DATABASES; database++) {
-      assertThat(redis.callIn(database, words("memory usage s")))
+      assertThat(redis.callIn(database, arguments("memory usage s")))
           .isEqualTo(number(5001 + database));
-      assertThat(redis.callIn(database, words(ALL))).isEqualTo(number(5 + database));
+      assertThat(redis.callIn(database, arguments(ALL))).isEqualTo(number(5 + database));
       String script = "redis.call('select', ARGV[1]) return redis.call('memory', 'usage', 'h')";
       assertThat(redis.call("eval", script, "0", "" + database)).isEqualTo(number(5 + database));
     }

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.management.ThreadMXBean;
 import io.raftwood.fixtures.InMemoryRedis;
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.memory.MemoryMeter;
 import io.raftwood.memory.WorkingMemory;
-import io.raftwood.raft.FeatureLevel;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.storage.Tablet;
 import io.raftwood.storage.rocksdb.RocksDbSettings;

@@ -54,17 +54,17 @@ class NamesUnderCommitsTest {
   @TempDir Path directory;
   private final RedisMachine machine = new RedisMachine();
 
-  private static List<Bytes> words(String call) {
+  private static List<Bytes> arguments(String call) {
     return Stream.of(call.split(" ")).map(Bytes::utf8).toList();
   }
 
   private static void write(LocalReplica replica, String call) {
-    RedisWrite command = (RedisWrite) RedisSyntax.read(words(call)).orElseThrow();
+    RedisWrite command = (RedisWrite) RedisSyntax.read(arguments(call)).orElseThrow();
     replica.apply(1, List.of(Command.of(RedisCommand.FAMILY, RedisWriteCodec.encode(command))));
   }
 
   private RedisReply ask(LocalReplica replica, String call) {
-    RedisRead read = (RedisRead) RedisSyntax.read(words(call)).orElseThrow();
+    RedisRead read = (RedisRead) RedisSyntax.read(arguments(call)).orElseThrow();
     if (read instanceof RedisRead.OfObjects ofObjects && !ofObjects.isShort()) {
       read = new RedisRead.IfShort(ofObjects);
     }
@@ -92,7 +92,7 @@ class NamesUnderCommitsTest {
   @Test
   void nobodySeesNothing() {
     AtomicBoolean ended = new AtomicBoolean();
-    AtomicLong answers = new AtomicLong();
+    AtomicLong replies = new AtomicLong();
     try (RocksDbTabletStore store = new RocksDbTabletStore(directory, RocksDbSettings.DEFAULT);
         LocalReplica replica = new LocalReplica(store, KvLimits.OBJECT_LEVEL, List.of(machine))) {
       for (int i = 0; i < 20; i++) {
@@ -101,7 +101,7 @@ class NamesUnderCommitsTest {
       write(replica, "set n v");
       List<CompletableFuture<Void>> readers = new ArrayList<>();
       for (int i = 0; i < READERS; i++) {
-        readers.add(CompletableFuture.runAsync(() -> read(replica, ended, answers)));
+        readers.add(CompletableFuture.runAsync(() -> read(replica, ended, replies)));
       }
       for (int i = 0; i < COMMITS && readers.stream().noneMatch(CompletableFuture::isDone); i++) {
         write(replica, i % 2 == 0 ? "sunionstore n s" : "set n v");
@@ -109,14 +109,14 @@ class NamesUnderCommitsTest {
       ended.set(true);
       readers.forEach(CompletableFuture::join);
     }
-    assertThat(answers.get()).isGreaterThan(100);
+    assertThat(replies.get()).isGreaterThan(100);
   }
 
-  private void read(LocalReplica replica, AtomicBoolean ended, AtomicLong answers) {
+  private void read(LocalReplica replica, AtomicBoolean ended, AtomicLong replies) {
     while (!ended.get()) {
       for (String query : QUERIES) {
         assertThat(ask(replica, query)).as(query).matches(NamesUnderCommitsTest::isOfSomething);
-        answers.incrementAndGet();
+        replies.incrementAndGet();
       }
       List<RedisReply> twice = ((RedisReply.Array) ask(replica, "mget n n")).replies();
       assertThat(twice.get(1)).as("both of one moment").isEqualTo(twice.get(0));

@@ -75,7 +75,7 @@ final class PlainRedis implements RedisWrite.Handler<RedisReply>, RedisRead.Hand
     if (done) {
       put(command.key(), command.value(), command.expiry());
     }
-    return switch (command.answer()) {
+    return switch (command.reply()) {
       case OLD_VALUE -> old;
       case NUMBER -> number(done);
       case STATUS -> done ? RedisReply.OK : RedisReply.NIL;

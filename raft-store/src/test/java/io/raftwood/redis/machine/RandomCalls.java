@@ -202,43 +202,43 @@ record RandomCalls(SplittableRandom random, List<String> calls) {
   }
 
   List<Bytes> next() {
-    List<Bytes> words = new ArrayList<>();
+    List<Bytes> arguments = new ArrayList<>();
     for (String kind : one(calls).split(" ")) {
-      add(words, kind);
+      add(arguments, kind);
     }
     // Without its count SPOP chooses, and then nothing is the same any more.
-    if (random.nextInt(50) == 0 && !words.get(0).equals(Bytes.utf8("spop"))) {
-      words.remove(words.size() - 1);
+    if (random.nextInt(50) == 0 && !arguments.get(0).equals(Bytes.utf8("spop"))) {
+      arguments.remove(arguments.size() - 1);
     } else if (random.nextInt(50) == 0) {
-      words.add(Bytes.utf8("x"));
+      arguments.add(Bytes.utf8("x"));
     }
-    return words.isEmpty() ? next() : words;
+    return arguments.isEmpty() ? next() : arguments;
   }
 
-  private void add(List<Bytes> words, String kind) {
+  private void add(List<Bytes> arguments, String kind) {
     switch (kind) {
-      case "k+", "e+", "t+" -> several(words, kind.substring(0, 1));
+      case "k+", "e+", "t+" -> several(arguments, kind.substring(0, 1));
       case "v+" -> {
-        add(words, "v");
+        add(arguments, "v");
         for (int more = random.nextInt(3); more > 0; more--) {
-          add(words, "k");
-          add(words, "v");
+          add(arguments, "k");
+          add(arguments, "v");
         }
       }
       case "o" -> {
         for (int count = 1 + random.nextInt(2); count > 0; count--) {
           for (String part : one(OPTIONS).split(" ")) {
-            add(words, part);
+            add(arguments, part);
           }
         }
       }
-      default -> words.add(Bytes.utf8(word(kind)));
+      default -> arguments.add(Bytes.utf8(word(kind)));
     }
   }
 
-  private void several(List<Bytes> words, String kind) {
+  private void several(List<Bytes> arguments, String kind) {
     for (int count = 1 + random.nextInt(3); count > 0; count--) {
-      add(words, kind);
+      add(arguments, kind);
     }
   }
 

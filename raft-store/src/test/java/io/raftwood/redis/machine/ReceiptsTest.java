@@ -19,6 +19,9 @@ import io.raftwood.redis.ReceiptOwner;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisSyntaxException;
 import io.raftwood.redis.codec.InvocationCodec;
+import io.raftwood.redis.machine.blocking.BlockingCommands;
+import io.raftwood.redis.machine.blocking.ReceiptCommands;
+import io.raftwood.redis.machine.command.CommandSpec;
 import io.raftwood.redis.syntax.BlockingPop;
 import io.raftwood.storage.Keyspace;
 import io.raftwood.storage.StorageCursor;
@@ -44,12 +47,12 @@ class ReceiptsTest {
   private final InMemoryRedis redis = new InMemoryRedis();
   private int database;
 
-  private static List<Bytes> words(String command) {
+  private static List<Bytes> arguments(String command) {
     return Stream.of(command.split(" ")).map(Bytes::utf8).toList();
   }
 
   private String call(String command) {
-    return text(redis.callIn(database, words(command)));
+    return text(redis.callIn(database, arguments(command)));
   }
 
   private static String text(RedisReply reply) {
@@ -68,7 +71,7 @@ class ReceiptsTest {
   }
 
   private List<RedisReply> take(long serial, String command) {
-    InternalCommand.Take take = new InternalCommand.Take(OWNER, serial, true, words(command));
+    InternalCommand.Take take = new InternalCommand.Take(OWNER, serial, true, arguments(command));
     return ((RedisReply.Array) send(InternalCommand.TAKE, take)).replies();
   }
 
@@ -156,8 +159,8 @@ class ReceiptsTest {
     call("rpush q a");
     take(1, "blpop q 0");
     call(command);
-    redis.callIn(1, words("del q"));
-    redis.callIn(1, words("flushdb"));
+    redis.callIn(1, arguments("del q"));
+    redis.callIn(1, arguments("flushdb"));
 
     settle(2);
 
@@ -255,7 +258,7 @@ class ReceiptsTest {
   @Test
   void allThatNodesSendPassesAFullDiskAndNoClientCanSendIt() {
     for (CommandSpec spec : ReceiptCommands.ALL) {
-      List<Bytes> arguments = words(spec.form().name() + " x");
+      List<Bytes> arguments = arguments(spec.form().name() + " x");
       Invocation invocation =
           new Invocation(arguments, 0, SlotRange.ALL, 0, Invocation.Mode.NORMAL);
       assertThat(new RedisMachine().adds(InvocationCodec.encode(invocation))).isFalse();

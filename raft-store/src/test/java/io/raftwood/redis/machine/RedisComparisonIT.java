@@ -112,7 +112,7 @@ class RedisComparisonIT {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void answersGenericCommandsAsRedisDoes(boolean throughScripts) throws IOException {
+  void repliesGenericCommandsAsRedisDoes(boolean throughScripts) throws IOException {
     inScripts = throughScripts;
     exact = true;
     for (String template : GenericCalls.ALL) {
@@ -124,7 +124,7 @@ class RedisComparisonIT {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void answersAboutStreamsAsRedisDoes(boolean throughScripts) throws IOException {
+  void repliesAboutStreamsAsRedisDoes(boolean throughScripts) throws IOException {
     inScripts = throughScripts;
     exact = true;
     for (String template : List.of(StreamCalls.OF_STREAMS, StreamCalls.OF_GROUPS)) {
@@ -139,7 +139,7 @@ class RedisComparisonIT {
     compare(new DatabaseCalls(new SplittableRandom(SEED))::next, CALLS / 2);
   }
 
-  private static List<Bytes> words(String call) {
+  private static List<Bytes> arguments(String call) {
     return Stream.of(call.split(" ")).map(Bytes::utf8).toList();
   }
 
@@ -182,7 +182,7 @@ class RedisComparisonIT {
       StringBuilder text = new StringBuilder();
       for (List<Bytes> call : calls) {
         text.append('\n');
-        call.forEach(word -> text.append('"').append(word.toUtf8()).append("\" "));
+        call.forEach(argument -> text.append('"').append(argument.toUtf8()).append("\" "));
       }
       return text + "\nhere:  " + ours + "\nRedis: " + theirs;
     }
@@ -190,7 +190,7 @@ class RedisComparisonIT {
 
   private Optional<Difference> difference(RedisServer redis, List<List<Bytes>> calls)
       throws IOException {
-    redis.call(List.of(words("flushall"), words("select 0")));
+    redis.call(List.of(arguments("flushall"), arguments("select 0")));
     List<RedisReply> theirs = redis.call(calls.stream().map(this::sent).toList());
     InMemoryRedis ours = new InMemoryRedis();
     ours.pass(System.currentTimeMillis() - ours.clockMillis());
@@ -306,15 +306,15 @@ class RedisComparisonIT {
   /** Redis 7.0 negates that rank of {@code LPOS}, which overflows; here it is refused. */
   private static boolean isLeastRank(List<Bytes> call, RedisReply here) {
     return call.get(0).toUtf8().equals("lpos")
-        && Collections.indexOfSubList(call, words("rank " + Long.MIN_VALUE)) >= 0
+        && Collections.indexOfSubList(call, arguments("rank " + Long.MIN_VALUE)) >= 0
         && here instanceof RedisReply.Error error
         && error.message().contains("value is out of range");
   }
 
   /** Redis has orders of its own, chooses others, and its cursors are other numbers. */
-  private static RedisReply comparable(List<Bytes> call, RedisReply answer) {
+  private static RedisReply comparable(List<Bytes> call, RedisReply response) {
     String name = call.get(0).toUtf8();
-    RedisReply reply = FirstProtocol.of(answer);
+    RedisReply reply = FirstProtocol.of(response);
     if (name.endsWith("scan") && reply instanceof RedisReply.Array step) {
       assertThat(step.replies()).hasSize(2);
       return call.contains(Bytes.utf8("1000"))
@@ -341,11 +341,11 @@ class RedisComparisonIT {
 
   /** Without sorting the order is open, and with ANY also which members are found. */
   private static RedisReply comparableMatches(List<Bytes> call, RedisReply reply) {
-    List<String> words = call.stream().map(Arguments::lower).toList();
-    if (words.contains("any") && reply instanceof RedisReply.Array found) {
+    List<String> arguments = call.stream().map(Arguments::lower).toList();
+    if (arguments.contains("any") && reply instanceof RedisReply.Array found) {
       return new RedisReply.Number(found.replies().size());
     }
-    return Stream.of("asc", "desc", "count").anyMatch(words::contains) ? reply : sorted(reply);
+    return Stream.of("asc", "desc", "count").anyMatch(arguments::contains) ? reply : sorted(reply);
   }
 
   /** The parts in a known order, a name together with its value. */

@@ -24,6 +24,21 @@ import io.raftwood.redis.RedisWrite;
 import io.raftwood.redis.codec.InvocationCodec;
 import io.raftwood.redis.codec.RedisReadCodec;
 import io.raftwood.redis.codec.RedisWriteCodec;
+import io.raftwood.redis.machine.blocking.BlockingCommands;
+import io.raftwood.redis.machine.command.CommandSpec;
+import io.raftwood.redis.machine.geo.GeoCommands;
+import io.raftwood.redis.machine.key.SortCommand;
+import io.raftwood.redis.machine.list.ListEdits;
+import io.raftwood.redis.machine.list.ListReads;
+import io.raftwood.redis.machine.list.QueueCommands;
+import io.raftwood.redis.machine.stream.ClaimCommands;
+import io.raftwood.redis.machine.stream.PendingCommands;
+import io.raftwood.redis.machine.stream.StreamCommands;
+import io.raftwood.redis.machine.stream.StreamGroupCommands;
+import io.raftwood.redis.machine.stream.StreamInfoCommands;
+import io.raftwood.redis.machine.string.BitmapCommands;
+import io.raftwood.redis.machine.string.HyperLogLogCommands;
+import io.raftwood.redis.machine.string.LcsCommand;
 import io.raftwood.redis.syntax.CommandSignature;
 import io.raftwood.redis.syntax.RedisSyntax;
 import java.util.ArrayList;
@@ -170,10 +185,10 @@ class RedisMachinePropertyTest {
     List.of(random.nextInt(5) == 0 ? "eval_ro" : "eval", script, "0")
         .forEach(each -> arguments.add(Bytes.utf8(each)));
     for (int left = 1 + random.nextInt(4); left > 0; left--) {
-      List<Bytes> words = extreme.any(ordinary.get(random.nextInt(ordinary.size())).get());
-      history.add("in a script: " + shown(words));
-      arguments.add(Bytes.utf8(Integer.toString(words.size())));
-      arguments.addAll(words);
+      List<Bytes> argv = extreme.any(ordinary.get(random.nextInt(ordinary.size())).get());
+      history.add("in a script: " + shown(argv));
+      arguments.add(Bytes.utf8(Integer.toString(argv.size())));
+      arguments.addAll(argv);
     }
     return RedisLimits.callBytes(arguments) > RedisLimits.CALL_BYTES_MAX
         ? script()
@@ -183,15 +198,15 @@ class RedisMachinePropertyTest {
   /** The next call that the syntax accepts. */
   private RedisCommand command() {
     while (true) {
-      List<Bytes> words = extreme.any(ordinary.get(random.nextInt(ordinary.size())).get());
+      List<Bytes> arguments = extreme.any(ordinary.get(random.nextInt(ordinary.size())).get());
       try {
-        if (CommandTable.find(words).isEmpty()) {
+        if (CommandTable.find(arguments).isEmpty()) {
           // An unknown subcommand.
           continue;
         }
-        RedisCommand command = CommandTable.parse(words).orElseThrow();
-        drawn.add(CommandTable.find(words).orElseThrow().form().name());
-        history.add(shown(words));
+        RedisCommand command = CommandTable.parse(arguments).orElseThrow();
+        drawn.add(CommandTable.find(arguments).orElseThrow().form().name());
+        history.add(shown(arguments));
         return seeded(command);
       } catch (RedisSyntaxException e) {
         assertThat(e.reply().message()).isNotBlank();
@@ -210,10 +225,12 @@ class RedisMachinePropertyTest {
         : command;
   }
 
-  private static String shown(List<Bytes> words) {
-    return words.stream()
+  private static String shown(List<Bytes> arguments) {
+    return arguments.stream()
         .limit(10)
-        .map(word -> word.length() > 40 ? "<" + word.length() + " bytes>" : word.toUtf8())
+        .map(
+            argument ->
+                argument.length() > 40 ? "<" + argument.length() + " bytes>" : argument.toUtf8())
         .collect(Collectors.joining(" "));
   }
 

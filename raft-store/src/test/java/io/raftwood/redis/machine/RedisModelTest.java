@@ -79,24 +79,25 @@ class RedisModelTest {
     call(step, call.stream().map(Bytes::utf8).toList());
   }
 
-  private void call(int step, List<Bytes> words) {
-    Optional<RedisCommand> command = command(words);
-    RedisReply reply = store.call(words);
+  private void call(int step, List<Bytes> arguments) {
+    Optional<RedisCommand> command = command(arguments);
+    RedisReply reply = store.call(arguments);
     if (command.isEmpty()) {
       assertThat(reply).isInstanceOf(RedisReply.Error.class);
       return;
     }
     Optional<RedisReply> expected = expected(command.get());
     expected.ifPresent(
-        known -> assertThat(reply).as("seed %d step %d %s", SEED, step, words).isEqualTo(known));
+        known ->
+            assertThat(reply).as("seed %d step %d %s", SEED, step, arguments).isEqualTo(known));
     if (!(reply instanceof RedisReply.Error)) {
       seen.merge(command.get().getClass().getSimpleName(), 1, Integer::sum);
     }
   }
 
-  private static Optional<RedisCommand> command(List<Bytes> words) {
+  private static Optional<RedisCommand> command(List<Bytes> arguments) {
     try {
-      return CommandTable.parse(words);
+      return CommandTable.parse(arguments);
     } catch (RedisSyntaxException e) {
       return Optional.empty();
     }

@@ -1,6 +1,5 @@
 package io.raftwood.redis.machine;
 
-import io.raftwood.redis.LimitErrors;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.backup.RestoreCommand;
@@ -9,8 +8,8 @@ import io.raftwood.backup.RestoreResult;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.fixtures.InMemoryRedis;
 import io.raftwood.fixtures.TestOptions;
+import io.raftwood.level.FeatureLevel;
 import io.raftwood.raft.Command;
-import io.raftwood.raft.FeatureLevel;
 import io.raftwood.raft.WorkAccount;
 import io.raftwood.raft.apply.EntryApplier;
 import io.raftwood.raft.apply.StateHash;
@@ -24,6 +23,7 @@ import io.raftwood.raft.transaction.TransactionCodec;
 import io.raftwood.raft.transaction.TransactionResult;
 import io.raftwood.redis.GenericCommand;
 import io.raftwood.redis.Invocation;
+import io.raftwood.redis.LimitErrors;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisErrors;
 import io.raftwood.redis.RedisReply;

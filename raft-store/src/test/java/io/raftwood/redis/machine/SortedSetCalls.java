@@ -165,16 +165,16 @@ record SortedSetCalls(SplittableRandom random) {
   }
 
   List<Bytes> next() {
-    List<Bytes> words = new ArrayList<>();
+    List<Bytes> arguments = new ArrayList<>();
     for (String kind : one(CALLS).split(" ")) {
-      for (String word : word(kind)) {
-        words.add(Bytes.utf8(word));
+      for (String argument : word(kind)) {
+        arguments.add(Bytes.utf8(argument));
       }
     }
     if (random.nextInt(60) == 0) {
-      words.remove(words.size() - 1);
+      arguments.remove(arguments.size() - 1);
     }
-    return words.isEmpty() ? next() : words;
+    return arguments.isEmpty() ? next() : arguments;
   }
 
   private List<String> word(String kind) {

@@ -54,9 +54,9 @@ class SortedSetModelTest {
         .toList();
   }
 
-  private void expect(RedisReply expected, Object... words) {
-    RedisReply reply = redis.call(Stream.of(words).map(String::valueOf).toArray(String[]::new));
-    assertThat(reply).as("%s %s", when, List.of(words)).isEqualTo(expected);
+  private void expect(RedisReply expected, Object... arguments) {
+    RedisReply reply = redis.call(Stream.of(arguments).map(String::valueOf).toArray(String[]::new));
+    assertThat(reply).as("%s %s", when, List.of(arguments)).isEqualTo(expected);
   }
 
   private static RedisReply number(long number) {

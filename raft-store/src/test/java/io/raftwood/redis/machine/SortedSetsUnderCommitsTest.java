@@ -40,14 +40,14 @@ class SortedSetsUnderCommitsTest {
 
   @TempDir Path directory;
 
-  private static List<Bytes> words(String call) {
+  private static List<Bytes> arguments(String call) {
     return Stream.of(call.split(" ")).map(Bytes::utf8).toList();
   }
 
   private static void write(LocalReplica replica, String... calls) {
     List<Command> commands =
         Stream.of(calls)
-            .map(call -> (RedisWrite) RedisSyntax.read(words(call)).orElseThrow())
+            .map(call -> (RedisWrite) RedisSyntax.read(arguments(call)).orElseThrow())
             .map(write -> Command.of(RedisCommand.FAMILY, RedisWriteCodec.encode(write)))
             .toList();
     assertThat(replica.apply(CLOCK, commands))
@@ -56,7 +56,8 @@ class SortedSetsUnderCommitsTest {
   }
 
   private RedisReply ask(LocalReplica replica, String call) {
-    RedisRead.OfObjects query = (RedisRead.OfObjects) RedisSyntax.read(words(call)).orElseThrow();
+    RedisRead.OfObjects query =
+        (RedisRead.OfObjects) RedisSyntax.read(arguments(call)).orElseThrow();
     Bytes asked = RedisReadCodec.encode(query.isShort() ? query : new RedisRead.IfShort(query));
     return RedisReplyCodec.decode(replica.ask(new Query(RedisCommand.FAMILY, asked)));
   }
@@ -65,7 +66,7 @@ class SortedSetsUnderCommitsTest {
   @Test
   void answersAreOfOneState() {
     AtomicBoolean ended = new AtomicBoolean();
-    AtomicLong answers = new AtomicLong();
+    AtomicLong replies = new AtomicLong();
     try (RocksDbTabletStore store = new RocksDbTabletStore(directory, RocksDbSettings.DEFAULT);
         LocalReplica replica = new LocalReplica(store, LEVEL, List.of(machine))) {
       for (int i = 0; i < SIZE; i++) {
@@ -78,7 +79,7 @@ class SortedSetsUnderCommitsTest {
                 () -> {
                   while (!ended.get()) {
                     read(replica);
-                    answers.incrementAndGet();
+                    replies.incrementAndGet();
                   }
                 }));
       }
@@ -88,7 +89,7 @@ class SortedSetsUnderCommitsTest {
       ended.set(true);
       readers.forEach(CompletableFuture::join);
     }
-    assertThat(answers.get()).isGreaterThan(100);
+    assertThat(replies.get()).isGreaterThan(100);
   }
 
   private void read(LocalReplica replica) {

@@ -1,6 +1,5 @@
 package io.raftwood.redis.machine;
 
-import io.raftwood.redis.LimitErrors;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftwood.bytes.Bytes;
@@ -10,6 +9,7 @@ import io.raftwood.fixtures.TestOptions;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.entry.BundleCodec;
 import io.raftwood.raft.machine.ApplyContext;
+import io.raftwood.redis.LimitErrors;
 import io.raftwood.redis.RedisCommand;
 import io.raftwood.redis.RedisErrors;
 import io.raftwood.redis.RedisRead;
@@ -42,7 +42,7 @@ class WorkTest {
 
   private final InMemoryRedis redis = new InMemoryRedis();
 
-  private static List<Bytes> words(String start, List<String> rest) {
+  private static List<Bytes> arguments(String start, List<String> rest) {
     return Stream.concat(Stream.of(start.split(" ")), rest.stream()).map(Bytes::utf8).toList();
   }
 
@@ -51,7 +51,7 @@ class WorkTest {
   }
 
   private static RedisCommand command(String start, String... rest) {
-    return RedisSyntax.read(words(start, List.of(rest))).orElseThrow();
+    return RedisSyntax.read(arguments(start, List.of(rest))).orElseThrow();
   }
 
   private static RedisReply execute(InMemoryRedis redis, RedisCommand command) {
@@ -65,7 +65,7 @@ class WorkTest {
   /** The sets {@code s0} to {@code s99}, with 250 members each. */
   private static List<String> manySmallSets(InMemoryRedis redis) {
     for (int i = 0; i < 100; i++) {
-      redis.call(words("sadd s" + i, names("m", 250 * i, 250 * i + 250)));
+      redis.call(arguments("sadd s" + i, names("m", 250 * i, 250 * i + 250)));
     }
     return names("s", 0, 100);
   }
@@ -74,11 +74,11 @@ class WorkTest {
   void manySmallSetsCostTheSumOfTheirSizes() {
     List<String> sets = manySmallSets(redis);
 
-    assertThat(redis.call(words("sunionstore all", sets))).isEqualTo(number(25_000));
+    assertThat(redis.call(arguments("sunionstore all", sets))).isEqualTo(number(25_000));
     redis.call("sadd", "all", "extra");
-    assertThat(redis.call(words("sdiffstore rest all", sets))).isEqualTo(number(1));
-    assertThat(redis.call(words("zdiffstore rest 101 all", sets))).isEqualTo(number(1));
-    assertThat(redis.call(words("sinterstore rest", Collections.nCopies(1000, "all"))))
+    assertThat(redis.call(arguments("sdiffstore rest all", sets))).isEqualTo(number(1));
+    assertThat(redis.call(arguments("zdiffstore rest 101 all", sets))).isEqualTo(number(1));
+    assertThat(redis.call(arguments("sinterstore rest", Collections.nCopies(1000, "all"))))
         .isEqualTo(number(25_001));
   }
 
@@ -87,8 +87,9 @@ class WorkTest {
     InMemoryRedis old = new InMemoryRedis(5);
     List<String> sets = manySmallSets(old);
 
-    assertThat(old.call(words("sunionstore all", sets)).toString()).contains("1000000 elements");
-    assertThat(((RedisReply.Shaped) old.call(words("sunion", sets))).replies()).hasSize(25_000);
+    assertThat(old.call(arguments("sunionstore all", sets)).toString())
+        .contains("1000000 elements");
+    assertThat(((RedisReply.Shaped) old.call(arguments("sunion", sets))).replies()).hasSize(25_000);
   }
 
   /** Such members make long separators, so the counts above them are long and have many levels. */
@@ -98,7 +99,7 @@ class WorkTest {
 
     for (String score : List.of("0", "1")) {
       List<String> scored = members.stream().flatMap(one -> Stream.of(score, one)).toList();
-      assertThat(redis.call(words("zadd z ch", scored))).isEqualTo(number(100_000));
+      assertThat(redis.call(arguments("zadd z ch", scored))).isEqualTo(number(100_000));
     }
     assertThat(redis.call("zrank", "z", members.get(20_000))).isEqualTo(number(20_000));
     assertThat(redis.call("zremrangebyrank", "z", "1", "9999")).isEqualTo(number(9999));
@@ -111,7 +112,7 @@ class WorkTest {
   void aTransactionRemovesManyMembersWithALongCommonPrefix(int level) {
     InMemoryRedis there = new InMemoryRedis(level);
     List<String> members = names("p".repeat(130), 100_000, 125_000);
-    there.call(words("zadd z", members.stream().flatMap(one -> Stream.of("0", one)).toList()));
+    there.call(arguments("zadd z", members.stream().flatMap(one -> Stream.of("0", one)).toList()));
     List<RedisCommand> calls = members.stream().map(one -> command("zrem z", one)).toList();
 
     assertThat(execute(there, new RedisTransaction(Map.of(), calls)))
@@ -123,7 +124,8 @@ class WorkTest {
   @ParameterizedTest
   @ValueSource(ints = {5, 6})
   void aUnionOfAsManyAbsentKeysAsACallMayNameIsEmpty(int level) {
-    assertThat(new InMemoryRedis(level).call(words("sunionstore to", names("none", 0, 100_000))))
+    assertThat(
+            new InMemoryRedis(level).call(arguments("sunionstore to", names("none", 0, 100_000))))
         .isEqualTo(number(0));
   }
 
@@ -183,7 +185,8 @@ class WorkTest {
     old.call("set", "k", LONG);
     long before = old.tablet().bytesRead();
 
-    assertThat(old.call(words("exists", Collections.nCopies(5000, "k")))).isEqualTo(number(5000));
+    assertThat(old.call(arguments("exists", Collections.nCopies(5000, "k"))))
+        .isEqualTo(number(5000));
 
     assertThat(old.tablet().bytesRead() - before).isLessThan(2L * LONG.length());
   }
@@ -242,7 +245,7 @@ class WorkTest {
     OverlayBatch batch = new OverlayBatch(new LongValues(redis.tablet(), Bytes.wrap(row)));
     PendingChanges changes = new PendingChanges();
     ApplyContext context = new ApplyContext(batch, 99, redis.clockMillis(), 6, changes);
-    RedisWrite delete = (RedisWrite) RedisSyntax.read(words("del", keys)).orElseThrow();
+    RedisWrite delete = (RedisWrite) RedisSyntax.read(arguments("del", keys)).orElseThrow();
 
     Bytes result = new RedisMachine().apply(context, RedisWriteCodec.encode(delete));
 

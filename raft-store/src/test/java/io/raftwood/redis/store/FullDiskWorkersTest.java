@@ -40,7 +40,7 @@ class FullDiskWorkersTest {
 
   private final InMemoryRedis redis = new InMemoryRedis();
   private final RedisStore store = new ReplicatedRedisStore(new Gated(), redis, database -> false);
-  private DiskSpace room = DiskSpace.FULL;
+  private DiskSpace space = DiskSpace.FULL;
 
   @BeforeEach
   void fillQueue() {
@@ -145,7 +145,7 @@ class FullDiskWorkersTest {
   @Test
   void exhaustedDisksRefuseWorkersToo() {
     call(0, "rpop queue");
-    room = DiskSpace.EXHAUSTED;
+    space = DiskSpace.EXHAUSTED;
     assertThat(call(0, "set result 1")).isEqualTo(OOM);
   }
 
@@ -219,13 +219,13 @@ class FullDiskWorkersTest {
   }
 
   private static RedisCommand parse(int database, String... arguments) {
-    List<Bytes> words = Stream.of(arguments).map(Bytes::utf8).toList();
-    return InDatabase.of(database, CommandTable.parse(words).orElseThrow());
+    List<Bytes> argv = Stream.of(arguments).map(Bytes::utf8).toList();
+    return InDatabase.of(database, CommandTable.parse(argv).orElseThrow());
   }
 
   private final class Gated implements GroupClient {
     private final DiskSpaceGate gate =
-        new DiskSpaceGate("data", List.of(new RedisMachine()), () -> room);
+        new DiskSpaceGate("data", List.of(new RedisMachine()), () -> space);
 
     @Override
     public CompletableFuture<Replicated<Bytes>> write(

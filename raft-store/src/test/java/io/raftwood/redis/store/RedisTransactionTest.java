@@ -45,12 +45,12 @@ class RedisTransactionTest {
   /** Each call is a line, its words are separated by spaces. */
   private static List<RedisCommand> calls(String... calls) {
     return Stream.of(calls)
-        .map(call -> RedisSyntax.read(words(call.split(" "))).orElseThrow())
+        .map(call -> RedisSyntax.read(arguments(call.split(" "))).orElseThrow())
         .toList();
   }
 
-  private static List<Bytes> words(String... words) {
-    return Stream.of(words).map(Bytes::utf8).toList();
+  private static List<Bytes> arguments(String... arguments) {
+    return Stream.of(arguments).map(Bytes::utf8).toList();
   }
 
   private RedisReply run(Map<Watched, Long> watched, List<RedisCommand> calls) {
@@ -140,9 +140,9 @@ class RedisTransactionTest {
 
   @Test
   void popsOfOneSortedSetDoNotReadWhatThoseBeforeThemRemoved() {
-    List<Bytes> add = new ArrayList<>(words("zadd", "z"));
+    List<Bytes> add = new ArrayList<>(arguments("zadd", "z"));
     for (int i = 0; i < 5000; i++) {
-      add.addAll(words("1", "m" + i));
+      add.addAll(arguments("1", "m" + i));
     }
     redis.call(add);
     List<RedisCommand> pops = Collections.nCopies(4999, calls("zpopmin z").get(0));
@@ -154,9 +154,9 @@ class RedisTransactionTest {
   @Test
   void tooManyRemovalsAtTheStartOfASortedSetAreRefused() {
     redis = new InMemoryRedis(5);
-    List<Bytes> add = new ArrayList<>(words("zadd", "z"));
+    List<Bytes> add = new ArrayList<>(arguments("zadd", "z"));
     for (int i = 0; i < 5000; i++) {
-      add.addAll(words("1", "m" + i));
+      add.addAll(arguments("1", "m" + i));
     }
     assertThat(redis.call(add)).isEqualTo(number(5000));
     List<RedisCommand> pops = Collections.nCopies(5000, calls("zpopmin z").get(0));

@@ -98,10 +98,10 @@ class ReplicatedRedisStoreTest {
     InMemoryKvGroups groups = new InMemoryKvGroups(4, List.of("n1"));
     ReplicatedRedisStore store = new ReplicatedRedisStore(redis, groups, database -> false);
     // The slots of single letters are their codes, so these are neighbours.
-    RedisCommand together = RedisSyntax.read(words("del", "a", "b")).orElseThrow();
+    RedisCommand together = RedisSyntax.read(arguments("del", "a", "b")).orElseThrow();
     assertThat(store.execute(together, TestOptions.INLINE).join().value())
         .isEqualTo(new RedisReply.Number(0));
-    RedisCommand apart = RedisSyntax.read(words("rename", "a", "zzz")).orElseThrow();
+    RedisCommand apart = RedisSyntax.read(arguments("rename", "a", "zzz")).orElseThrow();
     assertThat(store.execute(apart, TestOptions.INLINE).join().value())
         .isInstanceOfSatisfying(
             RedisReply.Error.class, error -> assertThat(error.code()).isEqualTo("CROSSSLOT"));
@@ -191,7 +191,7 @@ class ReplicatedRedisStoreTest {
           }
         };
     ReplicatedRedisStore store = new ReplicatedRedisStore(client, redis, database -> true);
-    RedisCommand increment = RedisSyntax.read(words("incr", "n")).orElseThrow();
+    RedisCommand increment = RedisSyntax.read(arguments("incr", "n")).orElseThrow();
     crowded.addAll(List.of(alone, alone));
     assertThat(store.execute(increment, TestOptions.INLINE).join().value())
         .isEqualTo(new RedisReply.Number(1));
@@ -205,8 +205,8 @@ class ReplicatedRedisStoreTest {
     assertThat(crowded).isEmpty();
   }
 
-  private static List<Bytes> words(String... words) {
-    return List.of(words).stream().map(Bytes::utf8).toList();
+  private static List<Bytes> arguments(String... arguments) {
+    return List.of(arguments).stream().map(Bytes::utf8).toList();
   }
 
   @Test
@@ -223,7 +223,7 @@ class ReplicatedRedisStoreTest {
     int steps = 0;
     do {
       RedisCommand scan =
-          RedisSyntax.read(words("scan", cursor, "match", "*:*", "count", "100")).orElseThrow();
+          RedisSyntax.read(arguments("scan", cursor, "match", "*:*", "count", "100")).orElseThrow();
       List<RedisReply> step = replies(store.execute(scan, TestOptions.INLINE).join().value());
       cursor = text(step.get(0));
       replies(step.get(1)).forEach(key -> met.add(text(key)));

@@ -38,7 +38,7 @@ class ScriptRoutingTest {
   private final RedisStore store =
       new ReplicatedRedisStore(
           new Client(), new InMemoryKvGroups(2, List.of("n1")), database -> false);
-  private DiskSpace room = DiskSpace.AMPLE;
+  private DiskSpace space = DiskSpace.AMPLE;
 
   @Test
   void aKeyOfAnotherGroupUndoesTheScript() {
@@ -74,7 +74,7 @@ class ScriptRoutingTest {
   @Test
   void onFullDisksAScriptMayOnlyRemove() {
     call("set", LOW, "v");
-    room = DiskSpace.FULL;
+    space = DiskSpace.FULL;
 
     assertThat(code(call("eval", "redis.call('del','a') redis.pcall('set','b',1)", "0")))
         .isEqualTo("OOM");
@@ -101,7 +101,7 @@ class ScriptRoutingTest {
 
   private final class Client implements GroupClient {
     private final DiskSpaceGate gate =
-        new DiskSpaceGate("data", List.of(new RedisMachine()), () -> room);
+        new DiskSpaceGate("data", List.of(new RedisMachine()), () -> space);
 
     @Override
     public CompletableFuture<Replicated<Bytes>> write(

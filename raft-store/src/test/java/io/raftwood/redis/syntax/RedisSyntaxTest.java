@@ -36,29 +36,29 @@ class RedisSyntaxTest {
   private static final Bytes KEY = Bytes.utf8("k");
   private static final Bytes VALUE = Bytes.utf8("v");
 
-  private static List<Bytes> words(String call) {
+  private static List<Bytes> arguments(String call) {
     return Stream.of(call.split(" ")).map(Bytes::utf8).toList();
   }
 
   private static void means(String call, RedisCommand command) {
-    assertThat(RedisSyntax.read(words(call))).as(call).contains(command);
+    assertThat(RedisSyntax.read(arguments(call))).as(call).contains(command);
   }
 
   private static void refuses(String call, String message) {
-    refuses(words(call), message);
+    refuses(arguments(call), message);
   }
 
-  private static void refuses(List<Bytes> words, String message) {
+  private static void refuses(List<Bytes> arguments, String message) {
     RedisSyntaxException refused =
-        catchThrowableOfType(RedisSyntaxException.class, () -> RedisSyntax.read(words));
-    assertThat(refused).as("%s", words.get(0)).isNotNull();
+        catchThrowableOfType(RedisSyntaxException.class, () -> RedisSyntax.read(arguments));
+    assertThat(refused).as("%s", arguments.get(0)).isNotNull();
     assertThat(refused.reply()).isEqualTo(RedisReply.Error.of(message));
   }
 
   @Test
   void aNameIsKnownInAnyCase() {
     means("GeT k", new RedisRead.Get(KEY));
-    assertThat(RedisSyntax.read(words("lpush k v"))).isEmpty();
+    assertThat(RedisSyntax.read(arguments("lpush k v"))).isEmpty();
     assertThat(RedisSyntax.read(List.of(Bytes.EMPTY))).isEmpty();
     assertThat(RedisSyntax.forms())
         .contains(new CommandSignature("mset", -3, true, 1, -1, 2))
@@ -82,8 +82,8 @@ class RedisSyntaxTest {
     refuses("set k v ex 1.5", "value is not an integer or out of range");
   }
 
-  private static RedisCommand set(Expiry expiry, When when, SetReply answer) {
-    return new RedisWrite.Set(KEY, VALUE, expiry, when, answer);
+  private static RedisCommand set(Expiry expiry, When when, SetReply reply) {
+    return new RedisWrite.Set(KEY, VALUE, expiry, when, reply);
   }
 
   @Test
@@ -137,7 +137,7 @@ class RedisSyntaxTest {
     for (CommandSignature form : RedisSyntax.forms()) {
       String plain = form.name() + " k 5 6 7".substring(0, 2 * (Math.abs(form.arity()) - 1));
       String call = special.getOrDefault(form.name(), plain);
-      assertThat(RedisSyntax.read(words(call)).orElseThrow().writes())
+      assertThat(RedisSyntax.read(arguments(call)).orElseThrow().writes())
           .as(call)
           .isEqualTo(form.writes());
     }

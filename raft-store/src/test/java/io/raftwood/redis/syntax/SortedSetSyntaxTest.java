@@ -31,23 +31,23 @@ class SortedSetSyntaxTest {
   private static final Bytes OTHER = Bytes.utf8("l");
   private static final Bytes MEMBER = Bytes.utf8("m");
 
-  private static List<Bytes> words(String call) {
+  private static List<Bytes> arguments(String call) {
     return Stream.of(call.split(" ")).map(Bytes::utf8).toList();
   }
 
   private static void means(String call, RedisCommand command) {
-    assertThat(RedisSyntax.read(words(call))).as(call).contains(command);
+    assertThat(RedisSyntax.read(arguments(call))).as(call).contains(command);
   }
 
   private static void refuses(String call, String message) {
     RedisSyntaxException refused =
-        catchThrowableOfType(RedisSyntaxException.class, () -> RedisSyntax.read(words(call)));
+        catchThrowableOfType(RedisSyntaxException.class, () -> RedisSyntax.read(arguments(call)));
     assertThat(refused).as(call).isNotNull();
     assertThat(refused.reply()).as(call).isEqualTo(RedisReply.Error.of(message));
   }
 
-  private static RedisCommand add(When when, Than than, AddReply answer, double score) {
-    return new SortedSetWrite.Add(KEY, when, than, answer, List.of(new Scored(score, MEMBER)));
+  private static RedisCommand add(When when, Than than, AddReply reply, double score) {
+    return new SortedSetWrite.Add(KEY, when, than, reply, List.of(new Scored(score, MEMBER)));
   }
 
   @Test

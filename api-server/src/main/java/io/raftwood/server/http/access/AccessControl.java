@@ -1,20 +1,24 @@
 package io.raftwood.server.http.access;
 
-import io.undertow.server.ServerConnection;
 import io.raftwood.cluster.user.Role;
 import io.raftwood.cluster.user.UserRecord;
 import io.raftwood.cluster.user.Users;
+import io.raftwood.server.client.Outcome;
+import io.raftwood.server.client.access.Authentication;
+import io.raftwood.server.client.access.BasicCredentials;
+import io.raftwood.server.client.access.ClientCertificate;
+import io.raftwood.server.client.access.ClientNetwork;
+import io.raftwood.server.client.access.CredentialCheck;
 import io.raftwood.server.http.call.Access;
 import io.raftwood.server.http.call.ErrorMapper;
-import io.raftwood.server.http.call.Outcome;
 import io.raftwood.server.http.call.Reply;
 import io.raftwood.server.http.call.RequestId;
 import io.undertow.server.HttpServerExchange;
+import io.undertow.server.ServerConnection;
 import io.undertow.util.AttachmentKey;
 import io.undertow.util.HeaderMap;
 import io.undertow.util.Headers;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package io.raftwood.server.http.access;
 
-import io.raftwood.server.http.call.Outcome;
+import io.raftwood.server.client.Outcome;
 import io.raftwood.server.http.call.Reply;
 import io.raftwood.server.http.call.RequestHead;
 import io.raftwood.server.http.framing.FetchMetadata;

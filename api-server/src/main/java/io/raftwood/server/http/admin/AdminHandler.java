@@ -14,8 +14,8 @@ import io.raftwood.cluster.NodeRecord;
 import io.raftwood.raft.CopyProgress;
 import io.raftwood.raft.PeerId;
 import io.raftwood.raft.ReplicaStatus;
+import io.raftwood.server.client.Outcome;
 import io.raftwood.server.http.call.ApiExchange;
-import io.raftwood.server.http.call.Outcome;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.Reply;
 import io.raftwood.server.http.call.Route;
@@ -50,7 +50,7 @@ public final class AdminHandler {
   /** The endpoints. */
   public List<Route> routes() {
     return List.of(
-        Route.only("GET", "admin/status", OutcomeGroup.ADMIN, call -> call.answer(json(status()))),
+        Route.only("GET", "admin/status", OutcomeGroup.ADMIN, call -> call.respond(json(status()))),
         Route.only("POST", "admin/check", OutcomeGroup.ADMIN, this::check));
   }
 
@@ -139,7 +139,7 @@ public final class AdminHandler {
           fields.put("version", known.figures().version());
           fields.put("diskFreeBytes", known.figures().diskFreeBytes());
           fields.put("diskTotalBytes", known.figures().diskTotalBytes());
-          fields.put("diskRoom", known.figures().room().word());
+          fields.put("diskRoom", known.figures().space().word());
         });
     return fields;
   }

@@ -1,10 +1,10 @@
 package io.raftwood.server.http.admin;
 
 import io.raftwood.admin.JobProgress;
+import io.raftwood.server.client.Outcome;
+import io.raftwood.server.client.RequestRefusedException;
 import io.raftwood.server.http.call.ApiExchange;
-import io.raftwood.server.http.call.Outcome;
 import io.raftwood.server.http.call.Reply;
-import io.raftwood.server.http.call.RequestRefusedException;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -65,7 +65,7 @@ final class AdminJobs {
       ApiExchange call, String subject, Function<JobProgress, CompletableFuture<Reply>> work) {
     Optional<String> name = AdminParameters.optional(call, "job");
     if (name.isEmpty()) {
-      call.answerWhen(work.apply(JobProgress.until(call.deadline())), reply -> reply);
+      call.respondWhen(work.apply(JobProgress.until(call.deadline())), reply -> reply);
       return;
     }
     if (!name.get().matches("[A-Za-z0-9_.-]{1,64}")) {
@@ -77,7 +77,7 @@ final class AdminJobs {
             : TIMEOUT_SECONDS;
     Job job = startOrFind(name.get() + " " + subject, Duration.ofSeconds(seconds), work);
     long wait = Math.min(POLL_WAIT.toNanos(), call.deadline().remainingNanos() / 2);
-    call.answerWhen(
+    call.respondWhen(
         job.result
             .thenApply(Optional::of)
             .completeOnTimeout(Optional.empty(), wait, TimeUnit.NANOSECONDS),
@@ -94,7 +94,7 @@ final class AdminJobs {
     expire();
     Job job = jobs.get(key);
     if (job == null) {
-      makeRoom();
+      makeSpace();
       JobProgress progress = JobProgress.whileAdvancing(timeout);
       job = new Job(progress, work.apply(progress));
       jobs.put(key, job);
@@ -106,7 +106,7 @@ final class AdminJobs {
     return job;
   }
 
-  private void makeRoom() {
+  private void makeSpace() {
     if (jobs.values().stream().filter(job -> !job.result.isDone()).count() >= RUNNING_MAX) {
       throw new RequestRefusedException(Outcome.OVERLOADED, "");
     }

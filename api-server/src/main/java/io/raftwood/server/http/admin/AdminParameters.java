@@ -1,10 +1,10 @@
 package io.raftwood.server.http.admin;
 
+import io.raftwood.server.client.Outcome;
+import io.raftwood.server.client.RequestRefusedException;
 import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.NumberText;
-import io.raftwood.server.http.call.Outcome;
 import io.raftwood.server.http.call.PercentCode;
-import io.raftwood.server.http.call.RequestRefusedException;
 import java.util.Optional;
 
 /** Parameters of {@code admin/...}. Methods throw {@link RequestRefusedException}. */

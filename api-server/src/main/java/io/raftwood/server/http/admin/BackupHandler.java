@@ -13,12 +13,12 @@ import io.raftwood.raft.Deadline;
 import io.raftwood.raft.SlotRange;
 import io.raftwood.raft.SlotRule;
 import io.raftwood.raft.apply.Position;
+import io.raftwood.server.client.LongReads;
+import io.raftwood.server.client.Outcome;
+import io.raftwood.server.client.RequestRefusedException;
 import io.raftwood.server.http.call.ApiExchange;
-import io.raftwood.server.http.call.LongReads;
-import io.raftwood.server.http.call.Outcome;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.Reply;
-import io.raftwood.server.http.call.RequestRefusedException;
 import io.raftwood.server.http.call.Route;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -64,7 +64,8 @@ public final class BackupHandler {
 
   private void begin(ApiExchange call) {
     String group = AdminParameters.required(call, "group");
-    call.answerFrom(reads,
+    call.respondFrom(
+        reads,
         () -> views.begin(group, call.deadline(), reads.executor()).thenApply(this::withCount));
   }
 
@@ -75,16 +76,16 @@ public final class BackupHandler {
   }
 
   private void renew(ApiExchange call) {
-    call.answer(Reply.of(views.renew(backup(call)) ? Outcome.OK : Outcome.OVERLOADED));
+    call.respond(Reply.of(views.renew(backup(call)) ? Outcome.OK : Outcome.OVERLOADED));
   }
 
   private void hold(ApiExchange call) {
-    call.answerWhen(holds.hold(backup(call), limit(call)), BackupHandler::json);
+    call.respondWhen(holds.hold(backup(call), limit(call)), BackupHandler::json);
   }
 
   private void release(ApiExchange call) {
     holds.release(backup(call));
-    call.answer(Reply.of(Outcome.OK));
+    call.respond(Reply.of(Outcome.OK));
   }
 
   /** Leaves out the groups that have no view here in time: other nodes have them too. */
@@ -95,7 +96,8 @@ public final class BackupHandler {
     if (groups.size() > SlotRange.ALL.to() || Set.copyOf(groups).size() < groups.size()) {
       throw new RequestRefusedException(Outcome.MALFORMED_PARAMETER, "groups");
     }
-    call.answerFrom(reads,
+    call.respondFrom(
+        reads,
         () -> {
           Queue<Map<String, Object>> opened = new ConcurrentLinkedQueue<>();
           return CompletableFuture.allOf(
@@ -150,7 +152,7 @@ public final class BackupHandler {
         order.isPresent()
             ? () -> views.pageAsStored(view, family, after, bytes)
             : () -> views.page(view, family, after, bytes);
-    call.answerFrom(reads, () -> CompletableFuture.completedFuture(reply(page)));
+    call.respondFrom(reads, () -> CompletableFuture.completedFuture(reply(page)));
   }
 
   private static Reply reply(Supplier<ArchivePage> page) {
@@ -165,6 +167,6 @@ public final class BackupHandler {
 
   private void end(ApiExchange call) {
     views.end(AdminParameters.required(call, "view"));
-    call.answer(Reply.of(Outcome.OK));
+    call.respond(Reply.of(Outcome.OK));
   }
 }

@@ -3,8 +3,8 @@ package io.raftwood.server.http.admin;
 import com.alibaba.fastjson2.JSON;
 import io.raftwood.admin.CacheAdmin;
 import io.raftwood.bytes.Bytes;
+import io.raftwood.server.client.Outcome;
 import io.raftwood.server.http.call.ApiExchange;
-import io.raftwood.server.http.call.Outcome;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.Reply;
 import io.raftwood.server.http.call.Route;
@@ -33,16 +33,16 @@ public final class CacheResetHandler {
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("epoch", cache.epoch());
     cache.leader().ifPresent(leader -> fields.put("leader", leader));
-    call.answer(json(fields));
+    call.respond(json(fields));
   }
 
   private void reset(ApiExchange call) {
     long epoch = AdminParameters.number(call, "epoch", Long.MAX_VALUE);
     Optional<String> obstacle = cache.resetObstacle(epoch);
     if (obstacle.isPresent()) {
-      call.answer(Reply.of(Outcome.CHANGE_REFUSED, obstacle.get()));
+      call.respond(Reply.of(Outcome.CHANGE_REFUSED, obstacle.get()));
     } else {
-      call.answerWhen(cache.reset(epoch), emptied -> json(Map.of("emptied", emptied)));
+      call.respondWhen(cache.reset(epoch), emptied -> json(Map.of("emptied", emptied)));
     }
   }
 

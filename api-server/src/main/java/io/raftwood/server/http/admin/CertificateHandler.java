@@ -3,11 +3,11 @@ package io.raftwood.server.http.admin;
 import io.raftwood.admin.ClusterAdmin;
 import io.raftwood.cluster.command.ClusterCommand;
 import io.raftwood.cluster.command.ClusterResult;
+import io.raftwood.server.client.Outcome;
+import io.raftwood.server.client.RequestRefusedException;
 import io.raftwood.server.http.call.ApiExchange;
-import io.raftwood.server.http.call.Outcome;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.Reply;
-import io.raftwood.server.http.call.RequestRefusedException;
 import io.raftwood.server.http.call.Route;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -36,7 +36,7 @@ public final class CertificateHandler {
   private void revoke(ApiExchange call) {
     String node = AdminParameters.nodeName(call);
     ClusterCommand command = new ClusterCommand.RevokeCertificates(node, seconds(call));
-    call.answerWhen(admin.propose(command, call.deadline()), result -> reply(result, node));
+    call.respondWhen(admin.propose(command, call.deadline()), result -> reply(result, node));
   }
 
   private static long seconds(ApiExchange call) {

@@ -7,11 +7,11 @@ import io.raftwood.admin.NodeChange;
 import io.raftwood.admin.NodeChangeResult;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.GroupPreference;
+import io.raftwood.server.client.Outcome;
+import io.raftwood.server.client.RequestRefusedException;
 import io.raftwood.server.http.call.ApiExchange;
-import io.raftwood.server.http.call.Outcome;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.Reply;
-import io.raftwood.server.http.call.RequestRefusedException;
 import io.raftwood.server.http.call.Route;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -77,11 +77,11 @@ public final class ChangeHandler {
             "GET",
             "admin/plan/" + path,
             OutcomeGroup.ADMIN,
-            call -> call.answer(reply(admin.plan(change.apply(call), force(call))))));
+            call -> call.respond(reply(admin.plan(change.apply(call), force(call))))));
   }
 
   private void make(ApiExchange call, NodeChange change) {
-    call.answerWhen(admin.change(change, force(call), call.deadline()), ChangeHandler::reply);
+    call.respondWhen(admin.change(change, force(call), call.deadline()), ChangeHandler::reply);
   }
 
   static boolean force(ApiExchange call) {
@@ -113,7 +113,7 @@ public final class ChangeHandler {
   private void table(ApiExchange call) {
     var map = admin.clusterMap();
     if (map.isEmpty()) {
-      call.answer(Reply.of(Outcome.NOT_READY));
+      call.respond(Reply.of(Outcome.NOT_READY));
       return;
     }
     try {
@@ -134,12 +134,12 @@ public final class ChangeHandler {
                                 List.of(),
                                 "growing",
                                 true)));
-        call.answerWhen(GrowthHandler.orRefusal(grown, Outcome.INVALID_TABLE), reply -> reply);
+        call.respondWhen(GrowthHandler.orRefusal(grown, Outcome.INVALID_TABLE), reply -> reply);
       } else {
         make(call, new NodeChange.Table(groups.firsts(table)));
       }
     } catch (InvalidTableException e) {
-      call.answer(Reply.of(Outcome.INVALID_TABLE, e.getMessage()));
+      call.respond(Reply.of(Outcome.INVALID_TABLE, e.getMessage()));
     }
   }
 
@@ -147,23 +147,23 @@ public final class ChangeHandler {
     return AdminParameters.required(call, name);
   }
 
-  private static Reply reply(NodeChangeResult answer) {
-    switch (answer.verdict()) {
+  private static Reply reply(NodeChangeResult response) {
+    switch (response.verdict()) {
       case MADE:
-        return made(answer);
+        return made(response);
       case UNDER_WAY:
-        return Reply.of(Outcome.CHANGE_UNDER_WAY, answer.message());
+        return Reply.of(Outcome.CHANGE_UNDER_WAY, response.message());
       case NO_SUCH_NODE:
-        return Reply.of(Outcome.NO_SUCH_CLUSTER_NODE, answer.message());
+        return Reply.of(Outcome.NO_SUCH_CLUSTER_NODE, response.message());
       default:
-        return Reply.of(Outcome.CHANGE_REFUSED, answer.message());
+        return Reply.of(Outcome.CHANGE_REFUSED, response.message());
     }
   }
 
-  private static Reply made(NodeChangeResult answer) {
+  private static Reply made(NodeChangeResult response) {
     Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("epoch", answer.epoch());
-    fields.put("groups", answer.groups().stream().map(ChangeHandler::fields).toList());
+    fields.put("epoch", response.epoch());
+    fields.put("groups", response.groups().stream().map(ChangeHandler::fields).toList());
     byte[] text = JSON.toJSONBytes(fields, JSONWriter.Feature.PrettyFormat);
     return Reply.body(Outcome.OK, Bytes.wrap(text).concat(Bytes.utf8("\n")), JSON_TYPE);
   }

@@ -12,8 +12,8 @@ import io.raftwood.cluster.growth.NodeUsage;
 import io.raftwood.cluster.growth.Survey;
 import io.raftwood.cluster.placement.PlanRefusedException;
 import io.raftwood.raft.Slot;
+import io.raftwood.server.client.Outcome;
 import io.raftwood.server.http.call.ApiExchange;
-import io.raftwood.server.http.call.Outcome;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.Reply;
 import io.raftwood.server.http.call.Route;
@@ -27,8 +27,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /**
- * {@code admin/growth}, {@code admin/grow} and {@code admin/split}: docs/operations/growth.md. All answer with
- * the state of growth. Runs on I/O threads.
+ * {@code admin/growth}, {@code admin/grow} and {@code admin/split}: docs/operations/growth.md. All
+ * answer with the state of growth. Runs on I/O threads.
  */
 public final class GrowthHandler {
   private final ClusterAdmin admin;
@@ -61,7 +61,7 @@ public final class GrowthHandler {
         "admin/" + path,
         OutcomeGroup.ADMIN,
         call ->
-            call.answerWhen(
+            call.respondWhen(
                 orRefusal(request.apply(call).thenApply(this::status), Outcome.CHANGE_REFUSED),
                 reply -> reply));
   }

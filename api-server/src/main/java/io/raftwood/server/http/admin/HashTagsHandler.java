@@ -5,7 +5,7 @@ import io.raftwood.admin.SlotRules;
 import io.raftwood.cluster.RuleChange;
 import io.raftwood.cluster.Sharding;
 import io.raftwood.raft.SlotRule;
-import io.raftwood.server.http.call.Outcome;
+import io.raftwood.server.client.Outcome;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.Reply;
 import io.raftwood.server.http.call.Route;
@@ -18,7 +18,7 @@ public record HashTagsHandler(ClusterAdmin admin) {
   /** The endpoints. */
   public List<Route> routes() {
     return List.of(
-        Route.only("GET", "admin/hash-tags", OutcomeGroup.ADMIN, call -> call.answer(status())),
+        Route.only("GET", "admin/hash-tags", OutcomeGroup.ADMIN, call -> call.respond(status())),
         change("admin/hash-tags/on", SlotRule.HASH_TAGS),
         change("admin/hash-tags/off", SlotRule.WHOLE_NAME));
   }
@@ -29,7 +29,7 @@ public record HashTagsHandler(ClusterAdmin admin) {
         path,
         OutcomeGroup.ADMIN,
         call ->
-            call.answerWhen(
+            call.respondWhen(
                 new SlotRules(admin).begin(rule, call.deadline()),
                 refusal ->
                     refusal

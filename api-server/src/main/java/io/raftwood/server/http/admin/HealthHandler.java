@@ -10,8 +10,8 @@ import io.raftwood.admin.NodeHealth;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.NodeRecord;
+import io.raftwood.server.client.Outcome;
 import io.raftwood.server.http.call.Access;
-import io.raftwood.server.http.call.Outcome;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.Reply;
 import io.raftwood.server.http.call.Route;
@@ -34,7 +34,7 @@ public final class HealthHandler {
   /** The endpoint. */
   public List<Route> routes() {
     return List.of(
-        Route.only("GET", "health", OutcomeGroup.SERVICE, call -> call.answer(health()))
+        Route.only("GET", "health", OutcomeGroup.SERVICE, call -> call.respond(health()))
             .with(Access.READ));
   }
 
@@ -64,8 +64,8 @@ public final class HealthHandler {
     fields.put("http", node.http().toString());
     fields.put("standing", node.standing().word());
     // Who answers is up, however old its last report is.
-    boolean answers = node.name().equals(admin.controls().node());
-    fields.put("state", answers ? "up" : AdminHandler.state(node, vitals));
+    boolean responses = node.name().equals(admin.controls().node());
+    fields.put("state", responses ? "up" : AdminHandler.state(node, vitals));
     fields.put(
         "leads",
         health.groups().stream()
@@ -77,7 +77,7 @@ public final class HealthHandler {
           fields.put("version", known.figures().version());
           fields.put("diskFreeBytes", known.figures().diskFreeBytes());
           fields.put("diskTotalBytes", known.figures().diskTotalBytes());
-          fields.put("diskRoom", known.figures().room().word());
+          fields.put("diskRoom", known.figures().space().word());
         });
     return fields;
   }

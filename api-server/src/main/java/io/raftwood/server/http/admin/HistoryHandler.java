@@ -4,13 +4,13 @@ import com.alibaba.fastjson2.JSON;
 import io.raftwood.admin.ClusterAdmin;
 import io.raftwood.admin.NodeSample;
 import io.raftwood.bytes.Bytes;
+import io.raftwood.server.client.LongReads;
+import io.raftwood.server.client.Outcome;
+import io.raftwood.server.client.RequestRefusedException;
 import io.raftwood.server.http.call.Access;
 import io.raftwood.server.http.call.ApiExchange;
-import io.raftwood.server.http.call.LongReads;
-import io.raftwood.server.http.call.Outcome;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.Reply;
-import io.raftwood.server.http.call.RequestRefusedException;
 import io.raftwood.server.http.call.Route;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -43,7 +43,7 @@ public final class HistoryHandler {
     if (seconds == 0) {
       throw new RequestRefusedException(Outcome.MALFORMED_PARAMETER, SECONDS);
     }
-    call.answerFrom(longReads, () -> CompletableFuture.completedFuture(reply(seconds)));
+    call.respondFrom(longReads, () -> CompletableFuture.completedFuture(reply(seconds)));
   }
 
   private Reply reply(long seconds) {

@@ -16,12 +16,12 @@ import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.RedisTransaction;
 import io.raftwood.redis.RedisWrite;
 import io.raftwood.redis.store.RedisStore;
+import io.raftwood.server.client.LongReads;
+import io.raftwood.server.client.Outcome;
+import io.raftwood.server.client.RequestRefusedException;
 import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.IdempotencyKey;
-import io.raftwood.server.http.call.LongReads;
-import io.raftwood.server.http.call.Outcome;
 import io.raftwood.server.http.call.Reply;
-import io.raftwood.server.http.call.RequestRefusedException;
 import io.raftwood.server.http.call.Route;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,7 +60,7 @@ public final class ImportKeysHandler {
 
   private void present(ApiExchange call) {
     int database = database(call);
-    answer(call, Optional.empty(), names -> eachExists(database, names), ImportKeysHandler::found);
+    reply(call, Optional.empty(), names -> eachExists(database, names), ImportKeysHandler::found);
   }
 
   private static int database(ApiExchange call) {
@@ -90,14 +90,14 @@ public final class ImportKeysHandler {
 
   private void remove(ApiExchange call) {
     int database = database(call);
-    answer(
+    reply(
         call,
         IdempotencyKey.of(call),
         names -> InDatabase.of(database, new RedisWrite.Delete(names)),
         parts -> Reply.of(Outcome.OK));
   }
 
-  private void answer(
+  private void reply(
       ApiExchange call,
       Optional<Bytes> idempotencyKey,
       Function<List<Bytes>, RedisCommand> command,
@@ -112,7 +112,8 @@ public final class ImportKeysHandler {
             parts.stream().anyMatch(part -> part.reply instanceof RedisReply.Error)
                 ? Reply.of(Outcome.PAGE_TOO_LARGE)
                 : reply.apply(parts);
-    call.answerFrom(reads,
+    call.respondFrom(
+        reads,
         () ->
             groups
                 .replanning(options, planned -> inGroups(names, command, planned))

@@ -5,7 +5,7 @@ import com.alibaba.fastjson2.JSONWriter;
 import io.raftwood.admin.LevelAdmin;
 import io.raftwood.admin.LevelReport;
 import io.raftwood.bytes.Bytes;
-import io.raftwood.server.http.call.Outcome;
+import io.raftwood.server.client.Outcome;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.Reply;
 import io.raftwood.server.http.call.Route;
@@ -32,12 +32,12 @@ public final class LevelHandler {
             "GET",
             "admin/level",
             OutcomeGroup.ADMIN,
-            call -> call.answerWhen(levels.look(), LevelHandler::json)),
+            call -> call.respondWhen(levels.look(), LevelHandler::json)),
         Route.only(
             "POST",
             "admin/level/raise",
             OutcomeGroup.ADMIN,
-            call -> call.answerWhen(levels.raise(), LevelHandler::raised)));
+            call -> call.respondWhen(levels.raise(), LevelHandler::raised)));
   }
 
   private static Reply raised(LevelReport report) {

@@ -6,11 +6,11 @@ import io.raftwood.admin.EffectiveSetting;
 import io.raftwood.admin.LogLevel;
 import io.raftwood.admin.NodeControls;
 import io.raftwood.bytes.Bytes;
+import io.raftwood.server.client.Outcome;
+import io.raftwood.server.client.RequestRefusedException;
 import io.raftwood.server.http.call.ApiExchange;
-import io.raftwood.server.http.call.Outcome;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.Reply;
-import io.raftwood.server.http.call.RequestRefusedException;
 import io.raftwood.server.http.call.Route;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -41,11 +41,11 @@ public final class NodeControlHandler {
   public List<Route> routes() {
     return List.of(
         Route.only(
-            "GET", "admin/config", OutcomeGroup.ADMIN, call -> call.answer(json(settings()))),
+            "GET", "admin/config", OutcomeGroup.ADMIN, call -> call.respond(json(settings()))),
         Route.only(
-            "GET", "admin/log-levels", OutcomeGroup.ADMIN, call -> call.answer(json(levels()))),
+            "GET", "admin/log-levels", OutcomeGroup.ADMIN, call -> call.respond(json(levels()))),
         Route.only(
-            "POST", "admin/log-level", OutcomeGroup.ADMIN, call -> call.answer(change(call))));
+            "POST", "admin/log-level", OutcomeGroup.ADMIN, call -> call.respond(change(call))));
   }
 
   private Map<String, Object> settings() {

@@ -12,8 +12,8 @@ import io.raftwood.cluster.GroupRecord;
 import io.raftwood.cluster.NodeRecord;
 import io.raftwood.raft.PeerId;
 import io.raftwood.raft.ReplicaStatus;
+import io.raftwood.server.client.Outcome;
 import io.raftwood.server.http.call.ApiExchange;
-import io.raftwood.server.http.call.Outcome;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.Reply;
 import io.raftwood.server.http.call.Route;
@@ -55,16 +55,16 @@ public final class PlacementHandler {
         Route.only("POST", "admin/snapshot", OutcomeGroup.ADMIN, this::snapshot));
   }
 
-  private Route onMap(String path, BiFunction<ClusterMap, ApiExchange, Reply> answer) {
+  private Route onMap(String path, BiFunction<ClusterMap, ApiExchange, Reply> reply) {
     return Route.only(
         "GET",
         path,
         OutcomeGroup.ADMIN,
         call ->
-            call.answer(
+            call.respond(
                 admin
                     .clusterMap()
-                    .map(map -> answer.apply(map, call))
+                    .map(map -> reply.apply(map, call))
                     .orElseGet(() -> Reply.of(Outcome.NOT_READY))));
   }
 
@@ -191,7 +191,7 @@ public final class PlacementHandler {
     boolean known =
         group.isEmpty() || admin.clusterMap().flatMap(map -> map.group(group.get())).isPresent();
     if (!known) {
-      call.answer(Reply.of(Outcome.NO_SUCH_GROUP, group.get()));
+      call.respond(Reply.of(Outcome.NO_SUCH_GROUP, group.get()));
       return;
     }
     snapshots.serve(

@@ -19,12 +19,12 @@ import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.SlotRule;
 import io.raftwood.raft.entry.EntryCodec;
+import io.raftwood.server.client.LongReads;
+import io.raftwood.server.client.Outcome;
+import io.raftwood.server.client.RequestRefusedException;
 import io.raftwood.server.http.call.ApiExchange;
-import io.raftwood.server.http.call.LongReads;
-import io.raftwood.server.http.call.Outcome;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.Reply;
-import io.raftwood.server.http.call.RequestRefusedException;
 import io.raftwood.server.http.call.Route;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -75,7 +75,8 @@ public final class RestoreHandler {
     long clock = AdminParameters.number(call, "clock", EntryCodec.STAMP_MILLIS_MAX);
     SlotRule rule = slotRule(call);
     // The rule changes only once the cluster has proved empty.
-    call.answerFrom(reads,
+    call.respondFrom(
+        reads,
         () ->
             restores
                 .begin(id, revision, clock, options(call))
@@ -152,13 +153,13 @@ public final class RestoreHandler {
   private void put(ApiExchange call, Bytes id, RestoreRule rule) {
     int family = (int) AdminParameters.number(call, "family", 255);
     Bytes body = call.body();
-    answer(
+    respond(
         call, () -> restores.put(id, rule, family, ArchivePage.decodeItems(body), options(call)));
   }
 
   private void end(ApiExchange call) {
     Bytes id = id(call);
-    answer(call, () -> restores.end(id, options(call)));
+    respond(call, () -> restores.end(id, options(call)));
   }
 
   private static Bytes id(ApiExchange call) {
@@ -170,8 +171,8 @@ public final class RestoreHandler {
         ReadConsistency.LINEARIZABLE, false, call.deadline(), Optional.empty(), reads.executor());
   }
 
-  private void answer(ApiExchange call, Supplier<CompletableFuture<RestoreResult>> work) {
-    call.answerFrom(reads, () -> begun(work).thenApply(RestoreHandler::reply));
+  private void respond(ApiExchange call, Supplier<CompletableFuture<RestoreResult>> work) {
+    call.respondFrom(reads, () -> begun(work).thenApply(RestoreHandler::reply));
   }
 
   private static CompletableFuture<RestoreResult> begun(

@@ -7,9 +7,9 @@ import io.raftwood.admin.ClusterAdmin;
 import io.raftwood.admin.HealthCheck;
 import io.raftwood.admin.VoterChecks;
 import io.raftwood.bytes.Bytes;
+import io.raftwood.server.client.Outcome;
 import io.raftwood.server.http.call.Access;
 import io.raftwood.server.http.call.ApiExchange;
-import io.raftwood.server.http.call.Outcome;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.Reply;
 import io.raftwood.server.http.call.Route;
@@ -38,10 +38,13 @@ public final class ServiceHandler {
   public List<Route> routes() {
     return List.of(
         Route.only(
-                "GET", "livez", OutcomeGroup.SERVICE, call -> call.answer(text(Outcome.OK, "ok\n")))
+                "GET",
+                "livez",
+                OutcomeGroup.SERVICE,
+                call -> call.respond(text(Outcome.OK, "ok\n")))
             .with(Access.FREE),
         Route.only("GET", "readyz", OutcomeGroup.SERVICE, this::readiness).with(Access.FREE),
-        Route.only("GET", "metrics", OutcomeGroup.SERVICE, call -> call.answer(metrics()))
+        Route.only("GET", "metrics", OutcomeGroup.SERVICE, call -> call.respond(metrics()))
             .with(Access.USER));
   }
 
@@ -68,7 +71,7 @@ public final class ServiceHandler {
       admin.alarms().forEach(alarm -> text.append(line(alarm)));
     }
     text.append(ready ? "ok\n" : "not ready\n");
-    call.answer(text(ready ? Outcome.OK : Outcome.NOT_READY, text.toString()));
+    call.respond(text(ready ? Outcome.OK : Outcome.NOT_READY, text.toString()));
   }
 
   private static String line(HealthCheck check) {

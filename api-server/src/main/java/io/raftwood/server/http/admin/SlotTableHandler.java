@@ -9,12 +9,12 @@ import io.raftwood.cluster.command.ClusterResult;
 import io.raftwood.cluster.command.ClusterResult.TableIdRefusal;
 import io.raftwood.cluster.placement.PlanRefusedException;
 import io.raftwood.raft.failure.GroupUnavailableException;
+import io.raftwood.server.client.Outcome;
+import io.raftwood.server.client.settings.HttpSettings;
 import io.raftwood.server.http.call.ApiExchange;
-import io.raftwood.server.http.call.Outcome;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.Reply;
 import io.raftwood.server.http.call.Route;
-import io.raftwood.server.http.settings.HttpSettings;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
@@ -50,7 +50,7 @@ public final class SlotTableHandler {
   /** The endpoints. */
   public List<Route> routes() {
     return List.of(
-        Route.any("get_table", OutcomeGroup.INFO, call -> call.answer(table())),
+        Route.any("get_table", OutcomeGroup.INFO, call -> call.respond(table())),
         Route.withBody("set_table", OutcomeGroup.TABLE, this::set));
   }
 
@@ -70,25 +70,25 @@ public final class SlotTableHandler {
       return;
     }
     if (call.body().isEmpty()) {
-      call.answer(Reply.of(Outcome.MISSING_PARAMETER, "body"));
+      call.respond(Reply.of(Outcome.MISSING_PARAMETER, "body"));
       return;
     }
     Optional<Long> id =
         call.query().last("id").filter(text -> ID.matcher(text).matches()).map(Long::parseLong);
     if (id.isEmpty()) {
-      call.answer(Reply.of(Outcome.UNKNOWN_ID));
+      call.respond(Reply.of(Outcome.UNKNOWN_ID));
     } else {
-      call.answerWhen(redeem(call, id.get()), reply -> reply);
+      call.respondWhen(redeem(call, id.get()), reply -> reply);
     }
   }
 
   private void issue(ApiExchange call) {
     if (key.isEmpty()) {
-      call.answer(Reply.of(Outcome.NO_PUBLIC_KEY));
+      call.respond(Reply.of(Outcome.NO_PUBLIC_KEY));
       return;
     }
     long id = Math.floorMod(random.nextLong(), ClusterCommand.TABLE_ID_END);
-    call.answerWhen(
+    call.respondWhen(
         admin.propose(new ClusterCommand.IssueTableId(id), call.deadline()),
         result ->
             result instanceof ClusterResult.Accepted

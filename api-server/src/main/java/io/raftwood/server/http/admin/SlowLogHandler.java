@@ -4,12 +4,12 @@ import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONWriter;
 import io.raftwood.admin.NodeControls;
 import io.raftwood.bytes.Bytes;
-import io.raftwood.server.http.call.Outcome;
+import io.raftwood.server.client.Outcome;
+import io.raftwood.server.client.SlowLog;
+import io.raftwood.server.client.SlowRequest;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.Reply;
 import io.raftwood.server.http.call.Route;
-import io.raftwood.server.http.slow.SlowLog;
-import io.raftwood.server.http.slow.SlowRequest;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +30,7 @@ public final class SlowLogHandler {
   /** The endpoint. */
   public List<Route> routes() {
     return List.of(
-        Route.only("GET", "admin/slowlog", OutcomeGroup.ADMIN, call -> call.answer(requests())));
+        Route.only("GET", "admin/slowlog", OutcomeGroup.ADMIN, call -> call.respond(requests())));
   }
 
   private Reply requests() {
@@ -51,7 +51,7 @@ public final class SlowLogHandler {
     fields.put("target", request.target());
     fields.put("client", request.client());
     fields.put("outcome", request.outcome());
-    fields.put("answerMillis", request.answerMillis());
+    fields.put("answerMillis", request.replyMillis());
     fields.put("totalMillis", request.totalMillis());
     return fields;
   }

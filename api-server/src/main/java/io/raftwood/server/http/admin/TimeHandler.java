@@ -5,7 +5,7 @@ import com.alibaba.fastjson2.JSONWriter;
 import io.raftwood.admin.TimeAdmin;
 import io.raftwood.admin.TimeAdmin.GroupTime;
 import io.raftwood.bytes.Bytes;
-import io.raftwood.server.http.call.Outcome;
+import io.raftwood.server.client.Outcome;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.Reply;
 import io.raftwood.server.http.call.Route;
@@ -32,12 +32,12 @@ public final class TimeHandler {
             "GET",
             "admin/time",
             OutcomeGroup.ADMIN,
-            call -> call.answerWhen(time.look(), groups -> json(groups, true))),
+            call -> call.respondWhen(time.look(), groups -> json(groups, true))),
         Route.only(
             "POST",
             "admin/time/step",
             OutcomeGroup.ADMIN,
-            call -> call.answerWhen(time.step(), groups -> json(groups, false))));
+            call -> call.respondWhen(time.step(), groups -> json(groups, false))));
   }
 
   private static Reply json(List<GroupTime> groups, boolean counted) {

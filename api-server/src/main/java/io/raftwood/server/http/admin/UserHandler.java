@@ -12,15 +12,15 @@ import io.raftwood.cluster.user.PasswordHash;
 import io.raftwood.cluster.user.Role;
 import io.raftwood.cluster.user.UserRecord;
 import io.raftwood.cluster.user.Users;
-import io.raftwood.server.http.access.PasswordWork;
+import io.raftwood.server.client.Outcome;
+import io.raftwood.server.client.RequestRefusedException;
+import io.raftwood.server.client.access.PasswordWork;
+import io.raftwood.server.client.settings.AccessSettings;
 import io.raftwood.server.http.call.Access;
 import io.raftwood.server.http.call.ApiExchange;
-import io.raftwood.server.http.call.Outcome;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.Reply;
-import io.raftwood.server.http.call.RequestRefusedException;
 import io.raftwood.server.http.call.Route;
-import io.raftwood.server.http.settings.AccessSettings;
 import java.security.SecureRandom;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
@@ -52,7 +52,7 @@ public final class UserHandler {
   public List<Route> routes() {
     Access first = settings.firstUserConfigured() ? Access.ADMIN : Access.FIRST_USER;
     return List.of(
-        Route.only("GET", "admin/users", OutcomeGroup.ADMIN, call -> call.answer(list()))
+        Route.only("GET", "admin/users", OutcomeGroup.ADMIN, call -> call.respond(list()))
             .with(first),
         new Route(
                 "/admin/users/put", "admin/users/put", OutcomeGroup.ADMIN, true, "POST", this::put)
@@ -88,7 +88,7 @@ public final class UserHandler {
     if (password.length() > PasswordHash.PASSWORD_BYTES_MAX) {
       throw new RequestRefusedException(Outcome.TOO_LONG, "body");
     }
-    call.answerWhen(
+    call.respondWhen(
         work.submit(() -> PasswordHash.of(password, settings.iterations(), salt()))
             .thenCompose(
                 hash ->
@@ -104,7 +104,7 @@ public final class UserHandler {
   }
 
   private void remove(ApiExchange call) {
-    call.answerWhen(
+    call.respondWhen(
         admin.propose(new ClusterCommand.RemoveUser(name(call)), call.deadline()),
         UserHandler::reply);
   }

@@ -2,9 +2,9 @@ package io.raftwood.server.http.admin;
 
 import com.alibaba.fastjson2.JSON;
 import io.raftwood.bytes.Bytes;
+import io.raftwood.server.client.Outcome;
 import io.raftwood.server.http.call.Access;
 import io.raftwood.server.http.call.ApiExchange;
-import io.raftwood.server.http.call.Outcome;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.Reply;
 import io.raftwood.server.http.call.Route;
@@ -30,10 +30,10 @@ public final class WhoAmIHandler {
   /** The endpoint. */
   public List<Route> routes() {
     return List.of(
-        Route.only("GET", "whoami", OutcomeGroup.SERVICE, this::answer).with(Access.USER));
+        Route.only("GET", "whoami", OutcomeGroup.SERVICE, this::respond).with(Access.USER));
   }
 
-  private void answer(ApiExchange call) {
+  private void respond(ApiExchange call) {
     CompletableFuture<List<String>> roles = CompletableFuture.completedFuture(new ArrayList<>());
     for (Access role : ROLES) {
       roles =
@@ -46,7 +46,7 @@ public final class WhoAmIHandler {
                 return found;
               });
     }
-    call.answerWhen(roles, found -> reply(call, found));
+    call.respondWhen(roles, found -> reply(call, found));
   }
 
   private Reply reply(ApiExchange call, List<String> roles) {

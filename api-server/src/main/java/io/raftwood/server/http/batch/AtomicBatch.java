@@ -1,10 +1,10 @@
 package io.raftwood.server.http.batch;
 
 import io.raftwood.raft.Bundle;
+import io.raftwood.server.client.Outcome;
 import io.raftwood.server.http.call.Access;
 import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.ErrorMapper;
-import io.raftwood.server.http.call.Outcome;
 import io.raftwood.server.http.call.Reply;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,13 +20,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class AtomicBatch {
   private final ApiExchange call;
   private final List<BatchLine> lines;
-  private final BatchResponses answers;
+  private final BatchResponses responses;
 
-  /** Answers {@code call}, whose body holds {@code lines}, with {@code answers}. */
-  AtomicBatch(ApiExchange call, List<BatchLine> lines, BatchResponses answers) {
+  /** Answers {@code call}, whose body holds {@code lines}, with {@code responses}. */
+  AtomicBatch(ApiExchange call, List<BatchLine> lines, BatchResponses responses) {
     this.call = call;
     this.lines = lines;
-    this.answers = answers;
+    this.responses = responses;
   }
 
   /**
@@ -37,12 +37,12 @@ final class AtomicBatch {
    */
   void run(Bundle bundle, Map<Access, Reply> refusals) {
     if (!refusals.isEmpty()) {
-      call.answer(refusals.values().iterator().next());
+      call.respond(refusals.values().iterator().next());
       return;
     }
     AtomicInteger open = new AtomicInteger(lines.size() + 1);
     List<BatchedRequest> calls = new ArrayList<>(lines.size());
-    Runnable answered =
+    Runnable responded =
         () -> {
           if (open.decrementAndGet() == 0) {
             call.executor()
@@ -50,7 +50,7 @@ final class AtomicBatch {
           }
         };
     for (BatchLine line : lines) {
-      BatchedRequest one = new BatchedRequest(call, line, bundle, answered);
+      BatchedRequest one = new BatchedRequest(call, line, bundle, responded);
       calls.add(one);
       Optional<String> obstacle = begun(line, one);
       if (obstacle.isPresent()) {
@@ -58,12 +58,12 @@ final class AtomicBatch {
         return;
       }
     }
-    bundle.split().ifPresentOrElse(this::refuse, () -> send(bundle, answered));
+    bundle.split().ifPresentOrElse(this::refuse, () -> send(bundle, responded));
   }
 
-  private static void send(Bundle bundle, Runnable answered) {
+  private static void send(Bundle bundle, Runnable responded) {
     bundle.send();
-    answered.run();
+    responded.run();
   }
 
   /** Why the line cannot be one of several. Nothing is done before the bundle leaves. */
@@ -74,21 +74,21 @@ final class AtomicBatch {
     one.begin();
     return one.reply()
         .filter(refusal -> refusal.outcome() != Outcome.OK)
-        .map(refusal -> answers.error(line.route(), refusal));
+        .map(refusal -> responses.error(line.route(), refusal));
   }
 
   private void refuse(String why) {
-    call.answer(Reply.of(Outcome.NOT_ATOMIC, why));
+    call.respond(Reply.of(Outcome.NOT_ATOMIC, why));
   }
 
   private void end(List<BatchedRequest> calls) {
     try {
       for (int i = 0; i < calls.size(); i++) {
-        answers.add(lines.get(i).route(), calls.get(i).reply().orElseThrow());
+        responses.add(lines.get(i).route(), calls.get(i).reply().orElseThrow());
       }
-      call.answer(answers.reply());
+      call.respond(responses.reply());
     } catch (RuntimeException e) {
-      call.answer(ErrorMapper.reply(e));
+      call.respond(ErrorMapper.reply(e));
     }
   }
 }

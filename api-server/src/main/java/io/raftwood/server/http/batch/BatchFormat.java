@@ -1,10 +1,10 @@
 package io.raftwood.server.http.batch;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.server.client.ByteBudget;
+import io.raftwood.server.client.Outcome;
+import io.raftwood.server.client.RequestRefusedException;
 import io.raftwood.server.http.call.ApiExchange;
-import io.raftwood.server.http.call.ByteBudget;
-import io.raftwood.server.http.call.Outcome;
-import io.raftwood.server.http.call.RequestRefusedException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -36,7 +36,7 @@ interface BatchFormat {
   }
 
   /** Takes the answers. */
-  ResponseFields answers();
+  ResponseFields responses();
 
   /** The refusal of a batch whose call {@code number}, from 1, has not the form. */
   static RequestRefusedException malformed(int number, String why) {
@@ -44,7 +44,7 @@ interface BatchFormat {
   }
 
   /** Refuses the batch if no call may follow {@code lines}. */
-  static void requireRoom(List<?> lines) {
+  static void requireCapacity(List<?> lines) {
     if (lines.size() == BatchLine.LINES_MAX) {
       throw new RequestRefusedException(Outcome.TOO_LONG, "body");
     }

@@ -1,17 +1,17 @@
 package io.raftwood.server.http.batch;
 
 import io.raftwood.raft.Bundle;
+import io.raftwood.server.client.Outcome;
+import io.raftwood.server.client.RequestRefusedException;
 import io.raftwood.server.http.call.Access;
 import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.ErrorMapper;
 import io.raftwood.server.http.call.Guard;
 import io.raftwood.server.http.call.HttpMetrics;
-import io.raftwood.server.http.call.Outcome;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.OutcomeTable;
 import io.raftwood.server.http.call.RawQuery;
 import io.raftwood.server.http.call.Reply;
-import io.raftwood.server.http.call.RequestRefusedException;
 import io.raftwood.server.http.call.Route;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -94,16 +94,16 @@ public final class BatchHandler {
     }
     BatchFormat form = BatchFormat.of(call.header("Content-Type"));
     List<BatchLine> lines = form.read(call, () -> new BatchFields(calls));
-    BatchResponses answers = new BatchResponses(table, metrics, form.answers());
+    BatchResponses responses = new BatchResponses(table, metrics, form.responses());
     admitted(call, lines)
         .whenComplete(
             (refusals, failure) -> {
               if (failure != null) {
-                call.executor().execute(() -> call.answer(ErrorMapper.reply(failure)));
+                call.executor().execute(() -> call.respond(ErrorMapper.reply(failure)));
               } else if (atomic) {
-                new AtomicBatch(call, lines, answers).run(bundles.get(), refusals);
+                new AtomicBatch(call, lines, responses).run(bundles.get(), refusals);
               } else {
-                new BatchRun(call, lines, answers, crowded).run(bundles, refusals);
+                new BatchRun(call, lines, responses, crowded).run(bundles, refusals);
               }
             });
   }

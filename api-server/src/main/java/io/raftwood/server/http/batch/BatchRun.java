@@ -1,10 +1,10 @@
 package io.raftwood.server.http.batch;
 
 import io.raftwood.raft.Bundle;
+import io.raftwood.server.client.Outcome;
 import io.raftwood.server.http.call.Access;
 import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.ErrorMapper;
-import io.raftwood.server.http.call.Outcome;
 import io.raftwood.server.http.call.Reply;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,25 +23,25 @@ final class BatchRun {
   private static final int READS_MAX = 256;
 
   /** Once the answers are as long as this, further lines that read are refused. */
-  private static final int ANSWERS_BYTES_MAX = 32 << 20;
+  private static final int RESPONSES_BYTES_MAX = 32 << 20;
 
   private final ApiExchange call;
   private final List<BatchLine> lines;
-  private final BatchResponses answers;
+  private final BatchResponses responses;
   private final BooleanSupplier crowded;
   private final AtomicLong bytesRead = new AtomicLong();
   private int done;
 
   /**
-   * Answers {@code call}, whose body holds {@code lines}, with {@code answers}.
+   * Answers {@code call}, whose body holds {@code lines}, with {@code responses}.
    *
    * @param crowded whether there is no room for what lines read
    */
   BatchRun(
-      ApiExchange call, List<BatchLine> lines, BatchResponses answers, BooleanSupplier crowded) {
+      ApiExchange call, List<BatchLine> lines, BatchResponses responses, BooleanSupplier crowded) {
     this.call = call;
     this.lines = lines;
-    this.answers = answers;
+    this.responses = responses;
     this.crowded = crowded;
   }
 
@@ -52,7 +52,7 @@ final class BatchRun {
    */
   void run(Supplier<Bundle> bundles, Map<Access, Reply> refusals) {
     if (done == lines.size()) {
-      call.answer(answers.reply());
+      call.respond(responses.reply());
       return;
     }
     List<BatchLine> next = lines.subList(done, end());
@@ -61,7 +61,7 @@ final class BatchRun {
     // One more than there are lines: none of them ends the round before the bundle has left.
     AtomicInteger open = new AtomicInteger(next.size() + 1);
     List<BatchedRequest> calls = new ArrayList<>(next.size());
-    Runnable answered =
+    Runnable responded =
         () -> {
           if (open.decrementAndGet() == 0) {
             call.executor().execute(() -> end(next, calls, bundles, refusals));
@@ -70,19 +70,19 @@ final class BatchRun {
     for (BatchLine line : next) {
       BatchedRequest one =
           new BatchedRequest(
-              call, line, bundle, reply -> writes(line) ? reply : kept(reply), answered);
+              call, line, bundle, reply -> writes(line) ? reply : kept(reply), responded);
       calls.add(one);
       Reply refusal = refusals.get(line.route().access());
       if (refusal != null) {
-        one.answer(refusal);
+        one.respond(refusal);
       } else if (!writes(line) && isFull()) {
-        one.answer(Reply.of(Outcome.OVERLOADED));
+        one.respond(Reply.of(Outcome.OVERLOADED));
       } else {
         one.begin();
       }
     }
     bundle.send();
-    answered.run();
+    responded.run();
   }
 
   /** Only who has read knows how long an answer is. From any thread. */
@@ -90,7 +90,7 @@ final class BatchRun {
     if (read.body().isEmpty()) {
       return read;
     }
-    boolean fits = bytesRead.getAndAdd(read.body().length()) < ANSWERS_BYTES_MAX && reserve(read);
+    boolean fits = bytesRead.getAndAdd(read.body().length()) < RESPONSES_BYTES_MAX && reserve(read);
     return fits ? read : Reply.of(Outcome.OVERLOADED);
   }
 
@@ -98,11 +98,11 @@ final class BatchRun {
   private boolean reserve(Reply read) {
     long least = 3L * read.body().length();
     return call.memory().tryAdd(least)
-        && call.memory().tryAdd(Math.max(0, answers.memoryOf(read) - least));
+        && call.memory().tryAdd(Math.max(0, responses.memoryOf(read) - least));
   }
 
   private boolean isFull() {
-    return answers.bytes() >= ANSWERS_BYTES_MAX || crowded.getAsBoolean();
+    return responses.bytes() >= RESPONSES_BYTES_MAX || crowded.getAsBoolean();
   }
 
   private int end() {
@@ -127,11 +127,11 @@ final class BatchRun {
       Map<Access, Reply> refusals) {
     try {
       for (int i = 0; i < round.size(); i++) {
-        answers.add(round.get(i).route(), calls.get(i).reply().orElseThrow());
+        responses.add(round.get(i).route(), calls.get(i).reply().orElseThrow());
       }
       run(bundles, refusals);
     } catch (RuntimeException e) {
-      call.answer(ErrorMapper.reply(e));
+      call.respond(ErrorMapper.reply(e));
     }
   }
 }

@@ -3,6 +3,7 @@ package io.raftwood.server.http.batch;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.raft.Bundle;
 import io.raftwood.raft.Deadline;
+import io.raftwood.server.client.Reservation;
 import io.raftwood.server.http.call.Access;
 import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.ErrorMapper;
@@ -10,7 +11,6 @@ import io.raftwood.server.http.call.IdempotencyKey;
 import io.raftwood.server.http.call.Parameter;
 import io.raftwood.server.http.call.RawQuery;
 import io.raftwood.server.http.call.Reply;
-import io.raftwood.server.http.call.Reservation;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -26,16 +26,16 @@ final class BatchedRequest implements ApiExchange {
   private final BatchLine line;
   private final Bundle bundle;
   private final UnaryOperator<Reply> kept;
-  private final Runnable answered;
+  private final Runnable responded;
   private final AtomicReference<Reply> reply = new AtomicReference<>();
 
   /**
    * A call within {@code batch}.
    *
-   * @param answered is told once that there is a {@link #reply}
+   * @param responded is told once that there is a {@link #reply}
    */
-  BatchedRequest(ApiExchange batch, BatchLine line, Bundle bundle, Runnable answered) {
-    this(batch, line, bundle, UnaryOperator.identity(), answered);
+  BatchedRequest(ApiExchange batch, BatchLine line, Bundle bundle, Runnable responded) {
+    this(batch, line, bundle, UnaryOperator.identity(), responded);
   }
 
   /** The same; {@code kept} says what is kept of an answer, as soon as it is there. */
@@ -44,12 +44,12 @@ final class BatchedRequest implements ApiExchange {
       BatchLine line,
       Bundle bundle,
       UnaryOperator<Reply> kept,
-      Runnable answered) {
+      Runnable responded) {
     this.kept = kept;
     this.batch = batch;
     this.line = line;
     this.bundle = bundle;
-    this.answered = answered;
+    this.responded = responded;
   }
 
   /** Has the endpoint answer. */
@@ -57,7 +57,7 @@ final class BatchedRequest implements ApiExchange {
     try {
       line.route().handler().accept(this);
     } catch (RuntimeException e) {
-      answer(ErrorMapper.reply(e));
+      respond(ErrorMapper.reply(e));
     }
   }
 
@@ -112,17 +112,17 @@ final class BatchedRequest implements ApiExchange {
   }
 
   @Override
-  public void answer(Reply said) {
+  public void respond(Reply said) {
     if (reply.compareAndSet(null, kept.apply(said))) {
-      answered.run();
+      responded.run();
     }
   }
 
   @Override
-  public <T> void answerWhen(CompletionStage<T> stage, Function<T, Reply> toReply) {
+  public <T> void respondWhen(CompletionStage<T> stage, Function<T, Reply> toReply) {
     stage
         .thenApply(toReply)
         .whenComplete(
-            (said, failure) -> answer(failure == null ? said : ErrorMapper.reply(failure)));
+            (said, failure) -> respond(failure == null ? said : ErrorMapper.reply(failure)));
   }
 }

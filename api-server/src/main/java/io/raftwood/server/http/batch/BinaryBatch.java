@@ -21,7 +21,7 @@ final class BinaryBatch implements BatchFormat {
     List<T> lines = new ArrayList<>();
     ByteReader reader = new ByteReader(body);
     while (reader.remaining() > 0) {
-      BatchFormat.requireRoom(lines);
+      BatchFormat.requireCapacity(lines);
       try {
         lines.add(line(reader, fields.get(), lines.size() + 1));
       } catch (BatchFields.MalformedException e) {
@@ -47,7 +47,7 @@ final class BinaryBatch implements BatchFormat {
   }
 
   @Override
-  public ResponseFields answers() {
+  public ResponseFields responses() {
     return new BinaryResponseFields();
   }
 }

@@ -4,8 +4,8 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.json.JsonMember;
 import io.raftwood.json.JsonObjectText;
 import io.raftwood.json.MalformedJsonException;
-import io.raftwood.server.http.call.Outcome;
-import io.raftwood.server.http.call.RequestRefusedException;
+import io.raftwood.server.client.Outcome;
+import io.raftwood.server.client.RequestRefusedException;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -33,7 +33,7 @@ final class JsonBatch implements BatchFormat {
         end++;
       }
       if (!blank) {
-        BatchFormat.requireRoom(lines);
+        BatchFormat.requireCapacity(lines);
         lines.add(line(text, at, end, number, fields.get()));
       }
       at = end + 1;
@@ -87,7 +87,7 @@ final class JsonBatch implements BatchFormat {
   }
 
   @Override
-  public ResponseFields answers() {
+  public ResponseFields responses() {
     return new JsonResponseFields();
   }
 }

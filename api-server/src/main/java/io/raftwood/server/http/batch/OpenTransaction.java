@@ -15,16 +15,16 @@ import io.raftwood.raft.transaction.Transaction.Condition;
 import io.raftwood.raft.transaction.Transaction.Step;
 import io.raftwood.raft.transaction.TransactionResult;
 import io.raftwood.raft.transaction.Transactions;
+import io.raftwood.server.client.Outcome;
+import io.raftwood.server.client.RequestRefusedException;
 import io.raftwood.server.http.batch.TransactionLine.Clause;
 import io.raftwood.server.http.batch.TransactionParts.Part;
 import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.ErrorMapper;
 import io.raftwood.server.http.call.HttpMetrics;
 import io.raftwood.server.http.call.IdempotencyKey;
-import io.raftwood.server.http.call.Outcome;
 import io.raftwood.server.http.call.OutcomeTable;
 import io.raftwood.server.http.call.Reply;
-import io.raftwood.server.http.call.RequestRefusedException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -45,7 +45,7 @@ final class OpenTransaction {
   private final ApiExchange call;
   private final List<TransactionLine> lines;
   private final ResponseFields fields;
-  private final BatchResponses answers;
+  private final BatchResponses responses;
   private final HttpMetrics metrics;
   private final TransactionParts parts = new TransactionParts();
   private final List<BatchedRequest> calls = new ArrayList<>();
@@ -60,7 +60,7 @@ final class OpenTransaction {
     this.call = call;
     this.lines = lines;
     this.fields = fields;
-    this.answers = new BatchResponses(table, metrics, fields);
+    this.responses = new BatchResponses(table, metrics, fields);
     this.metrics = metrics;
   }
 
@@ -78,9 +78,9 @@ final class OpenTransaction {
               call.executor());
       Transaction transaction = transaction();
       parts.dropPayloads();
-      call.answerWhen(send(transactions, transaction, options), this::reply);
+      call.respondWhen(send(transactions, transaction, options), this::reply);
     } catch (RuntimeException e) {
-      call.answer(ErrorMapper.reply(e));
+      call.respond(ErrorMapper.reply(e));
     }
   }
 
@@ -100,7 +100,7 @@ final class OpenTransaction {
   }
 
   private String error(TransactionLine line, Reply refusal) {
-    return answers.error(line.call().route(), refusal);
+    return responses.error(line.call().route(), refusal);
   }
 
   private CompletableFuture<Replicated<TransactionResult>> send(
@@ -250,9 +250,9 @@ final class OpenTransaction {
     List<Integer> carriedOut = at(branch);
     for (int i = 0; i < carriedOut.size(); i++) {
       int line = carriedOut.get(i);
-      answers.add(lines.get(line).call().route(), reply(line, done.results().get(i), index));
+      responses.add(lines.get(line).call().route(), reply(line, done.results().get(i), index));
     }
-    return answers.reply();
+    return responses.reply();
   }
 
   private List<TransactionLine> conditions() {
@@ -262,7 +262,7 @@ final class OpenTransaction {
   /** What the endpoint of the line says to its result. */
   private Reply reply(int line, Bytes result, long index) {
     Part part = parts.parts().get(line);
-    part.answer().complete(new Replicated<>(result, index, false));
+    part.response().complete(new Replicated<>(result, index, false));
     return calls.get(line).reply().orElseThrow();
   }
 }

@@ -2,16 +2,16 @@ package io.raftwood.server.http.batch;
 
 import io.raftwood.raft.transaction.Transaction;
 import io.raftwood.raft.transaction.Transactions;
+import io.raftwood.server.client.Outcome;
+import io.raftwood.server.client.RequestRefusedException;
 import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.ErrorMapper;
 import io.raftwood.server.http.call.Guard;
 import io.raftwood.server.http.call.HttpMetrics;
 import io.raftwood.server.http.call.IdempotencyKey;
-import io.raftwood.server.http.call.Outcome;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.OutcomeTable;
 import io.raftwood.server.http.call.Reply;
-import io.raftwood.server.http.call.RequestRefusedException;
 import io.raftwood.server.http.call.Route;
 import java.util.EnumSet;
 import java.util.List;
@@ -74,19 +74,19 @@ public final class TransactionHandler {
       throw new RequestRefusedException(Outcome.TOO_LONG, "body");
     }
     if (crowded.getAsBoolean() && lines.stream().anyMatch(TransactionHandler::reads)) {
-      call.answer(Reply.of(Outcome.OVERLOADED));
+      call.respond(Reply.of(Outcome.OVERLOADED));
       return;
     }
-    OpenTransaction open = new OpenTransaction(call, lines, form.answers(), table, metrics);
+    OpenTransaction open = new OpenTransaction(call, lines, form.responses(), table, metrics);
     BatchHandler.admitted(call, lines.stream().map(TransactionLine::call).toList())
         .whenComplete(
             (refusals, failure) -> {
               if (failure != null) {
-                call.executor().execute(() -> call.answer(ErrorMapper.reply(failure)));
+                call.executor().execute(() -> call.respond(ErrorMapper.reply(failure)));
               } else {
                 refusals.values().stream()
                     .findFirst()
-                    .ifPresentOrElse(call::answer, () -> open.run(transactions));
+                    .ifPresentOrElse(call::respond, () -> open.run(transactions));
               }
             });
   }

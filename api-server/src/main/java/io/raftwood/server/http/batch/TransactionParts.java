@@ -24,10 +24,10 @@ final class TransactionParts implements Bundle {
    * What a call would send.
    *
    * @param owner names the group of its records
-   * @param answer to be completed with its result
+   * @param response to be completed with its result
    */
   record Part(
-      Supplier<Optional<String>> owner, Step step, CompletableFuture<Replicated<Bytes>> answer) {}
+      Supplier<Optional<String>> owner, Step step, CompletableFuture<Replicated<Bytes>> response) {}
 
   /** What there is so far, in the order in which it came. */
   List<Part> parts() {
@@ -49,7 +49,7 @@ final class TransactionParts implements Bundle {
   private CompletableFuture<Replicated<Bytes>> add(Supplier<Optional<String>> owner, Step step) {
     Part part = new Part(owner, step, new CompletableFuture<>());
     parts.add(part);
-    return part.answer();
+    return part.response();
   }
 
   /** The transaction has the steps: once it is encoded, they need not stay in memory. */
@@ -59,7 +59,7 @@ final class TransactionParts implements Bundle {
             new Part(
                 part.owner(),
                 new Step(part.step().writes(), part.step().family(), Bytes.EMPTY),
-                part.answer()));
+                part.response()));
   }
 
   @Override

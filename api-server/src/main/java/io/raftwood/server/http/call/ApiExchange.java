@@ -1,15 +1,17 @@
 package io.raftwood.server.http.call;
 
-import java.util.function.Supplier;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.raft.Bundle;
 import io.raftwood.raft.Deadline;
+import io.raftwood.server.client.LongReads;
+import io.raftwood.server.client.Reservation;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.xnio.channels.ConnectedChannel;
 
 /** A request as an endpoint sees it. Confined to the I/O thread. */
@@ -40,22 +42,25 @@ public interface ApiExchange {
   /** What the commands and queries of this call travel with; empty if they travel alone. */
   Optional<Bundle> bundle();
 
-  /** Whether the caller may use what needs {@code access}: {@link Outcome#OK}, or the refusal. */
+  /**
+   * Whether the caller may use what needs {@code access}: {@link
+   * io.raftwood.server.client.Outcome#OK}, or the refusal.
+   */
   CompletableFuture<Reply> verdict(Access access);
 
   /** Answers. Only the first answer counts. */
-  void answer(Reply reply);
+  void respond(Reply reply);
 
   /**
    * Answers when {@code stage} completes: at once, if it has. Whoever completes it on another
    * thread than {@link #executor}'s costs a hand-over. A failure is answered as {@link ErrorMapper}
    * says.
    */
-  <T> void answerWhen(CompletionStage<T> stage, Function<T, Reply> toReply);
+  <T> void respondWhen(CompletionStage<T> stage, Function<T, Reply> toReply);
 
   /** Responds with the result of {@code read}, which starts on a thread of {@code reads}. */
-  default void answerFrom(LongReads reads, Supplier<CompletableFuture<Reply>> read) {
-    answerWhen(
+  default void respondFrom(LongReads reads, Supplier<CompletableFuture<Reply>> read) {
+    respondWhen(
         reads.start(deadline(), read),
         reply -> {
           // Those threads can produce large responses faster than the I/O thread sends them.

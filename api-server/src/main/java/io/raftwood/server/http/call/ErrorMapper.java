@@ -1,6 +1,6 @@
 package io.raftwood.server.http.call;
 
-import io.raftwood.server.http.Failure;
+import io.raftwood.server.client.Failure;
 
 /** Turns an exception into the HTTP response for its {@link Failure}. */
 public final class ErrorMapper {

@@ -1,5 +1,7 @@
 package io.raftwood.server.http.call;
 
+import io.raftwood.server.client.Outcome;
+import io.raftwood.server.client.RequestRefusedException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;

@@ -6,6 +6,7 @@ import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.prometheus.metrics.core.metrics.Histogram;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import io.raftwood.server.client.Outcome;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
@@ -80,7 +81,7 @@ public final class HttpMetrics {
   }
 
   /** Counts an answered request. */
-  public void answered(String operation, Outcome outcome, long nanos) {
+  public void responded(String operation, Outcome outcome, long nanos) {
     DataPoints[] ofOperation =
         points.computeIfAbsent(operation, name -> new DataPoints[Outcome.values().length]);
     DataPoints found = ofOperation[outcome.ordinal()];

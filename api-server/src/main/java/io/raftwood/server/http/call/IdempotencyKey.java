@@ -2,6 +2,8 @@ package io.raftwood.server.http.call;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.raft.Command;
+import io.raftwood.server.client.Outcome;
+import io.raftwood.server.client.RequestRefusedException;
 import java.util.Optional;
 
 /** The header that tells writes apart. Pure functions. */

@@ -1,5 +1,6 @@
 package io.raftwood.server.http.call;
 
+import io.raftwood.server.client.Outcome;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;

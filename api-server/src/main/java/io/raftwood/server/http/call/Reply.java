@@ -3,6 +3,7 @@ package io.raftwood.server.http.call;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.Replicated;
+import io.raftwood.server.client.Outcome;
 import java.util.List;
 
 /**

@@ -1,5 +1,6 @@
 package io.raftwood.server.http.call;
 
+import io.raftwood.server.client.Outcome;
 import io.raftwood.server.http.framing.BadFramingException;
 import io.raftwood.server.http.framing.RequestConduit;
 import io.undertow.server.AbstractServerConnection;

@@ -1,10 +1,8 @@
 package io.raftwood.server.http.call;
 
-import io.raftwood.server.http.Failure;
+import io.raftwood.server.client.Failure;
 import io.undertow.util.HeaderMap;
 import io.undertow.util.HttpString;
-import java.util.HexFormat;
-import java.util.concurrent.ThreadLocalRandom;
 
 /**
  * The name of one request in its answer, in the log and in the slow log: what the client gave it,
@@ -28,8 +26,6 @@ public final class RequestId {
     String value = headers.getFirst(HEADER);
     return new RequestId(value != null && value.matches(FORM) ? value : "");
   }
-
-  
 
   /** Whether the client gave it. */
   public boolean isGiven() {

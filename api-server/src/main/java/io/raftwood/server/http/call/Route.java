@@ -1,6 +1,7 @@
 package io.raftwood.server.http.call;
 
-import io.raftwood.server.http.settings.HttpLimits;
+import io.raftwood.server.client.Outcome;
+import io.raftwood.server.client.settings.HttpLimits;
 import java.util.function.Consumer;
 
 /**
@@ -63,12 +64,12 @@ public record Route(
   /** A route that is none: answers with {@code outcome}. */
   public static Route none(Outcome outcome) {
     return new Route(
-        "", "none", OutcomeGroup.NONE, false, "", call -> call.answer(Reply.of(outcome)));
+        "", "none", OutcomeGroup.NONE, false, "", call -> call.respond(Reply.of(outcome)));
   }
 
   /** This with a handler that answers {@code reply}, whatever the body. */
   public Route refusing(Reply reply) {
-    return new Route(path, operation, family, false, "", call -> call.answer(reply), access);
+    return new Route(path, operation, family, false, "", call -> call.respond(reply), access);
   }
 
   /** Longest body. */

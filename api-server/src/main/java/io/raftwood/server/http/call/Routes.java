@@ -1,5 +1,6 @@
 package io.raftwood.server.http.call;
 
+import io.raftwood.server.client.Outcome;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;

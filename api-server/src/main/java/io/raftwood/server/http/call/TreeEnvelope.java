@@ -3,6 +3,7 @@ package io.raftwood.server.http.call;
 import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONWriter;
 import io.raftwood.bytes.Bytes;
+import io.raftwood.server.client.Outcome;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.raftwood.server.http.console;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.server.http.call.Outcome;
+import io.raftwood.server.client.Outcome;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.Reply;
 import io.raftwood.server.http.call.Route;
@@ -61,7 +61,7 @@ public final class ConsoleFiles {
   private static Route file(String path, String name) {
     Reply reply = Reply.body(Outcome.OK, read(name), type(name));
     return new Route(
-        "/" + path, "console", OutcomeGroup.CONSOLE, false, "GET", call -> call.answer(reply));
+        "/" + path, "console", OutcomeGroup.CONSOLE, false, "GET", call -> call.respond(reply));
   }
 
   private static Bytes read(String name) {

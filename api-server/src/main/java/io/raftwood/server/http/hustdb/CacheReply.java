@@ -2,7 +2,7 @@ package io.raftwood.server.http.hustdb;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.cache.CacheResult;
-import io.raftwood.server.http.call.Outcome;
+import io.raftwood.server.client.Outcome;
 import io.raftwood.server.http.call.Reply;
 
 /** What the endpoints of the cache say to each result of the store. Stateless. */

@@ -7,13 +7,13 @@ import io.raftwood.cache.CacheLimits;
 import io.raftwood.cache.CacheQuery;
 import io.raftwood.cache.CacheResult;
 import io.raftwood.raft.RequestOptions;
+import io.raftwood.server.client.Outcome;
+import io.raftwood.server.client.RequestRefusedException;
+import io.raftwood.server.client.settings.HustdbDialect;
 import io.raftwood.server.http.call.ApiExchange;
-import io.raftwood.server.http.call.Outcome;
 import io.raftwood.server.http.call.PercentCode;
 import io.raftwood.server.http.call.Reply;
 import io.raftwood.server.http.call.RequestParameters;
-import io.raftwood.server.http.call.RequestRefusedException;
-import io.raftwood.server.http.settings.HustdbDialect;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -118,7 +118,7 @@ public final class CacheRequests {
   /** Asks the cache and answers, as fresh as {@code consistency} says. */
   void read(ApiExchange call, CacheQuery query) {
     RequestOptions options = parameters.readOptions(call);
-    call.answerWhen(
+    call.respondWhen(
         service.store().query(query, options),
         found -> found.value().dispatch(REPLIES).freshAs(found, options.consistency()));
   }
@@ -126,7 +126,7 @@ public final class CacheRequests {
   /** Has the cache carry out {@code command}, and answers. */
   void write(ApiExchange call, CacheCommand command) {
     RequestOptions options = parameters.writeOptions(call);
-    call.answerWhen(
+    call.respondWhen(
         service.store().execute(command, options),
         done -> done.value().dispatch(REPLIES).lagging(service.lagging().ofCache()));
   }

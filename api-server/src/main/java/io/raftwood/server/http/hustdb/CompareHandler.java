@@ -9,8 +9,8 @@ import io.raftwood.kv.compare.Comparison;
 import io.raftwood.kv.compare.Comparison.Diverged;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.RequestOptions;
+import io.raftwood.server.client.Outcome;
 import io.raftwood.server.http.call.ApiExchange;
-import io.raftwood.server.http.call.Outcome;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.Reply;
 import io.raftwood.server.http.call.Route;
@@ -58,7 +58,7 @@ public final class CompareHandler {
             call.deadline(),
             Optional.empty(),
             call.executor());
-    call.answerWhen(store.compare(id, options), CompareHandler::reply);
+    call.respondWhen(store.compare(id, options), CompareHandler::reply);
   }
 
   private static Reply reply(Comparison comparison) {

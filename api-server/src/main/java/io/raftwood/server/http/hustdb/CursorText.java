@@ -3,8 +3,8 @@ package io.raftwood.server.http.hustdb;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.kv.scan.ScanCursor;
-import io.raftwood.server.http.call.Outcome;
-import io.raftwood.server.http.call.RequestRefusedException;
+import io.raftwood.server.client.Outcome;
+import io.raftwood.server.client.RequestRefusedException;
 import java.util.Base64;
 import java.util.Optional;
 

@@ -2,8 +2,8 @@ package io.raftwood.server.http.hustdb;
 
 import io.raftwood.admin.ClusterAdmin;
 import io.raftwood.bytes.Bytes;
+import io.raftwood.server.client.Outcome;
 import io.raftwood.server.http.call.Access;
-import io.raftwood.server.http.call.Outcome;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.Reply;
 import io.raftwood.server.http.call.Route;
@@ -25,9 +25,9 @@ public final class InfoHandler {
   /** The endpoints. */
   public List<Route> routes() {
     return List.of(
-        Route.any("version", OutcomeGroup.INFO, call -> call.answer(VERSION)).with(Access.FREE),
-        Route.any("status.html", OutcomeGroup.INFO, call -> call.answer(STATUS)).with(Access.FREE),
-        Route.any("peer_count", OutcomeGroup.INFO, call -> call.answer(peerCount())));
+        Route.any("version", OutcomeGroup.INFO, call -> call.respond(VERSION)).with(Access.FREE),
+        Route.any("status.html", OutcomeGroup.INFO, call -> call.respond(STATUS)).with(Access.FREE),
+        Route.any("peer_count", OutcomeGroup.INFO, call -> call.respond(peerCount())));
   }
 
   private Reply peerCount() {

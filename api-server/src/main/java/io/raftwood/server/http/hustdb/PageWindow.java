@@ -3,10 +3,10 @@ package io.raftwood.server.http.hustdb;
 import io.raftwood.kv.KvLimits;
 import io.raftwood.raft.Slot;
 import io.raftwood.raft.SlotRange;
-import io.raftwood.server.http.call.Outcome;
+import io.raftwood.server.client.Outcome;
+import io.raftwood.server.client.RequestRefusedException;
 import io.raftwood.server.http.call.RawQuery;
 import io.raftwood.server.http.call.RequestParameters;
-import io.raftwood.server.http.call.RequestRefusedException;
 
 /**
  * The parameters that hustdb's listings have in common.

@@ -12,15 +12,15 @@ import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.Slot;
 import io.raftwood.raft.SlotRange;
+import io.raftwood.server.client.LongReads;
+import io.raftwood.server.client.Outcome;
+import io.raftwood.server.client.RequestRefusedException;
+import io.raftwood.server.client.settings.HustdbDialect;
 import io.raftwood.server.http.call.ApiExchange;
-import io.raftwood.server.http.call.LongReads;
-import io.raftwood.server.http.call.Outcome;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.Reply;
 import io.raftwood.server.http.call.RequestParameters;
-import io.raftwood.server.http.call.RequestRefusedException;
 import io.raftwood.server.http.call.Route;
-import io.raftwood.server.http.settings.HustdbDialect;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -73,7 +73,8 @@ public final class PeerHandler {
     KvQuery.ListRecords query =
         new KvQuery.ListRecords(slots, window.offset(), window.size(), window.withValues());
     RequestOptions options = options(call);
-    answer(call, () -> PeerListing.records(groups, node, query, options), page -> page(page, true));
+    respond(
+        call, () -> PeerListing.records(groups, node, query, options), page -> page(page, true));
   }
 
   private void table(ApiExchange call, RecordKind kind) {
@@ -84,7 +85,7 @@ public final class PeerHandler {
         new KvQuery.ListTable(
             kind, table, window.slots(), window.offset(), window.size(), window.withValues());
     RequestOptions options = options(call);
-    answer(call, () -> PeerListing.table(groups, node, query, options), page -> page(page, false));
+    respond(call, () -> PeerListing.table(groups, node, query, options), page -> page(page, false));
   }
 
   private void figures(ApiExchange call) {
@@ -93,12 +94,12 @@ public final class PeerHandler {
         parameters.raw(call.query(), "tb").map(text -> parameters.table(call.query()));
     RequestOptions options = options(call);
     if (table.isEmpty()) {
-      answer(
+      respond(
           call,
           () -> PeerStats.totals(groups, node, options),
           totals -> text(StatsJson.of((KvResult.Totals) totals)));
     } else {
-      answer(
+      respond(
           call,
           () -> PeerStats.table(groups, node, table.get(), options),
           PeerHandler::tableFigures);
@@ -108,7 +109,8 @@ public final class PeerHandler {
   private void allFigures(ApiExchange call) {
     String node = node(call);
     RequestOptions options = options(call);
-    call.answerFrom(reads,
+    call.respondFrom(
+        reads,
         () ->
             PeerStats.totals(groups, node, options)
                 .thenCompose(
@@ -121,7 +123,8 @@ public final class PeerHandler {
   private void fileCount(ApiExchange call) {
     String node = node(call);
     RequestOptions options = options(call);
-    call.answerFrom(reads,
+    call.respondFrom(
+        reads,
         () ->
             PeerStats.totals(groups, node, options)
                 .thenApply(alive -> text(Bytes.utf8(Integer.toString(FILES)))));
@@ -143,11 +146,12 @@ public final class PeerHandler {
         ReadConsistency.LOCAL, false, call.deadline(), Optional.empty(), reads.executor());
   }
 
-  private void answer(
+  private void respond(
       ApiExchange call,
       Supplier<CompletableFuture<Replicated<KvResult>>> read,
       Function<KvResult, Reply> toReply) {
-    call.answerFrom(reads, () -> read.get().thenApply(found -> fresh(toReply.apply(found.value()), found)));
+    call.respondFrom(
+        reads, () -> read.get().thenApply(found -> fresh(toReply.apply(found.value()), found)));
   }
 
   /** Says how far the replica is; the original has no such header. */

@@ -10,18 +10,18 @@ import io.raftwood.kv.scan.ClusterCount;
 import io.raftwood.kv.scan.ClusterRangeScan;
 import io.raftwood.kv.scan.ScanCursor;
 import io.raftwood.raft.RequestOptions;
+import io.raftwood.server.client.LongReads;
+import io.raftwood.server.client.Outcome;
+import io.raftwood.server.client.RequestRefusedException;
+import io.raftwood.server.client.settings.HttpSettings;
+import io.raftwood.server.client.settings.HustdbDialect;
 import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.FormBody;
-import io.raftwood.server.http.call.LongReads;
-import io.raftwood.server.http.call.Outcome;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.RawQuery;
 import io.raftwood.server.http.call.Reply;
 import io.raftwood.server.http.call.RequestParameters;
-import io.raftwood.server.http.call.RequestRefusedException;
 import io.raftwood.server.http.call.Route;
-import io.raftwood.server.http.settings.HttpSettings;
-import io.raftwood.server.http.settings.HustdbDialect;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -73,7 +73,7 @@ public final class RangeHandler {
     Asked asked = asked(query, counts);
     if (counts) {
       RequestOptions options = options(call, query, reads.executor());
-      call.answerFrom(reads, () -> count(asked, options));
+      call.respondFrom(reads, () -> count(asked, options));
       return;
     }
     ClusterRangeScan.Request all =
@@ -85,7 +85,7 @@ public final class RangeHandler {
             parameters.flag(query, "values", true),
             asked.folders());
     ClusterRangeScan.Request page = asked.from().map(last -> all.behind(last.place())).orElse(all);
-    call.answerWhen(
+    call.respondWhen(
         page(asked.cursors(), page, options(call, query, call.executor())), reply -> reply);
   }
 

@@ -10,16 +10,16 @@ import io.raftwood.kv.KvStore;
 import io.raftwood.kv.RecordId;
 import io.raftwood.kv.Ttl;
 import io.raftwood.raft.RequestOptions;
+import io.raftwood.server.client.Outcome;
+import io.raftwood.server.client.RequestRefusedException;
+import io.raftwood.server.client.settings.HttpSettings;
+import io.raftwood.server.client.settings.HustdbDialect;
 import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.Guard;
 import io.raftwood.server.http.call.NumberText;
-import io.raftwood.server.http.call.Outcome;
 import io.raftwood.server.http.call.PercentCode;
 import io.raftwood.server.http.call.Reply;
 import io.raftwood.server.http.call.RequestParameters;
-import io.raftwood.server.http.call.RequestRefusedException;
-import io.raftwood.server.http.settings.HttpSettings;
-import io.raftwood.server.http.settings.HustdbDialect;
 import java.util.Optional;
 
 /**
@@ -151,7 +151,7 @@ public final class RecordRequests {
   /** Asks the store and answers, as fresh as {@code consistency} says. */
   void read(ApiExchange call, KvQuery query) {
     RequestOptions options = parameters.readOptions(call);
-    call.answerWhen(
+    call.respondWhen(
         store.query(query, options),
         found -> found.value().dispatch(REPLIES).freshAs(found, options.consistency()));
   }
@@ -159,7 +159,7 @@ public final class RecordRequests {
   /** Has the store carry out {@code command} on {@code id}, and answers. */
   void write(ApiExchange call, RecordId id, KvCommand command) {
     RequestOptions options = parameters.writeOptions(call);
-    call.answerWhen(
+    call.respondWhen(
         store.execute(command, options),
         done -> done.value().dispatch(REPLIES).lagging(sync.lagging(id)));
   }

@@ -2,7 +2,7 @@ package io.raftwood.server.http.hustdb;
 
 import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.KvResult;
-import io.raftwood.server.http.call.Outcome;
+import io.raftwood.server.client.Outcome;
 import io.raftwood.server.http.call.Reply;
 
 /** What the endpoints for records say to each result of the store. Stateless. */

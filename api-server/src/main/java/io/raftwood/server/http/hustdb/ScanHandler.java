@@ -6,17 +6,17 @@ import io.raftwood.kv.KvLimits;
 import io.raftwood.kv.scan.ClusterScan;
 import io.raftwood.kv.scan.ScanCursor;
 import io.raftwood.raft.RequestOptions;
+import io.raftwood.server.client.LongReads;
+import io.raftwood.server.client.Outcome;
+import io.raftwood.server.client.RequestRefusedException;
+import io.raftwood.server.client.settings.HttpSettings;
+import io.raftwood.server.client.settings.HustdbDialect;
 import io.raftwood.server.http.call.ApiExchange;
-import io.raftwood.server.http.call.LongReads;
-import io.raftwood.server.http.call.Outcome;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.RawQuery;
 import io.raftwood.server.http.call.Reply;
 import io.raftwood.server.http.call.RequestParameters;
-import io.raftwood.server.http.call.RequestRefusedException;
 import io.raftwood.server.http.call.Route;
-import io.raftwood.server.http.settings.HttpSettings;
-import io.raftwood.server.http.settings.HustdbDialect;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -53,7 +53,8 @@ public final class ScanHandler {
     RequestOptions options =
         RequestParameters.readOptions(
             call, parameters.consistency(call.query()), staleFallback, reads.executor());
-    call.answerFrom(reads,
+    call.respondFrom(
+        reads,
         () ->
             ClusterScan.page(groups, request, options)
                 .thenApply(

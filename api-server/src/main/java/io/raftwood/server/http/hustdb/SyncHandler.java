@@ -2,7 +2,7 @@ package io.raftwood.server.http.hustdb;
 
 import io.raftwood.admin.SyncStatus;
 import io.raftwood.bytes.Bytes;
-import io.raftwood.server.http.call.Outcome;
+import io.raftwood.server.client.Outcome;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.Reply;
 import io.raftwood.server.http.call.Route;
@@ -25,8 +25,8 @@ public final class SyncHandler {
   /** The endpoints. */
   public List<Route> routes() {
     return List.of(
-        Route.any("sync_alive", OutcomeGroup.SYNC, call -> call.answer(ready(ALIVE))),
-        Route.any("sync_status", OutcomeGroup.SYNC, call -> call.answer(ready(counts()))));
+        Route.any("sync_alive", OutcomeGroup.SYNC, call -> call.respond(ready(ALIVE))),
+        Route.any("sync_status", OutcomeGroup.SYNC, call -> call.respond(ready(counts()))));
   }
 
   private Reply ready(Reply reply) {

@@ -11,17 +11,17 @@ import io.raftwood.redis.RedisListing;
 import io.raftwood.redis.RedisReply;
 import io.raftwood.redis.ScanPosition;
 import io.raftwood.redis.store.RedisStore;
+import io.raftwood.server.client.LongReads;
+import io.raftwood.server.client.Outcome;
+import io.raftwood.server.client.RequestRefusedException;
+import io.raftwood.server.client.settings.HustdbDialect;
 import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.FormBody;
-import io.raftwood.server.http.call.LongReads;
-import io.raftwood.server.http.call.Outcome;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.RawQuery;
 import io.raftwood.server.http.call.Reply;
 import io.raftwood.server.http.call.RequestParameters;
-import io.raftwood.server.http.call.RequestRefusedException;
 import io.raftwood.server.http.call.Route;
-import io.raftwood.server.http.settings.HustdbDialect;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -81,7 +81,8 @@ public final class RedisKeysHandler {
     int database = database(query);
     boolean details = PARAMETERS.flag(query, "details", true);
     RedisListing scan = database == 0 ? scan(query) : new RedisListing.Of(database, scan(query));
-    call.answerFrom(reads,
+    call.respondFrom(
+        reads,
         () ->
             store
                 .list(scan, options(call), bytes -> call.memory().add(COPIES * bytes))
@@ -137,7 +138,8 @@ public final class RedisKeysHandler {
     int database = database(call.query());
     List<Bytes> names = names(call.body());
     call.memory().add((long) COPIES * call.body().length());
-    call.answerFrom(reads,
+    call.respondFrom(
+        reads,
         () ->
             new KeyDescriptions(store, bundles, options(call), database)
                 .of(names)

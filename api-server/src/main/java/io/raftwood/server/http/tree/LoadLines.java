@@ -1,9 +1,9 @@
 package io.raftwood.server.http.tree;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.server.http.call.Outcome;
+import io.raftwood.server.client.Outcome;
+import io.raftwood.server.client.RequestRefusedException;
 import io.raftwood.server.http.call.PercentCode;
-import io.raftwood.server.http.call.RequestRefusedException;
 import io.raftwood.tree.model.TreeEntry;
 import io.raftwood.tree.model.TreeLimits;
 import java.nio.charset.StandardCharsets;

@@ -1,14 +1,14 @@
 package io.raftwood.server.http.tree;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.server.client.Outcome;
+import io.raftwood.server.client.RequestRefusedException;
 import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.FormBody;
 import io.raftwood.server.http.call.Guard;
 import io.raftwood.server.http.call.IdempotencyKey;
-import io.raftwood.server.http.call.Outcome;
 import io.raftwood.server.http.call.Parameter;
 import io.raftwood.server.http.call.PercentCode;
-import io.raftwood.server.http.call.RequestRefusedException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,20 +1,20 @@
 package io.raftwood.server.http.tree;
 
-import io.raftwood.concurrent.Futures;
 import io.raftwood.bytes.Bytes;
+import io.raftwood.concurrent.Futures;
 import io.raftwood.raft.Command;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.failure.OutcomeUnknownException;
 import io.raftwood.raft.failure.ReplicationException;
+import io.raftwood.server.client.LongReads;
+import io.raftwood.server.client.Outcome;
+import io.raftwood.server.client.RequestRefusedException;
 import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.Guard;
 import io.raftwood.server.http.call.IdempotencyKey;
-import io.raftwood.server.http.call.LongReads;
-import io.raftwood.server.http.call.Outcome;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.Reply;
-import io.raftwood.server.http.call.RequestRefusedException;
 import io.raftwood.server.http.call.Route;
 import io.raftwood.tree.model.TreeCommand;
 import io.raftwood.tree.model.TreeEntry;
@@ -23,7 +23,6 @@ import io.raftwood.tree.model.TreeResult;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 
 /**
  * {@code dt/load}: many inserts in few log entries. The body's lines are all read before the first
@@ -52,11 +51,12 @@ public final class TreeLoadHandler {
     }
     Optional<Bytes> idempotencyKey = idempotencyKey(call);
     Bytes body = call.body();
-    call.answerFrom(requests.longReads(),
-            () -> {
-              LoadLines.check(body);
-              return new Load(tree, new LoadLines(body), call, idempotencyKey).next(0, 0);
-            });
+    call.respondFrom(
+        requests.longReads(),
+        () -> {
+          LoadLines.check(body);
+          return new Load(tree, new LoadLines(body), call, idempotencyKey).next(0, 0);
+        });
   }
 
   /** Shorter than others: each command of the load gets it with its number behind. */

@@ -1,10 +1,10 @@
 package io.raftwood.server.http.tree;
 
 import io.raftwood.bytes.Bytes;
+import io.raftwood.server.client.Outcome;
+import io.raftwood.server.client.RequestRefusedException;
 import io.raftwood.server.http.call.ApiExchange;
-import io.raftwood.server.http.call.Outcome;
 import io.raftwood.server.http.call.OutcomeGroup;
-import io.raftwood.server.http.call.RequestRefusedException;
 import io.raftwood.server.http.call.Route;
 import io.raftwood.tree.model.NodeId;
 import io.raftwood.tree.model.TreeCommand;

@@ -1,7 +1,7 @@
 package io.raftwood.server.http.tree;
 
 import io.raftwood.bytes.Bytes;
-import io.raftwood.server.http.call.Outcome;
+import io.raftwood.server.client.Outcome;
 import io.raftwood.server.http.call.Reply;
 import io.raftwood.server.http.call.TreeEnvelope;
 import io.raftwood.tree.model.NodeId;

@@ -5,17 +5,17 @@ import io.raftwood.kv.KvGroups;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
+import io.raftwood.server.client.LongReads;
+import io.raftwood.server.client.Outcome;
+import io.raftwood.server.client.RequestRefusedException;
+import io.raftwood.server.client.settings.TreeSettings;
 import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.IdempotencyKey;
-import io.raftwood.server.http.call.LongReads;
 import io.raftwood.server.http.call.NumberText;
-import io.raftwood.server.http.call.Outcome;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.Reply;
 import io.raftwood.server.http.call.RequestParameters;
-import io.raftwood.server.http.call.RequestRefusedException;
 import io.raftwood.server.http.call.Route;
-import io.raftwood.server.http.settings.TreeSettings;
 import io.raftwood.tree.TreeStore;
 import io.raftwood.tree.model.NodeId;
 import io.raftwood.tree.model.TreeCommand;
@@ -80,7 +80,7 @@ public final class TreeRequests {
   private Consumer<ApiExchange> ifReady(Consumer<ApiExchange> handler) {
     return call -> {
       if (groups.groups().isEmpty()) {
-        call.answer(Reply.of(Outcome.NOT_READY));
+        call.respond(Reply.of(Outcome.NOT_READY));
       } else {
         handler.accept(call);
       }
@@ -136,19 +136,21 @@ public final class TreeRequests {
   /** Asks the store and answers, as fresh as the form's {@code consistency} says. */
   void read(ApiExchange call, TreeForm form, TreeQuery query) {
     RequestOptions options = options(call, form, call.executor());
-    call.answerWhen(store.query(query, options), found -> readReply(found, options));
+    call.respondWhen(store.query(query, options), found -> readReply(found, options));
   }
 
   /** As {@link #read}, for what takes as long as its page. */
   void readLong(ApiExchange call, TreeForm form, TreeQuery query) {
     RequestOptions options = options(call, form, longReads.executor());
-    call.answerFrom(longReads, () -> store.query(query, options).thenApply(found -> readReply(found, options)));
+    call.respondFrom(
+        longReads, () -> store.query(query, options).thenApply(found -> readReply(found, options)));
   }
 
   /** Asks all groups for their trees and answers. */
   void list(ApiExchange call, TreeForm form, TreeQuery.ListTrees query) {
     RequestOptions options = options(call, form, longReads.executor());
-    call.answerFrom(longReads,
+    call.respondFrom(
+        longReads,
         () ->
             groups
                 .replanning(options, planned -> listings(query, planned))
@@ -199,7 +201,7 @@ public final class TreeRequests {
   void write(ApiExchange call, TreeCommand command) {
     Optional<Bytes> idempotencyKey = IdempotencyKey.of(call);
     RequestOptions options = write(call, call.executor(), idempotencyKey);
-    call.answerWhen(store.execute(command, options), TreeRequests::reply);
+    call.respondWhen(store.execute(command, options), TreeRequests::reply);
   }
 
   /** Options of a command. */
@@ -215,6 +217,6 @@ public final class TreeRequests {
 
   /** Goes on with the form's node, or answers that there is no such node. */
   static void withNode(ApiExchange call, Optional<NodeId> node, Consumer<NodeId> rest) {
-    node.ifPresentOrElse(rest, () -> call.answer(Reply.of(Outcome.NO_SUCH_NODE)));
+    node.ifPresentOrElse(rest, () -> call.respond(Reply.of(Outcome.NO_SUCH_NODE)));
   }
 }

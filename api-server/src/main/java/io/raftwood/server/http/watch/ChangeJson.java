@@ -100,7 +100,7 @@ final class ChangeJson {
   }
 
   /** {@code out} or a copy, with room for {@code bytes}: a long line must not double the buffer. */
-  static ByteWriter withRoom(ByteWriter out, int bytes) {
+  static ByteWriter withCapacity(ByteWriter out, int bytes) {
     return bytes <= Change.VALUE_BYTES_MAX
         ? out
         : new ByteWriter(out.length() + bytes).raw(out.toBytes());

@@ -2,8 +2,8 @@ package io.raftwood.server.http.watch;
 
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
+import io.raftwood.server.client.Outcome;
 import io.raftwood.server.http.call.ApiExchange;
-import io.raftwood.server.http.call.Outcome;
 import io.raftwood.server.http.call.Reply;
 import io.raftwood.watch.ChangeRead;
 import java.nio.charset.StandardCharsets;
@@ -39,7 +39,7 @@ final class LongPollResponse implements WatchResponse {
 
   @Override
   public void add(WatchScan.Sent sent) {
-    changes = ChangeJson.withRoom(changes, sent.lineBytesMax());
+    changes = ChangeJson.withCapacity(changes, sent.lineBytesMax());
     separate();
     ChangeJson.write(changes, sent.change(), withValues);
     changes.u8('}');
@@ -78,7 +78,7 @@ final class LongPollResponse implements WatchResponse {
     Bytes json = changes.raw(ascii("],\"cursor\":\"" + cursors.apply(cursor) + "\"}")).toBytes();
     changes = new ByteWriter().raw(START);
     sentBytes = json.length();
-    call.answer(Reply.body(Outcome.OK, json, "application/json"));
+    call.respond(Reply.body(Outcome.OK, json, "application/json"));
   }
 
   @Override
@@ -89,7 +89,7 @@ final class LongPollResponse implements WatchResponse {
   @Override
   public void refuse(Reply why) {
     over = true;
-    call.answer(why);
+    call.respond(why);
   }
 
   /** The time to take an ordinary answer is limited anyway. */

@@ -2,8 +2,8 @@ package io.raftwood.server.http.watch;
 
 import io.raftwood.bytes.ByteWriter;
 import io.raftwood.bytes.Bytes;
+import io.raftwood.server.client.Outcome;
 import io.raftwood.server.http.call.ApiExchange;
-import io.raftwood.server.http.call.Outcome;
 import io.raftwood.server.http.call.Reply;
 import io.raftwood.server.http.call.StreamedResponse;
 import io.raftwood.watch.ChangeRead;
@@ -46,7 +46,7 @@ final class StreamingResponse implements WatchResponse {
   @Override
   public void add(WatchScan.Sent sent) {
     String cursor = cursors.apply(sent.cursor());
-    lines = ChangeJson.withRoom(lines, sent.lineBytesMax());
+    lines = ChangeJson.withCapacity(lines, sent.lineBytesMax());
     form.begin(lines, cursor);
     ChangeJson.write(lines, sent.change(), withValues);
     finish(cursor);
@@ -131,7 +131,7 @@ final class StreamingResponse implements WatchResponse {
   public void refuse(Reply why) {
     if (stream == null) {
       over = true;
-      call.answer(why);
+      call.respond(why);
     } else {
       close();
     }

@@ -2,11 +2,11 @@ package io.raftwood.server.http.watch;
 
 import io.raftwood.raft.failure.GroupUnavailableException;
 import io.raftwood.raft.failure.ReplicationException;
+import io.raftwood.server.client.settings.WatchSettings;
 import io.raftwood.server.http.call.ApiExchange;
 import io.raftwood.server.http.call.ErrorMapper;
 import io.raftwood.server.http.call.LongRequestListener;
 import io.raftwood.server.http.call.Reply;
-import io.raftwood.server.http.settings.WatchSettings;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -34,7 +34,7 @@ final class Watch implements LongRequestListener {
 
   private final ApiExchange call;
   private final WatchSpec order;
-  private final WatchResponse answer;
+  private final WatchResponse response;
   private final Watchers.Registration seat;
   private final WatchSettings settings;
   private WatchScan walk;
@@ -59,7 +59,7 @@ final class Watch implements LongRequestListener {
       WatchSettings settings) {
     this.call = call;
     this.order = order;
-    this.answer =
+    this.response =
         order.patience().isPresent()
             ? new LongPollResponse(call, order, cursors)
             : new StreamingResponse(call, order, cursors);
@@ -95,7 +95,7 @@ final class Watch implements LongRequestListener {
       return;
     }
     long begin = System.nanoTime();
-    while (!busy && !over && answer.isReady()) {
+    while (!busy && !over && response.isReady()) {
       if (woken) {
         woken = false;
         walk.woken();
@@ -148,7 +148,7 @@ final class Watch implements LongRequestListener {
 
   /** Gives back the memory of what is over; never while a step is under way. */
   private void settle() {
-    seat.memory().settle(answer.heldBytes() + walk.heldBytes());
+    seat.memory().settle(response.heldBytes() + walk.heldBytes());
   }
 
   /** Whether there may be more. */
@@ -167,14 +167,14 @@ final class Watch implements LongRequestListener {
       return false;
     }
     here = walk.cursor();
-    step.changes().forEach(answer::add);
+    step.changes().forEach(response::add);
     seat.found(step.changes());
     if (step.rest() == WatchScan.Rest.SYNCED) {
-      answer.synced(here);
+      response.synced(here);
     }
     boolean more = step.rest() == WatchScan.Rest.MORE || step.rest() == WatchScan.Rest.SYNCED;
     // Who waits for memory hears of it as well.
-    boolean due = answer.isFull() || isOverdue() || !more && isDue();
+    boolean due = response.isFull() || isOverdue() || !more && isDue();
     rest(step.rest(), due && !trySend());
     return more || woken;
   }
@@ -192,7 +192,7 @@ final class Watch implements LongRequestListener {
   /** The first line of a stream says that the watch has begun. */
   private boolean isDue() {
     boolean waits = order.patience().isPresent() && !isWaitOver();
-    return answer.bytes() > 0 || !begun && !waits;
+    return response.bytes() > 0 || !begun && !waits;
   }
 
   /** Whoever has much to pass over hears of it now and then, and need not begin again. */
@@ -211,14 +211,14 @@ final class Watch implements LongRequestListener {
 
   /** That nothing has changed is said only by a node that would know. */
   private boolean trySend() {
-    if (answer.bytes() == 0 && !isCurrent()) {
+    if (response.bytes() == 0 && !isCurrent()) {
       return false;
     }
     begun = true;
-    seat.sent(answer.bytes());
+    seat.sent(response.bytes());
     told = here;
     toldNanos = System.nanoTime();
-    answer.send(here);
+    response.send(here);
     return true;
   }
 
@@ -241,13 +241,13 @@ final class Watch implements LongRequestListener {
   private void failed(Throwable failure) {
     if (failure instanceof WatchScan.GoneException gone) {
       over = true;
-      answer.gone(gone.reason());
+      response.gone(gone.reason());
     } else if (!begun) {
       refuse(ErrorMapper.reply(failure));
     } else if (!(failure instanceof ReplicationException)) {
       over = true;
       ErrorMapper.reply(failure);
-      answer.end(here);
+      response.end(here);
     }
     // Else no node answers now: the next look tries again.
   }
@@ -278,7 +278,7 @@ final class Watch implements LongRequestListener {
     }
     if (draining) {
       over = true;
-      answer.end(here);
+      response.end(here);
       return;
     }
     call.revocation().ifPresent(this::refuse);
@@ -293,7 +293,7 @@ final class Watch implements LongRequestListener {
       return;
     }
     if (seat.isCrowded() && seat.memory().isHolding()) {
-      answer.abortIfStalled(STALLED_MAX * settings.progress().toNanos());
+      response.abortIfStalled(STALLED_MAX * settings.progress().toNanos());
     }
     long now = System.nanoTime();
     if (now - lookedNanos >= LOOK_NANOS) {
@@ -301,7 +301,7 @@ final class Watch implements LongRequestListener {
       woken = true;
       pump();
     }
-    if (!over && !busy && answer.isReady() && isProgressDue(now)) {
+    if (!over && !busy && response.isReady() && isProgressDue(now)) {
       trySend();
     }
   }
@@ -317,7 +317,7 @@ final class Watch implements LongRequestListener {
   /** The client goes on with the last cursor that it has. */
   private void refuse(Reply why) {
     over = true;
-    answer.refuse(why);
+    response.refuse(why);
   }
 
   @Override

@@ -14,12 +14,12 @@ import io.raftwood.raft.Deadline;
 import io.raftwood.raft.ReadConsistency;
 import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.failure.GroupUnavailableException;
+import io.raftwood.server.client.ByteBudget;
+import io.raftwood.server.client.settings.HttpSettings;
+import io.raftwood.server.client.settings.WatchSettings;
 import io.raftwood.server.http.call.ApiExchange;
-import io.raftwood.server.http.call.ByteBudget;
 import io.raftwood.server.http.call.OutcomeGroup;
 import io.raftwood.server.http.call.Route;
-import io.raftwood.server.http.settings.HttpSettings;
-import io.raftwood.server.http.settings.WatchSettings;
 import io.raftwood.watch.ChangeFeed;
 import java.time.Duration;
 import java.util.List;
@@ -106,7 +106,8 @@ public final class WatchHandler {
     RequestOptions options = linearizable(executor);
     return groups
         .query(group, ANY, options)
-        .thenApply(answer -> ChangePosition.behind(((KvResult.Observed) answer.value()).revision()))
+        .thenApply(
+            response -> ChangePosition.behind(((KvResult.Observed) response.value()).revision()))
         .thenCompose(place -> awaitChild(group, options.deadline()).thenApply(shown -> place));
   }
 
@@ -131,7 +132,7 @@ public final class WatchHandler {
   private CompletableFuture<ChangePosition> readCache(Executor executor) {
     return cache
         .query(ANY_CACHED, linearizable(executor))
-        .thenApply(answer -> ChangePosition.FIRST);
+        .thenApply(response -> ChangePosition.FIRST);
   }
 
   private RequestOptions linearizable(Executor executor) {

@@ -23,11 +23,11 @@ final class InlineArguments {
   /** The words among the first {@code end} bytes of {@code line}. */
   static List<Bytes> split(byte[] line, int end) throws ProtocolException {
     InlineArguments reader = new InlineArguments(line, end);
-    List<Bytes> words = new ArrayList<>();
+    List<Bytes> arguments = new ArrayList<>();
     while (reader.skipSpaces()) {
-      words.add(reader.word());
+      arguments.add(reader.argument());
     }
-    return words;
+    return arguments;
   }
 
   private boolean skipSpaces() {
@@ -41,24 +41,24 @@ final class InlineArguments {
     return one == ' ' || one >= '\t' && one <= '\r' || one == 0;
   }
 
-  private Bytes word() throws ProtocolException {
-    ByteArrayOutputStream word = new ByteArrayOutputStream();
+  private Bytes argument() throws ProtocolException {
+    ByteArrayOutputStream argument = new ByteArrayOutputStream();
     while (next < end && !isSpace(line[next])) {
       byte one = line[next++];
       if (one == '"' || one == '\'') {
-        quoted(one, word);
+        quoted(one, argument);
       } else {
-        word.write(one);
+        argument.write(one);
       }
     }
-    return Bytes.wrap(word.toByteArray());
+    return Bytes.wrap(argument.toByteArray());
   }
 
-  private void quoted(byte quote, ByteArrayOutputStream word) throws ProtocolException {
+  private void quoted(byte quote, ByteArrayOutputStream argument) throws ProtocolException {
     while (next < end && line[next] != quote) {
       byte one = line[next++];
       boolean escapes = one == '\\' && next < end && (quote == '"' || line[next] == '\'');
-      word.write(escapes ? escaped(quote) : one);
+      argument.write(escapes ? escaped(quote) : one);
     }
     next++;
     boolean closed = next <= end && (next == end || isSpace(line[next]));

@@ -57,7 +57,7 @@ final class ReplyBytes {
   }
 
   void put(byte one) {
-    room(1).put(one);
+    reserve(1).put(one);
     length++;
   }
 
@@ -71,14 +71,14 @@ final class ReplyBytes {
       close();
       putLong(bytes);
     } else {
-      room(bytes.length).put(bytes);
+      reserve(bytes.length).put(bytes);
     }
     length += bytes.length;
   }
 
   /** Puts a line of {@code kind} and {@code number}. */
   void putHeader(char kind, long number) {
-    byte[] chunk = room(HEADER_MAX).array();
+    byte[] chunk = reserve(HEADER_MAX).array();
     filled(header(kind, number, chunk));
   }
 
@@ -87,10 +87,10 @@ final class ReplyBytes {
     if (value.length > COPIED_MAX) {
       putHeader('$', value.length);
       put(value);
-      filled(lineEnd(room(2).array(), open.position()));
+      filled(lineEnd(reserve(2).array(), open.position()));
       return;
     }
-    byte[] chunk = room(HEADER_MAX + value.length).array();
+    byte[] chunk = reserve(HEADER_MAX + value.length).array();
     int at = header('$', value.length, chunk);
     System.arraycopy(value, 0, chunk, at, value.length);
     filled(lineEnd(chunk, at + value.length));
@@ -123,7 +123,7 @@ final class ReplyBytes {
     }
   }
 
-  private ByteBuffer room(int bytes) {
+  private ByteBuffer reserve(int bytes) {
     if (open.remaining() < bytes) {
       int capacity = Math.min(CHUNK_MAX, Math.max(firstChunk, 2 * open.capacity()));
       close();

@@ -8,10 +8,10 @@ import java.util.Optional;
 /**
  * What a client sent.
  *
- * @param words the command's name first; empty if they were dropped
+ * @param arguments the command's name first; empty if they were dropped
  * @param refusal why they were dropped, if so
  * @param bytes what they take in memory
  * @param granted how much of that {@link RequestMemory} gave and wants back
  */
 public record Request(
-    List<Bytes> words, Optional<RedisReply.Error> refusal, long bytes, long granted) {}
+    List<Bytes> arguments, Optional<RedisReply.Error> refusal, long bytes, long granted) {}

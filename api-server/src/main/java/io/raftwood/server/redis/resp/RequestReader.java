@@ -15,21 +15,21 @@ import java.util.Optional;
  */
 public final class RequestReader {
   /** Most words of a request; Redis' own limit. */
-  static final int WORDS_MAX = 1 << 20;
+  static final int ARGUMENTS_MAX = 1 << 20;
 
   /** Longest request that is typed as a line. */
   static final int LINE_BYTES_MAX = 64 << 10;
 
   /** Longest word that can be skipped, if not kept; Redis' own limit. */
-  private static final long WORD_BYTES_MAX = 512L << 20;
+  private static final long ARGUMENT_BYTES_MAX = 512L << 20;
 
   /** What a word takes beside its bytes. */
-  private static final int WORD_OVERHEAD = 48;
+  private static final int ARGUMENT_OVERHEAD = 48;
 
   /** Up to here a request's memory is not worth counting. */
   private static final int FREE_BYTES = 16 << 10;
 
-  private static final byte[] NO_WORD = {};
+  private static final byte[] NO_ARGUMENT = {};
 
   /** What comes next. */
   private enum Part {
@@ -37,8 +37,8 @@ public final class RequestReader {
     COUNT,
     PREFIX,
     LENGTH,
-    WORD,
-    WORD_END,
+    ARGUMENT,
+    ARGUMENT_END,
     LINE_FEED,
     LINE
   }
@@ -47,9 +47,9 @@ public final class RequestReader {
   private final NumberLine count = new NumberLine("multibulk length");
   private final NumberLine length = new NumberLine("bulk length");
   private Part part = Part.BEGINNING;
-  private List<Bytes> words = new ArrayList<>();
+  private List<Bytes> arguments = new ArrayList<>();
   private long missing;
-  private byte[] word = NO_WORD;
+  private byte[] argument = NO_ARGUMENT;
 
   /** Bytes of the word, or the line, that are there. */
   private int filled;
@@ -83,8 +83,8 @@ public final class RequestReader {
             case COUNT -> count(in);
             case PREFIX -> prefix(in);
             case LENGTH -> length(in);
-            case WORD -> word(in);
-            case WORD_END -> carriageReturn(in.get());
+            case ARGUMENT -> argument(in);
+            case ARGUMENT_END -> carriageReturn(in.get());
             case LINE_FEED -> lineFeed(in.get());
             case LINE -> line(in.get());
           };
@@ -122,7 +122,7 @@ public final class RequestReader {
       return false;
     }
     missing = count.number();
-    if (missing > WORDS_MAX) {
+    if (missing > ARGUMENTS_MAX) {
       throw new ProtocolException("invalid multibulk length");
     }
     // Redis takes a request without words for none.
@@ -146,19 +146,19 @@ public final class RequestReader {
       return false;
     }
     long announced = length.number();
-    if (announced < 0 || announced > WORD_BYTES_MAX) {
+    if (announced < 0 || announced > ARGUMENT_BYTES_MAX) {
       throw new ProtocolException("invalid bulk length");
     }
     padding += memory.footprint(announced) - announced;
-    admit(announced + WORD_OVERHEAD);
+    admit(announced + ARGUMENT_OVERHEAD);
     filled = 0;
     if (refusal.isPresent()) {
       skipped = announced;
     } else {
-      word = new byte[(int) announced];
+      argument = new byte[(int) announced];
     }
-    part = Part.WORD;
-    return word(in);
+    part = Part.ARGUMENT;
+    return argument(in);
   }
 
   private void admit(long more) {
@@ -171,25 +171,25 @@ public final class RequestReader {
       // Else requests that arrive together could all be refused for what the others have begun.
       memory.release(granted);
       granted = 0;
-      words = new ArrayList<>();
+      arguments = new ArrayList<>();
     } else {
       granted = bytes + padding;
     }
   }
 
   /** Goes on to the end of the word's line if that is there, as it nearly always is. */
-  private boolean word(ByteBuffer in) throws ProtocolException {
+  private boolean argument(ByteBuffer in) throws ProtocolException {
     if (refusal.isPresent()) {
       int some = (int) Math.min(skipped, in.remaining());
       in.position(in.position() + some);
       skipped -= some;
-      part = skipped == 0 ? Part.WORD_END : Part.WORD;
+      part = skipped == 0 ? Part.ARGUMENT_END : Part.ARGUMENT;
       return false;
     }
-    int some = Math.min(word.length - filled, in.remaining());
-    in.get(word, filled, some);
+    int some = Math.min(argument.length - filled, in.remaining());
+    in.get(argument, filled, some);
     filled += some;
-    part = filled == word.length ? Part.WORD_END : Part.WORD;
+    part = filled == argument.length ? Part.ARGUMENT_END : Part.ARGUMENT;
     return in.remaining() >= 2 && (carriageReturn(in.get()) || lineFeed(in.get()));
   }
 
@@ -202,9 +202,9 @@ public final class RequestReader {
   private boolean lineFeed(byte next) throws ProtocolException {
     requireLineEnd(next == '\n');
     if (refusal.isEmpty()) {
-      words.add(Bytes.wrap(word));
+      arguments.add(Bytes.wrap(argument));
     }
-    word = NO_WORD;
+    argument = NO_ARGUMENT;
     missing--;
     part = Part.PREFIX;
     return missing == 0;
@@ -224,16 +224,16 @@ public final class RequestReader {
       if (filled == FREE_BYTES) {
         admitLine();
       }
-      if (filled == word.length) {
-        word = Arrays.copyOf(word, Math.max(64, 2 * filled));
+      if (filled == argument.length) {
+        argument = Arrays.copyOf(argument, Math.max(64, 2 * filled));
       }
-      word[filled++] = next;
+      argument[filled++] = next;
       return false;
     }
-    List<Bytes> typed = InlineArguments.split(word, filled);
-    typed.forEach(each -> admit(each.length() + WORD_OVERHEAD));
-    words = refusal.isEmpty() ? typed : List.of();
-    word = NO_WORD;
+    List<Bytes> typed = InlineArguments.split(argument, filled);
+    typed.forEach(each -> admit(each.length() + ARGUMENT_OVERHEAD));
+    arguments = refusal.isEmpty() ? typed : List.of();
+    argument = NO_ARGUMENT;
     part = Part.BEGINNING;
     return !typed.isEmpty();
   }
@@ -247,9 +247,9 @@ public final class RequestReader {
   }
 
   private Request finish() {
-    Request complete = new Request(words, refusal, bytes, granted);
+    Request complete = new Request(arguments, refusal, bytes, granted);
     part = Part.BEGINNING;
-    words = new ArrayList<>();
+    arguments = new ArrayList<>();
     bytes = 0;
     padding = 0;
     granted = 0;

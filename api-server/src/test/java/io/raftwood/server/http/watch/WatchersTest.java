@@ -3,8 +3,8 @@ package io.raftwood.server.http.watch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
-import io.raftwood.server.http.call.ByteBudget;
-import io.raftwood.server.http.settings.WatchSettings;
+import io.raftwood.server.client.ByteBudget;
+import io.raftwood.server.client.settings.WatchSettings;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

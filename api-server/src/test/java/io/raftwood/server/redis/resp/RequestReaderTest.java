@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class RequestReaderTest {
-  private static final RedisReply.Error NO_ROOM = RedisReply.Error.of("no room");
+  private static final RedisReply.Error OVER_BUDGET = RedisReply.Error.of("no room");
 
   private long taken;
 
@@ -60,15 +60,15 @@ class RequestReaderTest {
 
   @Test
   void aRequestWithoutRoomIsSkipped() throws ProtocolException {
-    RequestReader reader = new RequestReader((bytes, request) -> Optional.of(NO_ROOM));
+    RequestReader reader = new RequestReader((bytes, request) -> Optional.of(OVER_BUDGET));
     String large = "v".repeat(20_000);
     ByteBuffer in =
         bytes(RespClient.request("SET", "a", large, "x") + RespClient.request("GET", "a"));
     Request first = reader.next(in).orElseThrow();
-    assertThat(first.refusal()).contains(NO_ROOM);
-    assertThat(first.words()).isEmpty();
+    assertThat(first.refusal()).contains(OVER_BUDGET);
+    assertThat(first.arguments()).isEmpty();
     assertThat(first.granted()).isZero();
-    assertThat(reader.next(in).orElseThrow().words())
+    assertThat(reader.next(in).orElseThrow().arguments())
         .containsExactly(Bytes.utf8("GET"), Bytes.utf8("a"));
   }
 
@@ -78,22 +78,22 @@ class RequestReaderTest {
         new RequestReader(
             (bytes, request) -> {
               taken += bytes;
-              return taken < 30_000 ? Optional.empty() : Optional.of(NO_ROOM);
+              return taken < 30_000 ? Optional.empty() : Optional.of(OVER_BUDGET);
             });
     String large = "v".repeat(20_000);
     Request granted = reader.next(bytes(RespClient.request("SET", "a", large))).orElseThrow();
     assertThat(granted.granted()).isEqualTo(taken).isGreaterThan(20_000);
-    assertThat(granted.words().get(2).length()).isEqualTo(20_000);
+    assertThat(granted.arguments().get(2).length()).isEqualTo(20_000);
   }
 
   /** Whoever reads from a client stops when enough waits, so nothing may weigh nothing. */
   @Test
   void aLineTakesAsMuchMemoryAsTheSameRequestInItsUsualForm() throws ProtocolException {
-    RequestReader reader = new RequestReader((bytes, request) -> Optional.of(NO_ROOM));
+    RequestReader reader = new RequestReader((bytes, request) -> Optional.of(OVER_BUDGET));
     ByteBuffer in = bytes("GET a\r\n" + RespClient.request("GET", "a") + "a ".repeat(1000) + "\n");
     Request line = reader.next(in).orElseThrow();
     assertThat(line.bytes()).isPositive().isEqualTo(reader.next(in).orElseThrow().bytes());
-    assertThat(reader.next(in).orElseThrow().refusal()).contains(NO_ROOM);
+    assertThat(reader.next(in).orElseThrow().refusal()).contains(OVER_BUDGET);
   }
 
   @Test
@@ -105,7 +105,7 @@ class RequestReaderTest {
 
   @Test
   void aLongLineNeedsMemory() {
-    RequestReader reader = new RequestReader((bytes, request) -> Optional.of(NO_ROOM));
+    RequestReader reader = new RequestReader((bytes, request) -> Optional.of(OVER_BUDGET));
     assertThatThrownBy(() -> reader.next(bytes("a".repeat(20_000))))
         .hasMessage("Protocol error: too big inline request");
   }

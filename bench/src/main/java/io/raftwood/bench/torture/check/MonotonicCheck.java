@@ -29,10 +29,10 @@ public final class MonotonicCheck {
 
   /** What is wrong with one key's observations. */
   static Optional<String> wrong(List<Observation> key) {
-    List<Observation> answered = key.stream().filter(one -> one.value().isPresent()).toList();
-    List<Observation> byInvocation = new ArrayList<>(answered);
+    List<Observation> responded = key.stream().filter(one -> one.value().isPresent()).toList();
+    List<Observation> byInvocation = new ArrayList<>(responded);
     byInvocation.sort(Comparator.comparingLong(Observation::invokedAt));
-    List<Observation> byReturn = new ArrayList<>(answered);
+    List<Observation> byReturn = new ArrayList<>(responded);
     byReturn.sort(Comparator.comparingLong(Observation::returnedAt));
     int returned = 0;
     Observation highest = null;

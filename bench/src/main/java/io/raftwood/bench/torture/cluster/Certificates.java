@@ -23,7 +23,7 @@ final class Certificates {
     String names = nodes.stream().map(Certificates::planned).collect(Collectors.joining(","));
     List<String> arguments =
         List.of("cluster", "new", "--force", "--nodes", names, "--out", made.toString());
-    SystemCommand.run(program.words(List.of(), arguments), "");
+    SystemCommand.run(program.arguments(List.of(), arguments), "");
     for (TortureNode node : nodes) {
       for (String file : SETTINGS.values()) {
         Path own = made.resolve("nodes").resolve(node.name()).resolve(file);

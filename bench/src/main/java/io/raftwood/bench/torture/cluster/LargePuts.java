@@ -44,8 +44,8 @@ public final class LargePuts {
     Arrays.fill(value, (byte) ('a' + number));
     try (HustdbClient client = new HustdbClient(nodes.get(asked).http(), TIMEOUT)) {
       String target = "/put?key=" + key(slots.get(), number);
-      KvResponse answer = client.ask("POST", target, List.of(), value, true);
-      return answer.meaning() == KvResponse.Meaning.OK;
+      KvResponse response = client.ask("POST", target, List.of(), value, true);
+      return response.meaning() == KvResponse.Meaning.OK;
     }
   }
 

@@ -40,7 +40,7 @@ public final class LeaderWatch implements AutoCloseable {
   private void watch() {
     while (!closed) {
       for (int node = 0; node < cluster.size() && !closed; node++) {
-        if (cluster.processes().answering(node)) {
+        if (cluster.processes().responding(node)) {
           ask(node);
         }
       }

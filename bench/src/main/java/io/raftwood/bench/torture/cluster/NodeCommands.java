@@ -16,19 +16,19 @@ record NodeCommands(
     ProgramCommand program, Network network, List<String> jvmFlags, List<TortureNode> nodes) {
   /** Starts a node's server. */
   List<String> server(int node) {
-    return words(node, jvmFlags, List.of("server"));
+    return arguments(node, jvmFlags, List.of("server"));
   }
 
   /** Empties a node's data directory. */
   List<String> wipe(int node) {
-    return words(node, List.of(), List.of("wipe", "--yes"));
+    return arguments(node, List.of(), List.of("wipe", "--yes"));
   }
 
-  private List<String> words(int node, List<String> flags, List<String> what) {
+  private List<String> arguments(int node, List<String> flags, List<String> what) {
     List<String> arguments = new ArrayList<>(what);
     arguments.addAll(List.of("--config", nodes.get(node).config().toString()));
-    List<String> words = new ArrayList<>(network.enter(node));
-    words.addAll(program.words(flags, arguments));
-    return words;
+    List<String> argv = new ArrayList<>(network.enter(node));
+    argv.addAll(program.arguments(flags, arguments));
+    return argv;
   }
 }

@@ -27,10 +27,11 @@ final class NodeProcess {
   }
 
   /** As {@link ServerProcess#start}, where this program works. */
-  static NodeProcess start(List<String> words, Path log, Map<String, String> environment)
+  static NodeProcess start(List<String> arguments, Path log, Map<String, String> environment)
       throws IOException {
     long logStart = log.toFile().length();
-    return new NodeProcess(ServerProcess.start(words, Path.of("."), log, environment), logStart);
+    return new NodeProcess(
+        ServerProcess.start(arguments, Path.of("."), log, environment), logStart);
   }
 
   /** The process itself. */

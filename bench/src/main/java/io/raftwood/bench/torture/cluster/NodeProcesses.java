@@ -111,8 +111,8 @@ public final class NodeProcesses {
   }
 
   /** Whether a node can be expected to answer. */
-  public synchronized boolean answering(int node) {
-    return processes[node] != null && processes[node].server().answering();
+  public synchronized boolean responding(int node) {
+    return processes[node] != null && processes[node].server().responding();
   }
 
   /** A node may end by itself from now on, or may have since it was started. */

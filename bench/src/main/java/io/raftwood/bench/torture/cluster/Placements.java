@@ -13,18 +13,18 @@ import java.util.function.IntPredicate;
  */
 public final class Placements {
   private final List<AdminEndpoints> admin;
-  private final IntPredicate answering;
+  private final IntPredicate responding;
   private final Map<String, List<String>> first = new LinkedHashMap<>();
   private List<ObservedPlacement> dataGroups = List.of();
 
   /**
    * Of the nodes that {@code admin} asks, by their numbers.
    *
-   * @param answering whether a node can be expected to answer
+   * @param responding whether a node can be expected to answer
    */
-  Placements(List<AdminEndpoints> admin, IntPredicate answering) {
+  Placements(List<AdminEndpoints> admin, IntPredicate responding) {
     this.admin = List.copyOf(admin);
-    this.answering = answering;
+    this.responding = responding;
   }
 
   /** Takes what is wanted now for what will be wanted for ever; whether {@code groups} are done. */
@@ -95,7 +95,7 @@ public final class Placements {
   /** Whether these vote in {@code group} and nobody else, as any node knows. */
   public boolean placed(String group, List<String> voters) throws IOException {
     for (int node = 0; node < admin.size(); node++) {
-      if (answering.test(node)) {
+      if (responding.test(node)) {
         return groups(node).stream()
             .filter(one -> one.group().equals(group) && one.done())
             .anyMatch(one -> Set.copyOf(one.actual()).equals(Set.copyOf(voters)));

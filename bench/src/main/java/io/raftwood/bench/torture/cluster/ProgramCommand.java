@@ -11,5 +11,5 @@ public interface ProgramCommand {
    * @param jvmFlags flags of its JVM beside the usual ones
    * @param arguments of the program, such as {@code server --config FILE}
    */
-  List<String> words(List<String> jvmFlags, List<String> arguments);
+  List<String> arguments(List<String> jvmFlags, List<String> arguments);
 }

@@ -60,7 +60,7 @@ public final class TortureCluster implements AutoCloseable {
     NodeCommands commands = new NodeCommands(command, network, shape.jvmFlags(), nodes);
     this.processes = new NodeProcesses(commands, preloads);
     this.disks = new NodeDisks(disks, processes, nodes);
-    this.placements = new Placements(admin, processes::answering);
+    this.placements = new Placements(admin, processes::responding);
     this.largePuts = new LargePuts(nodes.stream().map(TortureNode::address).toList(), placements);
   }
 
@@ -184,11 +184,11 @@ public final class TortureCluster implements AutoCloseable {
     Files.deleteIfExists(file);
     String endpoints =
         nodes.stream().map(node -> node.address().httpText()).collect(Collectors.joining(","));
-    List<String> words =
-        program.words(
+    List<String> arguments =
+        program.arguments(
             List.of("-XX:TieredStopAtLevel=1"),
             List.of("backup", "save", file.toString(), "-e", endpoints));
-    NodeProcess save = NodeProcess.start(words, directory.resolve("backup.log"), Map.of());
+    NodeProcess save = NodeProcess.start(arguments, directory.resolve("backup.log"), Map.of());
     Waits.until(BACKUP_LIMIT, () -> !save.server().running());
     save.kill();
     // Only a complete backup gets this name.
@@ -208,7 +208,7 @@ public final class TortureCluster implements AutoCloseable {
   /** The node that leads {@code group}, as far as one that answers knows. */
   public Optional<Integer> leader(String group) {
     for (int i = 0; i < size(); i++) {
-      Optional<Integer> leader = processes.answering(i) ? leader(i, group) : Optional.empty();
+      Optional<Integer> leader = processes.responding(i) ? leader(i, group) : Optional.empty();
       if (leader.isPresent()) {
         return leader;
       }

@@ -90,9 +90,9 @@ final class LoopDisks implements Disks {
   @Override
   public synchronized void cut(List<Integer> nodes, List<Long> frozen) throws IOException {
     String pids = frozen.stream().map(String::valueOf).collect(Collectors.joining(","));
-    List<String> words = new ArrayList<>(List.of("perl", "-e", SHUT_DOWN, pids));
-    nodes.forEach(node -> words.add(mountPoint(node).toString()));
-    SystemCommand.run(words, "");
+    List<String> arguments = new ArrayList<>(List.of("perl", "-e", SHUT_DOWN, pids));
+    nodes.forEach(node -> arguments.add(mountPoint(node).toString()));
+    SystemCommand.run(arguments, "");
   }
 
   @Override
@@ -159,8 +159,8 @@ final class LoopDisks implements Disks {
    * file system lives on there, shut down as it is, and its device with it.
    */
   private void mount(int node) throws IOException {
-    List<String> words = List.of("losetup", "--find", "--show", image(node).toString());
-    Path device = Path.of(SystemCommand.run(words, "").strip());
+    List<String> arguments = List.of("losetup", "--find", "--show", image(node).toString());
+    Path device = Path.of(SystemCommand.run(arguments, "").strip());
     try {
       run(MOUNT, device, mountPoint(node));
       mounted.add(node);

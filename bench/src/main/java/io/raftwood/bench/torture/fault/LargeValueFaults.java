@@ -15,19 +15,19 @@ final class LargeValueFaults {
   /** Puts values of 64 KiB to 32 MiB, one after another, for a while. */
   static String putSome(FaultContext strike) {
     long end = System.nanoTime() + strike.length().toNanos();
-    int answered = 0;
+    int responded = 0;
     int sent = 0;
     long bytes = 0;
     while (sent < VALUES_MAX && System.nanoTime() - end < 0) {
       int size = size(strike);
       String group = strike.anyGroup();
       int key = strike.random().nextInt(KEYS);
-      answered += strike.cluster().largePuts().put(strike.anyNode(), group, key, size) ? 1 : 0;
+      responded += strike.cluster().largePuts().put(strike.anyNode(), group, key, size) ? 1 : 0;
       bytes += size;
       sent++;
     }
     return String.format(
-        Locale.ROOT, "%d values, %d MiB, %d answered with success", sent, bytes >> 20, answered);
+        Locale.ROOT, "%d values, %d MiB, %d answered with success", sent, bytes >> 20, responded);
   }
 
   /** As many of each order of magnitude, and the largest that there may be more often. */

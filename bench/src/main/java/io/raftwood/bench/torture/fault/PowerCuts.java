@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
 
 /** So many power cuts of all nodes at once, each after so many answers. */
 public final class PowerCuts {
-  private static final Duration ANSWERS_LIMIT = Duration.ofMinutes(3);
+  private static final Duration RESPONSES_LIMIT = Duration.ofMinutes(3);
   private static final int MOMENT_MAX_MILLIS = 300;
 
   private final TortureCluster cluster;
@@ -40,20 +40,20 @@ public final class PowerCuts {
    * Cuts; all nodes are being started afterwards.
    *
    * @param cuts how often
-   * @param answersBetween how many operations are answered before each
+   * @param responsesBetween how many operations are answered before each
    * @throws IOException if the load does not go on, or the machine refuses
    */
-  public void run(int cuts, int answersBetween) throws IOException {
+  public void run(int cuts, int responsesBetween) throws IOException {
     for (int i = 0; i < cuts && !Thread.currentThread().isInterrupted(); i++) {
-      long wanted = timeline.answered() + answersBetween;
-      if (!Waits.until(ANSWERS_LIMIT, () -> timeline.answered() >= wanted)) {
-        long lacking = wanted - timeline.answered();
+      long wanted = timeline.responded() + responsesBetween;
+      if (!Waits.until(RESPONSES_LIMIT, () -> timeline.responded() >= wanted)) {
+        long lacking = wanted - timeline.responded();
         throw new IOException(
-            lacking + " answers were lacking after " + ANSWERS_LIMIT + "\n" + cluster.logs());
+            lacking + " answers were lacking after " + RESPONSES_LIMIT + "\n" + cluster.logs());
       }
       Waits.pause(Duration.ofMillis(random.nextInt(MOMENT_MAX_MILLIS)));
       cut();
-      progress.accept("power cut " + (i + 1) + ", after " + timeline.answered() + " answers");
+      progress.accept("power cut " + (i + 1) + ", after " + timeline.responded() + " answers");
     }
   }
 
@@ -66,6 +66,6 @@ public final class PowerCuts {
       cluster.processes().launch(node);
     }
     timeline.fault(
-        FaultKind.POWER_CUT.word(), "all, after " + timeline.answered() + " answers", start);
+        FaultKind.POWER_CUT.word(), "all, after " + timeline.responded() + " answers", start);
   }
 }

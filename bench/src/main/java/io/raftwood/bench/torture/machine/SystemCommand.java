@@ -57,23 +57,23 @@ public final class SystemCommand {
    *
    * @throws IOException with its output, if it fails or takes longer than 30 s
    */
-  public static String run(List<String> words, String input) throws IOException {
-    Process process = new ProcessBuilder(words).redirectErrorStream(true).start();
+  public static String run(List<String> arguments, String input) throws IOException {
+    Process process = new ProcessBuilder(arguments).redirectErrorStream(true).start();
     try {
       process.getOutputStream().write(input.getBytes(StandardCharsets.US_ASCII));
       process.getOutputStream().close();
       String output =
           new String(process.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
       if (!process.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS)) {
-        throw new IOException("not done in time: " + String.join(" ", words));
+        throw new IOException("not done in time: " + String.join(" ", arguments));
       }
       if (process.exitValue() != 0) {
-        throw new IOException(String.join(" ", words) + ": " + output.trim());
+        throw new IOException(String.join(" ", arguments) + ": " + output.trim());
       }
       return output;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new IOException("interrupted: " + String.join(" ", words), e);
+      throw new IOException("interrupted: " + String.join(" ", arguments), e);
     } finally {
       process.destroyForcibly();
     }

@@ -76,9 +76,9 @@ final class NamespaceNetwork implements Network {
       return;
     }
     for (int node = 0; node < nodes; node++) {
-      List<String> words = new ArrayList<>(enter(node));
-      words.addAll(List.of("nft", "-f", "-"));
-      SystemCommand.run(words, rules.filter(node, nodes, one -> address(one).host()));
+      List<String> arguments = new ArrayList<>(enter(node));
+      arguments.addAll(List.of("nft", "-f", "-"));
+      SystemCommand.run(arguments, rules.filter(node, nodes, one -> address(one).host()));
       if (rules.slow().contains(node) && slow.add(node)) {
         SystemCommand.run("tc -n " + name(node) + " qdisc replace dev eth0 root " + slowness);
       } else if (!rules.slow().contains(node) && slow.remove(node)) {

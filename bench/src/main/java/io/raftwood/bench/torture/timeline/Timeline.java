@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.AtomicLong;
 public final class Timeline {
   private final long origin = System.nanoTime();
   private final List<Mark> marks = new ArrayList<>();
-  private final AtomicLong answered = new AtomicLong();
+  private final AtomicLong responded = new AtomicLong();
   private final List<Span> faults = new ArrayList<>();
   private final List<Reign> reigns = new ArrayList<>();
   private final Map<String, Reign> present = new TreeMap<>();
@@ -69,13 +69,13 @@ public final class Timeline {
   public synchronized void operation(String workload, int node, long start, End how) {
     marks.add(new Mark(workload, node, start, now(), how));
     if (how == End.DONE) {
-      answered.incrementAndGet();
+      responded.incrementAndGet();
     }
   }
 
   /** How many operations ended with an answer that says what happened. */
-  public long answered() {
-    return answered.get();
+  public long responded() {
+    return responded.get();
   }
 
   /** Adds a fault that ends now. */

@@ -133,9 +133,9 @@ public final class AppendWorkload implements Workload {
       String piece = number + "-" + sent + AppendCheck.END;
       long start = session.now();
       String target = "/cache/append?key=" + name(key);
-      KvResponse answer = session.write(session.anyNode(), target, piece, Optional.empty());
-      boolean done = answer.meaning() == KvResponse.Meaning.OK;
-      if (answer.meaning() != KvResponse.Meaning.FAILED) {
+      KvResponse response = session.write(session.anyNode(), target, piece, Optional.empty());
+      boolean done = response.meaning() == KvResponse.Meaning.OK;
+      if (response.meaning() != KvResponse.Meaning.FAILED) {
         long end = done ? session.now() : Long.MAX_VALUE;
         appends.add(new Append(name(key), piece, true, start, end));
       }
@@ -145,12 +145,12 @@ public final class AppendWorkload implements Workload {
     private boolean raise(int key) {
       long start = session.now();
       String target = COUNTER + name(key);
-      KvResponse answer = session.write(session.anyNode(), target, "", Optional.empty());
-      if (answer.meaning() == KvResponse.Meaning.OK) {
-        counters.add(Observation.of(name(key), true, start, session.now(), number(answer)));
+      KvResponse response = session.write(session.anyNode(), target, "", Optional.empty());
+      if (response.meaning() == KvResponse.Meaning.OK) {
+        counters.add(Observation.of(name(key), true, start, session.now(), number(response)));
         return true;
       }
-      if (answer.meaning() != KvResponse.Meaning.FAILED) {
+      if (response.meaning() != KvResponse.Meaning.FAILED) {
         counters.add(Observation.unknown(name(key), start));
       }
       return false;
@@ -158,37 +158,37 @@ public final class AppendWorkload implements Workload {
 
     boolean read(int node, int key, String consistency) {
       long start = session.now();
-      KvResponse answer = session.read(node, "/cache/get?key=" + name(key) + consistency);
-      if (!evidence(answer)) {
+      KvResponse response = session.read(node, "/cache/get?key=" + name(key) + consistency);
+      if (!evidence(response)) {
         return false;
       }
-      boolean there = answer.meaning() == KvResponse.Meaning.OK;
-      String value = there ? new String(answer.value(), StandardCharsets.US_ASCII) : "";
+      boolean there = response.meaning() == KvResponse.Meaning.OK;
+      String value = there ? new String(response.value(), StandardCharsets.US_ASCII) : "";
       appends.add(new Append(name(key), value, false, start, session.now()));
       return true;
     }
 
     boolean look(int node, int key, String consistency) {
       long start = session.now();
-      KvResponse answer = session.read(node, FIELD + name(key) + consistency);
-      if (!evidence(answer)) {
+      KvResponse response = session.read(node, FIELD + name(key) + consistency);
+      if (!evidence(response)) {
         return false;
       }
-      long value = answer.meaning() == KvResponse.Meaning.OK ? number(answer) : 0;
+      long value = response.meaning() == KvResponse.Meaning.OK ? number(response) : 0;
       counters.add(Observation.of(name(key), false, start, session.now(), value));
       return true;
     }
 
-    private boolean evidence(KvResponse answer) {
-      return RecordOperations.told(answer) && !answer.stale();
+    private boolean evidence(KvResponse response) {
+      return RecordOperations.told(response) && !response.stale();
     }
 
     private String name(int key) {
       return "torture-" + key;
     }
 
-    private long number(KvResponse answer) {
-      String text = answer.reply().orElseThrow().text();
+    private long number(KvResponse response) {
+      String text = response.reply().orElseThrow().text();
       return text.matches("-?[0-9]{1,18}") ? Long.parseLong(text) : -1;
     }
   }

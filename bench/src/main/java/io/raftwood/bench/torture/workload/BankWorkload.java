@@ -102,11 +102,11 @@ public final class BankWorkload implements Workload {
       FinalReads.require(
           "get " + key(account),
           () -> {
-            KvResponse answer =
+            KvResponse response =
                 session.read(node, "/get?key=" + key(one) + "&consistency=linearizable");
-            balances[one] = number(answer);
-            versions[one] = answer.version();
-            return answer.meaning() == KvResponse.Meaning.OK;
+            balances[one] = number(response);
+            versions[one] = response.version();
+            return response.meaning() == KvResponse.Meaning.OK;
           });
     }
     long sum = Arrays.stream(balances).sum();
@@ -126,8 +126,8 @@ public final class BankWorkload implements Workload {
     return "bank-" + account;
   }
 
-  private static long number(KvResponse answer) {
-    String text = answer.reply().map(reply -> reply.text()).orElse("");
+  private static long number(KvResponse response) {
+    String text = response.reply().map(reply -> reply.text()).orElse("");
     return text.matches("[0-9]{1,18}") ? Long.parseLong(text) : -1;
   }
 
@@ -174,36 +174,37 @@ public final class BankWorkload implements Workload {
 
     private boolean read(int account) {
       String consistency = session.random().nextBoolean() ? "" : "&consistency=linearizable";
-      KvResponse answer = session.read(session.anyNode(), "/get?key=" + key(account) + consistency);
-      if (answer.meaning() == KvResponse.Meaning.ABSENT && !answer.stale()) {
+      KvResponse response =
+          session.read(session.anyNode(), "/get?key=" + key(account) + consistency);
+      if (response.meaning() == KvResponse.Meaning.ABSENT && !response.stale()) {
         faults.add(key(account) + " is not there");
       }
-      if (answer.meaning() != KvResponse.Meaning.OK) {
+      if (response.meaning() != KvResponse.Meaning.OK) {
         return false;
       }
-      long balance = number(answer) + (withdrawn ? amount : -amount);
+      long balance = number(response) + (withdrawn ? amount : -amount);
       if (balance < 0) {
         amount = 0;
-        balance = number(answer);
+        balance = number(response);
       }
       ids++;
       String id = "bank-" + number + "-" + ids;
-      change = Optional.of(new Change(account, balance, answer.version(), id));
+      change = Optional.of(new Change(account, balance, response.version(), id));
       return true;
     }
 
     private boolean write(Change wanted) {
       String target = "/put?key=" + key(wanted.account()) + "&ver=" + wanted.version();
       known = false;
-      KvResponse answer =
+      KvResponse response =
           session.write(
               session.anyNode(), target, Long.toString(wanted.balance()), Optional.of(wanted.id()));
-      if (!RecordOperations.told(answer)) {
+      if (!RecordOperations.told(response)) {
         return false;
       }
       known = true;
       change = Optional.empty();
-      if (answer.meaning() == KvResponse.Meaning.OK) {
+      if (response.meaning() == KvResponse.Meaning.OK) {
         writes.incrementAndGet(wanted.account());
         done.addAndGet(withdrawn ? 1 : 0);
         withdrawn = !withdrawn;

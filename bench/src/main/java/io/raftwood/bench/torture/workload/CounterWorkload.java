@@ -110,9 +110,9 @@ public final class CounterWorkload implements Workload {
       int tries = id.isPresent() ? TRIES : 1;
       for (int i = 0; i < tries; i++) {
         String target = "/hincrby?tb=torture_counter&val=1&key=" + field;
-        KvResponse answer = session.write(session.anyNode(), target, "", id);
-        if (answer.meaning() == KvResponse.Meaning.OK) {
-          long value = number(answer);
+        KvResponse response = session.write(session.anyNode(), target, "", id);
+        if (response.meaning() == KvResponse.Meaning.OK) {
+          long value = number(response);
           values.add(Observation.of(field, true, start, session.now(), value));
           if (id.isPresent() && session.random().nextInt(4) == 0) {
             repeat(target, id.get(), value);
@@ -120,7 +120,7 @@ public final class CounterWorkload implements Workload {
           return true;
         }
         // A counter is always there and a number: any other answer than success is none.
-        maybeDone |= answer.meaning() != KvResponse.Meaning.FAILED;
+        maybeDone |= response.meaning() != KvResponse.Meaning.FAILED;
         Pace.afterFailure();
       }
       if (maybeDone) {
@@ -142,19 +142,20 @@ public final class CounterWorkload implements Workload {
 
     boolean read(int node, String field, String consistency) {
       long start = session.now();
-      KvResponse answer = session.read(node, "/hget?tb=torture_counter&key=" + field + consistency);
-      boolean absent = answer.meaning() == KvResponse.Meaning.ABSENT;
-      if (answer.stale() || (answer.meaning() != KvResponse.Meaning.OK && !absent)) {
+      KvResponse response =
+          session.read(node, "/hget?tb=torture_counter&key=" + field + consistency);
+      boolean absent = response.meaning() == KvResponse.Meaning.ABSENT;
+      if (response.stale() || (response.meaning() != KvResponse.Meaning.OK && !absent)) {
         return false;
       }
       long end = session.now();
-      values.add(Observation.of(field, false, start, end, absent ? 0 : number(answer)));
-      versions.add(Observation.of(field, false, start, end, answer.version()));
+      values.add(Observation.of(field, false, start, end, absent ? 0 : number(response)));
+      versions.add(Observation.of(field, false, start, end, response.version()));
       return true;
     }
 
-    private long number(KvResponse answer) {
-      String text = answer.reply().orElseThrow().text();
+    private long number(KvResponse response) {
+      String text = response.reply().orElseThrow().text();
       return text.matches("-?[0-9]{1,18}") ? Long.parseLong(text) : -1;
     }
   }

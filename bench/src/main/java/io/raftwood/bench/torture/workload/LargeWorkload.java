@@ -113,16 +113,16 @@ public final class LargeWorkload implements Workload {
       String value = value(next, size());
       written = next;
       String target = "/put?key=" + key();
-      KvResponse answer = session.write(session.anyNode(), target, value, Optional.empty());
-      if (answer.meaning() == KvResponse.Meaning.OK) {
+      KvResponse response = session.write(session.anyNode(), target, value, Optional.empty());
+      if (response.meaning() == KvResponse.Meaning.OK) {
         acknowledged = next;
         done.incrementAndGet();
-      } else if (answer.meaning() == KvResponse.Meaning.FAILED) {
+      } else if (response.meaning() == KvResponse.Meaning.FAILED) {
         refused.incrementAndGet();
       } else {
-        unknown.add(key() + " " + next + ": " + answer.detail());
+        unknown.add(key() + " " + next + ": " + response.detail());
       }
-      return answer.meaning() == KvResponse.Meaning.OK;
+      return response.meaning() == KvResponse.Meaning.OK;
     }
 
     /** All clients begin with the largest value at once. */
@@ -135,17 +135,17 @@ public final class LargeWorkload implements Workload {
 
     /** Reads the value; false if the answer does not tell it. */
     boolean read(WorkloadClient reader, int node) {
-      KvResponse answer = reader.read(node, "/get?consistency=linearizable&key=" + key());
-      if (answer.meaning() == KvResponse.Meaning.ABSENT) {
+      KvResponse response = reader.read(node, "/get?consistency=linearizable&key=" + key());
+      if (response.meaning() == KvResponse.Meaning.ABSENT) {
         if (acknowledged > 0) {
           wrong.add(key() + " is missing on n" + (node + 1));
         }
         return true;
       }
-      if (answer.meaning() != KvResponse.Meaning.OK) {
+      if (response.meaning() != KvResponse.Meaning.OK) {
         return false;
       }
-      String value = new String(answer.value(), StandardCharsets.ISO_8859_1);
+      String value = new String(response.value(), StandardCharsets.ISO_8859_1);
       int found = Integer.parseInt(value.substring(0, value.indexOf(' ')));
       if (found < acknowledged || found > written || !value.equals(value(found, value.length()))) {
         wrong.add(key() + " has " + found + " on n" + (node + 1) + ", not " + acknowledged);

@@ -57,9 +57,9 @@ public final class LevelWorkload implements Workload {
           .append(key)
           .append("\",\"val\":\"old\"}\n");
     }
-    KvResponse answer =
+    KvResponse response =
         session.write(session.anyNode(), "/batch", lines.toString(), Optional.empty());
-    String text = answer.reply().map(HttpReply::text).orElse("");
+    String text = response.reply().map(HttpReply::text).orElse("");
     return text.lines().filter(line -> line.startsWith("{\"status\":200")).count() == BATCH;
   }
 
@@ -109,11 +109,11 @@ public final class LevelWorkload implements Workload {
 
   private static JSONObject ask(WorkloadClient session, int node, String target)
       throws IOException {
-    KvResponse answer = session.read(node, target);
-    if (answer.meaning() != KvResponse.Meaning.OK) {
-      throw new IOException(target + ": " + answer.detail());
+    KvResponse response = session.read(node, target);
+    if (response.meaning() != KvResponse.Meaning.OK) {
+      throw new IOException(target + ": " + response.detail());
     }
-    return JSON.parseObject(answer.reply().orElseThrow().text());
+    return JSON.parseObject(response.reply().orElseThrow().text());
   }
 
   @Override

@@ -68,14 +68,14 @@ final class QueueConsumer implements AutoCloseable {
       return;
     }
     try {
-      connection.poll(time).ifPresent(this::answered);
+      connection.poll(time).ifPresent(this::responded);
     } catch (IOException e) {
       note(Optional.empty(), Timeline.End.UNKNOWN);
       end(upUntil);
     }
   }
 
-  private void answered(Object reply) {
+  private void responded(Object reply) {
     upUntil = invokedAt;
     if (reply instanceof Refusal) {
       note(Optional.empty(), Timeline.End.UNKNOWN);

@@ -119,11 +119,11 @@ public final class RangeWorkload implements Workload {
     String target = asked.target(names.prefix());
     String cursor = "";
     while (cursor != null) {
-      KvResponse answer = session.read(nodes.getAsInt(), target + "&cursor=" + cursor);
-      if (answer.meaning() != KvResponse.Meaning.OK || answer.stale()) {
+      KvResponse response = session.read(nodes.getAsInt(), target + "&cursor=" + cursor);
+      if (response.meaning() != KvResponse.Meaning.OK || response.stale()) {
         return false;
       }
-      JSONObject page = JSON.parseObject(answer.reply().orElseThrow().text());
+      JSONObject page = JSON.parseObject(response.reply().orElseThrow().text());
       addTo(shown, page.getJSONArray("records"));
       cursor = page.getString("cursor");
       pages.incrementAndGet();

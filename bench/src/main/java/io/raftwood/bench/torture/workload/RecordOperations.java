@@ -28,56 +28,56 @@ final class RecordOperations {
    */
   KvResponse call(String key, Action action, Supplier<KvResponse> request, Optional<String> value) {
     HistoryRecorder.Invocation call = recorder.invoke(client, key, action);
-    KvResponse answer = request.get();
-    call.complete(outcome(action, answer, value));
-    return answer;
+    KvResponse response = request.get();
+    call.complete(outcome(action, response, value));
+    return response;
   }
 
   /** Carries out a write as often as it takes to know what happened, or until that seems vain. */
   KvResponse untilKnown(String key, Action action, Supplier<KvResponse> request) {
     HistoryRecorder.Invocation call = recorder.invoke(client, key, action);
     boolean maybeDone = false;
-    KvResponse answer = request.get();
-    for (int i = 1; i < TRIES && !told(answer); i++) {
-      maybeDone |= answer.meaning() == KvResponse.Meaning.UNKNOWN;
+    KvResponse response = request.get();
+    for (int i = 1; i < TRIES && !told(response); i++) {
+      maybeDone |= response.meaning() == KvResponse.Meaning.UNKNOWN;
       Pace.afterFailure();
-      answer = request.get();
+      response = request.get();
     }
-    OperationOutcome outcome = outcome(action, answer, Optional.empty());
+    OperationOutcome outcome = outcome(action, response, Optional.empty());
     // The last try certainly failed, but an earlier one may have happened.
     boolean open = maybeDone && outcome instanceof OperationOutcome.Failed;
     call.complete(open ? new OperationOutcome.Unknown() : outcome);
-    return answer;
+    return response;
   }
 
   /** Whether the answer says what happened. */
-  static boolean told(KvResponse answer) {
-    return answer.meaning() != KvResponse.Meaning.UNKNOWN
-        && answer.meaning() != KvResponse.Meaning.FAILED;
+  static boolean told(KvResponse response) {
+    return response.meaning() != KvResponse.Meaning.UNKNOWN
+        && response.meaning() != KvResponse.Meaning.FAILED;
   }
 
-  /** What {@code answer} means in a history. */
-  static OperationOutcome outcome(Action action, KvResponse answer, Optional<String> value) {
+  /** What {@code response} means in a history. */
+  static OperationOutcome outcome(Action action, KvResponse response, Optional<String> value) {
     // A stale answer promises nothing, so it is no evidence either.
-    if (answer.stale()) {
+    if (response.stale()) {
       return new OperationOutcome.Failed();
     }
-    return switch (answer.meaning()) {
-      case OK -> done(action, answer, value);
+    return switch (response.meaning()) {
+      case OK -> done(action, response, value);
       case ABSENT -> new OperationOutcome.Absent();
-      case CONFLICT -> new OperationOutcome.VersionMismatch(answer.version());
+      case CONFLICT -> new OperationOutcome.VersionMismatch(response.version());
       case UNKNOWN -> new OperationOutcome.Unknown();
       case FAILED -> new OperationOutcome.Failed();
     };
   }
 
-  private static OperationOutcome done(Action action, KvResponse answer, Optional<String> value) {
+  private static OperationOutcome done(Action action, KvResponse response, Optional<String> value) {
     return action.readOnly()
-        ? OperationOutcome.read(answer.version(), value.orElseGet(() -> text(answer)))
-        : OperationOutcome.written(answer.version());
+        ? OperationOutcome.read(response.version(), value.orElseGet(() -> text(response)))
+        : OperationOutcome.written(response.version());
   }
 
-  private static String text(KvResponse answer) {
-    return new String(answer.value(), StandardCharsets.ISO_8859_1);
+  private static String text(KvResponse response) {
+    return new String(response.value(), StandardCharsets.ISO_8859_1);
   }
 }

@@ -51,11 +51,11 @@ final class RedisConnection implements AutoCloseable {
     }
     try {
       send(calls);
-      List<Object> answers = new ArrayList<>();
+      List<Object> replies = new ArrayList<>();
       for (int i = 0; i < calls.length; i++) {
-        answers.add(reply());
+        replies.add(reply());
       }
-      return answers;
+      return replies;
     } catch (IOException e) {
       close();
       throw e;

@@ -91,11 +91,11 @@ public final class RegisterWorkload implements Workload {
       if (choice < 4) {
         return RecordOperations.told(putForAWhile(node));
       }
-      KvResponse answer = operation(key, node, choice);
-      if (answer.version() > 0) {
-        versions.put(key, answer.version());
+      KvResponse response = operation(key, node, choice);
+      if (response.version() > 0) {
+        versions.put(key, response.version());
       }
-      return RecordOperations.told(answer);
+      return RecordOperations.told(response);
     }
 
     @Override
@@ -136,19 +136,19 @@ public final class RegisterWorkload implements Workload {
     }
 
     KvResponse get2(int node, String key) {
-      KvResponse answer =
+      KvResponse response =
           calls.call(
               key,
               new Action.Get(),
               () -> session.read(node, "/get2?key=" + key),
               Optional.empty());
       boolean unlike =
-          answer.detail().contains("diverged")
-              || answer.reply().flatMap(reply -> reply.header("Version1")).isPresent();
+          response.detail().contains("diverged")
+              || response.reply().flatMap(reply -> reply.header("Version1")).isPresent();
       if (unlike) {
-        divergences.add(key + ": " + answer.detail());
+        divergences.add(key + ": " + response.detail());
       }
-      return answer;
+      return response;
     }
 
     private KvResponse put(int node, String key, long version) {

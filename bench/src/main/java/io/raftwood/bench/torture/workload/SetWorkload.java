@@ -121,14 +121,14 @@ public final class SetWorkload implements Workload {
     private boolean addOnce() {
       added++;
       String member = "m" + number + "-" + added;
-      KvResponse answer =
+      KvResponse response =
           session.write(session.anyNode(), "/sadd?tb=torture_set", member, Optional.empty());
-      if (answer.meaning() == KvResponse.Meaning.OK) {
+      if (response.meaning() == KvResponse.Meaning.OK) {
         acknowledged.add(member);
-      } else if (answer.meaning() != KvResponse.Meaning.FAILED) {
+      } else if (response.meaning() != KvResponse.Meaning.FAILED) {
         unknown.add(member);
       }
-      return answer.meaning() == KvResponse.Meaning.OK;
+      return response.meaning() == KvResponse.Meaning.OK;
     }
 
     KvResponse find(int node, String member, String consistency) {
@@ -169,19 +169,19 @@ public final class SetWorkload implements Workload {
       while (page == PAGE) {
         String target =
             "/smembers?tb=torture_set&peer=" + peer + "&size=" + PAGE + "&offset=" + members.size();
-        KvResponse answer = session.read(peer, target);
-        boolean none = answer.meaning() == KvResponse.Meaning.ABSENT;
-        if (answer.meaning() != KvResponse.Meaning.OK && !none) {
-          throw new IOException("smembers: " + answer.detail());
+        KvResponse response = session.read(peer, target);
+        boolean none = response.meaning() == KvResponse.Meaning.ABSENT;
+        if (response.meaning() != KvResponse.Meaning.OK && !none) {
+          throw new IOException("smembers: " + response.detail());
         }
-        page = none ? 0 : addTo(members, answer);
+        page = none ? 0 : addTo(members, response);
       }
       return members;
     }
 
-    private int addTo(List<String> members, KvResponse answer) throws IOException {
+    private int addTo(List<String> members, KvResponse response) throws IOException {
       try {
-        JSONArray elements = JSON.parseArray(answer.reply().orElseThrow().text());
+        JSONArray elements = JSON.parseArray(response.reply().orElseThrow().text());
         for (int i = 0; i < elements.size(); i++) {
           byte[] raw = Base64.getDecoder().decode(elements.getJSONObject(i).getString("key"));
           members.add(new String(raw, StandardCharsets.US_ASCII));

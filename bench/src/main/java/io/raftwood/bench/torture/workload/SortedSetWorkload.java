@@ -102,11 +102,11 @@ public final class SortedSetWorkload implements Workload {
       if (choice < 20) {
         return page(node, table, choice < 8 ? "" : "&consistency=linearizable");
       }
-      KvResponse answer = operation(node, table, member, choice);
-      if (answer.version() > 0) {
-        versions.put(table + member, answer.version());
+      KvResponse response = operation(node, table, member, choice);
+      if (response.version() > 0) {
+        versions.put(table + member, response.version());
       }
-      return RecordOperations.told(answer);
+      return RecordOperations.told(response);
     }
 
     @Override
@@ -149,21 +149,21 @@ public final class SortedSetWorkload implements Workload {
         reads.add(recorder.invoke(number, table + "/" + member(i), new Action.Get()));
       }
       String target = "/zrangebyrank?tb=" + table + "&offset=0&size=100&noval=false" + consistency;
-      KvResponse answer = session.read(node, target);
-      boolean absent = answer.meaning() == KvResponse.Meaning.ABSENT;
-      if (answer.stale() || (answer.meaning() != KvResponse.Meaning.OK && !absent)) {
+      KvResponse response = session.read(node, target);
+      boolean absent = response.meaning() == KvResponse.Meaning.ABSENT;
+      if (response.stale() || (response.meaning() != KvResponse.Meaning.OK && !absent)) {
         reads.forEach(read -> read.complete(new OperationOutcome.Failed()));
         return false;
       }
-      Map<String, OperationOutcome> found = absent ? Map.of() : elements(answer);
+      Map<String, OperationOutcome> found = absent ? Map.of() : elements(response);
       for (int i = 0; i < MEMBERS; i++) {
         reads.get(i).complete(found.getOrDefault(member(i), new OperationOutcome.Absent()));
       }
       return true;
     }
 
-    private Map<String, OperationOutcome> elements(KvResponse answer) {
-      JSONArray elements = JSON.parseArray(answer.reply().orElseThrow().text());
+    private Map<String, OperationOutcome> elements(KvResponse response) {
+      JSONArray elements = JSON.parseArray(response.reply().orElseThrow().text());
       Map<String, OperationOutcome> found = new HashMap<>();
       long last = Long.MIN_VALUE;
       for (int i = 0; i < elements.size(); i++) {

@@ -23,9 +23,9 @@ final class TransactionModel {
   /**
    * A transaction, which the model has carried out already.
    *
-   * @param answer its lines, as {@link #summary} gives them
+   * @param response its lines, as {@link #summary} gives them
    */
-  record Asked(String body, List<String> answer) {}
+  record Asked(String body, List<String> response) {}
 
   private record Stored(long version, int value) {}
 
@@ -99,7 +99,7 @@ final class TransactionModel {
     String body = String.join("\n", lines.stream().map(JSONObject::toString).toList());
     int unmet = firstUnmet(lines);
     String branch = unmet == 0 ? "then" : "else";
-    List<String> answer = new ArrayList<>(List.of(branch + " " + unmet));
+    List<String> response = new ArrayList<>(List.of(branch + " " + unmet));
     Map<String, Stored> changed = new HashMap<>(records);
     for (int number = 1; number <= lines.size(); number++) {
       JSONObject line = lines.get(number - 1);
@@ -109,10 +109,10 @@ final class TransactionModel {
       if (line.containsKey("ver") && line.getLongValue("ver") != version(changed, line)) {
         return new Asked(body, List.of("call-refused:line " + number + ": version-conflict"));
       }
-      answer.add(apply(changed, line.getString(branch), line));
+      response.add(apply(changed, line.getString(branch), line));
     }
     records = changed;
-    return new Asked(body, answer);
+    return new Asked(body, response);
   }
 
   /** The number of the first line with a condition that does not hold; 0 if there is none. */

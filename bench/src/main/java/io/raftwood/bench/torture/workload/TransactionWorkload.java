@@ -21,7 +21,7 @@ public final class TransactionWorkload implements Workload {
 
   private final Queue<Transactions> clients = new ConcurrentLinkedQueue<>();
   private final Queue<String> wrong = new ConcurrentLinkedQueue<>();
-  private final AtomicLong answered = new AtomicLong();
+  private final AtomicLong responded = new AtomicLong();
   private final AtomicLong repeated = new AtomicLong();
 
   @Override
@@ -55,9 +55,9 @@ public final class TransactionWorkload implements Workload {
       return List.of(CheckResult.failed(name, wrong.size() + " differ, first " + wrong.peek()));
     }
     return List.of(
-        answered.get() == 0
+        responded.get() == 0
             ? CheckResult.unknown(name, "none was answered")
-            : CheckResult.passed(name, answered + " transactions, " + repeated + " repetitions"));
+            : CheckResult.passed(name, responded + " transactions, " + repeated + " repetitions"));
   }
 
   @Override
@@ -87,7 +87,7 @@ public final class TransactionWorkload implements Workload {
           repeated.incrementAndGet();
           return told;
         }
-        answered.incrementAndGet();
+        responded.incrementAndGet();
         begin(model.next());
       }
       return true;
@@ -99,16 +99,16 @@ public final class TransactionWorkload implements Workload {
     }
 
     private boolean send(int node) {
-      Optional<List<String>> answer =
+      Optional<List<String>> response =
           session
               .write(node, "/txn", open.body(), Optional.of(prefix + id))
               .reply()
               .filter(reply -> reply.status() == 200 || reply.status() == 409)
               .map(TransactionModel::summary);
-      answer
-          .filter(lines -> !lines.equals(open.answer()))
+      response
+          .filter(lines -> !lines.equals(open.response()))
           .ifPresent(lines -> wrong.add(lines + " to " + open));
-      return answer.isPresent();
+      return response.isPresent();
     }
 
     void finish() throws IOException {

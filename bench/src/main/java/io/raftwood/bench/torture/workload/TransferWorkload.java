@@ -149,11 +149,11 @@ public final class TransferWorkload implements Workload {
 
     boolean send() {
       Optional<String> id = Optional.of("transfer-" + number + "-" + ids);
-      KvResponse answer = session.write(session.anyNode(), "/txn", transfer.orElseThrow(), id);
-      if (answer.meaning() != KvResponse.Meaning.OK) {
+      KvResponse response = session.write(session.anyNode(), "/txn", transfer.orElseThrow(), id);
+      if (response.meaning() != KvResponse.Meaning.OK) {
         return false;
       }
-      if (lines(answer).get(0).getString("branch").equals("then")) {
+      if (lines(response).get(0).getString("branch").equals("then")) {
         done.incrementAndGet();
       }
       transfer = Optional.empty();
@@ -201,24 +201,27 @@ public final class TransferWorkload implements Workload {
 
     /** The scores that are read together; 0 where there is none. */
     private Optional<long[]> ask(int node, String reads) {
-      KvResponse answer = session.write(node, "/txn", reads, Optional.empty());
-      return answer.meaning() == KvResponse.Meaning.OK
+      KvResponse response = session.write(node, "/txn", reads, Optional.empty());
+      return response.meaning() == KvResponse.Meaning.OK
           ? Optional.of(
-              lines(answer).stream().skip(1).mapToLong(line -> line.getLongValue("body")).toArray())
+              lines(response).stream()
+                  .skip(1)
+                  .mapToLong(line -> line.getLongValue("body"))
+                  .toArray())
           : Optional.empty();
     }
 
-    private List<JSONObject> lines(KvResponse answer) {
+    private List<JSONObject> lines(KvResponse response) {
       List<JSONObject> lines = new ArrayList<>();
       try {
-        answer
+        response
             .reply()
             .orElseThrow()
             .text()
             .lines()
             .forEach(line -> lines.add(JSON.parseObject(line)));
       } catch (JSONException e) {
-        throw new IllegalStateException("/txn answered no JSON: " + answer, e);
+        throw new IllegalStateException("/txn answered no JSON: " + response, e);
       }
       return lines;
     }

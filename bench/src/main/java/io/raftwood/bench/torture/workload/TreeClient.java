@@ -119,22 +119,22 @@ final class TreeClient implements Workload.Client {
             ? Optional.of("tree-" + number + "-" + nextValue())
             : Optional.empty();
     HistoryRecorder.Invocation record = notes.recorder().invoke(number, key, action);
-    TreeResponse answer = session.tree(session.anyNode(), call, true, id, pairs);
+    TreeResponse response = session.tree(session.anyNode(), call, true, id, pairs);
     boolean maybeDone = false;
-    for (int i = 1; i < TRIES && id.isPresent() && !told(answer); i++) {
-      maybeDone |= answer.meaning() == KvResponse.Meaning.UNKNOWN;
+    for (int i = 1; i < TRIES && id.isPresent() && !told(response); i++) {
+      maybeDone |= response.meaning() == KvResponse.Meaning.UNKNOWN;
       Pace.afterFailure();
-      answer = session.tree(session.anyNode(), call, true, id, pairs);
+      response = session.tree(session.anyNode(), call, true, id, pairs);
     }
-    OperationOutcome outcome = outcome(action, answer);
+    OperationOutcome outcome = outcome(action, response);
     boolean open = maybeDone && outcome instanceof OperationOutcome.Failed;
     record.complete(open ? new OperationOutcome.Unknown() : outcome);
-    return told(answer);
+    return told(response);
   }
 
-  private static OperationOutcome outcome(Action action, TreeResponse answer) {
-    return switch (answer.meaning()) {
-      case OK -> done(action, answer);
+  private static OperationOutcome outcome(Action action, TreeResponse response) {
+    return switch (response.meaning()) {
+      case OK -> done(action, response);
       case CONFLICT -> new OperationOutcome.Kept();
       case UNKNOWN -> new OperationOutcome.Unknown();
       // The tree is there all the time: that it is not is explained by nothing.
@@ -143,14 +143,14 @@ final class TreeClient implements Workload.Client {
     };
   }
 
-  private static OperationOutcome done(Action action, TreeResponse answer) {
+  private static OperationOutcome done(Action action, TreeResponse response) {
     if (action instanceof Action.Insert) {
-      return answer.data().isPresent()
+      return response.data().isPresent()
           ? OperationOutcome.written(THERE)
           : new OperationOutcome.Kept();
     }
     if (action instanceof Action.Remove) {
-      boolean existed = answer.envelope().getBooleanValue("existed");
+      boolean existed = response.envelope().getBooleanValue("existed");
       return existed ? OperationOutcome.written(THERE) : new OperationOutcome.Absent();
     }
     return OperationOutcome.written(THERE);
@@ -159,7 +159,7 @@ final class TreeClient implements Workload.Client {
   private boolean get(int node, String key, String consistency) {
     HistoryRecorder.Invocation record = notes.recorder().invoke(number, key, new Action.Get());
     long start = session.now();
-    TreeResponse answer =
+    TreeResponse response =
         session.tree(
             node,
             "get",
@@ -171,17 +171,17 @@ final class TreeClient implements Workload.Client {
             key,
             "consistency",
             consistency);
-    boolean noTree = answer.meaning() == KvResponse.Meaning.ABSENT;
+    boolean noTree = response.meaning() == KvResponse.Meaning.ABSENT;
     OperationOutcome otherwise =
         noTree ? OperationOutcome.written(-1) : new OperationOutcome.Failed();
-    record.complete(answer.ok() ? read(answer.data()) : otherwise);
-    if (!answer.ok()) {
+    record.complete(response.ok() ? read(response.data()) : otherwise);
+    if (!response.ok()) {
       return false;
     }
     seen.remove(key);
-    answer.data().ifPresent(value -> seen.put(key, value));
-    if (answer.data().isPresent()) {
-      long version = answer.envelope().getLongValue("version");
+    response.data().ifPresent(value -> seen.put(key, value));
+    if (response.data().isPresent()) {
+      long version = response.envelope().getLongValue("version");
       notes.versions().add(Observation.of(key, false, start, session.now(), version));
     }
     return true;
@@ -199,11 +199,11 @@ final class TreeClient implements Workload.Client {
     for (String one : shared) {
       probes.put(one, notes.recorder().invoke(number, one, new Action.Probe()));
     }
-    TreeResponse answer =
+    TreeResponse response =
         session.tree(
             node, "seek", false, Optional.empty(), "tree_id", TreeWorkload.TREE, "key", key);
-    JSONArray beside = answer.ok() ? answer.envelope().getJSONArray("data") : new JSONArray();
-    boolean exact = answer.envelope().getBooleanValue("exact");
+    JSONArray beside = response.ok() ? response.envelope().getJSONArray("data") : new JSONArray();
+    boolean exact = response.envelope().getBooleanValue("exact");
     probes.forEach(
         (one, probe) ->
             probe.complete(
@@ -217,7 +217,7 @@ final class TreeClient implements Workload.Client {
         notes.disorders().add("seek " + key + ": " + beside);
       }
     }
-    return answer.ok();
+    return response.ok();
   }
 
   private static OperationOutcome probed(
@@ -241,15 +241,15 @@ final class TreeClient implements Workload.Client {
     for (String key : keys) {
       reads.put(key, notes.recorder().invoke(number, key, new Action.Get()));
     }
-    TreeResponse answer =
+    TreeResponse response =
         session.tree(
             node, "range", false, Optional.empty(), "tree_id", TreeWorkload.TREE, "limit", "10000");
-    boolean whole = answer.ok() && !answer.envelope().getBooleanValue("more");
+    boolean whole = response.ok() && !response.envelope().getBooleanValue("more");
     if (!whole) {
       reads.values().forEach(read -> read.complete(new OperationOutcome.Failed()));
       return Optional.empty();
     }
-    JSONArray entries = answer.envelope().getJSONArray("data");
+    JSONArray entries = response.envelope().getJSONArray("data");
     Map<String, String> found = new LinkedHashMap<>();
     String last = "";
     for (int i = 0; i < entries.size(); i++) {
@@ -267,7 +267,7 @@ final class TreeClient implements Workload.Client {
   /** The number as it is now. */
   Optional<Long> readNumber(int node, String consistency) {
     long start = session.now();
-    TreeResponse answer =
+    TreeResponse response =
         session.tree(
             node,
             "get",
@@ -279,7 +279,7 @@ final class TreeClient implements Workload.Client {
             TreeWorkload.NUMBER,
             "consistency",
             consistency);
-    Optional<Long> value = answer.ok() ? answer.data().map(Long::parseLong) : Optional.empty();
+    Optional<Long> value = response.ok() ? response.data().map(Long::parseLong) : Optional.empty();
     value.ifPresent(
         now ->
             notes
@@ -294,7 +294,7 @@ final class TreeClient implements Workload.Client {
       return false;
     }
     long start = session.now();
-    TreeResponse answer =
+    TreeResponse response =
         session.tree(
             session.anyNode(),
             "setcas",
@@ -308,19 +308,19 @@ final class TreeClient implements Workload.Client {
             now.get().toString(),
             "value",
             Long.toString(now.get() + 1));
-    if (answer.ok()) {
+    if (response.ok()) {
       notes
           .numbers()
           .add(Observation.of(TreeWorkload.NUMBER, true, start, session.now(), now.get() + 1));
-    } else if (answer.meaning() == KvResponse.Meaning.UNKNOWN) {
+    } else if (response.meaning() == KvResponse.Meaning.UNKNOWN) {
       notes.numbers().add(Observation.unknown(TreeWorkload.NUMBER, start));
     }
-    return told(answer);
+    return told(response);
   }
 
-  private static boolean told(TreeResponse answer) {
-    return answer.meaning() != KvResponse.Meaning.UNKNOWN
-        && answer.meaning() != KvResponse.Meaning.FAILED;
+  private static boolean told(TreeResponse response) {
+    return response.meaning() != KvResponse.Meaning.UNKNOWN
+        && response.meaning() != KvResponse.Meaning.FAILED;
   }
 
   private String nextValue() {

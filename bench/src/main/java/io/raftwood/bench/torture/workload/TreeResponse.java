@@ -16,16 +16,16 @@ import java.util.Set;
  * @param detail for people
  */
 record TreeResponse(KvResponse.Meaning meaning, JSONObject envelope, String detail) {
-  /** The meaning of {@code answer}, whose status says nothing of trees. */
-  static TreeResponse of(KvResponse answer, boolean write) {
+  /** The meaning of {@code response}, whose status says nothing of trees. */
+  static TreeResponse of(KvResponse response, boolean write) {
     KvResponse.Meaning unclear = write ? KvResponse.Meaning.UNKNOWN : KvResponse.Meaning.FAILED;
-    if (answer.meaning() != KvResponse.Meaning.OK) {
-      return new TreeResponse(answer.meaning(), new JSONObject(), answer.detail());
+    if (response.meaning() != KvResponse.Meaning.OK) {
+      return new TreeResponse(response.meaning(), new JSONObject(), response.detail());
     }
     try {
-      JSONObject envelope = JSON.parseObject(answer.value());
+      JSONObject envelope = JSON.parseObject(response.value());
       int code = envelope.getIntValue("code");
-      String token = answer.reply().flatMap(reply -> reply.header("Error")).orElse("");
+      String token = response.reply().flatMap(reply -> reply.header("Error")).orElse("");
       boolean nothingDone = Set.of("overloaded", "no-quorum", "disk-full").contains(token);
       KvResponse.Meaning meaning =
           switch (code) {

@@ -95,21 +95,21 @@ final class TreeShape {
   }
 
   private Optional<String> property(String id, String name) throws IOException {
-    JSONObject answer = call("getmetaprop", "node_id", id, "prop_name", name);
-    return Optional.ofNullable(answer.getString("data"));
+    JSONObject response = call("getmetaprop", "node_id", id, "prop_name", name);
+    return Optional.ofNullable(response.getString("data"));
   }
 
   private JSONObject call(String name, String... pairs) throws IOException {
-    List<JSONObject> answers = new ArrayList<>();
+    List<JSONObject> responses = new ArrayList<>();
     FinalReads.require(
         name + " " + String.join(" ", pairs),
         () -> {
-          TreeResponse answer =
+          TreeResponse response =
               session.tree(session.anyNode(), name, false, Optional.empty(), pairs);
-          answers.add(answer.envelope());
-          return answer.ok();
+          responses.add(response.envelope());
+          return response.ok();
         });
-    return answers.get(answers.size() - 1);
+    return responses.get(responses.size() - 1);
   }
 
   private void check(Node node, boolean root) {

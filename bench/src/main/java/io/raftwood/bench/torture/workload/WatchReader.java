@@ -18,7 +18,7 @@ final class WatchReader implements Workload.Client {
   private static final Duration PATIENCE = Duration.ofMillis(100);
 
   /** A node that can answer does so within a second, if nothing has changed. */
-  private static final Duration ANSWER = Duration.ofSeconds(5);
+  private static final Duration RESPONSE = Duration.ofSeconds(5);
 
   private static final int PERCENT = 100;
   private static final int STEPS_WITHOUT_READING = 100;
@@ -121,7 +121,7 @@ final class WatchReader implements Workload.Client {
 
   /** Has one node say at once where it is now. */
   boolean ask(int node) {
-    return connect(node, WatchLine.Format.LIST) && read(ANSWER) && stream.isEmpty();
+    return connect(node, WatchLine.Format.LIST) && read(RESPONSE) && stream.isEmpty();
   }
 
   private void beginAgain() {
@@ -177,11 +177,11 @@ final class WatchReader implements Workload.Client {
     }
   }
 
-  private void take(WatchLine answer) {
-    seen.addAll(answer.changes());
-    synced |= answer.synced();
-    answer.cursor().ifPresent(next -> cursor = next);
-    answer.gone().ifPresent(this::forget);
+  private void take(WatchLine response) {
+    seen.addAll(response.changes());
+    synced |= response.synced();
+    response.cursor().ifPresent(next -> cursor = next);
+    response.gone().ifPresent(this::forget);
     lastLine = endpoints.timeline().now();
   }
 

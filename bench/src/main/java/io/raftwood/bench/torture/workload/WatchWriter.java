@@ -158,18 +158,18 @@ final class WatchWriter implements Workload.Client {
   }
 
   private Response send(String target, String body) {
-    KvResponse answer = session.write(session.anyNode(), target, body, id());
-    return new Response(answer.meaning(), answer.version());
+    KvResponse response = session.write(session.anyNode(), target, body, id());
+    return new Response(response.meaning(), response.version());
   }
 
   private Response entry(boolean deletes, String key) {
     int node = session.anyNode();
-    TreeResponse answer =
+    TreeResponse response =
         deletes
             ? session.tree(node, "delete", true, id(), "tree_id", table, "key", key)
             : session.tree(
                 node, "insert", true, id(), "tree_id", table, "key", key, "value", value());
-    return new Response(answer.meaning(), WatchedChange.ANY);
+    return new Response(response.meaning(), WatchedChange.ANY);
   }
 
   private Optional<String> id() {
@@ -182,9 +182,9 @@ final class WatchWriter implements Workload.Client {
   /** Repeats a write until it is known to have happened, or that seems vain. */
   private boolean untilKnown(String what, Supplier<Response> request) {
     for (int attempt = 0; attempt < RecordOperations.TRIES; attempt++) {
-      Response answer = request.get();
-      if (answer.meaning == KvResponse.Meaning.OK) {
-        changes.happened(new WatchedChange(what, answer.version));
+      Response response = request.get();
+      if (response.meaning == KvResponse.Meaning.OK) {
+        changes.happened(new WatchedChange(what, response.version));
         return true;
       }
       Pace.afterFailure();

@@ -79,10 +79,10 @@ final class WorkloadClient implements AutoCloseable {
     idempotencyKey.ifPresent(id -> headers.add(new HttpReply.Header("Idempotency-Key", id)));
     byte[] body = form.toString().getBytes(StandardCharsets.US_ASCII);
     long start = now();
-    TreeResponse answer =
+    TreeResponse response =
         TreeResponse.of(nodes.get(node).ask("POST", "/dt/" + call, headers, body, write), write);
-    note(node, start, answer.meaning());
-    return answer;
+    note(node, start, response.meaning());
+    return response;
   }
 
   @Override
@@ -98,9 +98,9 @@ final class WorkloadClient implements AutoCloseable {
       byte[] body,
       boolean write) {
     long start = now();
-    KvResponse answer = nodes.get(node).ask(method, target, headers, body, write);
-    note(node, start, answer.meaning());
-    return answer;
+    KvResponse response = nodes.get(node).ask(method, target, headers, body, write);
+    note(node, start, response.meaning());
+    return response;
   }
 
   private void note(int node, long start, KvResponse.Meaning meaning) {

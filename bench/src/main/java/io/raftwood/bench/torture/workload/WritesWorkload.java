@@ -111,9 +111,9 @@ public final class WritesWorkload implements Workload {
     FinalReads.require(
         "get " + key,
         () -> {
-          KvResponse answer = session.read(session.anyNode(), target);
-          told.add(answer);
-          return RecordOperations.told(answer);
+          KvResponse response = session.read(session.anyNode(), target);
+          told.add(response);
+          return RecordOperations.told(response);
         });
     KvResponse last = told.get(told.size() - 1);
     if (last.meaning() == KvResponse.Meaning.ABSENT) {
@@ -147,14 +147,14 @@ public final class WritesWorkload implements Workload {
         written++;
         String key = "w" + number + "-" + written;
         String target = "/put?key=" + key;
-        KvResponse answer =
+        KvResponse response =
             session.write(session.anyNode(), target, valueOf(key), Optional.empty());
-        if (answer.meaning() == KvResponse.Meaning.OK) {
+        if (response.meaning() == KvResponse.Meaning.OK) {
           acknowledged.add(key);
-        } else if (answer.meaning() != KvResponse.Meaning.FAILED) {
+        } else if (response.meaning() != KvResponse.Meaning.FAILED) {
           unknown.add(key);
         }
-        if (answer.meaning() != KvResponse.Meaning.OK) {
+        if (response.meaning() != KvResponse.Meaning.OK) {
           return false;
         }
       }

@@ -51,10 +51,11 @@ class NetworksIT {
 
   private static Process peer(Network network, int node, String java, String role, String host)
       throws IOException {
-    List<String> words = new ArrayList<>(network.enter(node));
-    words.addAll(List.of(java, "-cp", System.getProperty("java.class.path"), Peer.class.getName()));
-    words.addAll(List.of(role, host));
-    return new ProcessBuilder(words).redirectError(ProcessBuilder.Redirect.INHERIT).start();
+    List<String> arguments = new ArrayList<>(network.enter(node));
+    arguments.addAll(
+        List.of(java, "-cp", System.getProperty("java.class.path"), Peer.class.getName()));
+    arguments.addAll(List.of(role, host));
+    return new ProcessBuilder(arguments).redirectError(ProcessBuilder.Redirect.INHERIT).start();
   }
 
   /** One end of a connection, as a process. */

@@ -43,7 +43,7 @@ class ObjectsWorkloadTest {
 
   private static List<CheckResult> results(
       StoredObjects.Defect defect, int lifetimeMax, Duration patience) throws IOException {
-    try (LoopbackServer one = LoopbackServer.ofLines(new StoredObjects(defect)::answer)) {
+    try (LoopbackServer one = LoopbackServer.ofLines(new StoredObjects(defect)::response)) {
       Endpoints endpoints =
           new Endpoints(
               List.of(),

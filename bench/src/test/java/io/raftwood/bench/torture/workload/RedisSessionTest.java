@@ -15,7 +15,7 @@ class RedisSessionTest {
 
   @Test
   void aTransactionAfterReadsWithoutAnAnswerWatchesNothing() throws IOException {
-    try (LoopbackServer server = LoopbackServer.ofLines(RedisSessionTest::answer);
+    try (LoopbackServer server = LoopbackServer.ofLines(RedisSessionTest::reply);
         RedisSession session = session(server)) {
       assertThat(session.watch(0, "a", GET)).isEmpty();
       assertThat(session.transaction(0, GET)).isEqualTo(List.of("1"));
@@ -29,7 +29,7 @@ class RedisSessionTest {
         .redisSession("test", 1);
   }
 
-  private static String answer(String line) {
+  private static String reply(String line) {
     return switch (line.strip()) {
       case "EXEC" -> "*1\r\n$1\r\n1\r\n";
       case "GET a" -> "-TRYAGAIN overloaded, nothing was done\r\n";

@@ -26,11 +26,11 @@ class RedisStringsTest {
     "false, +OK, FAILED, FAILED",
     "true, -TRYAGAIN nothing was done, FAILED, PASSED"
   })
-  void onlyAnUntrueAnswerFails(boolean done, String said, Status registers, Status pipelines)
+  void onlyAnUntrueReplyFails(boolean done, String said, Status registers, Status pipelines)
       throws IOException {
     RedisStrings strings = new RedisStrings();
     try (LoopbackServer server =
-            LoopbackServer.ofLines(line -> answer(line.strip().split(" "), done, said) + "\r\n");
+            LoopbackServer.ofLines(line -> reply(line.strip().split(" "), done, said) + "\r\n");
         RedisSession session =
             new Endpoints(
                     List.of(), List.of(server.address()), Duration.ofSeconds(30), new Timeline(), 7)
@@ -44,20 +44,20 @@ class RedisStringsTest {
     assertThat(strings.checkPipelines().status()).isEqualTo(pipelines);
   }
 
-  private String answer(String[] words, boolean done, String said) {
-    String key = words[1];
+  private String reply(String[] arguments, boolean done, String said) {
+    String key = arguments[1];
     String old = values.getOrDefault(key, "0");
-    return switch (words[0]) {
+    return switch (arguments[0]) {
       case "SETNX" -> ":1";
       case "GET" -> "+" + old;
-      case "APPEND" -> ":" + values.merge(key, words[2], String::concat).length();
+      case "APPEND" -> ":" + values.merge(key, arguments[2], String::concat).length();
       case "INCR" ->
           old.endsWith("x")
               ? "-ERR value is not an integer or out of range"
               : ":" + values.compute(key, (any, same) -> "" + (Long.parseLong(old) + 1));
       default -> {
         boolean usual = ++sets % 5 != 0;
-        values.put(key, usual || done ? words[2] : old);
+        values.put(key, usual || done ? arguments[2] : old);
         yield usual ? "+OK" : said;
       }
     };

@@ -50,7 +50,7 @@ final class StoredObjects {
   }
 
   /** The answer to one line. */
-  synchronized String answer(String line) {
+  synchronized String response(String line) {
     String call = line.strip();
     if (call.startsWith("WATCH")) {
       watches = true;
@@ -84,9 +84,9 @@ final class StoredObjects {
     boolean refused = calls % REFUSED == 0;
     boolean untold = calls % DONE_UNTOLD == 0 || calls % NOT_DONE_UNTOLD == 0;
     boolean done = refused ? defect == Defect.DOES_WHAT_IT_REFUSES : calls % NOT_DONE_UNTOLD != 0;
-    String answer = done ? work.get() : "";
+    String response = done ? work.get() : "";
     if (!refused && !untold) {
-      return answer;
+      return response;
     }
     // The client ends a connection on which it watches something then.
     watches = false;
@@ -94,30 +94,30 @@ final class StoredObjects {
   }
 
   private String carryOut(String call) {
-    String[] words = call.split(" ");
-    String name = words[1];
+    String[] arguments = call.split(" ");
+    String name = arguments[1];
     if (hidden.containsKey(name)) {
       objects.put(name, hidden.remove(name));
     }
     expire(name);
     Map<String, String> object = objects.computeIfAbsent(name, any -> new TreeMap<>());
-    String answer =
-        switch (words[0]) {
-          case "HSETNX" -> add(object, words[2], words[3], true);
-          case "SADD" -> add(object, words[2], "", true);
-          case "HSET" -> add(object, words[2], words[3], false);
+    String response =
+        switch (arguments[0]) {
+          case "HSETNX" -> add(object, arguments[2], arguments[3], true);
+          case "SADD" -> add(object, arguments[2], "", true);
+          case "HSET" -> add(object, arguments[2], arguments[3], false);
           case "ZADD" ->
-              words[2].equals("NX")
-                  ? add(object, words[4], words[3], true)
-                  : add(object, words[3], words[2], false);
-          case "HDEL", "SREM", "ZREM" -> number(object.remove(words[2]) != null);
-          case "PEXPIRE", "PERSIST", "DEL" -> ofTheWhole(words, object);
-          default -> read(words, object);
+              arguments[2].equals("NX")
+                  ? add(object, arguments[4], arguments[3], true)
+                  : add(object, arguments[3], arguments[2], false);
+          case "HDEL", "SREM", "ZREM" -> number(object.remove(arguments[2]) != null);
+          case "PEXPIRE", "PERSIST", "DEL" -> ofTheWhole(arguments, object);
+          default -> read(arguments, object);
         };
     if (object.isEmpty()) {
       objects.remove(name);
     }
-    return answer;
+    return response;
   }
 
   private String add(Map<String, String> object, String element, String value, boolean onlyNew) {
@@ -130,11 +130,11 @@ final class StoredObjects {
     return number(absent);
   }
 
-  private static String read(String[] words, Map<String, String> object) {
-    return switch (words[0]) {
-      case "SISMEMBER" -> number(object.containsKey(words[2]));
+  private static String read(String[] arguments, Map<String, String> object) {
+    return switch (arguments[0]) {
+      case "SISMEMBER" -> number(object.containsKey(arguments[2]));
       case "HGET", "ZSCORE" ->
-          object.containsKey(words[2]) ? text(object.get(words[2])) : "$-1\r\n";
+          object.containsKey(arguments[2]) ? text(object.get(arguments[2])) : "$-1\r\n";
       case "SMEMBERS" -> list(object.keySet().stream().map(StoredObjects::text).toList());
       default -> {
         List<String> all = new ArrayList<>();
@@ -147,17 +147,17 @@ final class StoredObjects {
     };
   }
 
-  private String ofTheWhole(String[] words, Map<String, String> object) {
+  private String ofTheWhole(String[] arguments, Map<String, String> object) {
     boolean there = !object.isEmpty();
-    if (words[0].equals("PEXPIRE")) {
-      long millis = defect == Defect.EXPIRES_EARLY ? 0 : Long.parseLong(words[2]);
-      ends.put(words[1], System.nanoTime() + millis * 1_000_000);
+    if (arguments[0].equals("PEXPIRE")) {
+      long millis = defect == Defect.EXPIRES_EARLY ? 0 : Long.parseLong(arguments[2]);
+      ends.put(arguments[1], System.nanoTime() + millis * 1_000_000);
       return number(there);
     }
     if (defect != Defect.EXPIRES_NEVERTHELESS) {
-      ends.remove(words[1]);
+      ends.remove(arguments[1]);
     }
-    if (words[0].equals("DEL")) {
+    if (arguments[0].equals("DEL")) {
       object.clear();
     }
     return number(there);

@@ -33,8 +33,8 @@ class TreeResponseTest {
 
   @Test
   void whatIsNoEnvelopeSaysNothing() {
-    assertThat(TreeResponse.of(answer("", "<html>"), true).meaning()).isEqualTo(Meaning.UNKNOWN);
-    assertThat(TreeResponse.of(answer("", "<html>"), false).meaning()).isEqualTo(Meaning.FAILED);
+    assertThat(TreeResponse.of(response("", "<html>"), true).meaning()).isEqualTo(Meaning.UNKNOWN);
+    assertThat(TreeResponse.of(response("", "<html>"), false).meaning()).isEqualTo(Meaning.FAILED);
   }
 
   @Test
@@ -46,10 +46,10 @@ class TreeResponseTest {
   private static Meaning meaning(int code, String token, boolean write) {
     String status = code == 0 ? "success" : "fail";
     String json = "{\"status\":\"" + status + "\",\"code\":" + code + ",\"data\":null}";
-    return TreeResponse.of(answer(token, json), write).meaning();
+    return TreeResponse.of(response(token, json), write).meaning();
   }
 
-  private static KvResponse answer(String token, String body) {
+  private static KvResponse response(String token, String body) {
     List<HttpReply.Header> headers =
         token.isEmpty() ? List.of() : List.of(new HttpReply.Header("Error", token));
     HttpReply reply = new HttpReply(200, headers, body.getBytes(StandardCharsets.US_ASCII));

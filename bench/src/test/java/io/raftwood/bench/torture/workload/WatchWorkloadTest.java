@@ -29,7 +29,7 @@ class WatchWorkloadTest {
   }
 
   private static List<CheckResult> results(int dropped) throws IOException {
-    try (LoopbackServer one = new LoopbackServer(new WatchedStore(dropped)::answer)) {
+    try (LoopbackServer one = new LoopbackServer(new WatchedStore(dropped)::response)) {
       Endpoints endpoints =
           new Endpoints(
               List.of(one.address(), one.address()), Duration.ofSeconds(30), new Timeline(), 7);

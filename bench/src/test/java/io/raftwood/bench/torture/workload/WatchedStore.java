@@ -29,7 +29,7 @@ final class WatchedStore {
   }
 
   /** The answer to a whole request. */
-  synchronized String answer(String request) {
+  synchronized String response(String request) {
     String target = request.split(" ", 3)[1];
     String body = request.substring(request.indexOf("\r\n\r\n") + 4);
     String path = target.split("\\?", 2)[0];

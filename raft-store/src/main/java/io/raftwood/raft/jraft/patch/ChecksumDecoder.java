@@ -26,7 +26,7 @@ final class ChecksumDecoder extends RpcCommandDecoderV2 {
   private static final int LARGE = 1 << 20;
 
   /** The longest value and a little more. */
-  private static final long ROOM_MAX = 33L << 20;
+  private static final long CAPACITY_MAX = 33L << 20;
 
   @Override
   public void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) throws Exception {
@@ -39,7 +39,7 @@ final class ChecksumDecoder extends RpcCommandDecoderV2 {
       throw damaged(context, in, "claims to have " + frame.length() + " bytes");
     }
     if (in.readableBytes() < frame.length()) {
-      makeRoom(in, frame);
+      makeSpace(in, frame);
       return;
     }
     if (!IncomingEntries.admit(context, in, frame)) {
@@ -60,8 +60,8 @@ final class ChecksumDecoder extends RpcCommandDecoderV2 {
   }
 
   /** Once, for the rest of a large message: else all that has come is copied time and again. */
-  private static void makeRoom(ByteBuf in, MessageHead frame) {
-    if (frame.length() > LARGE && frame.length() <= ROOM_MAX) {
+  private static void makeSpace(ByteBuf in, MessageHead frame) {
+    if (frame.length() > LARGE && frame.length() <= CAPACITY_MAX) {
       in.ensureWritable((int) frame.length() - in.readableBytes());
     }
   }

@@ -21,7 +21,7 @@ final class ChecksumEncoder extends RpcCommandEncoderV2 {
   private static final ProtocolSwitch NONE = new ProtocolSwitch();
 
   /** Beside its parts a message has a head and the checksum. */
-  private static final int ROOM = 32;
+  private static final int CAPACITY = 32;
 
   private static final int PIECE = 1 << 20;
 
@@ -32,10 +32,13 @@ final class ChecksumEncoder extends RpcCommandEncoderV2 {
       // The plain encoder copies the whole message for its checksum.
       command.setProtocolSwitch(NONE);
       out.ensureWritable(
-          ROOM + command.getClazzLength() + command.getHeaderLength() + command.getContentLength());
+          CAPACITY
+              + command.getClazzLength()
+              + command.getHeaderLength()
+              + command.getContentLength());
     }
     if (message instanceof ResponseCommand response) {
-      IncomingEntries.answered(context.channel(), response.getId());
+      IncomingEntries.replied(context.channel(), response.getId());
     }
     int start = out.writerIndex();
     super.encode(context, message, out);

@@ -49,8 +49,8 @@ final class IdleCheck implements HeartbeatTrigger {
     @Override
     public void onResponse(InvokeFuture question) {
       try {
-        if (question.waitResponse(0) instanceof ResponseCommand answer
-            && answer.getResponseStatus() == ResponseStatus.SUCCESS) {
+        if (question.waitResponse(0) instanceof ResponseCommand reply
+            && reply.getResponseStatus() == ResponseStatus.SUCCESS) {
           unanswered.set(0);
         }
       } catch (InterruptedException e) {

@@ -59,7 +59,7 @@ final class IncomingEntries {
   }
 
   /** The response to request {@code id} is being written. */
-  static void answered(Channel channel, int id) {
+  static void replied(Channel channel, int id) {
     IncomingEntries incoming = channel.attr(KEY).get();
     if (incoming != null) {
       incoming.release(id);

@@ -28,12 +28,12 @@ import java.util.concurrent.Executor;
 final class InlineReadIndex {
   private static final PrivateField<Object> READS =
       new PrivateField<>(NodeImpl.class, "readOnlyService");
-  private static final Constructor<?> ANSWER = answerConstructor();
+  private static final Constructor<?> REPLY = replyConstructor();
   private static final Executor NETWORK_THREAD = Runnable::run;
 
   private InlineReadIndex() {}
 
-  private static Constructor<?> answerConstructor() {
+  private static Constructor<?> replyConstructor() {
     try {
       Constructor<?> constructor =
           Class.forName(ReadOnlyServiceImpl.class.getName() + "$ReadIndexResponseClosure")
@@ -60,7 +60,7 @@ final class InlineReadIndex {
     ReadIndexState read = new ReadIndexState(new Bytes(context), done, Utils.monotonicMs());
     try {
       return (RpcResponseClosure<ReadIndexResponse>)
-          ANSWER.newInstance(READS.of(node), List.of(read), request);
+          REPLY.newInstance(READS.of(node), List.of(read), request);
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException(e);
     }
@@ -73,9 +73,9 @@ final class InlineReadIndex {
       return false;
     }
     ReadIndexRequest request = request(node).setPeerId(leader.toString()).build();
-    RpcResponseClosure<ReadIndexResponse> answer = onceApplied(node, request, context, done);
+    RpcResponseClosure<ReadIndexResponse> reply = onceApplied(node, request, context, done);
     var unused =
-        client(node).invokeWithDone(leader.getEndpoint(), request, answer, -1, NETWORK_THREAD);
+        client(node).invokeWithDone(leader.getEndpoint(), request, reply, -1, NETWORK_THREAD);
     return true;
   }
 

@@ -14,8 +14,8 @@ import java.util.concurrent.ExecutorService;
  */
 final class InlineResponses extends RpcResponseProcessor {
   @Override
-  public void process(RemotingContext context, RemotingCommand answer, ExecutorService pool) {
+  public void process(RemotingContext context, RemotingCommand reply, ExecutorService pool) {
     SilentConnections.broken(context.getChannelContext().channel());
-    doProcess(context, answer);
+    doProcess(context, reply);
   }
 }

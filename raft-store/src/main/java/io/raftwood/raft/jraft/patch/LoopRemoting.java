@@ -88,9 +88,9 @@ final class LoopRemoting extends RpcClientRemoting {
 
   private void send(
       Connection connection, RemotingCommand request, InvokeCallback callback, int millis) {
-    InvokeFuture answer =
+    InvokeFuture reply =
         createInvokeFuture(connection, request, request.getInvokeContext(), callback);
-    connection.addInvokeFuture(answer);
+    connection.addInvokeFuture(reply);
     Channel channel = connection.getChannel();
     SilentConnections silence = SilentConnections.on(connection);
     silence.asked(System.nanoTime());
@@ -101,7 +101,7 @@ final class LoopRemoting extends RpcClientRemoting {
           fail(connection, id, commandFactory.createTimeoutResponse(connection.getRemoteAddress()));
           silence.gaveUp(connection, System.nanoTime());
         };
-    answer.addTimeout(
+    reply.addTimeout(
         new GivingUp(channel.eventLoop().schedule(giveUp, millis, TimeUnit.MILLISECONDS)));
     ChannelFutureListener sent =
         written -> {
@@ -117,11 +117,11 @@ final class LoopRemoting extends RpcClientRemoting {
   }
 
   private static void fail(Connection connection, int id, RemotingCommand why) {
-    InvokeFuture answer = connection.removeInvokeFuture(id);
-    if (answer != null) {
-      answer.cancelTimeout();
-      answer.putResponse(why);
-      answer.tryAsyncExecuteInvokeCallbackAbnormally();
+    InvokeFuture reply = connection.removeInvokeFuture(id);
+    if (reply != null) {
+      reply.cancelTimeout();
+      reply.putResponse(why);
+      reply.tryAsyncExecuteInvokeCallbackAbnormally();
     }
   }
 

@@ -89,12 +89,12 @@ public class PatchedNode extends NodeImpl {
 
   @Override
   public Message handlePreVoteRequest(RequestVoteRequest request) {
-    Message answer = super.handlePreVoteRequest(request);
-    if (answer instanceof RequestVoteResponse vote && vote.getGranted()) {
+    Message reply = super.handlePreVoteRequest(request);
+    if (reply instanceof RequestVoteResponse vote && vote.getGranted()) {
       splitVotes.granted(
           request.getServerId(), request.getTerm(), getOptions().getElectionTimeoutMs());
     }
-    return answer;
+    return reply;
   }
 
   @Override

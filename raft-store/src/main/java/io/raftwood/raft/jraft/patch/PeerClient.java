@@ -1,12 +1,12 @@
 package io.raftwood.raft.jraft.patch;
 
-import io.raftwood.concurrent.Daemons;
 import com.alipay.remoting.Connection;
 import com.alipay.remoting.ConnectionEventType;
 import com.alipay.remoting.Url;
 import com.alipay.remoting.config.BoltClientOption;
 import com.alipay.remoting.exception.RemotingException;
 import com.alipay.remoting.rpc.RpcClient;
+import io.raftwood.concurrent.Daemons;
 import io.raftwood.peer.tls.PeerRefusedException;
 import io.raftwood.peer.tls.PeerTls;
 import io.raftwood.raft.TestFault;
@@ -39,8 +39,7 @@ public final class PeerClient extends RpcClient {
   private static final int CONNECT_MILLIS = 1000;
 
   private static final ExecutorService DIALERS =
-      Executors.newCachedThreadPool(
-          Daemons.named("raft-dial"));
+      Executors.newCachedThreadPool(Daemons.named("raft-dial"));
 
   private final Map<String, CompletableFuture<Void>> dialing = new ConcurrentHashMap<>();
   private boolean secured;

@@ -54,7 +54,7 @@ final class Reachability {
     }
 
     /** It answered; called for every answer. */
-    void answered() {
+    void replied() {
       if (silent) {
         endSilence();
       }

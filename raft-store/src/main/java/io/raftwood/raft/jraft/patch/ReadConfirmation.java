@@ -122,7 +122,7 @@ final class ReadConfirmation {
       return false;
     }
     confirmation.ask(
-        voters, (voter, answer) -> InlineReadIndex.askVoter(leader, term, voter, answer));
+        voters, (voter, reply) -> InlineReadIndex.askVoter(leader, term, voter, reply));
     return true;
   }
 
@@ -157,7 +157,7 @@ final class ReadConfirmation {
   private void ask(
       List<PeerId> voters, BiConsumer<PeerId, RpcResponseClosure<AppendEntriesResponse>> send) {
     if (voters.isEmpty()) {
-      answer(ballot.isGranted());
+      reply(ballot.isGranted());
       return;
     }
     awaited = voters.size();
@@ -166,7 +166,7 @@ final class ReadConfirmation {
     }
   }
 
-  private void answered(PeerId voter, boolean follows) {
+  private void replied(PeerId voter, boolean follows) {
     boolean confirmed;
     synchronized (this) {
       awaited--;
@@ -179,10 +179,10 @@ final class ReadConfirmation {
       }
       decided = true;
     }
-    answer(confirmed);
+    reply(confirmed);
   }
 
-  private void answer(boolean confirmed) {
+  private void reply(boolean confirmed) {
     done.setResponse(ReadIndexResponse.newBuilder().setIndex(index).setSuccess(confirmed).build());
     done.run(Status.OK());
   }
@@ -207,7 +207,7 @@ final class ReadConfirmation {
     /** Who answers in the leader's term follows it, also if its log is another one yet. */
     @Override
     public void run(Status status) {
-      answered(voter, status.isOk() && getResponse().getTerm() == term);
+      replied(voter, status.isOk() && getResponse().getTerm() == term);
     }
   }
 }

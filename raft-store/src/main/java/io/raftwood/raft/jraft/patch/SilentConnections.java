@@ -20,7 +20,7 @@ final class SilentConnections {
       AttributeKey.valueOf("raftwood.silence");
 
   private final Reachability.Peer peer;
-  private boolean answerOwed;
+  private boolean replyOwed;
   private long sinceNanos;
 
   private SilentConnections(Reachability.Peer peer) {
@@ -42,21 +42,21 @@ final class SilentConnections {
   static void broken(Channel channel) {
     SilentConnections silence = channel.attr(KEY).get();
     if (silence != null) {
-      silence.answerOwed = false;
-      silence.peer.answered();
+      silence.replyOwed = false;
+      silence.peer.replied();
     }
   }
 
   void asked(long nowNanos) {
-    if (!answerOwed) {
-      answerOwed = true;
+    if (!replyOwed) {
+      replyOwed = true;
       sinceNanos = nowNanos;
     }
   }
 
   /** A question was not answered in time. */
   void gaveUp(Connection connection, long nowNanos) {
-    if (answerOwed) {
+    if (replyOwed) {
       peer.failed("no response in time");
       if (nowNanos - sinceNanos >= LIMIT_NANOS) {
         connection.close();

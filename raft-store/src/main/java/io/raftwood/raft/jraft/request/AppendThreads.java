@@ -1,7 +1,7 @@
 package io.raftwood.raft.jraft.request;
 
-import io.raftwood.concurrent.Daemons;
 import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequestHeader;
+import io.raftwood.concurrent.Daemons;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
@@ -25,8 +25,7 @@ public final class AppendThreads {
   }
 
   private static ExecutorService thread(String name) {
-    return Executors.newSingleThreadExecutor(
-        Daemons.named(name));
+    return Executors.newSingleThreadExecutor(Daemons.named(name));
   }
 
   /** Ends the replica's threads once they have done what they were given. Does not block. */

@@ -1,8 +1,8 @@
 package io.raftwood.raft.jraft.request;
 
-import io.raftwood.raft.FeatureLevel;
 import com.alipay.sofa.jraft.rpc.RpcRequests.ReadIndexResponse;
 import com.google.protobuf.UnknownFieldSet;
+import io.raftwood.level.FeatureLevel;
 import java.util.List;
 import java.util.OptionalLong;
 

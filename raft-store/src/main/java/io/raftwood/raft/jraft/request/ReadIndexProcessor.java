@@ -27,17 +27,17 @@ public final class ReadIndexProcessor extends ReadIndexRequestProcessor {
   @Override
   public Message processRequest0(
       RaftServerService replica, ReadIndexRequest request, RpcRequestClosure done) {
-    Responder answer =
+    Responder reply =
         new Responder(
             done, replica instanceof ReadIndexClock.Source source ? source : OptionalLong::empty);
-    if (replica instanceof PatchedNode node && node.handleAtOnce(request, answer)) {
+    if (replica instanceof PatchedNode node && node.handleAtOnce(request, reply)) {
       return null;
     }
     try {
-      waiting.execute(() -> replica.handleReadIndexRequest(request, answer));
+      waiting.execute(() -> replica.handleReadIndexRequest(request, reply));
     } catch (RejectedExecutionException e) {
       // Usual during an election; JRaft would log it as an error of its own.
-      answer.run(new Status(RaftError.EBUSY, "all threads for requests of other nodes are busy"));
+      reply.run(new Status(RaftError.EBUSY, "all threads for requests of other nodes are busy"));
     }
     return null;
   }

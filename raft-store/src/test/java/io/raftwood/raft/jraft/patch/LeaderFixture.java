@@ -47,7 +47,7 @@ final class LeaderFixture {
 
   final NodeImpl node;
   private final BallotBox ballots = new BallotBox();
-  private final Map<PeerId, AppendEntriesResponse> answers = new HashMap<>();
+  private final Map<PeerId, AppendEntriesResponse> replies = new HashMap<>();
   final List<PeerId> asked = new ArrayList<>();
   private final Set<PeerId> farBehind = new HashSet<>();
   private final RaftOptions options = new RaftOptions();
@@ -135,9 +135,9 @@ final class LeaderFixture {
     PeerId to = (PeerId) arguments[0];
     var closure = (RpcResponseClosure<AppendEntriesResponse>) arguments[1];
     asked.add(to);
-    AppendEntriesResponse answer = answers.get(to);
-    closure.setResponse(answer);
-    closure.run(answer == null ? new Status(1, "cut off") : Status.OK());
+    AppendEntriesResponse reply = replies.get(to);
+    closure.setResponse(reply);
+    closure.run(reply == null ? new Status(1, "cut off") : Status.OK());
     return null;
   }
 
@@ -178,7 +178,7 @@ final class LeaderFixture {
 
   /** These will answer that they follow; the others do not answer. */
   LeaderFixture followedBy(String peers) {
-    peers.chars().forEach(letter -> answers(letter, TERM, true));
+    peers.chars().forEach(letter -> replies(letter, TERM, true));
     return this;
   }
 
@@ -196,8 +196,8 @@ final class LeaderFixture {
     return this;
   }
 
-  void answers(int letter, long term, boolean success) {
-    answers.put(
+  void replies(int letter, long term, boolean success) {
+    replies.put(
         peer(letter), AppendEntriesResponse.newBuilder().setTerm(term).setSuccess(success).build());
   }
 
@@ -243,8 +243,8 @@ final class LeaderFixture {
     Optional<Status> status = Optional.empty();
 
     @Override
-    public void run(Status answer) {
-      status = Optional.of(answer);
+    public void run(Status reply) {
+      status = Optional.of(reply);
     }
   }
 }

@@ -18,8 +18,8 @@ class ReachabilityTest {
   void aDeadPeerIsSaidOnceAndItsReturnOnce() {
     failFor(60);
     assertThat(log).containsExactly(ADDRESS + " is unreachable: refused");
-    peer.answered();
-    peer.answered();
+    peer.replied();
+    peer.replied();
     assertThat(log).hasSize(2).last().isEqualTo(ADDRESS + " is reachable again after 60 s");
   }
 
@@ -27,7 +27,7 @@ class ReachabilityTest {
   void aShortSilenceIsNotSaid() {
     for (int i = 0; i < 20; i++) {
       failFor(2);
-      peer.answered();
+      peer.replied();
     }
     assertThat(log).isEmpty();
   }

@@ -96,9 +96,9 @@ class ReadConfirmationTest {
   @Test
   void whoFollowsConfirmsWhateverItHasInItsLogAndWhoKnowsAnotherTermDoesNot() {
     LeaderFixture leader = mended("abc", "");
-    leader.answers('b', 6, false);
+    leader.replies('b', 6, false);
     assertThat(leader.confirmsFor('a')).isFalse();
-    leader.answers('c', 5, false);
+    leader.replies('c', 5, false);
     assertThat(leader.confirmsFor('a')).isTrue();
   }
 

@@ -33,9 +33,9 @@ class UnappliedEntriesTest {
   @Test
   void whatIsWrittenMakesRoomAndIsReadAgain() {
     log.append(1, 1, "a" + LARGE, "b" + LARGE, "c" + LARGE).join();
-    awaitRoom();
+    awaitSpace();
     log.append(4, 1, "d" + LARGE, "e" + LARGE, "f" + LARGE).join();
-    awaitRoom();
+    awaitSpace();
     for (int i = 0; i < 6; i++) {
       assertThat(LogFixture.text(log.mended.getEntry(i + 1))).isEqualTo((char) ('a' + i) + LARGE);
     }
@@ -53,11 +53,11 @@ class UnappliedEntriesTest {
     assertThat(LogFixture.text(log.mended.getEntry(3))).isEqualTo("C" + LARGE);
     slow.countDown();
     replaced.join();
-    awaitRoom();
+    awaitSpace();
     assertThat(LogFixture.text(log.mended.getEntry(3))).isEqualTo("C" + LARGE);
   }
 
-  private void awaitRoom() {
+  private void awaitSpace() {
     Await.until(
         Duration.ofSeconds(10),
         () -> "no room",

@@ -58,26 +58,26 @@ class AppendProcessorTest {
     List<Object> lost = new ArrayList<>();
     append(lost);
     append(lost);
-    answer(0);
+    reply(0);
     List<Object> next = new ArrayList<>();
     append(next);
-    answer(1);
+    reply(1);
     for (int i = 0; i < 5; i++) {
       append(next);
     }
     for (int i = 2; i < awaited.size(); i++) {
-      answer(i);
+      reply(i);
     }
     assertThat(next).hasSize(6);
   }
 
   @Test
   void anAnswerDoesNotWaitForThoseBeforeIt() {
-    List<Object> answers = new ArrayList<>();
-    append(answers);
-    append(answers);
-    answer(1);
-    assertThat(answers).hasSize(1);
+    List<Object> replies = new ArrayList<>();
+    append(replies);
+    append(replies);
+    reply(1);
+    assertThat(replies).hasSize(1);
   }
 
   @Test
@@ -93,7 +93,7 @@ class AppendProcessorTest {
     assertThat(threads.select(header(SELF), OTHER)).isSameAs(OTHER);
   }
 
-  private void append(List<Object> answers) {
+  private void append(List<Object> replies) {
     AppendEntriesRequest request =
         AppendEntriesRequest.newBuilder()
             .setGroupId(GROUP)
@@ -107,11 +107,11 @@ class AppendProcessorTest {
             .build();
     Message now =
         processor.processRequest0(
-            replica, request, new RpcRequestClosure(new Answers(answers), null));
+            replica, request, new RpcRequestClosure(new Answers(replies), null));
     assertThat(now).isNull();
   }
 
-  private void answer(int request) {
+  private void reply(int request) {
     awaited
         .get(request)
         .sendResponse(AppendEntriesResponse.newBuilder().setTerm(1).setSuccess(true).build());

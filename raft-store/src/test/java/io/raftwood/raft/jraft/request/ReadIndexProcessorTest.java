@@ -20,7 +20,7 @@ class ReadIndexProcessorTest {
             task -> {
               throw new RejectedExecutionException();
             });
-    List<RaftError> answers = new ArrayList<>();
+    List<RaftError> replies = new ArrayList<>();
 
     processor.processRequest0(
         new NodeImpl(),
@@ -28,10 +28,10 @@ class ReadIndexProcessorTest {
         new RpcRequestClosure(null) {
           @Override
           public void run(Status status) {
-            answers.add(status.getRaftError());
+            replies.add(status.getRaftError());
           }
         });
 
-    assertThat(answers).containsExactly(RaftError.EBUSY);
+    assertThat(replies).containsExactly(RaftError.EBUSY);
   }
 }

@@ -27,13 +27,13 @@ class SnapshotTakerTest {
   private Executor reclaims = Runnable::run;
   private final Queue<Reclaim> results = new ArrayDeque<>();
   private final List<String> steps = new ArrayList<>();
-  private final List<RaftError> answers = new ArrayList<>();
+  private final List<RaftError> replies = new ArrayList<>();
 
   @Test
   void whatTheTabletHasInMemoryIsWrittenFirst() {
-    taker(() -> steps.add("flush")).take(Cleanup.USUAL, this::answered);
+    taker(() -> steps.add("flush")).take(Cleanup.USUAL, this::replied);
     assertThat(steps).containsExactly("flush", "snapshot");
-    assertThat(answers).containsExactly(RaftError.SUCCESS);
+    assertThat(replies).containsExactly(RaftError.SUCCESS);
   }
 
   @Test
@@ -45,7 +45,7 @@ class SnapshotTakerTest {
     taker.flush(Cleanup.THOROUGH);
     assertThat(taker.isWasteful()).isTrue();
     steps.clear();
-    taker.take(Cleanup.THOROUGH, this::answered);
+    taker.take(Cleanup.THOROUGH, this::replied);
     assertThat(steps).containsExactly("flush", "free", "snapshot");
     assertThat(taker.isWasteful()).isFalse();
   }
@@ -55,11 +55,11 @@ class SnapshotTakerTest {
     SnapshotTaker taker = taker(() -> steps.add("flush"));
     disk = 1000 * MIB;
     useless = 100 * MIB;
-    taker.take(Cleanup.PROMPT, this::answered);
+    taker.take(Cleanup.PROMPT, this::replied);
     assertThat(steps).containsExactly("flush", "snapshot");
     assertThat(taker.isWasteful()).as("done afterwards").isTrue();
     steps.clear();
-    taker.take(Cleanup.THOROUGH, this::answered);
+    taker.take(Cleanup.THOROUGH, this::replied);
     assertThat(steps).containsExactly("flush", "free", "snapshot");
   }
 
@@ -68,7 +68,7 @@ class SnapshotTakerTest {
     disk = 1000 * MIB;
     useless = 0;
 
-    taker(() -> steps.add("flush")).take(Cleanup.COMPLETE, this::answered);
+    taker(() -> steps.add("flush")).take(Cleanup.COMPLETE, this::replied);
 
     assertThat(steps).containsExactly("flush", "free", "snapshot");
   }
@@ -79,8 +79,8 @@ class SnapshotTakerTest {
     reclaims = compactions::add;
     SnapshotTaker taker = taker(() -> {});
     useless = 50 * MIB;
-    taker.take(Cleanup.COMPLETE, this::answered);
-    taker.takeAtOnce(Cleanup.USUAL, this::answered);
+    taker.take(Cleanup.COMPLETE, this::replied);
+    taker.takeAtOnce(Cleanup.USUAL, this::replied);
     assertThat(steps).containsExactly("snapshot");
 
     compactions.get(0).run();
@@ -92,10 +92,10 @@ class SnapshotTakerTest {
   void aReclaimGoesOnWhateverTheEstimateSaysWithASnapshotAfterEachStep() {
     SnapshotTaker taker = taker(() -> {});
     results.addAll(List.of(Reclaim.ADVANCED, Reclaim.STOPPED));
-    taker.take(Cleanup.COMPLETE, this::answered);
-    taker.take(Cleanup.THOROUGH, this::answered);
+    taker.take(Cleanup.COMPLETE, this::replied);
+    taker.take(Cleanup.THOROUGH, this::replied);
     assertThat(taker.isUnfinished()).isTrue();
-    taker.take(Cleanup.THOROUGH, this::answered);
+    taker.take(Cleanup.THOROUGH, this::replied);
     assertThat(taker.isUnfinished()).isFalse();
     assertThat(steps).containsExactly("free", "snapshot", "free", "snapshot", "free", "snapshot");
   }
@@ -105,7 +105,7 @@ class SnapshotTakerTest {
     SnapshotTaker taker = taker(() -> {});
     useless = 50 * MIB;
     results.addAll(List.of(Reclaim.ADVANCED, Reclaim.STOPPED));
-    taker.take(Cleanup.PROMPT, this::answered);
+    taker.take(Cleanup.PROMPT, this::replied);
     assertThat(steps).containsExactly("free", "free", "snapshot");
     assertThat(taker.isWasteful()).as("done afterwards").isTrue();
   }
@@ -114,10 +114,10 @@ class SnapshotTakerTest {
   void whileSnapshotsAreHeldOnlyOneThatIsAskedForIsTaken() {
     SnapshotTaker taker = taker(() -> {});
     taker.holdWhile(() -> true);
-    taker.takeAtOnce(Cleanup.USUAL, this::answered);
-    taker.take(Cleanup.COMPLETE, this::answered);
-    taker.take(Cleanup.PROMPT, this::answered);
-    assertThat(answers).containsExactly(RaftError.EBUSY, RaftError.EBUSY, RaftError.SUCCESS);
+    taker.takeAtOnce(Cleanup.USUAL, this::replied);
+    taker.take(Cleanup.COMPLETE, this::replied);
+    taker.take(Cleanup.PROMPT, this::replied);
+    assertThat(replies).containsExactly(RaftError.EBUSY, RaftError.EBUSY, RaftError.SUCCESS);
   }
 
   @Test
@@ -138,9 +138,9 @@ class SnapshotTakerTest {
             () -> {
               throw new TabletClosedException("g", 1);
             });
-    taker.take(Cleanup.USUAL, this::answered);
+    taker.take(Cleanup.USUAL, this::replied);
     assertThat(steps).isEmpty();
-    assertThat(answers).containsExactly(RaftError.EBUSY);
+    assertThat(replies).containsExactly(RaftError.EBUSY);
   }
 
   @Test
@@ -150,14 +150,14 @@ class SnapshotTakerTest {
             () -> {
               throw new StorageException("no room");
             });
-    taker.take(Cleanup.USUAL, this::answered);
+    taker.take(Cleanup.USUAL, this::replied);
     taker.flush(Cleanup.USUAL);
     assertThat(steps).containsExactly("fault", "fault");
-    assertThat(answers).containsExactly(RaftError.EBUSY);
+    assertThat(replies).containsExactly(RaftError.EBUSY);
   }
 
-  private void answered(Status status) {
-    answers.add(status.getRaftError());
+  private void replied(Status status) {
+    replies.add(status.getRaftError());
   }
 
   private SnapshotTaker taker(Runnable flush) {

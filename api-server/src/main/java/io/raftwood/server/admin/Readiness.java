@@ -1,0 +1,165 @@
+package io.raftwood.server.admin;
+
+import io.raftwood.admin.HealthCheck;
+import io.raftwood.cluster.CacheRoster;
+import io.raftwood.cluster.ClusterMap;
+import io.raftwood.cluster.GroupRecord;
+import io.raftwood.membership.meta.ClusterDirectory;
+import io.raftwood.membership.report.NodeReport;
+import io.raftwood.membership.report.StatusBoard;
+import io.raftwood.raft.ReplicaStatus;
+import io.raftwood.raft.ReplicaStatus.Role;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+
+/**
+ * Whether this node can serve all that it offers, and take what operators give it: the checks of
+ * {@code /readyz}. Thread-safe; nothing blocks.
+ */
+public final class Readiness {
+  private static final long LAG_ENTRIES_MAX = 1_000;
+
+  private final String self;
+  private final ClusterDirectory cluster;
+  private final StatusBoard board;
+  private final Function<String, Optional<ReplicaStatus>> replicas;
+  private final Meta meta;
+  private final Cache cache;
+  private final List<HealthCheck> configured;
+
+  /**
+   * Of the node called {@code self}.
+   *
+   * @param replicas the status of this node's replica of a group, by the group's name
+   * @param configured what is said of the configuration beside
+   */
+  public Readiness(
+      String self,
+      ClusterDirectory cluster,
+      StatusBoard board,
+      Function<String, Optional<ReplicaStatus>> replicas,
+      Meta meta,
+      Cache cache,
+      List<HealthCheck> configured) {
+    this.self = self;
+    this.cluster = cluster;
+    this.board = board;
+    this.replicas = replicas;
+    this.meta = meta;
+    this.cache = cache;
+    this.configured = configured;
+  }
+
+  /**
+   * What the meta group has to do first.
+   *
+   * @param startRecorded whether the cluster map counts this process start
+   * @param usersConfirmed whether a majority has confirmed the users, or the node asks for none
+   */
+  public record Meta(BooleanSupplier startRecorded, BooleanSupplier usersConfirmed) {}
+
+  /**
+   * This node's part in the cache.
+   *
+   * @param takesPart whether it has memory for it
+   * @param awaited whether a cache that has not begun is about to
+   */
+  public record Cache(boolean takesPart, BooleanSupplier awaited) {}
+
+  /** All checks; the node is ready when each of them passes. */
+  public List<HealthCheck> checks() {
+    Optional<ClusterMap> map = cluster.map();
+    List<HealthCheck> checks = new ArrayList<>(configured);
+    checks.add(
+        new HealthCheck(
+            "cluster",
+            map.isPresent(),
+            map.map(known -> "member of " + known.clusterId())
+                .orElse("waiting for the other initial nodes, or not a member")));
+    boolean recorded = meta.startRecorded().getAsBoolean();
+    checks.add(
+        new HealthCheck(
+            "start-recorded",
+            recorded,
+            recorded ? "" : "waiting for the meta group to record this start"));
+    if (!meta.usersConfirmed().getAsBoolean()) {
+      checks.add(
+          new HealthCheck("users", false, "waiting for the list of users from the meta group"));
+    }
+    for (GroupRecord group : map.map(ClusterMap::begunGroups).orElse(List.of())) {
+      checks.add(leaderKnown(group));
+      if (expectedHere(map.get(), group)) {
+        checks.add(replicaCurrent(group));
+      }
+    }
+    map.flatMap(this::cacheMissing)
+        .ifPresent(why -> checks.add(new HealthCheck("cache", false, why)));
+    return checks;
+  }
+
+  /** What is about to come, so that this node would be ready too early. */
+  private Optional<String> cacheMissing(ClusterMap map) {
+    if (cache.takesPart() && map.cache().member(self).isEmpty()) {
+      return Optional.of("waiting for the meta group to register this node's cache memory");
+    }
+    boolean begun = map.begunGroups().size() == map.groups().size();
+    return !begun && cache.awaited().getAsBoolean()
+        ? Optional.of("starts once a majority of the nodes is up")
+        : Optional.empty();
+  }
+
+  private boolean expectedHere(ClusterMap map, GroupRecord group) {
+    return group.hostedBy(self)
+        && map.peerOf(group.name(), self).isPresent()
+        && (cache.takesPart() || !CacheRoster.names(group.name()));
+  }
+
+  private HealthCheck leaderKnown(GroupRecord group) {
+    Optional<String> leader =
+        replicas
+            .apply(group.name())
+            .flatMap(this::leader)
+            .or(() -> board.leader(group.name(), StatusBoard.FRESH).map(NodeReport::node));
+    return new HealthCheck(
+        "raft-leader:" + group.name(),
+        leader.isPresent(),
+        leader.map(name -> name + " leads").orElse("no leader is known"));
+  }
+
+  /**
+   * JRaft names a leader before it can serve, of itself this node knows better; and a learner names
+   * one that is down until there is another.
+   */
+  private Optional<String> leader(ReplicaStatus status) {
+    return status
+        .leader()
+        .filter(name -> name.equals(self) ? status.role() == Role.LEADER : board.mayBeUp(name));
+  }
+
+  private HealthCheck replicaCurrent(GroupRecord group) {
+    String name = "replica:" + group.name();
+    Optional<ReplicaStatus> replica = replicas.apply(group.name());
+    if (replica.isEmpty()) {
+      return new HealthCheck(name, false, "not started yet, or quarantined");
+    }
+    ReplicaStatus status = replica.get();
+    long commit =
+        board
+            .leader(group.name(), StatusBoard.FRESH)
+            .flatMap(report -> report.replica(group.name()))
+            .map(ReplicaStatus::commitIndex)
+            .orElse(status.commitIndex());
+    long lag = Math.max(0, commit - status.appliedIndex());
+    boolean member =
+        cluster.map().flatMap(map -> map.peerOf(group.name(), self)).stream()
+                .anyMatch(status.voters()::contains)
+            || status.role() == Role.LEARNER;
+    return new HealthCheck(
+        name,
+        status.role() != Role.STOPPED && member && lag <= LAG_ENTRIES_MAX,
+        status.role() + ", applied " + status.appliedIndex() + ", lag " + lag);
+  }
+}

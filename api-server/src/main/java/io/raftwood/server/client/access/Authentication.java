@@ -1,0 +1,39 @@
+package io.raftwood.server.client.access;
+
+import io.raftwood.cluster.user.Role;
+import io.raftwood.cluster.user.Users;
+import java.net.InetSocketAddress;
+import java.util.Optional;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLSession;
+
+/**
+ * Authenticates the clients of all ports. Thread-safe.
+ *
+ * @param on whether clients need a password or a certificate
+ */
+public record Authentication(boolean on, Supplier<Users> users, CredentialCheck check) {
+  /**
+   * Who uses a connection on which passwords are not sent with each request.
+   *
+   * @param session of its TLS, if any; looked up when the client has asked for something
+   */
+  public ConnectionUser userOf(InetSocketAddress client, Supplier<Optional<SSLSession>> session) {
+    return new ConnectionUser(on, users, check, ClientNetwork.of(client), session);
+  }
+
+  /**
+   * The caller of a request that was just admitted, as the user of a connection.
+   *
+   * @param name the authenticated user, if any
+   * @param readOnly whether all roles but {@link Role#READ} are given up
+   */
+  public ConnectionUser userOf(InetSocketAddress client, Optional<String> name, boolean readOnly) {
+    ConnectionUser user = userOf(client, Optional::empty);
+    name.flatMap(users.get()::find).ifPresent(user::become);
+    if (readOnly) {
+      user.restrictToReading();
+    }
+    return user;
+  }
+}

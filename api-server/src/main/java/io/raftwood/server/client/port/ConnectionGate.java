@@ -1,0 +1,121 @@
+package io.raftwood.server.client.port;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.server.client.access.ClientNetwork;
+import io.raftwood.server.client.settings.HttpLimits;
+import java.net.InetSocketAddress;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import org.xnio.ChannelListener;
+import org.xnio.ChannelListeners;
+import org.xnio.IoUtils;
+import org.xnio.StreamConnection;
+import org.xnio.conduits.ConduitStreamSourceChannel;
+import org.xnio.conduits.ReadReadyHandler;
+
+/**
+ * Lets in so many connections, in all and of each client, and closes further ones at once, so that
+ * those that are in, and the descriptors that the store needs, stay usable. Thread-safe.
+ */
+public final class ConnectionGate implements ChannelListener<StreamConnection> {
+  private final HttpLimits limits;
+  private final ChannelListener<? super StreamConnection> inside;
+  private final Consumer<String> refused;
+  private final AtomicInteger open = new AtomicInteger();
+  private final Map<Bytes, Integer> ofClients = new ConcurrentHashMap<>();
+
+  /**
+   * Hands connections to {@code inside} while there are fewer than {@code limits} say.
+   *
+   * @param refused is told the reason for each that is closed at once
+   */
+  public ConnectionGate(
+      HttpLimits limits,
+      ChannelListener<? super StreamConnection> inside,
+      Consumer<String> refused) {
+    this.limits = limits;
+    this.inside = inside;
+    this.refused = refused;
+  }
+
+  /** Connections open now. */
+  public int open() {
+    return open.get();
+  }
+
+  @Override
+  public void handleEvent(StreamConnection connection) {
+    admit(connection, UnaryOperator.identity());
+  }
+
+  /** The way in for sockets that {@code tls} lies over; they count as the others do. */
+  ChannelListener<StreamConnection> over(TlsLayer tls) {
+    return socket -> admit(socket, tls::over);
+  }
+
+  private void admit(StreamConnection socket, UnaryOperator<StreamConnection> layer) {
+    Bytes client = ClientNetwork.of(socket.getPeerAddress(InetSocketAddress.class));
+    Optional<String> full = count(client);
+    if (full.isPresent()) {
+      leave(client);
+      refused.accept(full.get());
+      IoUtils.safeClose(socket);
+      return;
+    }
+    AtomicBoolean left = new AtomicBoolean();
+    Runnable leave =
+        () -> {
+          if (left.compareAndSet(false, true)) {
+            leave(client);
+          }
+        };
+    try {
+      enter(socket, layer, leave);
+    } catch (RuntimeException e) {
+      // As when the client has left before TLS could ask for its address.
+      leave.run();
+      IoUtils.safeClose(socket);
+    }
+  }
+
+  private void enter(
+      StreamConnection socket, UnaryOperator<StreamConnection> layer, Runnable leave) {
+    ConduitStreamSourceChannel raw = socket.getSourceChannel();
+    raw.setConduit(
+        new LazySuspendConduit(
+            new FairReadsConduit(raw.getConduit()),
+            new ReadReadyHandler.ChannelListenerHandler<>(raw)));
+    StreamConnection connection = layer.apply(socket);
+    inside.handleEvent(connection);
+    ChannelListener<? super StreamConnection> before = socket.getCloseListener();
+    socket.setCloseListener(
+        closed -> {
+          leave.run();
+          ChannelListeners.invokeChannelListener(socket, before);
+          IoUtils.safeClose(connection);
+        });
+    if (!socket.isOpen()) {
+      leave.run();
+      IoUtils.safeClose(connection);
+    }
+  }
+
+  /** Counts a connection; says which limit it is beyond, if it is. */
+  private Optional<String> count(Bytes client) {
+    int ofClient = ofClients.merge(client, 1, Integer::sum);
+    if (open.incrementAndGet() > limits.connectionsMax()) {
+      return Optional.of("connections");
+    }
+    return ofClient > limits.connectionsPerAddress() ? Optional.of("address") : Optional.empty();
+  }
+
+  private void leave(Bytes client) {
+    open.decrementAndGet();
+    ofClients.computeIfPresent(client, (same, count) -> count == 1 ? null : count - 1);
+  }
+}

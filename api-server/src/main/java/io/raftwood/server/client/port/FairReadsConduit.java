@@ -1,0 +1,98 @@
+package io.raftwood.server.client.port;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import org.xnio.Buffers;
+import org.xnio.conduits.AbstractStreamSourceConduit;
+import org.xnio.conduits.ReadReadyHandler;
+import org.xnio.conduits.StreamSourceConduit;
+
+/**
+ * Lets a connection read only so much before the others have had their turn. An I/O thread looks at
+ * its sockets when it has no task left, and the layers above go on reading in tasks: a client whose
+ * next request is always there would have the thread to itself.
+ *
+ * <p>When its turn is over the socket seems empty, and the reader waits for the selector as it does
+ * for any empty socket. Confined to the connection's I/O thread.
+ */
+final class FairReadsConduit extends AbstractStreamSourceConduit<StreamSourceConduit> {
+  /** Enough for the selector to cost little beside the reads of a large value. */
+  private static final int READS_PER_TURN = 4;
+
+  private int readsLeft = READS_PER_TURN;
+
+  /** Calls of the reader that were asked for, and will come as tasks: they begin no turn. */
+  private int wakeups;
+
+  /** Reads from {@code socket}. */
+  FairReadsConduit(StreamSourceConduit socket) {
+    super(socket);
+  }
+
+  @Override
+  public void setReadReadyHandler(ReadReadyHandler reader) {
+    next.setReadReadyHandler(new Turns(reader));
+  }
+
+  @Override
+  public void wakeupReads() {
+    wakeups++;
+    next.wakeupReads();
+  }
+
+  @Override
+  public int read(ByteBuffer buffer) throws IOException {
+    if (readsLeft == 0) {
+      return 0;
+    }
+    int count = next.read(buffer);
+    note(count, buffer.hasRemaining());
+    return count;
+  }
+
+  @Override
+  public long read(ByteBuffer[] buffers, int offset, int length) throws IOException {
+    if (readsLeft == 0) {
+      return 0;
+    }
+    long count = next.read(buffers, offset, length);
+    note(count, Buffers.hasRemaining(buffers, offset, length));
+    return count;
+  }
+
+  /** A read that leaves room has emptied the socket: to ask again would cost a system call. */
+  private void note(long count, boolean budgetLeft) {
+    if (count > 0) {
+      readsLeft = budgetLeft ? 0 : readsLeft - 1;
+    }
+  }
+
+  /** Begins a turn whenever the selector has found something to read. */
+  private final class Turns implements ReadReadyHandler {
+    private final ReadReadyHandler reader;
+
+    Turns(ReadReadyHandler reader) {
+      this.reader = reader;
+    }
+
+    @Override
+    public void readReady() {
+      if (wakeups > 0) {
+        wakeups--;
+      } else {
+        readsLeft = READS_PER_TURN;
+      }
+      reader.readReady();
+    }
+
+    @Override
+    public void forceTermination() {
+      reader.forceTermination();
+    }
+
+    @Override
+    public void terminated() {
+      reader.terminated();
+    }
+  }
+}

@@ -1,0 +1,64 @@
+package io.raftwood.server.client.port;
+
+import io.raftwood.cluster.user.Users;
+import io.raftwood.raft.Bundle;
+import io.raftwood.raft.Deadline;
+import io.raftwood.raft.ReadConsistency;
+import io.raftwood.raft.RequestOptions;
+import io.raftwood.server.client.ByteBudget;
+import io.raftwood.server.client.LongReads;
+import io.raftwood.server.client.SlowLog;
+import io.raftwood.server.client.access.Authentication;
+import io.raftwood.server.client.access.CredentialCheck;
+import io.raftwood.server.client.access.PasswordWork;
+import io.raftwood.server.client.settings.AccessSettings;
+import io.raftwood.server.client.settings.HttpSettings;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+
+/**
+ * What the ports of all client protocols share. Thread-safe.
+ *
+ * @param budget memory for requests
+ * @param replies memory for large replies that clients have not read yet
+ * @param draining set when the node is about to stop, so that clients should go elsewhere
+ */
+public record SharedContext(
+    HttpSettings settings,
+    ClientPorts ports,
+    Authentication access,
+    ByteBudget budget,
+    ByteBudget replies,
+    SlowLog slow,
+    LongReads longReads,
+    AtomicBoolean draining) {
+  /** A context with budgets that follow from the heap and {@code settings}. */
+  public static SharedContext of(
+      HttpSettings settings, Supplier<Users> users, PasswordWork passwords) {
+    AccessSettings access = settings.access();
+    CredentialCheck credentials = new CredentialCheck(users, passwords, access.iterations());
+    ByteBudget account = ByteBudget.ofHeap(Runtime.getRuntime().maxMemory());
+    return new SharedContext(
+        settings,
+        new ClientPorts(settings),
+        new Authentication(access.authentication(), users, credentials),
+        account.part(settings.limits().bytesInFlightMax()),
+        account.part(settings.limits().bytesInFlightMax()),
+        new SlowLog(settings.slow(), System::nanoTime),
+        new LongReads(),
+        new AtomicBoolean());
+  }
+
+  /** The options of a request whose protocol cannot mark a reply as stale. */
+  public RequestOptions options(Executor executor, Optional<Bundle> bundle) {
+    Deadline deadline = Deadline.after(settings.timeouts().request());
+    return new RequestOptions(
+        ReadConsistency.LEASE, false, deadline, Optional.empty(), executor, bundle);
+  }
+
+  public boolean isDraining() {
+    return draining.get();
+  }
+}

@@ -1,0 +1,84 @@
+package io.raftwood.server.client.port;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.concurrent.Daemons;
+import io.raftwood.server.client.settings.HttpsSettings;
+import io.undertow.protocols.ssl.UndertowXnioSsl;
+import java.time.Duration;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import org.xnio.IoUtils;
+import org.xnio.OptionMap;
+import org.xnio.Options;
+import org.xnio.SslClientAuthMode;
+import org.xnio.StreamConnection;
+import org.xnio.Xnio;
+import org.xnio.XnioExecutor;
+import org.xnio.conduits.ConduitStreamSourceChannel;
+import org.xnio.ssl.SslConnection;
+
+/**
+ * TLS between a socket and a protocol. Signatures are made on a thread of their own, of which few
+ * may wait: a burst of new connections holds up no request of those that are there. Thread-safe.
+ */
+final class TlsLayer {
+  private static final int WAITING_MAX = 1024;
+
+  private final HttpsSettings settings;
+  private final UndertowXnioSsl tls;
+  private final OptionMap options;
+  private final Duration handshake;
+  private final Bytes plainReply;
+  private final ThreadPoolExecutor signatures;
+
+  /**
+   * Encrypts as {@code settings} say.
+   *
+   * @param handshake how long one may take; past it the connection closes
+   * @param plainReply what a client is told that does without TLS
+   */
+  TlsLayer(HttpsSettings settings, Duration handshake, Bytes plainReply) {
+    this.settings = settings;
+    this.handshake = handshake;
+    this.plainReply = plainReply;
+    this.signatures = Daemons.pool("http-handshakes", 1, new ArrayBlockingQueue<>(WAITING_MAX));
+    this.tls =
+        new UndertowXnioSsl(
+            Xnio.getInstance(), OptionMap.EMPTY, settings.identity().context(), signatures);
+    this.options =
+        OptionMap.create(
+            Options.SSL_CLIENT_AUTH_MODE,
+            settings.clientCertificates()
+                ? SslClientAuthMode.REQUESTED
+                : SslClientAuthMode.NOT_REQUESTED);
+  }
+
+  /** What a client says through {@code socket}; the client has yet to greet. */
+  StreamConnection over(StreamConnection socket) {
+    ConduitStreamSourceChannel raw = socket.getSourceChannel();
+    raw.setConduit(
+        new PlaintextRejectionConduit(raw.getConduit(), socket.getSinkChannel(), plainReply));
+    tls.updateSSLContext(settings.identity().context());
+    SslConnection connection = tls.wrapExistingConnection(socket, options, false);
+    XnioExecutor.Key late =
+        socket
+            .getIoThread()
+            .executeAfter(
+                () -> IoUtils.safeClose(socket), handshake.toMillis(), TimeUnit.MILLISECONDS);
+    connection.getHandshakeSetter().set(greeted -> late.remove());
+    ConduitStreamSourceChannel source = connection.getSourceChannel();
+    if (settings.clientCertificates()) {
+      source.setConduit(
+          new TrustedReadsConduit(
+              source.getConduit(), connection, socket, settings.identity().connections()));
+    }
+    source.setConduit(new HeldReadsConduit(source.getConduit(), source));
+    return connection;
+  }
+
+  /** Ends; handshakes that wait are given up. */
+  void stop() {
+    signatures.shutdownNow();
+  }
+}

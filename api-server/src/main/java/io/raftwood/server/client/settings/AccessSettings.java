@@ -1,0 +1,36 @@
+package io.raftwood.server.client.settings;
+
+import io.raftwood.cluster.user.PasswordHash;
+import java.security.interfaces.RSAPublicKey;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Who may do what.
+ *
+ * @param authentication whether a user's name and password are asked for
+ * @param iterations of the hash of new passwords
+ * @param tableKey what the ids of {@code set_table} are encrypted with; absent = there are none
+ * @param names under which browsers reach the node, beside its addresses and {@code localhost}
+ * @param firstUserConfigured whether the node creates the first user, so that no client may
+ */
+public record AccessSettings(
+    boolean authentication,
+    int iterations,
+    Optional<RSAPublicKey> tableKey,
+    Set<String> names,
+    boolean firstUserConfigured) {
+  /** No passwords, no key. */
+  public static final AccessSettings OPEN = new AccessSettings(false, 600_000, Optional.empty());
+
+  public AccessSettings {
+    Bounds.check(
+        "iterations", iterations, PasswordHash.ITERATIONS_MIN, PasswordHash.ITERATIONS_MAX);
+    names = Set.copyOf(names);
+  }
+
+  /** Without names. */
+  public AccessSettings(boolean authentication, int iterations, Optional<RSAPublicKey> tableKey) {
+    this(authentication, iterations, tableKey, Set.of(), false);
+  }
+}

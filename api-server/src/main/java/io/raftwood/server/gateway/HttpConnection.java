@@ -1,0 +1,166 @@
+package io.raftwood.server.gateway;
+
+import io.raftwood.server.client.ByteBudget;
+import io.raftwood.server.http.call.ApiExchange;
+import io.raftwood.server.http.call.ErrorMapper;
+import io.raftwood.server.http.call.LongRequestListener;
+import io.raftwood.server.http.call.StreamedResponse;
+import io.raftwood.server.redis.connection.ClientConnection;
+import io.raftwood.server.redis.connection.RedisContext;
+import io.raftwood.server.redis.connection.RequestQueue;
+import io.raftwood.server.redis.resp.ReplyWriter;
+import io.raftwood.server.redis.resp.Request;
+import io.raftwood.server.redis.session.Session;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * {@code POST /redis}: a connection that lasts for one HTTP request. The body has the commands and
+ * the response their replies. It ends after the last reply, unless the client has subscribed.
+ * Confined to the request's I/O thread, but for {@link #leave} and {@link #close}.
+ */
+final class HttpConnection implements ClientConnection, LongRequestListener {
+  private static final String TYPE = "application/octet-stream";
+  private static final int PIECE_BYTES = 64 << 10;
+
+  private final ApiExchange call;
+  private final RedisContext context;
+  private final Session session;
+  private final Runnable ended;
+  private final ReplyWriter replies;
+  private final RequestQueue calls;
+  private StreamedResponse response;
+  private volatile boolean leaving;
+  private boolean over;
+
+  /** The length of the piece that was written last, until it has left. */
+  private int inFlight;
+
+  /** Serves {@code call} as {@code session}; {@code ended} is told when that is over. */
+  HttpConnection(ApiExchange call, RedisContext context, Session session, Runnable ended) {
+    this.call = call;
+    this.context = context;
+    this.session = session;
+    this.ended = ended;
+    this.replies = new ReplyWriter(context.metrics().statistics()::error);
+    this.calls = new RequestQueue(context, session, replies, this::proceed);
+    calls.blocking().noticeClosingBy(() -> over);
+  }
+
+  @Override
+  public Session session() {
+    return session;
+  }
+
+  /** Runs {@code commands}. Others would wait while a long body is parsed on the I/O thread. */
+  void start(HttpCommands commands) {
+    boolean brief = commands.body().length() <= ByteBudget.SHORT_BYTES;
+    CompletableFuture.supplyAsync(
+            () -> commands.prepare(session),
+            brief ? Runnable::run : context.shared().longReads().executor())
+        .whenCompleteAsync(this::begin, session.executor());
+  }
+
+  private void begin(List<Request> requests, Throwable refusal) {
+    if (refusal != null) {
+      over();
+      call.respond(ErrorMapper.reply(refusal));
+      return;
+    }
+    call.hold(this);
+    if (!over) {
+      response = call.stream(TYPE);
+      long now = System.nanoTime();
+      requests.forEach(request -> calls.add(request, now));
+      proceed();
+    }
+  }
+
+  /** Runs what can be run, and sends the replies. */
+  private void proceed() {
+    if (over || response == null) {
+      return;
+    }
+    do {
+      calls.run();
+      flush();
+      calls.untaken().count();
+    } while (response.isReady() && calls.isReady());
+    if (calls.untaken().isTooMuch(context.share().replyBytes())) {
+      response.abort();
+    } else if (response.isReady() && calls.isIdle() && !staysOpen()) {
+      response.end();
+    }
+  }
+
+  private void flush() {
+    while (response.isReady()) {
+      calls.blocking().sent(inFlight);
+      inFlight = (int) Math.min(PIECE_BYTES, replies.length());
+      if (inFlight == 0) {
+        return;
+      }
+      response.write(replies.take(inFlight));
+    }
+  }
+
+  private boolean staysOpen() {
+    return session.listens() && !session.isEnded() && !leaving;
+  }
+
+  @Override
+  public void tick(boolean draining) {
+    long patience = context.shared().settings().timeouts().write().toNanos();
+    if (response.stalledNanos() > patience || call.revocation().isPresent()) {
+      response.abort();
+    } else if (draining && !leaving) {
+      leave();
+    } else if (calls.blocking().isWaiting()) {
+      // The user of a certificate, or of an AUTH in the body, loses roles without a revocation.
+      calls.blocking().checkRights();
+    }
+    if (session.listens()) {
+      proceed();
+    }
+  }
+
+  @Override
+  public void taken() {
+    proceed();
+  }
+
+  @Override
+  public void over() {
+    over = true;
+    session.end();
+    calls.blocking().close();
+    session.subscriptions().clear();
+    session.memory().close();
+    calls.untaken().close();
+    ended.run();
+  }
+
+  @Override
+  public void leave() {
+    leaving = true;
+    session
+        .executor()
+        .execute(
+            () -> {
+              calls.blocking().stop();
+              proceed();
+            });
+  }
+
+  @Override
+  public void close() {
+    session
+        .executor()
+        .execute(
+            () -> {
+              if (response != null && !over) {
+                response.abort();
+              }
+            });
+  }
+}

@@ -1,2 +1,0 @@
-/** How the HTTP endpoint listens and what it allows; checked when they are made. */
-package io.raftwood.server.http.settings;

@@ -1,0 +1,135 @@
+package io.raftwood.server.member;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.bytes.TextLines;
+import io.raftwood.cluster.command.ClusterCommand;
+import io.raftwood.cluster.command.ClusterCommand.UserRule;
+import io.raftwood.cluster.command.ClusterResult;
+import io.raftwood.cluster.user.PasswordHash;
+import io.raftwood.cluster.user.Role;
+import io.raftwood.cluster.user.Users;
+import io.raftwood.raft.Deadline;
+import io.raftwood.server.config.ConfigException;
+import io.raftwood.server.config.ServerConfig;
+import io.raftwood.storage.DurableFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Creates the user {@code admin} from {@code auth.admin-password-file} while the cluster has no
+ * user. All nodes may try at once: the meta group accepts only one first user. Thread-safe.
+ */
+public final class FirstUser {
+  private static final Logger LOG = LoggerFactory.getLogger(FirstUser.class);
+  private static final String NAME = "admin";
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
+  private static final int GENERATED_BYTES = 16;
+  private static final int LINE_BYTES_MAX = 1 << 16;
+
+  private final ServerConfig config;
+  private final Supplier<Users> users;
+  private final BiFunction<ClusterCommand, Deadline, CompletableFuture<ClusterResult>> propose;
+  private final Executor worker;
+  private final AtomicBoolean creating = new AtomicBoolean();
+  private volatile String lastProblem = "";
+
+  /** The file is read and the password hashed on {@code worker}. */
+  public FirstUser(
+      ServerConfig config,
+      Supplier<Users> users,
+      BiFunction<ClusterCommand, Deadline, CompletableFuture<ClusterResult>> propose,
+      Executor worker) {
+    this.config = config;
+    this.users = users;
+    this.propose = propose;
+    this.worker = worker;
+  }
+
+  /** Whether the node knows all users that it needs in order to be ready. */
+  public boolean ready() {
+    return !config.auth().enabled() || (users.get().confirmed() && !missing());
+  }
+
+  private boolean missing() {
+    return config.auth().adminPasswordFile().isPresent() && users.get().list().isEmpty();
+  }
+
+  /** Begins an attempt if one is needed and none is under way; does not block. */
+  public void tick() {
+    if (users.get().confirmed() && missing() && creating.compareAndSet(false, true)) {
+      CompletableFuture.completedFuture(config.auth().adminPasswordFile().orElseThrow())
+          .thenApplyAsync(this::command, worker)
+          .thenCompose(command -> propose.apply(command, Deadline.after(TIMEOUT)))
+          .whenComplete(this::ended);
+    }
+  }
+
+  private void ended(ClusterResult result, Throwable failure) {
+    Path file = config.auth().adminPasswordFile().orElseThrow();
+    if (result instanceof ClusterResult.Accepted) {
+      LOG.info("clients must log in: created the user '{}'; its password is in {}", NAME, file);
+    } else if (failure != null && !failure.toString().equals(lastProblem)) {
+      lastProblem = failure.toString();
+      LOG.error(
+          "auth.admin-password-file: cannot create the first user from {}, retrying: {}",
+          file,
+          failure.getCause().getMessage());
+    }
+    creating.set(false);
+  }
+
+  private ClusterCommand command(Path file) {
+    if (Files.notExists(file)) {
+      generate(file);
+    }
+    Bytes password;
+    try (TextLines lines = TextLines.of(file, LINE_BYTES_MAX)) {
+      password = Bytes.utf8(lines.next().orElse(""));
+    }
+    if (password.isEmpty() || password.length() > PasswordHash.PASSWORD_BYTES_MAX) {
+      throw new ConfigException(
+          "its first line must have 1 to " + PasswordHash.PASSWORD_BYTES_MAX + " bytes");
+    }
+    PasswordHash hash =
+        PasswordHash.of(password, config.auth().iterations(), random(PasswordHash.SALT_BYTES));
+    return new ClusterCommand.PutUser(UserRule.FIRST, NAME, EnumSet.allOf(Role.class), hash);
+  }
+
+  /** The file is on disk before the user exists, or a crash could lock everybody out. */
+  private void generate(Path file) {
+    if (config.initialNodes().size() > 1) {
+      throw new ConfigException("it does not exist; give all nodes the same file");
+    }
+    try {
+      Path target = file.toAbsolutePath();
+      // Only its owner can read a temporary file.
+      Path next = Files.createTempFile(target.getParent(), "password", ".tmp");
+      try {
+        Files.writeString(next, random(GENERATED_BYTES).toHex() + "\n");
+        DurableFiles.sync(next);
+        DurableFiles.rename(next, target);
+      } finally {
+        Files.deleteIfExists(next);
+      }
+    } catch (IOException e) {
+      throw new ConfigException("it does not exist, and its directory cannot be written", e);
+    }
+  }
+
+  private static Bytes random(int length) {
+    byte[] bytes = new byte[length];
+    new SecureRandom().nextBytes(bytes);
+    return Bytes.wrap(bytes);
+  }
+}

@@ -1,0 +1,52 @@
+package io.raftwood.server.member;
+
+import io.raftwood.raft.Command;
+import io.raftwood.raft.Query;
+import io.raftwood.raft.apply.LevelGate;
+import io.raftwood.raft.failure.GroupUnavailableException;
+import io.raftwood.raft.failure.LevelTooLowException;
+import io.raftwood.raft.failure.ReplicationException;
+import io.raftwood.routing.RequestRules;
+import java.util.Optional;
+import java.util.function.IntFunction;
+import java.util.function.IntSupplier;
+import java.util.function.Predicate;
+
+/**
+ * Refuses to send what a member of the cluster may be unable to read. A node that has just started
+ * may not have read the cluster's level again; what it refuses for that reason, clients may retry.
+ *
+ * @param level the cluster's level as far as this node knows it
+ * @param expected the level that this node expects to learn soon
+ */
+record LevelRules(
+    LevelGate gate, Predicate<Query> shortQueries, IntSupplier level, IntSupplier expected)
+    implements RequestRules {
+
+  @Override
+  public boolean isShort(Query query) {
+    return shortQueries.test(query);
+  }
+
+  @Override
+  public Optional<ReplicationException> refusal(Command command) {
+    return refusal(at -> gate.refusal(command, at));
+  }
+
+  @Override
+  public Optional<ReplicationException> refusal(Query query) {
+    return refusal(at -> gate.refusal(query, at));
+  }
+
+  private Optional<ReplicationException> refusal(
+      IntFunction<Optional<LevelTooLowException>> atLevel) {
+    return atLevel
+        .apply(level.getAsInt())
+        .map(
+            tooLow ->
+                atLevel.apply(expected.getAsInt()).isPresent()
+                    ? tooLow
+                    : new GroupUnavailableException(
+                        "this node has just started, and does not know the feature level yet"));
+  }
+}

@@ -1,0 +1,169 @@
+package io.raftwood.server.member;
+
+import io.raftwood.cache.machine.CacheActivity;
+import io.raftwood.cache.machine.CacheMachine;
+import io.raftwood.cluster.ClusterMap;
+import io.raftwood.level.FeatureLevel;
+import io.raftwood.membership.join.BuildTooOldException;
+import io.raftwood.membership.join.DataDirectory;
+import io.raftwood.membership.join.JoinOutcome;
+import io.raftwood.membership.join.NodeIdentity;
+import io.raftwood.membership.level.JoinLevelGuard;
+import io.raftwood.membership.level.KnownSince;
+import io.raftwood.membership.level.LevelControl;
+import io.raftwood.membership.level.LevelRaiser;
+import io.raftwood.membership.level.LevelService;
+import io.raftwood.membership.level.MemberLevels;
+import io.raftwood.membership.meta.ClusterDirectory;
+import io.raftwood.peer.PeerMessageKind;
+import io.raftwood.raft.Deadline;
+import io.raftwood.raft.Query;
+import io.raftwood.raft.RaftGroup;
+import io.raftwood.raft.apply.LevelGate;
+import io.raftwood.raft.jraft.JRaftRuntime;
+import io.raftwood.raft.machine.Machine;
+import io.raftwood.routing.RequestRules;
+import io.raftwood.server.replica.GroupMachines;
+import io.raftwood.server.replica.NodeExits;
+import io.raftwood.server.replica.ReplicaHost;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+
+/** The cluster's feature level as this node knows it, and what the node does to have it raised. */
+public final class NodeLevels {
+  /** A raise that takes longer is held back by something: nobody waits for that. */
+  private static final Duration BEGINNING = Duration.ofSeconds(15);
+
+  /** How much longer a cluster counts as new. One that is raised later had older builds. */
+  private static final Duration FOUNDING = Duration.ofMinutes(5);
+
+  private final DataDirectory data;
+  private final ReplicaHost replicas;
+  private final JoinLevelGuard newcomers;
+  private final LevelRaiser raiser;
+  private final LevelControl control;
+  private final BooleanSupplier current;
+  private volatile int known = FeatureLevel.FIRST;
+  private volatile Optional<Deadline> begun = Optional.empty();
+
+  /**
+   * Serves the messages about levels.
+   *
+   * @param current whether this node's replica of the meta group has caught up since the start
+   */
+  public NodeLevels(
+      JRaftRuntime runtime,
+      DataDirectory data,
+      ClusterDirectory cluster,
+      ReplicaHost replicas,
+      NodeExits endings,
+      BooleanSupplier current) {
+    this.data = data;
+    this.replicas = replicas;
+    this.current = current;
+    MemberLevels members = new MemberLevels(runtime.transport());
+    newcomers = new JoinLevelGuard(cluster::map, members, this::highest);
+    raiser = new LevelRaiser(cluster::map, replicas::replicas, members, newcomers);
+    control = new LevelControl(cluster::map, members, this::level, this::beginning);
+    KnownSince since =
+        KnownSince.open(data.path(), data.current().starts(), System::currentTimeMillis);
+    runtime.serve(
+        PeerMessageKind.FEATURE_LEVEL,
+        new LevelService(
+            () -> self(data.current()),
+            data,
+            since::seconds,
+            task -> new Thread(task, "level-note").start(),
+            level -> endings.refused(tooOld(level))));
+  }
+
+  private static LevelService.Self self(NodeIdentity identity) {
+    return new LevelService.Self(identity.name(), identity.incarnation(), identity.clusterId());
+  }
+
+  private static JoinOutcome.Refused tooOld(int level) {
+    return new JoinOutcome.Refused(
+        JoinOutcome.Reason.BUILD_TOO_OLD,
+        new BuildTooOldException("the cluster", level).getMessage());
+  }
+
+  /** The cluster's level: every member reads it. Cheap. */
+  public int level() {
+    int level = known;
+    if (level < FeatureLevel.NEWEST) {
+      level = replicas.find(ClusterMap.META_GROUP).map(RaftGroup::level).orElse(level);
+      known = level;
+    }
+    return level;
+  }
+
+  /** Whoever founds a cluster has noted the newest level before its first replica runs. */
+  private boolean beginning() {
+    NodeIdentity self = data.current();
+    return self.starts() == 1
+        && self.index() == 0
+        && data.level() == FeatureLevel.NEWEST
+        && begun.filter(end -> !end.passed()).isPresent()
+        && replicas.replicas().stream().anyMatch(group -> group.level() < FeatureLevel.NEWEST);
+  }
+
+  /** Whether this process has just founded the cluster, which has {@code level} or is about to. */
+  boolean hasJustFounded(int level) {
+    NodeIdentity self = data.current();
+    long overdueNanos = begun.map(end -> System.nanoTime() - end.nanoTime()).orElse(0L);
+    return self.starts() == 1
+        && self.formation()
+            .flatMap(formation -> formation.member(self.name()))
+            .filter(member -> member.incarnation().equals(self.incarnation()))
+            .isPresent()
+        && level <= FeatureLevel.NEWEST
+        && overdueNanos <= (level() >= level ? FOUNDING.toNanos() : 0);
+  }
+
+  private int highest() {
+    return replicas.replicas().stream().mapToInt(RaftGroup::level).max().orElse(FeatureLevel.FIRST);
+  }
+
+  /** Decides who may become a member. */
+  public JoinLevelGuard newcomers() {
+    return newcomers;
+  }
+
+  /** Takes the next step towards a higher level, if there is one; every 500 ms. */
+  public void tick() {
+    if (begun.isEmpty()) {
+      begun = Optional.of(Deadline.after(BEGINNING));
+    }
+    raiser.tick(level());
+  }
+
+  /** Refuses to send what a member of the cluster may be unable to read. */
+  public RequestRules rules(Predicate<Query> isShort) {
+    List<Machine> machines = new ArrayList<>(GroupMachines.ofAllFamilies());
+    machines.add(new CacheMachine(new CacheActivity()));
+    LevelGate gate = new LevelGate("the cluster", machines);
+    return new LevelRules(gate, isShort, this::level, this::expectedLevel);
+  }
+
+  /** The cluster's level, or the higher one that a node which has just started expects. */
+  public int likelyLevel() {
+    return beginning() ? FeatureLevel.NEWEST : Math.max(level(), expectedLevel());
+  }
+
+  /** The level that the meta group may turn out to have. An empty disk says nothing about it. */
+  private int expectedLevel() {
+    if (current.getAsBoolean()) {
+      return level();
+    }
+    return data.current().starts() == 1 ? FeatureLevel.NEWEST : data.level();
+  }
+
+  /** What operators ask and do. */
+  public LevelControl control() {
+    return control;
+  }
+}

@@ -1,0 +1,410 @@
+package io.raftwood.server.member;
+
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import io.raftwood.admin.GrowthAdmin;
+import io.raftwood.admin.NodeStats;
+import io.raftwood.bytes.Bytes;
+import io.raftwood.cluster.ClusterMap;
+import io.raftwood.cluster.NodeRecord;
+import io.raftwood.cluster.formation.FormationPlan;
+import io.raftwood.membership.check.SnapshotRequests;
+import io.raftwood.membership.check.SnapshotService;
+import io.raftwood.membership.check.StateHashService;
+import io.raftwood.membership.join.ClusterHandshake;
+import io.raftwood.membership.join.DataDirectory;
+import io.raftwood.membership.join.HelloService;
+import io.raftwood.membership.join.JoinOutcome;
+import io.raftwood.membership.join.NodeIdentity;
+import io.raftwood.membership.join.OldBuildAdvice;
+import io.raftwood.membership.join.RemovalWatch;
+import io.raftwood.membership.join.StartRecorder;
+import io.raftwood.membership.level.JoinLevelGuard;
+import io.raftwood.membership.meta.ClusterCommandService;
+import io.raftwood.membership.meta.ClusterCommands;
+import io.raftwood.membership.meta.ClusterDirectory;
+import io.raftwood.membership.meta.ClusterMapFollower;
+import io.raftwood.membership.meta.MetaGroupAccess;
+import io.raftwood.membership.placement.CacheVoters;
+import io.raftwood.membership.placement.GroupObserver;
+import io.raftwood.membership.placement.GrowthExecutor;
+import io.raftwood.membership.placement.GrowthRequests;
+import io.raftwood.membership.placement.HostedReplica;
+import io.raftwood.membership.placement.LeaderPreference;
+import io.raftwood.membership.placement.LeadershipRequests;
+import io.raftwood.membership.placement.MembershipSteps;
+import io.raftwood.membership.placement.NodeDepartures;
+import io.raftwood.membership.placement.OperatorChanges;
+import io.raftwood.membership.placement.PeerChangeRequests;
+import io.raftwood.membership.placement.PlacementExecutor;
+import io.raftwood.membership.placement.ReplicaRetirement;
+import io.raftwood.membership.placement.Surveyor;
+import io.raftwood.membership.report.NodeReport;
+import io.raftwood.membership.report.ReportSender;
+import io.raftwood.membership.report.ReportService;
+import io.raftwood.membership.report.StatusBoard;
+import io.raftwood.peer.NodeAddress;
+import io.raftwood.peer.PeerMessageKind;
+import io.raftwood.raft.GroupControl;
+import io.raftwood.raft.PeerChanges;
+import io.raftwood.raft.RaftGroup;
+import io.raftwood.raft.apply.StateHash;
+import io.raftwood.raft.jraft.JRaftGroup;
+import io.raftwood.raft.jraft.JRaftRuntime;
+import io.raftwood.server.growth.GrowthMetrics;
+import io.raftwood.server.growth.LocalUsage;
+import io.raftwood.server.replica.LifecycleThread;
+import io.raftwood.server.replica.NodeExits;
+import io.raftwood.server.replica.NodeTasks;
+import io.raftwood.server.replica.ReplicaHost;
+import io.raftwood.server.replica.SplitDriver;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
+import java.util.function.IntSupplier;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * This node as a member of its cluster: the handshake, the replicas that follow the cluster map,
+ * the reports, and the placement that it carries out while it leads the meta group.
+ */
+public final class NodeMembership implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(NodeMembership.class);
+  private static final long TICK_MILLIS = 500;
+  private static final long RECORDER_TICK_MILLIS = 100;
+  private static final long SPLIT_TICK_MILLIS = 100;
+  private static final long RETIREMENT_TICK_MILLIS = 2_000;
+  private static final int NONCE_BYTES = 8;
+  private static final Duration CLI_PATIENCE = Duration.ofSeconds(60);
+
+  private final JRaftRuntime runtime;
+  private final DataDirectory data;
+  private final Wishes wishes;
+  private final ClusterDirectory cluster;
+  private final StatusBoard board;
+  private final ReplicaHost replicas;
+  private final NodeExits endings;
+  private final MetaGroupAccess meta;
+  private final LifecycleThread lifecycle = new LifecycleThread("replica-lifecycle");
+  private final List<Runnable> watches = new CopyOnWriteArrayList<>();
+  private final NodeTasks tasks;
+  private volatile Supplier<NodeStats> figures = () -> NodeStats.UNKNOWN;
+  private volatile boolean startRecorded;
+  private volatile Optional<ReportSender> reports = Optional.empty();
+  private volatile Optional<JoinOutcome.Joined> joined = Optional.empty();
+
+  public NodeMembership(
+      JRaftRuntime runtime,
+      DataDirectory data,
+      Wishes wishes,
+      ClusterDirectory cluster,
+      StatusBoard board,
+      ReplicaHost replicas,
+      NodeExits endings) {
+    this.runtime = runtime;
+    this.data = data;
+    this.wishes = wishes;
+    this.cluster = cluster;
+    this.board = board;
+    this.replicas = replicas;
+    this.endings = endings;
+    this.tasks = new NodeTasks("membership", runtime, endings);
+    this.meta =
+        new MetaGroupAccess(
+            new ClusterCommands(runtime.transport(), this::everybody),
+            this::clusterId,
+            () -> replicas.find(ClusterMap.META_GROUP),
+            cluster,
+            runtime.ticker());
+  }
+
+  /**
+   * What the configuration says of the cluster.
+   *
+   * @param plan its birth
+   * @param preferLeader whether leadership goes to each group's first voter
+   */
+  public record Wishes(FormationPlan plan, boolean preferLeader) {}
+
+  /** Has reports tell {@code told} of process and disk; to be called before {@link #entered}. */
+  public void figures(Supplier<NodeStats> told) {
+    figures = told;
+  }
+
+  /** What operators change of nodes and placement. */
+  public OperatorChanges changes() {
+    GroupObserver groups = observer();
+    return new OperatorChanges(
+        cluster,
+        groups,
+        meta::catchUp,
+        meta::propose,
+        new LeadershipRequests(cluster, groups, runtime.transport()));
+  }
+
+  /** Has this node take part in growth; to be called before the runtime starts. */
+  public GrowthAdmin growth(
+      IntSupplier level, LongSupplier spareBytes, Executor planning, PrometheusRegistry registry) {
+    LocalUsage local = new LocalUsage(cluster, replicas, () -> figures.get(), spareBytes);
+    Surveyor surveyor = new Surveyor(observer(), runtime.transport(), level, planning);
+    GrowthExecutor executor =
+        new GrowthExecutor(replicas::leadsMeta, cluster, surveyor, replicas::tellMeta);
+    runtime.serve(PeerMessageKind.USAGE, Surveyor.service(local::usage));
+    alsoTick(executor::tick);
+    new GrowthMetrics(cluster, local, executor::isBlocked).register(registry);
+    return new GrowthRequests(cluster, surveyor, meta);
+  }
+
+  /** What clients of JRaft's {@code CliService} change of groups. */
+  public PeerChanges peerChanges() {
+    return new PeerChangeRequests(cluster, observer(), changes(), runtime.ticker(), CLI_PATIENCE);
+  }
+
+  private GroupObserver observer() {
+    return new GroupObserver(cluster, board);
+  }
+
+  /** The way to the meta group. */
+  public MetaGroupAccess meta() {
+    return meta;
+  }
+
+  /** Once this node is a member, has {@code task} done after each report; it must not block. */
+  public void alsoTick(Runnable task) {
+    watches.add(task);
+  }
+
+  /**
+   * Answers other nodes; to be called before the runtime starts.
+   *
+   * @param newcomers decides who may become a member
+   */
+  public void serve(JoinLevelGuard newcomers) {
+    runtime.serve(
+        PeerMessageKind.HELLO,
+        new OldBuildAdvice(
+            new HelloService(data, wishes.plan(), cluster, board, () -> joined.isPresent()),
+            newcomers::tooOld));
+    runtime.serve(PeerMessageKind.REPORT, new ReportService(this::clusterId, board));
+    runtime.serve(PeerMessageKind.WARMING, board.warming());
+    runtime.serve(PeerMessageKind.COPY_REPORT, board.copies());
+    runtime.serve(
+        PeerMessageKind.CLUSTER_COMMAND,
+        new ClusterCommandService(
+            this::clusterId, () -> replicas.find(ClusterMap.META_GROUP), newcomers));
+    runtime.serve(
+        PeerMessageKind.MEMBERSHIP_STEP, new MembershipSteps(this::clusterId, this::hosted));
+    runtime.serve(
+        PeerMessageKind.TAKE_SNAPSHOT, new SnapshotService(this::clusterId, this::hosted));
+    runtime.serve(PeerMessageKind.STATE_HASH, new StateHashService(this::hosted));
+  }
+
+  private Optional<HostedReplica> hosted(String group) {
+    return replicas.replica(group).map(Hosted::new);
+  }
+
+  /** One replica as membership sees it. */
+  private record Hosted(JRaftGroup replica) implements HostedReplica {
+    @Override
+    public RaftGroup group() {
+      return replica;
+    }
+
+    @Override
+    public GroupControl control() {
+      return replica.control();
+    }
+
+    @Override
+    public Optional<CompletableFuture<StateHash>> stateHash(long barrier) {
+      return replica.hashes().find(barrier);
+    }
+
+    @Override
+    public long hashedBytes(long barrier) {
+      return replica.hashes().hashedBytes(barrier);
+    }
+  }
+
+  private Optional<String> clusterId() {
+    return joined.flatMap(member -> member.identity().clusterId());
+  }
+
+  public ClusterHandshake handshake() {
+    return new ClusterHandshake(
+        data, wishes.plan(), runtime.transport(), replicas, System::nanoTime);
+  }
+
+  /** Starts the replicas of a member; completes with the same outcome once they run. */
+  public CompletableFuture<JoinOutcome> entered(JoinOutcome outcome) {
+    if (!(outcome instanceof JoinOutcome.Joined member)) {
+      return CompletableFuture.completedFuture(outcome);
+    }
+    return CompletableFuture.supplyAsync(() -> enter(member), lifecycle);
+  }
+
+  private JoinOutcome enter(JoinOutcome.Joined member) {
+    NodeIdentity self = member.identity();
+    LOG.info(
+        "node '{}' is a member of cluster {} (index {}, start {})",
+        self.name(),
+        self.clusterId().orElseThrow(),
+        self.index(),
+        self.starts());
+    member.map().ifPresent(cluster::offer);
+    replicas.start(ClusterMap.META_GROUP, member);
+    JRaftGroup replica = replicas.replica(ClusterMap.META_GROUP).orElseThrow();
+    ClusterMapFollower watch =
+        new ClusterMapFollower(replica, self.formation().orElseThrow(), cluster);
+    watch.tick();
+    cluster.offer(member.initialMap());
+    cluster.onChange(map -> follow(member));
+    replicas.seeds().onSeed(() -> follow(member));
+    cluster.map().ifPresent(map -> replicas.startWanted(map, member));
+    joined = Optional.of(member);
+    Runnable look =
+        () -> {
+          watch.tick();
+          meta.tick();
+        };
+    replica.onApplied(look);
+    reports = Optional.of(new ReportSender(this::report, board, this::others, runtime.transport()));
+    tasks.every(TICK_MILLIS, look);
+    tasks.every(TICK_MILLIS, this::sendReport);
+    CopyReportSender copies =
+        new CopyReportSender(self.name(), replicas, board.copies(), runtime.transport());
+    tasks.every(TICK_MILLIS, () -> copies.send(others().values()));
+    GroupObserver groups = observer();
+    tasks.every(TICK_MILLIS, placement(groups)::tick);
+    tasks.every(
+        TICK_MILLIS,
+        new NodeDepartures(replicas::leadsMeta, cluster, groups, replicas::tellMeta)::tick);
+    SnapshotRequests snapshots = new SnapshotRequests(cluster, runtime.transport());
+    tasks.every(
+        SPLIT_TICK_MILLIS,
+        new SplitDriver(cluster, replicas, groups, meta, snapshots, this::sendReport)::tick);
+    // A replica may have waited for a seed that its parent has skipped by a snapshot.
+    tasks.every(RETIREMENT_TICK_MILLIS, () -> follow(member));
+    RemovalWatch removal = removalWatch(self);
+    tasks.every(TICK_MILLIS, removal::tick);
+    runtime
+        .tls()
+        .ifPresent(
+            tls ->
+                tls.onUnlisted(
+                    epoch -> tasks.run(runtime.ticker(), () -> removal.unlisted(epoch))));
+    ReplicaRetirement retirement =
+        new ReplicaRetirement(self.name(), cluster, groups, System::nanoTime);
+    tasks.every(RETIREMENT_TICK_MILLIS, () -> later(() -> retire(retirement)));
+    watches.forEach(task -> tasks.every(TICK_MILLIS, task));
+    recordStart(self);
+    return member;
+  }
+
+  private RemovalWatch removalWatch(NodeIdentity self) {
+    return new RemovalWatch(
+        self,
+        cluster,
+        board,
+        new ClusterCommands(runtime.transport(), this::everybody),
+        System::nanoTime,
+        endings::removed);
+  }
+
+  private void retire(ReplicaRetirement retirement) {
+    retirement.due(replicas.dataGroups()).forEach(replicas::retire);
+  }
+
+  private PlacementExecutor placement(GroupObserver groups) {
+    return new PlacementExecutor(
+        replicas::leadsMeta,
+        cluster,
+        groups,
+        runtime.transport(),
+        wishes.preferLeader()
+            ? Optional.of(new LeaderPreference(System::nanoTime))
+            : Optional.empty(),
+        new CacheVoters(replicas::tellMeta));
+  }
+
+  /** The process ends if the cluster has seen a later start of this incarnation. */
+  private void recordStart(NodeIdentity self) {
+    byte[] nonce = new byte[NONCE_BYTES];
+    new SecureRandom().nextBytes(nonce);
+    ClusterCommands commands = new ClusterCommands(runtime.transport(), this::everybody);
+    StartRecorder recorder = new StartRecorder(self, commands, Bytes.wrap(nonce));
+    recorder
+        .outcome()
+        .thenAccept(
+            refusal -> {
+              refusal.ifPresent(endings::refused);
+              startRecorded = true;
+            });
+    tasks.every(RECORDER_TICK_MILLIS, recorder::tick);
+  }
+
+  /**
+   * Whether the cluster map counts this process start. Before that, a copy of the data directory
+   * made now could later be put back unnoticed, so the node does not call itself ready.
+   */
+  public boolean startRecorded() {
+    return startRecorded;
+  }
+
+  /** Has the other nodes told at once how the replicas here stand. */
+  public void reportNow() {
+    runtime.ticker().execute(() -> tasks.run(this::sendReport));
+  }
+
+  private void sendReport() {
+    reports.ifPresent(ReportSender::tick);
+  }
+
+  private void follow(JoinOutcome.Joined member) {
+    later(() -> cluster.map().ifPresent(map -> replicas.startWanted(map, member)));
+  }
+
+  /** Has {@code task} done by the thread that starts and stops replicas. */
+  public void later(Runnable task) {
+    tasks.run(lifecycle, task);
+  }
+
+  private NodeReport report() {
+    NodeIdentity self = data.current();
+    return new NodeReport(
+        self.clusterId().orElseThrow(),
+        self.name(),
+        self.incarnation(),
+        cluster.epoch(),
+        replicas.statuses(),
+        figures.get());
+  }
+
+  private Map<String, NodeAddress> others() {
+    Map<String, NodeAddress> others = everybody();
+    others.remove(data.current().name());
+    return others;
+  }
+
+  private Map<String, NodeAddress> everybody() {
+    Map<String, NodeAddress> addresses = new LinkedHashMap<>();
+    for (NodeRecord node : cluster.map().orElseThrow().nodes()) {
+      addresses.put(node.name(), node.raft());
+    }
+    return addresses;
+  }
+
+  @Override
+  public void close() {
+    tasks.close();
+    lifecycle.close();
+  }
+}

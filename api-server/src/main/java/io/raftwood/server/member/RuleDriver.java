@@ -1,0 +1,178 @@
+package io.raftwood.server.member;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.cluster.ClusterMap;
+import io.raftwood.cluster.GroupRecord;
+import io.raftwood.cluster.RuleChange;
+import io.raftwood.cluster.Sharding;
+import io.raftwood.cluster.command.ClusterCommand;
+import io.raftwood.cluster.command.ClusterResult;
+import io.raftwood.kv.machine.RuleCheck;
+import io.raftwood.membership.meta.ClusterDirectory;
+import io.raftwood.membership.meta.MetaGroupAccess;
+import io.raftwood.raft.Deadline;
+import io.raftwood.raft.Ownership;
+import io.raftwood.raft.RaftGroup;
+import io.raftwood.raft.ReadConsistency;
+import io.raftwood.raft.RequestOptions;
+import io.raftwood.raft.SlotRule;
+import io.raftwood.raft.entry.KernelCommand;
+import io.raftwood.routing.RequestRouter;
+import io.raftwood.server.replica.ReplicaHost;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Carries out the change of the slot rule that the cluster map asks for. The leader of the meta
+ * group checks the names, and each data group's leader has its group follow the map. Every step can
+ * be repeated, so any new leader goes on. Thread-safe; never blocks.
+ */
+public final class RuleDriver {
+  private static final Logger LOG = LoggerFactory.getLogger(RuleDriver.class);
+  private static final Duration STEP_TIME = Duration.ofSeconds(5);
+
+  private final ClusterDirectory cluster;
+  private final ReplicaHost replicas;
+  private final MetaGroupAccess meta;
+  private final RequestRouter router;
+  private final Executor longQueries;
+  private final NodeLevels levels;
+  private final boolean strict;
+  private final Set<String> busy = ConcurrentHashMap.newKeySet();
+  private boolean decided;
+
+  /** A cluster that this node founds gets hash tags unless the node is {@code strict}. */
+  public RuleDriver(
+      ClusterDirectory cluster,
+      ReplicaHost replicas,
+      MetaGroupAccess meta,
+      RequestRouter router,
+      Executor longQueries,
+      NodeLevels levels,
+      boolean strict) {
+    this.cluster = cluster;
+    this.replicas = replicas;
+    this.meta = meta;
+    this.router = router;
+    this.longQueries = longQueries;
+    this.levels = levels;
+    this.strict = strict;
+  }
+
+  /** Acts at each of the node's ticks, and at once on a new map: requests wait for its groups. */
+  public void start(NodeMembership membership, Executor ticker) {
+    membership.alsoTick(this::tick);
+    cluster.onChange(
+        map -> {
+          expect();
+          try {
+            ticker.execute(this::tick);
+          } catch (RejectedExecutionException e) {
+            // The node is stopping.
+          }
+        });
+  }
+
+  private synchronized void expect() {
+    RuleChange change = cluster.map().orElseThrow().sharding().ruleChange();
+    decided |= change.version() > 0 && !change.isUnderWay();
+    // After a crash the map can be older than the rule; by it, tagged keys would seem to be apart.
+    boolean replaying = levels.level() < Ownership.LEVEL && levels.likelyLevel() >= Ownership.LEVEL;
+    cluster.expectRule(!decided && (replaying || wantsTags()));
+  }
+
+  private boolean wantsTags() {
+    return !strict && levels.hasJustFounded(Ownership.LEVEL);
+  }
+
+  private void tick() {
+    expect();
+    ClusterMap map = cluster.map().orElseThrow();
+    RuleChange change = map.sharding().ruleChange();
+    if (change.version() == 0 && wantsTags() && levels.level() >= Ownership.LEVEL) {
+      once("default", () -> tell(new ClusterCommand.SetRule(SlotRule.HASH_TAGS, true)));
+    }
+    for (GroupRecord group : map.dataGroups()) {
+      replicas
+          .find(group.name())
+          .filter(replica -> replica.leads() && replica.ownership().epoch() < change.slotEpoch())
+          .ifPresent(replica -> adopt(replica, group, map.sharding()));
+    }
+    if (change.isUnderWay() && replicas.leadsMeta()) {
+      once(
+          "check " + change.version(),
+          () ->
+              check(map, 0, Bytes.EMPTY)
+                  .thenCompose(
+                      obstacle ->
+                          tell(new ClusterCommand.RuleChecked(change.version(), obstacle))));
+    }
+  }
+
+  private void adopt(RaftGroup replica, GroupRecord group, Sharding sharding) {
+    RuleChange change = sharding.ruleChange();
+    KernelCommand adopt =
+        new KernelCommand.AdoptRule(
+            group.slots(), sharding.rule(), change.slotEpoch(), change.isFenced());
+    once(
+        group.name() + " " + change.slotEpoch(),
+        () -> replica.propose(adopt.toCommand(), Deadline.after(STEP_TIME)));
+  }
+
+  /**
+   * What forbids the change in the groups from {@code position} on; empty if nothing does. A group
+   * answers only at the map's slot epoch, and so only once it has the fence.
+   */
+  private CompletableFuture<String> check(ClusterMap map, int position, Bytes from) {
+    if (position == map.dataGroups().size()) {
+      return CompletableFuture.completedFuture("");
+    }
+    if (!cluster.map().orElseThrow().sharding().ruleChange().equals(map.sharding().ruleChange())) {
+      return CompletableFuture.completedFuture("the check is outdated");
+    }
+    GroupRecord group = map.dataGroups().get(position);
+    RuleCheck query = new RuleCheck(group.slots(), map.sharding().rule().other(), from);
+    RequestOptions options =
+        new RequestOptions(
+            ReadConsistency.LINEARIZABLE,
+            false,
+            Deadline.after(STEP_TIME),
+            Optional.empty(),
+            longQueries);
+    return router
+        .read(group.name(), query.toQuery(), options)
+        .thenApply(done -> RuleCheck.Page.LAYOUT.decode(done.value()))
+        .thenComposeAsync(
+            page ->
+                page.obstacle().isEmpty()
+                    ? check(map, page.next().isEmpty() ? position + 1 : position, page.next())
+                    : CompletableFuture.completedFuture(group.name() + ": " + page.obstacle()),
+            longQueries);
+  }
+
+  private CompletableFuture<ClusterResult> tell(ClusterCommand command) {
+    return meta.propose(command, Deadline.after(STEP_TIME));
+  }
+
+  private void once(String name, Supplier<CompletableFuture<?>> step) {
+    if (busy.add(name)) {
+      step.get()
+          .whenComplete(
+              (done, failure) -> {
+                if (failure != null) {
+                  LOG.info(
+                      "hash tags: the step '{}' will be repeated: {}", name, failure.getMessage());
+                }
+                busy.remove(name);
+              });
+    }
+  }
+}

@@ -1,0 +1,39 @@
+package io.raftwood.server.member;
+
+import io.raftwood.raft.Command;
+import io.raftwood.raft.Deadline;
+import io.raftwood.raft.ReadConsistency;
+import io.raftwood.raft.RequestOptions;
+import io.raftwood.raft.entry.KernelCommand;
+import io.raftwood.raft.jraft.JRaftGroup;
+import io.raftwood.routing.RequestRouter;
+import io.raftwood.server.replica.ReplicaHost;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+
+/**
+ * Has the leader of an idle group log an entry that changes nothing, when a follower here needs a
+ * new index for its next snapshot.
+ */
+public record SnapshotEntries(ReplicaHost replicas, RequestRouter router, Executor replies) {
+  private static final Command NOTHING = new KernelCommand.Raise(0, 0).toCommand();
+  private static final Duration PATIENCE = Duration.ofSeconds(2);
+
+  /** Does not block. */
+  public void tick() {
+    for (JRaftGroup replica : replicas.replicas()) {
+      if (replica.snapshots().takeWishForEntry()) {
+        RequestOptions options =
+            new RequestOptions(
+                ReadConsistency.LINEARIZABLE,
+                false,
+                Deadline.after(PATIENCE),
+                Optional.empty(),
+                replies);
+        // If it fails, the replica's next snapshot asks again.
+        var unused = router.write(replica.group(), NOTHING, options);
+      }
+    }
+  }
+}

@@ -1,0 +1,110 @@
+package io.raftwood.server.redis.command;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.redis.RedisReply;
+import io.raftwood.redis.syntax.Arguments;
+import io.raftwood.server.redis.resp.Reply;
+import io.raftwood.server.redis.session.LocalCommand;
+import io.raftwood.server.redis.session.Session;
+import io.raftwood.server.redis.session.UnknownCommand;
+import java.util.Collection;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/** {@code CLIENT}: what a connection is called, and which there are. */
+public final class ClientCommands {
+  private static final Reply OK = out -> out.reply(RedisReply.OK);
+
+  /** Each of thousands of connections keeps three such texts. */
+  private static final int NAME_BYTES_MAX = 1024;
+
+  private final Supplier<Collection<Session>> sessions;
+
+  private ClientCommands(Supplier<Collection<Session>> sessions) {
+    this.sessions = sessions;
+  }
+
+  /** The command; {@code sessions} are all connections of this node, {@code close} ends one. */
+  public static LocalCommand command(
+      Supplier<Collection<Session>> sessions, Consumer<Session> close) {
+    ClientCommands commands = new ClientCommands(sessions);
+    return Subcommands.of(
+        "client",
+        false,
+        LocalCommand.of("client|id", 2, (session, arguments) -> out -> out.number(session.id())),
+        LocalCommand.of("client|getname", 2, ClientCommands::name),
+        LocalCommand.of("client|setname", 3, ClientCommands::setName),
+        LocalCommand.of("client|setinfo", 4, ClientCommands::setInfo),
+        LocalCommand.of("client|info", 2, ClientCommands::info),
+        LocalCommand.admin("client|list", -2, commands::list),
+        LocalCommand.admin("client|kill", -3, new ClientKill(sessions, close)),
+        LocalCommand.of("client|unblock", -3, new ClientUnblock(sessions)),
+        LocalCommand.of("client|getredir", 2, (session, arguments) -> out -> out.number(-1)),
+        // There is nothing that would be thrown out, and no order of use.
+        LocalCommand.of("client|no-evict", 3, (session, arguments) -> OK),
+        LocalCommand.of("client|no-touch", 3, (session, arguments) -> OK),
+        LocalCommand.of("client|tracking", -3, ClientCommands::tracking));
+  }
+
+  private static Reply name(Session session, List<Bytes> arguments) {
+    return session.name().isEmpty() ? out -> out.nil() : out -> out.bulk(session.name());
+  }
+
+  private static Reply setName(Session session, List<Bytes> arguments) {
+    session.call(checkedName(arguments.get(2)));
+    return OK;
+  }
+
+  private static Reply setInfo(Session session, List<Bytes> arguments) {
+    String attribute = Arguments.lower(arguments.get(2));
+    String value = checked(arguments.get(3), attribute);
+    switch (attribute) {
+      case "lib-name" -> session.library(value, session.libraryVersion());
+      case "lib-ver" -> session.library(session.library(), value);
+      default ->
+          throw LocalCommand.refused(
+              "Unrecognized option '" + UnknownCommand.shown(arguments.get(2)) + "'");
+    }
+    return OK;
+  }
+
+  /** Names stand in {@code CLIENT LIST}, between spaces. */
+  static String checkedName(Bytes name) {
+    return checked(name, "Client names");
+  }
+
+  private static String checked(Bytes text, String what) {
+    if (text.length() > NAME_BYTES_MAX) {
+      throw LocalCommand.refused(what + " cannot be longer than " + NAME_BYTES_MAX + " bytes.");
+    }
+    for (int i = 0; i < text.length(); i++) {
+      if (text.at(i) <= ' ' || text.at(i) > '~') {
+        throw LocalCommand.refused(
+            what + " cannot contain spaces, newlines or special characters.");
+      }
+    }
+    return text.toUtf8();
+  }
+
+  private static Reply info(Session session, List<Bytes> arguments) {
+    return out -> out.text(session.line() + "\n");
+  }
+
+  private Reply list(Session session, List<Bytes> arguments) {
+    if (arguments.size() > 2) {
+      throw LocalCommand.refused("CLIENT LIST takes no options here");
+    }
+    String lines =
+        sessions.get().stream().map(each -> each.line() + "\n").collect(Collectors.joining());
+    return out -> out.text(lines);
+  }
+
+  private static Reply tracking(Session session, List<Bytes> arguments) {
+    if (Arguments.lower(arguments.get(2)).equals("off")) {
+      return OK;
+    }
+    throw LocalCommand.refused("CLIENT TRACKING is not supported: turn off client-side caching");
+  }
+}

@@ -1,0 +1,189 @@
+package io.raftwood.server.redis.command;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.redis.GlobPattern;
+import io.raftwood.redis.RedisNumbers;
+import io.raftwood.redis.machine.CommandTable;
+import io.raftwood.redis.syntax.Arguments;
+import io.raftwood.redis.syntax.CommandSignature;
+import io.raftwood.redis.syntax.StreamRead;
+import io.raftwood.server.redis.resp.Reply;
+import io.raftwood.server.redis.resp.ReplyWriter;
+import io.raftwood.server.redis.session.LocalCommand;
+import io.raftwood.server.redis.session.Session;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+
+/**
+ * {@code COMMAND}: which commands there are, and where their keys stand. There is no {@code COMMAND
+ * DOCS}: where it is refused, {@code redis-cli} shows the help that it brings along.
+ */
+public final class CommandList {
+  private final Map<String, CommandSignature> forms = new TreeMap<>();
+
+  /** A transaction may ask for it thousands of times. */
+  private final Reply everything;
+
+  private CommandList(Collection<CommandSignature> forms) {
+    forms.stream()
+        .filter(form -> !form.name().contains("|"))
+        .forEach(form -> this.forms.put(form.name(), form));
+    everything = ReplyWriter.constant(this::writeAll);
+  }
+
+  /** The command, which tells {@code forms} and itself. */
+  public static LocalCommand command(List<CommandSignature> forms) {
+    List<CommandSignature> all = new ArrayList<>(forms);
+    all.add(LocalCommand.form("command", -1));
+    CommandList list = new CommandList(all);
+    LocalCommand some =
+        Subcommands.of(
+            "command",
+            false,
+            LocalCommand.of("command|count", 2, list::count),
+            LocalCommand.of("command|info", -2, list::info),
+            LocalCommand.of("command|list", -2, list::names),
+            LocalCommand.of("command|getkeys", -3, list::keys));
+    return new LocalCommand(
+        LocalCommand.form("command", -1),
+        false,
+        (session, arguments) ->
+            arguments.size() == 1
+                ? CompletableFuture.completedFuture(list.everything)
+                : some.run(session, arguments));
+  }
+
+  private void writeAll(ReplyWriter out) {
+    out.array(forms.size());
+    forms.values().forEach(form -> write(form, out));
+  }
+
+  private Reply count(Session session, List<Bytes> arguments) {
+    return out -> out.number(forms.size());
+  }
+
+  private Reply info(Session session, List<Bytes> arguments) {
+    if (arguments.size() == 2) {
+      return everything;
+    }
+    List<Bytes> names = arguments.subList(2, arguments.size());
+    return out -> {
+      out.array(names.size());
+      for (Bytes name : names) {
+        CommandSignature form = forms.get(Arguments.lower(name));
+        if (form == null) {
+          out.noArray();
+        } else {
+          write(form, out);
+        }
+      }
+    };
+  }
+
+  private Reply names(Session session, List<Bytes> arguments) {
+    List<String> names =
+        forms.values().stream().filter(filter(arguments)).map(CommandSignature::name).toList();
+    return out -> {
+      out.array(names.size());
+      names.forEach(out::bulk);
+    };
+  }
+
+  /** {@code [FILTERBY MODULE name | ACLCAT category | PATTERN pattern]}. */
+  private static Predicate<CommandSignature> filter(List<Bytes> arguments) {
+    if (arguments.size() == 2) {
+      return form -> true;
+    }
+    if (arguments.size() != 5 || !Arguments.lower(arguments.get(2)).equals("filterby")) {
+      throw LocalCommand.refused("syntax error");
+    }
+    return switch (Arguments.lower(arguments.get(3))) {
+      case "module" -> form -> false;
+      case "aclcat" -> category(Arguments.lower(arguments.get(4)));
+      case "pattern" -> {
+        GlobPattern pattern = GlobPattern.ignoringCase(arguments.get(4));
+        yield form -> pattern.matches(Bytes.utf8(form.name()));
+      }
+      default -> throw LocalCommand.refused("syntax error");
+    };
+  }
+
+  /** Roles know two categories of commands; the others have no members here. */
+  private static Predicate<CommandSignature> category(String name) {
+    return form ->
+        CommandTable.forms().contains(form) && name.equals(form.writes() ? "write" : "read");
+  }
+
+  private Reply keys(Session session, List<Bytes> arguments) {
+    List<Bytes> call = arguments.subList(2, arguments.size());
+    CommandSignature form = forms.get(Arguments.lower(call.get(0)));
+    if (form == null) {
+      throw LocalCommand.refused("Invalid command specified");
+    }
+    if (!form.takes(call.size())) {
+      throw LocalCommand.refused("Invalid number of arguments specified for command");
+    }
+    if (!form.hasKeys()) {
+      throw LocalCommand.refused("The command has no key arguments");
+    }
+    List<Bytes> keys =
+        CommandTable.hasOptionalDestination(form)
+            ? CommandTable.sourceAndDestination(call)
+            : positioned(form, call);
+    return out -> {
+      out.array(keys.size());
+      keys.forEach(out::bulk);
+    };
+  }
+
+  private static List<Bytes> positioned(CommandSignature form, List<Bytes> call) {
+    int last = form.lastKey() < 0 ? call.size() + form.lastKey() : form.lastKey();
+    if (last >= call.size()) {
+      throw LocalCommand.refused("Invalid number of arguments specified for command");
+    }
+    List<Bytes> keys = new ArrayList<>();
+    for (int at = form.firstKey(); at > 0 && at <= last; at += form.keyStep()) {
+      keys.add(call.get(at));
+    }
+    if (form.keyCount() > 0) {
+      keys.addAll(counted(call.subList(form.keyCount(), call.size())));
+    }
+    return form.keyCount() == CommandSignature.AFTER_STREAMS ? StreamRead.parse(call).keys() : keys;
+  }
+
+  /** The keys behind their number, which {@code arguments} begin with. */
+  private static List<Bytes> counted(List<Bytes> arguments) {
+    long count = RedisNumbers.whole(arguments.get(0)).orElse(-1);
+    if (count < 0 || count >= arguments.size()) {
+      throw LocalCommand.refused("Invalid arguments specified for command");
+    }
+    return arguments.subList(1, 1 + (int) count);
+  }
+
+  /** The fields of Redis 7; what nobody has asked for is empty. */
+  private static void write(CommandSignature form, ReplyWriter out) {
+    out.array(10);
+    out.bulk(form.name());
+    out.number(form.arity());
+    boolean movable = form.keyCount() != 0 || CommandTable.hasOptionalDestination(form);
+    out.array(movable ? 2 : form.hasKeys() ? 1 : 0);
+    if (form.hasKeys()) {
+      out.status(form.writes() ? "write" : "readonly");
+    }
+    if (movable) {
+      // Then clients ask COMMAND GETKEYS.
+      out.status("movablekeys");
+    }
+    out.number(form.firstKey());
+    out.number(form.lastKey());
+    out.number(form.keyStep());
+    for (int empty = 0; empty < 4; empty++) {
+      out.array(0);
+    }
+  }
+}

@@ -1,0 +1,87 @@
+package io.raftwood.server.redis.command;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.kv.KvLimits;
+import io.raftwood.redis.GlobPattern;
+import io.raftwood.redis.RedisReply;
+import io.raftwood.redis.pubsub.KeyspaceNotifications;
+import io.raftwood.redis.pubsub.SubscriptionCommand;
+import io.raftwood.redis.syntax.Arguments;
+import io.raftwood.server.redis.resp.Reply;
+import io.raftwood.server.redis.session.LocalCommand;
+import io.raftwood.server.redis.session.NodeView;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** {@code CONFIG}: what programs look up. Nothing can be changed by it. */
+record ConfigCommands(NodeView node) {
+  /** A pattern takes a hundred times the memory of its text. */
+  private static final int PATTERNS_BYTES_MAX = 16 << 10;
+
+  private static final String NOTIFY = "notify-keyspace-events";
+
+  /** Everything else has no counterpart here. */
+  private static final Map<String, String> SETTINGS =
+      Map.of(
+          "appendfsync", "always",
+          "appendonly", "yes",
+          "maxmemory", "0",
+          "maxmemory-policy", "noeviction",
+          "save", "",
+          "timeout", "0");
+
+  LocalCommand command() {
+    return Subcommands.of(
+        "config",
+        false,
+        LocalCommand.of("config|get", -3, (session, arguments) -> get(arguments)),
+        LocalCommand.of("config|set", -4, (session, arguments) -> set(arguments)));
+  }
+
+  private boolean notifies() {
+    return node.level().getAsInt() >= SubscriptionCommand.LEVEL;
+  }
+
+  private Reply get(List<Bytes> arguments) {
+    if (arguments.stream().mapToLong(argument -> Math.max(1, argument.length())).sum()
+        > PATTERNS_BYTES_MAX) {
+      throw LocalCommand.refused(
+          "CONFIG GET takes patterns of at most " + PATTERNS_BYTES_MAX + " bytes together");
+    }
+    List<GlobPattern> patterns = arguments.stream().skip(2).map(GlobPattern::ignoringCase).toList();
+    SortedMap<String, String> found = new TreeMap<>(SETTINGS);
+    boolean hasDatabases = node.level().getAsInt() >= KvLimits.DATABASE_LEVEL;
+    found.put("databases", String.valueOf(hasDatabases ? KvLimits.DATABASES : 1));
+    found.put(NOTIFY, notifies() ? KeyspaceNotifications.SETTING : "");
+    found
+        .keySet()
+        .removeIf(name -> patterns.stream().noneMatch(each -> each.matches(Bytes.utf8(name))));
+    return out -> {
+      out.map(found.size());
+      found.forEach(
+          (name, value) -> {
+            out.bulk(name);
+            out.bulk(value);
+          });
+    };
+  }
+
+  /** Libraries turn on the notifications that they need, and do not start if that fails. */
+  private Reply set(List<Bytes> arguments) {
+    if (!notifies() || arguments.size() != 4 || !Arguments.lower(arguments.get(2)).equals(NOTIFY)) {
+      throw LocalCommand.refused(
+          "CONFIG SET is not supported: change the node's configuration, and restart it");
+    }
+    String asked = new String(arguments.get(3).unsafeArray(), ISO_8859_1);
+    if (asked.chars().anyMatch(letter -> KeyspaceNotifications.LETTERS.indexOf(letter) < 0)) {
+      throw LocalCommand.refused(
+          "CONFIG SET failed (possibly related to argument '%s') - only '%s' are on, and always"
+              .formatted(NOTIFY, KeyspaceNotifications.LETTERS));
+    }
+    return out -> out.reply(RedisReply.OK);
+  }
+}

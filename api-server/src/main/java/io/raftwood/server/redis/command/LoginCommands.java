@@ -1,0 +1,180 @@
+package io.raftwood.server.redis.command;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.cluster.user.UserRecord;
+import io.raftwood.redis.RedisNumbers;
+import io.raftwood.redis.RedisReply;
+import io.raftwood.redis.RedisSyntaxException;
+import io.raftwood.redis.syntax.Arguments;
+import io.raftwood.server.client.Failure;
+import io.raftwood.server.client.access.ConnectionUser;
+import io.raftwood.server.redis.resp.Reply;
+import io.raftwood.server.redis.resp.ReplyWriter;
+import io.raftwood.server.redis.session.Failures;
+import io.raftwood.server.redis.session.LocalCommand;
+import io.raftwood.server.redis.session.LocalCommand.Within;
+import io.raftwood.server.redis.session.Refusals;
+import io.raftwood.server.redis.session.Session;
+import io.raftwood.server.redis.session.UnknownCommand;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+
+/** {@code HELLO AUTH ACL}: which protocol, and who. */
+public final class LoginCommands {
+  /** What the commands are called. */
+  public static final Set<String> NAMES = Set.of("hello", "auth");
+
+  private static final RedisReply.Error WRONG =
+      new RedisReply.Error("WRONGPASS", "invalid username-password pair or user is disabled.");
+  private static final RedisReply.Error NO_PASSWORD =
+      RedisReply.Error.of(
+          "AUTH <password> called without any password configured for the default user. Are you"
+              + " sure your configuration is correct?");
+  private static final RedisReply.Error HELLO_FIRST =
+      new RedisReply.Error(
+          "NOAUTH",
+          "HELLO must be called with the client already authenticated, otherwise the HELLO <proto>"
+              + " AUTH <user> <pass> option can be used to authenticate the client and select the"
+              + " RESP protocol version at the same time");
+
+  private LoginCommands() {}
+
+  /**
+   * What {@code HELLO} is called with.
+   *
+   * @param login name and password
+   */
+  private record HelloArguments(int version, Optional<Login> login, Optional<String> name) {}
+
+  private record Login(String user, Bytes password) {
+    /** A name that is cut or changed here is no user's, before or after. */
+    static Login of(Bytes user, Bytes password) {
+      return new Login(UnknownCommand.shown(user), password);
+    }
+  }
+
+  public static List<LocalCommand> all() {
+    return List.of(
+        new LocalCommand(LocalCommand.form("hello", -1), true, LoginCommands::hello)
+            .within(Within.REFUSED),
+        new LocalCommand(LocalCommand.form("auth", -2), true, LoginCommands::auth)
+            .within(Within.REFUSED),
+        Subcommands.of("acl", false, LocalCommand.of("acl|whoami", 2, LoginCommands::whoAmI)));
+  }
+
+  private static Reply whoAmI(Session session, List<Bytes> arguments) {
+    session.noteUser();
+    return out -> out.bulk(session.userName());
+  }
+
+  private static CompletableFuture<Reply> auth(Session session, List<Bytes> arguments) {
+    if (arguments.size() > 3) {
+      throw LocalCommand.refused("syntax error");
+    }
+    boolean named = arguments.size() == 3;
+    if (!named && !session.user().isAsked()) {
+      throw new RedisSyntaxException(NO_PASSWORD);
+    }
+    Bytes user = named ? arguments.get(1) : Bytes.utf8(Session.DEFAULT_USER);
+    Login login = Login.of(user, arguments.get(arguments.size() - 1));
+    return logIn(session, login, done -> out -> out.status("OK"));
+  }
+
+  private static CompletableFuture<Reply> hello(Session session, List<Bytes> arguments) {
+    HelloArguments greeting = greeting(session, arguments);
+    return greeting.login().isPresent()
+        ? logIn(session, greeting.login().get(), done -> greet(session, greeting))
+        : CompletableFuture.completedFuture(greet(session, greeting));
+  }
+
+  private static HelloArguments greeting(Session session, List<Bytes> arguments) {
+    int version = arguments.size() > 1 ? version(arguments.get(1)) : session.protocol();
+    Optional<Login> login = Optional.empty();
+    Optional<String> name = Optional.empty();
+    int next = 2;
+    while (next < arguments.size()) {
+      String option = Arguments.lower(arguments.get(next));
+      int left = arguments.size() - next - 1;
+      if (option.equals("auth") && left >= 2) {
+        login = Optional.of(Login.of(arguments.get(next + 1), arguments.get(next + 2)));
+        next += 3;
+      } else if (option.equals("setname") && left >= 1) {
+        name = Optional.of(ClientCommands.checkedName(arguments.get(next + 1)));
+        next += 2;
+      } else {
+        throw LocalCommand.refused(
+            "Syntax error in HELLO option '" + UnknownCommand.shown(arguments.get(next)) + "'");
+      }
+    }
+    return new HelloArguments(version, login, name);
+  }
+
+  private static int version(Bytes argument) {
+    OptionalLong number = RedisNumbers.whole(argument);
+    if (number.isEmpty()) {
+      throw LocalCommand.refused("Protocol version is not an integer or out of range");
+    }
+    long version = number.getAsLong();
+    if (version < ReplyWriter.FIRST_VERSION || version > ReplyWriter.NEWEST_VERSION) {
+      throw LocalCommand.refused("NOPROTO", "unsupported protocol version");
+    }
+    return (int) version;
+  }
+
+  private static Reply greet(Session session, HelloArguments greeting) {
+    if (!session.user().isAdmitted()) {
+      RedisReply.Error refusal = session.user().isUndecided() ? Refusals.NOT_READY : HELLO_FIRST;
+      return out -> out.reply(refusal);
+    }
+    greeting.name().ifPresent(session::call);
+    session.speak(greeting.version());
+    return out -> {
+      out.use(greeting.version());
+      out.map(7);
+      out.bulk("server");
+      out.bulk("redis");
+      out.bulk("version");
+      out.bulk(ServerCommands.REDIS_VERSION);
+      out.bulk("proto");
+      out.number(greeting.version());
+      out.bulk("id");
+      out.number(session.id());
+      out.bulk("mode");
+      out.bulk("standalone");
+      out.bulk("role");
+      out.bulk("master");
+      out.bulk("modules");
+      out.array(0);
+    };
+  }
+
+  /** The store of users answers on a thread of its own if a password has to be hashed. */
+  private static CompletableFuture<Reply> logIn(
+      Session session, Login login, Function<ConnectionUser, Reply> then) {
+    ConnectionUser user = session.user();
+    if (!user.isAsked()) {
+      boolean known = login.user().equals(Session.DEFAULT_USER);
+      return CompletableFuture.completedFuture(known ? then.apply(user) : out -> out.reply(WRONG));
+    }
+    CompletableFuture<Optional<UserRecord>> found = user.find(login.user(), login.password());
+    Executor executor = found.isDone() ? Runnable::run : session.executor();
+    return found.handleAsync(
+        (known, failure) -> {
+          if (failure != null) {
+            return out -> out.reply(Failures.error(Failure.of(failure)));
+          }
+          if (known.isEmpty()) {
+            return out -> out.reply(WRONG);
+          }
+          user.become(known.get());
+          session.noteUser();
+          return then.apply(user);
+        },
+        executor);
+  }
+}

@@ -1,0 +1,125 @@
+package io.raftwood.server.redis.command;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.kv.KvLimits;
+import io.raftwood.redis.RedisNumbers;
+import io.raftwood.redis.RedisReply;
+import io.raftwood.redis.syntax.Arguments;
+import io.raftwood.server.redis.resp.Reply;
+import io.raftwood.server.redis.session.LocalCommand;
+import io.raftwood.server.redis.session.NodeView;
+import io.raftwood.server.redis.session.Session;
+import java.time.Instant;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+
+/** What clients ask and say when they connect, and what has one answer here. */
+public final class ServerCommands {
+  /** The version whose commands and errors are followed. Some clients refuse older ones. */
+  static final String REDIS_VERSION = "7.0.15";
+
+  private static final Reply OK = out -> out.reply(RedisReply.OK);
+
+  private ServerCommands() {}
+
+  public static List<LocalCommand> all(NodeView node) {
+    return List.of(
+        LocalCommand.of("wait", 3, (session, arguments) -> replicas(node, arguments)),
+        LocalCommand.of("ping", -1, ServerCommands::ping),
+        LocalCommand.of("echo", 2, (session, arguments) -> out -> out.bulk(arguments.get(1))),
+        LocalCommand.open("quit", -1, ServerCommands::quit),
+        LocalCommand.of("select", 2, (session, arguments) -> select(node, session, arguments)),
+        LocalCommand.of("time", 1, ServerCommands::time),
+        LocalCommand.of("role", 1, ServerCommands::role),
+        // Any node answers everything, so there is nothing to change.
+        LocalCommand.of("readonly", 1, (session, arguments) -> OK),
+        LocalCommand.of("readwrite", 1, (session, arguments) -> OK),
+        new ConfigCommands(node).command());
+  }
+
+  /**
+   * How a web page's request looks here: its browser was talked into sending it to this port. Its
+   * body could hold commands.
+   */
+  public static List<LocalCommand> ofWebPages() {
+    return List.of(
+        LocalCommand.open("post", -1, ServerCommands::end),
+        LocalCommand.open("host:", -1, ServerCommands::end));
+  }
+
+  private static Reply end(Session session, List<Bytes> arguments) {
+    session.end();
+    return out -> {};
+  }
+
+  private static Reply ping(Session session, List<Bytes> arguments) {
+    if (arguments.size() > 2) {
+      throw LocalCommand.refused("wrong number of arguments for 'ping' command");
+    }
+    if (session.onlyListens()) {
+      return out -> {
+        out.array(2);
+        out.bulk("pong");
+        out.bulk(arguments.size() == 1 ? Bytes.utf8("") : arguments.get(1));
+      };
+    }
+    return arguments.size() == 1 ? out -> out.status("PONG") : out -> out.bulk(arguments.get(1));
+  }
+
+  private static Reply quit(Session session, List<Bytes> arguments) {
+    session.end();
+    return OK;
+  }
+
+  private static Reply select(NodeView node, Session session, List<Bytes> arguments) {
+    int database = Arguments.database(arguments.get(1));
+    int level = node.level().getAsInt();
+    if (database != 0 && level < KvLimits.DATABASE_LEVEL) {
+      throw LocalCommand.refused(
+          "DB index is out of range: "
+              + "database %d needs feature level %d, the cluster has %d; 'raftwood admin level' says what is missing"
+                  .formatted(database, KvLimits.DATABASE_LEVEL, level));
+    }
+    session.select(database);
+    return OK;
+  }
+
+  /**
+   * A write that was answered is on a majority of up to three voters: on one replica beside the
+   * leader, unless the node is alone. So there is nothing to wait for, and no more is promised.
+   */
+  private static Reply replicas(NodeView node, List<Bytes> arguments) {
+    if (RedisNumbers.whole(arguments.get(1)).isEmpty()) {
+      throw LocalCommand.refused("value is not an integer or out of range");
+    }
+    OptionalLong timeout = RedisNumbers.whole(arguments.get(2));
+    if (timeout.isEmpty()) {
+      throw LocalCommand.refused("timeout is not an integer or out of range");
+    }
+    if (timeout.getAsLong() < 0) {
+      throw LocalCommand.refused("timeout is negative");
+    }
+    int replicas = node.heard().get().size() > 1 ? 1 : 0;
+    return out -> out.number(replicas);
+  }
+
+  private static Reply time(Session session, List<Bytes> arguments) {
+    Instant now = Instant.now();
+    return out -> {
+      out.array(2);
+      out.bulk(Long.toString(now.getEpochSecond()));
+      out.bulk(Long.toString(TimeUnit.NANOSECONDS.toMicros(now.getNano())));
+    };
+  }
+
+  /** Every node takes writes, so to a client it is a master. */
+  private static Reply role(Session session, List<Bytes> arguments) {
+    return out -> {
+      out.array(3);
+      out.bulk("master");
+      out.number(0);
+      out.array(0);
+    };
+  }
+}

@@ -1,0 +1,146 @@
+package io.raftwood.server.redis.command;
+
+import io.prometheus.metrics.core.metrics.Histogram;
+import io.prometheus.metrics.model.snapshots.HistogramSnapshot.HistogramDataPointSnapshot;
+import io.raftwood.redis.InDatabase;
+import io.raftwood.redis.RedisCommand;
+import io.raftwood.redis.RedisRead;
+import io.raftwood.redis.RedisReply;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.LongSupplier;
+import java.util.regex.Pattern;
+
+/**
+ * What this node has served since it started, in Redis' terms. The times of commands are read from
+ * the metrics, so that none is measured twice. Thread-safe.
+ */
+public final class Statistics {
+  private static final double MICROS_PER_SECOND = 1e6;
+
+  /** Scripts can make up codes: so many are counted by name, and only such as fit into a line. */
+  private static final int ERROR_CODES_MAX = 128;
+
+  private static final Pattern ERROR_CODE = Pattern.compile("[\\w-]{1,32}");
+
+  private final Histogram durations;
+  private final LongSupplier expiredKeys;
+  private final LongAdder commands = new LongAdder();
+  private final LongAdder rejected = new LongAdder();
+  private final LongAdder connections = new LongAdder();
+  private final LongAdder inputBytes = new LongAdder();
+  private final LongAdder outputBytes = new LongAdder();
+  private final LongAdder hits = new LongAdder();
+  private final LongAdder misses = new LongAdder();
+  private final LongAdder errors = new LongAdder();
+  private final Map<String, LongAdder> errorsByCode = new ConcurrentSkipListMap<>();
+
+  /** Reads the {@code durations} of commands and the count of {@code expiredKeys}. */
+  Statistics(Histogram durations, LongSupplier expiredKeys) {
+    this.expiredKeys = expiredKeys;
+    this.durations = durations;
+  }
+
+  void replied() {
+    commands.increment();
+  }
+
+  void rejected() {
+    rejected.increment();
+  }
+
+  public void connected() {
+    connections.increment();
+  }
+
+  public void received(long bytes) {
+    inputBytes.add(bytes);
+  }
+
+  public void sent(long bytes) {
+    outputBytes.add(bytes);
+  }
+
+  /** Counts an error reply. */
+  public void error(String code) {
+    errors.increment();
+    LongAdder count = errorsByCode.get(code);
+    if (count != null) {
+      count.increment();
+    } else if (errorsByCode.size() < ERROR_CODES_MAX && ERROR_CODE.matcher(code).matches()) {
+      errorsByCode.computeIfAbsent(code, first -> new LongAdder()).increment();
+    }
+  }
+
+  /** Counts hits and misses. Only the replies of GET and MGET tell them for each key. */
+  public void lookedUp(RedisCommand call, RedisReply reply) {
+    RedisCommand command = InDatabase.unwrap(call);
+    if (command instanceof RedisRead.Get) {
+      lookedUp(reply);
+    } else if (command instanceof RedisRead.GetMany && reply instanceof RedisReply.Array all) {
+      all.replies().forEach(this::lookedUp);
+    }
+  }
+
+  private void lookedUp(RedisReply value) {
+    if (value instanceof RedisReply.Bulk) {
+      hits.increment();
+    } else if (value instanceof RedisReply.Nil) {
+      misses.increment();
+    }
+  }
+
+  /** The section {@code Stats} of {@code INFO}. */
+  List<String> stats() {
+    return List.of(
+        "total_connections_received:" + connections.sum(),
+        "total_commands_processed:" + commands.sum(),
+        "total_net_input_bytes:" + inputBytes.sum(),
+        "total_net_output_bytes:" + outputBytes.sum(),
+        "rejected_connections:" + rejected.sum(),
+        "expired_keys:" + expiredKeys.getAsLong(),
+        "evicted_keys:0",
+        "keyspace_hits:" + hits.sum(),
+        "keyspace_misses:" + misses.sum(),
+        "total_error_replies:" + errors.sum());
+  }
+
+  /** The section {@code Commandstats}. */
+  List<String> commandStats() {
+    return byCommand().stream()
+        .map(
+            point ->
+                String.format(
+                    Locale.ROOT,
+                    "cmdstat_%s:calls=%d,usec=%d,usec_per_call=%.2f",
+                    command(point),
+                    point.getCount(),
+                    micros(point.getSum()),
+                    point.getSum() * MICROS_PER_SECOND / point.getCount()))
+        .toList();
+  }
+
+  /** The section {@code Errorstats}. */
+  List<String> errorStats() {
+    return errorsByCode.entrySet().stream()
+        .map(each -> "errorstat_" + each.getKey() + ":count=" + each.getValue().sum())
+        .toList();
+  }
+
+  private List<HistogramDataPointSnapshot> byCommand() {
+    return durations.collect().getDataPoints().stream()
+        .filter(point -> point.getCount() > 0 && !command(point).equals(RedisMetrics.UNKNOWN))
+        .toList();
+  }
+
+  private static String command(HistogramDataPointSnapshot point) {
+    return point.getLabels().get("command");
+  }
+
+  private static long micros(double seconds) {
+    return Math.round(seconds * MICROS_PER_SECOND);
+  }
+}

@@ -1,0 +1,203 @@
+package io.raftwood.server.redis.command;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.cluster.user.Role;
+import io.raftwood.redis.RedisLimits;
+import io.raftwood.redis.pubsub.PubSub;
+import io.raftwood.redis.pubsub.Subscriber;
+import io.raftwood.redis.pubsub.SubscriptionCommand;
+import io.raftwood.redis.pubsub.Topic;
+import io.raftwood.redis.pubsub.Topic.Kind;
+import io.raftwood.server.redis.resp.Reply;
+import io.raftwood.server.redis.resp.ReplyWriter;
+import io.raftwood.server.redis.session.LocalCommand;
+import io.raftwood.server.redis.session.LocalCommand.Within;
+import io.raftwood.server.redis.session.NodeView;
+import io.raftwood.server.redis.session.ParsedRequest;
+import io.raftwood.server.redis.session.Refusals;
+import io.raftwood.server.redis.session.SentinelAnnouncements;
+import io.raftwood.server.redis.session.Session;
+import io.raftwood.server.redis.session.Subscriptions;
+import io.raftwood.server.redis.session.UnknownCommand;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * {@code SUBSCRIBE PSUBSCRIBE SSUBSCRIBE}, their opposites, and {@code RESET}. The channels of
+ * Sentinel are the node's own: they need neither a user, nor a majority, nor a feature level.
+ *
+ * @param patience how long a command waits for the groups
+ */
+public record SubscribeCommands(NodeView view, PubSub pubSub, Duration patience) {
+  /** For Sentinel's channels: each name has a reply of its own, which is longer than the name. */
+  private static final int FEW_NAMES = 64;
+
+  /** How long {@code *} waits for the groups. */
+  private static final Duration SENTINEL_PATIENCE = Duration.ofSeconds(1);
+
+  private static final Set<String> FOR_LISTENERS =
+      Set.of(
+          "subscribe",
+          "psubscribe",
+          "ssubscribe",
+          "unsubscribe",
+          "punsubscribe",
+          "sunsubscribe",
+          "ping");
+
+  /** The commands; they check the user themselves. */
+  public List<LocalCommand> all() {
+    List<LocalCommand> all = new ArrayList<>();
+    for (Kind kind : Kind.values()) {
+      all.add(command(subscribe(kind), -2, (session, arguments) -> add(kind, session, arguments)));
+      all.add(
+          command(unsubscribe(kind), -1, (session, arguments) -> remove(kind, session, arguments)));
+    }
+    all.add(command("reset", 1, this::reset).within(Within.AT_ONCE));
+    return all;
+  }
+
+  private static LocalCommand command(String name, int arity, LocalCommand.Body body) {
+    return new LocalCommand(LocalCommand.form(name, arity), true, Within.REFUSED, body);
+  }
+
+  private static String subscribe(Kind kind) {
+    return Subscriptions.prefix(kind) + "subscribe";
+  }
+
+  private static String unsubscribe(Kind kind) {
+    return Subscriptions.prefix(kind) + "unsubscribe";
+  }
+
+  /** Throws if the client could not tell the reply to {@code call} from a message. */
+  public static void requireAllowed(Session session, ParsedRequest call) {
+    if (!session.onlyListens() || call.refusal().isPresent()) {
+      return;
+    }
+    boolean ends = call.isAtOnce() && call.own().orElseThrow().open();
+    if (!ends && !FOR_LISTENERS.contains(call.name())) {
+      throw LocalCommand.refused(
+          "Can't execute '"
+              + call.name()
+              + "': only (P|S)SUBSCRIBE / (P|S)UNSUBSCRIBE / PING / QUIT / RESET are allowed in"
+              + " this context");
+    }
+  }
+
+  private CompletableFuture<Reply> add(Kind kind, Session session, List<Bytes> arguments) {
+    List<Topic> topics = topics(kind, session, arguments);
+    Optional<Topic> ordinary =
+        topics.stream().filter(topic -> !SentinelAnnouncements.isOfSentinel(topic)).findFirst();
+    ordinary.ifPresent(topic -> requireAccess(session, topic));
+    List<Topic> shared =
+        topics.stream().filter(topic -> isShared(topic) && hasAccess(session)).toList();
+    Subscriptions own = session.subscriptions();
+    if (SentinelAnnouncements.TOPICS.stream().anyMatch(topics::contains)) {
+      own.sentinel().hear(view.heard().get());
+    }
+    Reply confirmations =
+        out -> {
+          for (Topic topic : topics) {
+            own.add(topic);
+            confirm(subscribe(kind), kind, named -> named.bulk(topic.name()), own, out);
+          }
+        };
+    if (shared.isEmpty()) {
+      return CompletableFuture.completedFuture(confirmations);
+    }
+    return own.join(
+            pubSub,
+            subscriber ->
+                ordinary.isPresent()
+                    ? subscriber.subscribe(shared, patience)
+                    : subscribeEventually(subscriber, shared))
+        .thenApply(done -> confirmations);
+  }
+
+  /** Whether {@code PUBLISH} reaches it. */
+  private static boolean isShared(Topic topic) {
+    return topic.name().equals(SentinelAnnouncements.EVERYTHING)
+        || !SentinelAnnouncements.isOfSentinel(topic);
+  }
+
+  /** A client of Sentinel is confirmed even without a majority; messages come once there is one. */
+  private CompletableFuture<Void> subscribeEventually(Subscriber subscriber, List<Topic> topics) {
+    long millis = view.ready().getAsBoolean() ? SENTINEL_PATIENCE.toMillis() : 0;
+    return subscriber
+        .subscribe(topics)
+        .copy()
+        .completeOnTimeout(null, millis, TimeUnit.MILLISECONDS);
+  }
+
+  private boolean hasAccess(Session session) {
+    return view.level().getAsInt() >= SubscriptionCommand.LEVEL && session.user().may(Role.READ);
+  }
+
+  private void requireAccess(Session session, Topic topic) {
+    if (view.level().getAsInt() < SubscriptionCommand.LEVEL) {
+      throw LocalCommand.refused(
+          "nothing is published on '%s': there are only the channels of Sentinel below feature level %d"
+              .formatted(UnknownCommand.shown(topic.name()), SubscriptionCommand.LEVEL));
+    }
+    Refusals.requireKnown(session.user());
+    if (!session.user().may(Role.READ)) {
+      throw Refusals.forbidden(session.user(), subscribe(topic.kind()));
+    }
+  }
+
+  private CompletableFuture<Reply> remove(Kind kind, Session session, List<Bytes> arguments) {
+    Subscriptions own = session.subscriptions();
+    List<Topic> topics =
+        arguments.size() > 1
+            ? topics(kind, session, arguments)
+            : own.all().stream().filter(topic -> topic.kind() == kind).toList();
+    Reply confirmations =
+        out -> {
+          if (topics.isEmpty()) {
+            confirm(unsubscribe(kind), kind, ReplyWriter::nil, own, out);
+          }
+          for (Topic topic : topics) {
+            own.remove(topic);
+            confirm(unsubscribe(kind), kind, named -> named.bulk(topic.name()), own, out);
+          }
+        };
+    return leave(own, topics).thenApply(done -> confirmations);
+  }
+
+  private CompletableFuture<Reply> reset(Session session, List<Bytes> arguments) {
+    Reply reply =
+        out -> {
+          session.reset();
+          out.use(session.protocol());
+          out.status("RESET");
+        };
+    return leave(session.subscriptions(), session.subscriptions().all()).thenApply(done -> reply);
+  }
+
+  private CompletableFuture<Void> leave(Subscriptions own, List<Topic> topics) {
+    boolean ofSentinel = topics.stream().allMatch(SentinelAnnouncements::isOfSentinel);
+    return own.leave(topics, ofSentinel ? SENTINEL_PATIENCE : patience);
+  }
+
+  private List<Topic> topics(Kind kind, Session session, List<Bytes> arguments) {
+    int most = hasAccess(session) ? RedisLimits.KEYS_MAX : FEW_NAMES;
+    if (arguments.size() - 1 > most) {
+      throw LocalCommand.refused("a command has at most " + most + " channels");
+    }
+    return arguments.stream().skip(1).map(name -> new Topic(kind, name)).toList();
+  }
+
+  private static void confirm(
+      String command, Kind kind, Reply name, Subscriptions own, ReplyWriter out) {
+    out.push(3);
+    out.bulk(command);
+    name.writeTo(out);
+    int shards = own.count(Kind.SHARD);
+    out.number(kind == Kind.SHARD ? shards : own.count() - shards);
+  }
+}

@@ -1,0 +1,248 @@
+package io.raftwood.server.redis.command;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.cluster.user.Role;
+import io.raftwood.raft.transaction.Transaction;
+import io.raftwood.redis.RedisCommand;
+import io.raftwood.redis.RedisLimits;
+import io.raftwood.redis.RedisReply;
+import io.raftwood.redis.RedisSyntaxException;
+import io.raftwood.redis.RedisTransaction;
+import io.raftwood.redis.RedisTransaction.Watched;
+import io.raftwood.redis.syntax.CommandSignature;
+import io.raftwood.redis.syntax.RedisSyntax;
+import io.raftwood.server.client.ByteBudget;
+import io.raftwood.server.redis.resp.Reply;
+import io.raftwood.server.redis.resp.ReplyWriter;
+import io.raftwood.server.redis.session.LocalCommand;
+import io.raftwood.server.redis.session.LocalCommand.Within;
+import io.raftwood.server.redis.session.OpenTransaction;
+import io.raftwood.server.redis.session.OutputBufferAccount;
+import io.raftwood.server.redis.session.ParsedRequest;
+import io.raftwood.server.redis.session.Refusals;
+import io.raftwood.server.redis.session.Session;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** {@code MULTI EXEC DISCARD WATCH UNWATCH}. */
+public final class TransactionCommands {
+  private static final Reply OK = out -> out.reply(RedisReply.OK);
+
+  /** Most bytes of the replies to commands about the connection or the node. */
+  private static final int OWN_REPLIES_BYTES_MAX = 33 << 20;
+
+  private final TransactionRunner caller;
+  private final Statistics statistics;
+
+  private TransactionCommands(TransactionRunner caller, Statistics statistics) {
+    this.caller = caller;
+    this.statistics = statistics;
+  }
+
+  /** The commands; {@code caller} has carried out what they put off. */
+  public static List<LocalCommand> all(TransactionRunner caller, Statistics statistics) {
+    TransactionCommands commands = new TransactionCommands(caller, statistics);
+    return List.of(
+        LocalCommand.of("multi", 1, TransactionCommands::begin).within(Within.AT_ONCE),
+        new LocalCommand(LocalCommand.form("exec", 1), false, commands::carryOut)
+            .within(Within.AT_ONCE),
+        LocalCommand.of("discard", 1, TransactionCommands::discard).within(Within.AT_ONCE),
+        new LocalCommand(new CommandSignature("watch", -2, false, 1, -1, 1), false, commands::watch)
+            .within(Within.AT_ONCE),
+        LocalCommand.of("unwatch", 1, TransactionCommands::unwatch));
+  }
+
+  private static Reply begin(Session session, List<Bytes> arguments) {
+    if (session.transaction().isOpen()) {
+      throw LocalCommand.refused("MULTI calls can not be nested");
+    }
+    session.transaction().open();
+    return OK;
+  }
+
+  private static Reply discard(Session session, List<Bytes> arguments) {
+    end(session, "DISCARD");
+    return OK;
+  }
+
+  private static OpenTransaction.Ended end(Session session, String command) {
+    if (!session.transaction().isOpen()) {
+      throw LocalCommand.refused(command + " without MULTI");
+    }
+    return session.transaction().end();
+  }
+
+  /** Within a transaction it comes when all is over: then there is nothing to do. */
+  private static Reply unwatch(Session session, List<Bytes> arguments) {
+    session.transaction().end();
+    return OK;
+  }
+
+  private CompletableFuture<Reply> watch(Session session, List<Bytes> arguments) {
+    OpenTransaction transaction = session.transaction();
+    if (transaction.isOpen()) {
+      throw LocalCommand.refused("WATCH inside MULTI is not allowed");
+    }
+    if (!session.user().may(Role.READ)) {
+      throw Refusals.forbidden(session.user(), "watch");
+    }
+    List<Watched> keys =
+        RedisSyntax.keys(arguments).stream()
+            .map(key -> new Watched(session.database(), key))
+            .toList();
+    if (transaction.hasChanged()) {
+      return CompletableFuture.completedFuture(OK);
+    }
+    return caller
+        .ask(session, RedisTransaction.revisions(keys))
+        .thenApply(found -> out -> out.reply(watch(transaction, keys, found)));
+  }
+
+  private static RedisReply watch(
+      OpenTransaction transaction, List<Watched> keys, RedisReply found) {
+    Iterator<RedisReply> revisions = ((RedisReply.Array) found).replies().iterator();
+    for (Watched key : keys) {
+      long revision = ((RedisReply.Number) revisions.next()).number();
+      Optional<RedisReply.Error> error = transaction.watch(key, revision);
+      if (error.isPresent()) {
+        return error.get();
+      }
+    }
+    return RedisReply.OK;
+  }
+
+  private CompletableFuture<Reply> carryOut(Session session, List<Bytes> arguments) {
+    OpenTransaction.Ended ended = end(session, "EXEC");
+    if (ended.refused()) {
+      throw LocalCommand.refused("EXECABORT", "Transaction discarded because of previous errors.");
+    }
+    if (ended.changed()) {
+      return CompletableFuture.completedFuture(ReplyWriter::noArray);
+    }
+    List<ParsedRequest> calls = resolve(session.scratch(), ended.calls());
+    reserve(session, calls);
+    List<ParsedRequest> ofData = calls.stream().filter(call -> call.data().isPresent()).toList();
+    // The user may have lost a role since.
+    ofData.forEach(call -> Refusals.requireData(session.user(), call));
+    if (ofData.isEmpty() && ended.watched().isEmpty()) {
+      return CompletableFuture.completedFuture(replies(session, calls, List.of()));
+    }
+    List<RedisCommand> data = ofData.stream().map(call -> call.data().orElseThrow()).toList();
+    return caller
+        .ask(session, new RedisTransaction(ended.watched(), data))
+        .thenApply(
+            done ->
+                done instanceof RedisReply.Array all
+                    ? replies(session, calls, all.replies())
+                    : out -> out.reply(done));
+  }
+
+  /**
+   * Each call as it is run: for the database that is selected at its place, and without waiting.
+   */
+  private static List<ParsedRequest> resolve(Session scratch, List<ParsedRequest> calls) {
+    List<ParsedRequest> resolved = new ArrayList<>(calls.size());
+    for (ParsedRequest call : calls) {
+      resolved.add(
+          switch (call.name()) {
+            case "select" -> call.with(decideSelect(scratch, call));
+            case "info" -> call.with(KeyspaceInfo.without(call.own().orElseThrow()));
+            default -> call.in(scratch.database());
+          });
+    }
+    return resolved;
+  }
+
+  /** Decided once: should the feature level rise meanwhile, the reply still says what was done. */
+  private static LocalCommand decideSelect(Session scratch, ParsedRequest call) {
+    try {
+      Reply reply = call.own().orElseThrow().run(scratch, call.request().arguments()).join();
+      int database = scratch.database();
+      return LocalCommand.of(
+          call.name(),
+          2,
+          (session, arguments) -> {
+            session.select(database);
+            return reply;
+          });
+    } catch (RedisSyntaxException e) {
+      return LocalCommand.of(call.name(), 2, (session, arguments) -> out -> out.reply(e.reply()));
+    }
+  }
+
+  /** Finds the memory for a transaction and its replies, or refuses it before anything is done. */
+  private void reserve(Session session, List<ParsedRequest> calls) {
+    long own = ownReplyBytes(session.scratch(), calls);
+    boolean mixed =
+        calls.stream().anyMatch(ParsedRequest::writes)
+            && calls.stream().anyMatch(call -> call.data().isPresent() && call.reads());
+    long unrefusable = own + (mixed ? Transaction.LARGE_RESULTS_BYTES_MAX : 0);
+    OutputBufferAccount.requireCapacity(unrefusable, caller.shared().replies());
+    long bytes = calls.stream().mapToLong(call -> call.request().bytes()).sum();
+    // As for /txn: its steps and the transaction are encoded, and at apply both are decoded again.
+    // Only the decoded form has the overhead of an object for each argument.
+    long encoded = bytes > ByteBudget.SHORT_BYTES ? argumentBytes(calls) : 0;
+    session.memory().reserveCopy(bytes + 2 * encoded);
+    session.memory().reserveCopy(own);
+  }
+
+  private static long argumentBytes(List<ParsedRequest> calls) {
+    return calls.stream()
+        .mapToLong(call -> RedisLimits.callBytes(call.request().arguments()))
+        .sum();
+  }
+
+  /** A few bytes can ask for long replies, and only trying them tells how long. */
+  private static long ownReplyBytes(Session scratch, List<ParsedRequest> calls) {
+    long bytes = 0;
+    for (ParsedRequest call : calls) {
+      if (call.own().isPresent()) {
+        ReplyWriter out = new ReplyWriter();
+        out.use(scratch.protocol());
+        replyOwn(scratch, call, out);
+        bytes += out.length();
+      }
+      if (bytes > OWN_REPLIES_BYTES_MAX) {
+        throw LocalCommand.refused(
+            ("nothing was done: the replies of connection and server commands exceed %d bytes; split"
+                    + " the transaction")
+                .formatted(OWN_REPLIES_BYTES_MAX));
+      }
+    }
+    return bytes;
+  }
+
+  /**
+   * The replies to all calls. Those about the connection are carried out only here, on its thread:
+   * they have nothing to do with the data.
+   */
+  private Reply replies(Session session, List<ParsedRequest> calls, List<RedisReply> ofData) {
+    return out -> {
+      Iterator<RedisReply> next = ofData.iterator();
+      out.array(calls.size());
+      for (ParsedRequest call : calls) {
+        if (call.own().isPresent()) {
+          replyOwn(session, call, out);
+        } else if (call.refusal().isPresent()) {
+          out.reply(call.refusal().get());
+        } else {
+          RedisReply reply = next.next();
+          out.reply(reply);
+          statistics.lookedUp(call.data().orElseThrow(), reply);
+        }
+      }
+    };
+  }
+
+  /** Only commands that are not put off have to be waited for. */
+  private static void replyOwn(Session session, ParsedRequest call, ReplyWriter out) {
+    try {
+      call.own().orElseThrow().run(session, call.request().arguments()).join().writeTo(out);
+    } catch (RedisSyntaxException e) {
+      out.reply(e.reply());
+    }
+  }
+}

@@ -1,0 +1,35 @@
+package io.raftwood.server.redis.command;
+
+import io.raftwood.redis.RedisReply;
+import io.raftwood.redis.RedisSyntaxException;
+import io.raftwood.redis.RedisTransaction;
+import io.raftwood.redis.store.RedisStore;
+import io.raftwood.server.client.port.SharedContext;
+import io.raftwood.server.redis.session.OutputBufferAccount;
+import io.raftwood.server.redis.session.Session;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** Has the store carry out transactions for commands of a connection. */
+public record TransactionRunner(RedisStore store, SharedContext shared) {
+  /**
+   * What the store answers; the future fails with a {@link RedisSyntaxException} if that is an
+   * error. It completes as that of {@link io.raftwood.server.redis.session.LocalCommand.Body#run}.
+   */
+  CompletableFuture<RedisReply> ask(Session session, RedisTransaction calls) {
+    return store
+        .execute(calls, shared.options(session.executor(), Optional.empty()))
+        .thenApply(
+            done -> {
+              RedisReply reply =
+                  calls.writes()
+                      ? done.value()
+                      : OutputBufferAccount.admitted(done.value(), shared.replies());
+              if (reply instanceof RedisReply.Error error) {
+                throw new RedisSyntaxException(error);
+              }
+              store.countTogether("multi", calls);
+              return reply;
+            });
+  }
+}

@@ -1,0 +1,170 @@
+package io.raftwood.server.redis.connection;
+
+import io.raftwood.raft.Replicated;
+import io.raftwood.redis.Awaited;
+import io.raftwood.redis.RedisCommand;
+import io.raftwood.redis.RedisReply;
+import io.raftwood.redis.RedisSyntaxException;
+import io.raftwood.redis.blocking.BlockedCall;
+import io.raftwood.redis.blocking.BlockingCall;
+import io.raftwood.redis.blocking.BlockingReply;
+import io.raftwood.redis.blocking.Caller;
+import io.raftwood.server.redis.resp.ReplyWriter;
+import io.raftwood.server.redis.session.ParsedRequest;
+import io.raftwood.server.redis.session.Refusals;
+import io.raftwood.server.redis.session.Session;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+/**
+ * The blocking calls of one connection: the one that waits, and the receipts of replies that have
+ * not left yet. Confined to the connection's I/O thread.
+ */
+public final class BlockingRequests {
+  private final RedisContext context;
+  private final Session session;
+  private final ReplyWriter out;
+  private final Deque<Unsent> unsent = new ArrayDeque<>();
+  private BooleanSupplier gone = () -> false;
+  private Optional<ParsedRequest> waiting = Optional.empty();
+  private long sentBytes;
+  private boolean stopped;
+  private boolean closed;
+
+  /** When a call last stopped waiting by its own wish. */
+  private OptionalLong waitEndNanos = OptionalLong.empty();
+
+  /** A reply that has left once the connection has sent {@code endBytes} in all. */
+  private record Unsent(BlockingReply.Receipt receipt, long endBytes) {}
+
+  BlockingRequests(RedisContext context, Session session, ReplyWriter out) {
+    this.context = context;
+    this.session = session;
+    this.out = out;
+  }
+
+  /** Sets how it finds out whether the client has closed the connection. */
+  public void noticeClosingBy(BooleanSupplier closing) {
+    gone = closing;
+  }
+
+  /** Whether a call is under way. */
+  public boolean isWaiting() {
+    return waiting.isPresent();
+  }
+
+  /** Begins {@code call}; {@link #end} has to follow its completion. */
+  CompletableFuture<BlockingReply> start(ParsedRequest request) {
+    BlockingCall call = BlockingCall.of(request.data().orElseThrow()).orElseThrow();
+    session.memory().work().add(Awaited.bytes(call.awaited()));
+    BlockedCall blocked =
+        new BlockedCall(context.store().blocking().orElseThrow(), call, new Connection());
+    waiting = Optional.of(request);
+    session.blockedIn(Optional.of(blocked));
+    CompletableFuture<BlockingReply> reply = blocked.start();
+    if (stopped) {
+      blocked.stop();
+    }
+    return reply;
+  }
+
+  /** The call has ended; {@code write} gives its reply to the writer. */
+  void end(Optional<BlockingReply> response, Consumer<RedisReply> write) {
+    waiting = Optional.empty();
+    session.blockedIn(Optional.empty());
+    waitEndNanos =
+        OptionalLong.of(response.map(BlockingReply::waitEndNanos).orElseGet(System::nanoTime));
+    if (response.isEmpty()) {
+      return;
+    }
+    if (session.transaction().watchesAbsence()
+        && response.get().reply().filter(reply -> !reply.equals(RedisReply.NO_ARRAY)).isPresent()) {
+      // It may have taken all of a watched key that came after WATCH.
+      session.transaction().noteChange();
+    }
+    response.get().reply().ifPresentOrElse(write, session::end);
+    response.get().receipt().ifPresent(this::keep);
+  }
+
+  private void keep(BlockingReply.Receipt receipt) {
+    if (closed) {
+      receipt.putBack();
+    } else {
+      unsent.add(new Unsent(receipt, sentBytes + out.length()));
+    }
+  }
+
+  /** {@code request} without the time that it, or one before it, has waited by its own wish. */
+  ParsedRequest withoutWait(ParsedRequest request) {
+    return waitEndNanos.isPresent() && request.begunNanos() - waitEndNanos.getAsLong() < 0
+        ? request.begunAt(waitEndNanos.getAsLong())
+        : request;
+  }
+
+  /** So many more bytes were written to the socket. */
+  public void sent(long bytes) {
+    sentBytes += bytes;
+    while (!unsent.isEmpty() && unsent.element().endBytes() <= sentBytes) {
+      unsent.remove().receipt().delivered();
+    }
+  }
+
+  /** Ends the waiting call if its user has lost a role. */
+  public void checkRights() {
+    refusal().ifPresent(error -> session.blockedCall().ifPresent(call -> call.unblock(error)));
+  }
+
+  private Optional<RedisReply.Error> refusal() {
+    try {
+      if (waiting.isPresent() && !session.user().isUndecided()) {
+        Refusals.requireData(session.user(), waiting.get());
+      }
+      return Optional.empty();
+    } catch (RedisSyntaxException e) {
+      return Optional.of(e.reply());
+    }
+  }
+
+  /** No call waits any more: the client has gone, or the node stops. */
+  public void stop() {
+    stopped = true;
+    session.blockedCall().ifPresent(BlockedCall::stop);
+  }
+
+  /** The connection is closed. */
+  public void close() {
+    closed = true;
+    stop();
+    while (!unsent.isEmpty()) {
+      unsent.removeLast().receipt().putBack();
+    }
+  }
+
+  private final class Connection implements Caller {
+    @Override
+    public Executor executor() {
+      return session.executor();
+    }
+
+    @Override
+    public CompletableFuture<Replicated<RedisReply>> execute(RedisCommand command) {
+      return context.execute(command, context.shared().options(executor(), Optional.empty()));
+    }
+
+    @Override
+    public boolean isGone() {
+      return closed || gone.getAsBoolean();
+    }
+
+    @Override
+    public Optional<RedisReply.Error> refusal() {
+      return BlockingRequests.this.refusal();
+    }
+  }
+}

@@ -1,0 +1,14 @@
+package io.raftwood.server.redis.connection;
+
+import io.raftwood.server.redis.session.Session;
+
+/** A client as the endpoint sees it, whether it came to a Redis port or over HTTP. */
+public interface ClientConnection {
+  Session session();
+
+  /** Closes the connection once its requests are answered; from any thread. */
+  void leave();
+
+  /** Closes the connection; from any thread. */
+  void close();
+}

@@ -1,0 +1,259 @@
+package io.raftwood.server.redis.connection;
+
+import static io.raftwood.concurrent.Futures.failure;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.raft.Bundle;
+import io.raftwood.raft.Replicated;
+import io.raftwood.raft.RequestOptions;
+import io.raftwood.raft.failure.GroupUnavailableException;
+import io.raftwood.raft.failure.LevelTooLowException;
+import io.raftwood.redis.RedisCommand;
+import io.raftwood.redis.RedisErrors;
+import io.raftwood.redis.RedisListing;
+import io.raftwood.redis.RedisReply;
+import io.raftwood.redis.RedisTransaction;
+import io.raftwood.redis.blocking.BlockingReply;
+import io.raftwood.server.client.LongReads;
+import io.raftwood.server.redis.session.ParsedRequest;
+import io.raftwood.server.redis.session.Session;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Sends the data requests of one connection to the store. Consecutive writes, and short reads
+ * between them, share a log entry. Confined to the connection's I/O thread.
+ */
+final class DataRequests {
+  private final RedisContext context;
+  private final Session session;
+  private final Pipeline waiting;
+  private final PendingResult result;
+  private final BlockingRequests blocking;
+  private final ReplySender sender;
+
+  /** Continues a bundle, one of whose requests has to be repeated alone. */
+  private Optional<Runnable> rest = Optional.empty();
+
+  /** Whether the last read completed at once, because this node leads. */
+  private boolean readsHere = true;
+
+  DataRequests(Pipeline waiting, PendingResult result, ReplySender sender) {
+    this.context = sender.context();
+    this.session = sender.session();
+    this.waiting = waiting;
+    this.result = result;
+    this.blocking = sender.blocking();
+    this.sender = sender;
+  }
+
+  /** Whether a bundle is unfinished; {@link #resume} then precedes the next request. */
+  boolean isSuspended() {
+    return rest.isPresent();
+  }
+
+  void resume() {
+    Runnable next = rest.orElseThrow();
+    rest = Optional.empty();
+    next.run();
+  }
+
+  /** Runs {@code first}, and those of its successors that can go with it. */
+  void run(ParsedRequest first) {
+    if (first.lists()) {
+      CompletableFuture<Replicated<RedisReply>> listing = list(first);
+      result.await(listing, () -> sender.send(first, listing));
+      return;
+    }
+    if (first.blocks() && context.store().blocking().isPresent()) {
+      CompletableFuture<BlockingReply> reply = blocking.start(first);
+      // Counted before it is answered: a worker may wait for days.
+      context.store().countTogether(first.name(), first.data().orElseThrow());
+      result.await(reply, () -> replyBlocked(first, reply));
+      return;
+    }
+    if (session.transaction().watchesAbsence()) {
+      askWatching(first);
+      return;
+    }
+    if (readsHere && first.getsKey().isPresent() && replyByLease(first)) {
+      return;
+    }
+    List<RedisCommand> run = waiting.peekMixedRun(first);
+    if (run.isEmpty()) {
+      askWithNeighbours(first);
+    } else {
+      CompletableFuture<Optional<List<RedisReply>>> replies =
+          context.store().executeRun(run, alone());
+      result.await(replies, () -> replyRun(first, run.size(), replies));
+    }
+  }
+
+  /** If nothing was done, the calls are sent as if they had not been neighbours. */
+  private void replyRun(
+      ParsedRequest first, int length, CompletableFuture<Optional<List<RedisReply>>> replies) {
+    Optional<Throwable> failure = failure(replies);
+    if (failure.isEmpty() && replies.join().isEmpty()) {
+      session.memory().work().release();
+      waiting.putBack(first);
+      return;
+    }
+    for (int i = 0; i < length; i++) {
+      ParsedRequest call = i == 0 ? first : waiting.take();
+      if (failure.isEmpty()) {
+        sender.send(call, replies.join().orElseThrow().get(i));
+      } else {
+        sender.fail(
+            call,
+            call.writes()
+                ? failure.get()
+                : new GroupUnavailableException(failure.get().getMessage()));
+      }
+    }
+  }
+
+  private void askWithNeighbours(ParsedRequest first) {
+    boolean alone = first.isAlone() || !first.writes() && readsHere;
+    List<ParsedRequest> calls = alone ? List.of(first) : waiting.takeNeighbours(first);
+    if (calls.size() == 1) {
+      ask(first);
+    } else {
+      askTogether(calls);
+    }
+  }
+
+  private void replyBlocked(ParsedRequest call, CompletableFuture<BlockingReply> response) {
+    Optional<Throwable> failure = failure(response);
+    blocking.end(
+        failure.isPresent() ? Optional.empty() : Optional.of(response.join()),
+        reply -> sender.send(call, reply));
+    failure.ifPresent(cause -> sender.fail(call, cause));
+  }
+
+  /**
+   * Answers a {@code GET} and those that follow it in one go; false if not even the first can be.
+   * What allows the first allows all: no call between them can change the session.
+   */
+  private boolean replyByLease(ParsedRequest first) {
+    List<Bytes> keys = waiting.peekGets(first);
+    List<RedisReply> replies = context.store().getByLease(keys);
+    for (int i = 0; i < replies.size(); i++) {
+      sender.send(i == 0 ? first : waiting.take(), replies.get(i));
+    }
+    return !replies.isEmpty();
+  }
+
+  /** Listings take long, so they have threads of their own, and there are so many at a time. */
+  private CompletableFuture<Replicated<RedisReply>> list(ParsedRequest call) {
+    LongReads threads = context.shared().longReads();
+    RequestOptions options = context.shared().options(threads.executor(), Optional.empty());
+    RedisListing listing = (RedisListing) call.data().orElseThrow();
+    return threads.start(
+        options.deadline(),
+        () -> context.store().list(listing, options, session.memory().work()::add));
+  }
+
+  private void ask(ParsedRequest call) {
+    CompletableFuture<Replicated<RedisReply>> reply = execute(call, alone());
+    if (!call.writes() && !call.isAlone()) {
+      readsHere = reply.isDone();
+    }
+    result.await(reply, () -> sender.send(call, reply));
+  }
+
+  /**
+   * A key that did not exist could come, be seen by the client, and be gone again before {@code
+   * EXEC} looks. So each call that may see it looks by itself.
+   */
+  private void askWatching(ParsedRequest call) {
+    RedisTransaction looking =
+        new RedisTransaction(session.transaction().watched(), List.of(call.data().orElseThrow()));
+    CompletableFuture<Replicated<RedisReply>> looked = context.execute(looking, alone());
+    result.await(looked, () -> replyWatching(call, looked));
+  }
+
+  private void replyWatching(ParsedRequest call, CompletableFuture<Replicated<RedisReply>> looked) {
+    if (failure(looked).filter(LevelTooLowException.class::isInstance).isPresent()) {
+      ask(call);
+      return;
+    }
+    if (failure(looked).isPresent()) {
+      sender.send(call, looked);
+      return;
+    }
+    RedisReply found = looked.join().value();
+    if (found instanceof RedisReply.Array one) {
+      sender.send(call, one.replies().get(0));
+      return;
+    }
+    // Without room for both, nobody knows what the call will see alone.
+    if (found.equals(RedisReply.NO_ARRAY) || found.equals(RedisErrors.CROWDED)) {
+      session.transaction().noteChange();
+    }
+    ask(call);
+  }
+
+  private void askTogether(List<ParsedRequest> calls) {
+    Bundle bundle = context.bundles().get();
+    RequestOptions options = context.shared().options(session.executor(), Optional.of(bundle));
+    List<CompletableFuture<Replicated<RedisReply>>> replies = new ArrayList<>(calls.size());
+    for (ParsedRequest call : calls) {
+      replies.add(execute(call, options));
+      if (Neighbours.spansGroups(replies.get(replies.size() - 1))) {
+        break;
+      }
+    }
+    while (calls.size() > replies.size()) {
+      waiting.putBack(calls.remove(calls.size() - 1));
+    }
+    bundle.send();
+    CompletableFuture<Void> all =
+        CompletableFuture.allOf(replies.toArray(CompletableFuture[]::new));
+    if (!calls.get(0).writes()) {
+      readsHere = all.isDone();
+    }
+    result.await(all, () -> replyAll(calls, replies));
+  }
+
+  /**
+   * Answers in order. What failed only because of its neighbours is asked again, alone. So is every
+   * read behind it: its answer is older by now, and is not kept.
+   *
+   * @param replies of the first calls
+   */
+  private void replyAll(
+      List<ParsedRequest> calls, List<CompletableFuture<Replicated<RedisReply>>> replies) {
+    for (int i = 0; i < calls.size(); i++) {
+      ParsedRequest call = calls.get(i);
+      if (i >= replies.size() || Neighbours.areToBlame(call, replies.get(i))) {
+        List<ParsedRequest> behind = List.copyOf(calls.subList(i + 1, calls.size()));
+        List<CompletableFuture<Replicated<RedisReply>>> kept =
+            call.writes() ? List.copyOf(replies.subList(i + 1, calls.size())) : List.of();
+        rest = Optional.of(() -> askAgain(call, () -> replyAll(behind, kept)));
+        return;
+      }
+      sender.send(call, replies.get(i));
+    }
+  }
+
+  private void askAgain(ParsedRequest call, Runnable then) {
+    CompletableFuture<Replicated<RedisReply>> again = execute(call, alone());
+    result.await(
+        again,
+        () -> {
+          sender.send(call, again);
+          then.run();
+        });
+  }
+
+  private CompletableFuture<Replicated<RedisReply>> execute(
+      ParsedRequest call, RequestOptions options) {
+    return context.execute(call.data().orElseThrow(), options);
+  }
+
+  private RequestOptions alone() {
+    return context.shared().options(session.executor(), Optional.empty());
+  }
+}

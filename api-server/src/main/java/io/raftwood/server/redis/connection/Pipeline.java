@@ -1,0 +1,175 @@
+package io.raftwood.server.redis.connection;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.raft.entry.BundleCodec;
+import io.raftwood.raft.transaction.Transaction;
+import io.raftwood.redis.CommandFlag;
+import io.raftwood.redis.RedisCommand;
+import io.raftwood.server.client.ByteBudget;
+import io.raftwood.server.redis.session.OutputBufferAccount;
+import io.raftwood.server.redis.session.ParsedRequest;
+import io.raftwood.server.redis.session.Refusals;
+import io.raftwood.server.redis.session.Session;
+import io.raftwood.server.redis.store.OffloadingStore;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The requests of one connection that wait for their turn, and which of them can be sent together.
+ * Confined to the connection's I/O thread.
+ */
+final class Pipeline {
+  /** Longest neighbours that travel together: no more than an entry of the log has room for. */
+  private static final int TOGETHER_BYTES_MAX = 128 << 10;
+
+  /** What a call takes beside its request, about: a few bytes on the wire make one. */
+  private static final int CALL_OVERHEAD = 200;
+
+  /** More would gain little, and are looked at in vain when the next key is of another group. */
+  private static final int GETS_AT_ONCE = 16;
+
+  /** Every replica runs a read that is in the log: more of them cost more than another entry. */
+  private static final int READS_BETWEEN_WRITES_MAX = 32;
+
+  private final Session session;
+  private final ByteBudget replies;
+  private final Deque<ParsedRequest> waiting = new ArrayDeque<>();
+  private long bytes;
+  private long taken;
+
+  /** The calls up to this number have been part of a mixed run. */
+  private long mixedUpTo;
+
+  /** {@code replies} is the memory for replies. */
+  Pipeline(Session session, ByteBudget replies) {
+    this.session = session;
+    this.replies = replies;
+  }
+
+  void add(ParsedRequest call) {
+    waiting.add(call);
+    bytes += call.request().bytes() + CALL_OVERHEAD;
+  }
+
+  ParsedRequest take() {
+    ParsedRequest call = waiting.remove();
+    bytes -= call.request().bytes() + CALL_OVERHEAD;
+    taken++;
+    return call.in(session.database());
+  }
+
+  /** Undoes the last {@link #take}. */
+  void putBack(ParsedRequest call) {
+    waiting.addFirst(call);
+    bytes += call.request().bytes() + CALL_OVERHEAD;
+    taken--;
+  }
+
+  boolean isEmpty() {
+    return waiting.isEmpty();
+  }
+
+  /** The memory that the waiting calls take. */
+  long bytes() {
+    return bytes;
+  }
+
+  /** The keys of the {@code GET} {@code first} and of those that follow it, which stay here. */
+  List<Bytes> peekGets(ParsedRequest first) {
+    List<Bytes> keys = new ArrayList<>(Math.min(GETS_AT_ONCE, 1 + waiting.size()));
+    keys.add(first.getsKey().orElseThrow());
+    for (ParsedRequest next : waiting) {
+      if (keys.size() == GETS_AT_ONCE || next.getsKey().isEmpty()) {
+        break;
+      }
+      keys.add(next.getsKey().get());
+    }
+    return keys;
+  }
+
+  /** {@code first} and the writes, or the reads, that follow it. */
+  List<ParsedRequest> takeNeighbours(ParsedRequest first) {
+    int most = first.writes() ? BundleCodec.COMMANDS_MAX : BundleCodec.QUERIES_MAX;
+    List<ParsedRequest> calls = new ArrayList<>(List.of(first));
+    long together = first.request().bytes();
+    while (calls.size() < most && !waiting.isEmpty()) {
+      ParsedRequest next = waiting.element().in(session.database());
+      together += next.request().bytes();
+      if (together > TOGETHER_BYTES_MAX || !next.joins(first) || !isAdmitted(next)) {
+        break;
+      }
+      calls.add(take());
+    }
+    return calls;
+  }
+
+  /** What the user may not do is refused when its turn comes. */
+  private boolean isAdmitted(ParsedRequest call) {
+    return Refusals.isAllowed(session.user(), call)
+        && OutputBufferAccount.hasCapacityFor(call, replies);
+  }
+
+  /**
+   * The commands from the write {@code first} to a later write, with short reads between them; none
+   * if there is no such run. They stay here, and are not offered again.
+   */
+  List<RedisCommand> peekMixedRun(ParsedRequest first) {
+    if (taken <= mixedUpTo || !first.writes() || mixedLength(waiting) == 0 || !mixes(first)) {
+      return List.of();
+    }
+    List<ParsedRequest> behind = mixingCalls(TOGETHER_BYTES_MAX - first.request().bytes());
+    int length = mixedLength(behind);
+    if (length == 0 || !replies.hasCapacity(Transaction.LARGE_RESULTS_BYTES_MAX)) {
+      return List.of();
+    }
+    mixedUpTo = taken + length;
+    return Stream.concat(Stream.of(first), behind.stream().limit(length))
+        .map(call -> call.data().orElseThrow())
+        .toList();
+  }
+
+  private List<ParsedRequest> mixingCalls(long bytesMax) {
+    List<ParsedRequest> calls = new ArrayList<>();
+    long together = 0;
+    for (ParsedRequest queued : waiting) {
+      ParsedRequest next = queued.in(session.database());
+      together += next.request().bytes();
+      if (together > bytesMax || !mixes(next)) {
+        break;
+      }
+      calls.add(next);
+    }
+    return calls;
+  }
+
+  /** How many of {@code calls} there are up to the last write that has a read before it. */
+  private static int mixedLength(Iterable<ParsedRequest> calls) {
+    int length = 0;
+    int seen = 0;
+    int reads = 0;
+    for (ParsedRequest call : calls) {
+      seen++;
+      if (seen == BundleCodec.COMMANDS_MAX || reads > READS_BETWEEN_WRITES_MAX) {
+        break;
+      }
+      if (!call.writes()) {
+        reads++;
+      } else if (reads > 0 || length > 0) {
+        length = seen;
+        reads = 0;
+      }
+    }
+    return length;
+  }
+
+  /** A read of unknown cost would hold up the writes of all clients. */
+  private boolean mixes(ParsedRequest call) {
+    return call.data().filter(data -> data.writes() || OffloadingStore.isShort(data)).isPresent()
+        && !call.isAlone()
+        && !call.has(CommandFlag.SCRIPT)
+        && isAdmitted(call);
+  }
+}

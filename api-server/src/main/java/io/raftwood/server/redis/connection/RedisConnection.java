@@ -1,0 +1,322 @@
+package io.raftwood.server.redis.connection;
+
+import io.raftwood.server.client.settings.HttpTimeouts;
+import io.raftwood.server.redis.command.SentinelCommands;
+import io.raftwood.server.redis.resp.ProtocolException;
+import io.raftwood.server.redis.resp.ReplyWriter;
+import io.raftwood.server.redis.resp.Request;
+import io.raftwood.server.redis.resp.RequestReader;
+import io.raftwood.server.redis.session.NodeView;
+import io.raftwood.server.redis.session.Session;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.xnio.IoUtils;
+import org.xnio.StreamConnection;
+import org.xnio.conduits.ConduitStreamSinkChannel;
+import org.xnio.conduits.ConduitStreamSourceChannel;
+
+/**
+ * The bytes of one connection. Reads as long as the calls can be held, writes as fast as the client
+ * takes the replies. An idle connection may stay for ever: clients keep some for later. Confined to
+ * the connection's I/O thread, but for {@link #leave} and {@link #close}.
+ */
+public final class RedisConnection implements ClientConnection {
+  private static final int INPUT_BYTES = 64 << 10;
+
+  private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
+
+  private static final long LOOK_MILLIS = 250;
+
+  /** So much is read behind a blocked call, to see whether the connection ends there. */
+  private static final int READ_AHEAD_BYTES = 1 << 20;
+
+  private static final ThreadLocal<ByteBuffer> INPUT =
+      ThreadLocal.withInitial(() -> ByteBuffer.allocateDirect(INPUT_BYTES));
+
+  private final StreamConnection connection;
+  private final RedisContext context;
+  private final NodeView view;
+  private final Session session;
+  private final RequestReader requests;
+  private final ReplyWriter replies;
+  private final RequestQueue calls;
+  private long lastMoveNanos = System.nanoTime();
+
+  /** What was read when enough calls were waiting: as calls it would take a hundred times more. */
+  private ByteBuffer unparsed = NOTHING;
+
+  /** Whether the client sends no more. */
+  private boolean inputEnded;
+
+  /** Whether what the client sends makes no sense any more. */
+  private boolean broken;
+
+  /** Whether nothing is read until fewer calls wait. */
+  private boolean full;
+
+  /** Whether the last reply has left; the client is to see it before the connection closes. */
+  private boolean finished;
+
+  /** Whether {@link #look} will be called. */
+  private boolean watched;
+
+  /** Whether the connection closes as soon as no call is under way. */
+  private volatile boolean leaving;
+
+  /** Serves {@code connection}, which is {@code session} to its client. */
+  public RedisConnection(
+      StreamConnection connection, RedisContext context, NodeView view, Session session) {
+    this.connection = connection;
+    this.context = context;
+    this.view = view;
+    this.session = session;
+    this.requests = new RequestReader(session.memory());
+    this.replies = new ReplyWriter(context.metrics().statistics()::error);
+    this.calls = new RequestQueue(context, session, replies, this::proceed);
+    calls.blocking().noticeClosingBy(() -> inputEnded || !connection.isOpen());
+  }
+
+  @Override
+  public Session session() {
+    return session;
+  }
+
+  /** Begins to read. */
+  public void start() {
+    connection.getSourceChannel().getReadSetter().set(channel -> read());
+    connection.getSinkChannel().getWriteSetter().set(channel -> proceed());
+    connection.getSourceChannel().resumeReads();
+  }
+
+  @Override
+  public void leave() {
+    leaving = true;
+    session.executor().execute(this::proceed);
+  }
+
+  @Override
+  public void close() {
+    IoUtils.safeClose(connection);
+  }
+
+  /** Gives back what the connection held; once it is closed. */
+  public void closed() {
+    session.subscriptions().clear();
+    calls.blocking().close();
+    session.memory().close();
+    calls.untaken().close();
+  }
+
+  /** Reads until the socket seems empty, as it does when this connection has had its turn. */
+  private void read() {
+    ConduitStreamSourceChannel source = connection.getSourceChannel();
+    try {
+      if (full) {
+        readAhead(source);
+        return;
+      }
+      do {
+        if (unparsed.hasRemaining()) {
+          take(unparsed);
+          unparsed = unparsed.hasRemaining() ? unparsed : NOTHING;
+          session.memory().releaseInput(unparsed.capacity());
+        } else if (!receive(source)) {
+          source.resumeReads();
+          return;
+        }
+        proceed();
+        full = calls.isFull();
+      } while (!full && (!inputEnded || unparsed.hasRemaining()));
+      source.suspendReads();
+      superviseBlocked();
+    } catch (IOException e) {
+      close();
+    }
+  }
+
+  /** Reads once; false if nothing has arrived. */
+  private boolean receive(ConduitStreamSourceChannel source) throws IOException {
+    ByteBuffer input = INPUT.get();
+    int count = source.read(input.clear().limit(inputBytes()));
+    if (count == 0) {
+      return false;
+    }
+    inputEnded = count < 0;
+    context.metrics().statistics().received(input.position());
+    session.noteCertificate();
+    take(input.flip());
+    if (input.hasRemaining()) {
+      unparsed = ByteBuffer.allocate(input.remaining()).put(input).flip();
+    }
+    return true;
+  }
+
+  /** Keeps what comes behind a blocked call and a full queue: a close shows only at its end. */
+  private void readAhead(ConduitStreamSourceChannel source) throws IOException {
+    while (calls.blocking().isWaiting() && !inputEnded && mayReadAhead()) {
+      ByteBuffer input = INPUT.get();
+      int count = source.read(input.clear());
+      if (count == 0) {
+        return;
+      }
+      inputEnded = count < 0;
+      context.metrics().statistics().received(input.position());
+      ByteBuffer joined = ByteBuffer.allocate(unparsed.remaining() + input.position());
+      unparsed = joined.put(unparsed).put(input.flip()).flip();
+    }
+    source.suspendReads();
+    superviseBlocked();
+  }
+
+  private boolean mayReadAhead() {
+    return unparsed.remaining() < READ_AHEAD_BYTES
+        && session.memory().holdInput(unparsed.remaining() + INPUT_BYTES);
+  }
+
+  /** Of a long word every byte takes one, however many connections there are. */
+  private int inputBytes() {
+    return requests.granted() > 0
+        ? INPUT_BYTES
+        : Math.min(INPUT_BYTES, context.share().inputBytes());
+  }
+
+  private void take(ByteBuffer input) {
+    if (broken || session.isEnded()) {
+      input.position(input.limit());
+      return;
+    }
+    lastMoveNanos = System.nanoTime();
+    try {
+      Optional<Request> next = requests.next(input);
+      while (next.isPresent()) {
+        calls.add(next.get(), lastMoveNanos);
+        next = calls.isFull() ? Optional.empty() : requests.next(input);
+      }
+    } catch (ProtocolException e) {
+      broken = true;
+      calls.addEnd(e.getMessage(), lastMoveNanos);
+    }
+    if (requests.granted() > 0) {
+      watch();
+    }
+  }
+
+  /** Carries out what can be, and sends the replies. */
+  private void proceed() {
+    if (!connection.isOpen()) {
+      return;
+    }
+    try {
+      boolean taken;
+      do {
+        calls.run();
+        superviseBlocked();
+        if (session.transaction().isAwaited() || session.listens()) {
+          watch();
+        }
+        taken = flush();
+      } while (taken && calls.isReady());
+      if (taken && calls.isIdle()) {
+        endIfDone();
+      }
+    } catch (IOException e) {
+      close();
+    }
+    if (full && !calls.isFull()) {
+      full = false;
+      session.executor().execute(this::read);
+    }
+  }
+
+  /** A blocked call ends with its client, its node, or its user's role, of which nothing tells. */
+  private void superviseBlocked() {
+    if (!calls.blocking().isWaiting()) {
+      return;
+    }
+    if (inputEnded || leaving || session.isEnded()) {
+      calls.blocking().stop();
+      return;
+    }
+    if (full && mayReadAhead()) {
+      connection.getSourceChannel().resumeReads();
+    }
+    if (session.user().isAsked()) {
+      watch();
+    }
+  }
+
+  private boolean flush() throws IOException {
+    ConduitStreamSinkChannel sink = connection.getSinkChannel();
+    long before = replies.length();
+    boolean taken = replies.writeTo(sink) && sink.flush();
+    if (replies.length() < before) {
+      context.metrics().statistics().sent(before - replies.length());
+      calls.blocking().sent(before - replies.length());
+      lastMoveNanos = System.nanoTime();
+    }
+    if (!taken) {
+      sink.resumeWrites();
+      watch();
+    } else if (sink.isWriteResumed()) {
+      sink.suspendWrites();
+    }
+    calls.untaken().count();
+    if (calls.untaken().isTooMuch(context.share().replyBytes())) {
+      throw new IOException("the client leaves replies while the memory for them is overdrawn");
+    }
+    return taken;
+  }
+
+  private void endIfDone() throws IOException {
+    if (inputEnded && !unparsed.hasRemaining() || leaving) {
+      close();
+    } else if (session.isEnded() && !finished) {
+      // To close while something unread has arrived would take the last reply from the client.
+      finished = true;
+      connection.getSinkChannel().shutdownWrites();
+      connection.getSinkChannel().flush();
+      watch();
+    }
+  }
+
+  /** Looks now and then at a client that we wait for, or that listens. */
+  private void watch() {
+    if (!watched) {
+      watched = true;
+      connection.getIoThread().executeAfter(this::look, LOOK_MILLIS, TimeUnit.MILLISECONDS);
+    }
+  }
+
+  private void look() {
+    watched = false;
+    if (connection.isOpen() && session.listens() && !session.isEnded()) {
+      SentinelCommands.announce(session, view, replies);
+      proceed();
+    }
+    if (calls.blocking().isWaiting()) {
+      calls.blocking().checkRights();
+      superviseBlocked();
+    }
+    if (!connection.isOpen() || !isAwaited()) {
+      return;
+    }
+    HttpTimeouts timeouts = context.shared().settings().timeouts();
+    long limit = (finished ? timeouts.linger() : timeouts.write()).toNanos();
+    if (System.nanoTime() - lastMoveNanos > limit) {
+      close();
+    } else {
+      watch();
+    }
+  }
+
+  /** Whether the client has to go on. Behind a blocked call it cannot, if nothing is read. */
+  private boolean isAwaited() {
+    boolean blocked = calls.blocking().isWaiting();
+    return finished
+        || requests.granted() > 0 && !(blocked && full)
+        || session.transaction().isAwaited() && !blocked
+        || connection.getSinkChannel().isWriteResumed();
+  }
+}

@@ -1,0 +1,57 @@
+package io.raftwood.server.redis.connection;
+
+import static io.raftwood.concurrent.Futures.failure;
+
+import io.raftwood.raft.Replicated;
+import io.raftwood.redis.CommandFlag;
+import io.raftwood.redis.RedisReply;
+import io.raftwood.server.client.Failure;
+import io.raftwood.server.client.Outcome;
+import io.raftwood.server.redis.resp.ReplyWriter;
+import io.raftwood.server.redis.session.Failures;
+import io.raftwood.server.redis.session.OutputBufferAccount;
+import io.raftwood.server.redis.session.ParsedRequest;
+import io.raftwood.server.redis.session.Session;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** Writes the replies of one connection, and does the accounting that ends each request. */
+record ReplySender(
+    RedisContext context, Session session, ReplyWriter out, BlockingRequests blocking) {
+  void send(ParsedRequest call, CompletableFuture<Replicated<RedisReply>> reply) {
+    Optional<Throwable> failure = failure(reply);
+    if (failure.isPresent()) {
+      fail(call, failure.get());
+    } else {
+      send(call, reply.join().value());
+    }
+  }
+
+  void fail(ParsedRequest call, Throwable failure) {
+    Failure known = Failure.of(failure);
+    out.reply(Failures.error(known));
+    finish(call, known.outcome().token());
+  }
+
+  void send(ParsedRequest call, RedisReply reply) {
+    session.memory().work().release();
+    RedisReply said =
+        call.writes() ? reply : OutputBufferAccount.admitted(reply, context.shared().replies());
+    out.reply(said);
+    if (call.data().isPresent()) {
+      context.metrics().statistics().lookedUp(call.data().get(), said);
+      if (!(said instanceof RedisReply.Error) && !call.has(CommandFlag.BLOCKING)) {
+        context.store().countTogether(call.name(), call.data().get());
+      }
+    }
+    finish(call, said instanceof RedisReply.Error ? "error" : Outcome.OK.token());
+  }
+
+  /** Releases the memory of {@code call}, whose reply has been written, and counts it. */
+  void finish(ParsedRequest call, String outcome) {
+    session.memory().release(call.request().granted());
+    session.memory().work().release();
+    session.transaction().settle();
+    context.replied(session, blocking.withoutWait(call), outcome);
+  }
+}

@@ -1,0 +1,109 @@
+package io.raftwood.server.redis.session;
+
+import io.raftwood.memory.MemoryMeter;
+import io.raftwood.redis.RedisReply;
+import io.raftwood.server.client.ByteBudget;
+import io.raftwood.server.client.Reservation;
+import io.raftwood.server.client.access.ConnectionUser;
+import io.raftwood.server.client.port.SharedContext;
+import io.raftwood.server.redis.resp.RequestMemory;
+import java.util.Optional;
+
+/** What one connection holds of the memory for the requests of all connections. For one thread. */
+public final class ConnectionMemory implements RequestMemory {
+  /** Most of a request from somebody who is not known yet. */
+  private static final int STRANGER_BYTES_MAX = 64 << 10;
+
+  private final ByteBudget budget;
+  private final long requestBytesMax;
+  private final ConnectionUser user;
+  private final Reservation work;
+  private long held;
+  private long input;
+  private boolean closed;
+
+  /** What the limits of {@code shared} leave to {@code user}'s connection. */
+  public ConnectionMemory(SharedContext shared, ConnectionUser user) {
+    this(shared.budget(), 2L * shared.settings().limits().bodyBytesMax(), user);
+  }
+
+  /** Takes from {@code budget}, at most {@code requestBytesMax} for a request. */
+  public ConnectionMemory(ByteBudget budget, long requestBytesMax, ConnectionUser user) {
+    this.budget = budget;
+    this.requestBytesMax = requestBytesMax;
+    this.user = user;
+    this.work = new Reservation(budget);
+  }
+
+  /** What the command that is being carried out holds; given back with its reply. */
+  public Reservation work() {
+    return work;
+  }
+
+  /** Reserves the copy that the log or a query makes of a request of so many bytes. */
+  public void reserveCopy(long bytes) {
+    if (bytes > ByteBudget.SHORT_BYTES) {
+      work.add(bytes);
+    }
+  }
+
+  @Override
+  public Optional<RedisReply.Error> take(long bytes, long whole) {
+    boolean modest = whole <= STRANGER_BYTES_MAX && budget.isMostlyFree();
+    if (!modest && !user.isAdmitted()) {
+      return Optional.of(Refusals.stranger(user));
+    }
+    if (whole > requestBytesMax) {
+      return Optional.of(
+          RedisReply.Error.of(
+              "the request is too long: its arguments may have " + requestBytesMax + "  bytes"));
+    }
+    return acquire(bytes, whole)
+        ? Optional.empty()
+        : Optional.of(
+            new RedisReply.Error(
+                "TRYAGAIN", "overloaded, nothing was done: too many large requests are in flight"));
+  }
+
+  /** Holds {@code bytes} for input that was read ahead, unless memory is getting short. */
+  public boolean holdInput(long bytes) {
+    long more = Math.max(0, bytes - input);
+    boolean there = more == 0 || budget.isMostlyFree() && acquire(more, Long.MAX_VALUE);
+    input += there ? more : 0;
+    return there;
+  }
+
+  /** Gives back what is held for such input beyond {@code keptBytes}. */
+  public void releaseInput(long keptBytes) {
+    if (input > keptBytes) {
+      release(input - keptBytes);
+      input = keptBytes;
+    }
+  }
+
+  @Override
+  public long footprint(long bytes) {
+    return MemoryMeter.footprint(bytes);
+  }
+
+  @Override
+  public void release(long bytes) {
+    if (!closed) {
+      held -= bytes;
+      budget.release(bytes);
+    }
+  }
+
+  private boolean acquire(long bytes, long whole) {
+    boolean there = !closed && budget.tryAcquire(bytes, whole);
+    held += there ? bytes : 0;
+    return there;
+  }
+
+  /** Gives back everything. */
+  public void close() {
+    release(held);
+    work.close();
+    closed = true;
+  }
+}

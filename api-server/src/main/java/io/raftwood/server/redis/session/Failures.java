@@ -1,0 +1,32 @@
+package io.raftwood.server.redis.session;
+
+import io.raftwood.redis.RedisReply;
+import io.raftwood.server.client.Failure;
+
+/**
+ * What a client is told when its call was not carried out. Clients send a call again by themselves
+ * when the code is {@code TRYAGAIN} or {@code CLUSTERDOWN}, so these stand only for what certainly
+ * did not happen.
+ */
+public final class Failures {
+  private Failures() {}
+
+  /** The error reply for {@code failure}. */
+  public static RedisReply.Error error(Failure failure) {
+    String detail = failure.detail();
+    return switch (failure.outcome()) {
+      case OVERLOADED ->
+          new RedisReply.Error("TRYAGAIN", "overloaded, nothing was done: " + detail);
+      case NOT_READY -> Refusals.NOT_READY;
+      case NO_QUORUM ->
+          new RedisReply.Error("CLUSTERDOWN", "no leader responds, nothing was done: " + detail);
+      case DISK_FULL -> new RedisReply.Error("OOM", "disk full, nothing was done: " + detail);
+      case LEVEL_TOO_LOW -> RedisReply.Error.of("nothing was done: " + detail);
+      case OUTCOME_UNKNOWN ->
+          RedisReply.Error.of("outcome unknown, the command may or may not take effect: " + detail);
+      case PASSWORD_DELAYED ->
+          new RedisReply.Error("WRONGPASS", "too many failed logins: wait for " + detail);
+      default -> RedisReply.Error.of("internal error; the node's log has it under " + detail);
+    };
+  }
+}

@@ -1,0 +1,22 @@
+package io.raftwood.server.redis.session;
+
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/**
+ * What a node has to know to act as a Sentinel, to answer {@code INFO} and to select a database.
+ * Asked on I/O threads, so nothing may block.
+ *
+ * @param ready whether this node can serve Redis clients, who never use the cache
+ * @param heard the names of the nodes that it hears from
+ * @param expiredKeys how many expired keys its replicas have purged since it started
+ * @param level the cluster's feature level
+ */
+public record NodeView(
+    BooleanSupplier ready,
+    Supplier<Set<String>> heard,
+    LongSupplier expiredKeys,
+    IntSupplier level) {}

@@ -1,0 +1,197 @@
+package io.raftwood.server.redis.session;
+
+import io.raftwood.cluster.user.Role;
+import io.raftwood.redis.pubsub.Delivery;
+import io.raftwood.redis.pubsub.PubSub;
+import io.raftwood.redis.pubsub.Subscriber;
+import io.raftwood.redis.pubsub.Topic;
+import io.raftwood.redis.pubsub.Topic.Kind;
+import io.raftwood.server.client.ByteBudget;
+import io.raftwood.server.redis.resp.ReplyWriter;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicIntegerArray;
+import java.util.function.Function;
+
+/**
+ * The subscriptions that one connection has had confirmed, and the way of messages into its output.
+ * Confined to the connection's I/O thread, but for {@link #count}.
+ */
+public final class Subscriptions {
+  /** Beyond this messages stay where all their receivers share one copy. */
+  private static final int OUTPUT_BYTES_MAX = 16 << 10;
+
+  private final Session session;
+  private final SentinelAnnouncements sentinel = new SentinelAnnouncements();
+
+  /** A hash table would keep its memory when they end. */
+  private final Set<Topic> topics = new TreeSet<>();
+
+  private final AtomicIntegerArray counts = new AtomicIntegerArray(Kind.values().length);
+  private Optional<Subscriber> subscriber = Optional.empty();
+  private Runnable resume = () -> {};
+
+  /** Whether a subscription waits for its confirmation, which its messages must not overtake. */
+  private boolean confirming;
+
+  /** How many messages have to leave before {@link #flushed} completes. */
+  private int toFlush;
+
+  private CompletableFuture<Void> flushed = CompletableFuture.completedFuture(null);
+
+  Subscriptions(Session session) {
+    this.session = session;
+  }
+
+  /** Has {@code task} run on the I/O thread whenever there may be something to {@link #write}. */
+  public void onMessage(Runnable task) {
+    resume = task;
+  }
+
+  public SentinelAnnouncements sentinel() {
+    return sentinel;
+  }
+
+  public int count(Kind kind) {
+    return counts.get(kind.ordinal());
+  }
+
+  public int count() {
+    return count(Kind.CHANNEL) + count(Kind.PATTERN) + count(Kind.SHARD);
+  }
+
+  public boolean has(Topic topic) {
+    return topics.contains(topic);
+  }
+
+  public List<Topic> all() {
+    return List.copyOf(topics);
+  }
+
+  /** The client is told now that it has subscribed. */
+  public void add(Topic topic) {
+    confirming = false;
+    counts.addAndGet(topic.kind().ordinal(), topics.add(topic) ? 1 : 0);
+  }
+
+  /** The client is told now that it has unsubscribed. */
+  public void remove(Topic topic) {
+    counts.addAndGet(topic.kind().ordinal(), topics.remove(topic) ? -1 : 0);
+  }
+
+  /** Ends all subscriptions at once. */
+  public void clear() {
+    all().forEach(this::remove);
+    subscriber.ifPresent(Subscriber::close);
+    subscriber = Optional.empty();
+    toFlush = 0;
+    completeFlush();
+  }
+
+  /** Subscribes at {@code node}. Unless that fails, {@link #add} has to follow. */
+  public CompletableFuture<Void> join(
+      PubSub node, Function<Subscriber, CompletableFuture<Void>> how) {
+    if (subscriber.isEmpty()) {
+      subscriber = Optional.of(node.subscriber(() -> later(resume), () -> later(this::end)));
+    }
+    CompletableFuture<Void> applied = how.apply(subscriber.get());
+    confirming = true;
+    return applied.exceptionallyComposeAsync(
+        failure -> {
+          // Some groups may have sent messages, which a later attempt must not be taken to have.
+          confirming = false;
+          return flush().thenCompose(done -> applied);
+        },
+        session.executor());
+  }
+
+  /** Unsubscribes. Completes when the last message of {@code ended} is in the output. */
+  public CompletableFuture<Void> leave(List<Topic> ended, Duration patience) {
+    if (subscriber.isEmpty()) {
+      return CompletableFuture.completedFuture(null);
+    }
+    return subscriber
+        .get()
+        .unsubscribe(ended, patience)
+        .thenComposeAsync(done -> flush(), session.executor());
+  }
+
+  private CompletableFuture<Void> flush() {
+    toFlush = subscriber.map(Subscriber::waiting).orElse(0);
+    if (toFlush > 0) {
+      flushed = new CompletableFuture<>();
+      later(resume);
+    }
+    return flushed;
+  }
+
+  private void completeFlush() {
+    CompletableFuture<Void> done = flushed;
+    if (!done.isDone()) {
+      later(() -> done.complete(null));
+    }
+  }
+
+  private void later(Runnable task) {
+    session.executor().execute(task);
+  }
+
+  /** A client notices that it misses messages only if its connection closes. */
+  private void end() {
+    session.end();
+    clear();
+    later(resume);
+  }
+
+  /** Whether {@link #write} would pass a message to an empty output. */
+  public boolean hasMessage(ByteBudget replies) {
+    return subscriber
+        .flatMap(Subscriber::peek)
+        .filter(next -> !session.isEnded() && (!confirming || has(next.topic())))
+        .filter(next -> next.length() <= OUTPUT_BYTES_MAX || replies.isHalfFree())
+        .isPresent();
+  }
+
+  /** Passes messages to {@code out}; ends the connection if its user may read no longer. */
+  public void write(ReplyWriter out, ByteBudget replies) {
+    if (subscriber.isEmpty()) {
+      return;
+    }
+    if (!session.user().may(Role.READ) && (confirming || !topics.isEmpty())) {
+      end();
+    }
+    while (out.held() < OUTPUT_BYTES_MAX && hasMessage(replies)) {
+      subscriber
+          .flatMap(Subscriber::poll)
+          .filter(next -> has(next.topic()))
+          .ifPresent(next -> push(next, out));
+      if (toFlush > 0 && --toFlush == 0) {
+        completeFlush();
+      }
+    }
+  }
+
+  public static void push(Delivery message, ReplyWriter out) {
+    Topic topic = message.topic();
+    out.push(topic.isPattern() ? 4 : 3);
+    out.bulk(prefix(topic.kind()) + "message");
+    if (topic.isPattern()) {
+      out.bulk(topic.name());
+    }
+    out.bulk(message.channel());
+    out.bulk(message.payload());
+  }
+
+  /** What the names of commands and messages of that kind begin with. */
+  public static String prefix(Kind kind) {
+    return switch (kind) {
+      case CHANNEL -> "";
+      case PATTERN -> "p";
+      case SHARD -> "s";
+    };
+  }
+}

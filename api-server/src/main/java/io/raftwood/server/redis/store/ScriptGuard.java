@@ -1,0 +1,110 @@
+package io.raftwood.server.redis.store;
+
+import io.prometheus.metrics.core.metrics.Counter;
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import io.raftwood.bytes.Bytes;
+import io.raftwood.raft.Replicated;
+import io.raftwood.raft.RequestOptions;
+import io.raftwood.redis.CommandFlag;
+import io.raftwood.redis.GenericCommand;
+import io.raftwood.redis.LimitErrors;
+import io.raftwood.redis.RedisCommand;
+import io.raftwood.redis.RedisErrors;
+import io.raftwood.redis.RedisReply;
+import io.raftwood.redis.store.DelegatingRedisStore;
+import io.raftwood.redis.store.RedisStore;
+import io.raftwood.redis.syntax.Arguments;
+import io.raftwood.redis.syntax.LockScript;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+
+/**
+ * A store that pauses scripts which have hit a limit, since every replica of the group has spent
+ * its time on them.
+ */
+public final class ScriptGuard implements DelegatingRedisStore {
+  private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
+  private static final RedisReply PAUSED =
+      new RedisReply.Error(
+          "TRYAGAIN", "this script has just exceeded a limit, nothing was done: retry in a second");
+  private static final Map<RedisReply.Error, String> LIMITS =
+      Map.of(
+          RedisErrors.SCRIPT_STEPS, "steps",
+          RedisErrors.SCRIPT_MEMORY, "memory",
+          LimitErrors.SCRIPT_SIZE, "size",
+          LimitErrors.WORK, "size");
+
+  private final RedisStore store;
+  private final LongSupplier nanos;
+  private final Counter aborted;
+
+  /** When each script's pause began. Reaching a limit takes long, so there are few. */
+  private final Map<String, Long> paused = new ConcurrentHashMap<>();
+
+  public ScriptGuard(RedisStore store, LongSupplier nanos, PrometheusRegistry registry) {
+    this.store = store;
+    this.nanos = nanos;
+    this.aborted =
+        Counter.builder()
+            .name("raftwood_redis_scripts_aborted_total")
+            .help("Scripts of this node's clients that were undone at a limit, by limit.")
+            .labelNames("limit")
+            .withoutExemplars()
+            .register(registry);
+    LIMITS.values().forEach(aborted::initLabelValues);
+  }
+
+  @Override
+  public RedisStore store() {
+    return store;
+  }
+
+  @Override
+  public CompletableFuture<Replicated<RedisReply>> execute(
+      RedisCommand command, RequestOptions options) {
+    if (!(command instanceof GenericCommand script) || !script.has(CommandFlag.SCRIPT)) {
+      return store.execute(command, options);
+    }
+    return isPaused(script)
+        ? CompletableFuture.completedFuture(new Replicated<>(PAUSED, -1, false))
+        : store.execute(script, options).thenApply(done -> noteLimit(script, done));
+  }
+
+  private boolean isPaused(GenericCommand script) {
+    if (paused.isEmpty()) {
+      return false;
+    }
+    long now = nanos.getAsLong();
+    paused.values().removeIf(since -> now - since >= PAUSE_NANOS);
+    return paused.containsKey(name(script));
+  }
+
+  private Replicated<RedisReply> noteLimit(GenericCommand script, Replicated<RedisReply> done) {
+    if (done.value() instanceof RedisReply.Error) {
+      LIMITS.forEach(
+          (error, limit) -> {
+            if (LimitErrors.is(error, done.value())) {
+              aborted.labelValues(limit).inc();
+              paused.put(name(script), nanos.getAsLong());
+            }
+          });
+    }
+    return done;
+  }
+
+  /** A user who may only read cannot pause the script for those who write. */
+  private static String name(GenericCommand script) {
+    return sha(script) + script.writes();
+  }
+
+  private static String sha(GenericCommand script) {
+    List<Bytes> arguments = script.invocation().arguments();
+    return Arguments.lower(arguments.get(0)).startsWith("evalsha")
+        ? Arguments.lower(arguments.get(1))
+        : LockScript.digest(arguments.get(1));
+  }
+}

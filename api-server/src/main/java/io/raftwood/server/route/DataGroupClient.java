@@ -1,0 +1,73 @@
+package io.raftwood.server.route;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.cluster.GroupRecord;
+import io.raftwood.cluster.NodeRecord;
+import io.raftwood.cluster.Sharding;
+import io.raftwood.kv.KvGroups;
+import io.raftwood.kv.ReplicatedKvGroups;
+import io.raftwood.membership.meta.ClusterDirectory;
+import io.raftwood.raft.Query;
+import io.raftwood.raft.Replicated;
+import io.raftwood.raft.RequestOptions;
+import io.raftwood.raft.SlotRange;
+import io.raftwood.raft.SlotRule;
+import io.raftwood.routing.RequestRouter;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** The way to whole groups: those of the cluster map that own slots, through the router. */
+public record DataGroupClient(RequestRouter router, ClusterDirectory cluster)
+    implements ReplicatedKvGroups.Client {
+  @Override
+  public List<KvGroups.Group> groups() {
+    return cluster.routingMap().stream()
+        .flatMap(map -> map.dataGroups().stream().map(group -> group(group, map.sharding())))
+        .sorted(Comparator.comparingInt(group -> group.slots().from()))
+        .toList();
+  }
+
+  @Override
+  public SlotRule rule() {
+    return cluster.rule();
+  }
+
+  @Override
+  public boolean isRuleChanging() {
+    return cluster.isRuleChanging();
+  }
+
+  @Override
+  public int slotEpoch() {
+    return cluster.slotEpoch();
+  }
+
+  private static KvGroups.Group group(GroupRecord group, Sharding sharding) {
+    List<String> hosts = new ArrayList<>(group.voters());
+    hosts.addAll(group.learners());
+    return new KvGroups.Group(
+        group.name(),
+        new SlotRange(group.firstSlot(), group.endSlot()),
+        hosts,
+        sharding.originOf(group.name()).isPresent());
+  }
+
+  @Override
+  public List<String> nodes() {
+    return cluster.nodes().stream().map(NodeRecord::name).toList();
+  }
+
+  @Override
+  public CompletableFuture<Replicated<Bytes>> read(
+      String group, Query query, RequestOptions options) {
+    return router.read(group, query, options);
+  }
+
+  @Override
+  public CompletableFuture<Replicated<Bytes>> readReplica(
+      String node, String group, Query query, RequestOptions options) {
+    return router.readReplica(node, group, query, options);
+  }
+}

@@ -1,0 +1,90 @@
+package io.raftwood.server.route;
+
+import io.raftwood.cluster.GroupRecord;
+import io.raftwood.cluster.NodeRecord;
+import io.raftwood.membership.meta.ClusterDirectory;
+import io.raftwood.membership.report.StatusBoard;
+import io.raftwood.peer.NodeAddress;
+import io.raftwood.raft.RoutingKey;
+import io.raftwood.raft.SlotSpan;
+import io.raftwood.routing.GroupLocator;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Where requests go, from the cluster map and what the nodes report. */
+public final class DirectoryLocator implements GroupLocator {
+  private final String self;
+  private final ClusterDirectory cluster;
+  private final StatusBoard board;
+
+  public DirectoryLocator(String self, ClusterDirectory cluster, StatusBoard board) {
+    this.self = self;
+    this.cluster = cluster;
+    this.board = board;
+  }
+
+  @Override
+  public Optional<String> groupOf(int slot) {
+    return cluster.groupOfSlot(slot).map(GroupRecord::name);
+  }
+
+  @Override
+  public Optional<String> groupOf(RoutingKey key) {
+    return cluster.groupOf(key).map(GroupRecord::name);
+  }
+
+  @Override
+  public boolean isRuleChanging() {
+    return cluster.isRuleChanging() && cluster.map().isPresent();
+  }
+
+  @Override
+  public void together(String command, SlotSpan span) {
+    cluster.crossings().count(command, span);
+  }
+
+  @Override
+  public int slotEpoch() {
+    return cluster.slotEpoch();
+  }
+
+  @Override
+  public int slotEpochOf(String group) {
+    return cluster.slotEpochOf(group);
+  }
+
+  @Override
+  public void moved(String group, int slotEpoch) {
+    cluster.moved(group, slotEpoch);
+  }
+
+  @Override
+  public Optional<String> leaderOf(String group) {
+    return board.leaderOf(group);
+  }
+
+  @Override
+  public List<String> hostsOf(String group) {
+    List<String> hosts = new ArrayList<>();
+    cluster
+        .routingMap()
+        .flatMap(map -> map.group(group))
+        .ifPresent(
+            record -> {
+              hosts.addAll(record.voters());
+              hosts.addAll(record.learners());
+            });
+    return hosts;
+  }
+
+  @Override
+  public Optional<NodeAddress> raftAddressOf(String node) {
+    return cluster.node(node).map(NodeRecord::raft);
+  }
+
+  @Override
+  public String self() {
+    return self;
+  }
+}

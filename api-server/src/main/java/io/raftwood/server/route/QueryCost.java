@@ -1,0 +1,38 @@
+package io.raftwood.server.route;
+
+import io.raftwood.kv.KvCommand;
+import io.raftwood.kv.KvQueryCodec;
+import io.raftwood.kv.machine.SweepMachine;
+import io.raftwood.raft.Query;
+import io.raftwood.raft.transaction.Transaction;
+import io.raftwood.raft.transaction.TransactionCodec;
+import io.raftwood.redis.RedisCommand;
+import io.raftwood.redis.codec.DatabaseCodec;
+import io.raftwood.tree.TreeMachine;
+import io.raftwood.tree.TreeQueryCodec;
+import java.util.List;
+
+/** Tells which encoded queries must stay off the threads that serve other nodes. */
+public final class QueryCost {
+  private QueryCost() {}
+
+  /** Whether {@code query} may take milliseconds or more. */
+  public static boolean isLong(Query query) {
+    return query.family() == KvCommand.FAMILY && KvQueryCodec.isLong(query.payload())
+        || query.family() == SweepMachine.FAMILY
+        || query.family() == Transaction.FAMILY
+            && TransactionCodec.isLong(query.payload(), QueryCost::areLong)
+        || query.family() == RedisCommand.FAMILY && DatabaseCodec.isLong(query.payload())
+        || query.family() == TreeMachine.FAMILY && TreeQueryCodec.isLong(query.payload());
+  }
+
+  private static boolean areLong(List<Query> queries) {
+    return queries.stream().anyMatch(QueryCost::isLong)
+        || queries.stream().filter(QueryCost::readsMoreThanItReplies).count() > 1;
+  }
+
+  private static boolean readsMoreThanItReplies(Query query) {
+    return query.family() == RedisCommand.FAMILY
+        && DatabaseCodec.readsMoreThanItReplies(query.payload());
+  }
+}

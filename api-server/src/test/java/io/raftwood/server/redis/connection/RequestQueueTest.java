@@ -1,0 +1,339 @@
+package io.raftwood.server.redis.connection;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import io.raftwood.bytes.Bytes;
+import io.raftwood.raft.Replicated;
+import io.raftwood.raft.RequestOptions;
+import io.raftwood.raft.failure.LevelTooLowException;
+import io.raftwood.raft.failure.OverloadedException;
+import io.raftwood.redis.GenericCommand;
+import io.raftwood.redis.RedisCommand;
+import io.raftwood.redis.RedisErrors;
+import io.raftwood.redis.RedisRead;
+import io.raftwood.redis.RedisReply;
+import io.raftwood.redis.RedisTransaction;
+import io.raftwood.redis.RedisTransaction.Watched;
+import io.raftwood.redis.store.RedisStore;
+import io.raftwood.server.client.access.ConnectionUser;
+import io.raftwood.server.http.TestServer;
+import io.raftwood.server.redis.FakeRedisStore;
+import io.raftwood.server.redis.command.RedisMetrics;
+import io.raftwood.server.redis.resp.Reply;
+import io.raftwood.server.redis.resp.ReplyWriter;
+import io.raftwood.server.redis.resp.Request;
+import io.raftwood.server.redis.session.ConnectionMemory;
+import io.raftwood.server.redis.session.LocalCommand;
+import io.raftwood.server.redis.session.LocalEndpoint;
+import io.raftwood.server.redis.session.Session;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.channels.GatheringByteChannel;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+
+/** The queue alone, on the test's thread: its client takes replies when it is told to. */
+class RequestQueueTest {
+  private static final int VALUE_BYTES = 1 << 20;
+
+  private final FakeRedisStore store = new FakeRedisStore();
+  private final ReplyWriter replies = new ReplyWriter();
+  private final Queue<Runnable> tasks = new ArrayDeque<>();
+
+  @Test
+  void longValuesOfAnotherNodeWaitUntilTheClientTakesThem() throws IOException {
+    try (TestServer http = new TestServer(TestServer.settings())) {
+      RequestQueue queue = queue(http);
+      queue.add(request("SET", "k", "v".repeat(VALUE_BYTES)), 0);
+      store.follow();
+      store.fail(new OverloadedException("long"), options -> options.bundle().isPresent());
+      queue.add(request("GET", "nothing"), 0);
+      for (int i = 0; i < 50; i++) {
+        queue.add(request("GET", "k"), 0);
+      }
+      long taken = 0;
+      while (!queue.isIdle()) {
+        turn(queue);
+        assertThat(replies.length()).isLessThan(2 * VALUE_BYTES);
+        taken += replies.length();
+        takeReplies();
+      }
+      assertThat(taken).isEqualTo(5 + 5 + 50 * (VALUE_BYTES + 12L));
+    }
+  }
+
+  /** Behind the tasks of other connections, each with a long value, it would not be counted. */
+  @Test
+  void aResultThatArrivesOnTheIoThreadIsWrittenInTheSameTask() throws IOException {
+    try (TestServer http = new TestServer(TestServer.settings())) {
+      RequestQueue queue = queue(http);
+      store.follow();
+      queue.add(request("GET", "nothing"), 0);
+      queue.run();
+      tasks.remove().run();
+      assertThat(replies.length()).isEqualTo("$-1\r\n".length());
+      assertThat(queue.isIdle()).isTrue();
+    }
+  }
+
+  /** The client would wait for ever, or take the next reply for the lost one. */
+  @Test
+  void aReplyThatCannotBeWrittenEndsTheConnection() throws IOException {
+    try (TestServer http = new TestServer(TestServer.settings())) {
+      CompletableFuture<Reply> late = new CompletableFuture<>();
+      LocalCommand command =
+          new LocalCommand(LocalCommand.form("late", 1), true, (any, arguments) -> late);
+      RedisMetrics metrics = new RedisMetrics(new PrometheusRegistry(), () -> 1, () -> 0);
+      RedisContext context =
+          new RedisContext(http.shared(), store, store::bundle, Map.of("late", command), metrics);
+      Session session = session(http);
+      AtomicLong resumed = new AtomicLong();
+      RequestQueue queue = new RequestQueue(context, session, replies, resumed::incrementAndGet);
+      queue.add(request("LATE"), 0);
+      queue.add(request("GET", "nothing"), 0);
+      queue.run();
+      late.complete(
+          out -> {
+            throw new OutOfMemoryError("of the test");
+          });
+      turn(queue);
+      assertThat(replies.length()).as("bytes of later replies").isZero();
+      assertThat(session.isEnded()).isTrue();
+      assertThat(resumed).hasValue(1);
+    }
+  }
+
+  /** Most libraries take the first reply when all calls are sent. */
+  @Test
+  void manyShortRepliesDoNotHoldUpTheCalls() throws IOException {
+    try (TestServer http = new TestServer(TestServer.settings())) {
+      RequestQueue queue = queue(http);
+      int calls = 100_000;
+      for (int i = 0; i < calls; i++) {
+        queue.add(request("GET", "nothing"), 0);
+      }
+      queue.run();
+      assertThat(queue.isIdle()).isTrue();
+      assertThat(replies.length()).isEqualTo(5L * calls);
+      queue.untaken().count();
+      assertThat(http.shared().replies().used()).isEqualTo(5L * calls);
+      takeReplies();
+      queue.untaken().count();
+      assertThat(http.shared().replies().used()).isZero();
+    }
+  }
+
+  /** Other replies follow before it has taken the last ones, so there is always something left. */
+  @Test
+  void aClientThatIsNeverThroughHasAllItsReplies() throws IOException {
+    try (TestServer http = new TestServer(TestServer.settings())) {
+      int uncut = 5 << 20;
+      RequestQueue queue = queue(http);
+      queue.add(request("SET", "k", "v".repeat(uncut)), 0);
+      int calls = 300;
+      for (int i = 0; i < calls; i++) {
+        queue.add(request("GET", "k"), 0);
+      }
+      Taker taker = new Taker();
+      while (!queue.isIdle()) {
+        turn(queue);
+        taker.freeBytes = Math.max(0, replies.length() - 3);
+        replies.writeTo(taker);
+        queue.untaken().count();
+      }
+      assertThat(http.shared().replies().used()).as("the last value").isGreaterThan(uncut);
+      assertThat(taker.taken + replies.length()).isEqualTo(5 + calls * (uncut + 12L));
+    }
+  }
+
+  /** Else a client would see a change, and then the state before it. */
+  @Test
+  void noReadIsOlderThanTheOneBeforeIt() throws IOException {
+    try (TestServer http = new TestServer(TestServer.settings())) {
+      AtomicLong asked = new AtomicLong();
+      RedisStore changing =
+          (command, options) -> {
+            boolean isLong = command.equals(new RedisRead.Get(Bytes.utf8("long")));
+            RedisReply reply =
+                isLong && options.bundle().isPresent()
+                    ? RedisErrors.LONG
+                    : new RedisReply.Number(asked.incrementAndGet());
+            return CompletableFuture.supplyAsync(
+                () -> new Replicated<>(reply, 1, false), options.executor());
+          };
+      RequestQueue queue = queue(http, changing, session(http));
+      for (String key : List.of("first", "a", "long", "b", "c")) {
+        queue.add(request("GET", key), 0);
+      }
+      runUntilIdle(queue);
+      Taker taker = new Taker();
+      replies.writeTo(taker);
+      assertThat(taker.text).hasToString(":1\r\n:2\r\n:5\r\n:6\r\n:7\r\n");
+    }
+  }
+
+  @Test
+  void aCommandOfAHigherLevelDoesNotFailItsNeighbours() throws IOException {
+    try (TestServer http = new TestServer(TestServer.settings())) {
+      RedisStore upgrading =
+          (command, options) ->
+              options.bundle().isPresent() || command instanceof GenericCommand
+                  ? CompletableFuture.failedFuture(new LevelTooLowException("level 6"))
+                  : CompletableFuture.completedFuture(new Replicated<>(RedisReply.OK, 1, false));
+      RequestQueue queue = queue(http, upgrading, session(http));
+      queue.add(request("SET", "a", "1"), 0);
+      queue.add(request("SETBIT", "b", "1", "1"), 0);
+      queue.add(request("SET", "c", "1"), 0);
+      runUntilIdle(queue);
+      Taker taker = new Taker();
+      replies.writeTo(taker);
+      assertThat(taker.text).hasToString("+OK\r\n-ERR nothing was done: level 6\r\n+OK\r\n");
+    }
+  }
+
+  @Test
+  void neighbouringGetsAreReadTogetherAndNeverAheadOfAWrite() throws IOException {
+    try (TestServer http = new TestServer(TestServer.settings())) {
+      List<Integer> asked = new ArrayList<>();
+      RedisStore leading =
+          new RedisStore() {
+            @Override
+            public CompletableFuture<Replicated<RedisReply>> execute(
+                RedisCommand command, RequestOptions options) {
+              return store.execute(command, options);
+            }
+
+            /** Two at most, and none from a key that is elsewhere. */
+            @Override
+            public List<RedisReply> getByLease(List<Bytes> keys) {
+              asked.add(keys.size());
+              return keys.stream()
+                  .limit(2)
+                  .takeWhile(key -> !key.equals(Bytes.utf8("far")))
+                  .<RedisReply>map(key -> new RedisReply.Status(key.toUtf8()))
+                  .toList();
+            }
+          };
+      RequestQueue queue = queue(http, leading, session(http));
+      for (String call : List.of("GET a", "GET b", "GET c", "SET far 1", "GET far", "GET d")) {
+        queue.add(request(call.split(" ")), 0);
+      }
+      runUntilIdle(queue);
+      Taker taker = new Taker();
+      replies.writeTo(taker);
+      assertThat(taker.text).hasToString("+a\r\n+b\r\n+c\r\n+OK\r\n$1\r\n1\r\n+d\r\n");
+      assertThat(asked).containsExactly(3, 1, 2, 1);
+    }
+  }
+
+  /** It might have seen a key that is gone again when {@code EXEC} looks. */
+  @Test
+  void whatCannotBeAskedTogetherWithWatchedKeysCountsAsTheirChange() throws IOException {
+    try (TestServer http = new TestServer(TestServer.settings())) {
+      RedisStore crowded =
+          (command, options) ->
+              CompletableFuture.completedFuture(
+                  new Replicated<>(
+                      command instanceof RedisTransaction ? RedisErrors.CROWDED : RedisReply.OK,
+                      1,
+                      false));
+      Session session = session(http);
+      RequestQueue queue = queue(http, crowded, session);
+      session.transaction().watch(new Watched(0, Bytes.utf8("job")), 0);
+      queue.add(request("SET", "job", "1"), 0);
+      queue.run();
+      assertThat(replies.length()).as("OK").isEqualTo(5);
+      assertThat(session.transaction().hasChanged()).isTrue();
+    }
+  }
+
+  private void runUntilIdle(RequestQueue queue) {
+    while (!queue.isIdle()) {
+      turn(queue);
+    }
+  }
+
+  private void turn(RequestQueue queue) {
+    queue.run();
+    while (!tasks.isEmpty()) {
+      tasks.remove().run();
+    }
+  }
+
+  private RequestQueue queue(TestServer http) {
+    return queue(http, store, session(http));
+  }
+
+  private RequestQueue queue(TestServer http, RedisStore asked, Session session) {
+    RedisMetrics metrics = new RedisMetrics(new PrometheusRegistry(), () -> 1, () -> 0);
+    RedisContext context = new RedisContext(http.shared(), asked, store::bundle, Map.of(), metrics);
+    return new RequestQueue(context, session, replies, () -> {});
+  }
+
+  private Session session(TestServer http) {
+    InetSocketAddress address = new InetSocketAddress("127.0.0.1", 1);
+    ConnectionUser user = http.shared().access().userOf(address, Optional::empty);
+    ConnectionMemory memory = new ConnectionMemory(http.shared().budget(), VALUE_BYTES, user);
+    return new Session(1, address, LocalEndpoint.plain(address), user, memory, tasks::add);
+  }
+
+  private static Request request(String... arguments) {
+    List<Bytes> bytes = List.of(arguments).stream().map(Bytes::utf8).toList();
+    return new Request(bytes, Optional.empty(), 100, 0);
+  }
+
+  private void takeReplies() throws IOException {
+    assertThat(replies.writeTo(new Taker())).isTrue();
+  }
+
+  /** Takes as much as it has room for. */
+  private static final class Taker implements GatheringByteChannel {
+    private long freeBytes = Long.MAX_VALUE;
+    private long taken;
+    private final StringBuilder text = new StringBuilder();
+
+    @Override
+    public int write(ByteBuffer from) {
+      int count = (int) Math.min(freeBytes, from.remaining());
+      if (count < 100) {
+        text.append(StandardCharsets.ISO_8859_1.decode(from.slice(from.position(), count)));
+      }
+      from.position(from.position() + count);
+      freeBytes -= count;
+      taken += count;
+      return count;
+    }
+
+    @Override
+    public long write(ByteBuffer[] from, int offset, int length) {
+      long count = 0;
+      for (int i = offset; i < offset + length; i++) {
+        count += write(from[i]);
+      }
+      return count;
+    }
+
+    @Override
+    public long write(ByteBuffer[] from) {
+      return write(from, 0, from.length);
+    }
+
+    @Override
+    public boolean isOpen() {
+      return true;
+    }
+
+    @Override
+    public void close() {}
+  }
+}

@@ -1,0 +1,97 @@
+package io.raftwood.server.redis.session;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.raftwood.level.FeatureLevel;
+import io.raftwood.server.http.TestServer;
+import io.raftwood.server.redis.RespClient;
+import io.raftwood.server.redis.TestRedis;
+import java.io.IOException;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** When a node announces itself as the master, and in which words. */
+class SentinelAnnouncementsTest {
+  private static final String SWITCH = "+switch-master";
+
+  private final SentinelAnnouncements announcements = new SentinelAnnouncements();
+
+  @Test
+  void aSilentNodeIsAnnouncedOnceAndOnlyByOneThatIsReady() {
+    assertThat(announces(true, "a", "b")).isFalse();
+    assertThat(announces(true, "a", "b", "c")).isFalse();
+    assertThat(announces(false, "a", "b")).isFalse();
+    assertThat(announces(true, "a", "b")).isTrue();
+    assertThat(announces(true, "a", "b")).isFalse();
+  }
+
+  @Test
+  void whoAskedInVainIsToldLater() {
+    announcements.asked("shop", true);
+    assertThat(announces(false, "a")).isFalse();
+    assertThat(announces(true, "a")).isTrue();
+  }
+
+  @Test
+  void listenersGetThisNodeUnderTheNameThatTheyAskedFor() throws IOException {
+    try (TestRedis server = new TestRedis(TestServer.settings());
+        RespClient client = server.connect()) {
+      server.hasLevel(5);
+      server.hears("a", "b");
+      client.ask("SENTINEL", "get-master-addr-by-name", "shop");
+      assertThat(client.ask("SENTINEL", "get-master-addr-by-name", "x".repeat(257)))
+          .isEqualTo("-ERR a master's name has 256 bytes at most\r\n");
+      assertThat(client.send("UNSUBSCRIBE" + " a".repeat(65) + "\r\n").reply())
+          .isEqualTo("-ERR a call takes 64 channels at most\r\n");
+      client.ask("SUBSCRIBE", SWITCH);
+      client.ask("PSUBSCRIBE", "[-+]sdown");
+      client.ask("PSUBSCRIBE", "*");
+      server.hears("a");
+      String message = "shop" + (" 127.0.0.1 " + server.port()).repeat(2);
+      assertThat(client.reply()).isEqualTo(RespClient.request("message", SWITCH, message));
+      assertThat(client.reply()).isEqualTo(RespClient.request("pmessage", "*", SWITCH, message));
+    }
+  }
+
+  @Test
+  void belowLevelSixThereAreNoOtherChannels() throws IOException {
+    try (TestRedis server = new TestRedis(TestServer.settings());
+        RespClient client = server.connect()) {
+      server.hasLevel(5);
+      assertThat(client.ask("SUBSCRIBE", "+sdown", "news"))
+          .startsWith(
+              "-ERR nothing is published on 'news': there are only the channels of Sentinel");
+      assertThat(client.ask("CONFIG", "GET", "notify-*")).endsWith("$0\r\n\r\n");
+      assertThat(client.ask("CONFIG", "SET", "notify-keyspace-events", "Ex")).startsWith("-ERR ");
+    }
+  }
+
+  @Test
+  void withTheThirdProtocolAListenerMayCallAnything() throws IOException {
+    try (TestRedis server = new TestRedis(TestServer.settings());
+        RespClient client = server.connect()) {
+      client.ask("HELLO", "3");
+      assertThat(client.send("SUBSCRIBE +sdown\r\nPING\r\nCLIENT INFO\r\n").endInput().rest())
+          .startsWith(">3\r\n$9\r\nsubscribe\r\n$6\r\n+sdown\r\n:1\r\n+PONG\r\n")
+          .contains(" flags=P ");
+    }
+  }
+
+  @Test
+  void allThatLettuceAndNodeRedisListenToIsThere() throws IOException {
+    try (TestRedis server = new TestRedis(TestServer.settings());
+        RespClient client = server.connect()) {
+      client.send("SUBSCRIBE +sentinel -odown +sdown -sdown +elected-leader +reset-master +slave");
+      client.send(" +switch-master fix-slave-config +convert-to-slave +role-change failover-end");
+      client.send(" failover-end-for-timeout\r\nPSUBSCRIBE switch-master [-+]sdown +slave");
+      client.send(" +sentinel [-+]odown +slave-reconf-done\r\n");
+      assertThat(client.endInput().rest()).endsWith(":19\r\n");
+    }
+  }
+
+  private boolean announces(boolean ready, String... heard) {
+    NodeView view =
+        new NodeView(() -> ready, () -> Set.of(heard), () -> 0, () -> FeatureLevel.NEWEST);
+    return !announcements.announce(view, "host 1", SentinelAnnouncements.TOPICS).isEmpty();
+  }
+}

@@ -1,0 +1,116 @@
+package io.raftwood.server.redis.store;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import io.prometheus.metrics.model.snapshots.CounterSnapshot;
+import io.raftwood.bytes.Bytes;
+import io.raftwood.fixtures.InMemoryRedis;
+import io.raftwood.fixtures.TestOptions;
+import io.raftwood.raft.failure.LevelTooLowException;
+import io.raftwood.redis.GenericCommand;
+import io.raftwood.redis.RedisCommand;
+import io.raftwood.redis.RedisErrors;
+import io.raftwood.redis.RedisReply;
+import io.raftwood.redis.RedisTransaction;
+import io.raftwood.redis.machine.CommandTable;
+import io.raftwood.redis.store.RedisStore;
+import io.raftwood.redis.syntax.LockScript;
+import io.raftwood.server.http.TestServer;
+import io.raftwood.server.redis.Dialogue;
+import io.raftwood.server.redis.RespClient;
+import io.raftwood.server.redis.TestRedis;
+import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Scripts that have hit a limit, and scripts below their feature level. */
+class ScriptGuardTest {
+  private static final String RELEASE =
+      "if redis.call('get',KEYS[1]) == ARGV[1] then return redis.call('del',KEYS[1]) end return 0";
+
+  @Test
+  void aScriptThatHitALimitPausesForASecond() {
+    AtomicLong nanos = new AtomicLong();
+    PrometheusRegistry registry = new PrometheusRegistry();
+    RedisStore guard = new ScriptGuard(new InMemoryRedis(), nanos::get, registry);
+    String script = "while ARGV[1] do end return 1";
+
+    assertThat(call(guard, "eval", script, "0", "loop")).isEqualTo(RedisErrors.SCRIPT_STEPS);
+    assertThat(call(guard, "evalsha", LockScript.digest(Bytes.utf8(script)), "0"))
+        .isInstanceOfSatisfying(
+            RedisReply.Error.class, error -> assertThat(error.code()).isEqualTo("TRYAGAIN"));
+    assertThat(call(guard, "eval", "return 1", "0")).isEqualTo(new RedisReply.Number(1));
+    nanos.set(1_000_000_000);
+    assertThat(call(guard, "eval", script, "0")).isEqualTo(new RedisReply.Number(1));
+    assertThat(((CounterSnapshot) registry.scrape().get(0)).getDataPoints())
+        .filteredOn(point -> point.getValue() == 1)
+        .extracting(point -> point.getLabels().get("limit"))
+        .containsExactly("steps");
+  }
+
+  @Test
+  void belowTheLevelLocksWorkAsTheyDoAboveIt() throws IOException {
+    try (TestRedis server = atLevelFive()) {
+      for (Dialogue dialogue : Dialogue.read("scripts.txt")) {
+        try (RespClient client = server.connect()) {
+          assertThat(client.send(dialogue.sent()).endInput().rest())
+              .as(dialogue.name())
+              .isEqualTo(dialogue.replies());
+        }
+      }
+    }
+  }
+
+  @Test
+  void belowTheLevelOtherScriptsSayWhatIsMissing() throws IOException {
+    try (TestRedis server = atLevelFive();
+        RespClient client = server.connect()) {
+      String tooLow = "-ERR nothing was done: needs level 6\r\n";
+      assertThat(client.ask("EVAL", "return 1", "0")).isEqualTo(tooLow);
+      assertThat(client.ask("SCRIPT", "LOAD", "return 1")).isEqualTo(tooLow);
+      client.ask("SADD", "set", "me");
+      client.ask("WATCH", "absent");
+      assertThat(client.ask("EVAL", RELEASE, "1", "set", "me")).startsWith("-WRONGTYPE");
+    }
+  }
+
+  /** Else a client could never release its lock: it would load the script again and again. */
+  @Test
+  void theLastScriptIsKnownHoweverManyThereAre() throws IOException {
+    try (TestRedis server = atLevelFive();
+        RespClient client = server.connect()) {
+      String loaded = "";
+      for (int i = 0; i <= 1_000; i++) {
+        loaded = client.ask("SCRIPT", "LOAD", RELEASE + " -- " + i);
+      }
+      String digest = loaded.substring("$40\r\n".length()).strip();
+      assertThat(client.ask("EVALSHA", digest, "1", "lock", "me")).isEqualTo(":0\r\n");
+    }
+  }
+
+  /** As in a cluster, a bundle is rejected as a whole. */
+  private static TestRedis atLevelFive() throws IOException {
+    InMemoryRedis redis = new InMemoryRedis(5);
+    return new TestRedis(
+        TestServer.settings(),
+        (command, options) ->
+            isGeneric(command) || options.bundle().isPresent()
+                ? CompletableFuture.failedFuture(new LevelTooLowException("needs level 6"))
+                : redis.execute(command, options));
+  }
+
+  private static boolean isGeneric(RedisCommand command) {
+    return command instanceof GenericCommand
+        || command instanceof RedisTransaction transaction
+            && transaction.calls().stream().anyMatch(GenericCommand.class::isInstance);
+  }
+
+  private static RedisReply call(RedisStore store, String... arguments) {
+    RedisCommand command =
+        CommandTable.parse(Stream.of(arguments).map(Bytes::utf8).toList()).orElseThrow();
+    return store.execute(command, TestOptions.INLINE).join().value();
+  }
+}

@@ -1,0 +1,2 @@
+/** Daemon threads, and the failures of futures. */
+package io.raftwood.concurrent;

@@ -1,0 +1,60 @@
+package io.raftwood.kv.object;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.kv.RecordId;
+import io.raftwood.kv.row.RecordLocation;
+import io.raftwood.kv.row.RecordRow;
+import io.raftwood.raft.machine.QueryContext;
+import java.util.Optional;
+
+/** A key that exists, as other families see it. Its value is copied only by {@link #value}. */
+public final class FoundKey {
+  private final RecordRow row;
+
+  FoundKey(RecordRow row) {
+    this.row = row;
+  }
+
+  /** The key {@code name}, unless it is absent or has expired. */
+  public static Optional<FoundKey> find(QueryContext context, Bytes name) {
+    return RecordLocation.find(context, RecordId.key(name))
+        .filter(row -> row.liveAt(context.clock()))
+        .map(FoundKey::new);
+  }
+
+  /** The same without reading a long value: only a short one may be asked for. */
+  public static Optional<FoundKey> findWithoutValue(QueryContext context, Bytes name) {
+    return RecordLocation.findWithoutValue(context, RecordId.key(name))
+        .filter(row -> row.liveAt(context.clock()))
+        .map(FoundKey::new);
+  }
+
+  /** Its value; may be empty. */
+  public Bytes value() {
+    return row.value();
+  }
+
+  /** Its value from {@code from} (inclusive) to {@code to} (exclusive). */
+  public Bytes value(int from, int to) {
+    return row.value(from, to);
+  }
+
+  /** How long the value is. */
+  public int length() {
+    return row.valueLength();
+  }
+
+  /** The replicated time from which on it counts as absent; 0 = never. */
+  public long expiryMillis() {
+    return row.expiryMillis();
+  }
+
+  /** The group's revision at its last write. */
+  public long modRevision() {
+    return row.modRevision();
+  }
+
+  long version() {
+    return row.version();
+  }
+}

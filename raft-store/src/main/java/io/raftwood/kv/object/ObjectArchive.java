@@ -1,0 +1,190 @@
+package io.raftwood.kv.object;
+
+import io.raftwood.backup.Archive.Landing;
+import io.raftwood.backup.PageBuilder;
+import io.raftwood.backup.RestoreRule;
+import io.raftwood.bytes.ByteReader;
+import io.raftwood.bytes.ByteWriter;
+import io.raftwood.bytes.Bytes;
+import io.raftwood.kv.ElementItem;
+import io.raftwood.kv.row.ForeignRows;
+import io.raftwood.kv.row.ObjectKeys;
+import io.raftwood.raft.SlotRange;
+import io.raftwood.raft.machine.ApplyContext;
+import io.raftwood.storage.KeyRange;
+import io.raftwood.storage.Keyspace;
+import io.raftwood.storage.StorageCursor;
+import io.raftwood.storage.StorageView;
+import java.util.Optional;
+
+/**
+ * The part of {@link io.raftwood.kv.machine.RecordArchive} that is about objects. A place has the
+ * name of an object and of its last element that was taken: numbers differ from group to group.
+ * Pure functions.
+ */
+public final class ObjectArchive {
+  private static final int SLOT_AT = 1;
+
+  private ObjectArchive() {}
+
+  /** Whether {@code place} is one among objects. */
+  public static boolean isPlace(Bytes place) {
+    return place.length() > SLOT_AT + Short.BYTES && place.at(0) == Keyspace.OBJECT.tag();
+  }
+
+  /** The slot of a place. */
+  public static int slotOf(Bytes place) {
+    return new ByteReader(place.slice(SLOT_AT)).u16();
+  }
+
+  private static Bytes place(int slot, Bytes object, Bytes element) {
+    return new ByteWriter(8 + object.length() + element.length())
+        .u8(Keyspace.OBJECT.tag())
+        .u16(slot)
+        .sized(object)
+        .raw(element)
+        .toBytes();
+  }
+
+  /** Takes the elements of a slot's objects until they end, or the page does: then where. */
+  public static Optional<Bytes> take(
+      StorageView view, int slot, Bytes after, PageBuilder page, ForeignRows foreign) {
+    KeyRange heads = ObjectKeys.heads(new SlotRange(slot, slot + 1));
+    if (!isPlace(after)) {
+      return takeObjects(view, slot, heads, page, foreign);
+    }
+    ByteReader place = new ByteReader(after.slice(SLOT_AT + Short.BYTES));
+    Bytes object = place.sized();
+    Optional<Bytes> end =
+        foreign.hasObject(object)
+            ? Optional.empty()
+            : takeRest(view, slot, object, place.rest(), page);
+    Bytes next = ObjectKeys.head(object).concat(Bytes.of(0));
+    return end.isPresent()
+        ? end
+        : takeObjects(view, slot, new KeyRange(next, heads.to()), page, foreign);
+  }
+
+  /** Takes what stands behind {@code last} in an object, which may be gone. */
+  private static Optional<Bytes> takeRest(
+      StorageView view, int slot, Bytes object, Bytes last, PageBuilder page) {
+    return ObjectRow.find(view, object)
+        .flatMap(row -> takeObject(new FoundObject(view, row), object, Optional.of(last), page))
+        .map(element -> place(slot, object, element));
+  }
+
+  private static Optional<Bytes> takeObjects(
+      StorageView view, int slot, KeyRange heads, PageBuilder page, ForeignRows foreign) {
+    try (StorageCursor cursor = view.scan(heads)) {
+      while (cursor.next()) {
+        if (foreign.skips(cursor)) {
+          continue;
+        }
+        ObjectRow row = ObjectRow.decode(cursor.value());
+        Bytes object = ObjectKeys.name(cursor.key());
+        Optional<Bytes> end =
+            takeObject(new FoundObject(view, row), object, Optional.empty(), page);
+        if (end.isPresent()) {
+          return Optional.of(place(slot, object, end.get()));
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Takes the elements behind {@code last} until they end, or the page does: then the last one. */
+  private static Optional<Bytes> takeObject(
+      FoundObject found, Bytes object, Optional<Bytes> last, PageBuilder page) {
+    return switch (found.type()) {
+      case LIST -> ListArchive.take(new FoundList(found), object, last, page);
+      case STREAM -> StreamArchive.take(found, object, last, page);
+      default -> takeElements(found, object, last, page);
+    };
+  }
+
+  private static Optional<Bytes> takeElements(
+      FoundObject found, Bytes object, Optional<Bytes> last, PageBuilder page) {
+    ObjectRow row = found.row();
+    KeyRange all = ObjectKeys.elements(row.number(), 0);
+    Bytes from =
+        last.map(element -> ObjectKeys.element(row.number(), element).concat(Bytes.of(0)))
+            .orElse(all.from());
+    try (StorageCursor cursor = found.view().scan(new KeyRange(from, all.to()))) {
+      while (cursor.next()) {
+        Bytes element = ObjectKeys.elementOf(cursor.key());
+        page.add(
+            new ElementItem(
+                    row.type(),
+                    object,
+                    row.created(),
+                    row.modRevision(),
+                    row.expiryMillis(),
+                    element,
+                    FoundObject.value(cursor.value()))
+                .encode());
+        if (page.isFull()) {
+          return Optional.of(element);
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  /**
+   * As {@link io.raftwood.backup.Archive#put}. An import adds elements to an object that is there.
+   */
+  public static Landing put(ApplyContext context, RestoreRule rule, ElementItem item) {
+    if (item.expiryMillis() != 0 && item.expiryMillis() <= context.clockMillis()) {
+      return Landing.EXPIRED;
+    }
+    StoredObject object = new StoredObject(context, item.object());
+    long last = object.row().map(ObjectRow::modRevision).orElse(0L);
+    Landing landing =
+        object.found().isPresent()
+            ? beside(rule, object, item)
+            : begin(context, rule, object, item);
+    if (landing == Landing.WRITTEN) {
+      landing =
+          switch (item.type()) {
+            case LIST -> ListArchive.put(new StoredList(object), rule, item);
+            case STREAM -> StreamArchive.put(new StoredStream(context, object), rule, item);
+            default -> putElement(object, rule, item);
+          };
+    }
+    if (landing == Landing.WRITTEN) {
+      boolean restores = rule == RestoreRule.RESTORE;
+      object.save(restores ? Math.max(last, item.modRevision()) : context.revision());
+    }
+    return landing;
+  }
+
+  /** Makes the object that an item is of, unless a key has its name. */
+  private static Landing begin(
+      ApplyContext context, RestoreRule rule, StoredObject object, ElementItem item) {
+    boolean restores = rule == RestoreRule.RESTORE;
+    if (StoredKey.withoutValue(context, item.object()).found().isPresent()) {
+      return restores ? Landing.KEPT : Landing.REFUSED;
+    }
+    object.begin(item.type(), restores ? item.created() : context.revision());
+    object.expireAt(item.expiryMillis());
+    return Landing.WRITTEN;
+  }
+
+  /** Whether an item may be written into the object that has its name. */
+  private static Landing beside(RestoreRule rule, StoredObject object, ElementItem item) {
+    ObjectRow there = object.row().orElseThrow();
+    if (rule == RestoreRule.RESTORE && there.created() != item.created()) {
+      // Somebody has made another one of that name meanwhile.
+      return Landing.KEPT;
+    }
+    return there.type() == item.type() ? Landing.WRITTEN : Landing.REFUSED;
+  }
+
+  private static Landing putElement(StoredObject object, RestoreRule rule, ElementItem item) {
+    if (rule != RestoreRule.OVERWRITE && object.found().orElseThrow().has(item.element())) {
+      return Landing.KEPT;
+    }
+    object.put(item.element(), item.value());
+    return Landing.WRITTEN;
+  }
+}

@@ -1,0 +1,88 @@
+package io.raftwood.kv.object;
+
+import io.raftwood.bytes.ByteWriter;
+import io.raftwood.bytes.Bytes;
+import io.raftwood.kv.ListEnd;
+import io.raftwood.kv.ObjectType;
+import io.raftwood.kv.row.ObjectKeys;
+import io.raftwood.storage.StorageBatch;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Changes the rows of a list within a command. It only grows and shrinks at its ends, so positions
+ * have no gaps. The changes are complete when its object is saved.
+ *
+ * @param object a list, or nothing yet
+ */
+public record StoredList(StoredObject object) {
+  private static final int FORMAT = 1;
+
+  /** Of a new list: it has room for 2^62 pushes at either end. */
+  private static final long FIRST_POSITION = 1L << 62;
+
+  /** What there is now; empty if the list is absent or has expired. */
+  public Optional<FoundList> found() {
+    return object.found().map(FoundList::new);
+  }
+
+  /** How many elements it has now. */
+  public long size() {
+    return object.row().map(ObjectRow::size).orElse(0L);
+  }
+
+  /** Adds {@code values} at an end, one after the other. It creates the list if there is none. */
+  public void push(ListEnd end, List<Bytes> values) {
+    if (object.row().isEmpty()) {
+      object.begin(ObjectType.LIST);
+    }
+    ObjectRow row = object.row().orElseThrow();
+    long first = row.tombstones().floor().isEmpty() ? FIRST_POSITION : row.firstPosition();
+    long size = row.size();
+    for (Bytes value : values) {
+      put(row, end == ListEnd.LEFT ? --first : first + size, value);
+      size++;
+    }
+    reshape(first, size);
+  }
+
+  /** Removes {@code count} elements, which there are, at an end. It does not read them. */
+  public void remove(ListEnd end, long count) {
+    ObjectRow row = object.row().orElseThrow();
+    long first = row.firstPosition();
+    long from = end == ListEnd.LEFT ? first : first + row.size() - count;
+    StorageBatch batch = object.batch();
+    for (long position = from; position < from + count; position++) {
+      batch.delete(ObjectKeys.position(row.number(), position));
+    }
+    reshape(end == ListEnd.LEFT ? first + count : first, row.size() - count);
+  }
+
+  /** Replaces the element at {@code index}, which there is. */
+  public void set(long index, Bytes value) {
+    ObjectRow row = object.row().orElseThrow();
+    put(row, row.firstPosition() + index, value);
+  }
+
+  /** Leaves all rows of the list, which exists, to a purge, and gives it {@code values} instead. */
+  public void replace(List<Bytes> values) {
+    ObjectRow old = object.row().orElseThrow();
+    object.begin(ObjectType.LIST, old.created());
+    object.expireAt(old.expiryMillis());
+    object.reshape(0, Bytes.EMPTY, old.detail());
+    push(ListEnd.RIGHT, values);
+  }
+
+  private void put(ObjectRow row, long position, Bytes value) {
+    object
+        .batch()
+        .put(
+            ObjectKeys.position(row.number(), position),
+            new ByteWriter(1 + value.length()).u8(FORMAT).raw(value).toBytes());
+  }
+
+  private void reshape(long first, long size) {
+    Bytes floor = new ByteWriter(Long.BYTES).u64(first).toBytes();
+    object.reshape(size, floor, object.row().orElseThrow().detail());
+  }
+}

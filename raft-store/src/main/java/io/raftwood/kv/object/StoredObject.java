@@ -1,0 +1,353 @@
+package io.raftwood.kv.object;
+
+import io.raftwood.bytes.ByteReader;
+import io.raftwood.bytes.ByteWriter;
+import io.raftwood.bytes.Bytes;
+import io.raftwood.change.EventName;
+import io.raftwood.kv.ObjectType;
+import io.raftwood.kv.RecordId;
+import io.raftwood.kv.ScoreValue;
+import io.raftwood.kv.row.Catalogue;
+import io.raftwood.kv.row.Catalogues;
+import io.raftwood.kv.row.ObjectKeys;
+import io.raftwood.kv.row.RowKeys;
+import io.raftwood.kv.row.StoredRecord;
+import io.raftwood.raft.WorkAccount;
+import io.raftwood.raft.machine.ApplyContext;
+import io.raftwood.storage.StorageBatch;
+import io.raftwood.storage.StorageCursor;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+
+/**
+ * One object within a command, together with everything that must go with its rows: the expiry
+ * index, the totals, the number that it gets. A name is a key or an object, never both.
+ *
+ * <p>Changes of elements are complete with {@link #save}. An object without elements does not
+ * exist, unless it is a stream.
+ */
+public final class StoredObject {
+  private static final int FORMAT = 1;
+
+  /** So many elements go with their object, if there is room; others are left to a purge. */
+  private static final int REMOVED_AT_ONCE = 64;
+
+  private final ApplyContext context;
+  private final StorageBatch batch;
+  private final Bytes name;
+  private final Bytes head;
+  private final BranchBuffer branches;
+
+  /** The head as it stands in the batch, expired or not. */
+  private Optional<ObjectRow> stored;
+
+  /** The object with the changes of this command. */
+  private Optional<ObjectRow> present;
+
+  /** How many elements were removed, or got another score, since the last {@link #save}. */
+  private long removals;
+
+  /** The object {@code name} as it is for the command of {@code context}. */
+  public StoredObject(ApplyContext context, Bytes name) {
+    this.context = context;
+    this.batch = context.batch();
+    this.name = name;
+    this.head = ObjectKeys.head(name);
+    // Earlier builds read a branch for each member, and a transaction pays for that.
+    this.branches =
+        context.level() < WorkAccount.LEVEL
+            ? BranchBuffer.writeThrough()
+            : BranchBuffer.writeBack();
+    this.stored = hasAny(context) ? batch.get(head).map(ObjectRow::decode) : Optional.empty();
+    this.present = stored.filter(row -> row.liveAt(context.clockMillis()));
+  }
+
+  /** Whether the group has objects. It costs no read that a new key does not need anyway. */
+  private static boolean hasAny(ApplyContext context) {
+    return Catalogue.objects(context.batch()).count() > 0;
+  }
+
+  /** A key called {@code name} comes into being: an object of that name is gone. */
+  public static void giveWay(ApplyContext context, Bytes name) {
+    if (hasAny(context)) {
+      new StoredObject(context, name).dropForGood();
+    }
+  }
+
+  /** The key of the row that a write to the object {@code name} replaces. */
+  public static Bytes row(Bytes name) {
+    return ObjectKeys.head(name);
+  }
+
+  /** The object {@code name}, if there is one for the command of {@code context}. */
+  public static Optional<StoredObject> find(ApplyContext context, Bytes name) {
+    return hasAny(context)
+        ? Optional.of(new StoredObject(context, name)).filter(object -> object.present.isPresent())
+        : Optional.empty();
+  }
+
+  /** What there is now; empty if the object is absent or has expired. */
+  public Optional<FoundObject> found() {
+    return present.map(row -> new FoundObject(batch, row));
+  }
+
+  StorageBatch batch() {
+    return batch;
+  }
+
+  /** {@link #found} as a row. */
+  Optional<ObjectRow> row() {
+    return present;
+  }
+
+  /** Makes it an empty object that never expires, in the place of whatever has its name. */
+  public void begin(ObjectType type) {
+    begin(type, context.revision());
+  }
+
+  /** The same for a command that stores its result under the name, whatever was there. */
+  public void replace(ObjectType type) {
+    PoppedKeys.forget(context, name);
+    begin(type);
+  }
+
+  void begin(ObjectType type, long created) {
+    removeRowsOfName();
+    present =
+        Optional.of(
+            new ObjectRow(type, nextNumber(batch), created, 0, 0, 0, Tombstones.NONE, Bytes.EMPTY));
+  }
+
+  /** A number that no object of the group has had. */
+  static long nextNumber(StorageBatch batch) {
+    long number = batch.get(ObjectKeys.LAST_NUMBER).map(StoredObject::number).orElse(0L) + 1;
+    batch.assumeUnused(ObjectKeys.rowsFrom(number));
+    batch.put(
+        ObjectKeys.LAST_NUMBER, new ByteWriter(1 + Long.BYTES).u8(FORMAT).u64(number).toBytes());
+    return number;
+  }
+
+  private static long number(Bytes row) {
+    return new ByteReader(row.slice(1)).u64();
+  }
+
+  /** Removes whatever has its name, a key too; whether that was a key that has not expired. */
+  public boolean clearName() {
+    PoppedKeys.forget(context, name);
+    return removeRowsOfName();
+  }
+
+  private boolean removeRowsOfName() {
+    drop();
+    StoredRecord key = StoredRecord.withoutValue(context, RecordId.key(name));
+    if (key.exists()) {
+      key.remove();
+    }
+    return key.liveAt(context.clockMillis()).isPresent();
+  }
+
+  /**
+   * Writes an element of the object, which exists.
+   *
+   * @param value what the element has with it; empty in sets, a {@link ScoreValue} in sorted ones
+   * @return whether the element is new
+   */
+  public boolean put(Bytes element, Bytes value) {
+    ObjectRow row = present.orElseThrow();
+    Bytes key = ObjectKeys.element(row.number(), element);
+    Optional<Bytes> old = batch.get(key);
+    batch.put(
+        key,
+        row.type() == ObjectType.SET
+            ? Bytes.EMPTY
+            : new ByteWriter(1 + value.length()).u8(FORMAT).raw(value).toBytes());
+    if (row.type() == ObjectType.SORTED_SET) {
+      row = ScoreBands.added(row, value.concat(element));
+      removals += old.isPresent() ? 1 : 0;
+    }
+    present = Optional.of(order(row, element, old, Optional.of(value)).plus(old.isEmpty() ? 1 : 0));
+    return old.isEmpty();
+  }
+
+  /** Removes an element of the object, which exists; whether there was one. */
+  public boolean remove(Bytes element) {
+    ObjectRow row = present.orElseThrow();
+    Bytes key = ObjectKeys.element(row.number(), element);
+    Optional<Bytes> old = batch.get(key);
+    if (old.isPresent()) {
+      batch.delete(key);
+      present = Optional.of(order(row, element, old, Optional.empty()).plus(-1));
+      removals++;
+    }
+    return old.isPresent();
+  }
+
+  /** Keeps the members of a sorted set in the order of their scores; the head after that. */
+  private ObjectRow order(
+      ObjectRow row, Bytes element, Optional<Bytes> old, Optional<Bytes> value) {
+    if (row.type() != ObjectType.SORTED_SET) {
+      return row;
+    }
+    Optional<Bytes> before = old.map(FoundObject::value);
+    new ScoreRows(row, branches).move(batch, element, before, value);
+    return before.map(score -> ScoreBands.removed(row, score.concat(element))).orElse(row);
+  }
+
+  /**
+   * Notes what the rows of a list or stream, which exists, are like now.
+   *
+   * @param floor see {@link FoundObject#floor}
+   * @param detail see {@link FoundObject#detail}
+   */
+  public void reshape(long size, Bytes floor, Bytes detail) {
+    present = Optional.of(present.orElseThrow().reshaped(size, floor, detail));
+  }
+
+  /** Sets from when on the object, which exists, counts as absent; 0 = never. */
+  public void expireAt(long expiryMillis) {
+    present = Optional.of(present.orElseThrow().until(expiryMillis));
+  }
+
+  /** Completes the changes of this command. */
+  public void save() {
+    save(context.revision());
+  }
+
+  /** The same, and reports {@code event}; then {@code del} if nothing is left of the object. */
+  public void save(EventName event) {
+    int type = present.orElseThrow().type().number();
+    save();
+    context.changes().event(event, type, name);
+    if (present.isEmpty()) {
+      context.changes().event(EventName.DEL, type, name);
+    }
+  }
+
+  /** Reports {@code event} of the object, which exists. */
+  public void report(EventName event) {
+    context.changes().event(event, present.orElseThrow().type().number(), name);
+  }
+
+  void save(long modRevision) {
+    branches.flush(batch);
+    if (present.filter(row -> row.size() > 0 || row.type() == ObjectType.STREAM).isEmpty()) {
+      forget();
+      return;
+    }
+    ObjectRow next = present.get().written(modRevision);
+    if (removals > 0 && context.level() >= Tombstones.LEVEL) {
+      next = new ObjectCompaction(batch, context.budget()).after(next, removals);
+    }
+    removals = 0;
+    long elements = next.size() - stored.map(ObjectRow::size).orElse(0L);
+    Catalogues.changeObjects(context, name, stored.isPresent() ? 0 : 1, elements);
+    forgetExpiry();
+    if (next.expiryMillis() != 0) {
+      batch.put(RowKeys.expiry(next.expiryMillis(), head), Bytes.EMPTY);
+    }
+    batch.put(head, next.encode());
+    stored = Optional.of(next);
+    present = stored;
+  }
+
+  /** Removes the object, expired or not, if there is one. */
+  public void drop() {
+    Optional<ObjectRow> old = stored;
+    forget();
+    old.ifPresent(this::removeElements);
+  }
+
+  /** The same, and what was popped from it does not go back. */
+  public void dropForGood() {
+    if (stored.isPresent()) {
+      PoppedKeys.forget(context, name);
+    }
+    drop();
+  }
+
+  /** Does not wait for a purge to remove an object that has expired. */
+  public void dropIfExpired() {
+    if (present.isEmpty()) {
+      drop();
+    }
+  }
+
+  /** Removes the head; the elements have their own fate. */
+  private void forget() {
+    if (stored.isPresent()) {
+      Catalogues.changeObjects(context, name, -1, -stored.get().size());
+      forgetExpiry();
+      batch.delete(head);
+      if (!stored.get().liveAt(context.clockMillis())) {
+        PoppedKeys.forget(context, name);
+        context.changes().event(EventName.EXPIRED, stored.get().type().number(), name);
+      }
+    }
+    stored = Optional.empty();
+    present = Optional.empty();
+  }
+
+  private void forgetExpiry() {
+    if (stored.isPresent() && stored.get().expiryMillis() != 0) {
+      batch.delete(RowKeys.expiry(stored.get().expiryMillis(), head));
+    }
+  }
+
+  /** How many rows a stream has does not follow from its size. */
+  private void removeElements(ObjectRow row) {
+    boolean few = row.size() <= REMOVED_AT_ONCE && row.type() != ObjectType.STREAM;
+    if (!few || !context.budget().takeRemoved(row.size()) || !removeRows(row)) {
+      ObjectPurge.ask(batch, row);
+    }
+  }
+
+  /** Removes the rows of an object as long as there is room; whether that are all. */
+  private boolean removeRows(ObjectRow row) {
+    try (StorageCursor rows = batch.scan(row.rows())) {
+      while (rows.next()) {
+        if (!context
+            .budget()
+            .takeRemovedBytes(rows.key().length() + (long) rows.value().length())) {
+          return false;
+        }
+        batch.delete(rows.key());
+      }
+    }
+    return true;
+  }
+
+  /**
+   * Makes it a copy of the list or stream {@code from}, which may be of another database.
+   *
+   * @param copied is given the key and the value of each row before anything is changed
+   */
+  public void copy(FoundObject from, BiConsumer<Bytes, Bytes> copied) {
+    List<Map.Entry<Bytes, Bytes>> rows = new ArrayList<>();
+    try (StorageCursor cursor = from.view().scan(from.row().rows())) {
+      while (cursor.next()) {
+        copied.accept(cursor.key(), cursor.value());
+        rows.add(Map.entry(cursor.key(), cursor.value()));
+      }
+    }
+    replace(from.type());
+    long number = present.orElseThrow().number();
+    rows.forEach(row -> batch.put(ObjectKeys.renumbered(row.getKey(), number), row.getValue()));
+    reshape(from.size(), from.floor(), from.detail());
+    expireAt(from.expiryMillis());
+    save();
+  }
+
+  /** Gives the object, which exists, the name {@code to}, in the place of whatever has that. */
+  public void rename(Bytes to) {
+    StoredObject target = new StoredObject(context, to);
+    target.clearName();
+    PoppedKeys.forget(context, name);
+    Optional<ObjectRow> moved = present;
+    forget();
+    target.present = moved;
+    target.save();
+  }
+}

@@ -1,0 +1,132 @@
+package io.raftwood.kv.object;
+
+import io.raftwood.bytes.ByteWriter;
+import io.raftwood.bytes.Bytes;
+import io.raftwood.kv.StreamId;
+import io.raftwood.kv.StreamPart;
+import io.raftwood.kv.StreamPart.Counters;
+import io.raftwood.kv.StreamPart.Entry;
+import io.raftwood.kv.row.ObjectKeys;
+import io.raftwood.raft.machine.ApplyContext;
+import io.raftwood.storage.KeyRange;
+import io.raftwood.storage.StorageBatch;
+import java.util.List;
+import java.util.Optional;
+
+/** A stream within a command. Changes are complete with {@link StoredObject#save}. */
+public final class StoredStream extends FoundStream {
+  private final ApplyContext context;
+  private final StorageBatch batch;
+  private final StoredObject stored;
+
+  /** {@code stored}, which exists and is a stream. */
+  public StoredStream(ApplyContext context, StoredObject stored) {
+    super(stored.found().orElseThrow());
+    this.context = context;
+    this.batch = context.batch();
+    this.stored = stored;
+  }
+
+  /** Its head. */
+  public StoredObject head() {
+    return stored;
+  }
+
+  /** Adds an entry whose ID is after the last one. */
+  public void append(Entry entry) {
+    long added = StreamPart.increment(counters.entriesAdded());
+    counters = new Counters(entry.id(), counters.maxDeletedId(), added);
+    put(entry, true);
+  }
+
+  /** Writes an entry that the counters cover. */
+  void put(Entry entry, boolean isNew) {
+    batch.put(key(entry.id()), Bytes.of(FORMAT).concat(entry.value()));
+    firstId = length == 0 ? entry.id() : firstId.min(entry.id());
+    length += isNew ? 1 : 0;
+    reshape();
+  }
+
+  /** Removes the entry {@code id}; whether there was one. */
+  public boolean delete(StreamId id) {
+    if (!has(id)) {
+      return false;
+    }
+    batch.delete(key(id));
+    if (--length == 0) {
+      firstId = StreamId.MIN;
+    } else if (id.equals(firstId)) {
+      ids(id.next().orElseThrow(), StreamId.MAX, false, this::beginAt);
+    }
+    StreamId deleted = counters.maxDeletedId().max(id);
+    count(new Counters(counters.lastId(), deleted, counters.entriesAdded()));
+    return true;
+  }
+
+  private boolean beginAt(StreamId id) {
+    firstId = id;
+    return false;
+  }
+
+  /**
+   * Removes the first {@code count} entries, from 1.
+   *
+   * @param known their IDs, or only some of them; then a purge removes the rows
+   * @param kept the ID of the entry after them, unless they are all
+   */
+  public void trim(long count, List<StreamId> known, Optional<StreamId> kept) {
+    if (known.size() == count && context.budget().takeRemoved(count)) {
+      known.forEach(id -> batch.delete(key(id)));
+    } else {
+      Bytes end = kept.map(this::key).orElseGet(() -> behind(key(counters.lastId())));
+      ObjectPurge.askPart(batch, object.row().number(), KeyRange.of(key(firstId), end));
+    }
+    length -= count;
+    firstId = kept.orElse(StreamId.MIN);
+    reshape();
+  }
+
+  /** Whether trimmed entries wait for a purge, which would take a new one among them along. */
+  public boolean isBeingPurged() {
+    return ObjectPurge.hasPart(
+        batch, object.row().number(), object.rowKey(ObjectKeys.ELEMENTS, Bytes.EMPTY));
+  }
+
+  /** Sets the counters, which cover all entries. */
+  public void count(Counters next) {
+    counters = next;
+    reshape();
+  }
+
+  /** The group {@code name} for changing, if there is one. */
+  public Optional<StoredGroup> storedGroup(Bytes name) {
+    return groupRow(name).map(row -> new StoredGroup(batch, object, name, row));
+  }
+
+  /** Adds a group whose name is new. */
+  public void create(StreamPart.Group group) {
+    groupCount++;
+    groupSerial++;
+    Bytes row = StoredGroup.row(group, groupSerial, 0, IdChain.empty(Bytes.EMPTY));
+    batch.put(object.rowKey(GROUPS, group.name()), row);
+    reshape();
+  }
+
+  /** Removes a group. A purge removes its consumers and pending entries. */
+  public void destroy(ConsumerGroup group) {
+    batch.delete(object.rowKey(GROUPS, group.name()));
+    if (group.consumerCount() > 0) {
+      ObjectPurge.askPart(batch, object.row().number(), KeyRange.prefix(group.prefix));
+    }
+    groupCount--;
+    reshape();
+  }
+
+  private void reshape() {
+    ByteWriter detail = new ByteWriter().raw(counters.value());
+    stored.reshape(
+        length,
+        (length == 0 ? StreamId.MAX : firstId).bytes(),
+        detail.varint(groupCount).varint(groupSerial).toBytes());
+  }
+}

@@ -1,0 +1,246 @@
+package io.raftwood.kv.row;
+
+import io.raftwood.bytes.ByteReader;
+import io.raftwood.bytes.ByteWriter;
+import io.raftwood.bytes.Bytes;
+import io.raftwood.kv.KvResult;
+import io.raftwood.kv.KvResult.TableStats;
+import io.raftwood.kv.KvStats;
+import io.raftwood.kv.RecordId;
+import io.raftwood.kv.RecordKind;
+import io.raftwood.storage.KeyRange;
+import io.raftwood.storage.Keyspace;
+import io.raftwood.storage.StorageBatch;
+import io.raftwood.storage.StorageCursor;
+import io.raftwood.storage.StorageException;
+import io.raftwood.storage.StorageView;
+import java.util.Optional;
+
+/**
+ * The rows that say which tables there are and how much is stored, exact at every revision ({@code
+ * docs/internals/formats}). Counted are the rows of records, expired ones until they are purged.
+ * Pure functions over the tablet; {@link Catalogues} has the view with the rows of tables.
+ */
+public final class Catalogue {
+  private static final int FORMAT = 1;
+  private static final int TOTALS = 0;
+  private static final int TABLE = 1;
+  private static final int SLOT = 2;
+  private static final int FIGURES_BYTES = 3 * Long.BYTES;
+  private static final int TOTALS_BYTES = 1 + 2 * FIGURES_BYTES;
+  private static final int OBJECTS_BYTES = 2 * Long.BYTES;
+  private static final Bytes TOTALS_KEY = Bytes.of(Keyspace.CATALOGUE.tag(), TOTALS);
+
+  /** The rows of all tables and of their slots. */
+  public static final KeyRange TABLES =
+      KeyRange.of(tableKey(Bytes.EMPTY), Bytes.of(Keyspace.CATALOGUE.tag(), SLOT + 1));
+
+  private Catalogue() {}
+
+  /** The table called {@code table}. */
+  public static Optional<TableStats> table(StorageView view, Bytes table) {
+    return view.get(tableKey(table)).map(row -> decodeTable(table, row));
+  }
+
+  /** All tables behind {@code after} in byte order of their names. */
+  public static KeyRange tablesBehind(Bytes after) {
+    KeyRange all = KeyRange.prefix(Bytes.of(Keyspace.CATALOGUE.tag(), TABLE));
+    // The next key after a name is the name and NUL, which is in no name.
+    Bytes from = after.isEmpty() ? all.from() : tableKey(after.concat(Bytes.of(0)));
+    return new KeyRange(from, all.to());
+  }
+
+  /** Reads a row of {@link #tablesBehind}. */
+  public static TableStats readTable(Bytes key, Bytes row) {
+    return decodeTable(key.slice(2), row);
+  }
+
+  /** Whether a key, a hash field or an object was ever stored. */
+  static boolean exists(StorageView view) {
+    return view.get(TOTALS_KEY).isPresent();
+  }
+
+  /** The figures of the whole group. */
+  public static KvResult.Totals totals(StorageView view) {
+    Optional<Bytes> row = view.get(TOTALS_KEY);
+    if (row.isEmpty()) {
+      return new KvResult.Totals(KvStats.ZERO, KvStats.ZERO);
+    }
+    ByteReader reader = totalsReader(row.get());
+    return new KvResult.Totals(readFigures(reader), readFigures(reader));
+  }
+
+  /**
+   * How much of the group is in objects. Whoever writes a new key changes this row anyway, so it
+   * costs him nothing to know whether there are any.
+   */
+  public record Objects(long count, long elements) {
+    private static final Objects NONE = new Objects(0, 0);
+  }
+
+  /** The objects of the whole group, expired ones until they are purged. */
+  public static Objects objects(StorageView view) {
+    Optional<Bytes> row = view.get(TOTALS_KEY).filter(totals -> totals.length() > TOTALS_BYTES);
+    if (row.isEmpty()) {
+      return Objects.NONE;
+    }
+    ByteReader reader = totalsReader(row.get());
+    reader.raw(2 * FIGURES_BYTES);
+    return new Objects(reader.u64(), reader.u64());
+  }
+
+  /** So many objects and elements are there in addition. */
+  public static void changeObjects(StorageBatch batch, long objects, long elements) {
+    Objects old = objects(batch);
+    KvResult.Totals totals = totals(batch);
+    writeTotals(
+        batch,
+        totals.keys(),
+        totals.hashes(),
+        new Objects(old.count() + objects, old.elements() + elements));
+  }
+
+  private static ByteReader totalsReader(Bytes row) {
+    boolean longer = row.length() > TOTALS_BYTES;
+    return reader(row, longer ? TOTALS_BYTES + OBJECTS_BYTES : TOTALS_BYTES);
+  }
+
+  /** Number of records of all kinds and of elements of objects; reads all rows of tables. */
+  public static long records(StorageView view, StorageView tables) {
+    KvResult.Totals totals = totals(view);
+    long records = totals.keys().count() + totals.hashes().count() + objects(view).elements();
+    try (StorageCursor rows = tables.scan(tablesBehind(Bytes.EMPTY))) {
+      while (rows.next()) {
+        TableStats table = readTable(rows.key(), rows.value());
+        // Fields of hashes are in the totals already.
+        records += table.kind() == RecordKind.HASH_FIELD ? 0 : table.figures().count();
+      }
+    }
+    return records;
+  }
+
+  /** The slots where the table has records, each with their number: see {@link #slotOf}. */
+  public static KeyRange slotsOf(Bytes table) {
+    return KeyRange.prefix(slotPrefix(table, 0).toBytes());
+  }
+
+  /** The slot in a key of {@link #slotsOf}. */
+  public static int slotOf(Bytes key) {
+    return key.at(key.length() - 2) << 8 | key.at(key.length() - 1);
+  }
+
+  /** The number of records in a row of {@link #slotsOf}. */
+  public static long countOf(Bytes row) {
+    return reader(row, 1 + Long.BYTES).u64();
+  }
+
+  /** Replaces the totals of {@code to}. A database that was used keeps its row. */
+  static void moveTotals(StorageBatch from, StorageBatch to) {
+    if (exists(to)) {
+      KvResult.Totals totals = totals(from);
+      writeTotals(to, totals.keys(), totals.hashes(), objects(from));
+      from.delete(TOTALS_KEY);
+    }
+  }
+
+  /** What a record counts for. Only keys and fields have a size. */
+  public static KvStats figures(RecordId id, RecordRow row) {
+    return id.kind() == RecordKind.KEY || id.kind() == RecordKind.HASH_FIELD
+        ? KvStats.ofRecord(id.name().length() + (long) row.valueLength())
+        : new KvStats(1, 0, 0);
+  }
+
+  /** Adds {@code change} to the totals in {@code batch} and to the table in {@code tables}. */
+  static void change(StorageBatch batch, StorageBatch tables, RecordId id, KvStats change) {
+    if (id.kind() == RecordKind.KEY) {
+      KvResult.Totals old = totals(batch);
+      writeTotals(batch, old.keys().plus(change), old.hashes(), objects(batch));
+      return;
+    }
+    if (id.kind() == RecordKind.HASH_FIELD) {
+      KvResult.Totals old = totals(batch);
+      writeTotals(batch, old.keys(), old.hashes().plus(change), objects(batch));
+    }
+    changeTable(tables, id, change);
+    if (change.count() != 0) {
+      count(tables, id, change.count());
+    }
+  }
+
+  private static void changeTable(StorageBatch batch, RecordId id, KvStats change) {
+    Optional<TableStats> stored = table(batch, id.table());
+    KvStats figures = stored.map(TableStats::figures).orElse(KvStats.ZERO).plus(change);
+    if (figures.count() == 0) {
+      batch.delete(tableKey(id.table()));
+      return;
+    }
+    ByteWriter row = new ByteWriter(2 + FIGURES_BYTES).u8(FORMAT).u8(id.kind().number());
+    batch.put(tableKey(id.table()), writeFigures(row, figures).toBytes());
+  }
+
+  /** A table's records by slot: what lets a listing skip the slots without any. */
+  private static void count(StorageBatch batch, RecordId id, long change) {
+    Bytes key = slotPrefix(id.table(), 2).u16(id.slot()).toBytes();
+    long count = batch.get(key).map(Catalogue::countOf).orElse(0L) + change;
+    if (count == 0) {
+      batch.delete(key);
+    } else {
+      batch.put(key, new ByteWriter(1 + Long.BYTES).u8(FORMAT).u64(count).toBytes());
+    }
+  }
+
+  private static ByteWriter slotPrefix(Bytes table, int moreBytes) {
+    return new ByteWriter(3 + table.length() + moreBytes)
+        .u8(Keyspace.CATALOGUE.tag())
+        .u8(SLOT)
+        .raw(table)
+        .u8(0);
+  }
+
+  private static Bytes tableKey(Bytes table) {
+    return new ByteWriter(2 + table.length())
+        .u8(Keyspace.CATALOGUE.tag())
+        .u8(TABLE)
+        .raw(table)
+        .toBytes();
+  }
+
+  private static TableStats decodeTable(Bytes table, Bytes row) {
+    ByteReader reader = reader(row, 2 + FIGURES_BYTES);
+    int kind = reader.u8();
+    for (RecordKind known : RecordKind.values()) {
+      if (known.inTable() && known.number() == kind) {
+        return new TableStats(known, table, readFigures(reader));
+      }
+    }
+    throw new StorageException("a table of unknown kind " + kind + ": " + table);
+  }
+
+  /** Without objects the row is as it was before there were any. */
+  private static void writeTotals(
+      StorageBatch batch, KvStats keys, KvStats hashes, Objects objects) {
+    ByteWriter row = new ByteWriter(TOTALS_BYTES + OBJECTS_BYTES).u8(FORMAT);
+    writeFigures(writeFigures(row, keys), hashes);
+    if (objects.count() > 0) {
+      row.u64(objects.count()).u64(objects.elements());
+    }
+    batch.put(TOTALS_KEY, row.toBytes());
+  }
+
+  private static ByteWriter writeFigures(ByteWriter writer, KvStats figures) {
+    return writer.u64(figures.count()).u64(figures.size()).u64(figures.capacity());
+  }
+
+  private static KvStats readFigures(ByteReader reader) {
+    return new KvStats(reader.u64(), reader.u64(), reader.u64());
+  }
+
+  private static ByteReader reader(Bytes row, int bytes) {
+    if (row.length() != bytes || row.at(0) != FORMAT) {
+      throw new StorageException("not a catalogue row of format " + FORMAT + ": " + row);
+    }
+    ByteReader reader = new ByteReader(row);
+    reader.u8();
+    return reader;
+  }
+}

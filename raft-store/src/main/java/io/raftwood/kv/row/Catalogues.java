@@ -1,0 +1,99 @@
+package io.raftwood.kv.row;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.kv.KvResult;
+import io.raftwood.kv.KvStats;
+import io.raftwood.kv.RecordId;
+import io.raftwood.kv.RecordKind;
+import io.raftwood.raft.Ownership;
+import io.raftwood.raft.SlotRange;
+import io.raftwood.raft.machine.ApplyContext;
+import io.raftwood.raft.machine.QueryContext;
+import io.raftwood.raft.machine.RowSweep;
+import io.raftwood.storage.KeyRange;
+import io.raftwood.storage.Keyspace;
+import io.raftwood.storage.StorageBatch;
+import io.raftwood.storage.StorageView;
+import java.util.Optional;
+
+/**
+ * Which {@link Catalogue} counts a row. While a group prepares a split, each half has one more,
+ * behind a prefix with its slots. At the split a half takes over its totals, and leaves its tables,
+ * of which there may be millions, where they are. So a group's figures never include foreign rows.
+ * Pure functions.
+ */
+public final class Catalogues {
+  private static final Bytes HALVES = Bytes.of(Keyspace.CATALOGUE.tag(), 4);
+
+  /** Deletes the catalogues of all slot ranges but the group's own. */
+  public static final RowSweep CLEAR =
+      RowSweep.deleting(
+          KeyRange.prefix(HALVES), (ownership, key) -> !key.startsWith(prefix(ownership.slots())));
+
+  private Catalogues() {}
+
+  private static Bytes prefix(SlotRange slots) {
+    return HALVES.concat(SlotRange.LAYOUT.encode(slots));
+  }
+
+  /** Where the rows of the group's own tables are. */
+  public static StorageView tables(StorageView view, Ownership ownership) {
+    return ownership.hasSplit() ? view.within(prefix(ownership.slots())) : view;
+  }
+
+  /** The same for a query. */
+  public static StorageView tables(QueryContext context) {
+    return tables(context.view(), context.ownership());
+  }
+
+  /** The kind of the table called {@code table}, if the group has records of it. */
+  public static Optional<RecordKind> kindOf(QueryContext context, Bytes table) {
+    return Catalogue.table(tables(context), table).map(KvResult.TableStats::kind);
+  }
+
+  /** The catalogue of the half that {@code slot} is in, while a split is being prepared. */
+  public static StorageBatch half(ApplyContext context, int slot) {
+    SlotRange all = context.ownership().slots();
+    int cut = context.ownership().cut();
+    return context
+        .batch()
+        .within(prefix(slot < cut ? new SlotRange(all.from(), cut) : new SlotRange(cut, all.to())));
+  }
+
+  /** The group has become the half with {@code slots}. */
+  public static void adopt(StorageBatch database, SlotRange slots) {
+    Catalogue.moveTotals(database.within(prefix(slots)), database);
+  }
+
+  /** The record {@code id} was added, removed or resized. */
+  static void change(ApplyContext context, RecordId id, KvStats change) {
+    Ownership ownership = context.ownership();
+    if (change.equals(KvStats.ZERO) || ForeignRows.isForeign(ownership, id)) {
+      return;
+    }
+    StorageBatch batch = context.batch();
+    boolean prefixed = ownership.hasSplit() && id.kind().inTable();
+    Catalogue.change(batch, prefixed ? batch.within(prefix(ownership.slots())) : batch, id, change);
+    if (ownership.isPreparing() && SweepRow.hasCounted(batch, RowKeys.named(id))) {
+      changeHalf(context, id, change);
+    }
+  }
+
+  /** The same in the catalogue of its half alone. */
+  public static void changeHalf(ApplyContext context, RecordId id, KvStats change) {
+    StorageBatch half = half(context, id.placement(context.ownership().rule()));
+    Catalogue.change(half, half, id, change);
+  }
+
+  /** There are so many more objects called {@code name}, and elements of them. */
+  public static void changeObjects(ApplyContext context, Bytes name, long objects, long elements) {
+    Ownership ownership = context.ownership();
+    if (ownership.isForeign(name)) {
+      return;
+    }
+    Catalogue.changeObjects(context.batch(), objects, elements);
+    if (ownership.isPreparing() && SweepRow.hasCounted(context.batch(), ObjectKeys.head(name))) {
+      Catalogue.changeObjects(half(context, ownership.rule().slotOf(name)), objects, elements);
+    }
+  }
+}

@@ -1,0 +1,85 @@
+package io.raftwood.kv.row;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.kv.KvLimits;
+import io.raftwood.raft.machine.ApplyContext;
+import io.raftwood.raft.machine.QueryContext;
+import io.raftwood.storage.Keyspace;
+import io.raftwood.storage.StorageCursor;
+import io.raftwood.storage.StorageView;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.stream.IntStream;
+
+/**
+ * Redis databases. One other than 0 has the same rows as database 0, behind a prefix, so all that
+ * works on keys and objects works there with another view. Methods take the view of the whole
+ * group. Pure functions.
+ */
+public final class Databases {
+
+  /** The rows of an expiry index that {@link #expiring} reads at most. */
+  private static final int COUNTED_EXPIRIES_MAX = 10_000;
+
+  private Databases() {}
+
+  /** What the keys of the rows of {@code database} begin with. */
+  public static Bytes prefix(int database) {
+    return database == 0 ? Bytes.EMPTY : Bytes.of(Keyspace.DATABASE.tag(), database);
+  }
+
+  /** The rows of {@code database}. */
+  public static StorageView in(int database, StorageView group) {
+    return database == 0 ? group : group.within(prefix(database));
+  }
+
+  /** For a query in {@code database}. */
+  public static QueryContext in(int database, QueryContext group) {
+    return database == 0 ? group : group.with(in(database, group.view()));
+  }
+
+  /** For a command in {@code database}. Only database 0 has records to watch. */
+  public static ApplyContext in(int database, ApplyContext group) {
+    if (database == 0) {
+      return group;
+    }
+    return new ApplyContext(
+        group.batch().within(prefix(database)),
+        group.revision(),
+        group.clockMillis(),
+        group.level(),
+        group.changes().inDatabase(database),
+        group.budget(),
+        group.ownership());
+  }
+
+  /** Database 0 and those that were ever written to, ascending. Lookups pass no tombstones. */
+  public static List<Integer> used(StorageView group) {
+    return IntStream.range(0, KvLimits.DATABASES)
+        .filter(database -> database == 0 || Catalogue.exists(in(database, group)))
+        .boxed()
+        .toList();
+  }
+
+  /** The keys and objects of {@code database}, expired ones until they are purged. */
+  public static long size(int database, StorageView group) {
+    StorageView rows = in(database, group);
+    return Catalogue.totals(rows).keys().count() + Catalogue.objects(rows).count();
+  }
+
+  /** How many of them have an expiry; empty if there are too many to count. */
+  public static OptionalLong expiring(int database, QueryContext group) {
+    long count = 0;
+    try (StorageCursor index = in(database, group.view()).scan(Keyspace.EXPIRY.range())) {
+      for (int read = 0; index.next(); read++) {
+        if (read == COUNTED_EXPIRIES_MAX) {
+          return OptionalLong.empty();
+        }
+        Bytes row = RowKeys.expiringRow(index.key());
+        boolean named = row.at(0) == Keyspace.KV.tag() || ObjectKeys.isHead(row);
+        count += named && !ForeignRows.isForeign(group.ownership(), row) ? 1 : 0;
+      }
+    }
+    return OptionalLong.of(count);
+  }
+}

@@ -1,0 +1,156 @@
+package io.raftwood.kv.row;
+
+import io.raftwood.bytes.ByteReader;
+import io.raftwood.bytes.ByteWriter;
+import io.raftwood.bytes.Bytes;
+import io.raftwood.raft.Slot;
+import io.raftwood.raft.SlotRange;
+import io.raftwood.storage.KeyRange;
+import io.raftwood.storage.Keyspace;
+import net.jpountz.xxhash.XXHash64;
+import net.jpountz.xxhash.XXHashFactory;
+
+/**
+ * Where objects stand in a tablet: a head by slot and name, and apart from it the elements, behind
+ * the object's number, in the order of their places. Pure functions.
+ */
+public final class ObjectKeys {
+  /** Number of the object that was made last. */
+  public static final Bytes LAST_NUMBER = Bytes.of(Keyspace.OBJECT.tag(), 0);
+
+  /** Behind an element's place there is none. */
+  public static final long PLACES = 1L << 48;
+
+  /** The kind of the rows that hold the elements. */
+  public static final int ELEMENTS = 0;
+
+  private static final int HEAD = 1;
+  private static final int DROPPED = 2;
+
+  private static final int NAME_AT = 2 + Short.BYTES;
+  private static final int PLACE_AT = 2 + Long.BYTES;
+  private static final int PLACE_BYTES = 6;
+  private static final XXHash64 HASH = XXHashFactory.safeInstance().hash64();
+
+  private ObjectKeys() {}
+
+  /** The key of an object's head. */
+  public static Bytes head(Bytes name) {
+    return head(Slot.of(name), name.length()).raw(name).toBytes();
+  }
+
+  private static ByteWriter head(int slot, int moreBytes) {
+    return new ByteWriter(NAME_AT + moreBytes).u8(Keyspace.OBJECT.tag()).u8(HEAD).u16(slot);
+  }
+
+  /** Whether {@code key}, of any row, is that of a head. */
+  public static boolean isHead(Bytes key) {
+    return key.length() > NAME_AT && key.at(0) == Keyspace.OBJECT.tag() && key.at(1) == HEAD;
+  }
+
+  /** The object's name in a head's key. */
+  public static Bytes name(Bytes head) {
+    return head.slice(NAME_AT);
+  }
+
+  /** The heads of all objects in {@code slots}. */
+  public static KeyRange heads(SlotRange slots) {
+    return KeyRange.of(head(slots.from(), 0).toBytes(), head(slots.to(), 0).toBytes());
+  }
+
+  /** The key of the row that says that the elements of an object have to go. */
+  public static Bytes dropped(long number) {
+    return new ByteWriter(PLACE_AT).u8(Keyspace.OBJECT.tag()).u8(DROPPED).u64(number).toBytes();
+  }
+
+  /** The same for only those of its rows that begin at the key {@code from}. */
+  public static Bytes dropped(long number, Bytes from) {
+    return dropped(number).concat(from.slice(1 + Long.BYTES));
+  }
+
+  /** All rows of {@link #dropped}. */
+  public static KeyRange dropped() {
+    return KeyRange.prefix(Bytes.of(Keyspace.OBJECT.tag(), DROPPED));
+  }
+
+  /** The object's number in a key of {@link #dropped}. */
+  public static long number(Bytes dropped) {
+    return new ByteReader(dropped.slice(2)).u64();
+  }
+
+  /** All rows of an object but its head, whatever they are for. */
+  public static KeyRange rows(long number) {
+    return KeyRange.prefix(start(number, 0).toBytes());
+  }
+
+  /** The same of all objects from {@code number} on. */
+  public static KeyRange rowsFrom(long number) {
+    return new KeyRange(start(number, 0).toBytes(), Keyspace.ELEMENT.range().to());
+  }
+
+  /** The key of one of those rows, for the object {@code number}. */
+  public static Bytes renumbered(Bytes key, long number) {
+    return start(number, key.length()).raw(key.slice(1 + Long.BYTES)).toBytes();
+  }
+
+  /** Before rows that have an object's elements in another order; {@code order} from 1. */
+  public static Bytes order(long number, int order) {
+    return start(number, 1).u8(order).toBytes();
+  }
+
+  /** The key of a row of a list or stream. */
+  public static Bytes row(long number, int kind, Bytes suffix) {
+    return start(number, 1 + suffix.length()).u8(kind).raw(suffix).toBytes();
+  }
+
+  /** What follows the kind in such a key. */
+  public static Bytes suffixOf(Bytes key) {
+    return key.slice(PLACE_AT);
+  }
+
+  /** The key of a list's element. */
+  public static Bytes position(long number, long position) {
+    return start(number, 1 + Long.BYTES).u8(ELEMENTS).u64(position).toBytes();
+  }
+
+  private static ByteWriter start(long number, int moreBytes) {
+    return new ByteWriter(1 + Long.BYTES + moreBytes).u8(Keyspace.ELEMENT.tag()).u64(number);
+  }
+
+  /**
+   * Where an element stands among those of its object, 0..2^48 - 1: in no order that a client could
+   * know, so that a number is enough to go on with a scan, and a random one finds a random element.
+   */
+  static long place(Bytes element) {
+    return HASH.hash(element.unsafeArray(), 0, element.length(), 0) >>> Short.SIZE;
+  }
+
+  /** The key of an element's row. */
+  public static Bytes element(long number, Bytes element) {
+    return place(number, place(element), element.length()).raw(element).toBytes();
+  }
+
+  private static ByteWriter place(long number, long place, int moreBytes) {
+    return start(number, 1 + PLACE_BYTES + moreBytes)
+        .u8(ELEMENTS)
+        .u16((int) (place >>> Integer.SIZE))
+        .u32((int) place);
+  }
+
+  /** The elements from {@code place} on, at most {@link #PLACES}. */
+  public static KeyRange elements(long number, long place) {
+    Bytes end = start(number, 1).u8(ELEMENTS + 1).toBytes();
+    return KeyRange.of(place == PLACES ? end : place(number, place, 0).toBytes(), end);
+  }
+
+  /** The place in the key of an element's row. */
+  public static long placeOf(Bytes key) {
+    ByteReader reader = new ByteReader(key.slice(PLACE_AT, PLACE_AT + PLACE_BYTES));
+    return (long) reader.u16() << Integer.SIZE | Integer.toUnsignedLong(reader.u32());
+  }
+
+  /** The element's name in the key of its row. */
+  public static Bytes elementOf(Bytes key) {
+    return key.slice(PLACE_AT + PLACE_BYTES);
+  }
+}

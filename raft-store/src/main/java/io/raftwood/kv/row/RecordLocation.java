@@ -1,0 +1,91 @@
+package io.raftwood.kv.row;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.kv.KvLimits;
+import io.raftwood.kv.RecordId;
+import io.raftwood.level.FeatureLevel;
+import io.raftwood.raft.machine.QueryContext;
+import io.raftwood.storage.StorageException;
+import io.raftwood.storage.StorageView;
+import java.util.Optional;
+
+/**
+ * Where a record itself stands. From {@link KvLimits#BY_NAME_LEVEL} on it is written in the order
+ * of names, so that a page of names is one walk, and its row in the order of slots says no more
+ * than that. What was written before has its record there until it is moved. Pure functions.
+ */
+public final class RecordLocation {
+  /** In the order of slots: the record stands in that of names. */
+  public static final Bytes BY_NAME = Bytes.EMPTY;
+
+  /**
+   * The feature level from which the row by slot of a record with a long value has its {@link
+   * RecordRow#summary}: RocksDB cannot read a part of a row.
+   */
+  static final int SUMMARY_LEVEL = FeatureLevel.RELEASE_1_0;
+
+  /** A value of up to so many bytes costs about as much to read as its summary would. */
+  public static final int SHORT_VALUE_BYTES = 4096;
+
+  private RecordLocation() {}
+
+  /** Whether a row says that its record stands in the order of names. */
+  public static boolean isPointer(Bytes row) {
+    return row.isEmpty() || row.at(0) == RecordRow.SUMMARY_FORMAT;
+  }
+
+  /** The row by slot for a record that is written in the order of names. */
+  static Bytes pointer(RecordRow row, int level) {
+    boolean summed = row.valueLength() > SHORT_VALUE_BYTES && level >= SUMMARY_LEVEL;
+    return summed ? row.summary() : BY_NAME;
+  }
+
+  /** As {@link #find}, but a long value may be missing. */
+  public static Optional<RecordRow> findWithoutValue(QueryContext context, RecordId id) {
+    return context.level() < SUMMARY_LEVEL
+        ? find(context, id)
+        : context.view().get(RowKeys.record(id)).map(row -> withoutValue(context.view(), id, row));
+  }
+
+  /** As {@link #of}, but a long value may be missing. */
+  static RecordRow withoutValue(StorageView view, RecordId id, Bytes row) {
+    return isPointer(row) && !row.isEmpty() ? RecordRow.ofSummary(row) : of(view, id, row);
+  }
+
+  /** Whether a group at {@code level} writes records in the order of their names. */
+  public static boolean isByName(int level) {
+    return level >= KvLimits.BY_NAME_LEVEL;
+  }
+
+  /** The record at {@code key}, expired or not; none if it stands elsewhere. */
+  public static Optional<RecordRow> row(StorageView view, Bytes key) {
+    Optional<Bytes> row = view.get(key);
+    return row.isEmpty() || isPointer(row.get())
+        ? Optional.empty()
+        : Optional.of(new RecordRow(row.get()));
+  }
+
+  /** The record {@code id}, expired or not. */
+  public static Optional<RecordRow> find(QueryContext context, RecordId id) {
+    StorageView view = context.view();
+    Bytes byName = isByName(context.level()) ? RowKeys.named(id) : RowKeys.record(id);
+    Optional<RecordRow> found = row(view, byName);
+    if (found.isPresent()) {
+      return found;
+    }
+    Bytes bySlot = RowKeys.record(id);
+    Optional<Bytes> old = byName.equals(bySlot) ? Optional.empty() : view.get(bySlot);
+    return old.filter(row -> !isPointer(row)).map(RecordRow::new);
+  }
+
+  /**
+   * The record of a row in the order of slots.
+   *
+   * @param view of one moment
+   */
+  public static RecordRow of(StorageView view, RecordId id, Bytes row) {
+    return isPointer(row)
+        ? row(view, RowKeys.named(id)).orElseThrow(() -> new StorageException("no record " + id))
+        : new RecordRow(row);
+  }
+}

@@ -1,0 +1,199 @@
+package io.raftwood.kv.row;
+
+import io.raftwood.bytes.ByteReader;
+import io.raftwood.bytes.ByteWriter;
+import io.raftwood.bytes.Bytes;
+import io.raftwood.bytes.DecimalText;
+import io.raftwood.change.ChangeKind;
+import io.raftwood.change.ChangeTarget;
+import io.raftwood.change.ChangeType;
+import io.raftwood.change.EventName;
+import io.raftwood.change.KeyEvent;
+import io.raftwood.kv.KvStats;
+import io.raftwood.kv.RecordId;
+import io.raftwood.kv.RecordKind;
+import io.raftwood.raft.machine.ApplyContext;
+import io.raftwood.storage.StorageBatch;
+import io.raftwood.storage.StorageException;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+
+/**
+ * One record in a batch together with everything that must go with its row: its place in the expiry
+ * index, in the figures, and in its sorted set's order. Used within one command.
+ */
+public final class StoredRecord {
+  private final ApplyContext context;
+  private final StorageBatch batch;
+  private final RecordId id;
+
+  /** In the order of slots. */
+  private final Bytes rowKey;
+
+  /** Where the record is to stand; {@link #rowKey} if there is no other place for it. */
+  private final Bytes place;
+
+  private final Optional<RecordRow> row;
+
+  /** Whether the row stands there. */
+  private final boolean inPlace;
+
+  /** The record {@code id} as it is for the command of {@code context}. */
+  public StoredRecord(ApplyContext context, RecordId id) {
+    this(context, id, false);
+  }
+
+  /** The same for a command that does not use a long value, which may be missing. */
+  public static StoredRecord withoutValue(ApplyContext context, RecordId id) {
+    return new StoredRecord(context, id, context.level() >= RecordLocation.SUMMARY_LEVEL);
+  }
+
+  private StoredRecord(ApplyContext context, RecordId id, boolean bySummary) {
+    this.context = context;
+    this.batch = context.batch();
+    this.id = id;
+    this.rowKey = RowKeys.record(id);
+    this.place = RecordLocation.isByName(context.level()) ? RowKeys.named(id) : rowKey;
+    if (bySummary) {
+      Optional<Bytes> bySlot = batch.get(rowKey);
+      this.inPlace = bySlot.filter(RecordLocation::isPointer).isPresent();
+      this.row = bySlot.map(found -> RecordLocation.withoutValue(batch, id, found));
+      return;
+    }
+    Optional<RecordRow> placed = RecordLocation.row(batch, place);
+    this.inPlace = placed.isPresent();
+    boolean elsewhere = !inPlace && !place.equals(rowKey) && RecordMove.isUnderWay(batch);
+    this.row = elsewhere ? RecordLocation.row(batch, rowKey) : placed;
+  }
+
+  /** The row unless it has expired at {@code clockMillis}. */
+  public Optional<RecordRow> liveAt(long clockMillis) {
+    return row.isPresent() && row.get().liveAt(clockMillis) ? row : Optional.empty();
+  }
+
+  /** The row, expired or not. */
+  public Optional<RecordRow> row() {
+    return row;
+  }
+
+  /** Whether there is a row, expired or not. */
+  public boolean exists() {
+    return row.isPresent();
+  }
+
+  /**
+   * Writes the record.
+   *
+   * @param newKey is given the name if this creates a key, to remove whatever else has that name
+   */
+  public void write(RecordRow next, BiConsumer<ApplyContext, Bytes> newKey) {
+    if (row.isEmpty()) {
+      Catalogues.change(context, id, Catalogue.figures(id, next));
+      if (id.kind() == RecordKind.KEY) {
+        newKey.accept(context, id.name());
+      }
+    } else {
+      Catalogues.change(
+          context, id, Catalogue.figures(id, next).minus(Catalogue.figures(id, row.get())));
+      forgetExpiry(row.get());
+      if (!row.get().liveAt(context.clockMillis())) {
+        reportRemoved(row.get());
+      }
+    }
+    reportWritten(next);
+    if (next.expiryMillis() != 0) {
+      batch.put(RowKeys.expiry(next.expiryMillis(), rowKey), Bytes.EMPTY);
+    }
+    batch.put(place, next.encoded());
+    if (!place.equals(rowKey)) {
+      writePointer(next);
+    }
+    if (id.kind() == RecordKind.SORTED_SET_MEMBER) {
+      writeScore(next);
+    }
+  }
+
+  private void writePointer(RecordRow next) {
+    Bytes pointer = RecordLocation.pointer(next, context.level());
+    if (!inPlace || !pointer.equals(RecordLocation.pointer(row.orElseThrow(), context.level()))) {
+      batch.put(rowKey, pointer);
+    }
+  }
+
+  /** Removes the record, which exists. */
+  public void remove() {
+    RecordRow stored = row.orElseThrow(() -> new StorageException("no row at " + rowKey));
+    Catalogues.change(context, id, KvStats.ZERO.minus(Catalogue.figures(id, stored)));
+    forgetExpiry(stored);
+    reportRemoved(stored);
+    batch.delete(rowKey);
+    if (inPlace && !place.equals(rowKey)) {
+      batch.delete(place);
+    }
+    if (id.kind() == RecordKind.SORTED_SET_MEMBER) {
+      new ScoreIndex(id.table()).remove(batch, scoreOf(stored), id.name());
+    }
+  }
+
+  private void reportWritten(RecordRow next) {
+    if (id.kind() == RecordKind.SORTED_SET_MEMBER) {
+      Bytes score = DecimalText.format(scoreOf(next));
+      context.changes().put(subject(id), next.version(), next.expiryMillis(), score);
+    } else {
+      next.report(context.changes(), subject(id));
+    }
+  }
+
+  private void reportRemoved(RecordRow stored) {
+    boolean live = stored.liveAt(context.clockMillis());
+    ChangeType how = live ? ChangeType.DELETED : ChangeType.EXPIRED;
+    context.changes().removed(subject(id), how, stored.version());
+    if (!live) {
+      report(EventName.EXPIRED);
+    }
+  }
+
+  /** Reports {@code event} if the record is a key: Redis clients see no others. */
+  public void report(EventName event) {
+    if (id.kind() == RecordKind.KEY) {
+      context.changes().event(event, KeyEvent.STRING, id.name());
+    }
+  }
+
+  public static ChangeTarget subject(RecordId id) {
+    return new ChangeTarget(ChangeKind.of(id.kind().number()), id.table(), id.name());
+  }
+
+  /** The score in the row of a sorted set's member. */
+  public static long scoreOf(RecordRow row) {
+    if (row.value().length() != Long.BYTES) {
+      throw new StorageException("not a score: " + row.value());
+    }
+    return new ByteReader(row.value()).u64();
+  }
+
+  /** The value of the row of a sorted set's member. */
+  public static Bytes scoreValue(long score) {
+    return new ByteWriter(Long.BYTES).u64(score).toBytes();
+  }
+
+  private void writeScore(RecordRow next) {
+    ScoreIndex index = new ScoreIndex(id.table());
+    long score = scoreOf(next);
+    Bytes indexed = next.encoded();
+    if (row.isPresent() && scoreOf(row.get()) == score) {
+      index.replace(batch, score, id.name(), indexed);
+      return;
+    }
+    if (row.isPresent()) {
+      index.remove(batch, scoreOf(row.get()), id.name());
+    }
+    index.insert(batch, score, id.name(), indexed);
+  }
+
+  private void forgetExpiry(RecordRow stored) {
+    if (stored.expiryMillis() != 0) {
+      batch.delete(RowKeys.expiry(stored.expiryMillis(), rowKey));
+    }
+  }
+}

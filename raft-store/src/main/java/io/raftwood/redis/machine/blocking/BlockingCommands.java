@@ -1,0 +1,72 @@
+package io.raftwood.redis.machine.blocking;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.bytes.DecimalText;
+import io.raftwood.kv.ObjectType;
+import io.raftwood.redis.CommandFlag;
+import io.raftwood.redis.RedisReply;
+import io.raftwood.redis.machine.command.CommandContext;
+import io.raftwood.redis.machine.command.CommandSpec;
+import io.raftwood.redis.machine.command.FoundNames;
+import io.raftwood.redis.machine.list.QueueCommands;
+import io.raftwood.redis.syntax.Arguments;
+import io.raftwood.redis.syntax.BlockingPop;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The blocking commands on lists and sorted sets as a replica runs them: at once. That is all there
+ * is to them in {@code MULTI} and scripts; otherwise the client's node waits before it sends one.
+ */
+public final class BlockingCommands {
+  public static final List<CommandSpec> ALL =
+      BlockingPop.FORMS.stream()
+          .map(
+              form ->
+                  QueueCommands.popping(CommandSpec.of(form, BlockingCommands::run))
+                      .withKeys(call -> BlockingPop.parse(call).keys())
+                      .with(CommandFlag.BLOCKING))
+          .toList();
+
+  private BlockingCommands() {}
+
+  private static RedisReply run(CommandContext context, Arguments arguments) {
+    BlockingPop pop = BlockingPop.read(arguments);
+    return firstSource(context.found(), pop)
+        .map(key -> take(context, pop, key))
+        .orElse(pop.target().isPresent() ? RedisReply.NIL : RedisReply.NO_ARRAY);
+  }
+
+  /** The first source that exists; refuses one of another type. */
+  static Optional<Bytes> firstSource(FoundNames names, BlockingPop pop) {
+    return pop.sources().stream()
+        .filter(key -> names.object(key, pop.end().type()).isPresent())
+        .findFirst();
+  }
+
+  /** Carries out {@code pop} on {@code key}, which has elements. */
+  static RedisReply take(CommandContext context, BlockingPop pop, Bytes key) {
+    Bytes end = Bytes.utf8(pop.end().name());
+    if (pop.target().isPresent()) {
+      BlockingPop.Target to = pop.target().get();
+      return context.delegate(
+          List.of(Bytes.utf8("lmove"), key, to.key(), end, Bytes.utf8(to.end().name())));
+    }
+    Bytes name = Bytes.utf8(pop.end().type() == ObjectType.LIST ? "lmpop" : "zmpop");
+    Bytes count = DecimalText.format(pop.count().orElse(1));
+    RedisReply reply =
+        context.delegate(
+            List.of(name, DecimalText.format(1), key, end, Bytes.utf8("count"), count));
+    return pop.count().isEmpty() && reply instanceof RedisReply.Array
+        ? new RedisReply.Array(leaves(reply).toList())
+        : reply;
+  }
+
+  /** Of the reply to a pop: the key, then the elements, or each member and its score. */
+  public static Stream<RedisReply> leaves(RedisReply reply) {
+    return reply instanceof RedisReply.Array array
+        ? array.replies().stream().flatMap(BlockingCommands::leaves)
+        : Stream.of(reply);
+  }
+}

@@ -1,0 +1,269 @@
+package io.raftwood.redis.machine.command;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.kv.row.Databases;
+import io.raftwood.raft.Ownership;
+import io.raftwood.raft.RoutingKey;
+import io.raftwood.raft.Slot;
+import io.raftwood.raft.SlotSpan;
+import io.raftwood.raft.TestFault;
+import io.raftwood.raft.WorkAccount;
+import io.raftwood.raft.machine.ApplyContext;
+import io.raftwood.raft.machine.MeteredView;
+import io.raftwood.raft.machine.QueryContext;
+import io.raftwood.redis.GenericCommand;
+import io.raftwood.redis.Invocation;
+import io.raftwood.redis.LimitErrors;
+import io.raftwood.redis.RedisCommand;
+import io.raftwood.redis.RedisErrors;
+import io.raftwood.redis.RedisRead;
+import io.raftwood.redis.RedisReply;
+import io.raftwood.redis.RedisSyntaxException;
+import io.raftwood.redis.RedisTransaction;
+import io.raftwood.redis.RedisWrite;
+import io.raftwood.redis.syntax.Arguments;
+import io.raftwood.redis.syntax.RedisSyntax;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+
+/**
+ * All that a generic command may know and use on a replica. Its view is metered. For one command,
+ * on one thread.
+ */
+public final class CommandContext {
+
+  private static final RedisReply.Error DISK_FULL =
+      new RedisReply.Error("OOM", "disk full, nothing was done: the script would add data");
+
+  /** About what the rows of an argument take on the heap beside its bytes. */
+  private static final long ARGUMENT_OVERHEAD = 100;
+
+  /** The other commands, which a command may run as a part of itself. */
+  public interface Commands {
+    /** The command table's entry for {@code arguments}. */
+    Optional<CommandSpec> find(String name, List<Bytes> arguments);
+
+    RedisReply write(ApplyContext context, RedisWrite command);
+
+    RedisReply read(QueryContext context, RedisRead command);
+  }
+
+  private final Commands commands;
+  private final Invocation invocation;
+  private final QueryContext reads;
+  private final Supplier<ApplyContext> nextRevision;
+  private final SeededNumbers random;
+  private final FullDiskScript onFullDisks = new FullDiskScript(this);
+  private Optional<ApplyContext> writes;
+
+  /** Of a command that finds keys as it runs. */
+  private Optional<SlotSpan> touched = Optional.empty();
+
+  /** The selected one. {@link #reads} and {@link #writes} are of the whole group. */
+  private int database;
+
+  /** For a query. */
+  public CommandContext(Commands commands, Invocation invocation, QueryContext context) {
+    this(
+        commands,
+        invocation,
+        context,
+        Optional.empty(),
+        Optional.<ApplyContext>empty()::orElseThrow);
+  }
+
+  /** For a command of the log; a script gets further revisions from {@code nextRevision}. */
+  public CommandContext(
+      Commands commands,
+      Invocation invocation,
+      ApplyContext context,
+      Supplier<ApplyContext> nextRevision) {
+    this(
+        commands,
+        invocation,
+        new StoredNames(context).found().context(),
+        Optional.of(context),
+        nextRevision);
+  }
+
+  private CommandContext(
+      Commands commands,
+      Invocation invocation,
+      QueryContext reads,
+      Optional<ApplyContext> writes,
+      Supplier<ApplyContext> nextRevision) {
+    this.commands = commands;
+    this.nextRevision = nextRevision;
+    this.invocation = invocation;
+    this.reads = reads;
+    this.writes = writes;
+    this.database = invocation.database();
+    this.random = new SeededNumbers(invocation.seed());
+  }
+
+  /** Runs the command. If it is aborted, its changes are undone. */
+  public RedisReply run(CommandSpec spec, BiConsumer<String, SlotSpan> crossings) {
+    if (GenericCommand.findsKeys(spec.form().name())) {
+      touched = Optional.of(new SlotSpan());
+    }
+    Runnable undo = writes.map(ApplyContext::savepoint).orElse(() -> {});
+    try {
+      RedisReply reply = reply(() -> implement(spec, invocation.arguments()));
+      if (touched.isPresent() && !(reply instanceof RedisReply.Error)) {
+        crossings.accept(spec.form().name(), withDeclared(spec, touched.get()));
+      }
+      return reply;
+    } catch (AbortedException e) {
+      undo.run();
+      return e.reply();
+    }
+  }
+
+  /** The declared keys route the command; without any it goes where its transaction does. */
+  private SlotSpan withDeclared(CommandSpec spec, SlotSpan span) {
+    List<Bytes> declared = spec.keyFinder().apply(invocation.arguments());
+    declared.forEach(key -> span.add(RoutingKey.of(key)));
+    if (declared.isEmpty()) {
+      span.add(invocation.route());
+    }
+    return span;
+  }
+
+  /** Runs a command that a script calls, with the checks that the port makes for a client. */
+  public RedisReply call(CommandSpec spec, List<Bytes> arguments) {
+    return reply(
+        () -> {
+          RedisSyntax.check(spec.form(), arguments);
+          spec.keyFinder().apply(arguments).forEach(this::requireInGroup);
+          if (spec.form().writes()) {
+            beginWrite(spec, arguments);
+            if (hasDefect(TestFault.DROP_SCRIPT_WRITE)) {
+              return new RedisReply.Number(1);
+            }
+          }
+          RedisReply reply = implement(spec, arguments);
+          if (mode() == Invocation.Mode.REMOVE_ONLY) {
+            onFullDisks.note(spec, arguments, reply);
+          }
+          return reply;
+        });
+  }
+
+  /**
+   * Each write has its own revision, which numbers the object that it creates. Its arguments were
+   * not in the log entry, so they take from the entry's budget.
+   */
+  private void beginWrite(CommandSpec spec, List<Bytes> arguments) {
+    ApplyContext before = writes.orElseThrow();
+    if (!before.budget().isLeft()) {
+      throw new AbortedException(RedisErrors.CROWDED);
+    }
+    if (mode() == Invocation.Mode.REMOVE_ONLY && !onFullDisks.admits(spec, arguments)) {
+      throw new AbortedException(DISK_FULL);
+    }
+    for (Bytes argument : arguments) {
+      before.budget().take(argument.length() + ARGUMENT_OVERHEAD);
+    }
+    writes = Optional.of(nextRevision.get().with(before.batch()));
+  }
+
+  private RedisReply implement(CommandSpec spec, List<Bytes> arguments) {
+    return spec.implementation()
+        .run(this, new Arguments(spec.form().name(), arguments, this::seed));
+  }
+
+  private static RedisReply reply(Supplier<RedisReply> command) {
+    try {
+      return command.get();
+    } catch (RefusedException e) {
+      return e.reply();
+    } catch (RedisSyntaxException e) {
+      return e.reply();
+    }
+  }
+
+  /** Runs another command of the table as a part of this one; its refusal is the reply. */
+  public RedisReply delegate(List<Bytes> arguments) {
+    CommandSpec spec = find(Arguments.lower(arguments.get(0)), arguments).orElseThrow();
+    return reply(() -> implement(spec, arguments));
+  }
+
+  /** The command table's entry for {@code arguments}. */
+  public Optional<CommandSpec> find(String name, List<Bytes> arguments) {
+    return commands.find(name, arguments);
+  }
+
+  /** Runs a command that has a record, as a part of this one. */
+  public RedisReply execute(RedisCommand command) {
+    RedisTransaction.keys(command).forEach(this::requireInGroup);
+    return command instanceof RedisWrite write
+        ? commands.write(stored().context(), write)
+        : commands.read(found().context(), (RedisRead) command);
+  }
+
+  /** Aborts the command unless this group owns {@code key}: for keys that routing has not seen. */
+  public void requireInGroup(Bytes key) {
+    touched.ifPresent(span -> span.add(RoutingKey.of(key)));
+    Ownership own = reads.ownership();
+    // At the first slot epoch a group does not know its slots, and several groups have no tags.
+    if (!(own.epoch() == 0 ? invocation.slots().contains(Slot.of(key)) : own.admits(key))) {
+      throw new AbortedException(LimitErrors.OTHER_GROUP);
+    }
+  }
+
+  /** Keys and objects for reading, with what the command has changed so far. */
+  public FoundNames found() {
+    return found(database);
+  }
+
+  /** The same in any database. The view of database 0 has the scripts, too. */
+  public FoundNames found(int other) {
+    return new FoundNames(Databases.in(other, reads));
+  }
+
+  /** Keys and objects for changing; only a write has them. */
+  public StoredNames stored() {
+    return stored(database);
+  }
+
+  /** The same in any database. */
+  public StoredNames stored(int other) {
+    return new StoredNames(Databases.in(other, writes.orElseThrow()));
+  }
+
+  /** The group's feature level. */
+  public int level() {
+    return reads.level();
+  }
+
+  /** The database that is selected. */
+  public int database() {
+    return database;
+  }
+
+  /** Selects a database for the rest of the script. */
+  public void select(int other) {
+    database = other;
+  }
+
+  /** Rows are charged by the view; a command charges what else takes its time. */
+  public WorkAccount account() {
+    return ((MeteredView) reads.view()).account();
+  }
+
+  /** The next of the numbers that follow from the command's seed. */
+  public long seed() {
+    return random.next();
+  }
+
+  /** Whether {@code fault} strikes this write: one in seven, the same on all replicas. */
+  public boolean hasDefect(TestFault fault) {
+    return fault.active() && writes.orElseThrow().revision() % 7 == 0;
+  }
+
+  public Invocation.Mode mode() {
+    return invocation.mode();
+  }
+}

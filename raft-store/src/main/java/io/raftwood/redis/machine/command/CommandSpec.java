@@ -1,0 +1,150 @@
+package io.raftwood.redis.machine.command;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.raft.SlotRange;
+import io.raftwood.redis.CommandFlag;
+import io.raftwood.redis.GenericCommand;
+import io.raftwood.redis.InternalCommand;
+import io.raftwood.redis.Invocation;
+import io.raftwood.redis.RedisCommand;
+import io.raftwood.redis.RedisReply;
+import io.raftwood.redis.RedisWrite;
+import io.raftwood.redis.codec.RedisWriteCodec;
+import io.raftwood.redis.syntax.Arguments;
+import io.raftwood.redis.syntax.CommandParser;
+import io.raftwood.redis.syntax.CommandSignature;
+import io.raftwood.redis.syntax.RedisSyntax;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.UnaryOperator;
+
+/**
+ * An entry of the {@link io.raftwood.redis.machine.CommandTable}.
+ *
+ * @param form name, arity and key positions, as {@code COMMAND} shows them
+ * @param level the feature level from which the log and scripts may have the command
+ * @param keyFinder from all arguments to the keys among them; may throw a syntax error
+ * @param parser for a command that is logged as a record with a tag of its own
+ */
+public record CommandSpec(
+    CommandSignature form,
+    Set<CommandFlag> flags,
+    int level,
+    UnaryOperator<List<Bytes>> keyFinder,
+    Implementation implementation,
+    Optional<CommandParser> parser) {
+
+  /** What a command does on a replica. */
+  @FunctionalInterface
+  public interface Implementation {
+    /**
+     * Runs it. Before its first change it may throw a {@link RefusedException} or a {@link
+     * io.raftwood.redis.RedisSyntaxException}, which become the reply.
+     *
+     * @param arguments positioned after the name; their number fits the arity
+     */
+    RedisReply run(CommandContext context, Arguments arguments);
+  }
+
+  /** A command that reads the key in its first argument. */
+  public static CommandSpec read(String name, int arity, Implementation implementation) {
+    return of(new CommandSignature(name, arity, false, 1, 1, 1), implementation);
+  }
+
+  /** A command that may change the key in its first argument. */
+  public static CommandSpec write(String name, int arity, Implementation implementation) {
+    return of(new CommandSignature(name, arity, true, 1, 1, 1), implementation);
+  }
+
+  /** A command with its keys at the positions that {@code form} gives. */
+  public static CommandSpec of(CommandSignature form, Implementation implementation) {
+    return new CommandSpec(
+        form,
+        form.writes() ? Set.of(CommandFlag.WRITE) : Set.of(),
+        GenericCommand.FIRST_LEVEL,
+        arguments -> positionalKeys(form, arguments),
+        implementation,
+        Optional.empty());
+  }
+
+  /** A command that is parsed to a record, which has its keys. Listings span groups. */
+  public static CommandSpec ofRecord(CommandParser parser) {
+    CommandSpec spec =
+        of(
+            parser.form(),
+            (context, arguments) -> context.execute(parser.reader().apply(arguments)));
+    return new CommandSpec(
+        spec.form,
+        parser.form().hasKeys() ? spec.flags : spec.with(CommandFlag.NO_SCRIPT).flags,
+        spec.level,
+        arguments -> List.of(),
+        spec.implementation,
+        Optional.of(parser));
+  }
+
+  /** A command that only nodes send. None makes the data grow for long. */
+  public static <T> CommandSpec internal(
+      InternalCommand<T> command, boolean writes, BiFunction<CommandContext, T, RedisReply> code) {
+    return of(
+            new CommandSignature(command.name(), 2, writes, 0, 0, 0),
+            (context, arguments) -> code.apply(context, command.layout().decode(arguments.any())))
+        .with(CommandFlag.ALLOWED_WHEN_FULL);
+  }
+
+  /** This entry with further flags. */
+  public CommandSpec with(CommandFlag first, CommandFlag... others) {
+    Set<CommandFlag> all = EnumSet.of(first, others);
+    all.addAll(flags);
+    return new CommandSpec(form, Set.copyOf(all), level, keyFinder, implementation, parser);
+  }
+
+  /** This entry for a command that exists only from feature level {@code first}. */
+  CommandSpec since(int first) {
+    return new CommandSpec(form, flags, first, keyFinder, implementation, parser);
+  }
+
+  /** This entry for a command whose keys do not all have fixed positions. */
+  public CommandSpec withKeys(UnaryOperator<List<Bytes>> finder) {
+    return new CommandSpec(form, flags, level, finder, implementation, parser);
+  }
+
+  /** What the node that received {@code arguments} sends on, once it has checked them. */
+  public RedisCommand parse(List<Bytes> arguments) {
+    if (parser.isPresent()) {
+      return parser.get().parse(arguments);
+    }
+    RedisSyntax.check(form, arguments);
+    Invocation invocation = new Invocation(arguments, 0, SlotRange.ALL, 0, Invocation.Mode.NORMAL);
+    return new GenericCommand(
+        invocation, keyFinder.apply(arguments), onlyReads(arguments) ? Set.of() : flags);
+  }
+
+  private boolean onlyReads(List<Bytes> arguments) {
+    return flags.contains(CommandFlag.OPTIONAL_DESTINATION)
+        && keyFinder.apply(arguments).size() == 1;
+  }
+
+  /** Whether this write, with {@code arguments}, is accepted while disks are full. */
+  boolean isAllowedWhenFull(List<Bytes> arguments) {
+    if (parser.isEmpty()) {
+      return flags.contains(CommandFlag.ALLOWED_WHEN_FULL) || onlyReads(arguments);
+    }
+    // GETEX without options is parsed to a read.
+    return !(parser.get().parse(arguments) instanceof RedisWrite write)
+        || RedisWriteCodec.removes(RedisWriteCodec.encode(write));
+  }
+
+  private static List<Bytes> positionalKeys(CommandSignature form, List<Bytes> arguments) {
+    int last = form.lastKey() < 0 ? arguments.size() + form.lastKey() : form.lastKey();
+    List<Bytes> keys = new ArrayList<>();
+    for (int at = form.firstKey(); at > 0 && at <= last; at += form.keyStep()) {
+      keys.add(Arguments.key(arguments.get(at)));
+    }
+    Arguments.requireKeys(keys.size());
+    return keys;
+  }
+}

@@ -1,0 +1,73 @@
+package io.raftwood.redis.machine.command;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.change.EventName;
+import io.raftwood.change.KeyEvent;
+import io.raftwood.kv.ObjectType;
+import io.raftwood.kv.object.FoundObject;
+import io.raftwood.kv.object.StoredKey;
+import io.raftwood.kv.object.StoredList;
+import io.raftwood.kv.object.StoredObject;
+import io.raftwood.raft.machine.ApplyContext;
+import io.raftwood.redis.RedisErrors;
+import java.util.Optional;
+
+/** What names stand for, for a command that may change it. */
+public record StoredNames(ApplyContext context) {
+  /** The key {@code name}, there or not; refuses an object. */
+  public StoredKey key(Bytes name) {
+    StoredKey key = new StoredKey(context, name);
+    if (key.found().isEmpty() && StoredObject.find(context, name).isPresent()) {
+      throw new RefusedException(RedisErrors.WRONG_TYPE);
+    }
+    return key;
+  }
+
+  /** The object {@code name}, there or not; refuses what is not of {@code type}. */
+  public StoredObject object(Bytes name, ObjectType type) {
+    StoredObject object = new StoredObject(context, name);
+    Optional<FoundObject> found = object.found();
+    boolean other =
+        found.isPresent()
+            ? found.get().type() != type
+            : StoredKey.withoutValue(context, name).found().isPresent();
+    if (other) {
+      throw new RefusedException(RedisErrors.WRONG_TYPE);
+    }
+    return object;
+  }
+
+  /** The same for a command that adds an element: an object that was not there is empty now. */
+  public StoredObject made(Bytes name, ObjectType type) {
+    StoredObject object = object(name, type);
+    if (object.found().isEmpty()) {
+      object.begin(type);
+    }
+    return object;
+  }
+
+  /** The list {@code name}, there or not; refuses what is no list. */
+  public StoredList list(Bytes name) {
+    return new StoredList(object(name, ObjectType.LIST));
+  }
+
+  /** A command has nothing to store as {@code name}: whatever has that name goes. */
+  public void clear(Bytes name) {
+    StoredObject object = new StoredObject(context, name);
+    Optional<FoundObject> old = object.found();
+    if (object.clearName() || old.isPresent()) {
+      int type = old.map(found -> found.type().number()).orElse(KeyEvent.STRING);
+      context.changes().event(EventName.DEL, type, name);
+    }
+  }
+
+  /** How much the command may look at and write of what it did not bring along. */
+  public WorkLimit effort() {
+    return WorkLimit.of(context);
+  }
+
+  /** The same as a query sees it, with what the command has changed so far. */
+  public FoundNames found() {
+    return new FoundNames(context.asQuery());
+  }
+}

@@ -1,0 +1,313 @@
+package io.raftwood.redis.machine.key;
+
+import io.raftwood.bytes.ByteWriter;
+import io.raftwood.bytes.Bytes;
+import io.raftwood.bytes.DecimalText;
+import io.raftwood.bytes.StrictNumbers;
+import io.raftwood.change.EventName;
+import io.raftwood.kv.KvLimits;
+import io.raftwood.kv.object.FoundKey;
+import io.raftwood.kv.object.StoredKey;
+import io.raftwood.memory.MemoryMeter;
+import io.raftwood.raft.machine.ApplyContext;
+import io.raftwood.redis.Expiry;
+import io.raftwood.redis.ObjectWrite;
+import io.raftwood.redis.RedisErrors;
+import io.raftwood.redis.RedisNumbers;
+import io.raftwood.redis.RedisReply;
+import io.raftwood.redis.RedisWrite;
+import io.raftwood.redis.SortedSetWrite;
+import io.raftwood.redis.machine.command.StoredNames;
+import io.raftwood.redis.machine.set.ObjectWriter;
+import io.raftwood.redis.machine.zset.SortedSetWriter;
+import java.math.BigDecimal;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/** Carries out one command. */
+public record KeyWriter(ApplyContext context) implements RedisWrite.Handler<RedisReply> {
+  private static final RedisReply NO = new RedisReply.Number(0);
+  private static final RedisReply YES = new RedisReply.Number(1);
+  private static final Bytes ZERO = Bytes.utf8("0");
+
+  /** An expiry that is not in the future. It is before all others. */
+  private static final long OVER = -1;
+
+  /** The key for a command about its value; refuses an object. */
+  private StoredKey key(Bytes name) {
+    return new StoredNames(context).key(name);
+  }
+
+  private StoredName name(Bytes name) {
+    return new StoredName(context, name);
+  }
+
+  private boolean exists(Bytes name) {
+    return StoredName.withoutValue(context, name).exists();
+  }
+
+  @Override
+  public RedisReply set(RedisWrite.Set command) {
+    StoredName name = name(command.key());
+    if (name.isObject() && command.repliesWithValue()) {
+      return RedisErrors.WRONG_TYPE;
+    }
+    boolean wanted = isWanted(command.when(), name.exists());
+    if (wanted) {
+      set(name, command.value(), command.expiry());
+    }
+    return switch (command.reply()) {
+      case STATUS -> wanted ? RedisReply.OK : RedisReply.NIL;
+      case NUMBER -> wanted ? YES : NO;
+      case OLD_VALUE -> value(name.key());
+    };
+  }
+
+  private void set(StoredName name, Bytes value, Expiry rule) {
+    long expiry = expiryMillis(rule, name.expiryMillis());
+    if (expiry == OVER) {
+      name.remove();
+    } else {
+      name.key().write(value, expiry);
+    }
+    name.key().report(EventName.SET);
+    if (expiry != 0 && rule.rule() != Expiry.Rule.KEPT) {
+      name.key().report(EventName.EXPIRE);
+    }
+    if (expiry == OVER) {
+      name.key().report(EventName.EXPIRED);
+    }
+  }
+
+  private static boolean isWanted(RedisWrite.When when, boolean exists) {
+    return switch (when) {
+      case ALWAYS -> true;
+      case ABSENT -> !exists;
+      case PRESENT -> exists;
+    };
+  }
+
+  @Override
+  public RedisReply setMany(RedisWrite.SetMany command) {
+    if (command.ifNoneExists() && command.keys().stream().anyMatch(this::exists)) {
+      return NO;
+    }
+    command
+        .pairs()
+        .forEach(
+            pair ->
+                StoredKey.withoutValue(context, pair.key()).write(pair.value(), 0, EventName.SET));
+    return command.ifNoneExists() ? YES : RedisReply.OK;
+  }
+
+  @Override
+  public RedisReply getAndDelete(RedisWrite.GetAndDelete command) {
+    StoredKey key = key(command.key());
+    delete(key);
+    return value(key);
+  }
+
+  private static void delete(StoredKey key) {
+    if (key.found().isPresent()) {
+      key.remove();
+      key.report(EventName.DEL);
+    }
+  }
+
+  @Override
+  public RedisReply getAndExpire(RedisWrite.GetAndExpire command) {
+    StoredKey key = key(command.key());
+    Optional<FoundKey> found = key.found();
+    if (found.isPresent()) {
+      long expiry = expiryMillis(command.expiry(), found.get().expiryMillis());
+      if (expiry == OVER) {
+        delete(key);
+      } else if (expiry != found.get().expiryMillis()) {
+        key.write(found.get().value(), expiry, expiry == 0 ? EventName.PERSIST : EventName.EXPIRE);
+      } else if (expiry != 0 && command.expiry().rule() != Expiry.Rule.KEPT) {
+        key.report(EventName.EXPIRE);
+      }
+    }
+    return value(key);
+  }
+
+  @Override
+  public RedisReply append(RedisWrite.Append command) {
+    StoredKey key = key(command.key());
+    long length = (long) length(key) + command.tail().length();
+    if (length > KvLimits.FIRST_VALUE_BYTES_MAX) {
+      return RedisErrors.TOO_LONG;
+    }
+    Bytes head = key.found().map(FoundKey::value).orElse(Bytes.EMPTY);
+    return replace(key, head.concat(command.tail()), EventName.APPEND);
+  }
+
+  @Override
+  public RedisReply setRange(RedisWrite.SetRange command) {
+    StoredKey key = key(command.key());
+    if (command.part().isEmpty()) {
+      return new RedisReply.Number(length(key));
+    }
+    Bytes old = key.found().map(FoundKey::value).orElse(Bytes.EMPTY);
+    int offset = command.offset();
+    int end = offset + command.part().length();
+    MemoryMeter.useValue(end);
+    ByteWriter changed = new ByteWriter(Math.max(end, old.length()));
+    changed.raw(old.slice(0, Math.min(offset, old.length())));
+    changed.raw(new byte[Math.max(0, offset - old.length())]);
+    changed.raw(command.part()).raw(old.slice(Math.min(end, old.length())));
+    return replace(key, changed.toBytes(), EventName.SETRANGE);
+  }
+
+  /** Writes a value that keeps the expiry; answers with its length. */
+  private RedisReply replace(StoredKey key, Bytes value, EventName event) {
+    key.replace(value, event);
+    return new RedisReply.Number(value.length());
+  }
+
+  @Override
+  public RedisReply increment(RedisWrite.Increment command) {
+    StoredKey key = key(command.key());
+    OptionalLong number = RedisNumbers.whole(number(key));
+    if (number.isEmpty()) {
+      return RedisErrors.NOT_AN_INTEGER;
+    }
+    long sum = number.getAsLong() + command.delta();
+    if (command.delta() < 0 ? sum > number.getAsLong() : sum < number.getAsLong()) {
+      return RedisErrors.OVERFLOW;
+    }
+    key.replace(DecimalText.format(sum), EventName.INCRBY);
+    return new RedisReply.Number(sum);
+  }
+
+  @Override
+  public RedisReply incrementDecimal(RedisWrite.IncrementDecimal command) {
+    StoredKey key = key(command.key());
+    Optional<BigDecimal> number = StrictNumbers.decimal(number(key));
+    if (number.isEmpty()) {
+      return RedisErrors.NOT_A_NUMBER;
+    }
+    BigDecimal sum = number.get().add(StrictNumbers.decimal(command.delta()).orElseThrow());
+    if (!StrictNumbers.inRange(sum)) {
+      return RedisErrors.INFINITE;
+    }
+    Bytes text = StrictNumbers.format(sum);
+    key.replace(text, EventName.INCRBYFLOAT);
+    return new RedisReply.Bulk(text);
+  }
+
+  /** What may be a number; an absent key counts as 0. */
+  private static Bytes number(StoredKey key) {
+    if (key.found().isEmpty()) {
+      return ZERO;
+    }
+    FoundKey found = key.found().get();
+    return found.length() > StrictNumbers.TEXT_BYTES_MAX ? Bytes.EMPTY : found.value();
+  }
+
+  @Override
+  public RedisReply delete(RedisWrite.Delete command) {
+    int removed = 0;
+    for (Bytes key : command.keys()) {
+      StoredName name = StoredName.withoutValue(context, key);
+      removed += name.exists() ? 1 : 0;
+      name.remove(command.flush() ? EventName.FLUSHED : EventName.DEL);
+    }
+    return new RedisReply.Number(removed);
+  }
+
+  @Override
+  public RedisReply expire(RedisWrite.Expire command) {
+    StoredName name = name(command.key());
+    long expiry = expiryMillis(command.expiry(), name.expiryMillis());
+    if (!name.exists() || !isFor(command.when(), name.expiryMillis(), expiry)) {
+      return NO;
+    }
+    if (expiry == OVER) {
+      name.remove(EventName.DEL);
+    } else {
+      name.expireAt(expiry);
+    }
+    return YES;
+  }
+
+  private static boolean isFor(RedisWrite.ExpireWhen when, long present, long next) {
+    boolean expires = present != 0;
+    return switch (when) {
+      case ALWAYS -> true;
+      case NONE -> !expires;
+      case SOME -> expires;
+      case LATER -> expires && next > present;
+      case SOONER -> !expires || next < present;
+      case SOME_SOONER -> expires && next < present;
+    };
+  }
+
+  @Override
+  public RedisReply persist(RedisWrite.Persist command) {
+    StoredName name = name(command.key());
+    if (name.expiryMillis() == 0) {
+      return NO;
+    }
+    name.expireAt(0);
+    return YES;
+  }
+
+  @Override
+  public RedisReply rename(RedisWrite.Rename command) {
+    StoredName from = name(command.from());
+    if (!from.exists()) {
+      return RedisErrors.NO_SUCH_KEY;
+    }
+    if (command.ifAbsent() && exists(command.to())) {
+      return NO;
+    }
+    if (!command.from().equals(command.to())) {
+      from.rename(command.to());
+    }
+    return command.ifAbsent() ? YES : RedisReply.OK;
+  }
+
+  @Override
+  public RedisReply copy(RedisWrite.Copy command) {
+    StoredName from = name(command.from());
+    if (!from.exists() || !command.replace() && exists(command.to())) {
+      return NO;
+    }
+    from.copy(context, command.to());
+    from.report(EventName.COPY_TO, context, command.to());
+    return YES;
+  }
+
+  @Override
+  public RedisReply ofObjects(RedisWrite.OfObjects command) {
+    if (command instanceof ObjectWrite write) {
+      return write.dispatch(new ObjectWriter(new StoredNames(context)));
+    }
+    if (command instanceof SortedSetWrite write) {
+      return write.dispatch(new SortedSetWriter(new StoredNames(context)));
+    }
+    throw new IllegalArgumentException("nobody carries out " + command);
+  }
+
+  /** When what expires at {@code present} is to: 0 = never, {@link #OVER} = it has already. */
+  private long expiryMillis(Expiry expiry, long present) {
+    long clock = context.clockMillis();
+    return switch (expiry.rule()) {
+      case NEVER -> 0;
+      case KEPT -> present;
+      case AFTER -> expiry.millis() > 0 ? clock + expiry.millis() : OVER;
+      case AT -> expiry.millis() > clock ? expiry.millis() : OVER;
+    };
+  }
+
+  private static RedisReply value(StoredKey key) {
+    return key.found()
+        .<RedisReply>map(found -> new RedisReply.Bulk(found.value()))
+        .orElse(RedisReply.NIL);
+  }
+
+  private static int length(StoredKey key) {
+    return key.found().map(FoundKey::length).orElse(0);
+  }
+}

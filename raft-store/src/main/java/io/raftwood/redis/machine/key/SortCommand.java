@@ -1,0 +1,242 @@
+package io.raftwood.redis.machine.key;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.change.EventName;
+import io.raftwood.kv.ListEnd;
+import io.raftwood.kv.ObjectType;
+import io.raftwood.kv.object.Elements;
+import io.raftwood.kv.object.FoundList;
+import io.raftwood.kv.object.FoundObject;
+import io.raftwood.kv.object.StoredList;
+import io.raftwood.kv.object.StoredObject;
+import io.raftwood.redis.CommandFlag;
+import io.raftwood.redis.MemberRange;
+import io.raftwood.redis.MemberSelection;
+import io.raftwood.redis.RedisDoubles;
+import io.raftwood.redis.RedisReply;
+import io.raftwood.redis.RedisWrite;
+import io.raftwood.redis.SortedSetWrite.Scored;
+import io.raftwood.redis.machine.command.CommandContext;
+import io.raftwood.redis.machine.command.CommandSpec;
+import io.raftwood.redis.machine.command.RefusedException;
+import io.raftwood.redis.machine.command.WorkLimit;
+import io.raftwood.redis.machine.list.ListArguments;
+import io.raftwood.redis.machine.list.ListReads;
+import io.raftwood.redis.machine.zset.SortedSet;
+import io.raftwood.redis.syntax.Arguments;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** One {@code SORT} of a list, a set or a sorted set. Without {@code STORE} it is a read. */
+public final class SortCommand {
+  public static final List<CommandSpec> ALL =
+      List.of(
+          CommandSpec.write(
+                  "sort", -2, (context, arguments) -> new SortCommand(context).run(arguments))
+              .with(CommandFlag.OPTIONAL_DESTINATION)
+              .withKeys(SortCommand::keys),
+          CommandSpec.read(
+              "sort_ro", -2, (context, arguments) -> new SortCommand(context).run(arguments)));
+
+  private static final Set<ObjectType> SORTABLE =
+      Set.of(ObjectType.LIST, ObjectType.SET, ObjectType.SORTED_SET);
+
+  private static final RedisReply.Error NOT_NUMERIC =
+      RedisReply.Error.of("One or more scores can't be converted into double");
+
+  private static final int STEPS_PER_COMPARISON = 8;
+  private static final int COMPARED_BYTES_PER_STEP = 32;
+  private static final int COPIED_BYTES_PER_STEP = 4;
+  private static final int STEPS_PER_NUMBER = 100;
+
+  private static final Comparator<Item> ASCENDING =
+      Comparator.comparingDouble(Item::number)
+          .thenComparing(item -> item.text().isPresent())
+          .thenComparing(item -> item.text().orElse(Bytes.EMPTY))
+          .thenComparing(Item::member);
+
+  private final CommandContext context;
+  private final WorkLimit limit;
+  private final List<SortPattern> gets = new ArrayList<>();
+  private Optional<SortPattern> by = Optional.empty();
+  private boolean unsorted;
+  private boolean descending;
+  private boolean alpha;
+  private Optional<Bytes> destination = Optional.empty();
+  private long offset;
+  private long count = Long.MAX_VALUE;
+
+  /** A member with the number or the text that it is sorted by. */
+  private record Item(Bytes member, double number, Optional<Bytes> text) {}
+
+  private SortCommand(CommandContext context) {
+    this.context = context;
+    this.limit = WorkLimit.whole(context.found().context());
+  }
+
+  /** The source, and the last destination if there is one. */
+  private static List<Bytes> keys(List<Bytes> arguments) {
+    Bytes source = Arguments.key(arguments.get(1));
+    List<Bytes> keys = List.of(source);
+    for (int at = 2; at < arguments.size() - 1; at++) {
+      switch (Arguments.lower(arguments.get(at))) {
+        case "limit" -> at += 2;
+        case "get", "by" -> at++;
+        case "store" -> keys = List.of(source, Arguments.key(arguments.get(++at)));
+        default -> {}
+      }
+    }
+    return keys;
+  }
+
+  private RedisReply run(Arguments arguments) {
+    Bytes key = arguments.key();
+    while (arguments.hasNext()) {
+      parseOption(arguments);
+    }
+    List<RedisReply> replies = new ArrayList<>();
+    Optional<FoundObject> set = context.found().object(key, SORTABLE);
+    for (Bytes member : set.map(this::members).orElse(List.of())) {
+      if (gets.isEmpty()) {
+        replies.add(new RedisReply.Bulk(member));
+      }
+      for (SortPattern pattern : gets) {
+        Optional<Bytes> value = lookUp(pattern, member);
+        limit.take(value.orElse(Bytes.EMPTY));
+        replies.add(value.<RedisReply>map(RedisReply.Bulk::new).orElse(RedisReply.NIL));
+      }
+    }
+    return destination.isPresent() ? store(replies) : new RedisReply.Array(replies);
+  }
+
+  /** A value that {@code GET} has not found is stored as an empty one. */
+  private RedisReply store(List<RedisReply> replies) {
+    List<Bytes> values =
+        ListArguments.elements(
+            replies.stream()
+                .map(reply -> reply instanceof RedisReply.Bulk bulk ? bulk.value() : Bytes.EMPTY)
+                .toList());
+    values.forEach(context.stored().effort()::take);
+    Bytes key = destination.orElseThrow();
+    if (values.isEmpty()) {
+      context.execute(new RedisWrite.Delete(List.of(key)));
+    } else {
+      StoredList list = new StoredList(new StoredObject(context.stored().context(), key));
+      list.object().replace(ObjectType.LIST);
+      list.push(ListEnd.RIGHT, values);
+      list.object().save(EventName.SORTSTORE);
+    }
+    return new RedisReply.Number(values.size());
+  }
+
+  private void parseOption(Arguments arguments) {
+    switch (arguments.option()) {
+      case "asc" -> descending = false;
+      case "desc" -> descending = true;
+      case "alpha" -> alpha = true;
+      case "limit" -> parseLimit(arguments);
+      case "get" -> {
+        gets.add(SortPattern.of(arguments.any()));
+        limit.take(Bytes.EMPTY);
+      }
+      case "by" -> {
+        by = Optional.of(SortPattern.of(arguments.any()));
+        unsorted |= !by.get().namesKeys();
+      }
+      case "store" -> {
+        if (arguments.name().equals("sort_ro")) {
+          throw arguments.syntaxError();
+        }
+        destination = Optional.of(arguments.key());
+      }
+      default -> throw arguments.syntaxError();
+    }
+  }
+
+  private void parseLimit(Arguments arguments) {
+    if (arguments.left() < 2) {
+      throw arguments.syntaxError();
+    }
+    offset = Math.max(0, arguments.number());
+    long wanted = arguments.number();
+    count = wanted < 0 ? Long.MAX_VALUE : wanted;
+  }
+
+  /** Those that {@code LIMIT} selects, in order. */
+  private List<Bytes> members(FoundObject set) {
+    long first = Math.min(offset, set.size());
+    long length = Math.min(count, set.size() - first);
+    if (unsorted && set.type() == ObjectType.LIST) {
+      ListEnd from = descending ? ListEnd.RIGHT : ListEnd.LEFT;
+      return ListReads.values(new FoundList(set).walk(from, first, length), limit);
+    }
+    if (unsorted && set.type() == ObjectType.SORTED_SET) {
+      MemberRange ranks = new MemberRange.ByRank(first, first + length - 1);
+      MemberSelection selection = new MemberSelection(Bytes.EMPTY, ranks, descending, 0, -1);
+      return length == 0
+          ? List.of()
+          : new SortedSet(set, limit).members(selection).stream().map(Scored::member).toList();
+    }
+    List<Item> items = items(set);
+    items.sort(descending ? ASCENDING.reversed() : ASCENDING);
+    return items.stream().skip(first).limit(length).map(Item::member).toList();
+  }
+
+  /** All members. It charges for a merge sort of them, whatever comparisons the JVM will make. */
+  private List<Item> items(FoundObject set) {
+    int rounds = Long.SIZE - Long.numberOfLeadingZeros(set.size());
+    List<Item> items = new ArrayList<>();
+    try (Elements elements = set.all()) {
+      while (elements.next()) {
+        Bytes member = set.type() == ObjectType.LIST ? elements.value() : elements.name();
+        limit.take(member);
+        Item item = item(member);
+        long bytes = member.length() + (long) item.text().map(Bytes::length).orElse(0);
+        context.account().steps(rounds * (STEPS_PER_COMPARISON + bytes / COMPARED_BYTES_PER_STEP));
+        items.add(item);
+      }
+    }
+    return items;
+  }
+
+  /** A set has no order of its own, so without sorting it has that of its members' bytes. */
+  private Item item(Bytes member) {
+    if (unsorted || (alpha && by.isEmpty())) {
+      return new Item(member, 0, Optional.empty());
+    }
+    Optional<Bytes> weight = by.isPresent() ? lookUp(by.get(), member) : Optional.of(member);
+    if (alpha) {
+      weight.ifPresent(limit::take);
+      return new Item(member, 0, weight);
+    }
+    return new Item(member, weight.map(this::number).orElse(0.0), Optional.empty());
+  }
+
+  private Optional<Bytes> lookUp(SortPattern pattern, Bytes member) {
+    limit.look();
+    // The member is copied into a key or into the reply; no row need pay for that.
+    context.account().steps(STEPS_PER_COMPARISON + member.length() / COPIED_BYTES_PER_STEP);
+    return pattern.lookUp(context, member);
+  }
+
+  /** As C's {@code strtod} reads it: after white space, up to a zero byte, and 0 if it is empty. */
+  private double number(Bytes weight) {
+    context.account().steps(STEPS_PER_NUMBER + 4L * weight.length());
+    int end = 0;
+    while (end < weight.length() && weight.at(end) != 0) {
+      end++;
+    }
+    int start = 0;
+    while (start < end && " \t\n\013\f\r".indexOf(weight.at(start)) >= 0) {
+      start++;
+    }
+    double number = end == 0 ? 0 : RedisDoubles.number(weight.slice(start, end)).orElse(Double.NaN);
+    if (Double.isNaN(number) || (number != 0 && Math.abs(number) < Double.MIN_NORMAL)) {
+      throw new RefusedException(NOT_NUMERIC);
+    }
+    return number;
+  }
+}

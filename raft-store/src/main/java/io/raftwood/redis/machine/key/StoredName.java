@@ -1,0 +1,170 @@
+package io.raftwood.redis.machine.key;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.change.EventName;
+import io.raftwood.change.KeyEvent;
+import io.raftwood.kv.object.Elements;
+import io.raftwood.kv.object.FoundKey;
+import io.raftwood.kv.object.FoundObject;
+import io.raftwood.kv.object.PoppedKeys;
+import io.raftwood.kv.object.StoredKey;
+import io.raftwood.kv.object.StoredObject;
+import io.raftwood.raft.machine.ApplyContext;
+import io.raftwood.redis.LimitErrors;
+import io.raftwood.redis.RedisLimits;
+import io.raftwood.redis.machine.command.RefusedException;
+import io.raftwood.redis.machine.command.WorkLimit;
+import io.raftwood.redis.machine.set.RandomElements;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** What a name stands for, for a command that takes it as it is: a key, an object or nothing. */
+final class StoredName {
+
+  private final ApplyContext context;
+  private final Bytes name;
+  private final StoredKey key;
+  private final Optional<StoredObject> object;
+
+  /** As {@link KeyEvent#type}, of what was there at first. */
+  private final int type;
+
+  /** What {@code name} stands for in the command of {@code context}. */
+  StoredName(ApplyContext context, Bytes name) {
+    this(context, name, new StoredKey(context, name));
+  }
+
+  /** The same for a command that only asks whether it exists, or removes it. */
+  static StoredName withoutValue(ApplyContext context, Bytes name) {
+    return new StoredName(context, name, StoredKey.withoutValue(context, name));
+  }
+
+  private StoredName(ApplyContext context, Bytes name, StoredKey key) {
+    this.context = context;
+    this.name = name;
+    this.key = key;
+    this.object = key.found().isEmpty() ? StoredObject.find(context, name) : Optional.empty();
+    this.type =
+        object
+            .flatMap(StoredObject::found)
+            .map(found -> found.type().number())
+            .orElse(KeyEvent.STRING);
+  }
+
+  boolean exists() {
+    return key.found().isPresent() || object.isPresent();
+  }
+
+  boolean isObject() {
+    return object.isPresent();
+  }
+
+  /** The key, which may be absent. */
+  StoredKey key() {
+    return key;
+  }
+
+  /** The replicated time from which on it counts as absent; 0 = never, or there is nothing. */
+  long expiryMillis() {
+    return object
+        .flatMap(StoredObject::found)
+        .map(FoundObject::expiryMillis)
+        .orElseGet(() -> key.found().map(FoundKey::expiryMillis).orElse(0L));
+  }
+
+  /** Sets that; it exists. */
+  void expireAt(long expiryMillis) {
+    if (object.isPresent()) {
+      object.get().expireAt(expiryMillis);
+      object.get().save();
+    } else {
+      key.write(key.found().orElseThrow().value(), expiryMillis);
+    }
+    report(expiryMillis == 0 ? EventName.PERSIST : EventName.EXPIRE, context, name);
+  }
+
+  /** Removes it and reports {@code event}, if there is something. */
+  void remove(EventName event) {
+    if (exists()) {
+      remove();
+      report(event, context, name);
+    } else {
+      PoppedKeys.forget(context, name);
+    }
+  }
+
+  /** The same without an event. */
+  void remove() {
+    PoppedKeys.forget(context, name);
+    key.remove();
+    object.ifPresent(StoredObject::drop);
+  }
+
+  /** Reports {@code event} of {@code other}, which has the same type, in {@code database}. */
+  void report(EventName event, ApplyContext database, Bytes other) {
+    database.changes().event(event, type, other);
+  }
+
+  /** Gives it, which exists, another name, in the place of whatever has that. */
+  void rename(Bytes to) {
+    if (object.isPresent()) {
+      object.get().rename(to);
+    } else {
+      copy(context, to);
+      key.remove();
+    }
+    report(EventName.RENAME_FROM, context, name);
+    report(EventName.RENAME_TO, context, to);
+  }
+
+  /**
+   * Gives what it is, with its expiry, a second name in the database of {@code into}. It exists.
+   */
+  void copy(ApplyContext into, Bytes to) {
+    Optional<FoundObject> found = object.flatMap(StoredObject::found);
+    if (found.isPresent() && found.get().type().isSequence()) {
+      copyRows(found.get(), new StoredObject(into, to));
+    } else if (found.isPresent()) {
+      copy(found.get(), into, to);
+    } else {
+      FoundKey from = key.found().orElseThrow();
+      new StoredKey(into, to).write(from.value(), from.expiryMillis());
+    }
+  }
+
+  private void copyRows(FoundObject from, StoredObject target) {
+    WorkLimit effort = WorkLimit.of(context);
+    int[] rows = {0};
+    target.copy(
+        from,
+        (rowKey, value) -> {
+          if (++rows[0] > RedisLimits.KEYS_MAX) {
+            throw new RefusedException(LimitErrors.ELEMENTS_COPIED);
+          }
+          effort.take(rowKey);
+          effort.take(value);
+        });
+  }
+
+  /** All elements are written again, so there is a bound. */
+  private void copy(FoundObject from, ApplyContext into, Bytes to) {
+    List<RandomElements.Element> copied = new ArrayList<>();
+    WorkLimit effort = WorkLimit.of(context);
+    try (Elements elements = from.all()) {
+      while (elements.next()) {
+        if (copied.size() == RedisLimits.KEYS_MAX) {
+          throw new RefusedException(LimitErrors.ELEMENTS_COPIED);
+        }
+        effort.take(elements.name());
+        effort.take(elements.value());
+        copied.add(new RandomElements.Element(elements.name(), elements.value()));
+      }
+    }
+    StoredObject target = new StoredObject(into, to);
+    target.replace(from.type());
+    target.expireAt(from.expiryMillis());
+    copied.forEach(element -> target.put(element.name(), element.value()));
+    target.save();
+  }
+}

@@ -1,0 +1,212 @@
+package io.raftwood.redis.machine.list;
+
+import static io.raftwood.kv.ListEnd.LEFT;
+import static io.raftwood.kv.ListEnd.RIGHT;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.change.EventName;
+import io.raftwood.kv.ListEnd;
+import io.raftwood.kv.object.FoundList;
+import io.raftwood.kv.object.StoredList;
+import io.raftwood.redis.CommandFlag;
+import io.raftwood.redis.LimitErrors;
+import io.raftwood.redis.RedisErrors;
+import io.raftwood.redis.RedisLimits;
+import io.raftwood.redis.RedisReply;
+import io.raftwood.redis.machine.command.CommandContext;
+import io.raftwood.redis.machine.command.CommandSpec;
+import io.raftwood.redis.machine.command.RefusedException;
+import io.raftwood.redis.machine.command.WorkLimit;
+import io.raftwood.redis.syntax.Arguments;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.OptionalLong;
+
+/**
+ * One command that changes the inside of a list. Positions have no gaps, so it takes the elements
+ * between that place and the nearer end off, and pushes them back.
+ */
+public final class ListEdits {
+  public static final List<CommandSpec> ALL =
+      List.of(
+          CommandSpec.write(
+              "lset", 4, (context, arguments) -> new ListEdits(context).set(arguments)),
+          CommandSpec.write(
+              "linsert", 5, (context, arguments) -> new ListEdits(context).insert(arguments)),
+          CommandSpec.write(
+                  "lrem", 4, (context, arguments) -> new ListEdits(context).remove(arguments))
+              .with(CommandFlag.ALLOWED_WHEN_FULL),
+          CommandSpec.write(
+                  "ltrim", 4, (context, arguments) -> new ListEdits(context).trim(arguments))
+              .with(CommandFlag.ALLOWED_WHEN_FULL));
+
+  /** Most elements that a command moves or removes. */
+  private static final int ROWS_MAX = RedisLimits.KEYS_MAX;
+
+  private final CommandContext context;
+  private final WorkLimit effort;
+
+  private ListEdits(CommandContext context) {
+    this.context = context;
+    this.effort = context.stored().effort().refusing(LimitErrors.ELEMENTS_MOVED);
+  }
+
+  private RedisReply set(Arguments arguments) {
+    StoredList list = context.stored().list(arguments.key());
+    if (list.size() == 0) {
+      return RedisErrors.NO_SUCH_KEY;
+    }
+    OptionalLong index = ListReads.index(arguments.number(), list.size());
+    if (index.isEmpty()) {
+      return RedisReply.Error.of("index out of range");
+    }
+    list.set(index.getAsLong(), ListArguments.element(arguments.any()));
+    list.object().save(EventName.LSET);
+    return RedisReply.OK;
+  }
+
+  private RedisReply insert(Arguments arguments) {
+    Bytes key = arguments.key();
+    int behind =
+        switch (arguments.option()) {
+          case "before" -> 0;
+          case "after" -> 1;
+          default -> throw arguments.syntaxError();
+        };
+    Bytes pivot = arguments.any();
+    Bytes value = ListArguments.element(arguments.any());
+    StoredList list = context.stored().list(key);
+    if (list.size() == 0) {
+      return new RedisReply.Number(0);
+    }
+    FoundList found = list.found().orElseThrow();
+    List<Long> matches = search(found, pivot, LEFT, 1);
+    if (matches.isEmpty()) {
+      return new RedisReply.Number(-1);
+    }
+    long left = matches.get(0) + behind;
+    ListEnd end = left <= found.size() - left ? LEFT : RIGHT;
+    long moved = Math.min(left, found.size() - left);
+    if (moved > ROWS_MAX) {
+      return LimitErrors.ELEMENTS_MOVED;
+    }
+    List<Bytes> values = ListReads.values(found.walk(end, 0, moved), effort);
+    values.add(value);
+    replaceEnd(list, end, moved, values);
+    list.object().save(EventName.LINSERT);
+    return new RedisReply.Number(list.size());
+  }
+
+  private RedisReply remove(Arguments arguments) {
+    Bytes key = arguments.key();
+    long count = arguments.number();
+    Bytes element = arguments.any();
+    StoredList list = context.stored().list(key);
+    if (list.size() == 0) {
+      return new RedisReply.Number(0);
+    }
+    FoundList found = list.found().orElseThrow();
+    long wanted = count == 0 || count == Long.MIN_VALUE ? Long.MAX_VALUE : Math.abs(count);
+    List<Long> matches = search(found, element, count < 0 ? RIGHT : LEFT, wanted);
+    if (!matches.isEmpty()) {
+      Collections.sort(matches);
+      closeGaps(list, found, matches);
+      list.object().save(EventName.LREM);
+    }
+    return new RedisReply.Number(matches.size());
+  }
+
+  /** The longest run of elements between the {@code removed} indexes stays where it is. */
+  private void closeGaps(StoredList list, FoundList found, List<Long> removed) {
+    long from = 0;
+    long to = removed.get(0);
+    for (int i = 0; i < removed.size(); i++) {
+      long next = i + 1 < removed.size() ? removed.get(i + 1) : found.size();
+      if (next - removed.get(i) - 1 > to - from) {
+        from = removed.get(i) + 1;
+        to = next;
+      }
+    }
+    if (found.size() - (to - from) > ROWS_MAX) {
+      throw new RefusedException(LimitErrors.ELEMENTS_MOVED);
+    }
+    List<Bytes> left = without(removed, found.walk(LEFT, 0, from));
+    List<Bytes> right = without(removed, found.walk(RIGHT, 0, found.size() - to));
+    replaceEnd(list, LEFT, from, left);
+    replaceEnd(list, RIGHT, found.size() - to, right);
+  }
+
+  private List<Bytes> without(List<Long> removed, FoundList.Walk walk) {
+    List<Bytes> kept = new ArrayList<>();
+    try (walk) {
+      while (walk.next()) {
+        boolean stays = Collections.binarySearch(removed, walk.index()) < 0;
+        effort.take(stays ? walk.value() : Bytes.EMPTY);
+        if (stays) {
+          kept.add(walk.value());
+        }
+      }
+    }
+    return kept;
+  }
+
+  /** Puts {@code values}, the outermost first, in the place of {@code count} elements at an end. */
+  private static void replaceEnd(StoredList list, ListEnd end, long count, List<Bytes> values) {
+    Collections.reverse(values);
+    list.remove(end, count);
+    list.push(end, values);
+  }
+
+  /**
+   * The indexes of the first {@code wanted} elements {@code from} an end that equal {@code value}.
+   * In a list that is too long to be read they must be near that end: a match at the other one need
+   * not be the first.
+   */
+  private List<Long> search(FoundList list, Bytes value, ListEnd from, long wanted) {
+    List<Long> matches = new ArrayList<>();
+    boolean whole = list.size() <= RedisLimits.LOOKS_MAX;
+    try (FoundList.Walk walk = list.walk(from, 0, whole ? list.size() : ROWS_MAX)) {
+      while (matches.size() < wanted && walk.next()) {
+        if (walk.value().equals(value)) {
+          matches.add(walk.index());
+        }
+        if (matches.size() > ROWS_MAX) {
+          throw new RefusedException(LimitErrors.ELEMENTS_MOVED);
+        }
+      }
+    }
+    if (!whole && matches.size() < wanted) {
+      throw new RefusedException(LimitErrors.LIST_SEARCH);
+    }
+    return matches;
+  }
+
+  private RedisReply trim(Arguments arguments) {
+    Bytes key = arguments.key();
+    ListArguments.Range range = ListArguments.Range.read(arguments);
+    StoredList list = context.stored().list(key);
+    long size = list.size();
+    if (size == 0) {
+      return RedisReply.OK;
+    }
+    long first = range.first(size);
+    long kept = range.count(size);
+    if (kept > 0 && size - kept <= ROWS_MAX) {
+      for (long i = kept; i < size; i++) {
+        // Removed rows are not read, so the view does not charge for them.
+        context.account().row(0, 0);
+        effort.take(Bytes.EMPTY);
+      }
+      list.remove(LEFT, first);
+      list.remove(RIGHT, size - first - kept);
+    } else if (kept <= ROWS_MAX) {
+      FoundList.Walk rest = list.found().orElseThrow().walk(LEFT, first, kept);
+      list.replace(ListReads.values(rest, effort.refusing(LimitErrors.LIST_TRIM)));
+    } else {
+      return LimitErrors.LIST_TRIM;
+    }
+    list.object().save(EventName.LTRIM);
+    return RedisReply.OK;
+  }
+}

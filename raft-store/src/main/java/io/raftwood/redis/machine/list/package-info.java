@@ -1,0 +1,2 @@
+/** Redis commands on lists. */
+package io.raftwood.redis.machine.list;

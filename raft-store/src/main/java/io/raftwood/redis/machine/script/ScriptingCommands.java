@@ -1,0 +1,212 @@
+package io.raftwood.redis.machine.script;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.lua.Budget;
+import io.raftwood.lua.LimitExceededException;
+import io.raftwood.memory.MemoryMeter;
+import io.raftwood.redis.CommandFlag;
+import io.raftwood.redis.Invocation;
+import io.raftwood.redis.LimitErrors;
+import io.raftwood.redis.RedisErrors;
+import io.raftwood.redis.RedisLimits;
+import io.raftwood.redis.RedisReply;
+import io.raftwood.redis.RedisSyntaxException;
+import io.raftwood.redis.machine.command.AbortedException;
+import io.raftwood.redis.machine.command.CommandContext;
+import io.raftwood.redis.machine.command.CommandSpec;
+import io.raftwood.redis.machine.command.RefusedException;
+import io.raftwood.redis.script.ReplyTooLongException;
+import io.raftwood.redis.script.Script;
+import io.raftwood.redis.script.ScriptCache;
+import io.raftwood.redis.script.ScriptRun;
+import io.raftwood.redis.syntax.Arguments;
+import io.raftwood.redis.syntax.CommandSignature;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** {@code EVAL} and its variants, and the subcommands of {@code SCRIPT} that concern the rows. */
+public final class ScriptingCommands {
+  public static final List<CommandSpec> ALL =
+      List.of(
+          evaluating("eval", true, false),
+          evaluating("evalsha", true, true),
+          evaluating("eval_ro", false, false),
+          evaluating("evalsha_ro", false, true),
+          inAllGroups("script|exists", -3, false, ScriptingCommands::exists)
+              .with(CommandFlag.PREPARES_SCRIPT),
+          // Texts are bounded, and a client may need its script to release a lock.
+          inAllGroups("script|load", 3, true, ScriptingCommands::load)
+              .with(CommandFlag.ALLOWED_WHEN_FULL, CommandFlag.PREPARES_SCRIPT)
+              .withKeys(ScriptingCommands::checkLoad),
+          inAllGroups("script|flush", -2, true, ScriptingCommands::flush)
+              .with(CommandFlag.ALLOWED_WHEN_FULL, CommandFlag.ADMIN));
+
+  private static final ScriptCache COMPILED = new ScriptCache();
+  private static final int SHA_DIGITS = 40;
+
+  /** The position of the first key, after name, script and number of keys. */
+  private static final int FIRST_KEY = 3;
+
+  /** With the overhead of a few elements, so that the longest value can be returned. */
+  private static final long MAX_REPLY_BYTES = RedisLimits.REPLY_BYTES_MAX + 4096L;
+
+  private static final long BRIEF_STEPS = 20_000;
+  private static final long BRIEF_BYTES = 1 << 20;
+
+  // Prices in steps of the work account. A script at all of its own limits stays within the account
+  // of a transaction, so that its reply names the limit.
+  private static final int WORK_PER_RUN = 256;
+  private static final int WORK_PER_STEP = 8;
+  private static final int WORK_PER_SOURCE_BYTE = 8;
+  private static final int ALLOCATED_BYTES_PER_WORK = 8;
+
+  private ScriptingCommands() {}
+
+  private static CommandSpec evaluating(String name, boolean writes, boolean bySha) {
+    CommandSpec spec =
+        CommandSpec.of(
+                new CommandSignature(name, -3, writes, 0, 0, 0, 2),
+                (context, arguments) -> evaluate(context, arguments, writes, bySha))
+            .withKeys(arguments -> keys(arguments, bySha))
+            .with(CommandFlag.SCRIPT, CommandFlag.NO_SCRIPT);
+    return writes ? spec.with(CommandFlag.RETURNS_DATA) : spec;
+  }
+
+  private static CommandSpec inAllGroups(
+      String name, int arity, boolean writes, CommandSpec.Implementation implementation) {
+    return CommandSpec.of(new CommandSignature(name, arity, writes, 0, 0, 0), implementation)
+        .with(CommandFlag.ALL_GROUPS, CommandFlag.NO_SCRIPT);
+  }
+
+  /** Libraries pass an empty string for a key that they do not need: it has no group. */
+  private static List<Bytes> keys(List<Bytes> arguments, boolean bySha) {
+    if (bySha && arguments.get(1).length() != SHA_DIGITS) {
+      throw new RedisSyntaxException(RedisErrors.NO_SCRIPT);
+    }
+    requireShort(arguments.get(1));
+    int count = keyCount(arguments.get(2), arguments.size() - FIRST_KEY);
+    return arguments.subList(FIRST_KEY, FIRST_KEY + count).stream()
+        .filter(key -> !key.isEmpty())
+        .toList();
+  }
+
+  private static List<Bytes> checkLoad(List<Bytes> arguments) {
+    requireShort(arguments.get(2));
+    return List.of();
+  }
+
+  private static void requireShort(Bytes text) {
+    if (text.length() > Script.MAX_BYTES) {
+      throw RedisSyntaxException.of(
+          "a script has at most " + Script.MAX_BYTES + " bytes, not " + text.length());
+    }
+  }
+
+  private static int keyCount(Bytes argument, int following) {
+    long count = Arguments.number(argument);
+    if (count > following) {
+      throw RedisSyntaxException.of("Number of keys can't be greater than number of args");
+    }
+    if (count < 0) {
+      throw RedisSyntaxException.of("Number of keys can't be negative");
+    }
+    Arguments.requireKeys((int) count);
+    return (int) count;
+  }
+
+  private static RedisReply evaluate(
+      CommandContext context, Arguments arguments, boolean writes, boolean bySha) {
+    Script script =
+        bySha ? stored(context, arguments.any()) : compile(context, arguments.any(), writes);
+    if (!writes && script.access() == Script.Access.WRITES) {
+      return RedisReply.Error.of("Can not execute a script with write flag using *_ro command.");
+    }
+    int keys = keyCount(arguments.any(), arguments.left());
+    List<Bytes> rest = arguments.rest();
+    boolean brief = context.mode() == Invocation.Mode.BRIEF;
+    Budget budget =
+        (brief ? new Budget(BRIEF_STEPS, BRIEF_BYTES) : Budget.standard())
+            // The collector rounds a large string up, to twice its size at most.
+            .reserving(bytes -> MemoryMeter.use(2 * bytes));
+    ScriptCalls calls =
+        new ScriptCalls(context, writes && script.access() != Script.Access.READ_ONLY);
+    try {
+      return new ScriptRun(calls, budget, brief ? BRIEF_BYTES : MAX_REPLY_BYTES)
+          .run(script, rest.subList(0, keys), rest.subList(keys, rest.size()), context.seed());
+    } catch (LimitExceededException e) {
+      throw new AbortedException(brief ? RedisErrors.LONG : limitError(e));
+    } catch (ReplyTooLongException e) {
+      throw new AbortedException(brief ? RedisErrors.LONG : LimitErrors.SCRIPT_SIZE);
+    } finally {
+      long steps = Math.min(budget.steps(), Budget.MAX_STEPS);
+      long bytes = Math.min(budget.bytes(), Budget.MAX_BYTES);
+      context.account().steps(steps * WORK_PER_STEP + bytes / ALLOCATED_BYTES_PER_WORK);
+    }
+  }
+
+  private static RedisReply.Error limitError(LimitExceededException exceeded) {
+    return exceeded.limit() == LimitExceededException.Limit.STEPS
+        ? RedisErrors.SCRIPT_STEPS
+        : RedisErrors.SCRIPT_MEMORY;
+  }
+
+  private static Script stored(CommandContext context, Bytes name) {
+    Optional<Bytes> sha = sha(name);
+    Bytes text =
+        sha.flatMap(known -> find(context, known))
+            .orElseThrow(() -> new RefusedException(RedisErrors.NO_SCRIPT));
+    return compile(context, sha.get(), text);
+  }
+
+  private static Script compile(CommandContext context, Bytes text, boolean keep) {
+    requireShort(text);
+    Script script = compile(context, Script.sha1(text), text);
+    if (keep && find(context, script.sha()).isEmpty()) {
+      new StoredScripts(context.stored(0).context()).add(script.sha(), text);
+    }
+    return script;
+  }
+
+  /** Compiling is charged whether or not this node's cache has the result. */
+  private static Script compile(CommandContext context, Bytes sha, Bytes text) {
+    context.account().steps(WORK_PER_RUN + (long) text.length() * WORK_PER_SOURCE_BYTE);
+    return COMPILED.compile(sha, text);
+  }
+
+  private static Optional<Bytes> find(CommandContext context, Bytes sha) {
+    return StoredScripts.find(context.found(0).context().view(), sha);
+  }
+
+  private static Optional<Bytes> sha(Bytes name) {
+    String digits = name.length() == SHA_DIGITS ? Arguments.lower(name) : "-";
+    return digits.chars().allMatch(HexFormat::isHexDigit)
+        ? Optional.of(Bytes.fromHex(digits))
+        : Optional.empty();
+  }
+
+  private static RedisReply load(CommandContext context, Arguments arguments) {
+    return new RedisReply.Bulk(Bytes.utf8(compile(context, arguments.any(), true).sha().toHex()));
+  }
+
+  private static RedisReply exists(CommandContext context, Arguments arguments) {
+    Arguments.requireKeys(arguments.left());
+    List<RedisReply> replies = new ArrayList<>();
+    for (Bytes name : arguments.rest()) {
+      boolean there = sha(name).flatMap(sha -> find(context, sha)).isPresent();
+      replies.add(new RedisReply.Number(there ? 1 : 0));
+    }
+    return new RedisReply.Array(replies);
+  }
+
+  private static RedisReply flush(CommandContext context, Arguments arguments) {
+    if (arguments.left() > 1
+        || arguments.hasNext() && !Set.of("sync", "async").contains(arguments.option())) {
+      return RedisReply.Error.of("SCRIPT FLUSH only support SYNC|ASYNC option");
+    }
+    new StoredScripts(context.stored(0).context()).clear();
+    return RedisReply.OK;
+  }
+}

@@ -1,0 +1,77 @@
+package io.raftwood.redis.machine.set;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.kv.object.Elements;
+import io.raftwood.kv.object.FoundObject;
+import io.raftwood.redis.RedisLimits;
+import io.raftwood.redis.machine.command.WorkLimit;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiPredicate;
+
+/**
+ * The members of a set that none of some others has. They are taken a chunk at a time, and of the
+ * chunk and another set the smaller one is walked: so many small sets cost the sum of their sizes.
+ *
+ * @param others one that is empty does not exist
+ */
+public record Difference(FoundObject first, List<Optional<FoundObject>> others, WorkLimit effort) {
+  private static final long CHUNK_BYTES = 8 << 20;
+
+  /**
+   * Gives {@code taker} each member with its value, in the order of their places.
+   *
+   * @return whether it wanted more after the last one
+   */
+  public boolean forEach(BiPredicate<Bytes, Bytes> taker) {
+    // Earlier builds look up one member after another.
+    long chunkBytes = effort.isLegacy() ? 0 : CHUNK_BYTES;
+    Map<Bytes, Bytes> chunk = new LinkedHashMap<>();
+    long bytes = 0;
+    try (Elements members = first.all()) {
+      while (members.next()) {
+        effort.look();
+        Bytes member = members.name();
+        chunk.put(member, members.value());
+        bytes += member.length() + RedisLimits.REPLY_OVERHEAD;
+        if (bytes > chunkBytes) {
+          if (!drain(chunk, taker)) {
+            return false;
+          }
+          bytes = 0;
+        }
+      }
+    }
+    return drain(chunk, taker);
+  }
+
+  private boolean drain(Map<Bytes, Bytes> chunk, BiPredicate<Bytes, Bytes> taker) {
+    for (int i = 0; i < others.size() && !chunk.isEmpty(); i++) {
+      subtract(chunk, others.get(i));
+    }
+    boolean more =
+        chunk.entrySet().stream().allMatch(one -> taker.test(one.getKey(), one.getValue()));
+    chunk.clear();
+    return more;
+  }
+
+  private void subtract(Map<Bytes, Bytes> chunk, Optional<FoundObject> other) {
+    if (other.isEmpty() || other.get().size() >= chunk.size()) {
+      chunk.keySet().removeIf(member -> has(other, member));
+      return;
+    }
+    try (Elements members = other.get().all()) {
+      while (members.next()) {
+        effort.look();
+        chunk.remove(members.name());
+      }
+    }
+  }
+
+  private boolean has(Optional<FoundObject> set, Bytes member) {
+    effort.look();
+    return set.isPresent() && set.get().has(member);
+  }
+}

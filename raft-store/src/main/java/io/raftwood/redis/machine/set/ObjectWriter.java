@@ -1,0 +1,210 @@
+package io.raftwood.redis.machine.set;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.bytes.DecimalText;
+import io.raftwood.bytes.StrictNumbers;
+import io.raftwood.change.EventName;
+import io.raftwood.kv.ObjectType;
+import io.raftwood.kv.object.FoundObject;
+import io.raftwood.kv.object.StoredObject;
+import io.raftwood.redis.LimitErrors;
+import io.raftwood.redis.ObjectWrite;
+import io.raftwood.redis.ObjectWrite.FieldReply;
+import io.raftwood.redis.ObjectWrite.PopMembers;
+import io.raftwood.redis.RedisErrors;
+import io.raftwood.redis.RedisLimits;
+import io.raftwood.redis.RedisNumbers;
+import io.raftwood.redis.RedisReply;
+import io.raftwood.redis.RedisReply.Shape;
+import io.raftwood.redis.RedisWrite.Pair;
+import io.raftwood.redis.machine.command.StoredNames;
+import io.raftwood.redis.machine.command.WorkLimit;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/** Carries out one command about hashes and sets. */
+public record ObjectWriter(StoredNames names) implements ObjectWrite.Handler<RedisReply> {
+  private static final RedisReply NO = new RedisReply.Number(0);
+  private static final RedisReply YES = new RedisReply.Number(1);
+  private static final Bytes ZERO = Bytes.utf8("0");
+
+  @Override
+  public RedisReply setFields(ObjectWrite.SetFields command) {
+    StoredObject hash = names.object(command.key(), ObjectType.HASH);
+    boolean onlyNew = command.reply() == FieldReply.IF_ABSENT;
+    if (onlyNew && hash.found().filter(found -> hasAny(found, command.fields())).isPresent()) {
+      return NO;
+    }
+    if (hash.found().isEmpty()) {
+      hash.begin(ObjectType.HASH);
+    }
+    long added = 0;
+    for (Pair field : command.fields()) {
+      added += hash.put(field.key(), field.value()) ? 1 : 0;
+    }
+    hash.save(EventName.HSET);
+    return command.reply() == FieldReply.STATUS ? RedisReply.OK : new RedisReply.Number(added);
+  }
+
+  private static boolean hasAny(FoundObject hash, List<Pair> fields) {
+    return fields.stream().anyMatch(field -> hash.has(field.key()));
+  }
+
+  @Override
+  public RedisReply incrementField(ObjectWrite.IncrementField command) {
+    StoredObject hash = names.object(command.key(), ObjectType.HASH);
+    OptionalLong number = RedisNumbers.whole(number(hash, command.field()));
+    if (number.isEmpty()) {
+      return RedisReply.Error.of("hash value is not an integer");
+    }
+    long sum = number.getAsLong() + command.delta();
+    if (command.delta() < 0 ? sum > number.getAsLong() : sum < number.getAsLong()) {
+      return RedisErrors.OVERFLOW;
+    }
+    putField(hash, command.field(), DecimalText.format(sum), EventName.HINCRBY);
+    return new RedisReply.Number(sum);
+  }
+
+  @Override
+  public RedisReply incrementFieldDecimal(ObjectWrite.IncrementFieldDecimal command) {
+    StoredObject hash = names.object(command.key(), ObjectType.HASH);
+    Optional<BigDecimal> number = StrictNumbers.decimal(number(hash, command.field()));
+    if (number.isEmpty()) {
+      return RedisReply.Error.of("hash value is not a float");
+    }
+    BigDecimal sum = number.get().add(StrictNumbers.decimal(command.delta()).orElseThrow());
+    if (!StrictNumbers.inRange(sum)) {
+      return RedisErrors.INFINITE;
+    }
+    Bytes text = StrictNumbers.format(sum);
+    putField(hash, command.field(), text, EventName.HINCRBYFLOAT);
+    return new RedisReply.Bulk(text);
+  }
+
+  /** What may be a number; an absent field counts as 0. */
+  private static Bytes number(StoredObject hash, Bytes field) {
+    return hash.found().flatMap(found -> found.get(field)).orElse(ZERO);
+  }
+
+  private static void putField(StoredObject hash, Bytes field, Bytes value, EventName event) {
+    if (hash.found().isEmpty()) {
+      hash.begin(ObjectType.HASH);
+    }
+    hash.put(field, value);
+    hash.save(event);
+  }
+
+  @Override
+  public RedisReply removeElements(ObjectWrite.RemoveElements command) {
+    EventName event =
+        switch (command.type()) {
+          case HASH -> EventName.HDEL;
+          case SET -> EventName.SREM;
+          default -> EventName.ZREM;
+        };
+    return remove(names.object(command.key(), command.type()), command.elements(), event);
+  }
+
+  private static RedisReply remove(StoredObject object, List<Bytes> elements, EventName event) {
+    long removed = 0;
+    if (object.found().isPresent()) {
+      for (Bytes element : elements) {
+        removed += object.remove(element) ? 1 : 0;
+      }
+    }
+    if (removed > 0) {
+      object.save(event);
+    }
+    return new RedisReply.Number(removed);
+  }
+
+  @Override
+  public RedisReply addMembers(ObjectWrite.AddMembers command) {
+    long added = add(names.made(command.key(), ObjectType.SET), command.members(), EventName.SADD);
+    return new RedisReply.Number(added);
+  }
+
+  private static long add(StoredObject set, List<Bytes> members, EventName event) {
+    long added = 0;
+    for (Bytes member : members) {
+      added += set.put(member, Bytes.EMPTY) ? 1 : 0;
+    }
+    if (added > 0) {
+      set.save(event);
+    }
+    return added;
+  }
+
+  @Override
+  public RedisReply popMembers(PopMembers command) {
+    StoredObject set = names.object(command.key(), ObjectType.SET);
+    boolean one = command.count() == PopMembers.ONE;
+    List<Bytes> members =
+        set
+            .found()
+            .map(found -> new RandomElements(found, command.seed(), names.effort()))
+            .map(random -> random.different(one ? 1 : command.count()))
+            .orElse(List.of())
+            .stream()
+            .map(RandomElements.Element::name)
+            .toList();
+    remove(set, members, EventName.SPOP);
+    List<RedisReply> replies = new ArrayList<>(members.size());
+    members.forEach(member -> replies.add(new RedisReply.Bulk(member)));
+    if (one) {
+      return replies.isEmpty() ? RedisReply.NIL : replies.get(0);
+    }
+    return new RedisReply.Shaped(Shape.SET, replies);
+  }
+
+  @Override
+  public RedisReply moveMember(ObjectWrite.MoveMember command) {
+    StoredObject from = names.object(command.from(), ObjectType.SET);
+    if (from.found().isEmpty()) {
+      return NO;
+    }
+    names.object(command.to(), ObjectType.SET);
+    if (!from.found().get().has(command.member())) {
+      return NO;
+    }
+    if (!command.from().equals(command.to())) {
+      List<Bytes> moved = List.of(command.member());
+      remove(from, moved, EventName.SREM);
+      add(names.made(command.to(), ObjectType.SET), moved, EventName.SADD);
+    }
+    return YES;
+  }
+
+  @Override
+  public RedisReply storeSet(ObjectWrite.StoreSet command) {
+    List<Bytes> members = new ArrayList<>();
+    WorkLimit effort = names.effort();
+    new SetAlgebra(names.found(), command.sets(), effort)
+        .forEach(
+            command.operation(),
+            member -> {
+              effort.take(member);
+              members.add(member);
+              return members.size() <= RedisLimits.KEYS_MAX;
+            });
+    if (members.size() > RedisLimits.KEYS_MAX) {
+      return LimitErrors.MEMBERS_STORED;
+    }
+    if (members.isEmpty()) {
+      names.clear(command.to());
+      return NO;
+    }
+    EventName event =
+        switch (command.operation()) {
+          case INTERSECTION -> EventName.SINTERSTORE;
+          case UNION -> EventName.SUNIONSTORE;
+          case DIFFERENCE -> EventName.SDIFFSTORE;
+        };
+    StoredObject to = new StoredObject(names.context(), command.to());
+    to.replace(ObjectType.SET);
+    return new RedisReply.Number(add(to, members, event));
+  }
+}

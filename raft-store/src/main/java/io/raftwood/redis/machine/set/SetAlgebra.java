@@ -1,0 +1,106 @@
+package io.raftwood.redis.machine.set;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.kv.ObjectType;
+import io.raftwood.kv.object.Elements;
+import io.raftwood.kv.object.FoundObject;
+import io.raftwood.redis.SetOperation;
+import io.raftwood.redis.machine.command.FoundNames;
+import io.raftwood.redis.machine.command.WorkLimit;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** What several sets make. One that does not exist is empty. For one call. */
+final class SetAlgebra {
+  private final List<Optional<FoundObject>> sets = new ArrayList<>();
+  private final WorkLimit effort;
+
+  /** Of the sets {@code names}; refuses what is none. */
+  SetAlgebra(FoundNames found, List<Bytes> names, WorkLimit effort) {
+    this.effort = effort;
+    Map<Bytes, Optional<FoundObject>> known = new HashMap<>();
+    for (Bytes name : names) {
+      Optional<FoundObject> set = found.object(name, ObjectType.SET);
+      sets.add(known.computeIfAbsent(name, first -> set));
+    }
+  }
+
+  /**
+   * Gives {@code taker} the members one after another, each once.
+   *
+   * @param taker says whether it wants more
+   */
+  void forEach(SetOperation operation, Predicate<Bytes> taker) {
+    switch (operation) {
+      case INTERSECTION -> intersect(taker);
+      case DIFFERENCE -> sets.get(0).ifPresent(first -> subtract(first, present(1), taker));
+      case UNION -> unite(taker);
+    }
+  }
+
+  private void unite(Predicate<Bytes> taker) {
+    List<Optional<FoundObject>> present = present(0);
+    // Whatever is taken is kept anyway, and its taker has a limit.
+    Set<Bytes> taken = new HashSet<>();
+    boolean more = true;
+    for (int i = 0; i < present.size() && more; i++) {
+      FoundObject set = present.get(i).orElseThrow();
+      more =
+          effort.isLegacy()
+              ? subtract(set, present.subList(0, i), taker)
+              : walk(set, taken::add, taker);
+    }
+  }
+
+  private void intersect(Predicate<Bytes> taker) {
+    if (sets.stream().anyMatch(Optional::isEmpty)) {
+      return;
+    }
+    List<FoundObject> bySize =
+        present(0).stream()
+            .map(Optional::get)
+            .sorted(Comparator.comparingLong(FoundObject::size))
+            .toList();
+    List<FoundObject> others = bySize.subList(1, bySize.size());
+    walk(bySize.get(0), member -> others.stream().allMatch(other -> has(other, member)), taker);
+  }
+
+  /** The sets from the one at {@code from} on that exist. */
+  private List<Optional<FoundObject>> present(int from) {
+    Stream<Optional<FoundObject>> named = sets.stream().skip(from).filter(Optional::isPresent);
+    // A set that is named again is the same object here, and changes no result.
+    return (effort.isLegacy() ? named : named.distinct()).toList();
+  }
+
+  /** The members of a set that none of the others has; whether more are wanted. */
+  private boolean subtract(
+      FoundObject set, List<Optional<FoundObject>> others, Predicate<Bytes> taker) {
+    return new Difference(set, others, effort).forEach((member, value) -> taker.test(member));
+  }
+
+  private boolean walk(FoundObject set, Predicate<Bytes> wanted, Predicate<Bytes> taker) {
+    try (Elements members = set.all()) {
+      while (members.next()) {
+        effort.look();
+        Bytes member = members.name();
+        if (wanted.test(member) && !taker.test(member)) {
+          return false;
+        }
+      }
+    }
+    return true;
+  }
+
+  private boolean has(FoundObject set, Bytes member) {
+    effort.look();
+    return set.has(member);
+  }
+}

@@ -1,0 +1,216 @@
+package io.raftwood.redis.machine.string;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.change.EventName;
+import io.raftwood.kv.object.FoundKey;
+import io.raftwood.kv.object.StoredKey;
+import io.raftwood.memory.MemoryMeter;
+import io.raftwood.redis.RedisLimits;
+import io.raftwood.redis.RedisNumbers;
+import io.raftwood.redis.RedisReply;
+import io.raftwood.redis.RedisSyntaxException;
+import io.raftwood.redis.machine.command.CommandContext;
+import io.raftwood.redis.syntax.Arguments;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
+/** {@code BITFIELD}: integers of 1 to 64 bits at any bit offset of a string. */
+final class BitfieldCommands {
+  /** The work of parsing an operation, and of reading and writing its bits one by one. */
+  private static final int STEPS_PER_OPERATION = 128;
+
+  private BitfieldCommands() {}
+
+  private enum Action {
+    GET,
+    SET,
+    INCRBY
+  }
+
+  private enum Overflow {
+    WRAP,
+    SAT,
+    FAIL
+  }
+
+  /** An integer within a string, most significant bit first. */
+  private record Field(boolean signed, int bits, long offset) {
+    long max() {
+      return Long.MAX_VALUE >> (Long.SIZE - bits - (signed ? 0 : 1));
+    }
+
+    long min() {
+      return signed ? ~max() : 0;
+    }
+
+    /** How long a string must be to hold it. */
+    int endByte() {
+      return (int) ((offset + bits + 7) >> 3);
+    }
+
+    /** What is left of {@code number} in so many bits. */
+    long wrap(long number) {
+      int unused = Long.SIZE - bits;
+      return signed ? (number << unused) >> unused : number & max();
+    }
+
+    long read(byte[] value) {
+      long number = 0;
+      for (long at = offset; at < offset + bits; at++) {
+        int index = (int) (at >> 3);
+        number = (number << 1) | (index < value.length ? (value[index] >> (7 - (at & 7))) & 1 : 0);
+      }
+      return wrap(number);
+    }
+
+    void write(byte[] value, long number) {
+      for (long at = offset; at < offset + bits; at++) {
+        int index = (int) (at >> 3);
+        int mask = 0x80 >> (at & 7);
+        boolean set = ((number >> (offset + bits - 1 - at)) & 1) != 0;
+        value[index] = (byte) (set ? value[index] | mask : value[index] & ~mask);
+      }
+    }
+  }
+
+  private record Operation(Action action, Field field, long operand, Overflow overflow) {
+    boolean writes() {
+      return action != Action.GET;
+    }
+
+    RedisReply run(byte[] value) {
+      long old = field.read(value);
+      if (!writes()) {
+        return new RedisReply.Number(old);
+      }
+      long base = action == Action.SET ? 0 : old;
+      long result = field.wrap(base + operand);
+      // A sum beyond 64 bits seems to fit, but lies on the wrong side of its base.
+      boolean fits = result == base + operand && (result < base) == (operand < 0);
+      if (!fits && overflow == Overflow.FAIL) {
+        return RedisReply.NIL;
+      }
+      if (!fits && overflow == Overflow.SAT) {
+        result = saturatesUpward() ? field.max() : field.min();
+      }
+      field.write(value, result);
+      return new RedisReply.Number(action == Action.SET ? old : result);
+    }
+
+    /**
+     * For {@code SET}, Redis takes a negative number as a huge one if the field is unsigned, or if
+     * its distance from the maximum does not fit into 64 bits.
+     */
+    private boolean saturatesUpward() {
+      return operand > 0
+          || (action == Action.SET && (!field.signed() || field.max() - operand < 0));
+    }
+  }
+
+  static RedisReply bitfield(CommandContext context, Arguments arguments) {
+    Bytes name = arguments.key();
+    List<Operation> operations = operations(context, arguments);
+    int length = 0;
+    for (Operation operation : operations) {
+      if (operation.writes()) {
+        Field field = operation.field();
+        BitmapCommands.requireOffset(
+            field.offset() + field.bits() - 1, BitmapCommands.WRITABLE_BITS);
+        length = Math.max(length, field.endByte());
+      }
+    }
+    StoredKey key = context.stored().key(name);
+    byte[] old = key.found().map(FoundKey::value).orElse(Bytes.EMPTY).unsafeArray();
+    MemoryMeter.useValue(length);
+    byte[] value = Arrays.copyOf(old, Math.max(old.length, length));
+    List<RedisReply> replies = new ArrayList<>(operations.size());
+    // As in Redis, a write counts even if a later one undoes it, and not if it has failed.
+    boolean changed = false;
+    for (Operation operation : operations) {
+      long before = operation.field().read(value);
+      RedisReply reply = operation.run(value);
+      boolean wrote = operation.writes() && !reply.equals(RedisReply.NIL);
+      changed |= wrote && (value.length > old.length || operation.field().read(value) != before);
+      replies.add(reply);
+    }
+    if (!Arrays.equals(old, value)) {
+      key.write(Bytes.wrap(value), key.found().map(FoundKey::expiryMillis).orElse(0L));
+    }
+    if (changed) {
+      key.report(EventName.SETBIT);
+    }
+    return new RedisReply.Array(replies);
+  }
+
+  static RedisReply bitfieldReadOnly(CommandContext context, Arguments arguments) {
+    Bytes key = arguments.key();
+    List<Operation> operations = operations(context, arguments);
+    if (operations.stream().anyMatch(Operation::writes)) {
+      throw RedisSyntaxException.of("BITFIELD_RO only supports the GET subcommand");
+    }
+    return run(
+        operations,
+        context.found().key(key).map(FoundKey::value).orElse(Bytes.EMPTY).unsafeArray());
+  }
+
+  private static RedisReply run(List<Operation> operations, byte[] value) {
+    List<RedisReply> replies = new ArrayList<>(operations.size());
+    operations.forEach(operation -> replies.add(operation.run(value)));
+    return new RedisReply.Array(replies);
+  }
+
+  private static List<Operation> operations(CommandContext context, Arguments arguments) {
+    List<Operation> operations = new ArrayList<>();
+    Overflow overflow = Overflow.WRAP;
+    while (arguments.hasNext()) {
+      context.account().steps(STEPS_PER_OPERATION);
+      switch (arguments.option()) {
+        case "get" -> operations.add(operation(Action.GET, overflow, arguments));
+        case "set" -> operations.add(operation(Action.SET, overflow, arguments));
+        case "incrby" -> operations.add(operation(Action.INCRBY, overflow, arguments));
+        case "overflow" -> overflow = overflow(arguments.option());
+        default -> throw arguments.syntaxError();
+      }
+      if (operations.size() > RedisLimits.KEYS_MAX) {
+        throw RedisSyntaxException.of(
+            "BITFIELD has at most " + RedisLimits.KEYS_MAX + " operations");
+      }
+    }
+    return operations;
+  }
+
+  private static Operation operation(Action action, Overflow overflow, Arguments arguments) {
+    if (arguments.left() < (action == Action.GET ? 2 : 3)) {
+      throw arguments.syntaxError();
+    }
+    Field field = field(arguments.any(), arguments.any());
+    return new Operation(action, field, action == Action.GET ? 0 : arguments.number(), overflow);
+  }
+
+  private static Overflow overflow(String option) {
+    return switch (option) {
+      case "wrap" -> Overflow.WRAP;
+      case "sat" -> Overflow.SAT;
+      case "fail" -> Overflow.FAIL;
+      default -> throw RedisSyntaxException.of("Invalid OVERFLOW type specified");
+    };
+  }
+
+  /** From a type such as {@code i16}, and an offset in bits or, after {@code #}, in fields. */
+  private static Field field(Bytes type, Bytes offset) {
+    boolean signed = type.startsWith(Bytes.of('i'));
+    long bits =
+        signed || type.startsWith(Bytes.of('u')) ? RedisNumbers.whole(type.slice(1)).orElse(0) : 0;
+    if (bits < 1 || bits > (signed ? Long.SIZE : Long.SIZE - 1)) {
+      throw RedisSyntaxException.of(
+          "Invalid bitfield type. Use something like i16 u8. Note that u64 is not supported but i64 is.");
+    }
+    boolean inFields = offset.startsWith(Bytes.of('#'));
+    long index = RedisNumbers.whole(inFields ? offset.slice(1) : offset).orElse(-1);
+    long first =
+        BitmapCommands.requireOffset(index, BitmapCommands.READABLE_BITS) * (inFields ? bits : 1);
+    return new Field(
+        signed, (int) bits, BitmapCommands.requireOffset(first, BitmapCommands.READABLE_BITS));
+  }
+}

@@ -1,0 +1,172 @@
+package io.raftwood.redis.machine.zset;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.kv.ObjectType;
+import io.raftwood.kv.ScoreValue;
+import io.raftwood.kv.object.Elements;
+import io.raftwood.kv.object.FoundObject;
+import io.raftwood.redis.Combination;
+import io.raftwood.redis.Combination.Kind;
+import io.raftwood.redis.Combination.Sum;
+import io.raftwood.redis.SortedSetWrite.Scored;
+import io.raftwood.redis.machine.command.FoundNames;
+import io.raftwood.redis.machine.command.WorkLimit;
+import io.raftwood.redis.machine.set.Difference;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.Set;
+
+/** What sorted sets and sets make together. One that does not exist is empty. For one call. */
+final class SortedSetAlgebra {
+  private static final Set<ObjectType> SETS = EnumSet.of(ObjectType.SORTED_SET, ObjectType.SET);
+
+  private static final Comparator<Scored> ORDER =
+      Comparator.comparingDouble(Scored::score).thenComparing(Scored::member);
+
+  private final List<Source> sources = new ArrayList<>();
+  private final Kind kind;
+  private final Sum sum;
+  private final WorkLimit effort;
+
+  /** Refuses what is no set. */
+  SortedSetAlgebra(FoundNames names, Combination combination, WorkLimit effort) {
+    this.kind = combination.kind();
+    this.sum = combination.sum();
+    this.effort = effort;
+    for (int i = 0; i < combination.keys().size(); i++) {
+      double weight = combination.weights().isEmpty() ? 1 : combination.weights().get(i);
+      sources.add(new Source(names.object(combination.keys().get(i), SETS), weight));
+    }
+    if (kind != Kind.DIFFERENCE) {
+      // As Redis does: where scores are added, their order can show in the last digit.
+      sources.sort(Comparator.comparingLong(Source::size));
+    }
+  }
+
+  /** A set with the factor for its scores. */
+  private record Source(Optional<FoundObject> set, double weight) {
+    long size() {
+      return set.map(FoundObject::size).orElse(0L);
+    }
+
+    /** The score of a member, which a plain set does not keep. */
+    double score(Bytes value) {
+      double score = value.isEmpty() ? 1 : ScoreValue.score(value);
+      return weight * score;
+    }
+  }
+
+  /** The members of the result with their scores, in their order. */
+  List<Scored> members() {
+    List<Scored> members = new ArrayList<>();
+    if (kind == Kind.UNION) {
+      union().forEach((member, score) -> members.add(new Scored(score, member)));
+    } else if (kind == Kind.DIFFERENCE) {
+      subtract(members);
+    } else {
+      intersect(Long.MAX_VALUE, members);
+    }
+    members.sort(ORDER);
+    return members;
+  }
+
+  /** How many members an intersection has; stops at {@code limit}. */
+  long count(long limit) {
+    List<Scored> members = new ArrayList<>();
+    intersect(limit, members);
+    return members.size();
+  }
+
+  private Map<Bytes, Double> union() {
+    Map<Bytes, Double> scores = new HashMap<>();
+    for (Source source : sources) {
+      if (source.set().isEmpty()) {
+        continue;
+      }
+      try (Elements elements = source.set().get().all()) {
+        while (elements.next()) {
+          effort.look();
+          Bytes member = elements.name();
+          double score = numberOr0(source.score(elements.value()));
+          if (!scores.containsKey(member)) {
+            effort.take(member);
+          }
+          scores.merge(member, score, this::together);
+        }
+      }
+    }
+    return scores;
+  }
+
+  /** Looks for the members of the first set in all others. */
+  private void intersect(long limit, List<Scored> taken) {
+    Source first = sources.get(0);
+    if (first.set().isEmpty()) {
+      return;
+    }
+    try (Elements elements = first.set().get().all()) {
+      while (taken.size() < limit && elements.next()) {
+        effort.look();
+        Bytes member = elements.name();
+        double own = numberOr0(first.score(elements.value()));
+        OptionalDouble score = common(member, own);
+        if (score.isPresent()) {
+          effort.take(member);
+          taken.add(new Scored(score.getAsDouble(), member));
+        }
+      }
+    }
+  }
+
+  private void subtract(List<Scored> taken) {
+    Source first = sources.get(0);
+    if (first.set().isEmpty()) {
+      return;
+    }
+    List<Optional<FoundObject>> others =
+        sources.stream()
+            .skip(1)
+            .map(Source::set)
+            .filter(set -> set.isPresent() || effort.isLegacy())
+            .toList();
+    new Difference(first.set().get(), others, effort)
+        .forEach(
+            (member, value) -> {
+              effort.take(member);
+              return taken.add(new Scored(numberOr0(first.score(value)), member));
+            });
+  }
+
+  /** The score of a member if all others have it, too. */
+  private OptionalDouble common(Bytes member, double own) {
+    double score = own;
+    for (Source other : sources.subList(1, sources.size())) {
+      effort.look();
+      Optional<Bytes> value = other.set().flatMap(set -> set.get(member));
+      if (value.isEmpty()) {
+        return OptionalDouble.empty();
+      }
+      score = together(score, other.score(value.get()));
+    }
+    return OptionalDouble.of(score);
+  }
+
+  private double together(double one, double other) {
+    return switch (sum) {
+      case SUM -> numberOr0(one + other);
+      case LEAST -> other < one ? other : one;
+      case GREATEST -> other > one ? other : one;
+    };
+  }
+
+  /** What infinite scores make may be no number; for Redis it is 0 then. */
+  private static double numberOr0(double score) {
+    return Double.isNaN(score) ? 0 : score + 0.0;
+  }
+}

@@ -1,0 +1,2 @@
+/** Redis commands on sorted sets. */
+package io.raftwood.redis.machine.zset;

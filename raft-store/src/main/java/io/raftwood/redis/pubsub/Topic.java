@@ -1,0 +1,56 @@
+package io.raftwood.redis.pubsub;
+
+import io.raftwood.bytes.Bytes;
+import io.raftwood.kv.KvLimits;
+import io.raftwood.redis.GlobPattern;
+import io.raftwood.redis.RedisSyntaxException;
+import java.util.function.LongConsumer;
+
+/** What one can subscribe to. */
+public record Topic(Kind kind, Bytes name) implements Comparable<Topic> {
+  /** Room for the notifications of the longest key. */
+  public static final int CHANNEL_BYTES_MAX = KvLimits.KEY_BYTES_MAX + 64;
+
+  /** The longest pattern. */
+  public static final int PATTERN_BYTES_MAX = 1024;
+
+  /** Ordinals are part of the format. */
+  public enum Kind {
+    /** What {@code PUBLISH} sends to the name. */
+    CHANNEL,
+    /** What it sends to any channel that the name matches. */
+    PATTERN,
+    /** What {@code SPUBLISH} sends to the name. */
+    SHARD
+  }
+
+  /**
+   * Returns this topic if a client may name it.
+   *
+   * @throws RedisSyntaxException when the name is too long
+   */
+  public Topic checked() {
+    int most = isPattern() ? PATTERN_BYTES_MAX : CHANNEL_BYTES_MAX;
+    if (name.length() > most) {
+      throw RedisSyntaxException.of(
+          "a %s has at most %d bytes, not %d"
+              .formatted(isPattern() ? "pattern" : "channel", most, name.length()));
+    }
+    return this;
+  }
+
+  /** Whether its name is a pattern. */
+  public boolean isPattern() {
+    return kind == Kind.PATTERN;
+  }
+
+  /** As in Redis, only the empty pattern matches the empty channel; {@code *} does not. */
+  public static boolean matches(GlobPattern pattern, Bytes channel, LongConsumer meter) {
+    return channel.isEmpty() ? pattern.text().isEmpty() : pattern.matches(channel, meter);
+  }
+
+  @Override
+  public int compareTo(Topic other) {
+    return kind == other.kind ? name.compareTo(other.name) : kind.compareTo(other.kind);
+  }
+}
