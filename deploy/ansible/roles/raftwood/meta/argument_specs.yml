@@ -76,7 +76,7 @@ argument_specs:
         description: Java heap, as for -Xmx.
       raftwood_memory_max:
         type: str
-        description: The unit's MemoryMax, or empty. What a node needs must fit (docs/operations/runbook.md, Sizing).
+        description: The unit's MemoryMax, or empty. What a node needs must fit (docs/operations/sizing.md, A node).
       raftwood_settings:
         type: dict
         description: Further settings of docs/operations/configuration.md, nested as in the YAML file; they win.

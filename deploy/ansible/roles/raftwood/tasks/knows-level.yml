@@ -19,5 +19,5 @@
       or (raftwood_status.stdout | from_json).featureLevel | default(1) | int == 1
     fail_msg: >-
       The cluster's feature level was raised since {{ raftwood_release }} was in use: this release cannot read its data. See
-      docs/operations/runbook.md, Roll back.
+      docs/operations/upgrades.md, Roll back.
     quiet: true
