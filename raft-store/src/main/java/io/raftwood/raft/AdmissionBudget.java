@@ -10,7 +10,6 @@ public final class AdmissionBudget {
   private final long bytesMax;
   private final AtomicLong used = new AtomicLong();
 
-  /** A budget of {@code bytesMax} bytes, at least 1. */
   public AdmissionBudget(long bytesMax) {
     if (bytesMax < 1) {
       throw new IllegalArgumentException("a budget has at least 1 byte, not " + bytesMax);
@@ -19,8 +18,8 @@ public final class AdmissionBudget {
   }
 
   /**
-   * Takes {@code bytes} if they fit. Something larger than the whole budget is let in alone, when
-   * nothing else is in flight: it could never get in otherwise.
+   * Acquires {@code bytes} if they fit. A request larger than the whole budget is admitted when
+   * nothing else is in flight, or it would never be.
    */
   public boolean tryAcquire(long bytes) {
     while (true) {
@@ -39,7 +38,6 @@ public final class AdmissionBudget {
     used.addAndGet(-bytes);
   }
 
-  /** Bytes in flight now. */
   public long used() {
     return used.get();
   }

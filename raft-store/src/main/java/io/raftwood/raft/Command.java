@@ -4,12 +4,11 @@ import io.raftwood.bytes.Bytes;
 import java.util.Optional;
 
 /**
- * One command on its way into the log.
+ * An encoded write, to be proposed to a group.
  *
- * @param family the machine's tag, 0..255; 0 is the kernel's own (barrier), 255 a bundle
+ * @param family the state machine's tag, 0..255; 0 is the kernel's own (barrier), 255 a bundle
  * @param idempotencyKey 1..128 bytes chosen by the client: a second command with the same key
- *     within ten minutes of replicated time is not applied again but answered with the first one's
- *     result
+ *     within ten minutes of replicated time is not applied again but gets the first one's result
  * @param payload the command, encoded by its family's codec
  * @param slotEpoch the group's {@link Ownership#epoch} by which it was routed
  */

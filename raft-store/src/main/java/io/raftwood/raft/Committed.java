@@ -15,7 +15,7 @@ public record Committed(Bytes result, long index) {
    */
   public static final Bytes UNDONE = Bytes.of(0xff);
 
-  /** The result of a copy of a command with a {@link RetryKey} whose own result is not kept. */
+  /** The result of a duplicate command with a {@link RetryKey} whose original result is gone. */
   public static final Bytes FORGOTTEN = Bytes.of(0xff, 1);
 
   /** The result of a command that was routed by another slot epoch, and so not applied. */

@@ -7,12 +7,10 @@ package io.raftwood.raft;
 public final class CorruptEntryException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  /** States what could not be decoded. */
   public CorruptEntryException(String message, Throwable cause) {
     super(message, cause);
   }
 
-  /** States what could not be decoded. */
   public CorruptEntryException(String message) {
     super(message);
   }

@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 public final class Crossings {
   private static final long PERIOD_NANOS = Duration.ofHours(6).toNanos();
 
-  /** With the current one: a day's jobs are always included. */
+  /** Including the current period, so that daily jobs are always covered. */
   private static final int PERIODS = 5;
 
   private static final int NAMED_MAX = 8;
@@ -32,7 +32,7 @@ public final class Crossings {
 
   private record Series(String command, SlotRule rule) {}
 
-  /** Answers under the cluster's present {@code rule}. */
+  /** Reports the counts under the cluster's current {@code rule}. */
   public Crossings(Supplier<SlotRule> rule, LongSupplier nanoClock) {
     this.rule = rule;
     this.nanoClock = nanoClock;

@@ -3,27 +3,25 @@ package io.raftwood.raft;
 import java.time.Duration;
 
 /**
- * A point of the monotonic clock until which an answer is of use.
+ * The deadline of a request, on the monotonic clock.
  *
  * @param nanoTime in the scale of {@link System#nanoTime}
  */
 public record Deadline(long nanoTime) {
-  /** {@code duration} from now. */
   public static Deadline after(Duration duration) {
     return new Deadline(System.nanoTime() + duration.toNanos());
   }
 
-  /** Nanoseconds left; zero or negative when it has passed. */
+  /** Nanoseconds left; zero or negative after the deadline. */
   public long remainingNanos() {
     return nanoTime - System.nanoTime();
   }
 
-  /** Milliseconds left, rounded up; zero when it has passed. */
+  /** Milliseconds left, rounded up; zero after the deadline. */
   public long remainingMillis() {
     return Math.max(0, (remainingNanos() + 999_999) / 1_000_000);
   }
 
-  /** Whether it has passed. */
   public boolean passed() {
     return remainingNanos() <= 0;
   }

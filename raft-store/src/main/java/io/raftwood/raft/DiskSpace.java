@@ -2,28 +2,28 @@ package io.raftwood.raft;
 
 import java.util.Locale;
 
-/** How much room a disk has for more, from much to none; what a node does follows from it. */
+/** The level of free disk space, from most to least. It decides which writes a node accepts. */
 public enum DiskSpace {
   /** Enough. */
   AMPLE,
-  /** Somebody should see to it; nothing is refused. */
+  /** An operator should act; nothing is refused yet. */
   SHORT,
-  /** What adds data is refused; deletes go on, in the reserve that is left for them. */
+  /** Writes that add data are refused; deletes go on, using the reserve. */
   FULL,
-  /** The reserve is nearly spent: deletes are refused, too, until there is some again. */
+  /** The reserve is nearly spent: deletes are refused too, until space is freed. */
   EXHAUSTED;
 
-  /** Whether there is no more room than in {@code other}. */
+  /** Whether this level has no more free space than {@code other}. */
   public boolean atMost(DiskSpace other) {
     return compareTo(other) >= 0;
   }
 
-  /** The one of the two with less room. */
+  /** The level with less free space. */
   public DiskSpace orLess(DiskSpace other) {
     return atMost(other) ? this : other;
   }
 
-  /** The word shown to operators. */
+  /** The name shown to operators. */
   public String word() {
     return name().toLowerCase(Locale.ROOT);
   }

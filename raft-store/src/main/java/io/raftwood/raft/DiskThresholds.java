@@ -1,8 +1,8 @@
 package io.raftwood.raft;
 
 /**
- * Where one {@link DiskSpace} ends and the next begins. What was entered is left only a quarter of
- * the threshold later, so that a disk near one does not go back and forth. Immutable.
+ * The thresholds between {@link DiskSpace} levels. A level is left only at a quarter more free
+ * space than its threshold, so that it does not flap. Immutable.
  *
  * <p>On a small file system no threshold is above a share of it: a half for {@link
  * DiskSpace#SHORT}, a quarter for {@link DiskSpace#FULL}. {@link DiskSpace#EXHAUSTED} begins at a
@@ -19,7 +19,7 @@ public record DiskThresholds(long alarmFreeBytes, long minFreeBytes, long quotaB
   private static final int EXHAUSTED_SHARE = 4;
   private static final int SLACK_SHARE = 4;
 
-  /** What compactions leave to the log at least. */
+  /** The minimum free space that compactions leave for the log. */
   private static final long WRITERS_BYTES = 4 << 20;
 
   private static final double QUOTA_SHORT = 0.90;
@@ -34,15 +34,14 @@ public record DiskThresholds(long alarmFreeBytes, long minFreeBytes, long quotaB
   }
 
   /**
-   * What a disk has.
+   * A measurement of a disk.
    *
-   * @param freeBytes that this process may still use
-   * @param totalBytes its size
-   * @param usedBytes by what counts against the quota; whatever without one
+   * @param freeBytes available to this process
+   * @param usedBytes counted against the quota; ignored without one
    */
   public record Disk(long freeBytes, long totalBytes, long usedBytes) {}
 
-  /** The room on {@code disk}, where there was {@code before}. */
+  /** The level of {@code disk}, whose previous level was {@code before}. */
   public DiskSpace judge(DiskSpace before, Disk disk) {
     DiskSpace least = DiskSpace.AMPLE;
     for (DiskSpace space : DiskSpace.values()) {
@@ -82,8 +81,8 @@ public record DiskThresholds(long alarmFreeBytes, long minFreeBytes, long quotaB
   }
 
   /**
-   * Bytes that compactions may take of {@code disk} without making a write fail that succeeds while
-   * there is {@code space}. A full disk gives them its reserve, since only they make room again.
+   * Bytes of {@code disk} that compactions may use without failing a write that {@code space}
+   * allows. On a full disk they get the reserve, since only they can free space.
    */
   public long compactionBytes(DiskSpace space, Disk disk) {
     return Math.max(
@@ -93,7 +92,7 @@ public record DiskThresholds(long alarmFreeBytes, long minFreeBytes, long quotaB
             : spareBytes(disk) - WRITERS_BYTES);
   }
 
-  /** The quota is a wish, not the end of the disk: beyond it deletes go on. */
+  /** The quota is a soft limit: deletes go on beyond it. */
   private static double quotaShare(DiskSpace space, boolean entered) {
     switch (space) {
       case SHORT:

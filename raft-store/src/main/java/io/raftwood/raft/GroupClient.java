@@ -5,26 +5,24 @@ import io.raftwood.raft.failure.ReplicationException;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Brings encoded commands and queries to the group that owns a slot (see {@code routing}).
- * Thread-safe; no method blocks. Futures fail with a {@link ReplicationException} only.
+ * A client that sends encoded commands and queries to the group that owns a slot (see {@code
+ * routing}). Thread-safe; no method blocks. Futures fail with a {@link ReplicationException} only.
  */
 public interface GroupClient {
-  /** Carries out an encoded command of {@code family} in the group that owns {@code slot}. */
+  /** Executes an encoded command of {@code family} in the group that owns {@code slot}. */
   CompletableFuture<Replicated<Bytes>> write(
       int slot, int family, Bytes command, RequestOptions options);
 
-  /**
-   * The same in the group of {@code key}. A client that knows no cluster map hashes whole names.
-   */
+  /** Writes to the group of {@code key}. Without a cluster map, whole names are hashed. */
   default CompletableFuture<Replicated<Bytes>> write(
       RoutingKey key, int family, Bytes command, RequestOptions options) {
     return write(key.placement(SlotRule.WHOLE_NAME), family, command, options);
   }
 
-  /** Answers a query in the group that owns {@code slot}. */
+  /** Evaluates a query in the group that owns {@code slot}. */
   CompletableFuture<Replicated<Bytes>> read(int slot, Query query, RequestOptions options);
 
-  /** The same in the group of {@code key}. */
+  /** Evaluates a query in the group that owns {@code key}. */
   default CompletableFuture<Replicated<Bytes>> read(
       RoutingKey key, Query query, RequestOptions options) {
     return read(key.placement(SlotRule.WHOLE_NAME), query, options);

@@ -13,13 +13,12 @@ import java.util.concurrent.CompletableFuture;
  * ReplicaStatus} shows it.
  */
 public interface GroupControl {
-  /** In the message of a failure that changed nothing, because a like operation is under way. */
+  /** Marks the message of a failure that changed nothing because another change is in progress. */
   String BUSY = "(EBUSY)";
 
   /** Adds a replica that follows without a vote. */
   CompletableFuture<Void> addLearner(PeerId peer);
 
-  /** Removes a learner. */
   CompletableFuture<Void> removeLearner(PeerId peer);
 
   /**
@@ -40,6 +39,6 @@ public interface GroupControl {
    */
   CompletableFuture<Void> voteAlone();
 
-  /** Takes a snapshot now; on any replica. Completes with it. */
+  /** Takes a snapshot now, on any replica; completes when it is stored. */
   CompletableFuture<Void> snapshot();
 }

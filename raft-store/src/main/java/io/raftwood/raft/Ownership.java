@@ -6,7 +6,8 @@ import io.raftwood.level.FeatureLevel;
 import java.util.List;
 
 /**
- * Which slots a group serves, by its own replicated state. The cluster map only helps to find it.
+ * A group's slot ownership, from its own replicated state. The cluster map only helps to find the
+ * group.
  *
  * @param slots those that it serves
  * @param rule what places a name in a slot
@@ -30,7 +31,7 @@ public record Ownership(
 
   public static final int NO_CUT = 0;
 
-  /** Of a group that has never prepared a split: it serves whatever is routed to it. */
+  /** The ownership before any split was prepared: the group serves all that is routed to it. */
   public static final Ownership INITIAL =
       new Ownership(SlotRange.ALL, SlotRule.WHOLE_NAME, 0, 0, NO_CUT, false);
 
@@ -45,7 +46,7 @@ public record Ownership(
               f.flag(Ownership::hasSplit),
               f.flag(Ownership::fenced));
 
-  /** While the rule is not about to change. */
+  /** An ownership that is not fenced. */
   public Ownership(
       SlotRange slots, SlotRule rule, int epoch, long revision, int cut, boolean hasSplit) {
     this(slots, rule, epoch, revision, cut, hasSplit, false);

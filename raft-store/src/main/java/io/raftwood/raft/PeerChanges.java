@@ -4,29 +4,29 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Changes of a group's configuration that are asked for over the Raft port, peer by peer, as
- * clients of JRaft's {@code CliService} do. They become the wanted placement and are carried out as
- * any other change of it. Thread-safe; nothing blocks; futures never fail.
+ * Membership changes requested over the Raft port by clients of JRaft's {@code CliService}. They
+ * become the desired placement and are executed like any other change of it. Thread-safe; nothing
+ * blocks; futures never fail.
  */
 public interface PeerChanges {
-  /** Has {@code peer} vote in {@code group} as well. */
+  /** Adds {@code peer} to the voters of {@code group}. */
   CompletableFuture<Outcome> add(String group, PeerId peer);
 
-  /** Has {@code peer} vote in {@code group} no longer. */
+  /** Removes {@code peer} from the voters of {@code group}. */
   CompletableFuture<Outcome> remove(String group, PeerId peer);
 
-  /** Has {@code voters}, the first of which is to lead, and nobody else vote in {@code group}. */
+  /** Replaces the voters of {@code group}; the first of {@code voters} is to lead. */
   CompletableFuture<Outcome> change(String group, List<PeerId> voters);
 
-  /** Has {@code peer}, one of its voters, lead {@code group}, now and whenever it can. */
+  /** Makes the voter {@code peer} the leader of {@code group}, now and whenever it can be. */
   CompletableFuture<Outcome> lead(String group, PeerId peer);
 
-  /** What became of a change. */
+  /** The outcome of a change. */
   sealed interface Outcome {
     /**
-     * It is carried out.
+     * The change is complete.
      *
-     * @param before the voters that were wanted before
+     * @param before the voters desired before
      * @param after the voters now
      */
     record Done(List<PeerId> before, List<PeerId> after) implements Outcome {
@@ -39,7 +39,7 @@ public interface PeerChanges {
     /** Nothing was changed, because of {@code reason}. */
     record Refused(String reason) implements Outcome {}
 
-    /** It is wanted now and goes on by itself, but is not carried out yet. */
+    /** The change was accepted and continues in the background. */
     record UnderWay(String reason) implements Outcome {}
   }
 }

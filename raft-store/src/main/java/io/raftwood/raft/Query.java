@@ -3,10 +3,10 @@ package io.raftwood.raft;
 import io.raftwood.bytes.Bytes;
 
 /**
- * A question to a group's state.
+ * An encoded read of a group's state.
  *
- * @param family the machine's tag; 255 for a bundle
- * @param payload the question, encoded by its family's codec
+ * @param family the state machine's tag; 255 for a bundle
+ * @param payload encoded by the family's codec
  * @param slotEpoch the group's {@link Ownership#epoch} by which it was routed
  */
 public record Query(int family, Bytes payload, int slotEpoch) {

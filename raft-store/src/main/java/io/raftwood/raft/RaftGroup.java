@@ -19,12 +19,11 @@ import java.util.concurrent.Executor;
  * <p>Futures fail with a {@link ReplicationException} only.
  */
 public interface RaftGroup {
-  /** The group's name. */
   String group();
 
   /**
-   * Whether this replica leads, as far as it knows. If not, what only a leader does would fail with
-   * {@link NotLeaderException}: whoever looks first spares the exception.
+   * Whether this replica leads, as far as it knows. Checking first avoids the cost of a {@link
+   * NotLeaderException}.
    */
   boolean leads();
 
@@ -52,17 +51,17 @@ public interface RaftGroup {
   CompletableFuture<Committed> propose(Command command, Deadline deadline);
 
   /**
-   * Answers a query. With {@link ReadConsistency#LOCAL}, and with {@code LEASE} while the lease
-   * holds, the future is complete on return (answered on the calling thread); else the query runs
+   * Evaluates a query. With {@link ReadConsistency#LOCAL}, and with {@code LEASE} while the lease
+   * holds, the future is complete on return (evaluated on the calling thread); else the query runs
    * on {@code executor} once a read index is reached. That must have threads of its own: read
    * indexes arrive on network threads.
    *
    * <p>Only the leader serves {@code LEASE}: others fail with {@link NotLeaderException}. Any voter
    * serves {@code LINEARIZABLE}. Fails with {@link GroupUnavailableException} when no quorum
-   * answers before the deadline.
+   * replies before the deadline.
    *
-   * <p>A leader that meets a record which has ended by its clock first commits an entry that moves
-   * the time, and answers on {@code executor}. A follower cannot; it says so in {@link
+   * <p>A leader that meets a record which has expired by its clock first commits an entry that
+   * moves the time, and runs the query on {@code executor}. A follower cannot; it says so in {@link
    * QueryResult#consistency}.
    */
   CompletableFuture<QueryResult> query(
@@ -73,6 +72,5 @@ public interface RaftGroup {
     return false;
   }
 
-  /** What this replica knows of its group now. */
   ReplicaStatus status();
 }

@@ -3,14 +3,14 @@ package io.raftwood.raft;
 import java.util.function.Supplier;
 
 /**
- * The room that a replica has for more. Both are cheap, answer at once and from any thread.
+ * The disk space levels that concern a replica. Both suppliers are cheap, non-blocking and
+ * thread-safe.
  *
- * @param here of this node's disk
- * @param group of the group: that of its leader's disk, or what a quorum of its voters has, if that
- *     is less
+ * @param here the level of this node's disk
+ * @param group the level of the leader's disk, or of a quorum of the voters if that is lower
  */
 public record ReplicaDiskSpace(Supplier<DiskSpace> here, Supplier<DiskSpace> group) {
-  /** As much as is wanted: what is kept in memory only, or a test. */
+  /** Always ample: for in-memory groups and tests. */
   public static final ReplicaDiskSpace AMPLE =
       new ReplicaDiskSpace(() -> DiskSpace.AMPLE, () -> DiskSpace.AMPLE);
 }

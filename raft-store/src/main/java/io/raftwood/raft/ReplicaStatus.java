@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What one replica knows of its group.
+ * The status of a group, as one replica sees it.
  *
  * @param group the group's name
  * @param role what it is now
@@ -31,7 +31,7 @@ public record ReplicaStatus(
     List<PeerId> voters,
     List<PeerId> learners) {
 
-  /** What a replica can be. */
+  /** A replica's Raft role. */
   public enum Role {
     /** Accepts proposals. */
     LEADER,

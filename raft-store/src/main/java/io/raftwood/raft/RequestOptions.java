@@ -6,16 +6,16 @@ import java.util.OptionalInt;
 import java.util.concurrent.Executor;
 
 /**
- * What travels beside a request.
+ * The options of a request.
  *
  * @param consistency asked of a read; ignored by writes
- * @param staleFallback whether a {@link ReadConsistency#LEASE} read may be answered from any
- *     replica (marked stale) when no leader answers in time
- * @param deadline when the answer is no longer of use
+ * @param staleFallback whether a {@link ReadConsistency#LEASE} read may be served by any replica
+ *     (marked stale) when no leader replies in time
+ * @param deadline when the reply is no longer of use
  * @param idempotencyKey of a write, see {@link Command#idempotencyKey}
  * @param executor where the future completes and deferred reads run; must not block, nor run tasks
  *     on the thread that brings them, which other nodes' messages need
- * @param bundle what the request travels with; it does not leave before {@link Bundle#send}
+ * @param bundle the request's bundle, which is not sent before {@link Bundle#send}
  * @param plannedAt the cluster's slot epoch, if the request relies on the groups of that time. It
  *     fails with {@code SlotsMovedException} if its group has split since; any other request
  *     follows its slot
@@ -46,7 +46,7 @@ public record RequestOptions(
         OptionalInt.empty());
   }
 
-  /** Options of a request that travels alone. */
+  /** Options of a request without a bundle. */
   public RequestOptions(
       ReadConsistency consistency,
       boolean staleFallback,
@@ -56,7 +56,7 @@ public record RequestOptions(
     this(consistency, staleFallback, deadline, idempotencyKey, executor, Optional.empty());
   }
 
-  /** These options for a request that travels alone. */
+  /** These options without the bundle. */
   public RequestOptions alone() {
     return new RequestOptions(
         consistency,

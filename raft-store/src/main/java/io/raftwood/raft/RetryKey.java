@@ -8,8 +8,8 @@ import java.util.Optional;
 
 /**
  * An idempotency key that a node makes for a client that cannot send one. A writer has one command
- * under way at a time, so a group keeps only the result of its latest, and ignores late copies of
- * earlier ones.
+ * in flight at a time, so a group keeps only the result of its latest, and ignores late duplicates
+ * of earlier ones.
  *
  * @param writer {@link #WRITER_BYTES} that no other process uses
  * @param sequence grows with each command of the writer
@@ -21,7 +21,7 @@ public record RetryKey(Bytes writer, long sequence) {
   /** Length of a writer's ID. */
   public static final int WRITER_BYTES = 18;
 
-  /** Longest result that is kept; a copy of a command with a longer one learns nothing. */
+  /** Largest result that is kept; a duplicate of a command with a larger one gets no result. */
   public static final int RESULT_BYTES_MAX = 64 << 10;
 
   /** No HTTP header holds a zero byte. */

@@ -2,7 +2,7 @@ package io.raftwood.raft;
 
 import io.raftwood.bytes.Bytes;
 
-/** What a request is routed by. The router asks it at each attempt, since the rule can change. */
+/** The routing key of a request. It is evaluated at each attempt, since the rule can change. */
 @FunctionalInterface
 public interface RoutingKey {
   /**

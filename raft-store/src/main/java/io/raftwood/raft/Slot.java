@@ -8,7 +8,6 @@ import io.raftwood.bytes.Bytes;
  * "Slots").
  */
 public final class Slot {
-  /** Number of slots. */
   public static final int COUNT = 1024;
 
   private Slot() {}

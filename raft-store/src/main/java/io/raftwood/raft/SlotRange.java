@@ -6,10 +6,9 @@ import io.raftwood.bytes.Layout;
  * A range of slots.
  *
  * @param from the first one, 0..1024
- * @param to the one behind the last, {@code from}..1024
+ * @param to the exclusive end, {@code from}..1024
  */
 public record SlotRange(int from, int to) {
-  /** All slots. */
   public static final SlotRange ALL = new SlotRange(0, Slot.COUNT);
 
   public static final Layout<SlotRange> LAYOUT =
@@ -21,12 +20,10 @@ public record SlotRange(int from, int to) {
     }
   }
 
-  /** Whether it holds no slot. */
   public boolean isEmpty() {
     return from == to;
   }
 
-  /** Whether {@code slot} lies in it. */
   public boolean contains(int slot) {
     return slot >= from && slot < to;
   }

@@ -4,7 +4,7 @@ import io.raftwood.bytes.Bytes;
 import java.util.Optional;
 
 /**
- * Which part of a name decides the slot that places it in a group. Rows are keyed by {@link
+ * The slot rule: which part of a name is hashed to place it in a group. Rows are keyed by {@link
  * Slot#of} under either rule, so a change of the rule moves none.
  */
 public enum SlotRule {

@@ -14,7 +14,7 @@ public final class SlotSpan {
     Arrays.fill(lowest, Slot.COUNT);
   }
 
-  /** Widens it by {@code key}. */
+  /** Extends the span to include {@code key}. */
   public void add(RoutingKey key) {
     for (int i = 0; i < lowest.length; i++) {
       int slot = key.placement(RULES.get(i));

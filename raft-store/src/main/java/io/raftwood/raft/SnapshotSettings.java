@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * How snapshots are copied and verified.
+ * The settings for transferring and verifying snapshots.
  *
  * @param bytesPerSecond the rate at which a node receives snapshots, of all groups together
  * @param scrubInterval every file of the stored snapshot is read again within this time
@@ -17,7 +17,6 @@ public record SnapshotSettings(
   public static final SnapshotSettings DEFAULT =
       new SnapshotSettings(128L << 20, Duration.ofDays(1), Optional.of(Duration.ofMinutes(5)));
 
-  /** Checks the ranges. */
   public SnapshotSettings {
     if (bytesPerSecond < 1 || scrubInterval.toMillis() < 1) {
       throw new IllegalArgumentException("the snapshot rate and scrub interval must be positive");

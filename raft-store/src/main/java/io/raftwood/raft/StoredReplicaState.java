@@ -3,15 +3,14 @@ package io.raftwood.raft;
 import java.util.List;
 
 /**
- * What the disk of a stopped node holds of a replica: how far its log goes, or its state if that
- * goes further.
+ * A stopped replica's progress on disk: the end of its log, or its applied state if that is newer.
  *
  * @param group the group's name
  * @param lastTerm the term of the last entry
  * @param lastIndex the log index of the last entry, or of the snapshot where the log is empty
  *     behind it
- * @param voters who votes in the last configuration in the log
- * @param formerVoters who also has to agree while that configuration is a joint one; else empty
+ * @param voters the voters of the last configuration in the log
+ * @param formerVoters the old voters if that configuration is joint; else empty
  */
 public record StoredReplicaState(
     String group, long lastTerm, long lastIndex, List<PeerId> voters, List<PeerId> formerVoters) {
@@ -20,7 +19,7 @@ public record StoredReplicaState(
     formerVoters = List.copyOf(formerVoters);
   }
 
-  /** The same with a state that has come to {@code index}, an entry of {@code term}. */
+  /** This state, advanced to {@code term} and {@code index} if those are newer. */
   public StoredReplicaState reaching(long term, long index) {
     boolean further = term > lastTerm || term == lastTerm && index > lastIndex;
     return further ? new StoredReplicaState(group, term, index, voters, formerVoters) : this;

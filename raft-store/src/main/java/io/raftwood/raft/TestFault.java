@@ -7,18 +7,18 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Defects that a process has on purpose, so that the fault suite can show that it would notice
- * them. Never a setting: they are active only in a JVM that was started with {@code
+ * Injected defects, by which the fault suite proves that it would detect them. Never a setting:
+ * they are active only in a JVM that was started with {@code
  * -Draftwood.test-faults=stale-reads,apply-twice}; whoever runs a node must say so loudly.
  */
 public enum TestFault {
-  /** Every replica answers every read from what it has applied, as if that were the newest. */
+  /** Every replica serves every read from its applied state, however stale. */
   STALE_READS,
   /** A command that is repeated under its idempotency key is applied again. */
   APPLY_TWICE,
   /** The Raft log is written but not synced. */
   LOG_FSYNC_OFF,
-  /** Machines are told this node's own time instead of the replicated one. */
+  /** State machines get this node's wall clock instead of replicated time. */
   WALL_CLOCK,
   /** The applied index is not written with the data, but less often, as if it lay elsewhere. */
   APPLIED_INDEX_APART,
@@ -35,7 +35,7 @@ public enum TestFault {
   PROMOTED_LEARNER_PASSIVE,
   /** Heartbeats wait behind large values. */
   HEARTBEATS_QUEUED,
-  /** Now and then those who watch are not told of a change. */
+  /** Now and then a change is not delivered to watchers. */
   DROP_CHANGE,
   /** Now and then a write of a script is skipped, on all replicas alike. */
   DROP_SCRIPT_WRITE,
@@ -65,24 +65,23 @@ public enum TestFault {
 
   private static volatile Set<TestFault> present = parse(System.getProperty(PROPERTY, ""));
 
-  /** Whether this process has the defect. */
   public boolean active() {
     return present.contains(this);
   }
 
-  /** The time that machines are told when the replicated one is {@code clockMillis}. */
+  /** The time that state machines get when replicated time is {@code clockMillis}. */
   public static long machineTime(long clockMillis) {
     return WALL_CLOCK.active() ? System.currentTimeMillis() : clockMillis;
   }
 
-  /** What a machine does when it has applied {@code command}. */
+  /** Called after {@code command} was applied; throws for {@link #APPLY_THROWS}. */
   public static void afterApply(Command command) {
     if (APPLY_THROWS.active() && command.payload().toUtf8().contains("planted-exception")) {
       throw new IllegalStateException("planted by " + PROPERTY);
     }
   }
 
-  /** For controls within one process: it has {@code faults} and no others from now on. */
+  /** For in-process tests: replaces the active faults. */
   static void have(Set<TestFault> faults) {
     present = Set.copyOf(faults);
   }
@@ -93,7 +92,7 @@ public enum TestFault {
   }
 
   /**
-   * What a value of the property means.
+   * Parses a value of {@link #PROPERTY}.
    *
    * @throws IllegalArgumentException when a name is unknown: a control that is not active would be
    *     taken for one that nobody noticed

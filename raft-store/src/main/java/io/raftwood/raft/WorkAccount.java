@@ -3,10 +3,11 @@ package io.raftwood.raft;
 import io.raftwood.level.FeatureLevel;
 
 /**
- * The work of one command, query or transaction, in bytes read; a row and a step of a pattern count
- * as the bytes that take as long. It is charged where the work is done, by the storage view and the
- * matcher, and only for what follows from the log and the live rows: so every replica stops at the
- * same row. To change a price or the limit of a write takes a new feature level. For one thread.
+ * The work budget of one command, query or transaction, in bytes read; a row and a step of a
+ * pattern count as the bytes that take as long. It is charged where the work is done, by the
+ * storage view and the matcher, and only for what follows from the log and the live rows: so every
+ * replica stops at the same row. To change a price or the limit of a write takes a new feature
+ * level. For one thread.
  */
 public final class WorkAccount {
   /** The {@link FeatureLevel} from which writes pay for all their work. */
@@ -15,7 +16,7 @@ public final class WorkAccount {
   /** The limit of a command: all others of its group wait for it. */
   public static final long COMMAND_MAX = 1L << 30;
 
-  /** The limit of a query, which has a thread of its own if it is long. */
+  /** The limit of a query; an expensive one gets a thread of its own. */
   public static final long QUERY_MAX = 2L << 30;
 
   /** The limit of a query on an I/O thread; one that needs more is run again elsewhere. */
@@ -24,10 +25,10 @@ public final class WorkAccount {
   /** The limit of a large transaction that writes. */
   public static final long TRANSACTION_MAX = 384L << 20;
 
-  /** The limit of one that only reads. */
+  /** The limit of a read-only transaction. */
   public static final long READ_TRANSACTION_MAX = 1L << 30;
 
-  /** What it costs to find a row, with a key of up to that length. */
+  /** The cost of finding a row whose key has up to this many bytes. */
   private static final int ROW_BYTES = 256;
 
   private static final int REMOVED_ROW_BYTES = 128;
@@ -37,7 +38,7 @@ public final class WorkAccount {
   private final boolean legacy;
   private long spent;
 
-  /** The work has passed its limit. Whoever opened the account undoes what was changed. */
+  /** Thrown when the work exceeds its limit. The account's owner undoes the changes. */
   public static final class ExceededException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -52,19 +53,18 @@ public final class WorkAccount {
     this.legacy = legacy;
   }
 
-  /** An account that allows {@code limit} bytes. */
   public static WorkAccount of(long limit) {
     return new WorkAccount(limit, false);
   }
 
-  /** The same for a write below {@link #LEVEL}: keys and patterns are free. */
+  /** An account for a write below {@link #LEVEL}: keys and patterns are free. */
   public static WorkAccount legacy(long limit) {
     return new WorkAccount(limit, true);
   }
 
   /**
    * Whether replicas of earlier builds do the same work. Then the same rows have to be read as they
-   * read, even where fewer would do, or one replica would refuse what another carries out.
+   * read, even where fewer would do, or one replica would refuse what another applies.
    */
   public boolean isLegacy() {
     return legacy;

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * What came of one log entry.
+ * The outcome of applying one log entry.
  *
  * @param results the results of its commands, in order; a barrier's result is empty bytes
  * @param barrier the id of the barrier that the entry is: the adapter commits the batch right there

@@ -23,7 +23,7 @@ import java.util.function.LongSupplier;
  * and the hashes of other groups share the threads. Thread-safe.
  */
 public final class BarrierHashes {
-  /** A hash that nobody has asked for in this time is abandoned, such as one of a replayed log. */
+  /** A hash that is not polled for this long is abandoned, such as one of a replayed log. */
   static final Duration IDLE_MAX = Duration.ofMinutes(1);
 
   /**
@@ -50,7 +50,7 @@ public final class BarrierHashes {
     this(background, failure -> {}, System::nanoTime);
   }
 
-  /** The same; {@code failed} is told why a state cannot be read. */
+  /** Hashes run on {@code background}; {@code failed} gets storage errors. */
   public BarrierHashes(
       Executor background, Consumer<RuntimeException> failed, LongSupplier nanoClock) {
     this.background = background;
@@ -128,7 +128,7 @@ public final class BarrierHashes {
   }
 
   /**
-   * The hash taken at {@code barrier}: under way, done or abandoned; absent if this replica has not
+   * The hash taken at {@code barrier}: running, done or abandoned; absent if this replica has not
    * applied the barrier yet, skipped it by a snapshot, restarted since, or forgot it.
    */
   public Optional<CompletableFuture<StateHash>> find(long barrier) {
@@ -148,7 +148,7 @@ public final class BarrierHashes {
     }
   }
 
-  /** Abandons the hashes under way, so that their tablet can close. Waits for one slice of each. */
+  /** Abandons the running hashes, so that their tablet can close. Waits for one slice of each. */
   void cancelAll() {
     unfinished().forEach(Task::cancel);
   }
@@ -204,7 +204,7 @@ public final class BarrierHashes {
     }
 
     void cancel() {
-      // First, since monitors are not fair: slice after slice could get ahead of the release.
+      // Set before locking: monitors are not fair, so slices could starve the release.
       cancelled = true;
       release();
       hash.cancel(false);

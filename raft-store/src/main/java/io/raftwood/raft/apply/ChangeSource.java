@@ -5,19 +5,19 @@ import io.raftwood.change.ChangeRing;
 import io.raftwood.raft.Query;
 import io.raftwood.raft.failure.GroupUnavailableException;
 
-/** A replica as those see it who watch changes. Thread-safe. */
+/** A replica as a source of changes for watchers. Thread-safe. */
 public interface ChangeSource {
-  /** The newest changes of what is applied here. */
+  /** The most recent changes applied here. */
   ChangeRing changes();
 
   /**
-   * Answers a query from one moment, which may be a little old. Blocks on storage reads.
+   * Evaluates a query on one snapshot, which may be a little old. Blocks on storage reads.
    *
    * @throws GroupUnavailableException when this replica has stopped
    */
   Moment queryMoment(Query query);
 
-  /** The same replica with another of its rings. */
+  /** A view of this replica whose changes come from {@code ring}. */
   default ChangeSource showing(ChangeRing ring) {
     return new ChangeSource() {
       @Override
@@ -33,11 +33,11 @@ public interface ChangeSource {
   }
 
   /**
-   * What a query found.
+   * A query's result and the state that it was read from.
    *
    * @param result as the machine encoded it
-   * @param revision the group's at that moment: the answer has the effect of all commands up to
-   *     this one, and of none behind it
+   * @param revision the group's at that moment: the result has the effect of all commands up to
+   *     this one, and of none after it
    * @param slotEpoch the group's at that moment
    */
   record Moment(Bytes result, long revision, int slotEpoch) {}

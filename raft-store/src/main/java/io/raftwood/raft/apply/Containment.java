@@ -5,8 +5,8 @@ import io.raftwood.raft.entry.KernelCommand;
 import io.raftwood.storage.TabletClosedException;
 
 /**
- * Is told when a replica may have come to differ from the others: on the apply thread, before the
- * entry's changes are committed.
+ * A listener for events after which a replica may have diverged. Called on the apply thread, before
+ * the entry's changes are committed.
  */
 public interface Containment {
   /** Contains nothing, so that a test fails on every exception. */
@@ -28,8 +28,8 @@ public interface Containment {
   void auditRequested(long index);
 
   /**
-   * Whether a node must not go on after {@code exception}, because it is no bug of a machine. The
-   * failures of disk and RocksDB are checked exceptions, and errors are those of the JVM.
+   * Whether {@code exception} is fatal for the node, rather than a bug in a state machine. Disk and
+   * RocksDB failures have checked causes, and errors come from the JVM.
    */
   static boolean isFault(RuntimeException exception) {
     for (Throwable cause = exception; cause != null; cause = cause.getCause()) {

@@ -14,8 +14,8 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 
 /**
- * Refuses commands that a group's disks have no room for, before they enter the log. Thread-safe,
- * never blocks.
+ * Admission control by disk space: refuses commands before they enter the log. Thread-safe, never
+ * blocks.
  */
 public final class DiskSpaceGate {
   private final String group;
@@ -47,7 +47,7 @@ public final class DiskSpaceGate {
             group + ": the disks of its leader or of too many voters are " + now.word()));
   }
 
-  /** The kernel's own commands add nothing but themselves; a bundle is what is in it. */
+  /** Kernel commands add no data; a bundle passes if all its commands do. */
   private boolean passes(Command command, DiskSpace now) {
     if (command.family() == Transaction.FAMILY) {
       return now == DiskSpace.FULL && removes(command);
@@ -63,19 +63,17 @@ public final class DiskSpaceGate {
                 .isPresent();
   }
 
-  /** Whatever branch it takes. */
+  /** Whether the transaction only removes data, whichever branch it takes. */
   private boolean removes(Command command) {
     return TransactionCodec.decode(command.payload())
         .commands()
         .allMatch(one -> passes(one, DiskSpace.FULL));
   }
 
-  /** Commands refused so far. */
   public long refused() {
     return refused.sum();
   }
 
-  /** The room of the group now. */
   public DiskSpace space() {
     return space.get();
   }

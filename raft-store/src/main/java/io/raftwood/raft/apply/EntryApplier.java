@@ -58,7 +58,7 @@ public final class EntryApplier {
    */
   static final int PURGE_SURPLUS = 16;
 
-  /** For fewer commands it costs more than it saves. */
+  /** Prefetching for fewer commands costs more than it saves. */
   private static final int PREFETCHED_MIN = 8;
 
   private static final int INDEX_APART_EVERY = 64;
@@ -81,9 +81,7 @@ public final class EntryApplier {
     this(machines, PendingChanges.unwanted(), Containment.NONE);
   }
 
-  /**
-   * The same; {@code changes} is told what the commands change, also if that is never committed.
-   */
+  /** An applier that reports to {@code changes}, even changes that are never committed. */
   public EntryApplier(List<Machine> machines, PendingChanges changes, Containment containment) {
     this.containment = containment;
     this.machines = new MachineTable(machines);
@@ -110,7 +108,6 @@ public final class EntryApplier {
     return position;
   }
 
-  /** The group's {@link FeatureLevel} after the last applied entry. */
   int level() {
     return level;
   }
@@ -127,7 +124,7 @@ public final class EntryApplier {
     return splits.isSettled(view);
   }
 
-  /** The split that the entry would carry out if it were applied next. */
+  /** The split that the entry would perform if it were applied next. */
   Optional<KernelCommand.Split> splitBy(StorageView view, long index, Bytes entry) {
     if (!ownership.isPreparing() || index <= position.index()) {
       return Optional.empty();
@@ -175,7 +172,7 @@ public final class EntryApplier {
 
   /**
    * Applies one entry; its changes and the new position go into {@code batch}. An entry whose index
-   * is not beyond the position's is answered with {@link AppliedEntry#SKIPPED}.
+   * is not beyond the position's yields {@link AppliedEntry#SKIPPED}.
    *
    * @param index the entry's log index
    * @param term the entry's term
@@ -257,7 +254,7 @@ public final class EntryApplier {
 
     Bytes apply(Command command) {
       if (command.slotEpoch() != ownership.epoch() && !TestFault.NO_SLOT_EPOCH.active()) {
-        // Its first copy may have been applied before the split.
+        // The original of this retry may have been applied before the split.
         return remembered(command).orElse(Committed.MOVED);
       }
       if (command.family() != BundleCodec.FAMILY) {
@@ -320,7 +317,7 @@ public final class EntryApplier {
           : Optional.empty();
     }
 
-    /** After a failover, the copies of many entries can come in one. */
+    /** Bounds the size of stored results: after a failover, one entry can retry many entries. */
     private Optional<Bytes> retried(RetryKey key) {
       Optional<Bytes> known = idempotency.findRetried(batch, key, start.clockMillis());
       int bytes = known.map(Bytes::length).orElse(0);
@@ -389,7 +386,7 @@ public final class EntryApplier {
     }
   }
 
-  /** What the kernel's own commands do; {@code next} is where the entry alone leads. */
+  /** Applies kernel commands; {@code next} is the entry's position without their effects. */
   private final class KernelChange implements KernelCommand.Handler<AppliedEntry> {
     private final StorageBatch batch;
     private final Position next;

@@ -69,9 +69,7 @@ final class IdempotencyTable {
     return steppedMillis;
   }
 
-  /**
-   * The result remembered for the command's key, unless its time has come; then it is forgotten.
-   */
+  /** The result stored under the command's key; an expired one is deleted instead. */
   Optional<Bytes> find(StorageBatch batch, int family, Bytes key, long clockMillis) {
     if (family == Transaction.FAMILY && !hasTransactions) {
       return Optional.empty();
@@ -104,7 +102,7 @@ final class IdempotencyTable {
     hasTransactions |= family == Transaction.FAMILY;
   }
 
-  /** The result for a copy of the writer's latest command or of an earlier one. */
+  /** The result for a duplicate of the writer's latest command, or of an earlier one. */
   Optional<Bytes> findRetried(StorageBatch batch, RetryKey key, long clockMillis) {
     return find(batch, WRITERS, key.writer(), clockMillis)
         .flatMap(
@@ -138,7 +136,7 @@ final class IdempotencyTable {
     earliest = Math.min(earliest, expiry);
   }
 
-  /** Forgets results whose time has come, oldest first, at most {@code limit} of them. */
+  /** Deletes at most {@code limit} expired results, oldest first. */
   void purge(StorageBatch batch, long clockMillis, int limit) {
     if (clockMillis - steppedMillis < earliest) {
       return;

@@ -23,7 +23,6 @@ enum KernelRow {
     this.tag = tag;
   }
 
-  /** The second byte of the key. */
   int tag() {
     return tag;
   }

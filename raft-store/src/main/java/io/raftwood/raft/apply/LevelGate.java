@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * Refuses commands and queries of a later feature level than there is, before anybody meets them
- * who may be unable to read them. Immutable.
+ * Admission control by feature level: refuses commands and queries that some node may be unable to
+ * decode. Immutable.
  */
 public final class LevelGate {
   private final String whose;
@@ -33,7 +33,7 @@ public final class LevelGate {
 
   /** Why {@code command} must not be proposed or sent at {@code level}, if so. */
   public Optional<LevelTooLowException> refusal(Command command, int level) {
-    // All that this build can make is read at its newest level.
+    // The newest level accepts everything that this build can encode.
     return level >= FeatureLevel.NEWEST ? Optional.empty() : refusal(needed(command), level);
   }
 

@@ -8,7 +8,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** A group's machines by family. Immutable. */
+/** A group's state machines by family. Immutable. */
 final class MachineTable {
   private final Machine[] byFamily = new Machine[256];
 
@@ -25,12 +25,10 @@ final class MachineTable {
     }
   }
 
-  /** All of them, by family. */
   Stream<Machine> all() {
     return Stream.of(byFamily).filter(Objects::nonNull);
   }
 
-  /** The machine of {@code family}, if the group has one. */
   Optional<Machine> find(int family) {
     boolean possible = family >= 0 && family < byFamily.length;
     return possible ? Optional.ofNullable(byFamily[family]) : Optional.empty();

@@ -11,8 +11,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Moments of a tablet that readers hold for longer than a call. The tablet can be closed only when
- * none is left, so they can be taken back. Thread-safe.
+ * The tablet snapshots that readers hold beyond one call. They can be revoked, because the tablet
+ * closes only when none is left. Thread-safe.
  */
 final class OpenSnapshots {
   private final Set<Held> open = ConcurrentHashMap.newKeySet();
@@ -24,7 +24,7 @@ final class OpenSnapshots {
     return held;
   }
 
-  /** Closes all that are held now; waits for reads under way, not for cursors. */
+  /** Closes all that are held now; waits for reads in progress, not for cursors. */
   void releaseAll() {
     List.copyOf(open).forEach(Held::close);
   }

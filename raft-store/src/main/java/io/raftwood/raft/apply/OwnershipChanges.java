@@ -5,9 +5,8 @@ import io.raftwood.raft.SlotRange;
 import io.raftwood.raft.entry.KernelCommand;
 import io.raftwood.storage.StorageView;
 
-/** What the kernel's commands make of a group's {@link Ownership}. Pure functions. */
+/** The transitions of a group's {@link Ownership} under kernel commands. Pure functions. */
 record OwnershipChanges(MachineTable machines) {
-  /** See {@link io.raftwood.raft.machine.Machine#isSettled}. */
   boolean isSettled(StorageView view) {
     return machines.all().allMatch(machine -> machine.isSettled(view));
   }

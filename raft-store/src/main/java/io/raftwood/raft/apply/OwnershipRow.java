@@ -12,7 +12,6 @@ public final class OwnershipRow {
 
   private OwnershipRow() {}
 
-  /** The ownership of the group whose rows {@code view} shows. */
   public static Ownership read(StorageView view) {
     return view.get(KEY).map(Ownership.LAYOUT::decode).orElse(Ownership.INITIAL);
   }

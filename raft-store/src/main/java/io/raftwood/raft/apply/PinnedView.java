@@ -11,13 +11,13 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /**
- * A moving tablet as it is at one position, without a snapshot, which would have all rows that wait
- * in memory written and not use their cache. Each look is checked afterwards, and throws {@link
- * OvertakenException} if there was a commit. A cursor is of the moment of its call, so a commit
- * during the walk does no harm. For one query, and one thread.
+ * An optimistic view of a live tablet at one position. It avoids a snapshot, which would write out
+ * all buffered rows and bypass the row cache. Each read is validated afterwards, and throws {@link
+ * OvertakenException} if there was a commit. A cursor shows the state at its creation, so a commit
+ * during the scan does no harm. For one query, and one thread.
  *
- * <p>The first row that is read may be of a later position: alone it is of one position, too. Then
- * a second look throws, and so does {@link #confirm}.
+ * <p>The first row read may be from a later position, since one row alone is consistent. A second
+ * read then throws, and so does {@link #confirm}.
  */
 final class PinnedView implements StorageView {
   private final StorageView tablet;
@@ -27,7 +27,7 @@ final class PinnedView implements StorageView {
   private boolean overtaken;
   private boolean wantsSnapshot;
 
-  /** The query has to begin again. It comes often under load, so it has no stack. */
+  /** Thrown when the query has to restart. Frequent under load, so it has no stack trace. */
   static final class OvertakenException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -9,8 +9,8 @@ import io.raftwood.storage.StorageBatch;
 import io.raftwood.storage.StorageView;
 
 /**
- * Where a group's state stands: one row, written in the same batch as the data it speaks of. Its
- * format byte stands for the format of all of the kernel's rows.
+ * A group's applied position: one row, written in the same batch as the data. Its format byte
+ * stands for the format of all of the kernel's rows.
  *
  * @param index the log index of the last applied entry, 0 if none
  * @param term the term of that entry
@@ -37,7 +37,6 @@ public record Position(long index, long term, long revision, long clockMillis) {
     return view.get(KEY).map(Position::decode).orElse(ZERO);
   }
 
-  /** Writes this position into {@code batch}. */
   public void write(StorageBatch batch) {
     batch.put(KEY, encode());
   }

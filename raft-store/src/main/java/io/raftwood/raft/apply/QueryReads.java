@@ -13,7 +13,7 @@ import java.util.function.LongSupplier;
  * position of a tablet that moves on. For one thread.
  */
 final class QueryReads {
-  /** A reader that commits have overtaken so often gets a snapshot. */
+  /** After being overtaken by commits this many times, a reader gets a snapshot. */
   private static final int PINNED_ATTEMPTS = 3;
 
   private final StorageView tablet;
@@ -45,7 +45,7 @@ final class QueryReads {
     this.leaderMillis = leaderMillis;
   }
 
-  /** What {@code reader} makes of the rows and the time of one position. It may be called again. */
+  /** Runs {@code reader} on the rows and time of one position, possibly more than once. */
   <T> T read(Function<QueryContext, T> reader) {
     for (int attempt = 0; attempt < PINNED_ATTEMPTS; attempt++) {
       PinnedView pinned = new PinnedView(tablet, position.index(), committing);
@@ -81,7 +81,7 @@ final class QueryReads {
     return position.index();
   }
 
-  /** Whether a read has shown a record that has ended by the leader's clock. */
+  /** Whether a read has shown a record that has expired by the leader's clock. */
   boolean isOutdated() {
     return outdated;
   }

@@ -23,8 +23,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Hands queries to the machine of their family. Thread-safe; answers on the calling thread, with
- * the replicated time of the state it reads.
+ * Dispatches queries to the state machine of their family. Thread-safe; runs on the calling thread,
+ * with the replicated time of the state it reads.
  */
 public final class QueryRunner {
   private final MachineTable machines;
@@ -39,12 +39,12 @@ public final class QueryRunner {
   }
 
   /**
-   * Answers {@code query} from {@code view}, which stands still.
+   * Evaluates {@code query} on {@code view}, which must not change.
    *
    * @param position of {@code view}
    * @param level the group's {@link FeatureLevel} there
-   * @throws MalformedBytesException when the query has no machine or cannot be decoded: the asker's
-   *     mistake, not a fault
+   * @throws MalformedBytesException when the query has no machine or cannot be decoded: the
+   *     sender's mistake, not a fault
    * @throws io.raftwood.storage.StorageException when the store fails; a fault
    */
   public Bytes query(StorageView view, Position position, int level, Query query) {
@@ -61,7 +61,7 @@ public final class QueryRunner {
         : reads.read(context -> one(context, query));
   }
 
-  /** Answers in order until they are long enough; the asker sees how many there are. */
+  /** Evaluates queries in order up to the reply size limit; the sender sees how many were run. */
   private Bytes bundle(QueryReads reads, Query query) {
     List<Bytes> replies = new ArrayList<>();
     long bytes = 0;
@@ -92,7 +92,7 @@ public final class QueryRunner {
     return machine.query(context, query.payload());
   }
 
-  /** Answers a transaction without commands, all of it from one moment. */
+  /** Evaluates a read-only transaction on one snapshot. */
   private Bytes transaction(QueryContext context, Bytes payload) {
     try (StorageSnapshot moment = context.view().moment()) {
       Transaction transaction = TransactionCodec.decode(payload);
@@ -112,7 +112,7 @@ public final class QueryRunner {
       run.readsBy(context.clock());
       return TransactionCodec.encode(run.run(transaction, Integer.MAX_VALUE));
     } catch (CorruptEntryException e) {
-      // Out of the log it would be a fault; here it is the asker's mistake.
+      // In a log entry this would be a fault; in a query it is the sender's mistake.
       throw new MalformedBytesException("transaction: " + e.getMessage());
     }
   }

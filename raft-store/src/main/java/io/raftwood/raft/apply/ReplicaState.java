@@ -48,7 +48,7 @@ public final class ReplicaState implements AutoCloseable {
   /** An entry is held as it is stored, decoded, as its commands, and as their arguments. */
   private static final int ENTRY_COPIES = 4;
 
-  /** And of so many bytes of events: messages are in no row. */
+  /** A round also commits after this many bytes of events: published messages are in no row. */
   private static final int EVENT_BYTES_PER_COMMIT = 1 << 20;
 
   /** The feature level from which tablets, and so snapshots, may have blob files. */
@@ -72,16 +72,16 @@ public final class ReplicaState implements AutoCloseable {
   /** The index of the last commit that has begun: it is set before any of its rows shows. */
   private volatile long committing;
 
-  /** The same for the ownership. */
+  /** The ownership of the last commit that has begun; set before any of its rows shows. */
   private volatile Ownership comingOwnership;
 
-  /** The same for a group that nobody watches. */
+  /** For a group that nobody watches. */
   public ReplicaState(
       String group, TabletStore store, List<Machine> machines, BarrierHashes hashes) {
     this(group, store, machines, hashes, new ChangeRing(() -> 0));
   }
 
-  /** The same for a replica that throws what its machines throw. */
+  /** For a replica that rethrows the exceptions of its state machines. */
   public ReplicaState(
       String group,
       TabletStore store,
@@ -174,8 +174,8 @@ public final class ReplicaState implements AutoCloseable {
   }
 
   /**
-   * The committed state of this moment, for a reader that takes its time. Closed by the reader, or
-   * by this replica when it installs a snapshot or stops: then what is read of it fails with {@link
+   * A snapshot of the committed state, for a long-running reader. Closed by the reader, or by this
+   * replica when it installs a snapshot or stops: then what is read of it fails with {@link
    * IllegalStateException}.
    *
    * @throws TabletClosedException when this replica has stopped
@@ -192,13 +192,13 @@ public final class ReplicaState implements AutoCloseable {
     }
   }
 
-  /** Answers a query from the present state, by its replicated time alone. */
+  /** Evaluates a query on the present state, by its replicated time alone. */
   public QueryResult query(Query query, ReadConsistency consistency) {
     return query(query, consistency, QueryClock.APPLIED_ONLY);
   }
 
   /**
-   * Answers a query from the present state.
+   * Evaluates a query on the present state.
    *
    * @param leaderMillis see {@link QueryClock}
    * @return of {@link ReadConsistency#LOCAL} if it is outdated by that clock
@@ -216,7 +216,7 @@ public final class ReplicaState implements AutoCloseable {
   }
 
   /**
-   * What {@code reader} makes of the state that a query would see. It may be called again.
+   * Runs {@code reader} on the state that a query would see, possibly more than once.
    *
    * @return empty if that is outdated by {@code leaderMillis}
    */
@@ -267,7 +267,7 @@ public final class ReplicaState implements AutoCloseable {
   }
 
   /**
-   * What {@code reader} makes of the present rows, which may move on meanwhile.
+   * Runs {@code reader} on the live rows, which may change meanwhile.
    *
    * @throws TabletClosedException when this replica has stopped
    */
@@ -286,7 +286,7 @@ public final class ReplicaState implements AutoCloseable {
   }
 
   /**
-   * Answers a query from one moment.
+   * Evaluates a query on one snapshot.
    *
    * @throws TabletClosedException when this replica has stopped
    */
@@ -354,7 +354,7 @@ public final class ReplicaState implements AutoCloseable {
     view.tablet.close();
   }
 
-  /** The tablet and how far it is, together: after an install all are new, or all are old. */
+  /** The tablet and its applied position, published together so that an install is atomic. */
   private record View(Tablet tablet, Position position, int level, Ownership ownership) {}
 
   /** The entries that JRaft hands over at once: one batch, unless it grows large. */
@@ -364,7 +364,7 @@ public final class ReplicaState implements AutoCloseable {
         MemoryMeter.waiting(memory.grant(WorkingMemory.Purpose.APPLY));
     private StorageBatch batch = tablet.newBatch();
 
-    /** The split that the entry would carry out if it were applied next. */
+    /** The split that the entry would perform if it were applied next. */
     public Optional<KernelCommand.Split> splitBy(long index, Bytes entry) {
       return applier.splitBy(batch, index, entry);
     }
@@ -420,7 +420,7 @@ public final class ReplicaState implements AutoCloseable {
       return view.position.index() == applier.position().index();
     }
 
-    /** Gives the working memory back, also if an entry has failed. */
+    /** Releases the working memory, even if an entry has failed. */
     @Override
     public void close() {
       meter.release();

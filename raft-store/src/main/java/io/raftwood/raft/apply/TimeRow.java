@@ -9,8 +9,8 @@ import io.raftwood.storage.StorageView;
 import java.util.Optional;
 
 /**
- * What a group knows about its replicated time besides the time itself. There is no such row before
- * the first time step.
+ * The row with the lag and the steps of a group's replicated time. There is no such row before the
+ * first time step.
  *
  * @param lagMillis how far replicated time was behind the voters' wall clocks at most, when a
  *     leader last compared them
@@ -19,7 +19,6 @@ import java.util.Optional;
 public record TimeRow(long lagMillis, long steppedMillis) {
   private static final Bytes KEY = Bytes.of(Keyspace.META.tag(), KernelRow.TIME.tag());
 
-  /** The row of the group whose rows {@code view} shows. */
   public static Optional<TimeRow> read(StorageView view) {
     return view.get(KEY).map(ByteReader::new).map(row -> new TimeRow(row.u64(), row.u64()));
   }

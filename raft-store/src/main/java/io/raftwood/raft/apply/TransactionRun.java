@@ -42,7 +42,7 @@ final class TransactionRun {
   private long revision;
   private QueryClock queryClock;
 
-  /** How the machines see {@link #changes}. */
+  /** {@link #changes} as the state machines see it, possibly metered. */
   private StorageBatch seen;
 
   /**
@@ -65,15 +65,15 @@ final class TransactionRun {
     this.queryClock = new QueryClock(clockMillis, QueryClock.APPLIED_ONLY);
   }
 
-  /** Has its queries judged by {@code clock}: for a transaction that is not in the log. */
+  /** Sets the clock for expiry checks, for a transaction that is not in the log. */
   void readsBy(QueryClock clock) {
     queryClock = clock;
   }
 
   /**
-   * Carries it out.
+   * Executes the transaction.
    *
-   * @param bytesMax of its results beside those of others; it needs no more than {@link
+   * @param bytesMax the space left for its results; it needs at most {@link
    *     Transaction#resultsBytesMax}
    */
   TransactionResult run(Transaction transaction, int bytesMax) {
@@ -94,7 +94,7 @@ final class TransactionRun {
     }
   }
 
-  /** Its steps are bounded by their results; a short condition can have a long value read. */
+  /** Meters only the conditions, which can read large values; result sizes bound the steps. */
   private TransactionResult runSmall(Transaction transaction, int bytesMax) {
     if (level >= WorkAccount.LEVEL) {
       seen = MeteredBatch.ofTransaction(changes, WorkAccount.of(WorkAccount.COMMAND_MAX));
@@ -146,14 +146,14 @@ final class TransactionRun {
     return new TransactionResult.Done(unmet, results);
   }
 
-  /** A small one has one command that needs room, and its result says so. */
+  /** A small transaction has one command that needs budget, and that command's result says so. */
   private boolean isCrowded(Transaction transaction, Step step, Bytes result) {
     return transaction.size() == Transaction.Size.LARGE
         && step.writes()
         && machine(step.family()).isCrowded(result);
   }
 
-  /** Whether others are in its way, so that it may have room another time. */
+  /** Crowded, and so retryable, if other commands used up the budget; else too large. */
   private static TransactionResult refused(boolean forOthers) {
     return forOthers ? new TransactionResult.Crowded() : new TransactionResult.TooLong();
   }

@@ -1,5 +1,5 @@
 /**
- * A replica's applied state: committed entries go to the machines, queries are answered, and what a
- * group cannot take is refused before it enters the log.
+ * The apply layer: applies committed entries to state machines, evaluates queries, and refuses
+ * commands that a group cannot accept before they enter the log.
  */
 package io.raftwood.raft.apply;

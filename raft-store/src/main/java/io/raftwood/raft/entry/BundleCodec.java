@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * Several commands as one, and several queries as one, format 1, byte by byte in {@code
+ * The codec of bundles (several commands or queries as one), format 1, specified in {@code
  * docs/internals/formats}. The kernel takes them apart: no machine sees them. Pure functions;
  * thread-safe.
  */
@@ -26,13 +26,13 @@ public final class BundleCodec {
   /** Most commands of one bundle. */
   public static final int COMMANDS_MAX = 512;
 
-  /** Most queries of one bundle: they are answered one after another on a network thread. */
+  /** Most queries of one bundle: they are evaluated one after another on a network thread. */
   public static final int QUERIES_MAX = 64;
 
-  /** Once the answers of a bundle are as long as this, its further queries are not answered. */
+  /** Once a bundle's replies reach this size, its remaining queries are not evaluated. */
   public static final int REPLIES_BYTES_MAX = 4 << 20;
 
-  /** What a command or an answer has beside its content, at most. */
+  /** The maximum framing overhead of a command or a reply. */
   private static final int OVERHEAD_BYTES = 8;
 
   private BundleCodec() {}
@@ -108,7 +108,7 @@ public final class BundleCodec {
   }
 
   /**
-   * The results of the parts of a bundle; of queries perhaps not of the last ones.
+   * Decodes the results of a bundle's parts; for queries, the last ones may be missing.
    *
    * @param parts how many there are
    * @throws MalformedBytesException when {@code result} is not the result of such a bundle

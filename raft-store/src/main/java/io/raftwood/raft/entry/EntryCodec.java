@@ -11,7 +11,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Log entries, byte by byte in {@code docs/internals/formats}. Pure functions; thread-safe.
+ * The codec of log entries, specified in {@code docs/internals/formats}. Pure functions;
+ * thread-safe.
  *
  * <p>What {@link #encode} accepts, {@link #decode} accepts on every node: whatever could stop the
  * nodes is refused before it enters the log.

@@ -16,12 +16,11 @@ import io.raftwood.raft.SlotRule;
 import java.util.List;
 
 /**
- * The commands of family 0, which the kernel itself carries out. Format 1, tag 1 = barrier, tag 2 =
+ * The commands of family 0, which the kernel itself executes. Format 1, tag 1 = barrier, tag 2 =
  * raise, tag 3 = raise level, tag 4 = step time, tag 5 = prepare split, tag 6 = split, tag 7 =
  * adopt rule; tags are never reused.
  */
 public sealed interface KernelCommand {
-  /** The kernel's family. */
   int FAMILY = 0;
 
   /** The payload format that is written, and the only one that is read. */
@@ -120,7 +119,6 @@ public sealed interface KernelCommand {
    * @param lagMillis how far replicated time is behind the voters' wall clocks at most
    */
   record StepTime(long toMillis, long lagMillis) implements KernelCommand {
-    /** The feature level that it needs. */
     public static final int LEVEL = FeatureLevel.RELEASE_1_0;
 
     private static final int TAG = 4;
@@ -198,7 +196,7 @@ public sealed interface KernelCommand {
                 f.count(Split::epoch, 1, Integer.MAX_VALUE),
                 f.list(Split::founders, PeerId.LAYOUT));
 
-    /** The name becomes that of a directory. */
+    /** Validates {@code child}, which becomes a directory name. */
     public Split {
       founders = List.copyOf(founders);
       if (!child.matches("[a-z0-9-]{1,64}") || founders.isEmpty()) {

@@ -1,4 +1,2 @@
-/**
- * Log entries as bytes, with what the kernel itself puts into them: bundles and its own commands.
- */
+/** The encoding of log entries, bundles and kernel commands. */
 package io.raftwood.raft.entry;

@@ -1,13 +1,12 @@
 package io.raftwood.raft.failure;
 
 /**
- * The disks of the group's leader, or of so many voters that no quorum is left, have no room for
- * more data. Nothing was proposed. Deletes and reads go on; others may once there is room.
+ * Thrown when the disks of the leader, or of too many voters for a quorum, are full. Nothing was
+ * proposed. Deletes and reads go on; other writes can be retried once space is freed.
  */
 public final class DiskFullException extends ReplicationException {
   private static final long serialVersionUID = 1L;
 
-  /** Says whose room is spent. */
   public DiskFullException(String message) {
     super(message);
   }

@@ -1,13 +1,12 @@
 package io.raftwood.raft.failure;
 
 /**
- * The group has no leader, or no quorum answered in time. A write was certainly not applied; a read
+ * The group has no leader, or no quorum replied in time. A write was certainly not applied; a read
  * was not served.
  */
 public final class GroupUnavailableException extends ReplicationException {
   private static final long serialVersionUID = 1L;
 
-  /** States what was missing. */
   public GroupUnavailableException(String message) {
     super(message);
   }

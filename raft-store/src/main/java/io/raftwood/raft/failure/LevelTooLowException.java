@@ -7,7 +7,6 @@ package io.raftwood.raft.failure;
 public final class LevelTooLowException extends ReplicationException {
   private static final long serialVersionUID = 1L;
 
-  /** Says which level is needed, and what holds it back. */
   public LevelTooLowException(String message) {
     super(message);
   }

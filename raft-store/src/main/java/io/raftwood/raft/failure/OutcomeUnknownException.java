@@ -7,7 +7,6 @@ package io.raftwood.raft.failure;
 public final class OutcomeUnknownException extends ReplicationException {
   private static final long serialVersionUID = 1L;
 
-  /** States what happened. */
   public OutcomeUnknownException(String message) {
     super(message);
   }

@@ -4,7 +4,6 @@ package io.raftwood.raft.failure;
 public final class OverloadedException extends ReplicationException {
   private static final long serialVersionUID = 1L;
 
-  /** Names the bound that was hit. */
   public OverloadedException(String message) {
     super(message);
   }

@@ -1,8 +1,8 @@
 package io.raftwood.raft.failure;
 
 /**
- * A request that was not answered with an outcome. The type says what the caller may do; no stack
- * trace is taken, since these are ordinary events under load or without a quorum.
+ * The failure of a request to a group. The type says what the caller may do; no stack trace is
+ * taken, since these are ordinary events under load or without a quorum.
  */
 public abstract sealed class ReplicationException extends RuntimeException
     permits NotLeaderException,

@@ -4,12 +4,11 @@ package io.raftwood.raft.failure;
 public final class SlotsMovedException extends ReplicationException {
   private static final long serialVersionUID = 1L;
 
-  /** Names the group whose slots have changed. */
   public SlotsMovedException(String group) {
     super("the slots of " + group + " have changed");
   }
 
-  /** Whether a future's {@code failure} is one. */
+  /** Whether {@code failure} is, or directly wraps, this exception. */
   public static boolean isCauseOf(Throwable failure) {
     return failure instanceof SlotsMovedException
         || failure.getCause() instanceof SlotsMovedException;

@@ -1,4 +1,2 @@
-/**
- * How a request to a group can fail. The type of the exception says whether it is safe to repeat.
- */
+/** The failures of requests to a group. The exception type says whether a retry is safe. */
 package io.raftwood.raft.failure;

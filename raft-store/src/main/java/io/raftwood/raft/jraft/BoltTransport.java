@@ -23,8 +23,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 
 /**
- * Messages between nodes over Bolt connections, one per peer. Dialing, which blocks, happens on a
- * thread of its own; a peer that just refused a connection is not dialed again for {@link
+ * The transport between nodes, over Bolt connections, one per peer. Dialing, which blocks, happens
+ * on a thread of its own; a peer that just refused a connection is not dialed again for {@link
  * #REDIAL_NANOS}, so that a dead node costs its callers nothing.
  */
 public final class BoltTransport implements PeerTransport {
@@ -79,7 +79,7 @@ public final class BoltTransport implements PeerTransport {
       return;
     }
     try {
-      // What waited behind a dial that failed must not dial, and hold up the others, once more.
+      // Calls queued behind a failed dial must not dial again and delay the others.
       dialer.execute(
           () -> {
             if (!failsAlready(call) && call.connect()) {
@@ -112,7 +112,6 @@ public final class BoltTransport implements PeerTransport {
     return Bytes.wrap(response.content());
   }
 
-  /** One request under way. */
   private final class PendingRequest implements InvokeCallback {
     final NodeAddress address;
     final PeerMessageKind kind;
@@ -182,7 +181,7 @@ public final class BoltTransport implements PeerTransport {
 
     @Override
     public Executor getExecutor() {
-      // Forwarded requests are many, and whoever waits for one has a thread of its own.
+      // Forwarded requests are frequent, and their callers continue on their own threads.
       return kind == PeerMessageKind.FORWARD ? null : PeerProtocol.pool();
     }
 

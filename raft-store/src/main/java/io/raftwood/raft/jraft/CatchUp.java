@@ -8,14 +8,14 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * Waits until a learner has what its leader has, for it is about to count towards a majority.
+ * The catch-up of a learner that is about to become a voter.
  *
- * <p>In rounds, as the Raft thesis has it (4.2.1): in each the learner gets all that the log held
- * when the round began. Once that takes no longer than an election timeout, it is no burden. How
- * many entries it lacks would say nothing: a hundred may be gigabytes.
+ * <p>It runs in rounds, as in the Raft thesis (4.2.1): in each the learner gets all that the log
+ * held when the round began. It has caught up once a round takes at most an election timeout. The
+ * number of missing entries would say nothing: a hundred may be gigabytes.
  */
 final class CatchUp {
-  /** Then whoever asked may decide anew. */
+  /** The timeout of a catch-up; the caller may then retry. */
   private static final Duration PATIENCE = Duration.ofSeconds(20);
 
   private final String group;
@@ -24,19 +24,18 @@ final class CatchUp {
   private final LongSupplier nanoClock;
   private final Consumer<Runnable> later;
 
-  /** What the replica here knows. */
   interface Leader {
     boolean leads();
 
     long lastIndex();
 
-    /** Whether {@code learner} has said that its log goes up to {@code index}; may wait. */
+    /** Whether {@code learner} has acknowledged the log up to {@code index}; may block. */
     boolean has(PeerId learner, long index);
   }
 
   /**
    * @param round the election timeout
-   * @param later runs something some moments later, where it may wait
+   * @param later runs a task after a short delay, on a thread that may block
    */
   CatchUp(
       String group,
@@ -58,7 +57,6 @@ final class CatchUp {
     return done;
   }
 
-  /** One learner that is waited for. */
   private final class Watch {
     private final PeerId learner;
     private final CompletableFuture<Void> done;

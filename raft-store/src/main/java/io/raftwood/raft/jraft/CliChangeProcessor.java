@@ -10,16 +10,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 
-/** Answers one kind of {@code CliService}'s requests for a change, see {@link CliRpc}. */
+/** The processor of one type of {@code CliService} change request, see {@link CliRpc}. */
 final class CliChangeProcessor<T extends Message> extends RpcRequestProcessor<T> {
   private final Class<T> type;
   private final Function<T, CompletableFuture<Outcome>> change;
   private final Function<Outcome.Done, Message> reply;
 
   /**
-   * Answers requests of {@code type}.
+   * Handles requests of {@code type}.
    *
-   * @param failing what JRaft makes an error's answer of
+   * @param failing the prototype from which JRaft builds error replies
    * @param change begins the change; IllegalArgumentException for a request that names no peer
    * @param reply to a change that is done
    */

@@ -23,10 +23,10 @@ import java.util.List;
 import java.util.concurrent.Executor;
 
 /**
- * The Raft port's side of JRaft's {@code CliService}. Questions and snapshots are answered by
- * JRaft's own processors. Changes become the wanted placement ({@link PeerChanges}): made behind
- * its back they would be taken back by it, and JRaft's own transfer of leadership knows nothing of
- * leases. Learners and {@code resetPeer} are refused.
+ * The server side of JRaft's {@code CliService}. JRaft's own processors handle queries and
+ * snapshots. Changes become the desired placement ({@link PeerChanges}), which would otherwise
+ * revert them; also, JRaft's own leadership transfer ignores leases. Learners and {@code resetPeer}
+ * are refused.
  */
 final class CliRpc {
   private static final String LEARNERS =
@@ -101,7 +101,7 @@ final class CliRpc {
             ResetPeerRequest.class, executor, ErrorResponse.getDefaultInstance(), RESET));
   }
 
-  /** The group's own name; on the wire the cluster's id is behind it. */
+  /** Strips the cluster ID that follows a group's name on the wire. */
   private static String group(String onTheWire) {
     int end = onTheWire.lastIndexOf('-');
     return end < 0 ? onTheWire : onTheWire.substring(0, end);

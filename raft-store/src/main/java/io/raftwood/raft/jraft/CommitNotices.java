@@ -44,14 +44,14 @@ final class CommitNotices {
     look();
   }
 
-  /** Tells those who lack the news and can take it now; called when one has got entries. */
+  /** Notifies the followers that are due and ready; called when one has acknowledged entries. */
   void look() {
     if (!followers.isEmpty()) {
       followers.values().forEach(Follower::look);
     }
   }
 
-  /** Has at most one task, since sending waits for its replicator. */
+  /** The notices to one follower: at most one task, since sending waits for the replicator. */
   private final class Follower extends RpcResponseClosureAdapter<AppendEntriesResponse> {
     private final PeerId peer;
     private final AtomicBoolean sending = new AtomicBoolean();

@@ -12,8 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The exceptions that one replica has contained, and how far the audit is that follows them. That
- * one is under way is marked on disk, so it begins again after a restart. Thread-safe.
+ * The exceptions that one replica has contained, and the state of the resulting audit. A running
+ * audit is marked on disk, so it begins again after a restart. Thread-safe.
  */
 public final class ContainedExceptions implements Containment {
   private static final Logger LOG = LoggerFactory.getLogger(ContainedExceptions.class);
@@ -40,7 +40,7 @@ public final class ContainedExceptions implements Containment {
      * apply it with another outcome. Not before, or a wrong state could spread by its snapshot.
      */
     COMPACT,
-    /** There is no doubt. */
+    /** No audit is pending. */
     NONE
   }
 
@@ -59,7 +59,7 @@ public final class ContainedExceptions implements Containment {
   /** Counts {@code exception}; it is logged unless one from the same place was. */
   synchronized void note(String what, RuntimeException exception) {
     count++;
-    // Not its message: that may quote a user's data, and everybody can read alarms.
+    // Omits the message: it may quote user data, and everybody can read alarms.
     last = what + " (" + exception.getClass().getSimpleName() + ")";
     lastNanos = System.nanoTime();
     Optional<StackTraceElement> origin =
@@ -93,7 +93,6 @@ public final class ContainedExceptions implements Containment {
     }
   }
 
-  /** What is to be done next. */
   public synchronized Step step() {
     return step;
   }
@@ -124,7 +123,7 @@ public final class ContainedExceptions implements Containment {
     return count;
   }
 
-  /** What happened last, for an hour after it. */
+  /** The last contained exception, for an hour after it. */
   public synchronized Optional<String> recent() {
     return count > 0 && System.nanoTime() - lastNanos < ALARM_TIME.toNanos()
         ? Optional.of(last)

@@ -6,9 +6,9 @@ import com.alipay.remoting.exception.SerializationException;
 import com.alipay.remoting.serialization.Serializer;
 
 /**
- * Stands where Bolt would put Hessian, whose gadget chains are a known way to run code
- * (CVE-2024-46983). Every message of ours and of JRaft has its own serializer, so whatever arrives
- * here is not ours.
+ * A serializer that rejects everything. It replaces Bolt's Hessian, whose gadget chains are a known
+ * way to run code (CVE-2024-46983). Every message of ours and of JRaft has its own serializer, so
+ * whatever arrives here is not ours.
  */
 final class DenyAllSerializer implements Serializer {
   @Override

@@ -11,8 +11,8 @@ import io.raftwood.raft.queue.EntrySink;
 import java.util.List;
 
 /**
- * One proposed entry's way back. Our state machine calls {@link #applied}; JRaft calls {@link #run}
- * only with an error.
+ * The completion callback of a proposed entry. Our state machine calls {@link #applied}; JRaft
+ * calls {@link #run} only with an error.
  */
 final class EntryClosure implements Closure {
   private final String group;

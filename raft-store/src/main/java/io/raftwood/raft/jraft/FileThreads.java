@@ -10,7 +10,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
-/** The threads of a node that wait for files. They end when they are idle. Thread-safe. */
+/** A node's thread pools for blocking file I/O. Idle threads end. Thread-safe. */
 final class FileThreads {
   private static final long IDLE_SECONDS = 10;
 
@@ -24,7 +24,8 @@ final class FileThreads {
 
   /**
    * For the snapshots of the tablets in {@code store}. Each store has its own: the log of one in
-   * memory cannot wait for the disk of another. Reclaims take turns, and so need room for one step.
+   * memory cannot wait for the disk of another. Reclaims take turns, and so need disk space for one
+   * step.
    */
   synchronized Threads of(TabletStore store) {
     return stores.computeIfAbsent(

@@ -28,10 +28,7 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.rocksdb.RocksDBException;
 
-/**
- * The reads of one replica: by its lease, after a read index, or as it stands. Thread-safe, never
- * blocks.
- */
+/** The read path of one replica: lease, read-index and local reads. Thread-safe, never blocks. */
 final class GroupReads {
   private static final Duration RENEWAL_TIME = Duration.ofSeconds(1);
   private static final byte[] NO_CONTEXT = new byte[0];
@@ -70,13 +67,13 @@ final class GroupReads {
     node.tells(this::clockForFollowers);
   }
 
-  /** From the state as it stands, which is said to be of {@code consistency}. */
+  /** Reads the applied state, and labels the result with {@code consistency}. */
   CompletableFuture<QueryResult> local(
       Query query, ReadConsistency consistency, Deadline deadline, Executor executor) {
     return reply(query, consistency, QueryClock.APPLIED_ONLY, deadline, executor);
   }
 
-  /** By the lease of {@code term} if it holds, else as {@link #linearizable}. */
+  /** Reads under the lease of {@code term} if it holds, else like {@link #linearizable}. */
   CompletableFuture<QueryResult> byLease(
       Query query, long term, Deadline deadline, Executor executor) {
     return usesLease(term)
@@ -95,7 +92,7 @@ final class GroupReads {
     }
   }
 
-  /** After a read index. */
+  /** Reads once a new read index is applied. */
   CompletableFuture<QueryResult> linearizable(Query query, Deadline deadline, Executor executor) {
     return readIndex(deadline)
         .thenComposeAsync(
@@ -113,8 +110,8 @@ final class GroupReads {
   }
 
   /**
-   * The leader's answer. One that is outdated cannot be corrected, only made again once the time
-   * has moved: an entry under way may still give the record a longer life.
+   * Reads on the leader. An outdated result cannot be corrected, only recomputed once replicated
+   * time has advanced: an entry in flight may still extend the record's expiry.
    */
   private CompletableFuture<QueryResult> current(
       Query query, ReadConsistency consistency, Deadline deadline, Executor executor) {
@@ -156,7 +153,7 @@ final class GroupReads {
     }
   }
 
-  /** Whoever cannot read its disk must not answer, nor lead those who can. */
+  /** Raises a fault on a RocksDB error: such a replica must neither serve reads nor lead. */
   static void damaged(ReplicaSpec spec, RuntimeException failure) {
     if (failure.getCause() instanceof RocksDBException) {
       spec.faults().fault(spec.group() + ": its tablet cannot be read", failure);
@@ -169,7 +166,7 @@ final class GroupReads {
         : OptionalLong.empty();
   }
 
-  /** Whether a read may be answered now without asking anybody; if so, the lease is kept alive. */
+  /** Whether a read may be served under the lease now; if so, the lease is kept alive. */
   private boolean usesLease(long term) {
     boolean holds = lease.holds(term) && hasAppliedWhatFollowersMay();
     if (holds) {
@@ -242,7 +239,7 @@ final class GroupReads {
     time.tick();
   }
 
-  /** Fails every read under way, and all later ones that would wait. */
+  /** Fails every read in flight, and all later ones that would wait. */
   void close() {
     readIndexes.close();
     time.close();

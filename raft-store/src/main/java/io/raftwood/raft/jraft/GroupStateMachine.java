@@ -26,8 +26,9 @@ import java.util.function.LongConsumer;
 import java.util.function.LongFunction;
 
 /**
- * What JRaft calls, on its apply thread: applies entries to the {@link ReplicaState} and reports
- * changes of role. Any throwable is a fault: the replica stops applying and the node is told.
+ * The state machine that JRaft calls on its apply thread: applies entries to the {@link
+ * ReplicaState} and reports changes of role. Any throwable is a fault: the replica stops applying
+ * and the node is told.
  */
 final class GroupStateMachine extends StateMachineAdapter {
   private final ReplicaSpec spec;

@@ -17,8 +17,8 @@ import java.util.function.LongSupplier;
 /** Proposes the commands of a group's housekeepers, one at a time. Run by one thread. */
 final class Housekeepers {
   /**
-   * For one whose command was undone. It would ask for the same again at once: those behind it
-   * would never have their turn, and the audit would never end.
+   * The pause of a housekeeper whose command was undone. It would repeat that command at once,
+   * which would starve later housekeepers and keep the audit from ending.
    */
   static final Duration BACKOFF = Duration.ofMinutes(10);
 
@@ -35,7 +35,7 @@ final class Housekeepers {
     this.nanos = nanos;
   }
 
-  /** Gives {@code log} the first command that is due, unless the last one is still under way. */
+  /** Gives {@code log} the first command that is due, unless the last one is still in flight. */
   void propose(
       StorageView view, long clockMillis, Function<Command, CompletableFuture<Committed>> log) {
     if (proposing) {
@@ -71,7 +71,7 @@ final class Housekeepers {
       if (Containment.isFault(e)) {
         throw e;
       }
-      // It reads replicated rows, so it would end each leader in turn.
+      // Contained: a housekeeper reads replicated rows, so it would crash each leader in turn.
       contained.note(keeper.getClass().getSimpleName() + " has failed", e);
       return Optional.empty();
     }

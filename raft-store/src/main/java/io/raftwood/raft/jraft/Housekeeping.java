@@ -19,21 +19,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a replica does by itself now and then: the leader proposes what the state asks for (purges),
- * and every replica takes snapshots, flushes its tablet, and frees what deletes have left.
+ * A replica's periodic maintenance: the leader proposes what the state asks for (purges), and every
+ * replica takes snapshots, flushes its tablet, and frees what deletes have left.
  */
 final class Housekeeping {
   private static final Logger LOG = LoggerFactory.getLogger(Housekeeping.class);
   private static final int STAGGER_STEPS = 16;
   private static final Duration PROPOSAL_TIME = Duration.ofSeconds(5);
 
-  /** Between two snapshots that are only taken to let go of the log. */
+  /** The pause between two snapshots that are only taken to compact the log. */
   private static final Duration FREEING_PAUSE = Duration.ofSeconds(5);
 
-  /** What is deleted where room is scarce must not wait long to be freed. */
+  /** The flush interval when disk space is short, so that deletes free it soon. */
   private static final Duration SCARCE_FLUSH = Duration.ofSeconds(30);
 
-  /** The part of the log that may grow between two snapshots while the disk has little room. */
+  /** When disk space is short, the log size that triggers a snapshot is divided by this. */
   private static final int SHORT_LOG_SHARE = 8;
 
   private final ReplicaSpec spec;
@@ -128,7 +128,7 @@ final class Housekeeping {
   /** Begins a snapshot if one is due. */
   private boolean tookSnapshot(JRaftGroup group, long now, boolean flushDue) {
     if (snapshotDue(group, now) || flushDue && spec.space().here().get() == DiskSpace.FULL) {
-      // One at the same index as the last takes nothing, but lets go of the log before it.
+      // A snapshot at the last one's index stores nothing, but compacts the log before it.
       snapshotNanos = now;
       flushNanos = now;
       role.bytesSinceSnapshot().set(0);
@@ -152,8 +152,8 @@ final class Housekeeping {
   }
 
   /**
-   * How much of the way to its first snapshot a replica leaves out, 0 to 1. All replicas have the
-   * same log: they would take their snapshots at once, and no quorum would have a disk to itself.
+   * The fraction (0 to 1) by which a replica's first snapshot is brought forward. Replicas have
+   * equal logs, so they would otherwise all load their disks with snapshots at once.
    */
   static double turn(PeerId self, List<PeerId> voters) {
     List<PeerId> ordered = voters.stream().sorted(Comparator.comparing(PeerId::toString)).toList();
@@ -161,9 +161,9 @@ final class Housekeeping {
   }
 
   /**
-   * JRaft's own timer is off: it knows nothing of bytes. A snapshot lets the log before it go, and
-   * the files that the last one holds: where room gets scarce there is one at once, and sooner
-   * again than otherwise.
+   * Whether a snapshot is due. JRaft's own timer is off, because it ignores bytes. A snapshot frees
+   * the log before it and the previous snapshot's files, so one is taken as soon as disk space gets
+   * short, and more often from then on.
    */
   private boolean snapshotDue(JRaftGroup group, long now) {
     DiskSpace space = spec.space().here().get();
@@ -188,7 +188,7 @@ final class Housekeeping {
     return status.appliedIndex() - status.snapshotIndex() >= margin;
   }
 
-  /** JRaft lets go of the log only at the second snapshot, which an idle group would not take. */
+  /** JRaft compacts the log only at the second snapshot, which an idle group would not take. */
   private boolean wantsCompaction(long firstIndex) {
     return contained.wantsCompaction(firstIndex)
         || (firstIndex <= backlogIndex && retention.followers() == 0);

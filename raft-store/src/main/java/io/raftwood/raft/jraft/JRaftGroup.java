@@ -256,15 +256,14 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
   }
 
   /**
-   * What {@code reader} makes of the state, on the calling thread, if this replica's lease holds
-   * and it meets no record that has just ended. For many short reads at once. If it is empty,
-   * {@link #query} finds out why.
+   * Runs {@code reader} on the calling thread, for many short reads at once. Empty unless the lease
+   * holds and no record read has just expired; {@link #query} then handles the cause.
    */
   public <T> Optional<T> queryByLease(Function<QueryContext, T> reader) {
     return reads.byLease(reader);
   }
 
-  /** What fails here fails again at the next tick, which reports it. */
+  /** Runs the next page of a split's sweep. A failure recurs at the next tick, which reports it. */
   private void nextPage() {
     if (!ticking.isCancelled()) {
       splits.run(this);
@@ -282,7 +281,7 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
       node().watchElections();
       stalled.look(handle.durableIndex());
     } catch (RuntimeException e) {
-      // JRaft throws at a round that the replica's stop has overtaken.
+      // JRaft throws if the replica was stopped during this tick.
       if (!ticking.isCancelled()) {
         spec.faults().fault("housekeeping of " + spec.group(), e);
       }
@@ -308,12 +307,11 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
         Peers.fromJRaft(configuration.getLearners()));
   }
 
-  /** Changes of configuration and leadership. */
   public GroupControl control() {
     return control;
   }
 
-  /** What keeps the group's time while this replica leads. */
+  /** The keeper of replicated time while this replica leads. */
   public TimeKeeper time() {
     return role.time();
   }
@@ -326,7 +324,7 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
     return control.snapshot(effort);
   }
 
-  /** The other voters that have answered this leader lately; empty on other replicas. */
+  /** The other voters that have replied to this leader lately; empty on other replicas. */
   public List<PeerId> aliveFollowers() {
     try {
       List<PeerId> alive = new ArrayList<>(Peers.fromJRaft(node().listAlivePeers()));
@@ -337,7 +335,6 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
     }
   }
 
-  /** The exceptions that were contained here. */
   public ContainedExceptions contained() {
     return housekeeping.contained();
   }
@@ -351,12 +348,10 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
     return handle.firstLogIndex();
   }
 
-  /** Where it keeps its Raft state. */
   public ReplicaDirectory directory() {
     return spec.directory();
   }
 
-  /** The state hashes taken at barriers. */
   public BarrierHashes hashes() {
     return hashes;
   }
@@ -410,7 +405,7 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
     return reads.readIndexTimes();
   }
 
-  /** What {@code reader} makes of the rows that are applied here; more come while it reads. */
+  /** Runs {@code reader} on the applied rows, which may change meanwhile. */
   public <T> T read(Function<StorageView, T> reader) {
     return state.read(reader);
   }
@@ -420,7 +415,7 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
     return spec.changes();
   }
 
-  /** This replica as those see it who follow its events. */
+  /** This replica as a source of events. */
   public ChangeSource events() {
     return showing(spec.events());
   }
@@ -434,12 +429,11 @@ public final class JRaftGroup implements RaftGroup, ChangeSource, AutoCloseable 
     }
   }
 
-  /** Sizes of the tablet. */
   public TabletStats figures() {
     return state.tablet().figures();
   }
 
-  /** What lets commands in by the room that the group's disks have. */
+  /** The admission control by disk space. */
   public DiskSpaceGate gate() {
     return gate;
   }

@@ -70,7 +70,7 @@ final class JRaftGroupControl implements GroupControl {
   /** A hand-over that began in {@code term}. */
   private record Transfer(long term, PeerId target) {}
 
-  /** Who is to lead next, while a hand-over begun in the present term is under way. */
+  /** The target of a leadership transfer that is in progress in the current term. */
   Optional<PeerId> transferTarget() {
     Transfer now = transfer;
     return now.term == role.term() ? Optional.ofNullable(now.target) : Optional.empty();
@@ -106,7 +106,6 @@ final class JRaftGroupControl implements GroupControl {
         done -> nudged(change(closure -> node().changePeers(withLearners(voters), closure))));
   }
 
-  /** For {@link CatchUp}. */
   private final class Leading implements CatchUp.Leader {
     @Override
     public boolean leads() {
@@ -124,7 +123,7 @@ final class JRaftGroupControl implements GroupControl {
     }
   }
 
-  /** On JRaft's threads for closures, which may wait. */
+  /** Runs {@code task} after a short delay on JRaft's closure threads, which may block. */
   private void inAMoment(Runnable task) {
     var unused =
         runtime
@@ -142,9 +141,9 @@ final class JRaftGroupControl implements GroupControl {
   }
 
   /**
-   * JRaft notices that a new voter has caught up when that one answers an append. Its first answer
-   * may come before it is waited for; in an idle group there is no other, and the change would
-   * never end. Entries that change nothing make it answer again.
+   * Proposes no-op entries until {@code change} completes. JRaft notices that a new voter has
+   * caught up when that replies to an append. The first reply may come before JRaft waits for it;
+   * in an idle group there is no other, and the change would never end.
    */
   private CompletableFuture<Void> nudged(CompletableFuture<Void> change) {
     long period = drainTime.toMillis() / 2;
@@ -156,7 +155,7 @@ final class JRaftGroupControl implements GroupControl {
   private void nudge() {
     if (role.leaderTerm() >= 0) {
       Command nothing = new KernelCommand.Raise(0, 0).toCommand();
-      // Whether it comes to anything shows in the change that waits for it.
+      // A failure shows in the configuration change that waits for this entry.
       var unused = proposals.submit(nothing, Deadline.after(drainTime));
     }
   }
@@ -226,7 +225,7 @@ final class JRaftGroupControl implements GroupControl {
     return CompletableFuture.failedFuture(failure(status));
   }
 
-  /** Completes when every voter has answered, or could not; fails if {@code target} could not. */
+  /** Completes when every voter has replied, or could not; fails if {@code target} could not. */
   private CompletableFuture<Void> announce(long term, PeerId target) {
     List<CompletableFuture<?>> replies = new ArrayList<>();
     for (PeerId voter : Peers.fromJRaft(node().getCurrentConf().getPeers())) {
@@ -246,7 +245,7 @@ final class JRaftGroupControl implements GroupControl {
     return CompletableFuture.allOf(replies.toArray(new CompletableFuture<?>[0]));
   }
 
-  /** It would not stand for election. */
+  /** Fails the transfer: a target that missed the announcement would not stand for election. */
   private CompletableFuture<Bytes> unreachable(PeerId target, Throwable failure) {
     return CompletableFuture.failedFuture(
         new GroupUnavailableException(

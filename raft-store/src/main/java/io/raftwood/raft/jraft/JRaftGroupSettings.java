@@ -32,7 +32,7 @@ public record JRaftGroupSettings(
     ProposalSettings proposals,
     Optional<Duration> timeStepMax,
     SnapshotSettings snapshots) {
-  /** What the configuration has by default, but for {@link ProposalSettings#DEFAULT}. */
+  /** The configuration's defaults, except for {@link ProposalSettings#DEFAULT}. */
   public static final JRaftGroupSettings DEFAULT =
       new JRaftGroupSettings(
           Duration.ofSeconds(2),
@@ -45,7 +45,6 @@ public record JRaftGroupSettings(
           Optional.of(Duration.ofDays(30)),
           SnapshotSettings.DEFAULT);
 
-  /** Checks the ranges. */
   public JRaftGroupSettings {
     if (electionTimeout.toMillis() < 100) {
       throw new IllegalArgumentException("the election timeout must be at least 100 ms");

@@ -144,7 +144,7 @@ final class JRaftNodeHandle {
       LOG.warn("{}: interrupted while it stopped", key);
     }
     appendThreads.stop(key);
-    // Not before: until it has stopped it votes.
+    // Unregistered last: the node can vote until it has stopped.
     guard.unregister(key);
   }
 

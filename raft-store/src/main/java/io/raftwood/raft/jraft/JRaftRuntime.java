@@ -82,7 +82,7 @@ public final class JRaftRuntime implements AutoCloseable {
     this(address, Optional.empty());
   }
 
-  /** The same; other nodes prove who they are as {@code tls} says. Without it all is plain. */
+  /** Like {@link #JRaftRuntime(NodeAddress)}, but authenticates peers by {@code tls} if present. */
   public JRaftRuntime(NodeAddress address, Optional<PeerTls> tls) {
     this.address = address;
     this.tls = tls;
@@ -93,7 +93,6 @@ public final class JRaftRuntime implements AutoCloseable {
     services.register(PeerMessageKind.WALL_CLOCK, WallClocks.service(System::currentTimeMillis));
   }
 
-  /** Where the other nodes reach this one. */
   public NodeAddress address() {
     return address;
   }
@@ -119,8 +118,8 @@ public final class JRaftRuntime implements AutoCloseable {
   }
 
   /**
-   * Bolt's server goes on accepting for a moment after it has closed its connections: that one
-   * would stay, and be answered by nobody.
+   * Closes connections accepted during shutdown. Bolt's server goes on accepting for a moment after
+   * it has closed its connections, and those would stay open but never be served.
    */
   private void connected(String remote, Connection connection) {
     if (closing) {
@@ -159,12 +158,11 @@ public final class JRaftRuntime implements AutoCloseable {
     cli = true;
   }
 
-  /** Whether {@link #serveCli} was called. */
   boolean servesCli() {
     return cli;
   }
 
-  /** Asks other nodes. */
+  /** The transport for requests to other nodes. */
   public PeerTransport transport() {
     return transport;
   }
@@ -241,7 +239,7 @@ public final class JRaftRuntime implements AutoCloseable {
     }
   }
 
-  /** Requests set alarms that nearly all are cancelled: those must neither pile up nor wake it. */
+  /** Nearly all request timers are cancelled: they must neither pile up nor wake the ticker. */
   private static ScheduledExecutorService newTicker() {
     ScheduledThreadPoolExecutor ticker =
         new ScheduledThreadPoolExecutor(1, Daemons.named("raft-ticker"));

@@ -30,7 +30,7 @@ final class NodeOptionsFactory {
   private static final long LOG_BYTES_IN_MEMORY = 64L << 20;
   private static final int READ_INDEX_LAG_MAX = 10_000;
 
-  /** Each may hold half a mebibyte, or one large entry, until a slow follower answers. */
+  /** Each append may hold half a mebibyte, or one large entry, until a slow follower replies. */
   private static final int INFLIGHT_APPENDS = 8;
 
   /**
@@ -128,7 +128,7 @@ final class NodeOptionsFactory {
     return options;
   }
 
-  /** JRaft's storages, remembered; snapshots and votes are sealed. */
+  /** Creates JRaft's storages and keeps references; snapshots and votes get checksums. */
   private final class StorageFactory extends DefaultJRaftServiceFactory {
     private final ReplicaSpec spec;
 

@@ -17,12 +17,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongFunction;
 
 /**
- * The messages of entries from one leader to one follower, in order. A message with a {@linkplain
+ * The ordered queue of appends from a leader to one follower. A message with a {@linkplain
  * LargeEntries large entry} is loaded and sent on a thread of its own, as is what follows it until
- * then: whoever sends entries has locked the replicator, for which the follower's heartbeats wait.
+ * then: the calling thread has locked the replicator, for which the follower's heartbeats wait.
  */
 final class OutgoingEntries {
-  /** Of the large entries of all groups that one peer has not answered: it has to buffer them. */
+  /** Bounds the unacknowledged large entries of all groups to one peer, which must buffer them. */
   private static final int WINDOW_BYTES = 32 << 20;
 
   /** The entry as it is stored, decoded, and in the message. */
@@ -38,13 +38,12 @@ final class OutgoingEntries {
 
   /** One message on its way to the network. It is either sent or failed. */
   interface Message {
-    /** Whether the follower is still connected: to dial it would hold the memory for long. */
+    /** Whether the follower is still connected: dialing it would hold the memory for long. */
     boolean isConnected();
 
-    /** Sends {@code request}, and runs {@code over} when it is answered or given up. */
+    /** Sends {@code request}, and runs {@code over} on its reply or failure. */
     void send(AppendEntriesRequest request, Runnable over);
 
-    /** It cannot be sent. */
     void fail(Exception failure);
   }
 
@@ -54,7 +53,7 @@ final class OutgoingEntries {
     window = WINDOWS.computeIfAbsent(follower, peer -> new Semaphore(WINDOW_BYTES, true));
   }
 
-  /** Whether messages wait here, so that the follower cannot have answered them. */
+  /** Whether messages are queued here, so that the follower cannot have replied to them. */
   boolean isBusy() {
     return waiting.get() > 0;
   }

@@ -3,17 +3,17 @@ package io.raftwood.raft.jraft;
 import io.raftwood.bytes.Bytes;
 
 /**
- * What travels on the Raft port beside JRaft's own messages: bytes, written and read by {@link
- * PeerFrameSerializer}, never by an object serializer. The two types exist because Bolt chooses
- * processors and serializers by class name. It sends that name, so the types can never be moved:
- * nodes of other builds would not know them.
+ * Raftwood's own messages on the Raft port: bytes, written and read by {@link PeerFrameSerializer},
+ * never by an object serializer. The two types exist because Bolt chooses processors and
+ * serializers by class name. It sends that name, so the types can never be moved: nodes of other
+ * builds would not know them.
  */
 final class PeerFrame {
   private PeerFrame() {}
 
   /**
-   * A request. Bolt holds on to it until the answer is sent or has come, so it lets go of its
-   * content before: many large commands may wait at a time.
+   * A request. Bolt retains it until the reply is sent or received, so it drops its content
+   * earlier: many large commands may wait at a time.
    */
   static final class Request {
     private final int kind;
@@ -38,10 +38,9 @@ final class PeerFrame {
   }
 
   /**
-   * An answer.
+   * A reply.
    *
-   * @param failed whether {@code content} is an error text instead of an answer
-   * @param content the answer
+   * @param failed whether {@code content} is an error text
    */
   record Response(boolean failed, byte[] content) {}
 }

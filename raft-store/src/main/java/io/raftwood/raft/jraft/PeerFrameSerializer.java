@@ -13,8 +13,8 @@ import io.raftwood.bytes.Bytes;
 import java.util.Arrays;
 
 /**
- * Frames as they are: one byte (kind, or failed), then the content. Bolt holds on to its commands
- * for a while: they let go of what is not needed any more, since it may be long.
+ * The serializer of peer frames: one byte (kind, or failed), then the content. Bolt retains its
+ * commands for a while, so content that is no longer needed is dropped: it may be large.
  */
 public final class PeerFrameSerializer implements CustomSerializer {
   private static final byte[] NOTHING = new byte[0];

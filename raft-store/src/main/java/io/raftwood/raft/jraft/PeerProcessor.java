@@ -53,7 +53,7 @@ public final class PeerProcessor extends AsyncUserProcessor<PeerFrame.Request>
             })
         .exceptionally(
             failure -> {
-              // sendResponse failed: the connection is gone, and with it whoever waited.
+              // sendResponse failed: the connection is gone, so the peer waits no longer.
               return null;
             });
   }
@@ -66,7 +66,7 @@ public final class PeerProcessor extends AsyncUserProcessor<PeerFrame.Request>
     return kept.get();
   }
 
-  /** Bolt does not tell when an answer has left: what is written behind it has to wait for that. */
+  /** Bolt does not report when a reply is written, but an empty write queued after it does. */
   private static void watch(Channel channel, LargeResponseBudget unsent, int bytes) {
     if (LargeResponseBudget.count(bytes)) {
       channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(written -> unsent.left(bytes));

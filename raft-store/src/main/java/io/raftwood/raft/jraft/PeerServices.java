@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The services that answer this node's peers, by message kind. Thread-safe. */
+/** The services that serve this node's peers, by message kind. Thread-safe. */
 public final class PeerServices {
   private final Map<Integer, PeerService> byTag = new ConcurrentHashMap<>();
 
@@ -17,22 +17,21 @@ public final class PeerServices {
     byTag.put(kind.tag(), service);
   }
 
-  /** See {@link PeerService#isQuick}. */
   boolean isQuick(int tag, Bytes head) {
     PeerService service = byTag.get(tag);
     return service != null && service.isQuick(head);
   }
 
-  /** Answers this node itself. Never fails: a failure becomes a {@code failed} response. */
+  /** Serves this node's own request. Never fails: errors become a {@code failed} response. */
   CompletableFuture<PeerFrame.Response> serve(int tag, Bytes request) {
     return serve(Optional.empty(), new LargeResponseBudget(), tag, request);
   }
 
   /**
-   * The same for another node.
+   * Serves a request from another node.
    *
-   * @param sender who has proved to ask, if anybody
-   * @param unsent has room for the answer, if that is long and not {@code failed}
+   * @param sender the authenticated peer, if any
+   * @param unsent is charged for the reply, if that is large and not {@code failed}
    */
   CompletableFuture<PeerFrame.Response> serve(
       Optional<String> sender, LargeResponseBudget unsent, int tag, Bytes request) {

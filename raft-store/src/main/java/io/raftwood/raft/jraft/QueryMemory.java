@@ -69,8 +69,8 @@ record QueryMemory(WorkingMemory memory) {
   }
 
   /**
-   * On {@code executor} and not on a thread of its own, because the reply is counted there: large
-   * ones would pile up before it.
+   * Runs the query on {@code executor} rather than a thread of its own, because the reply is
+   * accounted for there: large replies would otherwise pile up in its queue.
    */
   private <T> CompletableFuture<T> runWith(
       WorkingMemory.Grant slot,

@@ -12,13 +12,13 @@ import java.util.function.Supplier;
 
 /**
  * Frees the disk space of a replica's dead rows, one step and snapshot at a time, and knows whether
- * that waits for room. Run by the ticker.
+ * that waits for free space. Run by the ticker.
  */
 final class Reclaims {
   /** Between two reclaims, and after a step that has failed. */
   private static final Duration PAUSE = Duration.ofSeconds(5);
 
-  /** Longer than it takes an attempt to fail again. */
+  /** Longer than the time between two failed attempts. */
   private static final Duration ALARM_TIME = Duration.ofSeconds(15);
 
   private final ReplicaSpec spec;
@@ -36,7 +36,7 @@ final class Reclaims {
     shortagesSeen = spec.tablets().shortages();
   }
 
-  /** Begins with {@code snapshot} what is due. */
+  /** Starts the next step by calling {@code snapshot}, if one is due. */
   void run(Function<Cleanup, CompletableFuture<Void>> snapshot) {
     if (!step.isDone() || spec.space().here().get() == DiskSpace.EXHAUSTED) {
       return;
@@ -46,7 +46,7 @@ final class Reclaims {
     if (taker.isWasteful() && !tablet.get().awaitsSpace() && (goesOn || pause.passed())) {
       step = snapshot.apply(Cleanup.THOROUGH); // whether it came to anything shows at the next look
     } else if (shortages != shortagesSeen && pause.passed()) {
-      // The room that any tablet waits for may be in files that only this snapshot keeps.
+      // The space that any tablet waits for may be in files that only this snapshot keeps.
       step = snapshot.apply(Cleanup.NONE);
     } else {
       return;
@@ -55,12 +55,12 @@ final class Reclaims {
     pause = Deadline.after(PAUSE);
   }
 
-  /** Something of this replica waits for room now. */
+  /** Notes that work of this replica is waiting for disk space. */
   void noteWaiting() {
     alarmEnd = Deadline.after(ALARM_TIME);
   }
 
-  /** Whether something has lately. From any thread. */
+  /** Whether work has recently waited for disk space. Thread-safe. */
   boolean awaitsSpace() {
     return !alarmEnd.passed();
   }

@@ -27,7 +27,7 @@ import java.util.function.LongUnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * Where a replica keeps its Raft state: {@code log} (segments), {@code meta} (term and vote),
+ * The directory of a replica's Raft state: {@code log} (segments), {@code meta} (term and vote),
  * {@code snapshot}.
  *
  * <p>A replica that left its group is retired: log and snapshots go, term and vote stay, so that a
@@ -43,15 +43,14 @@ public record ReplicaDirectory(Path path) {
   private static final String TRIMMING = "trimming";
   private static final String RETIRED = "retired";
 
-  /** What is known of the replica's state; each is an empty file of that name. */
+  /** A durable flag on the replica's state, stored as an empty file of that name. */
   public enum Mark {
-    /** It may differ from that of the other replicas, and is to be compared with them. */
+    /** The state may differ from that of the other replicas, and must be compared with them. */
     UNVERIFIED,
-    /** It differs from the majority's: the replica must not run. */
+    /** The state differs from the majority's: the replica must not run. */
     DIVERGED
   }
 
-  /** Whether the replica has {@code mark}. */
   public boolean has(Mark mark) {
     return Files.exists(file(mark));
   }
@@ -229,7 +228,7 @@ public record ReplicaDirectory(Path path) {
     }
   }
 
-  /** Is told what a log holds. */
+  /** A consumer of log entries. */
   @FunctionalInterface
   public interface EntryReader {
     /** An entry with commands. */

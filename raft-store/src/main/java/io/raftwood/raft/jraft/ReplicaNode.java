@@ -20,9 +20,9 @@ import java.util.function.LongFunction;
 import java.util.function.Supplier;
 
 /**
- * JRaft's node. While it leads, it can give a follower a new replicator; and it says what it knows
- * without waiting for its lock. JRaft holds that while it connects, for a second if a host is cut
- * off, and who asks may serve other groups, too.
+ * JRaft's node, extended to restart a follower's replicator and to report its state without waiting
+ * for its lock. JRaft holds that lock while it connects, for a second if a host is cut off, and the
+ * calling thread may serve other groups too.
  */
 final class ReplicaNode extends PatchedNode implements ReadIndexClock.Source {
   private volatile Optional<PeerId> leader = Optional.empty();
@@ -53,7 +53,6 @@ final class ReplicaNode extends PatchedNode implements ReadIndexClock.Source {
     notices = Optional.of(made);
   }
 
-  /** See {@link CommitNotices#announce}. */
   void announce(long index) {
     notices.ifPresent(started -> started.announce(index));
   }
@@ -63,7 +62,7 @@ final class ReplicaNode extends PatchedNode implements ReadIndexClock.Source {
     client.reportTo(retention);
   }
 
-  /** Who leads, as far as this node knows or knew a moment ago. Never waits. */
+  /** The leader, as this node knows it or knew it a moment ago. Never blocks. */
   Optional<PeerId> knownLeader() {
     lookIfFree(() -> leader = Optional.ofNullable(getLeaderId()));
     return leader;
@@ -93,7 +92,7 @@ final class ReplicaNode extends PatchedNode implements ReadIndexClock.Source {
     return client.toldCommitted();
   }
 
-  /** Has followers told what {@code source} says, with each read index. */
+  /** Sets the clock that is sent to followers with each read index. */
   void tells(ReadIndexClock.Source source) {
     clock = source;
   }
@@ -103,12 +102,10 @@ final class ReplicaNode extends PatchedNode implements ReadIndexClock.Source {
     return clock.leaderMillis();
   }
 
-  /** See {@link ReplicationClient#toldClock}. */
   long toldClock() {
     return client.toldClock();
   }
 
-  /** See {@link ReplicationClient#forgetToldClock}. */
   void forgetToldClock() {
     client.forgetToldClock();
   }
@@ -119,10 +116,7 @@ final class ReplicaNode extends PatchedNode implements ReadIndexClock.Source {
     return configuration;
   }
 
-  /**
-   * Has {@link #knownConfiguration} give nothing older than the configuration of now. Waits for
-   * JRaft's lock.
-   */
+  /** Refreshes {@link #knownConfiguration}. Waits for JRaft's lock. */
   void learnConfiguration() {
     readLock.lock();
     try {
@@ -141,8 +135,8 @@ final class ReplicaNode extends PatchedNode implements ReadIndexClock.Source {
   }
 
   /**
-   * The index of the next entry that {@code follower} is to get, at its last answer; -1 if there is
-   * nothing to send it with: this node does not lead, or has not reached it yet.
+   * The index of the next entry for {@code follower}, as of its last reply; -1 if it has no
+   * replicator: this node does not lead, or has not reached it yet.
    */
   long nextIndex(PeerId follower) {
     ThreadId replicator = client.replicators().getReplicator(follower);
@@ -155,7 +149,7 @@ final class ReplicaNode extends PatchedNode implements ReadIndexClock.Source {
    */
   boolean has(PeerId follower, long index) {
     ThreadId replicator = client.replicators().getReplicator(follower);
-    // 0 until it has answered: before, the next index is a guess.
+    // 0 until the follower has replied: before, the next index is a guess.
     return replicator != null
         && Replicator.getNextIndex(replicator) > index
         && !client.installing(follower.getEndpoint());
@@ -168,7 +162,7 @@ final class ReplicaNode extends PatchedNode implements ReadIndexClock.Source {
         && !client.installing(follower.getEndpoint());
   }
 
-  /** Begins anew to find out what {@code follower} has. Does nothing if this node does not lead. */
+  /** Restarts the replicator of {@code follower}. Does nothing if this node does not lead. */
   void renewReplicator(PeerId follower) {
     // As JRaft does it when it becomes leader: an old leader must not get a replicator.
     writeLock.lock();

@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a replica is at the moment, as the apply thread was told: leader in a term or not, and how
- * much was applied since the last snapshot. Readable from any thread.
+ * A replica's current role, as the apply thread was told: leader in a term or not, and how much was
+ * applied since the last snapshot. Readable from any thread.
  */
 final class ReplicaRole {
   private static final Logger LOG = LoggerFactory.getLogger(ReplicaRole.class);
@@ -104,7 +104,6 @@ final class ReplicaRole {
     time.leaderStarted();
   }
 
-  /** This replica does not lead any more. */
   void leaderStopped() {
     if (leaderTerm >= 0) {
       LOG.info("{}: is no longer the leader (term {})", spec.group(), leaderTerm);
@@ -119,7 +118,6 @@ final class ReplicaRole {
     term = newTerm;
   }
 
-  /** A configuration was committed. */
   void configured(Configuration configuration) {
     LOG.info("{}: the configuration is {}", spec.group(), configuration);
   }

@@ -134,12 +134,12 @@ public final class ReplicaSnapshots {
     return retention.followers();
   }
 
-  /** For which followers this leader has given that up, and why. */
+  /** The followers for which this leader has given up log retention, and why. */
   public Optional<String> alarm() {
     return retention.alarm();
   }
 
-  /** Of the snapshot that this replica is copying. */
+  /** The progress of this replica's snapshot download, if any. */
   public Optional<CopyProgress> progress() {
     return handle.incoming().progress();
   }

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * What a replica is made of.
+ * The identity and dependencies of a replica.
  *
  * @param group the group's name
  * @param clusterId of the cluster; part of the group's name on the wire, so that the replicas of
@@ -26,7 +26,7 @@ import java.util.function.Function;
  * @param machines what applies its commands
  * @param housekeepers what the leader proposes by itself
  * @param budget the node's budget for proposals
- * @param space that it has for more
+ * @param space its disk space levels
  * @param changes gets what is changed
  * @param events gets the events
  * @param nodeName names the node behind a peer id, if known
@@ -52,8 +52,7 @@ public record ReplicaSpec(
   /**
    * The first configuration of a group.
    *
-   * @param voters who votes
-   * @param learners who follows without a vote
+   * @param learners replicas that follow without a vote
    */
   public record Founders(List<PeerId> voters, List<PeerId> learners) {
     /** Nobody: the replica joins an existing group. */

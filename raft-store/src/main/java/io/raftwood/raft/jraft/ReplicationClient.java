@@ -41,9 +41,9 @@ import java.util.function.LongFunction;
 import java.util.function.Predicate;
 
 /**
- * What a replica asks the others with. It knows what JRaft's node keeps to itself: the node's
- * replicators, who is being sent a snapshot, and what others were told to be committed. And it asks
- * for votes only if the {@link ElectionGuard} lets the replica stand for election.
+ * A replica's RPC client. It exposes what JRaft's node hides: the replicators, the followers that
+ * are being sent a snapshot, and the commit index sent to peers. It requests votes only if the
+ * {@link ElectionGuard} lets the replica stand for election.
  *
  * <p>Entries and snapshots, which may be large, have a connection of their own to each peer, so
  * that heartbeats, votes and read indexes do not wait behind them.
@@ -77,7 +77,7 @@ final class ReplicationClient extends BoltRpcClient {
     return super.init(options);
   }
 
-  /** Who says whether the replica may stand for election; until then it may not. */
+  /** Sets the check for whether the replica may stand for election; until then it may not. */
   void stands(Predicate<RequestVoteRequest> allowed) {
     mayStand = allowed;
   }
@@ -92,7 +92,7 @@ final class ReplicationClient extends BoltRpcClient {
     return outgoing.containsKey(follower) && outgoing.get(follower).isBusy();
   }
 
-  /** Runs {@code task} whenever JRaft has taken a follower's answer to entries. */
+  /** Runs {@code task} whenever JRaft has processed a follower's reply to an append. */
   void afterEntries(Runnable task) {
     afterEntries = task;
   }
@@ -101,12 +101,12 @@ final class ReplicationClient extends BoltRpcClient {
     retention = told;
   }
 
-  /** JRaft registers them before it sends anything. */
+  /** The node's replicators; JRaft registers them before it sends anything. */
   ReplicatorGroup replicators() {
     return replicators;
   }
 
-  /** The last index that any follower was told to be committed. */
+  /** The highest commit index sent to any follower. */
   long toldCommitted() {
     return toldCommitted.get();
   }
@@ -124,7 +124,7 @@ final class ReplicationClient extends BoltRpcClient {
     toldClock = new AtomicLong(QueryClock.UNKNOWN);
   }
 
-  /** Whether {@code follower} has a snapshot to install, and has not answered yet. */
+  /** Whether {@code follower} has a snapshot to install, and has not replied yet. */
   boolean installing(Endpoint follower) {
     return installs.stream().anyMatch(install -> install.follower.equals(follower));
   }
@@ -157,7 +157,7 @@ final class ReplicationClient extends BoltRpcClient {
     return super.checkConnection(endpoint, createIfAbsent);
   }
 
-  /** The same peer, over the connection for what may be large. */
+  /** The peer's endpoint on the separate connection for large messages. */
   private Endpoint bulk(Endpoint endpoint) {
     return TestFault.HEARTBEATS_QUEUED.active()
         ? endpoint
@@ -213,7 +213,7 @@ final class ReplicationClient extends BoltRpcClient {
     }
   }
 
-  /** A follower may never have asked its leader, and a client waits for the answer. */
+  /** Sends a read-index request, connecting first if need be: a client waits for the reply. */
   private void ask(
       Endpoint leader,
       Object request,
@@ -258,7 +258,7 @@ final class ReplicationClient extends BoltRpcClient {
       long timeoutMillis)
       throws InterruptedException, RemotingException {
     if (!super.checkConnection(bulk(endpoint))) {
-      // To make one here would hold up the heartbeats: the replicator is locked.
+      // Connecting here would delay the heartbeats: the replicator is locked.
       throw new RemotingException("not connected yet");
     }
     outgoing
@@ -296,7 +296,7 @@ final class ReplicationClient extends BoltRpcClient {
     return super.invokeSync(endpoint, request, context, timeoutMillis);
   }
 
-  /** Bolt makes one connection for each text that an address has. */
+  /** A peer's bulk endpoint: Bolt opens one connection for each distinct address string. */
   private static final class Bulk extends Endpoint {
     private static final long serialVersionUID = 1L;
 
@@ -310,7 +310,7 @@ final class ReplicationClient extends BoltRpcClient {
     }
   }
 
-  /** An answer on its way to JRaft. */
+  /** A callback that intercepts a reply before JRaft gets it. */
   private abstract static class PendingResponse implements InvokeCallback {
     final InvokeCallback callback;
 
@@ -324,7 +324,7 @@ final class ReplicationClient extends BoltRpcClient {
     }
   }
 
-  /** One that comes when there is a leader again must not make the replica stand. */
+  /** A pre-vote reply. If a leader is back by then, it must not start an election. */
   private final class PreVote extends PendingResponse {
     private final RequestVoteRequest request;
 
@@ -343,7 +343,7 @@ final class ReplicationClient extends BoltRpcClient {
     }
   }
 
-  /** One that tells how far a follower's log goes. */
+  /** An append reply, which tells how far a follower's log goes. */
   private final class Acknowledgement extends PendingResponse {
     private final String follower;
     private final long index;
@@ -363,7 +363,7 @@ final class ReplicationClient extends BoltRpcClient {
     }
   }
 
-  /** One with a read index, and perhaps the leader's clock. */
+  /** A read-index reply, which may carry the leader's clock. */
   private static final class ReadIndex extends PendingResponse {
     private final AtomicLong clock;
 
@@ -381,13 +381,13 @@ final class ReplicationClient extends BoltRpcClient {
     }
   }
 
-  /** One that is counted until it has come. */
+  /** A reply that is tracked until it arrives. */
   private abstract static class Awaited extends PendingResponse {
     Awaited(InvokeCallback callback) {
       super(callback);
     }
 
-    /** It has come, or never will. */
+    /** Called when the reply has arrived or the request has failed. */
     abstract void over();
 
     @Override
@@ -397,7 +397,7 @@ final class ReplicationClient extends BoltRpcClient {
     }
   }
 
-  /** The answer to a snapshot that was sent. */
+  /** The reply to an InstallSnapshot request. */
   private final class Install extends Awaited {
     private final Endpoint follower;
 
@@ -413,7 +413,7 @@ final class ReplicationClient extends BoltRpcClient {
     }
   }
 
-  /** A message of entries, and its answer. */
+  /** An append with entries, and its reply. */
   private final class Entries extends Awaited implements OutgoingEntries.Message {
     private final Endpoint follower;
     private final InvokeContext context;
@@ -432,7 +432,7 @@ final class ReplicationClient extends BoltRpcClient {
       this.context = context;
       this.timeoutMillis = timeoutMillis;
       this.queuedBytes = queuedBytes;
-      // It is on the heap from now on, also while it waits behind a large entry.
+      // The message is on the heap from now on, even while it waits behind a large entry.
       limits.sending(queuedBytes);
       whenOver = new AtomicReference<>(() -> limits.sent(queuedBytes));
     }
@@ -472,7 +472,7 @@ final class ReplicationClient extends BoltRpcClient {
       afterEntries.run();
     }
 
-    /** On JRaft's thread for answers: whoever sends has locked the replicator. */
+    /** Fails on JRaft's reply thread, because the sending thread has locked the replicator. */
     @Override
     public void fail(Exception failure) {
       try {

@@ -5,8 +5,8 @@ import io.raftwood.raft.jraft.patch.StepDownTimeout;
 import java.util.Optional;
 
 /**
- * Brings the node's TLS to the {@link ReplicationClient}, which JRaft makes itself and gives
- * nothing else than the options.
+ * Node options that carry the TLS settings to {@link ReplicationClient}, which JRaft creates itself
+ * and passes nothing but the options.
  */
 final class SecuredOptions extends StepDownTimeout {
   private final Optional<PeerTls> tls;

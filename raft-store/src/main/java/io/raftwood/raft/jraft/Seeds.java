@@ -28,13 +28,13 @@ public record Seeds(Path root) {
   private static final String TABLET = "tablet";
   private static final String ORIGIN = "origin";
 
-  /** Of directories that are being made or deleted. */
+  /** The name prefix of directories that are being created or deleted. */
   private static final String PARTIAL = ".";
 
   /** JRaft takes the term 0 for a missing entry. */
   private static final long FIRST_TERM = 1;
 
-  /** Where a seed comes from. */
+  /** The parent group and the split that a seed comes from. */
   public record Origin(String parent, KernelCommand.Split split) {
     private static final Layout<Origin> LAYOUT =
         f -> new Origin(f.text(Origin::parent), f.field(Origin::split, KernelCommand.Split.LAYOUT));
@@ -59,12 +59,10 @@ public record Seeds(Path root) {
     }
   }
 
-  /** Whether {@code group} has a seed here. */
   public boolean has(String group) {
     return Files.isDirectory(root.resolve(group));
   }
 
-  /** Where the seed of {@code group} comes from. */
   public Origin origin(String group) {
     try {
       return Origin.LAYOUT.decode(
@@ -74,7 +72,7 @@ public record Seeds(Path root) {
     }
   }
 
-  /** The groups that have one. */
+  /** The groups that have a seed here. */
   public List<String> groups() {
     return names().stream().filter(name -> !name.startsWith(PARTIAL)).toList();
   }
@@ -116,7 +114,7 @@ public record Seeds(Path root) {
           tablet,
           Peers.configuration(origin.split().founders(), List.of()),
           parent.lastSnapshot());
-      // A doubt about the state goes with it.
+      // The child inherits the parent's pending or failed audit.
       directory.set(
           ReplicaDirectory.Mark.UNVERIFIED,
           Stream.of(ReplicaDirectory.Mark.values()).anyMatch(parent::has));

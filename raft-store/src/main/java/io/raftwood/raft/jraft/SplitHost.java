@@ -3,7 +3,7 @@ package io.raftwood.raft.jraft;
 import io.raftwood.raft.entry.KernelCommand;
 import io.raftwood.storage.Tablet;
 
-/** What a replica needs of its node when its group splits. Called on the apply thread. */
+/** The node services that a replica needs when its group splits. Called on the apply thread. */
 public interface SplitHost {
   /** For a group that never splits. */
   SplitHost NONE = (parent, split, tablet) -> {};

@@ -28,11 +28,11 @@ final class SplitHousekeeping {
 
   /** The steps of freeing the other half's space, in their order. */
   private enum Stage {
-    /** To note on disk that it is not free, for a restart. */
+    /** Records on disk that the space is not free yet, in case of a restart. */
     MARK,
     BEGIN,
     COMPACT,
-    /** To have the snapshot and the log let go of it. */
+    /** Frees the space that the snapshot and the log still hold. */
     RELEASE
   }
 

@@ -15,15 +15,15 @@ import org.slf4j.LoggerFactory;
  * Gives a connected follower that lacks entries, and has got none for {@link #PATIENCE}, a new
  * replicator.
  *
- * <p>JRaft's {@code Replicator} forgets what it has under way when a follower refuses a probe
+ * <p>JRaft's {@code Replicator} forgets what it has in flight when a follower refuses a probe
  * ({@code onAppendEntriesReturned}). If that was a snapshot, the replicator goes on believing that
- * it is being installed, and sends nothing any more; its heartbeats keep the follower quiet. Nobody
- * but the next leader would help it.
+ * it is being installed, and sends nothing any more; its heartbeats keep the follower quiet. Only a
+ * new leader would end the stall.
  */
 final class StalledReplicators {
   private static final Logger LOG = LoggerFactory.getLogger(StalledReplicators.class);
 
-  /** Twice what JRaft gives a follower to answer an append: by then it has tried again. */
+  /** Twice JRaft's timeout for an append: by then it has retried. */
   static final Duration PATIENCE = Duration.ofSeconds(10);
 
   private static final Duration PACE = Duration.ofSeconds(1);

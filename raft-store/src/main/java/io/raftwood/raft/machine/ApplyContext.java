@@ -6,14 +6,14 @@ import io.raftwood.raft.Ownership;
 import io.raftwood.storage.StorageBatch;
 
 /**
- * What a machine may know while it applies one command.
+ * The context in which a state machine applies one command.
  *
  * @param batch the group's state with the effects of all earlier commands; changes go here
  * @param revision the group's revision after this command: +1 per applied command, never repeats;
  *     the mod-revision of every record that the command writes
  * @param clockMillis replicated time: milliseconds since 1970, never decreasing within a group
  * @param level the group's {@link FeatureLevel} at this command, the same on every replica
- * @param changes is told what the command changes, for those who watch
+ * @param changes is told what the command changes, for watchers
  * @param budget what the commands of this log entry share
  * @param ownership the slots that the group serves at this command
  */
@@ -36,13 +36,13 @@ public record ApplyContext(
     this(batch, revision, clockMillis, level, changes, budget, Ownership.INITIAL);
   }
 
-  /** Alone in its log entry. */
+  /** For a command that is alone in its log entry. */
   public ApplyContext(
       StorageBatch batch, long revision, long clockMillis, int level, ChangeSink changes) {
     this(batch, revision, clockMillis, level, changes, new EntryBudget());
   }
 
-  /** The same, with another view of the same batch. */
+  /** This context with another view of its batch. */
   public ApplyContext with(StorageBatch sameRows) {
     return new ApplyContext(sameRows, revision, clockMillis, level, changes, budget, ownership);
   }
@@ -67,7 +67,7 @@ public record ApplyContext(
         batch, new QueryClock(clockMillis, QueryClock.APPLIED_ONLY), level, ownership);
   }
 
-  /** Nobody watches. */
+  /** For a group without watchers. */
   public ApplyContext(StorageBatch batch, long revision, long clockMillis, int level) {
     this(batch, revision, clockMillis, level, ChangeSink.NONE);
   }

@@ -7,11 +7,10 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * How much the commands of one log entry may still write of what they did not bring along: a few
- * bytes are enough to write a value of many mebibytes again, and every node has all that an entry
- * writes in memory at once. Once nothing is left it stays so, so that of neighbouring commands all
- * behind the first refused one are refused, too. Part of what commands do: the same on every
- * replica. For one thread.
+ * The budget that the commands of one log entry share for writing data that they do not carry: a
+ * few bytes can rewrite a value of many mebibytes, and every node holds all of an entry's writes in
+ * memory at once. An exhausted budget stays exhausted, so all commands after the first refused one
+ * are refused too. Deterministic: equal on every replica. Not thread-safe.
  */
 public final class EntryBudget {
   /** The feature level from which {@link #takeLookup} may be used. */
@@ -25,7 +24,7 @@ public final class EntryBudget {
   private static final int REMOVED_ROWS_MAX = 10_000;
   private static final long REMOVED_BYTES_MAX = 8 << 20;
 
-  /** Of {@link WorkAccount}s: each of the hundreds of commands in an entry may have its limit. */
+  /** Bounds the sum of {@link WorkAccount}s: hundreds of commands may each reach their limit. */
   private static final long WORK_MAX = 512L << 20;
 
   private final Set<Bytes> lookedUp = new HashSet<>();
@@ -86,7 +85,7 @@ public final class EntryBudget {
     return workLeft > 0;
   }
 
-  /** Leaves nothing. */
+  /** Exhausts the budget. */
   public void end() {
     left = 0;
   }

@@ -5,10 +5,10 @@ import io.raftwood.storage.StorageView;
 import java.util.Optional;
 
 /**
- * Decides which command the state itself asks for, such as the removal of what has expired.
+ * A source of maintenance commands, such as the removal of expired records.
  *
  * <p>Called on the group's leader about every 100 ms from a scheduler thread; only reads, and costs
- * about one seek. What it answers is proposed like any other command, so it may be applied later,
+ * about one seek. Its command is proposed like any other command, so it may be applied later,
  * twice, or never (when leadership changes): it must be right in each case.
  */
 @FunctionalInterface

@@ -8,8 +8,8 @@ import io.raftwood.storage.StorageView;
 import java.util.Optional;
 
 /**
- * The deterministic part of one family of commands (records, trees, the cluster map, ...). Several
- * machines share a group; the kernel hands each its own commands.
+ * A state machine: the deterministic part of one family of commands (records, trees, the cluster
+ * map, ...). Several machines share a group; the kernel hands each its own commands.
  *
  * <p>{@link #apply} is called on the group's apply thread, in log order, on every replica, and
  * again after a restart for entries whose effect was not yet on disk (the kernel skips what is).
@@ -23,7 +23,7 @@ public interface Machine {
   int family();
 
   /**
-   * Carries out one command. A condition that fails is a result, not an exception.
+   * Applies one command. A condition that fails is a result, not an exception.
    *
    * @return the encoded result, at most 64 KiB
    * @throws CorruptEntryException when the command cannot be decoded: a fault, the node stops. Any
@@ -33,8 +33,8 @@ public interface Machine {
   Bytes apply(ApplyContext context, Bytes command);
 
   /**
-   * Whether {@code result} says that the log entry had no room left for what a command writes
-   * ({@link EntryBudget}). Then it has changed nothing.
+   * Whether {@code result} says that the {@link EntryBudget} was exhausted. The command has then
+   * changed nothing.
    */
   default boolean isCrowded(Bytes result) {
     return false;
@@ -90,8 +90,8 @@ public interface Machine {
 
   /**
    * Whether {@code command} may add to what is stored. Asked before it enters the log, from any
-   * thread, while disks are full: one that adds is refused then, so that what removes finds room.
-   * Also {@code true} for what cannot be read.
+   * thread, while disks are full: such a command is refused then, to leave space for deletes. Also
+   * {@code true} for an undecodable command.
    */
   default boolean adds(Bytes command) {
     return true;
@@ -114,9 +114,9 @@ public interface Machine {
   }
 
   /**
-   * Answers a query. Called from any thread, several at a time; changes nothing. All that the
-   * context shows is of one position: a look at its view that a commit has overtaken throws, and
-   * the query begins again. One that looks often asks for the view's {@link
+   * Evaluates a query. Called from any thread, several at a time; changes nothing. All that the
+   * context shows is of one position: a read of its view that a commit has overtaken throws, and
+   * the query begins again. A query with many reads asks for the view's {@link
    * io.raftwood.storage.StorageView#moment} first, which no commit disturbs.
    *
    * @return the encoded result

@@ -8,8 +8,8 @@ import io.raftwood.storage.StorageBatch;
 import java.util.function.LongSupplier;
 
 /**
- * A batch whose reads are charged. Its writes are not: a command has brought them along, has read
- * them, or takes {@link EntryBudget} for them.
+ * A batch whose reads are charged. Writes are not: a command carries their data, has read it, or
+ * charges the {@link EntryBudget}.
  */
 public final class MeteredBatch extends MeteredView implements StorageBatch {
   private final StorageBatch batch;

@@ -19,7 +19,6 @@ public sealed class MeteredView implements StorageView permits MeteredBatch {
   private final StorageView view;
   private final WorkAccount account;
 
-  /** Shows {@code view}. */
   public MeteredView(StorageView view, WorkAccount account) {
     this.view = view;
     this.account = account;
@@ -88,7 +87,7 @@ public sealed class MeteredView implements StorageView permits MeteredBatch {
         charge(key.length(), value.length());
         return there;
       } catch (RuntimeException e) {
-        // A caller that skips rows before it hands the cursor on has nobody who would close it.
+        // A caller that skips rows before it returns the cursor would not close it.
         close();
         throw e;
       }

@@ -3,9 +3,9 @@ package io.raftwood.raft.machine;
 import java.util.function.LongSupplier;
 
 /**
- * The time of one query. What has expired is decided by the replicated time of the rows alone, so a
- * record that one answer called expired never comes back in a later one. That time stands still
- * between two entries; the leader's clock does not. An answer that shows a record which has ended
+ * The clock of one query. What has expired is decided by the replicated time of the rows alone, so
+ * a record that one reply called expired never comes back in a later one. That time stands still
+ * between two entries; the leader's clock does not. A reply that shows a record which has expired
  * by the leader's clock is {@link #isOutdated outdated}, and must not be given to a linearizable or
  * lease read. For one thread.
  */
@@ -56,7 +56,7 @@ public final class QueryClock {
     return presentMillis() == UNKNOWN ? appliedMillis : presentMillis();
   }
 
-  /** Whether {@link #isLive} has said yes of a record that has ended by the leader's clock. */
+  /** Whether {@link #isLive} has accepted a record that has expired by the leader's clock. */
   public boolean isOutdated() {
     return outdated;
   }

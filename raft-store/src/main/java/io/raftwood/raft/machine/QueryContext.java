@@ -5,12 +5,12 @@ import io.raftwood.raft.Ownership;
 import io.raftwood.storage.StorageView;
 
 /**
- * What a machine may know while it answers a query. Rows and time are of one position.
+ * The context in which a state machine evaluates a query. Rows and time are of one position.
  *
  * @param view the group's applied state
  * @param clock judges every expiry that the query meets
- * @param level the group's {@link FeatureLevel}. Should it be raised meanwhile, the query is
- *     answered again
+ * @param level the group's {@link FeatureLevel}. Should it be raised meanwhile, the query is run
+ *     again
  * @param ownership the slots that the group serves; likewise
  */
 public record QueryContext(StorageView view, QueryClock clock, int level, Ownership ownership) {
@@ -29,7 +29,7 @@ public record QueryContext(StorageView view, QueryClock clock, int level, Owners
     this(view, clockMillis, FeatureLevel.FIRST);
   }
 
-  /** The same, with another view of the same rows. */
+  /** This context with another view of its rows. */
   public QueryContext with(StorageView sameRows) {
     return new QueryContext(sameRows, clock, level, ownership);
   }

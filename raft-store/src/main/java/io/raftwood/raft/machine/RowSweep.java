@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.function.BiPredicate;
 
 /**
- * What to do with each row of a range when a group counts or trims for a split.
+ * A pass over the rows of a range, by which a group counts or trims for a split.
  *
  * @param rows overlaps no other sweep's range of the same phase
  */

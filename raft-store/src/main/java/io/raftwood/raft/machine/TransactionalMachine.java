@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * A machine whose commands and queries can be parts of a {@link Transaction}. Its methods are
+ * A state machine whose commands and queries can be parts of a {@link Transaction}. Its methods are
  * called on the apply thread, and depend on what they are given and on nothing else.
  */
 public interface TransactionalMachine extends Machine {
@@ -23,7 +23,7 @@ public interface TransactionalMachine extends Machine {
   }
 
   /**
-   * Answers a query in the middle of a transaction. What it sees may be undone: nothing of it may
+   * Evaluates a query in the middle of a transaction. What it sees may be undone: nothing of it may
    * be kept for later queries.
    */
   default Bytes queryWithin(QueryContext context, Bytes query) {
@@ -36,9 +36,9 @@ public interface TransactionalMachine extends Machine {
   }
 
   /**
-   * What the answer to a query about one record says of it; empty if there is none.
+   * The record's state, from the reply to a query about it; empty if there is none.
    *
-   * @throws CorruptEntryException when it is the answer to another kind of query
+   * @throws CorruptEntryException when it is the reply to another kind of query
    */
   Optional<RecordState> finding(Bytes reply);
 

@@ -1,2 +1,2 @@
-/** The port to the machines: deterministic code that applies the commands of one family. */
+/** The state machine interface: deterministic code that applies the commands of one family. */
 package io.raftwood.raft.machine;

@@ -5,21 +5,19 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.LongSupplier;
 
 /**
- * How long a shipment (a log entry, a read index, a message to another node) waits for requests
- * that are about to come. Each costs the same syncs, messages and wake-ups, however little it
- * carries. Clients that wait for an answer before they ask again come back together, and should
- * leave together: a shipment that leaves ahead of them splits them for good.
+ * The adaptive batching delay: how long a batch (a log entry, a read index, a message to another
+ * node) waits for requests that are about to arrive. Each batch costs the same syncs, messages and
+ * wake-ups, however small. Closed-loop clients, which wait for a reply before their next request,
+ * return together and should be sent together: a batch that leaves early splits them for good.
  *
- * <p>Whether clients do is learned: then hardly anybody asks while a shipment is under way. If not,
- * waiting for all of them only costs time; after some shipments it is tried again, ever more
- * seldom. A lone client never waits.
- *
- * <p>Thread-safe.
+ * <p>Clients count as closed-loop if hardly any request arrives while a batch is in flight.
+ * Otherwise waiting for all only costs time, and is retried with exponential backoff. A lone client
+ * never waits. Thread-safe.
  */
 public final class BatchDelay {
   private static final long NANOS_MAX = Duration.ofMillis(20).toNanos();
 
-  /** For the client to read an answer and ask again, and for this node to read that. */
+  /** The time for a client to read a reply and send again, and for this node to read that. */
   private static final long NANOS_PER_REQUEST = 50_000;
 
   private static final int TRUST_MAX = 8;
@@ -42,13 +40,13 @@ public final class BatchDelay {
   private long untilNanos;
   private boolean waiting;
 
-  /** Whether the next shipment has not left yet, and waits. */
+  /** Whether the next batch is being delayed. */
   private boolean heldBack;
 
-  /** How long the next shipment will probably wait at most; 0 if it will not, or nobody knows. */
+  /** The expected maximum delay of the next batch; 0 if none or unknown. */
   private long nextWaitNanos;
 
-  /** Whether an alarm is under way, and when it rings. */
+  /** Whether an alarm is set, and when it rings. */
   private boolean alarmed;
 
   private long ringsAtNanos;
@@ -69,7 +67,7 @@ public final class BatchDelay {
   }
 
   /**
-   * Waits only for those who wait for answers themselves.
+   * A delay that waits only for closed-loop clients.
    *
    * @param nanoClock as {@link System#nanoTime}
    */
@@ -78,7 +76,7 @@ public final class BatchDelay {
   }
 
   /**
-   * Waits for whoever comes, if not for as long: for shipments so dear that all gain by fewer.
+   * A delay that also waits, more briefly, for other clients: for very expensive batches.
    *
    * @param nanoClock as {@link System#nanoTime}
    */
@@ -91,19 +89,19 @@ public final class BatchDelay {
     return new BatchDelay(() -> 0, (nanos, task) -> {}, false, 0);
   }
 
-  /** The time that a shipment's journey is measured by. */
+  /** The clock by which a batch's round trip is measured. */
   public long now() {
     return nanoClock.getAsLong();
   }
 
-  /** Whether those who ask wait for their answers, as far as is known. */
+  /** Whether the clients appear to be closed-loop. */
   public synchronized boolean returning() {
     return trust > 0;
   }
 
   /**
-   * A shipment of {@code replied} requests that left at {@code sentNanos} is answered; {@code
-   * waits} others wait for the next one.
+   * Records the reply to a batch of {@code replied} requests sent at {@code sentNanos}; {@code
+   * waits} others are queued.
    */
   public synchronized void replied(long sentNanos, int replied, int waits) {
     learn(4 * waits <= replied ? 1 : -TRUST_LOST);
@@ -136,8 +134,8 @@ public final class BatchDelay {
   }
 
   /**
-   * Whether the next shipment should leave, with the {@code requests} that wait. If not, {@code
-   * retry} is called when it should.
+   * Whether the next batch should leave, with the {@code requests} that wait. If not, {@code retry}
+   * is called when it should.
    */
   public synchronized boolean complete(int requests, Runnable retry) {
     heldBack = false;
@@ -153,7 +151,7 @@ public final class BatchDelay {
       return true;
     }
     waiting = true;
-    // An earlier alarm, of a shipment that left in time, does as well: then this asks again.
+    // An earlier alarm, set for a batch that left in time, will do: it causes a retry.
     heldBack = (alarmed && ringsAtNanos - untilNanos <= 0) || setAlarm(untilNanos, left, retry);
     return !heldBack;
   }
@@ -175,8 +173,8 @@ public final class BatchDelay {
   }
 
   /**
-   * To set an alarm wakes its thread. That is awake now, so it sets the next one itself while
-   * shipments keep waiting.
+   * Setting an alarm wakes the timer thread. That is awake now, so it sets the next alarm itself
+   * while batches keep being delayed.
    */
   private synchronized void rung(long atNanos, Runnable retry) {
     if (atNanos != ringsAtNanos) {

@@ -4,7 +4,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.raft.failure.ReplicationException;
 import java.util.List;
 
-/** Where a packed log entry goes: the consensus adapter. Must not block. */
+/** The destination of packed log entries: the consensus adapter. Must not block. */
 @FunctionalInterface
 public interface EntrySink {
   /**
@@ -13,13 +13,13 @@ public interface EntrySink {
    */
   void append(Bytes entry, Outcome outcome);
 
-  /** Takes what became of one entry. */
+  /** The callback for one entry's outcome. */
   interface Outcome {
-    /** It was applied here: the results of its commands in order, and its log index. */
+    /** The entry was applied here: the results of its commands in order, and its log index. */
     void applied(List<Bytes> results, long index);
 
     /**
-     * It was not seen applied. Whether it may still be is in the type: see {@link
+     * The entry was not seen applied. Whether it may still be is in the type: see {@link
      * ReplicationException#certainlyNotApplied}.
      */
     void failed(ReplicationException failure);

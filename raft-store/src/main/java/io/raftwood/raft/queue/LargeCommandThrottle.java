@@ -8,8 +8,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Which large commands of a group may be proposed: one at a time, for each takes several times its
- * size of memory on all replicas, and only with time enough. Thread-safe.
+ * The throttle for a group's large commands: one at a time, since each takes several times its size
+ * in memory on all replicas, and only if the deadline leaves enough time. Thread-safe.
  */
 final class LargeCommandThrottle {
   private static final int LARGE_BYTES = 1 << 20;
@@ -17,10 +17,10 @@ final class LargeCommandThrottle {
   /** A command's entry, and that entry's encoding for the log. */
   private static final int COPIES = 2;
 
-  /** What one takes before any was measured: 20 MB a second. */
+  /** The assumed speed of a large command before any was measured: 20 MB a second. */
   private static final double FIRST_NANOS_PER_BYTE = 50;
 
-  /** None is refused that has this much time left, however long the last one took. */
+  /** A command with this much time left is never refused, however long the last one took. */
   private static final long NANOS_MAX = 5_000_000_000L;
 
   private final AtomicInteger inFlight = new AtomicInteger();
@@ -84,7 +84,7 @@ final class LargeCommandThrottle {
     }
   }
 
-  /** Whether a command of so many bytes lets shorter ones go first. */
+  /** Whether a command of so many bytes lets smaller ones go first. */
   boolean yields(long bytes) {
     return bytes > ProposalQueue.BYTES_PER_ENTRY && (lastFilledItsEntry || waits(bytes));
   }
@@ -106,7 +106,7 @@ final class LargeCommandThrottle {
     }
   }
 
-  /** It has an outcome, after {@code nanos}. */
+  /** A command of so many bytes has its outcome, after {@code nanos}. */
   void replied(long bytes, long nanos) {
     if (isLarge(bytes)) {
       nanosPerByte = (double) nanos / bytes;

@@ -3,10 +3,10 @@ package io.raftwood.raft.queue;
 import java.util.function.LongSupplier;
 
 /**
- * The right of a leader to answer reads from its own state without asking anyone. A read index that
- * started at t0 and succeeded grants it until t0 + 0.9 election timeouts, because each voter that
- * took part refuses votes for one election timeout from then on. The margin of 0.1 covers clock
- * rates that differ by less than 10 %.
+ * The leader lease: the right to serve reads from its own state without asking anyone. A read index
+ * that started at t0 and succeeded grants it until t0 + 0.9 election timeouts, because each voter
+ * that took part refuses votes for one election timeout from then on. The margin of 0.1 covers
+ * clock rates that differ by less than 10 %.
  *
  * <p>Thread-safe. Times are in the scale of the clock given, nanoseconds, monotonic.
  */
@@ -19,7 +19,6 @@ public final class LeaderLease {
   private volatile Grant grant = NONE;
   private long droppedTerm = -1;
 
-  /** A lease for groups whose election timeout is {@code electionTimeoutNanos}. */
   public LeaderLease(LongSupplier nanoClock, long electionTimeoutNanos) {
     this.nanoClock = nanoClock;
     this.durationNanos = electionTimeoutNanos / 10 * 9;
@@ -48,7 +47,7 @@ public final class LeaderLease {
     }
   }
 
-  /** Whether reads may be answered now by the leader of {@code term}. */
+  /** Whether reads may be served now by the leader of {@code term}. */
   public boolean holds(long term) {
     Grant now = grant;
     return term >= 0 && now.term == term && nanoClock.getAsLong() - now.untilNanos < 0;
@@ -60,6 +59,5 @@ public final class LeaderLease {
     return now.term != term || nanoClock.getAsLong() - now.startNanos > durationNanos / 2;
   }
 
-  /** What was granted last. */
   private record Grant(long term, long startNanos, long untilNanos) {}
 }

@@ -34,8 +34,8 @@ import java.util.function.Supplier;
  * (log sync, message, wake-up) is paid once per entry. Commands that go alone take turns with the
  * others.
  *
- * <p>Thread-safe, never blocks. Whoever submits, or completes an entry, while nobody else does,
- * packs and sends.
+ * <p>Thread-safe, never blocks. A thread that submits a command or completes an entry also packs
+ * and sends, unless another does.
  */
 public final class ProposalQueue {
   /** An entry is not filled beyond this many payload bytes. */
@@ -61,7 +61,6 @@ public final class ProposalQueue {
   private final AtomicInteger pauses = new AtomicInteger();
   private final Queue<CompletableFuture<Void>> awaitingEmptyFlight = new ConcurrentLinkedQueue<>();
 
-  /** A queue for {@code group} that stamps entries with {@code clock} and sends to {@code sink}. */
   public ProposalQueue(
       String group,
       ProposalSettings settings,
@@ -135,8 +134,8 @@ public final class ProposalQueue {
   }
 
   /**
-   * Answers commands whose deadline has passed: those that wait were certainly not applied, the
-   * fate of those in flight is unknown. Called about ten times a second.
+   * Fails commands whose deadline has passed: those that wait were certainly not applied, the fate
+   * of those in flight is unknown. Called about ten times a second.
    */
   public void tick() {
     refuse(pending -> pending.deadline.passed(), this::tooLate);
@@ -146,8 +145,8 @@ public final class ProposalQueue {
   }
 
   /**
-   * Takes commands out of the queue at once, and not when their turn comes: while no entry in
-   * flight is answered it never does, and the bytes that they hold are the whole node's.
+   * Removes commands at once, not when their turn comes: it never does while the entries in flight
+   * are stuck, and the commands hold bytes of the whole node's budget.
    */
   private void refuse(Predicate<Pending> which, Supplier<ReplicationException> failure) {
     List<Pending> refused = new ArrayList<>();
@@ -225,8 +224,8 @@ public final class ProposalQueue {
   }
 
   /**
-   * With nothing in flight everything is, but for what may be about to come. Else what waits is
-   * packed into the next entry anyway, and goes ahead of it only if it fills one.
+   * Whether to send an entry now. With none in flight, yes, after the batch delay. Otherwise only
+   * if the queued commands fill an entry: they would go into the next one anyway.
    */
   private boolean worthAnEntry() {
     Pending head = next();
@@ -243,8 +242,9 @@ public final class ProposalQueue {
   }
 
   /**
-   * Whose turn it is; null if nobody waits. A command that fills an entry can take a second to
-   * apply, and a small write must not wait for dozens of them. The kernel's keep their place.
+   * The next command to pack; null if none is queued. A command that fills an entry can take a
+   * second to apply, and a small write must not wait for dozens of them. Kernel commands keep their
+   * place.
    */
   private Pending next() {
     Pending head = waiting.peek();
@@ -299,7 +299,7 @@ public final class ProposalQueue {
     budget.release(pending.bytes());
   }
 
-  /** One command on its way. */
+  /** A command that is queued or in flight. */
   private static final class Pending {
     final Deadline deadline;
     private final long bytes;
@@ -320,10 +320,7 @@ public final class ProposalQueue {
       alone = command.family() == 0;
     }
 
-    /**
-     * Whoever gets {@code true} decides the command's fate and gives back what it holds: the
-     * packer, or who refuses it.
-     */
+    /** Gives the caller the sole right to pack or refuse the command, and to release its budget. */
     boolean claim() {
       return claimed.compareAndSet(false, true);
     }
@@ -343,7 +340,7 @@ public final class ProposalQueue {
     }
   }
 
-  /** One entry on its way. */
+  /** An entry in flight. */
   private final class Batch implements EntrySink.Outcome {
     private final List<Pending> batch;
     private final AtomicBoolean finished = new AtomicBoolean();
@@ -403,7 +400,7 @@ public final class ProposalQueue {
     }
 
     /**
-     * The next entry is sent before the answers go out: the disk need not wait for them.
+     * The next entry is sent before the replies go out: the disk need not wait for them.
      *
      * @return whether this was the entry's first outcome; later ones count for nothing
      */

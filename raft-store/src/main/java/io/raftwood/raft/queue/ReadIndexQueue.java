@@ -24,8 +24,8 @@ public final class ReadIndexQueue {
   private boolean closed;
 
   /**
-   * A queue that asks {@code source}; a round that has not answered after {@code lostAfterNanos} is
-   * given up (JRaft may lose one when leadership changes).
+   * A queue that asks {@code source}; a round that has not completed after {@code lostAfterNanos}
+   * is given up (JRaft may lose one when leadership changes).
    */
   public ReadIndexQueue(
       String group, LongSupplier nanoClock, long lostAfterNanos, Source source, BatchDelay delay) {
@@ -64,9 +64,7 @@ public final class ReadIndexQueue {
     return waiter.future;
   }
 
-  /**
-   * Fails every read under way, and all later ones at once: nobody will answer or tick any more.
-   */
+  /** Fails every read in flight, and all later ones at once: no reply or tick will follow. */
   public void close() {
     List<Waiter> left;
     synchronized (this) {
@@ -154,7 +152,6 @@ public final class ReadIndexQueue {
     }
   }
 
-  /** One read that waits. */
   private record Waiter(Deadline deadline, CompletableFuture<Void> future) {}
 
   /** One read index in flight and the reads that it serves. */

@@ -1,2 +1,2 @@
-/** Commands that wait for a place in the log, and reads that wait for a read index or a lease. */
+/** Queues and batching for proposals and reads, with the leader's lease and clock. */
 package io.raftwood.raft.queue;

@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * A group's time beside the wall clocks of its voters, and which step follows from that.
+ * A comparison of replicated time with the voters' wall clocks, and the resulting time step.
  *
  * <p>The stored lag is kept an upper bound of the real one, and a step restores no less than that
  * lag by the earliest time that a majority vouches for. So a step is never longer than the outage,
@@ -68,7 +68,6 @@ record TimeComparison(long applied, long clock, Optional<TimeRow> stored, WallCl
     return Math.max(0, clock - wall.latest() - wall.delayMillis());
   }
 
-  /** The step to {@code millis}. */
   StepTime stepTo(long millis) {
     return new StepTime(millis, lagBound(millis));
   }

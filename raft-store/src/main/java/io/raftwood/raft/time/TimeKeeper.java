@@ -20,7 +20,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A leader's care for replicated time. Before it serves, it compares that time with the wall clocks
+ * The keeper of replicated time. Before a leader serves, it compares that time with the wall clocks
  * of its voters and steps over an outage; from then on it keeps the stored lag up to date, from
  * which the next leader tells how long an outage was. Thread-safe; nothing blocks.
  */

@@ -24,7 +24,7 @@ public final class WallClocks {
   /** Clocks that differ by no more than this agree. */
   static final long TOLERANCE_MILLIS = 250;
 
-  /** How long a majority that does not agree waits for the rest, who may be down. */
+  /** How long a majority that disagrees waits for the other voters, which may be down. */
   private static final long GRACE_MILLIS = 250;
 
   private static final Duration TIMEOUT = Duration.ofSeconds(1);
@@ -46,23 +46,23 @@ public final class WallClocks {
   }
 
   /**
-   * Where the time lies, unless a majority of the clocks is wrong. If all of an odd number of
-   * voters have answered, both bounds are the median.
+   * Bounds on the true time, unless a majority of the clocks is wrong. If all of an odd number of
+   * voters have replied, both bounds are the median.
    *
    * @param earliest a majority of the clocks has reached this
    * @param latest a majority had not passed this, but for {@code delayMillis}
-   * @param delayMillis how old the answers may have been when they arrived
+   * @param delayMillis how old the replies may have been when they arrived
    */
   record Reading(long earliest, long latest, long delayMillis) {}
 
-  /** Answers {@code WALL_CLOCK} with what {@code wallMillis} says. */
+  /** Replies to {@code WALL_CLOCK} with what {@code wallMillis} says. */
   public static PeerService service(LongSupplier wallMillis) {
     return request ->
         CompletableFuture.completedFuture(
             new ByteWriter().u8(FORMAT).u64(wallMillis.getAsLong()).toBytes());
   }
 
-  /** Fails with {@link GroupUnavailableException} if no majority answers. */
+  /** Fails with {@link GroupUnavailableException} if no majority replies. */
   CompletableFuture<Reading> read() {
     List<PeerId> asked = voters.get();
     Poll poll = new Poll(asked.size());
@@ -87,13 +87,13 @@ public final class WallClocks {
     return Math.max(0, Math.min(reader.u64(), EntryCodec.STAMP_MILLIS_MAX));
   }
 
-  /** The answers to one round of requests. */
+  /** The replies to one round of requests. */
   private final class Poll {
     final CompletableFuture<Reading> result = new CompletableFuture<>();
     private final long startNanos = nanos.getAsLong();
     private final int majority;
 
-    /** Each answer, counted back to the start of the poll; sorted. */
+    /** Each reported time, adjusted back to the start of the poll; sorted. */
     private final List<Long> atStart = new ArrayList<>();
 
     private int outstanding;

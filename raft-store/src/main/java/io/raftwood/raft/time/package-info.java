@@ -1,2 +1,2 @@
-/** How a leader keeps replicated time near the wall clocks of its voters, across outages too. */
+/** The synchronization of replicated time with the voters' wall clocks, also after outages. */
 package io.raftwood.raft.time;

@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * What a condition of a {@link Transaction} wants of a record. Without any field it wants that
- * there is one.
+ * The predicate of a {@link Transaction} condition on a record. With no field set, the record must
+ * exist.
  *
  * @param version the record's version; 0 = there is no such record
  * @param value exactly this one

@@ -8,14 +8,14 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Commands and queries of one group that are carried out as one, at one place in the log: {@code
+ * A transaction: commands and queries of one group, executed atomically at one log position: {@code
  * then} if all conditions hold there, else {@code otherwise}. If one of the commands is refused,
  * nothing is changed.
  *
- * @param size how much there may be of it
+ * @param size its size class
  * @param conditions none of them = {@code then}
- * @param then in the order in which they are carried out
- * @param otherwise in the order in which they are carried out
+ * @param then in execution order
+ * @param otherwise in execution order
  */
 public record Transaction(
     Size size, List<Condition> conditions, List<Step> then, List<Step> otherwise) {
@@ -25,32 +25,32 @@ public record Transaction(
   /** The {@link FeatureLevel} of groups that have small transactions. */
   public static final int LEVEL = FeatureLevel.TRANSACTIONS;
 
-  /** Most conditions and steps of a small one, together. */
+  /** Most conditions and steps of a small transaction, together. */
   public static final int PARTS_MAX = 512;
 
-  /** The {@link FeatureLevel} of groups that have large ones, too. */
+  /** The {@link FeatureLevel} of groups that have large transactions too. */
   private static final int LARGE_LEVEL = FeatureLevel.REDIS_OBJECTS;
 
-  /** Most conditions and steps of a large one, together. */
+  /** Most conditions and steps of a large transaction, together. */
   public static final int LARGE_PARTS_MAX = 100_000;
 
-  /** Most bytes of all results of a small one: they are replicated, and may be remembered. */
+  /** Most result bytes of a small transaction: they are replicated, and may be stored. */
   public static final int RESULTS_BYTES_MAX = 1 << 20;
 
-  /** Most bytes of all results of a large one that writes. */
+  /** Most result bytes of a large transaction that writes. */
   public static final int LARGE_RESULTS_BYTES_MAX = 8 << 20;
 
-  /** Most bytes of all results of what only reads: one of the longest value, or many others. */
+  /** Most result bytes of a large read-only transaction: enough for the largest value. */
   static final int READ_BYTES_MAX = 33 << 20;
 
-  /** How much a transaction may have. */
+  /** The size class of a transaction. */
   public enum Size {
-    /** Its result may be remembered. */
+    /** A transaction whose result may be stored under an idempotency key. */
     SMALL(LEVEL, PARTS_MAX),
     /**
-     * It has no idempotency key but a {@link io.raftwood.raft.RetryKey}. If it only reads, it can
-     * be asked as a query. It is undone, too, if it has the nodes read or write more at once than
-     * they should.
+     * A transaction with no idempotency key other than a {@link io.raftwood.raft.RetryKey}. If
+     * read-only, it can be sent as a query. It is also undone if it exceeds the read or write
+     * budget.
      */
     LARGE(LARGE_LEVEL, LARGE_PARTS_MAX);
 
@@ -88,12 +88,12 @@ public record Transaction(
     }
   }
 
-  /** A small one. */
+  /** A small transaction. */
   public Transaction(List<Condition> conditions, List<Step> then, List<Step> otherwise) {
     this(Size.SMALL, conditions, then, otherwise);
   }
 
-  /** A large one that does nothing if a condition does not hold. */
+  /** A large transaction that does nothing if a condition does not hold. */
   public static Transaction large(List<Condition> conditions, List<Step> steps) {
     return new Transaction(Size.LARGE, conditions, steps, List.of());
   }
@@ -122,7 +122,7 @@ public record Transaction(
 
   /**
    * Whether one of the branches has a command. If none has, nothing can happen twice, and its
-   * result is not remembered: who may only read could fill the disks with it.
+   * result is not remembered: a read-only client could fill the disks with it.
    */
   public boolean writes() {
     return steps().anyMatch(Step::writes);
@@ -133,7 +133,7 @@ public record Transaction(
   }
 
   /**
-   * A look at one record.
+   * A condition on one record.
    *
    * @param holds whether the record is to be as expected, or is not to be so
    * @param query about the record

@@ -19,8 +19,8 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Transactions, of format 1 the small and of format 2 the large ones, and their results, format 1,
- * byte by byte in {@code docs/internals/formats}. Pure functions; thread-safe.
+ * The codec of transactions (format 1 if small, 2 if large) and their results (format 1), specified
+ * in {@code docs/internals/formats}. Pure functions; thread-safe.
  */
 public final class TransactionCodec {
   /** The format of small transactions, and of all results. */
@@ -36,7 +36,7 @@ public final class TransactionCodec {
   /** What a part has beside its bytes, at most. */
   private static final int OVERHEAD_BYTES = 8;
 
-  /** A longer transaction has so many parts that others would wait for the answer. */
+  /** A larger transaction has so many parts that it would delay other requests. */
   private static final int SHORT_BYTES_MAX = 4096;
 
   private TransactionCodec() {}
@@ -94,7 +94,7 @@ public final class TransactionCodec {
     }
   }
 
-  /** Whether a family has no place in a transaction: those that the kernel itself carries out. */
+  /** Whether a family has no place in a transaction: those that the kernel itself executes. */
   private static boolean isClosed(int family) {
     return family == KernelCommand.FAMILY
         || family == Transaction.FAMILY
@@ -137,9 +137,9 @@ public final class TransactionCodec {
   }
 
   /**
-   * Whether the transaction {@code payload}, which only reads, takes its time.
+   * Whether the transaction {@code payload}, which only reads, is slow.
    *
-   * @param queries tells it of all its queries together
+   * @param queries decides that for all its queries together
    */
   public static boolean isLong(Bytes payload, Predicate<List<Query>> queries) {
     if (payload.length() > SHORT_BYTES_MAX) {
@@ -202,7 +202,7 @@ public final class TransactionCodec {
     return writer.toBytes();
   }
 
-  /** Exact where it can be long: else that is copied once more at the end. */
+  /** Exact for results that can be large, to avoid a final copy. */
   private static int length(TransactionResult result) {
     if (!(result instanceof TransactionResult.Done done)) {
       return OVERHEAD_BYTES;

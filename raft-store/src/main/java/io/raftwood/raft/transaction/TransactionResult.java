@@ -3,13 +3,13 @@ package io.raftwood.raft.transaction;
 import io.raftwood.bytes.Bytes;
 import java.util.List;
 
-/** How a {@link Transaction} ended. */
+/** The result of a {@link Transaction}. */
 public sealed interface TransactionResult {
   /**
-   * It was carried out.
+   * The transaction was executed.
    *
    * @param unmet the first condition that did not hold, counted from 1; 0 = all did
-   * @param results of the steps that were carried out, in order
+   * @param results of the steps that were executed, in order
    */
   record Done(int unmet, List<Bytes> results) implements TransactionResult {
     public Done {
@@ -18,20 +18,20 @@ public sealed interface TransactionResult {
   }
 
   /**
-   * One of its commands was refused; nothing was changed.
+   * A command was refused; nothing was changed.
    *
    * @param unmet as in {@link Done}
-   * @param step the command, counted from 1 among those that were to be carried out
-   * @param result what the command alone would have been answered with
+   * @param step the command, counted from 1 among the steps of its branch
+   * @param result the command's own result
    */
   record Refused(int unmet, int step, Bytes result) implements TransactionResult {}
 
-  /** Its results would be longer than they may be; nothing was changed. */
+  /** The transaction exceeded its limit of result size or work; nothing was changed. */
   record TooLong() implements TransactionResult {}
 
   /**
-   * There was no room for its results beside those of others in the same log entry. Nothing was
-   * changed, nor is this remembered: it can be sent again.
+   * Other commands of the log entry have used up its budget. Nothing was changed, and the
+   * transaction can be retried: this result is stored only under a retry key.
    */
   record Crowded() implements TransactionResult {}
 }

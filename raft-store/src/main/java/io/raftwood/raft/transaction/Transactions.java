@@ -8,17 +8,15 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-/** Carries out transactions, from any node. Thread-safe; never blocks. */
+/** Executes transactions, from any node. Thread-safe; never blocks. */
 public interface Transactions {
   /**
-   * Has the group that {@code owner} names carry out a transaction of its records. The future
-   * completes on the options' executor, and fails with a {@link ReplicationException} only.
+   * Executes a transaction in the group that {@code owner} names. The future completes on the
+   * options' executor, and fails with a {@link ReplicationException} only.
    */
   CompletableFuture<Replicated<TransactionResult>> execute(
       Supplier<Optional<String>> owner, Transaction transaction, RequestOptions options);
 
-  /**
-   * Counts a request that needs all {@code owners} to name one group, for those who plan splits.
-   */
+  /** Counts a request that needs all {@code owners} to name one group, for planning splits. */
   default void countTogether(String command, List<Supplier<Optional<String>>> owners) {}
 }

@@ -1,2 +1,2 @@
-/** Transactions: conditions on records, what to do if they hold, and what became of it. */
+/** Transactions: conditions on records, the steps to execute, and their results. */
 package io.raftwood.raft.transaction;

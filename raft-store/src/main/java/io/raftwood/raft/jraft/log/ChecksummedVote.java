@@ -23,16 +23,16 @@ import java.util.Arrays;
 import java.util.function.Consumer;
 
 /**
- * A replica's term and vote in the file that JRaft has for them, with a checksum behind: who
- * believes a wrong vote votes twice in a term, and then two may lead in it. JRaft's own storage
- * reads this file too, and ignores the checksum.
+ * A replica's term and vote in the file that JRaft has for them, with a checksum behind: with a
+ * corrupt vote it could vote twice in a term, which could then have two leaders. JRaft's own
+ * storage reads this file too, and ignores the checksum.
  */
 public final class ChecksummedVote implements RaftMetaStorage {
   static final String FILE = "raft_meta";
 
   /**
-   * Stands before the checksum. Both together are 36 bytes long: no single bit of the lengths in
-   * the file can make them a part of the message.
+   * Precedes the checksum. Both together are 36 bytes long: no single bit of the lengths in the
+   * file can make them a part of the message.
    */
   private static final byte[] MARK = "SEAL".getBytes(StandardCharsets.US_ASCII);
 
@@ -169,7 +169,6 @@ public final class ChecksummedVote implements RaftMetaStorage {
     return save();
   }
 
-  /** Everything was stored when it was set. */
   @Override
   public void shutdown() {
     // Nothing is open.

@@ -7,7 +7,7 @@ import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.entity.RaftOutter.SnapshotMeta;
 import java.util.List;
 
-/** Configurations out of what JRaft writes beside its log. */
+/** Converts JRaft's snapshot metadata to configuration entries. */
 public final class ConfigurationEntries {
   private ConfigurationEntries() {}
 

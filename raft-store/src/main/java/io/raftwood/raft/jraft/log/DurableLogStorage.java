@@ -33,7 +33,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * JRaft's port to the log, on a {@link SegmentedLog}. JRaft takes {@code false} and 0 for an error,
+ * JRaft's log storage, on a {@link SegmentedLog}. JRaft takes {@code false} and 0 for an error,
  * after which its node does nothing any more and ours ends.
  *
  * <p>The newest entry is remembered, see {@link NewestEntry}.
@@ -65,8 +65,8 @@ public final class DurableLogStorage implements LogStorage {
   }
 
   /**
-   * Hands to {@code onUnreadable} what makes {@link #getEntry} fail, since JRaft would go on as if
-   * nothing had happened. Files are not kept for later while room is {@code scarce}.
+   * Passes the failures of {@link #getEntry} to {@code onUnreadable}, since JRaft would ignore
+   * them. Segment files are not kept for reuse while disk space is {@code scarce}.
    */
   public DurableLogStorage(
       String path,
@@ -92,7 +92,7 @@ public final class DurableLogStorage implements LogStorage {
     return log.last();
   }
 
-  /** What entries are cut off by. */
+  /** The lock under which the log is truncated. */
   public TruncationRaces cuts() {
     return cuts;
   }
@@ -102,7 +102,7 @@ public final class DurableLogStorage implements LogStorage {
     return syncs;
   }
 
-  /** What is damaged, if that is why it did not open. */
+  /** The damage that kept the log from opening, if any. */
   public Optional<String> damage() {
     return Optional.ofNullable(damage);
   }
@@ -264,7 +264,6 @@ public final class DurableLogStorage implements LogStorage {
     memo.forget();
   }
 
-  /** Something done to the log. */
   private interface Change {
     void run() throws IOException;
   }

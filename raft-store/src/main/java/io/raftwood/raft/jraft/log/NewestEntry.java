@@ -15,7 +15,7 @@ final class NewestEntry {
   private volatile LogEntry kept;
   private long changes;
 
-  /** To be asked for before the log is read, and given to {@link #keep} with what was read. */
+  /** The change count; get it before reading the log, and pass it to {@link #keep}. */
   synchronized long moment() {
     return changes;
   }

@@ -1,2 +1,2 @@
-/** The log, the term and the vote of a replica on disk, behind JRaft's ports. */
+/** The durable storage of a replica's log, term and vote, behind JRaft's interfaces. */
 package io.raftwood.raft.jraft.log;

@@ -4,17 +4,17 @@ import com.alipay.sofa.jraft.option.RaftOptions;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Bounds the entries that are under way to followers by their bytes: JRaft 1.4.1 counts messages
- * only, and each holds a copy of its entries until it is answered. Thread-safe.
+ * Bounds the entries that are in flight to followers by their bytes: JRaft 1.4.1 counts messages
+ * only, and each holds a copy of its entries until its reply. Thread-safe.
  */
 public final class AppendLimits extends RaftOptions {
   /**
-   * With more than this under way, or than its {@link LogShare}, each follower is sent one more
-   * message at most.
+   * Above this many bytes in flight, or the {@link LogShare}, a follower gets one message at a
+   * time.
    */
   static final long BYTES_MAX = 16L << 20;
 
-  /** Slower networks are not waited for. */
+  /** The slowest network rate that timeouts allow for. */
   private static final long BYTES_PER_MILLI = 1000;
 
   private final AtomicLong bytesUnderWay = new AtomicLong();
@@ -45,13 +45,14 @@ public final class AppendLimits extends RaftOptions {
   /**
    * Entries of so many bytes are about to be sent.
    *
-   * @return how many milliseconds more than a small message they may take, with what is before them
+   * @return how many milliseconds more than a small message they may take, given the bytes in
+   *     flight
    */
   public long sending(long bytes) {
     return bytesUnderWay.addAndGet(bytes) / BYTES_PER_MILLI;
   }
 
-  /** They were answered, or given up. */
+  /** Entries of so many bytes got their reply, or failed. */
   public void sent(long bytes) {
     bytesUnderWay.addAndGet(-bytes);
   }

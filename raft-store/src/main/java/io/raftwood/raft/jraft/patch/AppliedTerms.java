@@ -21,7 +21,6 @@ final class AppliedTerms {
     this.log = log;
   }
 
-  /** Entries up to {@code index} are applied. */
   void applied(long index) {
     appliedIndex = index;
   }

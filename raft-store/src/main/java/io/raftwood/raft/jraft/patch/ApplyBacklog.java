@@ -6,7 +6,7 @@ import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
 
 /**
  * JRaft 1.4.1 queues a task for the apply thread at every commit, and blocks when that queue is
- * full: a follower whose apply waits would stop writing its log and answering heartbeats. Here it
+ * full: a follower whose apply waits would stop writing its log and replying to heartbeats. Here it
  * takes no notice of commits meanwhile; a later message repeats the index.
  */
 final class ApplyBacklog {

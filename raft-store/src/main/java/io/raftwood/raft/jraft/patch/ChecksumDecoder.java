@@ -14,18 +14,18 @@ import org.slf4j.LoggerFactory;
  * Refuses a message whose head was damaged so that it seems longer than any is: Bolt 1.6.12 would
  * take what comes after it for its content, up to two gigabytes.
  *
- * <p>It also verifies checksums, for which Bolt copies each message. Whoever throws here has the
- * connection closed.
+ * <p>It also verifies checksums, for which Bolt copies each message. An exception here closes the
+ * connection.
  */
 final class ChecksumDecoder extends RpcCommandDecoderV2 {
   private static final Logger LOG = LoggerFactory.getLogger(ChecksumDecoder.class);
 
-  /** Several times what a value may have; a node's memory would not hold more. */
+  /** Several times the largest value; a node's memory would not hold more. */
   static final long LENGTH_MAX = 256L << 20;
 
   private static final int LARGE = 1 << 20;
 
-  /** The longest value and a little more. */
+  /** The largest value and a little more. */
   private static final long CAPACITY_MAX = 33L << 20;
 
   @Override
@@ -59,7 +59,7 @@ final class ChecksumDecoder extends RpcCommandDecoderV2 {
     in.readerIndex(start + length + MessageHead.CHECKSUM_BYTES);
   }
 
-  /** Once, for the rest of a large message: else all that has come is copied time and again. */
+  /** Grows the buffer once for a whole large message, to avoid copying it again and again. */
   private static void makeSpace(ByteBuf in, MessageHead frame) {
     if (frame.length() > LARGE && frame.length() <= CAPACITY_MAX) {
       in.ensureWritable((int) frame.length() - in.readableBytes());
@@ -67,7 +67,7 @@ final class ChecksumDecoder extends RpcCommandDecoderV2 {
   }
 
   private static CodecException damaged(ChannelHandlerContext context, ByteBuf in, String how) {
-    // Else it is looked at once more when the connection ends.
+    // Otherwise the bytes are decoded once more when the connection closes.
     in.skipBytes(in.readableBytes());
     LOG.warn(
         "a message from {} {}; the connection is closed",

@@ -13,7 +13,7 @@ import java.util.zip.CRC32;
 
 /**
  * Puts a CRC-32 behind every message: Bolt 1.6.12 does so only for requests that ask for it, which
- * those of JRaft 1.4.1 do not, and never for answers that tell of a failure.
+ * those of JRaft 1.4.1 do not, and never for error replies.
  *
  * <p>On the wire it is Bolt's own checksum, which plain Bolt verifies, too.
  */
@@ -53,7 +53,7 @@ final class ChecksumEncoder extends RpcCommandEncoderV2 {
 
   static int checksum(ByteBuf buffer, int start, int length) {
     CRC32 crc = new CRC32();
-    // Not at once: no thread can be stopped, for a collection, while it is in there.
+    // In pieces: a thread cannot reach a safepoint for garbage collection during an update.
     for (int done = 0; done < length; done += PIECE) {
       crc.update(buffer.nioBuffer(start + done, Math.min(PIECE, length - done)));
     }

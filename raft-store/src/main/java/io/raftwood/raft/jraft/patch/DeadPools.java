@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.concurrent.Future;
 
 /**
- * Has a peer dialed again whose connection was closed while it was being made: Bolt 1.6.12 keeps
+ * Allows redialing a peer whose connection was closed while it was being made: Bolt 1.6.12 keeps
  * the pool with that connection for ten minutes, and makes no other one.
  */
 final class DeadPools {

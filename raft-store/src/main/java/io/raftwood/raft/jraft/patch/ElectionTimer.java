@@ -49,7 +49,7 @@ final class ElectionTimer {
 
   /**
    * Goes on at JRaft's pace when there has been no leader for long: votes may need more time, or
-   * there is no majority, and each attempt connects to who is down. Called now and then.
+   * there is no majority, and each attempt connects to peers that are down. Called now and then.
    */
   void look(boolean led) {
     long now = System.nanoTime();

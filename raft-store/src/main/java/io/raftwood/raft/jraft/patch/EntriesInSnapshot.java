@@ -26,7 +26,7 @@ final class EntriesInSnapshot {
     List<EntryMeta> entries = request.getEntriesList();
     int known = (int) Math.min(more, entries.size());
     if (known == more && entries.get(known - 1).getTerm() != snapshot.getTerm()) {
-      // Not the same entry: to refuse it is for JRaft.
+      // A different entry: JRaft must reject it.
       return request;
     }
     AppendEntriesRequest.Builder rest =

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Has handlers of our own, made anew for each connection, stand before those of Bolt: the TLS of
- * Bolt 1.6.12 does not look who is at the other end, and begins to send before that is known.
+ * Installs our own per-connection handlers before Bolt's: the TLS of Bolt 1.6.12 does not verify
+ * the peer's identity, and begins to send before that is known.
  */
 public record FrontHandlers(Supplier<List<ChannelHandler>> made)
     implements ExtendedNettyChannelHandler {

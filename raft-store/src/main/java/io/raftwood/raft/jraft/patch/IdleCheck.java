@@ -14,11 +14,11 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.util.Attribute;
 
 /**
- * Asks the other end of a connection on which nothing was said for a while, and closes it when
- * three questions in a row got no answer.
+ * The keep-alive of idle connections: pings the peer, and closes the connection after three pings
+ * in a row without a reply.
  *
- * <p>That of Bolt 1.6.12 waits for each answer with a timer, which then wakes a hundred times a
- * second for as long as the process lives. Here the next question is the time limit.
+ * <p>Bolt 1.6.12 times each reply with a timer that then wakes a hundred times a second for the
+ * life of the process. Here the next ping is the timeout.
  */
 final class IdleCheck implements HeartbeatTrigger {
   private static final int UNANSWERED_LIMIT = 3;

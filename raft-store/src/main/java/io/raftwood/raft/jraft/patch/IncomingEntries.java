@@ -16,8 +16,8 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Keeps a large message of entries in its connection's buffer, outside the heap, until there is
- * working memory for the copies that Bolt and JRaft make of it. They are garbage once it is
- * answered. One for each connection, used by its network thread.
+ * working memory for the copies that Bolt and JRaft make of it. They are garbage once the reply is
+ * sent. One for each connection, used by its network thread.
  */
 final class IncomingEntries {
   /** A full entry of small commands never waits. */
@@ -35,7 +35,7 @@ final class IncomingEntries {
   /** By the ID of the request. */
   private final Map<Integer, WorkingMemory.Grant> grants = new HashMap<>();
 
-  /** Of the first message in the buffer; null if it has not asked. */
+  /** The grant for the first message in the buffer; null if not requested yet. */
   private CompletableFuture<Void> granted;
 
   private IncomingEntries() {}

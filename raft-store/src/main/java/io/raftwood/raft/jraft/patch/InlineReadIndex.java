@@ -19,8 +19,9 @@ import java.util.List;
 import java.util.concurrent.Executor;
 
 /**
- * Asks for read indexes on the thread that wants one, and takes the answers on the network thread:
- * JRaft 1.4.1 wakes a thread for each of these steps, which costs a fifth of a linearizable read.
+ * Requests read indexes on the thread that wants one, and handles the replies on the network
+ * thread: JRaft 1.4.1 wakes a thread for each of these steps, which costs a fifth of a linearizable
+ * read.
  *
  * <p>Nothing here waits. Where it would have to, it does nothing, and JRaft's threads take over.
  * The caller holds the replica's lock.
@@ -46,14 +47,14 @@ final class InlineReadIndex {
     }
   }
 
-  /** The question of {@code node}, to itself. */
+  /** A read-index request from {@code node} to itself. */
   static ReadIndexRequest.Builder request(NodeImpl node) {
     return ReadIndexRequest.newBuilder()
         .setGroupId(node.getGroupId())
         .setServerId(node.getServerId().toString());
   }
 
-  /** JRaft's own way to take the answer: it tells {@code done} once the index is applied. */
+  /** JRaft's own reply handler: it calls {@code done} once the index is applied. */
   @SuppressWarnings("unchecked") // the class is known
   static RpcResponseClosure<ReadIndexResponse> onceApplied(
       NodeImpl node, ReadIndexRequest request, byte[] context, ReadIndexClosure done) {

@@ -10,7 +10,7 @@ import com.alipay.remoting.rpc.protocol.RpcRequestCommand;
  * of them there, or none.
  */
 public interface InlineRequests {
-  /** To copy more would hold up the heartbeats that the thread reads, too. */
+  /** Copying more would delay the heartbeats that the same thread reads. */
   int BYTES_MAX = 64 << 10;
 
   /** Whether the request with this {@code content} costs less than it does to wake a thread. */

@@ -3,8 +3,9 @@ package io.raftwood.raft.jraft.patch;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * JRaft 1.4.1 bounds the entries in memory for each group, so their sum grows with the number of
- * groups. Here the logs of a process share one amount equally. Thread-safe.
+ * Each log's share of memory. JRaft 1.4.1 bounds the entries in memory for each group, so their sum
+ * grows with the number of groups. Here the logs of a process share one amount equally.
+ * Thread-safe.
  */
 final class LogShare {
   /** For the entries that are not applied yet, and as much for those on their way to followers. */

@@ -20,8 +20,8 @@ import io.netty.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Gives up answers to callbacks on the network thread that owns the connection, which reads them as
- * well: Bolt 1.6.12 has a timer for it that wakes a hundred times a second.
+ * Times out asynchronous requests on the connection's network thread, which also reads the replies:
+ * Bolt 1.6.12 has a timer for it that wakes a hundred times a second.
  *
  * <p>The request is sent there too, so that the thread is woken once for both.
  */
@@ -94,7 +94,7 @@ final class LoopRemoting extends RpcClientRemoting {
     Channel channel = connection.getChannel();
     SilentConnections silence = SilentConnections.on(connection);
     silence.asked(System.nanoTime());
-    // Not the request: many large ones may wait for their answers.
+    // Captures only the ID: many large requests may be waiting for replies.
     int id = request.getId();
     Runnable giveUp =
         () -> {
@@ -125,7 +125,7 @@ final class LoopRemoting extends RpcClientRemoting {
     }
   }
 
-  /** What Bolt cancels when there is an answer. */
+  /** The timeout that Bolt cancels when the reply arrives. */
   private record GivingUp(ScheduledFuture<?> scheduled) implements Timeout {
     @Override
     public Timer timer() {

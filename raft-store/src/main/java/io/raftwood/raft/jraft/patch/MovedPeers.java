@@ -10,7 +10,7 @@ import java.util.function.Supplier;
 
 /**
  * Closes a connection whose host name has moved to another address: Bolt 1.6.12 keeps it while
- * anybody answers there, and among containers that may be another node.
+ * anything replies there, and among containers that may be another node.
  */
 final class MovedPeers {
   static final long CHECK_SECONDS = 5;

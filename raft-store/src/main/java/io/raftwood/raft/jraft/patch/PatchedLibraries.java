@@ -8,7 +8,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Properties;
 
-/** Whether the class path has the very libraries that this package was written for. */
+/** The check that the class path has the exact library versions that this package patches. */
 public final class PatchedLibraries {
   private static final String JRAFT_VERSION = "1.4.1";
   private static final String BOLT_VERSION = "1.6.12";
@@ -22,9 +22,7 @@ public final class PatchedLibraries {
     return problems.isEmpty() ? memberProblems(reflecting()) : problems;
   }
 
-  /**
-   * Each looks up its private members when it is initialized, which could be long after a start.
-   */
+  /** The patches that use reflection. Each looks up its members when first used, maybe late. */
   static List<Class<?>> reflecting() {
     return List.of(
         ApplyBacklog.class,
@@ -46,7 +44,7 @@ public final class PatchedLibraries {
     return problems;
   }
 
-  /** Of all jars, so that a second one, left by an upgrade, is noticed too. */
+  /** Checks all jars, so that a second one left by an upgrade is noticed too. */
   private static void checkVersion(
       ClassLoader loader, String artifact, String wanted, List<String> problems) {
     String name = "META-INF/maven/com.alipay.sofa/" + artifact + "/pom.properties";

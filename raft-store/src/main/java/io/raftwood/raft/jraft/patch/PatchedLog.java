@@ -32,7 +32,7 @@ public final class PatchedLog implements LogManager {
   private final RetainedLog retained;
   private final AtomicBoolean open = new AtomicBoolean();
 
-  /** {@code cuts} is what the log's storage cuts by. */
+  /** {@code cuts} is the lock under which the log's storage truncates. */
   PatchedLog(LogManagerImpl log, TruncationRaces cuts) {
     this.log = log;
     this.cuts = cuts;

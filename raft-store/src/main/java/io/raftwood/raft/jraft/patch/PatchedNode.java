@@ -124,7 +124,7 @@ public class PatchedNode extends NodeImpl {
   }
 
   /**
-   * As {@link #handleReadIndexRequest}, but never waits.
+   * Like {@link #handleReadIndexRequest}, but never waits.
    *
    * @return false if it would have to: nothing was done
    */
@@ -137,7 +137,7 @@ public class PatchedNode extends NodeImpl {
                 && ReadConfirmation.beginAtOnce(this, reads, request, done));
   }
 
-  /** What {@code attempt} says under JRaft's lock for reading; false if that is not free. */
+  /** Runs {@code attempt} under JRaft's read lock; false if the lock is not free. */
   protected final boolean ifFree(BooleanSupplier attempt) {
     if (!readLock.tryLock()) {
       return false;

@@ -7,10 +7,10 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Has messages sent in Bolt's second protocol, the one with checksums: Bolt 1.6.12 takes the wish
- * for a part of the address.
+ * An address parser that selects Bolt's second protocol, the one with checksums: Bolt 1.6.12 reads
+ * that choice from the address.
  *
- * <p>Also, an address with {@value #LANE} behind it has a connection of its own.
+ * <p>An address that ends in {@value #LANE} gets a connection of its own.
  */
 final class PeerAddresses extends RpcAddressParser {
   static final String LANE = "?lane=bulk";

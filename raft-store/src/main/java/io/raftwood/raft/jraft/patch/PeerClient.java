@@ -25,9 +25,9 @@ import java.util.concurrent.TimeoutException;
  *
  * <ul>
  *   <li>A connection with much to write counts as none, and what is to be sent fails. Here it waits
- *       its turn; whoever sends bounds what is under way.
+ *       its turn; the sender bounds what is in flight.
  *   <li>Each connection that cannot be made in the background is logged with a stack trace. Here
- *       {@link Reachability} speaks.
+ *       {@link Reachability} logs it.
  *   <li>A peer that hangs up at once is not dialed for ten minutes, see {@link DeadPools}.
  *   <li>If another thread closes a connection that the peer has just closed, its requests are not
  *       failed. One without a timeout, such as a snapshot, is then awaited for ever.
@@ -44,7 +44,6 @@ public final class PeerClient extends RpcClient {
   private final Map<String, CompletableFuture<Void>> dialing = new ConcurrentHashMap<>();
   private boolean secured;
 
-  /** A client that is not started yet. */
   public PeerClient() {
     setAddressParser(new PeerAddresses());
     addConnectionEventProcessor(ConnectionEventType.CONNECT, (remote, made) -> watchName(made));
@@ -64,13 +63,13 @@ public final class PeerClient extends RpcClient {
     }
   }
 
-  /** Has {@code tls} stand before each connection; before the client is started. */
+  /** Secures each connection by {@code tls}; call before the client is started. */
   public void secure(PeerTls tls) {
     secured = tls.pass().dialsTls();
     option(BoltClientOption.EXTENDED_NETTY_CHANNEL_HANDLER, new FrontHandlers(tls::dialing));
   }
 
-  /** The same address for a second connection, which messages of the first do not wait for. */
+  /** The address of a second connection to the peer, so that neither delays the other. */
   public static String lane(String address) {
     return address + PeerAddresses.LANE;
   }
@@ -97,7 +96,7 @@ public final class PeerClient extends RpcClient {
       return true;
     }
     if (connection == null && createIfAbsent) {
-      // Who fails has been told, and who needs the connection asks again.
+      // A failure has been logged, and the caller asks again if it needs the connection.
       CompletableFuture<Void> unused = dial(address);
     }
     return false;
@@ -113,7 +112,7 @@ public final class PeerClient extends RpcClient {
         : dial(address).copy().orTimeout(millis, TimeUnit.MILLISECONDS);
   }
 
-  /** In the background, once at a time. */
+  /** Connects in the background, one attempt per address at a time. */
   private CompletableFuture<Void> dial(String address) {
     CompletableFuture<Void> begun = new CompletableFuture<>();
     CompletableFuture<Void> other = dialing.putIfAbsent(address, begun);
@@ -137,7 +136,7 @@ public final class PeerClient extends RpcClient {
     return begun;
   }
 
-  /** Whether connections begin with TLS: that may take longer than whoever needs one can wait. */
+  /** Whether connections use TLS, whose handshake may take longer than a caller can wait. */
   boolean secured() {
     return secured;
   }
@@ -189,7 +188,7 @@ public final class PeerClient extends RpcClient {
     return cause;
   }
 
-  /** As an operator knows it, without the system call. */
+  /** The error message without the name of the system call, for operators. */
   private static String reason(Throwable cause) {
     return String.valueOf(cause.getMessage())
         .replaceFirst("^.* failed with error\\(-\\d+\\): ", "");

@@ -29,7 +29,7 @@ public final class PeerProtocol extends RpcProtocolV2 {
 
   /** Replaces Bolt's, which it keeps in a static, for the process; before anything is connected. */
   public static void install() {
-    // Only so are Bolt's protocols there.
+    // Creating this registers Bolt's protocols.
     new RpcServerRemoting(new RpcCommandFactory());
     ProtocolManager.unRegisterProtocol(PROTOCOL_CODE);
     ProtocolManager.registerProtocol(INSTANCE, PROTOCOL_CODE);

@@ -2,7 +2,7 @@ package io.raftwood.raft.jraft.patch;
 
 import java.lang.reflect.Field;
 
-/** A field that the library keeps to itself. */
+/** Reflective access to a private field of a library. */
 final class PrivateField<T> {
   private final Field field;
 

@@ -9,9 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Logs once that a peer does not answer, seldom that it still does not, and once that it answers
- * again: JRaft 1.4.1 and Bolt 1.6.12 log every attempt to reach it, with a stack trace.
- * Thread-safe.
+ * Logs once that a peer is unreachable, seldom that it still is, and once that it is back: JRaft
+ * 1.4.1 and Bolt 1.6.12 log every attempt to reach it, with a stack trace. Thread-safe.
  */
 final class Reachability {
   /** For all clients of this process, which reach the same peers. */
@@ -22,7 +21,7 @@ final class Reachability {
     OF_PEERS = new Reachability(System::nanoTime, log::warn);
   }
 
-  /** A node that restarts is back before. */
+  /** Long enough for a node to restart without being reported. */
   static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(3);
 
   static final long REMINDER_NANOS = TimeUnit.MINUTES.toNanos(30);
@@ -36,12 +35,10 @@ final class Reachability {
     this.log = log;
   }
 
-  /** The peer at {@code address}, host and port. */
   Peer peer(String address) {
     return peers.computeIfAbsent(address, Peer::new);
   }
 
-  /** One of them. */
   final class Peer {
     private final String address;
     private volatile boolean silent;
@@ -53,7 +50,7 @@ final class Reachability {
       this.address = address;
     }
 
-    /** It answered; called for every answer. */
+    /** Called for every reply from the peer. */
     void replied() {
       if (silent) {
         endSilence();

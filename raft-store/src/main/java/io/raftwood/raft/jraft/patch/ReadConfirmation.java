@@ -59,7 +59,7 @@ final class ReadConfirmation {
     private volatile long committedTerm = -1;
   }
 
-  /** Answers {@code request} for {@code leader}, whose lock the caller holds. */
+  /** Handles {@code request} for {@code leader}, whose lock the caller holds. */
   static void begin(
       NodeImpl leader,
       Memory memory,
@@ -91,7 +91,7 @@ final class ReadConfirmation {
   }
 
   /**
-   * The same as {@link #begin}, if it needs neither the log nor a replicator: then it never waits.
+   * Like {@link #begin}, but never waits: only if neither the log nor a replicator is needed.
    *
    * @return false if nothing was done
    */
@@ -104,7 +104,7 @@ final class ReadConfirmation {
     if (memory.committedTerm != term) {
       return false;
     }
-    // Not before: it might be from a moment when nothing was committed in this term.
+    // Read after that check, or it might be from before the first commit in this term.
     long index = COMMITTED.of(leader).getLastCommittedIndex();
     ConfigurationEntry configuration = CONFIGURATION.of(leader);
     PeerId self = leader.getServerId();
@@ -117,7 +117,7 @@ final class ReadConfirmation {
     ReadConfirmation confirmation = new ReadConfirmation(term, index, done);
     List<PeerId> voters = confirmation.missing(List.of(self, reader), configuration);
     voters.removeIf(voter -> !InlineReadIndex.reaches(leader, voter));
-    // Its own reads are not answered from here: each answer would begin the next, ever deeper.
+    // The leader's own reads do not complete inline: each would start the next, recursively.
     if (voters.isEmpty() && (own || !confirmation.ballot.isGranted())) {
       return false;
     }
@@ -126,7 +126,7 @@ final class ReadConfirmation {
     return true;
   }
 
-  /** Who gets no entries would wait for ever for those before the read index. */
+  /** A replica outside the configuration gets no entries, and would wait for the index for ever. */
   private static boolean mayAsk(PeerId reader, PeerId leader, ConfigurationEntry configuration) {
     return leader.equals(reader)
         || configuration.contains(reader)
@@ -134,9 +134,9 @@ final class ReadConfirmation {
   }
 
   /**
-   * The voters to ask beside those that have {@code confirmed}; none if these are enough. The
-   * replica that reads has, by asking: it asks only who leads in its term, so it had not voted in a
-   * later one when its read was there.
+   * The voters to ask besides those that have {@code confirmed}; none if these suffice. The reading
+   * replica confirms by asking: it asks only the leader of its own term, so it had not voted in a
+   * later one when its read arrived.
    */
   private List<PeerId> missing(List<PeerId> confirmed, ConfigurationEntry configuration) {
     ballot.init(
@@ -187,16 +187,16 @@ final class ReadConfirmation {
     done.run(Status.OK());
   }
 
-  /** The answer of the replica that reads. */
+  /** Ignores the reading replica's reply to a heartbeat. */
   private static final class UncountedHeartbeat
       extends RpcResponseClosureAdapter<AppendEntriesResponse> {
     @Override
     public void run(Status status) {
-      // If it is a voter, its question has counted already.
+      // If it is a voter, its request has counted already.
     }
   }
 
-  /** The answer of one voter. */
+  /** Counts one voter's reply to a heartbeat. */
   private final class Heartbeat extends RpcResponseClosureAdapter<AppendEntriesResponse> {
     private final PeerId voter;
 
@@ -204,7 +204,7 @@ final class ReadConfirmation {
       this.voter = voter;
     }
 
-    /** Who answers in the leader's term follows it, also if its log is another one yet. */
+    /** A voter that replies in the leader's term follows it, even if its log still differs. */
     @Override
     public void run(Status status) {
       replied(voter, status.isOk() && getResponse().getTerm() == term);

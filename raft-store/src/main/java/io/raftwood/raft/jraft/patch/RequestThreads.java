@@ -47,7 +47,7 @@ public final class RequestThreads extends RpcRequestProcessor {
     }
   }
 
-  /** Whatever arrives comes by here, and only now is its sender known. */
+  /** Every request passes here, and only now is its sender known. */
   @Override
   public void doProcess(RemotingContext context, RpcRequestCommand request) throws Exception {
     if (Senders.allow(context.getChannelContext().channel(), request)) {
@@ -65,7 +65,7 @@ public final class RequestThreads extends RpcRequestProcessor {
       return false;
     }
     request.deserialize(RpcDeserializeLevel.DESERIALIZE_ALL);
-    // What has no entries but data, if empty, asks what the follower has.
+    // A request without entries but with data, even empty, is a probe of the follower's log.
     return request.getRequestObject() instanceof AppendEntriesRequest append
         && append.getEntriesCount() == 0
         && !append.hasData();

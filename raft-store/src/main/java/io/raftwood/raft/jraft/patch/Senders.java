@@ -20,7 +20,7 @@ import java.util.Optional;
 final class Senders {
   private Senders() {}
 
-  /** Whether the node at the other end of {@code channel} may ask this. A plain one may. */
+  /** Whether the peer on {@code channel} may send this request; always true without TLS. */
   static boolean allow(Channel channel, RpcRequestCommand request) throws DeserializationException {
     Optional<BoundPeer> peer = BoundPeer.of(channel);
     if (peer.isEmpty()) {
@@ -34,7 +34,7 @@ final class Senders {
     return false;
   }
 
-  /** Host and port; a replica's address has a number behind them. */
+  /** The sender's host and port as the request states them, without the replica's index. */
   private static Optional<String> claimed(Object request) {
     String sender = "";
     if (request instanceof AppendEntriesRequest append) {

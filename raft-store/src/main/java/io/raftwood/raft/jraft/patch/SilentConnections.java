@@ -7,7 +7,7 @@ import io.netty.util.AttributeKey;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Ends a connection over which answers have stopped coming: if the length in a message's head was
+ * Ends a connection over which replies have stopped coming: if the length in a message's head was
  * damaged, a receiver with Bolt 1.6.12 takes what follows for a part of that message, as long as
  * the connection lasts.
  *
@@ -38,7 +38,7 @@ final class SilentConnections {
     return silence;
   }
 
-  /** An answer came over {@code channel}. */
+  /** A reply arrived on {@code channel}. */
   static void broken(Channel channel) {
     SilentConnections silence = channel.attr(KEY).get();
     if (silence != null) {
@@ -54,7 +54,7 @@ final class SilentConnections {
     }
   }
 
-  /** A question was not answered in time. */
+  /** A request has timed out. */
   void gaveUp(Connection connection, long nowNanos) {
     if (replyOwed) {
       peer.failed("no response in time");

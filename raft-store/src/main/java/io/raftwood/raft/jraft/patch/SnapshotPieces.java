@@ -40,7 +40,6 @@ public final class SnapshotPieces extends GetFileRequestProcessor {
 
   private final AtomicLong sentBytes = new AtomicLong();
 
-  /** Reads files on {@code executor}. */
   public SnapshotPieces(Executor executor) {
     super(executor);
   }

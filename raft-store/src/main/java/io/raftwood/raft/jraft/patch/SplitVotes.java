@@ -14,7 +14,6 @@ final class SplitVotes {
   private long term = -1;
   private long untilNanos;
 
-  /** For the replica with the peer id {@code self}. */
   SplitVotes(String self, LongSupplier nanoClock) {
     this.self = self;
     this.nanoClock = nanoClock;
@@ -22,7 +21,7 @@ final class SplitVotes {
 
   /**
    * This replica has granted {@code rival} a pre-vote for {@code nextTerm}. It waits once for each
-   * term, and no longer than a lost election would take: the rival may never hear the answer.
+   * term, and no longer than a lost election would take: the rival may never get the reply.
    */
   synchronized void granted(String rival, long nextTerm, int electionTimeoutMillis) {
     if (rival.compareTo(self) < 0 && nextTerm > term) {

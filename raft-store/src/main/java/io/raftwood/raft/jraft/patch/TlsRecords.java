@@ -19,14 +19,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has words for TLS that arrives on a plain connection, of which Bolt 1.6.12 says only that it does
- * not know protocol 21 or 22.
+ * Explains TLS records that arrive on a plain connection, for which Bolt 1.6.12 reports only an
+ * unknown protocol 21 or 22.
  */
 final class TlsRecords implements Protocol, CommandDecoder {
-  /** Who takes TLS only answers so to plain bytes. */
+  /** The record type with which a TLS-only peer replies to plain bytes. */
   private static final byte ALERT = 21;
 
-  /** So begins a connection with TLS. */
+  /** The record type that begins a TLS connection. */
   private static final byte HANDSHAKE = 22;
 
   private static final byte[] PLAIN_WANTED = {ALERT, 3, 3, 0, 2, 2, 70};

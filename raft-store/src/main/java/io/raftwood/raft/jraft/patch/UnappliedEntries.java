@@ -28,12 +28,12 @@ final class UnappliedEntries {
     this.log = log;
   }
 
-  /** Lets what is on the disk go from memory. */
+  /** Evicts the entries that are on disk from memory. */
   void dropWritten() {
     drop(() -> WRITTEN.of(log), 0);
   }
 
-  /** The same for the entries up to {@code written}, if the log has more than its share. */
+  /** Evicts the entries up to {@code written}, if the log exceeds its share of memory. */
   void dropExcess(LogId written) {
     drop(() -> written, LogShare.bytes());
   }

@@ -9,15 +9,15 @@ import io.raftwood.raft.jraft.patch.RequestThreads;
 import java.util.concurrent.Executor;
 
 /**
- * Takes appends and heartbeats: tells the {@link ElectionGuard} that a leader lives, then has the
- * replica handle them, each replica's entries on a thread of its own, in the order of arrival, and
- * its leader's heartbeats on another.
+ * The processor of appends and heartbeats: tells the {@link ElectionGuard} that a leader lives,
+ * then has the replica handle them, each replica's entries on a thread of its own, in the order of
+ * arrival, and its leader's heartbeats on another.
  *
- * <p>Every answer goes out as soon as it is there. JRaft's own processor holds answers back until
- * those of earlier requests are sent, and counts them for each pair of peers, not of connections:
- * an answer that was still awaited when a connection ended is taken for one of the next connection,
+ * <p>Every reply is sent as soon as it is ready. JRaft's own processor holds replies back until
+ * those of earlier requests are sent, and counts them for each pair of peers, not of connections: a
+ * reply that was still awaited when a connection ended is taken for one of the next connection,
  * after which that leader hears nothing of its appends for minutes, while heartbeats keep it in
- * office (decision 0009). The order is not needed: JRaft's replicator puts answers in order itself
+ * office (decision 0009). The order is not needed: JRaft's replicator puts replies in order itself
  * ({@code Replicator#onRpcReturned}).
  */
 public final class AppendProcessor extends AppendEntriesRequestProcessor {

@@ -43,7 +43,7 @@ public final class AppendThreads {
     return threads == null ? other : threads.entries;
   }
 
-  /** The same for a heartbeat. */
+  /** Like {@link #select}, for a heartbeat. */
   Executor selectForHeartbeat(Object header, Executor other) {
     Pair threads = of(header);
     return threads == null ? other : threads.heartbeats;

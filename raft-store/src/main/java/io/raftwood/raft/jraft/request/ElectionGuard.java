@@ -9,7 +9,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Refuses votes that could make a leader while another's lease runs: two leaders would then answer
+ * Refuses votes that could make a leader while another's lease runs: two leaders would then serve
  * reads. Refused are pre-votes <em>and</em> votes within one election timeout of an append from a
  * live leader, and within one election timeout of the start of a replica that has a past it cannot
  * remember. JRaft itself refuses pre-votes only, and forgets after a restart. A replica's vote for
@@ -28,7 +28,7 @@ public final class ElectionGuard {
    * Begins to guard a replica.
    *
    * @param key group and peer id as they appear in requests, see {@link #key}
-   * @param hasPast whether the replica may have answered a leader before this process started
+   * @param hasPast whether the replica may have replied to a leader before this process started
    */
   public void register(String key, LeaderLease lease, long electionTimeoutNanos, boolean hasPast) {
     long now = nanoClock.getAsLong();
@@ -65,10 +65,9 @@ public final class ElectionGuard {
   }
 
   /**
-   * Has {@code vote} done if the request may reach the node. If it is a real vote, this replica's
-   * own lease is given up first: the node may step down while processing it. An append that comes
-   * meanwhile waits until it is done: it must be answered by who has voted, or else be known to who
-   * votes.
+   * Runs {@code vote} if the request may reach the node. For a real vote, this replica's own lease
+   * is dropped first: the node may step down while processing it. A concurrent append waits, so
+   * that either its reply reflects the vote or the vote sees the append.
    */
   <T> Optional<T> vote(RequestVoteRequest request, Supplier<T> vote) {
     Member member = members.get(key(request.getGroupId(), request.getPeerId()));
@@ -100,10 +99,8 @@ public final class ElectionGuard {
         && nanoClock.getAsLong() - member.quietUntil < 0;
   }
 
-  /** A transfer that the leader of {@code term} announced. */
   private record Announcement(long term, String target) {}
 
-  /** One guarded replica. */
   private static final class Member {
     final LeaderLease lease;
     final long electionTimeoutNanos;

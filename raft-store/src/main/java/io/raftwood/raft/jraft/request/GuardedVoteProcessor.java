@@ -25,7 +25,7 @@ public final class GuardedVoteProcessor extends RequestVoteRequestProcessor {
         .orElseGet(() -> refusal(request));
   }
 
-  /** The candidate's own term minus one: it neither wins nor is made to step down by the answer. */
+  /** Refuses with the candidate's term minus one, so that it neither wins nor steps down. */
   private static Message refusal(RequestVoteRequest request) {
     long term = Math.max(0, request.getTerm() - 1);
     return RequestVoteResponse.newBuilder().setTerm(term).setGranted(false).build();

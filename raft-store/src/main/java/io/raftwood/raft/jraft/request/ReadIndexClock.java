@@ -25,7 +25,6 @@ public final class ReadIndexClock {
     OptionalLong leaderMillis();
   }
 
-  /** {@code response} with the clock {@code millis}. */
   static ReadIndexResponse add(ReadIndexResponse response, long millis) {
     UnknownFieldSet.Field clock = UnknownFieldSet.Field.newBuilder().addVarint(millis).build();
     return response.toBuilder()
@@ -33,7 +32,6 @@ public final class ReadIndexClock {
         .build();
   }
 
-  /** The clock in {@code response}, if it has one. */
   public static OptionalLong of(ReadIndexResponse response) {
     List<Long> clocks = response.getUnknownFields().getField(FIELD).getVarintList();
     return clocks.isEmpty() ? OptionalLong.empty() : OptionalLong.of(clocks.get(0));

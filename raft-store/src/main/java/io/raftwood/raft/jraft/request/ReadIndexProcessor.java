@@ -14,11 +14,11 @@ import java.util.OptionalLong;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 
-/** Takes a follower's question for a read index on the network thread, unless that has to wait. */
+/** Handles a follower's read-index request on the network thread, unless that would block. */
 public final class ReadIndexProcessor extends ReadIndexRequestProcessor {
   private final Executor waiting;
 
-  /** {@code waiting} serves the questions that have to. */
+  /** {@code waiting} handles the requests that would block. */
   public ReadIndexProcessor(Executor waiting) {
     super(Runnable::run);
     this.waiting = waiting;

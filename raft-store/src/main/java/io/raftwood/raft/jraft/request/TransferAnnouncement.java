@@ -15,7 +15,6 @@ public final class TransferAnnouncement {
 
   private TransferAnnouncement() {}
 
-  /** The message to the voter that {@code voterKey} names. */
   public static Bytes encode(String voterKey, long term, String target) {
     return new ByteWriter().u8(FORMAT).text(voterKey).u64(term).text(target).toBytes();
   }

@@ -1,2 +1,2 @@
-/** Requests of other replicas for entries, heartbeats and votes, and when a vote is refused. */
+/** The processors of appends, heartbeats, read-index and vote requests from other replicas. */
 package io.raftwood.raft.jraft.request;

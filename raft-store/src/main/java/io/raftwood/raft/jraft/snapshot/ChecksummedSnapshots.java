@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
  * names index, term and voters, and a replica that believes a wrong one forgets its log, or claims
  * one that it does not have. The checksum is in {@value #SEAL} beside it.
  *
- * <p>What a leader sends is kept only if all its files are whole; else the leader is answered
+ * <p>What a leader sends is kept only if all its files are whole; else the leader gets the status
  * {@value #REFUSED} ({@link SnapshotRepair}) and sends again.
  */
 public final class ChecksummedSnapshots extends LocalSnapshotStorage {
@@ -145,7 +145,7 @@ public final class ChecksummedSnapshots extends LocalSnapshotStorage {
     return open(damaged);
   }
 
-  /** The same for who can try again later: only proven damage is a fault. */
+  /** Like {@link #open()}, for callers that can retry: only proven damage is a fault. */
   SnapshotReader tryOpen() {
     return open(
         failure -> {

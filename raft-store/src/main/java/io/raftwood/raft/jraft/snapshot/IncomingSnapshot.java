@@ -8,7 +8,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** What a replica's successive downloads share: their rate and their progress. Thread-safe. */
+/** The rate limit and progress that a replica's snapshot downloads share. Thread-safe. */
 public final class IncomingSnapshot {
   private final RateLimiter limiter;
   private final long bytesPerSecond;
@@ -23,7 +23,7 @@ public final class IncomingSnapshot {
     this.bytesPerSecond = bytesPerSecond;
   }
 
-  /** Of the download that is under way. */
+  /** The progress of the running download, if any. */
   public Optional<CopyProgress> progress() {
     return progress;
   }
@@ -63,7 +63,7 @@ public final class IncomingSnapshot {
     verifiedIndex.set(index);
   }
 
-  /** Whether that was said of {@code index}; true only once. */
+  /** Whether {@link #verified} was called with {@code index}; true only once. */
   boolean takeVerified(long index) {
     return verifiedIndex.getAndSet(0) == index;
   }

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The files that a download has so far, in a directory that outlasts it and the process. Each is
+ * A resumable snapshot download: its files so far, in a directory that survives restarts. Each is
  * named by the SHA-256 that it is to have: RocksDB's names mean other files on another leader. What
  * is found there is hashed again before it counts, so nothing has to be synced until it is whole.
  */
@@ -84,7 +84,7 @@ final class PartialCopy {
     }
   }
 
-  /** Only whole files: the tablet may share them, so nothing must be appended. */
+  /** Reuses stored files, but only whole ones: the tablet may share them, so never append. */
   private void adopt(Path stored) throws IOException {
     Set<FileDigest> wanted = Set.copyOf(manifest.files().values());
     for (Map.Entry<String, FileDigest> own : SnapshotManifest.filesOf(stored).entrySet()) {

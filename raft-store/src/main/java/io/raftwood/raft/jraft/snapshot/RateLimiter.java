@@ -5,7 +5,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Spaces the transfers of all who share it; idle time earns no credit. It also bounds their memory.
+ * The rate limiter of snapshot transfers; idle time earns no credit. It also bounds their memory.
  * Thread-safe.
  */
 public final class RateLimiter {

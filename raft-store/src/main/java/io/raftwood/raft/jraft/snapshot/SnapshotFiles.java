@@ -40,7 +40,7 @@ public final class SnapshotFiles {
   private final Consumer<StorageException> damaged;
 
   /**
-   * Of {@code group}.
+   * The snapshot files of {@code group}.
    *
    * @param newest the directory of the newest stored snapshot; it need not exist
    * @param saved is told the applied index of each completed snapshot

@@ -60,7 +60,7 @@ public final class SnapshotRepair implements ReplicatorStateListener {
     this.background = background;
   }
 
-  /** The follower asks again by itself, and is refused by itself until the snapshot is whole. */
+  /** The follower retries by itself, and rejects each copy until the snapshot is repaired. */
   @Override
   public void onError(PeerId peer, Status status) {
     if (status.getCode() != ChecksummedSnapshots.REFUSED || !busy.compareAndSet(false, true)) {
@@ -124,11 +124,11 @@ public final class SnapshotRepair implements ReplicatorStateListener {
 
   @Override
   public void onCreated(PeerId peer) {
-    // Says nothing of snapshots.
+    // Irrelevant to snapshots.
   }
 
   @Override
   public void onDestroyed(PeerId peer) {
-    // Says nothing of snapshots.
+    // Irrelevant to snapshots.
   }
 }

@@ -27,7 +27,7 @@ import java.util.regex.Pattern;
 public final class SnapshotSource {
   private static final Pattern URI = Pattern.compile("remote://(.+):(\\d{1,5})/(\\d{1,19})");
 
-  /** JRaft's own size: a leader without {@link SnapshotPieces} pays dearly for more. */
+  /** JRaft's own size: larger pieces are very slow on a leader without {@link SnapshotPieces}. */
   private static final int SMALL_PIECE_BYTES = 128 << 10;
 
   private static final int PIECES_IN_FLIGHT = 4;

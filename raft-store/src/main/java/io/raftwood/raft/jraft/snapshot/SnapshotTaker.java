@@ -26,12 +26,12 @@ import org.slf4j.LoggerFactory;
 public final class SnapshotTaker {
   private static final Logger LOG = LoggerFactory.getLogger(SnapshotTaker.class);
 
-  /** Less is never worth a compaction. */
+  /** Less garbage is never worth a compaction. */
   private static final long USELESS_BYTES_MIN = 1 << 20;
 
   private static final long USELESS_BYTES_USUAL = 16 << 20;
 
-  /** Rewritten in some seconds. */
+  /** The most live data that a prompt cleanup rewrites: a few seconds of work. */
   private static final long PROMPT_BYTES_MAX = 512 << 20;
 
   private final String group;
@@ -45,25 +45,25 @@ public final class SnapshotTaker {
   private volatile BooleanSupplier held = () -> false;
 
   /**
-   * Where the work is done; all may wait for disks.
+   * The executors of snapshot work; all may block on disks.
    *
    * @param files flushes and estimates
    * @param reclaims compacts, for as long as that takes
-   * @param prompt compacts for somebody who waits
+   * @param prompt compacts for a waiting client
    */
   public record Threads(Executor files, Executor reclaims, Executor prompt) {}
 
-  /** How much is done to free space. */
+  /** The effort spent on freeing disk space. */
   public enum Cleanup {
-    /** Nothing but letting go of the last snapshot's files. */
+    /** Only releases the last snapshot's files. */
     NONE(Long.MAX_VALUE, 1),
-    /** Whatever it takes, once a quarter of the files is useless. */
+    /** Compacts, however long that takes, once a quarter of the files is garbage. */
     USUAL(USELESS_BYTES_USUAL, 4),
-    /** Once anything worth mentioning is. */
+    /** Compacts once a twentieth of the files is garbage. */
     THOROUGH(USELESS_BYTES_MIN, 20),
-    /** The same for somebody who waits: what would take long is left for later. */
+    /** Like {@link #THOROUGH}, for a waiting client: a long compaction is deferred. */
     PROMPT(USELESS_BYTES_MIN, 20),
-    /** Whatever the estimate says: its sample can miss many small deleted rows. */
+    /** Always compacts: the estimate's sample can miss many small deleted rows. */
     COMPLETE(0, 1);
 
     private final long bytesMin;
@@ -106,15 +106,14 @@ public final class SnapshotTaker {
     held = condition;
   }
 
-  /** Whether that condition holds. */
   public boolean isHeld() {
     return held.getAsBoolean();
   }
 
   /**
    * Begins a snapshot, after a step of a reclaim if one is due; does not block. {@code done} is
-   * told how it went, by any thread: {@link RaftError#EBUSY} says that another one is under way, or
-   * that a tablet is being replaced.
+   * told how it went, by any thread: {@link RaftError#EBUSY} says that another one is in progress,
+   * or that a tablet is being replaced.
    */
   public void take(Cleanup effort, Closure done) {
     onFlushed(
@@ -175,7 +174,7 @@ public final class SnapshotTaker {
         result = present.freeUseless();
       } while (result == Reclaim.ADVANCED && effort == Cleanup.PROMPT);
       unfinished = result != Reclaim.DONE;
-      // A look during the step has seen the files that the snapshot is about to let go of.
+      // An estimate during the step has counted files that the snapshot is about to release.
       wasteful = false;
     }
     snapshot(effort, done);

@@ -1,2 +1,2 @@
-/** Snapshots: taken, checked, and replaced if one is damaged. */
+/** Snapshots: creation, transfer, verification and repair. */
 package io.raftwood.raft.jraft.snapshot;
