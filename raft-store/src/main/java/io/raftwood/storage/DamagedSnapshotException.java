@@ -1,6 +1,6 @@
 package io.raftwood.storage;
 
-/** A snapshot is not what its manifest says. It must not be loaded. */
+/** Thrown when a snapshot does not match its manifest. It must not be loaded. */
 public final class DamagedSnapshotException extends StorageException {
   private static final long serialVersionUID = 1L;
 

@@ -12,8 +12,8 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 
 /**
- * File operations that are on the disk when they return, or that say so when they are not. For
- * POSIX file systems, where a directory has to be synced for its names to last.
+ * File operations that are durable when they return, unless documented otherwise. For POSIX file
+ * systems, where a directory has to be synced for its names to last.
  */
 public final class DurableFiles {
   private static final String TEMPORARY_SUFFIX = ".tmp";

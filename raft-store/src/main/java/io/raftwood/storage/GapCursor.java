@@ -8,7 +8,7 @@ import java.util.Optional;
  * passes. Not thread-safe.
  */
 public final class GapCursor implements StorageCursor {
-  /** Fewer tombstones in a row are passed much faster than a cursor is opened behind them. */
+  /** Stepping over fewer consecutive tombstones is much faster than opening a new cursor. */
   public static final int TOMBSTONES_MIN = 4;
 
   /** What a known gap counts for, so that a run of small ones is reported as one. */
@@ -34,7 +34,6 @@ public final class GapCursor implements StorageCursor {
     /** Whether a cursor shows the moment of its opening, and not the changes made after that. */
     boolean isOfOneMoment();
 
-    /** See {@link Gaps#first}. */
     Optional<KeyRange> firstGap(KeyRange range, boolean backward);
 
     /** A plain cursor. There is more than one only after {@link #firstGap} has found a gap. */
@@ -43,10 +42,8 @@ public final class GapCursor implements StorageCursor {
     /** How many tombstones its cursors have passed since it was last asked. */
     long tombstonesPassed();
 
-    /** See {@link Gaps#found}. */
     void found(KeyRange gap, long tombstones);
 
-    /** The cursor is closed. */
     void close();
   }
 

@@ -28,14 +28,14 @@ public final class Gaps {
   private volatile long finds;
 
   /**
-   * What had happened before a scan's moment was fixed.
+   * The counters of writes and finds before a scan's snapshot was taken.
    *
    * @param writes the scan sees at least so many
    * @param finds the gaps of so many scans hold for it; later ones may have had rows at its moment
    */
   public record Stamp(long writes, long finds) {}
 
-  /** To be taken before a scan's moment is fixed. */
+  /** To be called before a scan's snapshot is taken. */
   public Stamp stamp() {
     return new Stamp(writesEnded, finds);
   }

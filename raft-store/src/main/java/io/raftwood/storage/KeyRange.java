@@ -10,7 +10,6 @@ import java.util.Optional;
  * @param to the first key behind the range (exclusive); absent = to the end
  */
 public record KeyRange(Bytes from, Optional<Bytes> to) {
-  /** All keys. */
   public static final KeyRange ALL = new KeyRange(Bytes.EMPTY, Optional.empty());
 
   /** From {@code from} (inclusive) to {@code to} (exclusive). */
@@ -28,7 +27,6 @@ public record KeyRange(Bytes from, Optional<Bytes> to) {
     return to.isPresent() && to.get().compareTo(from) <= 0;
   }
 
-  /** Whether {@code key} lies in the range. */
   public boolean contains(Bytes key) {
     return key.compareTo(from) >= 0 && (to.isEmpty() || key.compareTo(to.get()) < 0);
   }

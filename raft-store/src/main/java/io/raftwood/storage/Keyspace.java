@@ -27,7 +27,7 @@ public enum Keyspace {
   CLUSTER(8),
   /** The cache (cache groups only): names, fields, orders, figures. */
   CACHE(9),
-  /** The mark of a restore that is under way. */
+  /** The mark of a restore in progress. */
   RESTORE(10),
   /** Key-value records in the order of their names: key. */
   KV_BY_NAME(11),
@@ -43,11 +43,11 @@ public enum Keyspace {
   SCRIPT(16),
   /** Redis databases from 1: the number, then the key that the row has in database 0. */
   DATABASE(17),
-  /** What blocking calls have taken, until their clients have it. */
+  /** Elements popped by blocking commands, kept until their clients have them. */
   RECEIPT(18),
   /** Subscriptions of Redis' clients, by node. */
   SUBSCRIPTION(19),
-  /** How far counting or trimming for a split has come. */
+  /** The progress of counting or trimming for a split. */
   SWEEP(20);
 
   private final int tag;

@@ -3,7 +3,7 @@ package io.raftwood.storage;
 import io.raftwood.bytes.Bytes;
 import java.util.Optional;
 
-/** Finds neighbours with two cursors: for views that know nothing better. Pure functions. */
+/** The default search for neighbouring keys, with two cursors. Pure functions. */
 final class Neighbourhood {
   private Neighbourhood() {}
 

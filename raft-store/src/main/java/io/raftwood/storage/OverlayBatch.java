@@ -22,7 +22,7 @@ public final class OverlayBatch implements StorageBatch, ChangedRows {
   /** Larger rows are not kept: hundreds of commands may each read one of many mebibytes. */
   static final int KEPT_BYTES_MAX = 4096;
 
-  /** Nor are more than so many bytes: one command may look at a hundred thousand rows. */
+  /** Bounds all cached rows together: one command may read a hundred thousand rows. */
   private static final long ALL_KEPT_BYTES_MAX = 16 << 20;
 
   /** What a row takes on the heap beside its bytes. */
@@ -33,10 +33,10 @@ public final class OverlayBatch implements StorageBatch, ChangedRows {
   /** What was changed, and what was read and is kept. */
   private final Map<Bytes, Row> rows = new HashMap<>();
 
-  /** Those that were changed, in the order of their first changes. */
+  /** The changed rows, in the order of their first changes. */
   private final List<Row> changes = new ArrayList<>();
 
-  /** The same by key, once a cursor wanted that: most batches see none, and sorting is dear. */
+  /** The changed rows by key, built on demand: most batches see no cursor, and sorting is slow. */
   private Optional<NavigableMap<Bytes, Row>> sorted = Optional.empty();
 
   /** The undo log of rows that were changed both before the savepoint and after it. */
@@ -116,7 +116,7 @@ public final class OverlayBatch implements StorageBatch, ChangedRows {
     row.value = value;
   }
 
-  /** Of a changed row, with the copy that its commit makes: that cannot wait for memory. */
+  /** The heap size of a changed row, including the copy at commit, which cannot wait for memory. */
   private static long heapBytes(Bytes key, Optional<Bytes> value) {
     return ROW_OVERHEAD
         + 2 * MemoryMeter.footprint(key.length() + (long) value.map(Bytes::length).orElse(0));
@@ -163,7 +163,7 @@ public final class OverlayBatch implements StorageBatch, ChangedRows {
     return changes.size();
   }
 
-  /** Over how many rows that are removed here cursors have gone, since they do not show them. */
+  /** How many rows deleted in this batch its cursors have skipped. */
   public long removedPassed() {
     return removedPassed;
   }
@@ -302,7 +302,7 @@ public final class OverlayBatch implements StorageBatch, ChangedRows {
       return false;
     }
 
-    /** The base moves on only when its next row is needed, which may be long or far away. */
+    /** The base moves on only when its next row is needed, which may be large or far away. */
     private boolean hasBaseHead() {
       if (baseConsumed) {
         baseConsumed = false;

@@ -111,7 +111,7 @@ final class RangeSet {
     bytes -= range.bytes();
   }
 
-  /** To half of the bound, so that heavy ranges that nobody scans any more leave room for new. */
+  /** Shrinks to half the bound, so that heavy ranges no longer scanned leave space for new ones. */
   private void trim() {
     if (bytes > BYTES_MAX) {
       byStart.values().stream()

@@ -17,7 +17,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * What a snapshot's directory holds: every file below it with length and SHA-256, and some
+ * The manifest of a snapshot's directory: every file below it with length and SHA-256, and some
  * attributes. Kept in that directory as {@value #FILE_NAME}, so that a copy of the directory can be
  * checked wherever it went. Immutable.
  *
@@ -32,7 +32,7 @@ import java.util.stream.Stream;
  *
  * <p>SHA-256 is 64 lower-case hexadecimal digits, length decimal; a name is relative with {@code /}
  * between its parts. Keys consist of {@code A-Z a-z 0-9 . _ -}; values and names have no control
- * characters. The checksums guard against accidents, not against somebody who rewrites both.
+ * characters. The checksums guard against accidents, not against an attacker who rewrites both.
  */
 public final class SnapshotManifest {
   /** The manifest's own file name; the one file that it does not list. */
@@ -69,7 +69,7 @@ public final class SnapshotManifest {
     return write(directory, attributes, Map.of());
   }
 
-  /** The same, but does not read the files whose digests are {@code known}, by their names. */
+  /** Like {@link #write(Path, Map)}, but does not read files whose digests are {@code known}. */
   public static SnapshotManifest write(
       Path directory, Map<String, String> attributes, Map<String, FileDigest> known) {
     ManifestText.checkAttributes(attributes);
@@ -186,7 +186,6 @@ public final class SnapshotManifest {
     return attributes;
   }
 
-  /** The value of one attribute. */
   public Optional<String> attribute(String key) {
     return Optional.ofNullable(attributes.get(key));
   }
@@ -256,7 +255,6 @@ public final class SnapshotManifest {
     }
   }
 
-  /** A new digest of the kind that manifests use. */
   public static MessageDigest sha256() {
     try {
       return MessageDigest.getInstance("SHA-256");

@@ -12,7 +12,6 @@ import io.raftwood.bytes.Bytes;
  * meanwhile.)
  */
 public interface StorageBatch extends StorageView {
-  /** Stores {@code value} under {@code key}, replacing what was there. */
   void put(Bytes key, Bytes value);
 
   /** Removes {@code key}; nothing happens if it is absent. */

@@ -23,10 +23,10 @@ public interface StorageCursor extends AutoCloseable {
     return false;
   }
 
-  /** The current entry's key; valid after {@link #next} answered {@code true}. */
+  /** The current entry's key; valid after {@link #next} returned {@code true}. */
   Bytes key();
 
-  /** The current entry's value; valid after {@link #next} answered {@code true}. */
+  /** The current entry's value; valid after {@link #next} returned {@code true}. */
   Bytes value();
 
   @Override

@@ -4,12 +4,10 @@ package io.raftwood.storage;
 public class StorageException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  /** States what was tried and why it failed. */
   public StorageException(String message, Throwable cause) {
     super(message, cause);
   }
 
-  /** States what was tried and why it failed. */
   public StorageException(String message) {
     super(message);
   }

@@ -1,6 +1,6 @@
 package io.raftwood.storage;
 
-/** A view of one moment that stays as it is while the tablet moves on. Must be closed. */
+/** A point-in-time view, unaffected by later commits to the tablet. Must be closed. */
 public interface StorageSnapshot extends StorageView, AutoCloseable {
   @Override
   void close();

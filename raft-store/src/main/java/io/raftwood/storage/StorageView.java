@@ -43,9 +43,9 @@ public interface StorageView {
   }
 
   /**
-   * This view at this moment, for an answer made of several reads. A view that does not change
-   * while it is read (a snapshot; a batch, by its own thread) answers itself, so {@code moment}
-   * must be closed before its view.
+   * A snapshot of this view, for a result made of several reads. A view that does not change while
+   * it is read (a snapshot; a batch, by its own thread) returns itself, so {@code moment} must be
+   * closed before its view.
    */
   default StorageSnapshot moment() {
     return new StableView(this);

@@ -8,15 +8,14 @@ import java.nio.file.Path;
  *
  * <p>Reads may come from any thread. {@link #commit}, {@link #checkpoint} and {@link #newBatch} are
  * called by one thread at a time (the group's apply thread). Every method throws {@link
- * TabletClosedException} once the tablet is closed; a read under way when {@link #close} is called
- * ends normally first (close waits for it).
+ * TabletClosedException} once the tablet is closed; a read in progress when {@link #close} is
+ * called ends normally first (close waits for it).
  *
  * <p>Durability: a commit is in memory only (no write-ahead log: the Raft log is the log). After a
  * hard kill the tablet opens at an exact prefix of its commits: all of the first n and nothing of
  * the others.
  */
 public interface Tablet extends StorageView, AutoCloseable {
-  /** The group this tablet belongs to. */
   String group();
 
   /** The generation, from 0, +1 for each installed snapshot. */
@@ -64,19 +63,19 @@ public interface Tablet extends StorageView, AutoCloseable {
     return 0;
   }
 
-  /** How far a step has brought a reclaim. */
+  /** The outcome of one step of a reclaim. */
   enum Reclaim {
-    /** To its end. The next step begins another. */
+    /** The reclaim is complete. The next step begins another. */
     DONE,
     /** A part is done, and its old files are free once no checkpoint has them. */
     ADVANCED,
-    /** Nowhere: the disk has no room for the step. */
+    /** No progress: the disk has no space for the step. */
     STOPPED
   }
 
   /**
-   * Takes the next step in freeing them, by writing anew what is left in a part of the files. Takes
-   * as long as that takes: meant for a thread that nothing else needs.
+   * Takes the next step in freeing dead rows, by compacting a part of the files. May take long:
+   * meant for a dedicated thread.
    */
   default Reclaim freeUseless() {
     return Reclaim.DONE;
@@ -85,7 +84,7 @@ public interface Tablet extends StorageView, AutoCloseable {
   /** Has the next step begin a reclaim that frees all, even where that costs more than it gains. */
   default void demandFullReclaim() {}
 
-  /** Whether its compactions are suspended because the disk has no room for them. Never blocks. */
+  /** Whether compactions are suspended for lack of disk space. Never blocks. */
   default boolean awaitsSpace() {
     return false;
   }

@@ -7,7 +7,6 @@ package io.raftwood.storage;
 public final class TabletClosedException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  /** Names the tablet. */
   public TabletClosedException(String group, long generation) {
     super("tablet " + group + "@" + generation + " is closed");
   }

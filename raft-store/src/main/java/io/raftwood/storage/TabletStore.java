@@ -39,7 +39,7 @@ public interface TabletStore extends AutoCloseable {
     return Long.MAX_VALUE;
   }
 
-  /** How often compactions were suspended for lack of room. Never blocks. */
+  /** How often compactions were suspended for lack of disk space. Never blocks. */
   default long shortages() {
     return 0;
   }

@@ -5,8 +5,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
 /**
- * Counts the uses under way of something that can be closed, so that it is freed only after the
- * last of them: what every tablet uses to keep the promise of {@link Tablet} about closing.
+ * A reference count for a closeable resource, so that it is freed only after its last use. Every
+ * tablet uses one to keep the promise of {@link Tablet} about closing.
  *
  * <p>Thread-safe. {@link #enter} and {@link #leave} cost one atomic operation each.
  */
@@ -15,7 +15,7 @@ public final class UseGate {
 
   private final Supplier<? extends RuntimeException> refusal;
 
-  /** The number of uses under way; from {@link #shut} on, that number above {@link #SHUT}. */
+  /** The number of active uses; after {@link #shut}, that number plus {@link #SHUT}. */
   private final AtomicLong uses = new AtomicLong();
 
   private final AtomicBoolean shut = new AtomicBoolean();
@@ -36,10 +36,7 @@ public final class UseGate {
     }
   }
 
-  /**
-   * Begins another use on the strength of one under way, which the caller has and keeps meanwhile;
-   * never refused.
-   */
+  /** Begins another use while the caller holds one; never refused. */
   public void share() {
     uses.incrementAndGet();
   }
@@ -54,8 +51,8 @@ public final class UseGate {
   }
 
   /**
-   * Refuses new uses and waits until those under way have ended. An interrupt does not end the
-   * waiting (what is freed under a reader's feet crashes the process); the flag is kept.
+   * Refuses new uses and waits until active ones have ended. An interrupt does not end the waiting
+   * (what is freed under a reader's feet crashes the process); the flag is kept.
    *
    * @return whether this call was the first, whose caller has to free what the gate guards
    */

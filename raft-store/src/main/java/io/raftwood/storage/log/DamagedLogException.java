@@ -2,7 +2,7 @@ package io.raftwood.storage.log;
 
 import io.raftwood.storage.StorageException;
 
-/** A log of which something that was synced cannot be read any more. */
+/** Thrown when synced data of a log can no longer be read. */
 public final class DamagedLogException extends StorageException {
   private static final long serialVersionUID = 1L;
 

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.zip.CRC32C;
 
 /**
- * What is written and synced at once, under one checksum: entries, or that the log was cut. So a
+ * The unit that is written and synced at once, under one checksum: entries or a truncation. So a
  * power cut can tear the last frame only, and behind a torn one there is no whole one.
  *
  * @param kind what it says
@@ -20,7 +20,7 @@ import java.util.zip.CRC32C;
 record Frame(Kind kind, long index, int gap, int body, int end) {
   static final int HEADER_BYTES = 24;
 
-  /** Of each entry: its size and its marks. */
+  /** The header of each entry: its size and its marks. */
   static final int ITEM_BYTES = 5;
 
   private static final int ALIGNMENT = 8;
@@ -47,7 +47,7 @@ record Frame(Kind kind, long index, int gap, int body, int end) {
     void entry(int offset, int size, int checksum, int marks);
   }
 
-  /** The room that {@code items} take, as a frame. */
+  /** The size of a frame that holds {@code items}. */
   static long size(List<StoredItem> items) {
     long size = HEADER_BYTES;
     for (StoredItem item : items) {
@@ -155,7 +155,7 @@ record Frame(Kind kind, long index, int gap, int body, int end) {
     }
   }
 
-  /** Of one entry; it is not in the file, which has one for all entries of a frame. */
+  /** The checksum of one entry, kept in memory only: the file has one per frame. */
   static int checksum(byte[] content) {
     return checksum(ByteBuffer.wrap(content), 0, content.length);
   }

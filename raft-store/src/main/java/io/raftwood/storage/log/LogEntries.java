@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /**
- * Which entries are in a log and in which segment: what frames do to it, whether they are written
- * now or read again at a start. Not thread-safe but for {@link #first} and {@link #last}.
+ * The index of a log: which entries it has, and in which segment. Updated by frames as they are
+ * written or replayed. Not thread-safe but for {@link #first} and {@link #last}.
  */
 final class LogEntries {
   /** From the oldest to the one that is written. */

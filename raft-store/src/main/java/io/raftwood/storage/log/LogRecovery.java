@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Reads the files of a log and plays its frames again. Tells a torn end, which was never synced and
+ * Log recovery: replays the frames of a log's files. Tells a torn end, which was never synced and
  * is cut off, from damage: a frame is synced before the next one is written, so behind a torn one
  * there is no whole one.
  *
@@ -23,7 +23,6 @@ final class LogRecovery {
   private final LogEntries entries = new LogEntries();
   private long newest;
 
-  /** What the log holds. */
   LogEntries entries() {
     return entries;
   }
@@ -38,7 +37,7 @@ final class LogRecovery {
     List<Path> unused = new ArrayList<>();
     TreeMap<Long, Path> found = new TreeMap<>();
     for (Path file : files) {
-      // None: it was being made when the process or the power ended, and nothing was synced there.
+      // No header: a crash interrupted the file's creation, so nothing was synced there.
       Optional<SegmentHeader> header = header(file);
       header.ifPresent(known -> found.put(known.sequence(), file));
       if (header.isEmpty()) {

@@ -27,7 +27,7 @@ final class Segment implements AutoCloseable {
   private final SegmentHeader header;
   private final FileChannel channel;
 
-  /** Reads here cannot be interrupted, which would close a channel for everybody. */
+  /** Reads of this file cannot be interrupted; an interrupt would close a shared channel. */
   private final RandomAccessFile reading;
 
   private long filled;
@@ -122,7 +122,7 @@ final class Segment implements AutoCloseable {
     }
   }
 
-  /** Whether an entry of the log is here. */
+  /** Whether this segment holds no entry of the log. */
   boolean isEmpty() {
     return count == 0;
   }
@@ -172,7 +172,6 @@ final class Segment implements AutoCloseable {
     return new StoredItem(marks[place], bytes).content();
   }
 
-  /** See {@link SegmentedLog#head}. */
   Optional<SegmentedLog.Head> head(long index, int longerThan, int bytes) throws IOException {
     int place = (int) (index - first);
     return sizes[place] > longerThan && (marks[place] & StoredItem.PACKED) == 0

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 final class SegmentFiles {
   static final String SUFFIX = ".seg";
 
-  /** More than a snapshot lets go at once: new files would have to be filled with zeros again. */
+  /** Exceeds what one snapshot frees: new files would have to be filled with zeros again. */
   private static final int FREE_MAX = 24;
 
   private final Path directory;
@@ -55,7 +55,7 @@ final class SegmentFiles {
     return segment;
   }
 
-  /** Deletes the files that nobody needs: where room is scarce it counts for more than speed. */
+  /** Deletes the files kept for reuse: when disk space is short, it matters more than speed. */
   void deleteFree() throws IOException {
     while (!free.isEmpty()) {
       Files.delete(free.poll());

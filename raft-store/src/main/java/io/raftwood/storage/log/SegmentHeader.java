@@ -13,14 +13,13 @@ import java.util.zip.CRC32C;
  *     bytes that a client made look like a frame, are none
  */
 record SegmentHeader(long sequence, long next, long salt) {
-  /** Of both copies together. */
+  /** The size of both copies together. */
   static final int BYTES = 80;
 
   private static final long MAGIC = 0x52575f4c4f470001L; // "RW_LOG", format 1
   private static final int COPY_BYTES = BYTES / 2;
   private static final int CHECKED_BYTES = 32;
 
-  /** As it is written. */
   ByteBuffer encode() {
     ByteBuffer bytes = ByteBuffer.allocate(BYTES);
     for (int copy = 0; copy < BYTES; copy += COPY_BYTES) {

@@ -174,7 +174,7 @@ public final class SegmentedLog implements AutoCloseable {
     }
   }
 
-  /** Deletes the files that are kept for entries to come. */
+  /** Deletes the files that are kept for reuse. */
   public void deleteFreeFiles() throws IOException {
     files.deleteFree();
   }

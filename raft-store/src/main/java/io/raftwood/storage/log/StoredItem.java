@@ -16,16 +16,15 @@ record StoredItem(int marks, byte[] bytes) {
   /** {@link SegmentedLog#marked} names it. */
   static final int MARKED = 1;
 
-  /** It is compressed. */
   static final int PACKED = 2;
 
   /**
-   * Larger ones stay as they are: for them the disk's own speed counts, and the buffers would be so
-   * large that the heap has to find room for each.
+   * Larger entries are not compressed: disk throughput dominates for them, and their buffers would
+   * be humongous allocations.
    */
   private static final int PACKED_BYTES_MAX = 256 << 10;
 
-  /** From twice this length on an entry is tried by so many of its first bytes. */
+  /** An entry of at least twice this size is first test-compressed on this many bytes. */
   private static final int SAMPLE_BYTES = 8 << 10;
 
   // Not the instances with native code, which would be unpacked at each start.
@@ -33,7 +32,7 @@ record StoredItem(int marks, byte[] bytes) {
   private static final LZ4SafeDecompressor DECOMPRESSOR =
       LZ4Factory.safeInstance().safeDecompressor();
 
-  /** As {@code item} is to be written. */
+  /** The stored form of {@code item}. */
   static StoredItem of(LogItem item) {
     byte[] content = item.content();
     int marks = item.marked() ? MARKED : 0;
@@ -65,7 +64,6 @@ record StoredItem(int marks, byte[] bytes) {
     return Frame.pages(Frame.HEADER_BYTES + Frame.ITEM_BYTES + bytes);
   }
 
-  /** The entry's content again. */
   byte[] content() {
     if ((marks & PACKED) == 0) {
       return bytes;

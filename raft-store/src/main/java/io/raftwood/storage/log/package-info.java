@@ -1,6 +1,5 @@
 /**
- * A numbered log in files of its own: appended, synced, read by number, cut at both ends. The Raft
- * logs of all groups are kept so; this package knows nothing of Raft. The bytes: {@code
- * docs/internals/formats}.
+ * A segmented log: appended, synced, read by number, cut at both ends. The Raft logs of all groups
+ * are kept so; this package knows nothing of Raft. The bytes: {@code docs/internals/formats}.
  */
 package io.raftwood.storage.log;

@@ -56,7 +56,7 @@ final class BlobFile {
     }
   }
 
-  /** That of all blob files of tablets. With any other, RocksDB reads no value of the file. */
+  /** The header of all blob files of tablets. With another, RocksDB reads none of the values. */
   private static ByteBuffer header() {
     return ByteBuffer.allocate(HEADER_BYTES)
         .order(ByteOrder.LITTLE_ENDIAN)

@@ -22,7 +22,7 @@ final class BlobPolicy {
   /** A quarter of a block. */
   static final int VALUE_BYTES_MIN = 4096;
 
-  /** Of large values that were written lately; see {@link #adjust}. */
+  /** Recent writes of large values must reach this to enable blob files; see {@link #adjust}. */
   private static final long WRITTEN_BYTES_MIN = 8 << 20;
 
   /** A collection runs if at least one part in so many of the blob files is garbage. */
@@ -40,7 +40,7 @@ final class BlobPolicy {
   private boolean enabled;
   private boolean collecting;
 
-  /** Compacts tables, and tells whether it came to its end. */
+  /** A compaction of tables; returns whether it completed. */
   interface Compaction {
     boolean run() throws RocksDBException;
   }

@@ -33,7 +33,6 @@ final class BoundedIterator implements AutoCloseable {
     return slice;
   }
 
-  /** The iterator itself; closed with this. */
   RocksIterator raw() {
     return iterator;
   }

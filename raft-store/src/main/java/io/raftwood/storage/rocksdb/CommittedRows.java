@@ -16,12 +16,11 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
 
 /**
- * The rows of one tablet as the commits left them. RocksDB looks for the place of each row that it
- * is given in a long list, a dozen cache misses; so it gets them later and many at once, and of a
- * row that changes often only the last change. Whoever wants more than single rows has them written
- * first. Each write ends with a whole commit.
+ * The committed rows of one tablet: a write-back buffer in front of RocksDB. A memtable insert
+ * costs a dozen cache misses, so rows are written later and in batches, and only the last change of
+ * each. Scans and snapshots write the buffer out first. Each write ends with a whole commit.
  *
- * <p>Thread-safe. Nothing may be under way when the database is closed.
+ * <p>Thread-safe. No call may be in progress when the database is closed.
  */
 final class CommittedRows {
   private static final int BATCH_HEADER_BYTES = 12;
@@ -35,23 +34,23 @@ final class CommittedRows {
   private final long owner;
   private final Gaps gaps = new Gaps();
 
-  /** Locked during a commit; readers look whether there was one, and seldom wait. */
+  /** Write-locked during a commit; readers validate optimistically, and seldom wait. */
   private final StampedLock commits = new StampedLock();
 
-  /** Held by whoever writes to RocksDB, and taken before the one of commits. */
+  /** Held while writing to RocksDB; acquired before {@link #commits}. */
   private final Object writing = new Object();
 
   private volatile UnwrittenRows unwritten;
 
-  /** Those that are being written; {@link #none} at other times. Commits go on meanwhile. */
+  /** The rows being written to RocksDB, else {@link #none}. Commits go on meanwhile. */
   private volatile UnwrittenRows leaving;
 
   private final UnwrittenRows none;
 
-  /** A large commit is on its way to RocksDB, which has all that were before it. */
+  /** Whether a large commit is bypassing the buffer; RocksDB has all earlier ones. */
   private volatile boolean passing;
 
-  /** Of the present state; another one after each commit. */
+  /** The memo of the current state; replaced at each commit. */
   private volatile ReadMemo memo = new ReadMemo();
 
   /**
@@ -60,7 +59,7 @@ final class CommittedRows {
    */
   private long writes;
 
-  /** Those of {@code db}, which was just opened; {@code garbage} is told of deletes and puts. */
+  /** The rows of {@code db}, just opened; {@code garbage} is told of deletes and puts. */
   CommittedRows(RocksDB db, SharedResources shared, DeletedSpace garbage) {
     this.db = db;
     this.shared = shared;
@@ -130,7 +129,7 @@ final class CommittedRows {
     return commits.validate(stamp);
   }
 
-  /** Where RocksDB has only tombstones. */
+  /** The ranges in which RocksDB has only tombstones. */
   Gaps gaps() {
     return gaps;
   }
@@ -186,7 +185,7 @@ final class CommittedRows {
     }
   }
 
-  /** How much is changed at once. */
+  /** The size of one commit. */
   private static final class Extent {
     private long bytes;
     private int longest;
@@ -207,9 +206,9 @@ final class CommittedRows {
   }
 
   /**
-   * Has RocksDB know all commits so far.
+   * Writes all buffered commits to RocksDB.
    *
-   * @return the stamp of a moment when RocksDB knew all; 0 if there were more meanwhile
+   * @return the stamp of a moment when RocksDB had all; 0 if there were more meanwhile
    */
   long write() throws RocksDBException {
     long reading = commits.readLock();
@@ -219,7 +218,7 @@ final class CommittedRows {
     commits.unlockRead(reading);
     synchronized (writing) {
       if (leaving != none) {
-        // RocksDB refused them; what came later must not go ahead of them.
+        // An earlier write of these rows failed; later rows must not overtake them.
         writeLeaving();
       }
       long stamp = commits.writeLock();
@@ -234,7 +233,7 @@ final class CommittedRows {
   private long writeLeaving() throws RocksDBException {
     UnwrittenRows written = leaving;
     write(written, written.bytes());
-    // Whoever still reads them has to notice: their memory will be another tablet's.
+    // Readers of these rows must fail validation: another tablet will reuse their memory.
     long stamp = commits.writeLock();
     leaving = none;
     writes++;
@@ -244,7 +243,7 @@ final class CommittedRows {
     return complete ? now : 0;
   }
 
-  /** Has RocksDB know all rows in {@code range} as the commits so far left them. */
+  /** Writes the buffer to RocksDB if it may hold a row in {@code range}. */
   void write(KeyRange range) throws RocksDBException {
     long reading = commits.readLock();
     boolean wanted = unwritten.mayHave(range) || leaving.mayHave(range);
@@ -322,8 +321,8 @@ final class CommittedRows {
   }
 
   /**
-   * Begins to flush full lists that wait for others to be flushed with them: RocksDB's own limit
-   * looks at those that are being filled.
+   * Starts flushing immutable memtables that wait to be merged with others: RocksDB's own limit
+   * considers only the active ones.
    */
   private void relieve() throws RocksDBException {
     if (db.getLongProperty("rocksdb.num-immutable-mem-table") > 0

@@ -19,20 +19,20 @@ import org.slf4j.LoggerFactory;
 /**
  * Keeps the compactions of a store from filling its disk. What a compaction will write is not known
  * beforehand: it may drop all of its input, or copy blobs that are many times as large. So the disk
- * is watched while compactions run. When the room is nearly spent they are aborted, which deletes
- * their unfinished files, and they are tried again later. They also slow down as the room shrinks,
- * since they run on while a pause of the JVM keeps this class from looking.
+ * is watched while compactions run. When the free space is nearly spent they are aborted, which
+ * deletes their unfinished files, and they are tried again later. They also slow down as the free
+ * space shrinks, since they run on while a pause of the JVM keeps this class from measuring.
  */
 final class CompactionBrake implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(CompactionBrake.class);
   private static final long MIB = 1 << 20;
 
-  /** Left for what is written until the next look: this, or a part of the room if that is less. */
+  /** Free space reserved for writes until the next check: this, or a part of it if that is less. */
   private static final long MARGIN_BYTES_MAX = 64 * MIB;
 
   private static final int MARGIN_PART = 4;
 
-  /** Bytes per second, of flushes too. Between these, what is left above the margin in a second. */
+  /** Bounds in bytes per second, flushes included. The rate is the free space above the margin. */
   static final long RATE_MAX = 4096 * MIB;
 
   private static final long RATE_MIN = 8 * MIB;
@@ -53,7 +53,7 @@ final class CompactionBrake implements AutoCloseable {
   private final AtomicLong shortages = new AtomicLong();
   private volatile boolean closed;
 
-  /** The room when last nothing ran, or the most since. */
+  /** The free space when no compaction last ran, or the maximum since. */
   private long freeBytesAtRest = Long.MAX_VALUE;
 
   private boolean settled;
@@ -69,7 +69,7 @@ final class CompactionBrake implements AutoCloseable {
     void resume();
   }
 
-  /** How those of one database have fared. */
+  /** The suspension and retry state of one database's compactions. */
   private static final class Attempts {
     private final String name;
     private boolean suspended;
@@ -122,11 +122,11 @@ final class CompactionBrake implements AutoCloseable {
     }
   }
 
-  /** One look, at the time {@code now}; for one thread. */
+  /** One check of the free space, at the time {@code now}; for one thread. */
   void look(LongSupplier meter, long now) throws RocksDBException {
     List<Braked> running = new ArrayList<>();
     for (Map.Entry<Braked, Attempts> one : watched.entrySet()) {
-      // The question would wait for an abort that is under way.
+      // areRunning() would block on an abort in progress.
       if (one.getValue().aborted.isDone() && one.getKey().areRunning()) {
         running.add(one.getKey());
       }
@@ -186,7 +186,7 @@ final class CompactionBrake implements AutoCloseable {
     }
   }
 
-  /** Also without more room: after further deletes the same compaction writes less. */
+  /** Retries even without more free space: after further deletes a compaction writes less. */
   private void retry(Braked compactions, Attempts attempts, long now) {
     if (attempts.suspended
         && attempts.aborted.isDone()

@@ -12,7 +12,7 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.Snapshot;
 
 /**
- * How large the blobs of deleted and overwritten rows are. RocksDB learns that only when a
+ * An estimate of the blob bytes of deleted and overwritten rows. RocksDB learns that only when a
  * compaction drops the rows, which may be never, and its size estimates know nothing of a single
  * blob. So a snapshot is kept from before the changes until the next estimate, which reads a sample
  * of the values there. Thread-safe.

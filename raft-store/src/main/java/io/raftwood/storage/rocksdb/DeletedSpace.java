@@ -16,7 +16,7 @@ import org.rocksdb.Slice;
 import org.rocksdb.TableProperties;
 
 /**
- * What deleted rows still take in the files of one database. RocksDB rewrites files when much is
+ * The disk space that deleted rows still take in one database. RocksDB rewrites files when much is
  * added; a delete adds next to nothing, so after many of them it would leave everything as it is.
  *
  * <p>How much it is follows from a sample of the deleted rows, looked up in the files of now: what
@@ -37,7 +37,6 @@ final class DeletedSpace {
 
   private Optional<ReclaimPass> pass = Optional.empty();
 
-  /** In {@code db}, which was just opened. */
   DeletedSpace(RocksDB db, BlobPolicy blobs, Compactions compactions, long pieceBytes) {
     this.db = db;
     this.blobs = blobs;
@@ -81,7 +80,7 @@ final class DeletedSpace {
     return Math.min(before + (long) (each * sizes(rows)) + inBlobs, blobs.diskBytes());
   }
 
-  /** Nobody knows which rows were deleted before: as if they had been like the others. */
+  /** Estimates deletes from before the start by assuming that those rows had the average size. */
   private long foundAtStart() throws RocksDBException {
     long rows = 0;
     long deleted = 0;
@@ -158,7 +157,7 @@ final class DeletedSpace {
     fullDemanded.set(true);
   }
 
-  /** Before the database is closed, when nothing else uses it. */
+  /** Call before the database is closed, when nothing else uses it. */
   void release() {
     deletedBlobs.reset();
   }

@@ -1,6 +1,6 @@
 package io.raftwood.storage.rocksdb;
 
-/** What {@link GenerationDirectories#install} has done; for tests that crash it there. */
+/** The steps of {@link GenerationDirectories#install}; for tests that crash it there. */
 enum InstallStep {
   /** The temporary directory exists, empty. */
   DIRECTORY_MADE,
@@ -8,10 +8,10 @@ enum InstallStep {
   FILE_PLACED,
   /** All files and their names are on disk. */
   SYNCED,
-  /** It was opened and closed once. */
+  /** The database was opened and closed once. */
   TRIED,
-  /** It has its final name, which may not be on disk yet. */
+  /** The directory has its final name, which may not be on disk yet. */
   RENAMED,
-  /** Its final name is on disk. */
+  /** The final name is on disk. */
   DONE
 }

@@ -6,8 +6,8 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * The numbers of rows that are found by hash, in the order of their keys. They are sorted in when
- * somebody asks for it, so nobody pays for it who does not. Thread-safe.
+ * A sorted index over rows that are stored by hash. Built lazily, so that only range reads pay for
+ * it. Thread-safe.
  */
 final class KeyOrder {
   /** Sorting in more at once takes longer than having RocksDB do it, and commits wait meanwhile. */

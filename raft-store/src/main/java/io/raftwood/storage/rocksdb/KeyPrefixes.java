@@ -3,9 +3,9 @@ package io.raftwood.storage.rocksdb;
 import java.util.Arrays;
 
 /**
- * Short numbers that sort nearly as keys do. Keys with the same first byte often have much more in
- * common, such as a prefix that an application gives to all of them: that is left out. Not
- * thread-safe.
+ * Abbreviated keys: short numbers that sort nearly as the keys do. Keys with the same first byte
+ * often have much more in common, such as a prefix that an application gives to all of them: that
+ * is left out. Not thread-safe.
  */
 final class KeyPrefixes {
   /** Bits of a number: the first byte, and what fits of the bytes that differ. */

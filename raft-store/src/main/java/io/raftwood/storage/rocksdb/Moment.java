@@ -6,16 +6,14 @@ import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.Snapshot;
 
-/** A snapshot of RocksDB, released when the last of those who share it does. Thread-safe. */
+/** A reference-counted RocksDB snapshot. Thread-safe. */
 final class Moment {
   private final RocksDB db;
   private final Snapshot snapshot;
   private final ReadOptions options;
   private final AtomicInteger users = new AtomicInteger(1);
 
-  /**
-   * What its own scans have found: on a tablet that is written to, only later ones gain by that.
-   */
+  /** Gaps found by this snapshot's scans: under writes, the tablet's gaps help only later ones. */
   private final Gaps gaps = new Gaps();
 
   Moment(RocksDB db, ReadOptions base) {

@@ -4,7 +4,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.storage.StorageCursor;
 import java.util.List;
 
-/** Walks what RocksDB has, and above it the rows that it does not have yet. Not thread-safe. */
+/** A cursor that merges RocksDB's rows with buffered ones, which win. Not thread-safe. */
 final class OverlaidCursor implements StorageCursor {
   private final StorageCursor stored;
   private final List<UnwrittenStart.Row> rows;
@@ -16,7 +16,7 @@ final class OverlaidCursor implements StorageCursor {
   private Bytes key = Bytes.EMPTY;
   private Bytes value = Bytes.EMPTY;
 
-  /** Both in the same order, of the same moment and range. */
+  /** {@code stored} and {@code rows} must have the same order, state and range. */
   OverlaidCursor(StorageCursor stored, List<UnwrittenStart.Row> rows, boolean backward) {
     this.stored = stored;
     this.rows = rows;

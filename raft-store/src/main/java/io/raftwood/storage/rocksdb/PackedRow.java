@@ -8,11 +8,11 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * A row as it lies in an array: the lengths of key and value, the key, the value. Thousands of them
- * are one object for the collector.
+ * The layout of a row in a byte array: the lengths of key and value, the key, the value. Thousands
+ * of them are one object for the collector.
  *
- * <p>Whoever reads while another thread writes gets anything, and no exception: he has to find out
- * from the owner of the array whether it was changing.
+ * <p>A read that races with a write returns garbage but never throws: the reader must validate it
+ * with the array's owner.
  */
 final class PackedRow {
   private static final VarHandle INT =
@@ -33,7 +33,7 @@ final class PackedRow {
 
   private PackedRow() {}
 
-  /** Room that the row needs. */
+  /** The packed size of the row. */
   static int bytes(Bytes key, Optional<Bytes> value) {
     return KEY_AT + key.length() + (value.isPresent() ? value.get().length() : 0);
   }
@@ -71,7 +71,6 @@ final class PackedRow {
         array, from, from + keyLength(array, at), key.unsafeArray(), 0, key.length());
   }
 
-  /** How long the key of the row at {@code at} is. */
   static int keyLength(byte[] array, int at) {
     return (int) INT.get(array, at);
   }

@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.Supplier;
 
 /**
- * Short ranges of all tablets of a node, as RocksDB has them. Clients list the same prefixes again
+ * A node-wide cache of short key ranges, as RocksDB has them. Clients list the same prefixes again
  * and again, and RocksDB takes a microsecond for each row: it merges its memtables and files, and
  * passes the row's older versions.
  *
@@ -27,7 +27,7 @@ import java.util.function.Supplier;
  * rows leave alone. Thread-safe.
  */
 final class RangeCache {
-  /** What a node gives to it, of its heap. When that is spent, it begins empty again. */
+  /** The cache's heap budget. When it is exceeded, the cache is cleared. */
   static final int BYTES_MAX = 8 << 20;
 
   /** Most that the rows of one range take. */
@@ -44,7 +44,7 @@ final class RangeCache {
 
   private static final int SMALL_ROWS_MAX = 64;
 
-  /** What is kept begins with where its last row is, or with this if the range ends there. */
+  /** A cached range begins with the offset of its last row, or with this if it is complete. */
   private static final int WHOLE = 0;
 
   private static final int ROWS_AT = Integer.BYTES;
@@ -52,7 +52,7 @@ final class RangeCache {
   private final Map<Scan, byte[]> ranges = new ConcurrentHashMap<>();
   private final RowCache small;
 
-  /** Hashes of walks that were not here. Threads may overwrite each other's. */
+  /** Hashes of scans that missed the cache. Threads may overwrite each other's. */
   private final int[] misses = new int[REMEMBERED_MISSES];
 
   /** By the hash of an object's prefix. Objects that share one invalidate each other. */
@@ -66,19 +66,19 @@ final class RangeCache {
   }
 
   /**
-   * What is asked for.
+   * The cache key of a scan.
    *
    * @param tablet its {@link RowCache#owner}
    * @param version from 0; rises whenever RocksDB gets a row in the range
    * @param ofObject whether the range lies within one object
    */
   record Scan(long tablet, long version, boolean ofObject, KeyRange range, boolean backward) {
-    /** For the row cache: negative, unlike that of any tablet. */
+    /** The owner ID in the row cache: negative, unlike that of any tablet. */
     long owner() {
       return ~version;
     }
 
-    /** Tells it from the other walks of its version. */
+    /** Distinguishes this scan from the others of its version. */
     Bytes key() {
       Bytes to = range.to().orElse(Bytes.EMPTY);
       return new ByteWriter(Long.BYTES + 1 + ByteWriter.sizedLength(range.from()) + to.length())
@@ -163,7 +163,7 @@ final class RangeCache {
     return unwritten.isEmpty() ? stored : new OverlaidCursor(stored, unwritten, walk.backward());
   }
 
-  /** Who pages once through a large store must not pay for copies that nobody reads. */
+  /** Admits a range at its second miss, so that a single pass over a store copies nothing. */
   private boolean missedBefore(int hash) {
     int place = hash & misses.length - 1;
     boolean again = misses[place] == hash;

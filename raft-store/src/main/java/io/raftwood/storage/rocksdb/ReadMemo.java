@@ -5,11 +5,11 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Small rows that snapshots of one and the same state have read: many queries between two commits
- * meet in the same ones, such as a tree's name. One for each commit; thread-safe, bounded.
+ * A cache of small rows that snapshots of one state have read: many queries between two commits
+ * read the same ones, such as a tree's name. One for each commit; thread-safe, bounded.
  */
 final class ReadMemo {
-  /** Keeps nothing: for who cannot tell which state he sees. */
+  /** Keeps nothing: for a reader that cannot tell which state it sees. */
   static final ReadMemo NONE = new ReadMemo(0);
 
   private static final int ROWS_MAX = 256;
@@ -19,7 +19,6 @@ final class ReadMemo {
 
   private final int rowsMax;
 
-  /** An empty one. */
   ReadMemo() {
     this(ROWS_MAX);
   }

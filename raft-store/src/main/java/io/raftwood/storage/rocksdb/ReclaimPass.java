@@ -34,7 +34,7 @@ final class ReclaimPass {
   /** The sum of those shares. */
   private double collected;
 
-  /** Only a {@code full} one has more than one round. */
+  /** Only a {@code full} reclaim has more than one round. */
   ReclaimPass(
       RocksDB db, BlobPolicy blobs, Compactions compactions, long pieceBytesMin, boolean full) {
     this.db = db;

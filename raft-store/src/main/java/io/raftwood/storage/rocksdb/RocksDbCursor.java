@@ -83,7 +83,7 @@ final class RocksDbCursor implements StorageCursor {
         length <= small.length ? Arrays.copyOf(small, length) : iterator.raw().value());
   }
 
-  /** RocksDB would crash the process. */
+  /** Without this check, RocksDB would crash the process. */
   private void demandEntry() {
     if (!started || ended || closed) {
       throw new IllegalStateException("the cursor is on no entry");

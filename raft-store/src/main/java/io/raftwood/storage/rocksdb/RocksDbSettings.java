@@ -1,7 +1,7 @@
 package io.raftwood.storage.rocksdb;
 
 /**
- * What all tablets of a node share of memory and threads.
+ * The settings for the memory and threads that all tablets of a node share.
  *
  * @param blockCacheBytes blocks, indexes and filters read from disk, 1 MiB or more; shared
  * @param writeBufferBytes the memtables of all tablets together; at least four times {@code
@@ -26,7 +26,6 @@ public record RocksDbSettings(
   public static final RocksDbSettings DEFAULT =
       new RocksDbSettings(256 * MIB, 64 * MIB, 8 * MIB, 2);
 
-  /** Checks the ranges. */
   public RocksDbSettings {
     check("blockCacheBytes", blockCacheBytes, MIB, Long.MAX_VALUE);
     check("memtableBytes", memtableBytes, 64 * KIB, KIB * MIB);

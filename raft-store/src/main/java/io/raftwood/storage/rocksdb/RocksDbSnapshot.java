@@ -15,7 +15,7 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 
 /**
- * A moment of one tablet; thread-safe. Holds one use of the tablet's gate, which the maker has
+ * A snapshot of one tablet; thread-safe. Holds one use of the tablet's gate, which its creator has
  * entered, until closed. Its cursors stand on their own and may outlive it.
  */
 final class RocksDbSnapshot implements StorageSnapshot {

@@ -132,7 +132,7 @@ final class RocksDbTablet implements Tablet {
         });
   }
 
-  /** What {@code maker} makes has one use of the gate, and leaves it when it is closed. */
+  /** The object that {@code maker} creates holds one use of the gate until it is closed. */
   private <T> T open(Use<T> maker) {
     gate.enter();
     boolean made = false;
@@ -302,7 +302,6 @@ final class RocksDbTablet implements Tablet {
     }
   }
 
-  /** Something done with the open database. */
   private interface Use<T> {
     T run() throws RocksDBException;
   }

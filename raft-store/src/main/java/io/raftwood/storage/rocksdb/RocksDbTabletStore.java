@@ -35,8 +35,8 @@ public final class RocksDbTabletStore implements TabletStore {
   private final Map<String, Object> groupLocks = new ConcurrentHashMap<>();
 
   /**
-   * Whoever opens or installs a tablet shares it, and the close needs it alone: RocksDB crashes the
-   * process if its options or caches are freed while it opens a database.
+   * Read-locked to open or install a tablet, write-locked to close: RocksDB crashes the process if
+   * its options or caches are freed while it opens a database.
    */
   private final ReadWriteLock inUse = new ReentrantReadWriteLock();
 
@@ -221,7 +221,7 @@ public final class RocksDbTabletStore implements TabletStore {
     }
   }
 
-  /** Something done while no other thread touches the group's directories. */
+  /** A task that runs while no other thread touches the group's directories. */
   private interface Task<T> {
     T run() throws IOException;
   }

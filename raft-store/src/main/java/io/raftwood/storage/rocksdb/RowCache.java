@@ -8,7 +8,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
 /**
- * Small rows of all tablets of a node, as RocksDB has them: it looks for each row in the memtable
+ * A node-wide cache of small rows, as RocksDB has them. RocksDB looks for each row in the memtable
  * first, whose list costs a dozen cache misses, and a write reads the row that it replaces. Each
  * row has one of two places, by its hash, and the last one to come keeps it.
  *
@@ -18,10 +18,10 @@ import java.util.stream.Stream;
  * CommittedRows} does not ask for them then. Thread-safe.
  */
 final class RowCache {
-  /** So many that threads seldom meet in one. */
+  /** Enough stripes that threads seldom contend. */
   private static final int RINGS = 64;
 
-  /** What a node gives to its cache, of its heap. */
+  /** The cache's heap budget on each node. */
   static final int BYTES_MAX = 48 << 20;
 
   private final RowRing[] rings =

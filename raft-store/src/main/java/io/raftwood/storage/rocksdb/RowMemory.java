@@ -4,15 +4,12 @@ import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
 
-/**
- * Arrays for rows that RocksDB does not have yet, shared by all tablets of a node and used again.
- * Thread-safe.
- */
+/** A node-wide pool of arrays for rows that RocksDB does not have yet. Thread-safe. */
 final class RowMemory {
-  /** Length of each: small enough for the collector to treat it as any other object. */
+  /** The size of each array: small enough not to be a humongous allocation. */
   static final int PIECE_BYTES = 1 << 17;
 
-  /** What a node gives to them, of its heap; and as much again for those that are being written. */
+  /** The heap budget for arrays being filled; those being written may take as much again. */
   static final int BYTES_MAX = 24 << 20;
 
   /** So many are lent before {@link #isSpent}. */
@@ -22,7 +19,7 @@ final class RowMemory {
   private volatile int filling;
   private volatile int leaving;
 
-  /** An array with anything in it; also beyond the limit: see {@link #isSpent}. */
+  /** An array with arbitrary content, even beyond the limit: see {@link #isSpent}. */
   synchronized byte[] lend() {
     filling++;
     return free.isEmpty() ? new byte[PIECE_BYTES] : free.pop();
@@ -41,9 +38,7 @@ final class RowMemory {
     pieces.stream().limit(missing).forEach(free::push);
   }
 
-  /**
-   * Whether too many are lent: whoever is filling some has their rows written before he goes on.
-   */
+  /** Whether the budget is spent: a tablet must then write its buffered rows before it goes on. */
   boolean isSpent() {
     int lent = filling;
     return lent >= PIECES_MAX || lent + leaving >= 2 * PIECES_MAX;

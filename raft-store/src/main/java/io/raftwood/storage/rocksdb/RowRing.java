@@ -9,12 +9,12 @@ import java.util.Optional;
 import java.util.concurrent.locks.StampedLock;
 
 /**
- * One part of the rows of a {@link RowCache}: each has one of two places, and the last one to come
- * keeps it. They lie one behind the other in arrays that are filled again from the start once all
- * are full, so the oldest rows go first, and the collector never has to copy or follow any of them.
+ * One stripe of a {@link RowCache}: each has one of two places, and the last one to come keeps it.
+ * They lie one behind the other in arrays that are filled again from the start once all are full,
+ * so the oldest rows go first, and the collector never has to copy or follow any of them.
  *
- * <p>Thread-safe. A reader waits for nobody and writes nothing: it reads while rows may change, and
- * gets its own from the store if one did.
+ * <p>Thread-safe. Reads are optimistic and never wait: after a concurrent change they fall back to
+ * the store.
  */
 final class RowRing {
   /** Numbers that a row's place can have, from 0. */
@@ -28,20 +28,20 @@ final class RowRing {
   private static final VarHandle INT =
       MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.nativeOrder());
 
-  /** Whoever sees where a row begins also sees the piece that it is in. */
+  /** Release/acquire access: a thread that sees a row's offset also sees its piece. */
   private static final VarHandle START = MethodHandles.arrayElementVarHandle(int[].class);
 
-  // A row: the room it has, its place, its owner, the packed row.
+  // A row's layout: its capacity, its place, its owner, the packed row.
   private static final int PLACE_AT = Integer.BYTES;
   private static final int OWNER_AT = PLACE_AT + Integer.BYTES;
   private static final int ROW_AT = OWNER_AT + Long.BYTES;
 
-  /** Room comes in steps of this size: what is left beside a row can still say how long it is. */
+  /** Capacities are multiples of this, so that a remainder can still hold its own length. */
   private static final int CAPACITY_STEP = OWNER_AT;
 
   private static final int NOWHERE = -1;
 
-  /** Longest row that is kept, key and value: a few large ones must not drive out thousands. */
+  /** Largest row that is kept, key and value: a few large ones must not drive out thousands. */
   static final int ROW_BYTES_MAX = PIECE_BYTES / 4;
 
   private final StampedLock lock = new StampedLock();
@@ -98,14 +98,14 @@ final class RowRing {
   /**
    * Reads a little of a row, to have it in the processor's cache.
    *
-   * @param at what {@link #start} answered; the row may have gone since
+   * @param at what {@link #start} returned; the row may have gone since
    * @return something that depends on what was read
    */
   int touch(int at) {
     return at == NOWHERE ? NOWHERE : PackedRow.touch(piece(at), offset(at));
   }
 
-  /** Puts a row into its place, whatever is there; one that is too long only empties it. */
+  /** Puts a row into its place, whatever is there; one that is too large only empties it. */
   void put(int place, long owner, Bytes key, Optional<Bytes> value) {
     long writing = lock.writeLock();
     try {
@@ -141,7 +141,7 @@ final class RowRing {
     START.setRelease(places, place, at + 1);
   }
 
-  /** The place where the row is; else a free one; else the first, whoever is there. */
+  /** The place where the row is; else a free one; else the first, evicting its row. */
   private int choose(int first, long owner, Bytes key) {
     int second = neighbour(first);
     if (find(first, owner, key) != NOWHERE) {
@@ -184,7 +184,7 @@ final class RowRing {
         && PackedRow.isUnder(piece, row + ROW_AT, key);
   }
 
-  /** Has the oldest rows go until there is room for one that needs so much, at what it answers. */
+  /** Evicts the oldest rows until {@code needed} bytes are free; returns their offset. */
   private int makeSpace(int place, int needed) {
     if (PIECE_BYTES - filled < needed) {
       beginNextPiece();
@@ -211,13 +211,13 @@ final class RowRing {
     }
   }
 
-  /** From {@code at} on there is so much room, for a row in that place or for none. */
+  /** Writes the header of a block of {@code capacity} bytes, for a row in that place or none. */
   private void divide(int at, int place, int capacity) {
     INT.set(piece(at), offset(at), capacity);
     INT.set(piece(at), offset(at) + PLACE_AT, place);
   }
 
-  /** The room at {@code at} is given up by its row, if it is still the one in its place. */
+  /** Evicts the row at {@code at}, if it is still current; returns the block's capacity. */
   private int leave(int at) {
     int place = (int) INT.get(piece(at), offset(at) + PLACE_AT);
     if (places[place] == at + 1) {

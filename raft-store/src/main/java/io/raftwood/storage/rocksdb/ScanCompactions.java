@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
  * random places, so removed ones leave thousands of short runs. Thread-safe.
  */
 final class ScanCompactions {
-  /** For the flush, and a file of each level. */
+  /** The fixed cost of a compaction, in tombstones: a flush, and a file of each level. */
   private static final long TOMBSTONES_MIN = 500_000;
 
   /** So many bytes are compacted in the time in which one tombstone is passed. */
@@ -25,7 +25,7 @@ final class ScanCompactions {
 
   private static final int SECTIONS_MAX = 64;
 
-  /** One for the process, while it has work. */
+  /** One thread for the process, alive only while it has work. */
   private static final Executor THREAD =
       new ThreadPoolExecutor(
           0, 1, 1, TimeUnit.MINUTES, new LinkedBlockingQueue<>(), Daemons.named("scan-compaction"));

@@ -21,7 +21,7 @@ import org.rocksdb.RocksDB;
  */
 record Scans(
     UseGate gate, RocksDB db, ReadOptions reading, Gaps gaps, ScanCompactions compactions) {
-  /** Between two rows; a compaction would gain little. */
+  /** So few tombstones between two rows are not counted: a compaction would gain little. */
   private static final int HARMLESS_TOMBSTONES = 2;
 
   private static final ThreadLocal<Counter> COUNTER = new ThreadLocal<>();
@@ -37,12 +37,12 @@ record Scans(
     }
   }
 
-  /** Over what RocksDB has now. */
+  /** A cursor over what RocksDB has now. */
   StorageCursor ofPresent(KeyRange range, boolean backward) {
     return new GapCursor(new Source(range, gaps.stamp(), null), range, backward);
   }
 
-  /** Over {@code moment}, which was taken after the gaps had {@code stamp}. */
+  /** A cursor over {@code moment}, which was taken after the gaps had {@code stamp}. */
   StorageCursor of(Moment moment, Gaps.Stamp stamp, KeyRange range, boolean backward) {
     return new GapCursor(new Source(range, stamp, moment.share()), range, backward);
   }

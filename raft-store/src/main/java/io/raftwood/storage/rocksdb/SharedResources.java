@@ -22,8 +22,8 @@ import org.rocksdb.WriteBufferManager;
 import org.rocksdb.WriteOptions;
 
 /**
- * What all tablets of a node share: native objects, made once by the store and freed after the last
- * tablet, and the cache of rows. Used from any thread.
+ * The resources that all tablets of a node share: native objects, made once by the store and freed
+ * after the last tablet, and the cache of rows. Used from any thread.
  */
 final class SharedResources implements AutoCloseable {
   private static final int BLOOM_BITS = 10;
@@ -56,7 +56,7 @@ final class SharedResources implements AutoCloseable {
   /**
    * A block ends before a row that does not fit, even if so many percent of it are free; 100 would
    * turn that off. By RocksDB's own 10, hundreds of small rows share a block with a large value,
-   * and who reads one of them from the disk unpacks all of it: up to 30 ms.
+   * and reading one of them from the disk decompresses all of it: up to 30 ms.
    */
   private static final int BLOCK_FREE_PERCENT_MAX = 99;
 
@@ -145,8 +145,8 @@ final class SharedResources implements AutoCloseable {
   }
 
   /**
-   * Else the blocks of compacted files stay until the cache is full, however small the data is. The
-   * Java binding has no setter for this option.
+   * Evicts the blocks of compacted files, which would else stay until the cache is full, however
+   * small the data is. The Java binding has no setter for this option.
    */
   private static ColumnFamilyOptions uncachingDeletedFiles() {
     Properties properties = new Properties();
@@ -235,7 +235,7 @@ final class SharedResources implements AutoCloseable {
         .setKeepLogFileNum(LOG_FILES)
         .setMaxManifestFileSize(MANIFEST_BYTES)
         .setManifestPreallocationSize(MANIFEST_PREALLOCATION_BYTES)
-        // Else each new file takes its greatest size at once, between two looks at the disk.
+        // Else each new file takes its full size at once, between two checks of the disk.
         .setAllowFAllocate(false)
         .setStatsDumpPeriodSec(0)
         .setStatsPersistPeriodSec(0)
@@ -266,7 +266,7 @@ final class SharedResources implements AutoCloseable {
     return flushing;
   }
 
-  /** To have a flush begin, and not wait for it. */
+  /** Options that start a flush without waiting for it. */
   FlushOptions relieving() {
     return relieving;
   }
@@ -290,12 +290,10 @@ final class SharedResources implements AutoCloseable {
     return brake;
   }
 
-  /** Rows on the heap. */
   RowCache rows() {
     return rows;
   }
 
-  /** Short ranges on the heap. */
   RangeCache ranges() {
     return ranges;
   }
@@ -305,7 +303,6 @@ final class SharedResources implements AutoCloseable {
     return unwritten;
   }
 
-  /** Bytes in the block cache. */
   long blockCacheUsage() {
     return blockCache.getUsage();
   }

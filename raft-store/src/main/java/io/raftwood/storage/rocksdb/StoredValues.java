@@ -13,7 +13,7 @@ import org.rocksdb.RocksDBException;
  * Reads values from RocksDB so that a large one has its working memory before it is on the heap.
  */
 final class StoredValues {
-  /** Longer values are read twice, unless the thread may allocate what it likes. */
+  /** Larger values are read twice, unless the thread's working memory is unbounded. */
   static final int SMALL_BYTES = 64 << 10;
 
   private static final ThreadLocal<byte[]> BUFFER =
@@ -25,7 +25,7 @@ final class StoredValues {
 
   private StoredValues() {}
 
-  /** The value is large, and was not read. It has no stack: it is expected. */
+  /** Thrown instead of reading a large value. Expected, so it has no stack trace. */
   static final class LargeValueException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

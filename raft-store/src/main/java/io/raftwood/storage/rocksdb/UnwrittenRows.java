@@ -15,21 +15,18 @@ import java.util.TreeSet;
 import java.util.function.BiConsumer;
 
 /**
- * The rows of one tablet that commits have changed and RocksDB does not have yet, found by hash. A
- * row that changes again changes here, where it lies.
+ * The write buffer of one tablet: a hash table of committed rows that RocksDB does not have yet.
+ * Rows are updated in place.
  *
- * <p>One thread at a time changes them. Others may {@link #get} meanwhile, and get anything: they
- * find out from {@link CommittedRows} whether there was a change.
+ * <p>One thread at a time writes. A concurrent {@link #get} may return garbage, which {@link
+ * CommittedRows} detects.
  */
 final class UnwrittenRows implements ChangedRows {
-  /**
-   * So many that RocksDB takes milliseconds for them, for which the commit that brought them waits.
-   */
+  /** Writing this many rows takes RocksDB milliseconds, for which the last commit waits. */
   static final int ROWS_MAX = 24_576;
 
   /**
-   * So many that RocksDB gains by getting them together, and few enough for usual ones to be no
-   * large object on their way there.
+   * Enough rows to gain from batching, and few enough that a typical batch is no humongous object.
    */
   static final int ROWS_WORTH_WRITING = 3072;
 
@@ -38,10 +35,10 @@ final class UnwrittenRows implements ChangedRows {
    */
   private static final int CHANGES_PER_REPETITION = 16;
 
-  /** Longest row, so that little of a piece is left over. */
+  /** Largest row, so that little of a piece is wasted. */
   static final int ROW_BYTES_MAX = RowMemory.PIECE_BYTES / 16;
 
-  /** Most that may come at once, so that the memory is never exceeded by much. */
+  /** Largest commit that is buffered, so that the memory budget is never exceeded by much. */
   static final int COMMIT_BYTES_MAX = 1 << 20;
 
   private static final int PIECES_MAX =
@@ -49,21 +46,21 @@ final class UnwrittenRows implements ChangedRows {
 
   private static final int PLACES_FIRST = 1 << 8;
 
-  /** What is left beside the beginning of a key is enough to say where its row begins. */
+  /** The bits beside a key's abbreviation, which suffice for its row's offset. */
   private static final int AT_BITS = Long.SIZE - KeyPrefixes.BITS;
 
   private static final int NOWHERE = -1;
 
-  /** Whoever sees a row in its place also sees the piece that it is in. */
+  /** Release/acquire access: a thread that sees a row in its place also sees its piece. */
   private static final VarHandle PLACE = MethodHandles.arrayElementVarHandle(long[].class);
 
   private static final VarHandle INT =
       MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.nativeOrder());
 
-  /** Behind the room that a row has. */
+  /** The offset of the packed row, after its capacity. */
   private static final int ROW_AT = Integer.BYTES;
 
-  /** Instead of the room, where a row lay before it grew. */
+  /** Replaces the capacity at the old location of a row that has grown. */
   private static final int MOVED = 0;
 
   private final RowMemory memory;
@@ -94,7 +91,6 @@ final class UnwrittenRows implements ChangedRows {
   /** Written so that the compiler does not leave out reads that only {@link #prefetch} wants. */
   private int unusedSum;
 
-  /** None yet. */
   UnwrittenRows(RowMemory memory) {
     this.memory = memory;
   }
@@ -134,7 +130,7 @@ final class UnwrittenRows implements ChangedRows {
     return missing;
   }
 
-  /** Room that a row takes here. */
+  /** The bytes that a row takes here. */
   static int bytes(Bytes key, Optional<Bytes> value) {
     return ROW_AT + PackedRow.bytes(key, value);
   }
@@ -252,7 +248,7 @@ final class UnwrittenRows implements ChangedRows {
     }
   }
 
-  /** Where the rows begin, each below the beginning of its key. */
+  /** The rows' offsets, each in the low bits below its abbreviated key; sorted. */
   private long[] inOrder() {
     KeyPrefixes keys = new KeyPrefixes();
     for (int i = 0; i < rows; i++) {
@@ -282,7 +278,7 @@ final class UnwrittenRows implements ChangedRows {
   }
 
   private List<UnwrittenStart.Row> read(int[] numbers) {
-    // They lie far apart: so the processor waits for all of them at once.
+    // The rows lie far apart: touching them first overlaps the cache misses.
     for (int number : numbers) {
       unusedSum += PackedRow.touch(piece(begun[number]), offset(begun[number]));
     }
@@ -332,7 +328,7 @@ final class UnwrittenRows implements ChangedRows {
     memory.leave(piecesTaken);
   }
 
-  /** Gives their memory back, after {@link #leave}. Nobody may believe what he gets from here. */
+  /** Returns the memory, after {@link #leave}. Later reads return garbage. */
   void release() {
     memory.takeBack(Arrays.asList(pieces).subList(0, piecesTaken));
   }

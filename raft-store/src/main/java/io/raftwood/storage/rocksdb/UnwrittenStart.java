@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What commits have changed at the beginning of a range, and RocksDB does not have yet.
+ * The buffered changes at the start of a key range, which RocksDB does not have yet.
  *
  * @param covered the part of the range that these are all changes of
  * @param rows in the order of the walk
@@ -17,7 +17,7 @@ record UnwrittenStart(KeyRange covered, List<Row> rows) {
   record Row(Bytes key, Optional<Bytes> value) {}
 
   /**
-   * Reads them, while nobody changes any.
+   * Reads the changes; no commit may run meanwhile.
    *
    * @param least entries that the covered part has at least, unless it is the whole range
    * @return empty if RocksDB has to be given the rows first
