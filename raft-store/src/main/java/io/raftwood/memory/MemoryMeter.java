@@ -3,9 +3,9 @@ package io.raftwood.memory;
 import java.util.function.Supplier;
 
 /**
- * Counts the working memory of one thread's work, and has its grant grow before the memory is
- * allocated. Code that allocates in proportion to stored data reports that by the static methods,
- * which do nothing outside of {@link #run}. They may block, so no lock may be held.
+ * A per-thread meter of working memory, which grows its grant before memory is allocated. Code that
+ * allocates in proportion to stored data reports that by the static methods, which do nothing
+ * outside of {@link #run}. They may block, so no lock may be held.
  *
  * <p>The figures are estimates that err on the high side. They differ between replicas, and so must
  * never change a result.
@@ -17,7 +17,7 @@ public final class MemoryMeter {
   /** A value is held three times: in its row, decoded, and in the reply or the next row. */
   private static final int VALUE_COPIES = 3;
 
-  /** Those of G1 in heaps up to 2 GiB. */
+  /** The region size of G1 in heaps up to 2 GiB. */
   private static final int REGION_BYTES = 1 << 20;
 
   private static final int ARRAY_HEADER_BYTES = 16;
@@ -30,7 +30,7 @@ public final class MemoryMeter {
   private long kept;
   private long scratch;
 
-  /** Work that may not wait has outgrown what is free. It has no stack: it is expected. */
+  /** Thrown when work that may not wait exceeds the free memory. Expected, so no stack trace. */
   public static final class ExhaustedException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -73,7 +73,7 @@ public final class MemoryMeter {
     return kept;
   }
 
-  /** Whether it holds a slot, for which others may wait. */
+  /** Whether the grant holds a slot, for which other work may wait. */
   public boolean hasSlot() {
     return grant.hasSlot();
   }
@@ -85,7 +85,7 @@ public final class MemoryMeter {
     grant.release();
   }
 
-  /** So many bytes are about to be allocated, and are garbage when the command ends. */
+  /** Reports an upcoming allocation that is garbage when the command ends. */
   public static void use(long bytes) {
     MemoryMeter meter = CURRENT.get();
     if (meter != null) {
@@ -99,7 +99,7 @@ public final class MemoryMeter {
     use(VALUE_COPIES * footprint(length));
   }
 
-  /** So many bytes are about to be allocated, and stay until the changes are committed. */
+  /** Reports an upcoming allocation that is live until the changes are committed. */
   public static void keep(long bytes) {
     MemoryMeter meter = CURRENT.get();
     if (meter != null) {
@@ -128,7 +128,7 @@ public final class MemoryMeter {
     return meter == null || meter.hasSlot();
   }
 
-  /** What an array of so many bytes takes: from half a region on, G1 gives it whole regions. */
+  /** The heap size of an array: from half a region on, G1 allocates whole regions. */
   public static long footprint(long bytes) {
     long whole = bytes + ARRAY_HEADER_BYTES;
     return whole < REGION_BYTES / 2
@@ -140,7 +140,7 @@ public final class MemoryMeter {
     if (kept + scratch <= covered) {
       return;
     }
-    // The free bytes make it grow in steps.
+    // Covering FREE_BYTES more than needed makes the grant grow in steps.
     long needed = kept + scratch;
     if (waits) {
       grant.grow(needed).join();

@@ -18,7 +18,7 @@ import java.util.concurrent.CompletableFuture;
  * node or other work that may need one.
  */
 public final class WorkingMemory {
-  /** What the heaviest script or transaction takes, with the collector's rounding. */
+  /** What the heaviest script or transaction takes, with the garbage collector's rounding. */
   private static final long SLOT_BYTES = 320L << 20;
 
   /** The row caches and the watch history, with default settings. */
@@ -40,8 +40,8 @@ public final class WorkingMemory {
   /** What memory is for. Purposes take turns at the slots; within one, the oldest goes first. */
   public enum Purpose {
     /**
-     * It keeps its part of the pool while it waits for a slot. So it leaves eight times that part
-     * free, and light entries still find room when dozens of groups wait.
+     * Apply keeps its part of the pool while it waits for a slot. So it must leave eight times that
+     * part free, or small entries would find no memory when dozens of groups wait.
      */
     APPLY(8),
     REPLICATION(0.25),
@@ -55,13 +55,12 @@ public final class WorkingMemory {
   }
 
   /**
-   * How much is in use.
+   * A snapshot of memory usage.
    *
    * @param waiting grants that wait for a slot
    */
   public record Usage(long poolBytes, int slots, int waiting) {}
 
-  /** With a pool of {@code poolBytes}, and at least one slot. */
   public WorkingMemory(long poolBytes, int slots) {
     this.poolBytes = poolBytes;
     this.slots = Math.max(1, slots);
@@ -86,12 +85,10 @@ public final class WorkingMemory {
     return slotsUsed == slots;
   }
 
-  /** What is in use now. */
   public synchronized Usage usage() {
     return new Usage(poolUsed, slotsUsed, waiting.values().stream().mapToInt(Set::size).sum());
   }
 
-  /** A grant of no memory yet. */
   public Grant grant(Purpose purpose) {
     return new Grant(purpose);
   }
@@ -132,14 +129,14 @@ public final class WorkingMemory {
     private CompletableFuture<Void> granted;
     private volatile boolean slot;
 
-    /** Whether it was asked for anything: most work is not, and never takes the lock. */
+    /** Whether memory was requested: most work requests none, and never takes the lock. */
     private volatile boolean used;
 
     private Grant(Purpose purpose) {
       this.purpose = purpose;
     }
 
-    /** Whether it has a slot, and so all that it may need. */
+    /** Whether this grant has a slot, and so all the memory that it may need. */
     public boolean hasSlot() {
       return slot;
     }
@@ -201,7 +198,7 @@ public final class WorkingMemory {
       pooled = 0;
     }
 
-    /** Gives all back, and stops waiting. */
+    /** Returns all memory, and cancels a pending request. */
     public void release() {
       if (!used) {
         return;
