@@ -13,12 +13,10 @@ public final class ByteReader {
   private final byte[] array;
   private int position;
 
-  /** Reads {@code bytes} from the beginning. */
   public ByteReader(Bytes bytes) {
     array = bytes.unsafeArray();
   }
 
-  /** Number of bytes not read yet. */
   public int remaining() {
     return array.length - position;
   }
@@ -63,7 +61,7 @@ public final class ByteReader {
     throw new MalformedBytesException("varint longer than 10 bytes");
   }
 
-  /** Reads a varint that counts something, 0..{@code max}. */
+  /** Reads a varint within 0..{@code max}. */
   public int count(int max) {
     long value = varint();
     if (value < 0 || value > max) {
@@ -109,7 +107,7 @@ public final class ByteReader {
     return raw(remaining());
   }
 
-  /** Demands that everything was read. */
+  /** Throws unless all bytes were read. */
   public void expectEnd() {
     if (remaining() != 0) {
       throw new MalformedBytesException(remaining() + " bytes too many");

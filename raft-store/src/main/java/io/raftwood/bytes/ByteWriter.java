@@ -7,18 +7,18 @@ import java.util.Arrays;
  * sort as their numbers do. Not thread-safe.
  */
 public final class ByteWriter {
-  /** From here on it grows by a quarter: one byte behind the longest value would double it. */
+  /** Larger buffers grow by a quarter: one byte after the largest value would double them. */
   private static final int LARGE_BYTES = 8 << 20;
 
   private byte[] buffer;
   private int length;
 
-  /** Starts with room for {@code capacity} bytes. */
+  /** Starts with a buffer of {@code capacity} bytes. */
   public ByteWriter(int capacity) {
     buffer = new byte[capacity];
   }
 
-  /** Starts with room for 64 bytes. */
+  /** Starts with a buffer of 64 bytes. */
   public ByteWriter() {
     this(64);
   }

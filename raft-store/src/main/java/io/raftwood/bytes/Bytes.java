@@ -21,7 +21,7 @@ public final class Bytes implements Comparable<Bytes> {
 
   private final byte[] array;
 
-  /** Zero until it is asked for: a command's key is looked up in several tables. */
+  /** Cached on first use: a command's key is looked up in several tables. */
   private int hash;
 
   private Bytes(byte[] array) {
@@ -60,12 +60,10 @@ public final class Bytes implements Comparable<Bytes> {
     return wrap(HexFormat.of().parseHex(hex));
   }
 
-  /** Number of bytes. */
   public int length() {
     return array.length;
   }
 
-  /** Whether there are no bytes. */
   public boolean isEmpty() {
     return array.length == 0;
   }
@@ -102,13 +100,12 @@ public final class Bytes implements Comparable<Bytes> {
     return wrap(joined);
   }
 
-  /** Whether this begins with {@code prefix}. */
   public boolean startsWith(Bytes prefix) {
     return array.length >= prefix.array.length
         && Arrays.equals(array, 0, prefix.array.length, prefix.array, 0, prefix.array.length);
   }
 
-  /** The first byte string behind all those that begin with this; none if there is no such one. */
+  /** The smallest byte string greater than all that have this prefix; empty if none exists. */
   public Optional<Bytes> behindPrefix() {
     for (int last = array.length - 1; last >= 0; last--) {
       if (array[last] != (byte) 0xff) {
@@ -128,7 +125,7 @@ public final class Bytes implements Comparable<Bytes> {
     return new String(array, StandardCharsets.UTF_8);
   }
 
-  /** The text that these bytes are in UTF-8; none if they are not UTF-8. */
+  /** Decodes as UTF-8; empty if the bytes are malformed. */
   public Optional<String> text() {
     return TextEncoding.UTF_8.decode(array, 0, array.length);
   }
@@ -152,7 +149,6 @@ public final class Bytes implements Comparable<Bytes> {
     return result.isUnderflow();
   }
 
-  /** Lower-case hexadecimal digits. */
   public String toHex() {
     return HexFormat.of().formatHex(array);
   }

@@ -14,7 +14,7 @@ public final class DecimalText {
     return Bytes.wrap(text);
   }
 
-  /** Writes the same into {@code target} at {@code start}; returns where it ends. */
+  /** Like {@link #format}, but into {@code target} at {@code start}; returns the end offset. */
   public static int write(long number, byte[] target, int start) {
     int end = start + length(number);
     long rest = number;
@@ -37,7 +37,7 @@ public final class DecimalText {
     return length;
   }
 
-  /** The number that {@code text} is, with one blank behind it at most; empty if it is none. */
+  /** Parses {@code text}, which may end in one whitespace character; empty if it is no number. */
   public static OptionalLong parse(Bytes text) {
     String digits = new String(text.unsafeArray(), StandardCharsets.ISO_8859_1);
     int end = digits.length();

@@ -19,13 +19,13 @@ import java.util.function.ToLongFunction;
  * @param <T> the type that the getters apply to
  */
 public final class Fields<T> {
-  /** A false count must not allocate more than a full page does. */
+  /** Caps a list's initial capacity, so that a forged count cannot allocate much. */
   private static final int LIST_CAPACITY_MAX = 1024;
 
   /** Null while encoding. */
   private final ByteReader in;
 
-  /** Null but in the second pass of encoding. */
+  /** Null except in the second pass of encoding. */
   private ByteWriter out;
 
   /** What is being encoded. A nested layout borrows this instance with a value of its own type. */

@@ -15,7 +15,6 @@ package io.raftwood.bytes;
  */
 @FunctionalInterface
 public interface Layout<T> {
-  /** Passes each field through {@code f}, and returns the value that they make. */
   T fields(Fields<T> f);
 
   /** A byte string of {@code min..max} bytes, after its length. */
@@ -32,7 +31,7 @@ public interface Layout<T> {
   }
 
   /**
-   * Encodes {@code value} into an array of exactly its length, so long fields are copied once.
+   * Encodes {@code value} into an array of exactly its length, so large fields are copied once.
    *
    * @throws IllegalArgumentException when a field is out of bounds
    */

@@ -1,13 +1,12 @@
 package io.raftwood.bytes;
 
 /**
- * Bytes that do not follow the format they are read in. Whether that is a client's mistake or a
- * fault is for the reader of the format to say.
+ * Thrown when bytes do not match their format. The caller decides whether that is a client error or
+ * a fault.
  */
 public final class MalformedBytesException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  /** States what was expected and what was found. */
   public MalformedBytesException(String message) {
     super(message);
   }

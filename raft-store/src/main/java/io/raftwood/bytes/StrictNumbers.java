@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.regex.Pattern;
 
-/** Numbers in text, read strictly: no blanks, no words. Pure functions. */
+/** Strict parsing and formatting of numbers: no whitespace, no "inf" or "nan". Pure functions. */
 public final class StrictNumbers {
   /** Longest text of a number, in bytes. */
   public static final int TEXT_BYTES_MAX = 400;
@@ -17,7 +17,7 @@ public final class StrictNumbers {
       Pattern.compile("[+-]?([0-9]+(\\.[0-9]*)?|\\.[0-9]+)([eE][+-]?[0-9]{1,3})?");
   private static final int FRACTION_DIGITS = 17;
 
-  /** Numbers have at most so many digits before the point, as a double's largest has. */
+  /** Maximum digits before the point: as many as the largest double has. */
   private static final int WHOLE_DIGITS_MAX = 309;
 
   private StrictNumbers() {}

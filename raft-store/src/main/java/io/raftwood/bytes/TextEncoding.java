@@ -6,14 +6,13 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * How the characters of a text are written.
+ * The character encoding of a text.
  *
- * @param charset reads and writes them
- * @param unit number of bytes that a line end has at least
- * @param mark number of bytes at the beginning of the text that say so, and are none of it
+ * @param unit bytes per code unit
+ * @param mark length of the byte-order mark at the start of the text; 0 if there is none
  */
 record TextEncoding(Charset charset, int unit, int mark) {
-  /** Without a mark. */
+  /** UTF-8 without a byte-order mark. */
   static final TextEncoding UTF_8 = new TextEncoding(StandardCharsets.UTF_8, 1, 0);
 
   private static final Bytes UTF_8_MARK = Bytes.of(0xef, 0xbb, 0xbf);
@@ -41,9 +40,9 @@ record TextEncoding(Charset charset, int unit, int mark) {
   }
 
   /**
-   * Whether {@code head} has zero bytes as UTF-16 has them: in the upper halves of characters,
-   * which are at {@code upper}, 0 or 1, of each two. A text in UTF-8 in which the character zero
-   * stands somewhere looks otherwise, since its line ends have one byte.
+   * Whether {@code head} has zeros in the high bytes of its code units, like UTF-16. The high byte
+   * is at offset {@code upper} (0 or 1) of each pair. UTF-8 that contains NUL characters differs in
+   * its one-byte line ends.
    */
   private static boolean isUtf16(Bytes head, int upper) {
     boolean hasLineEnd = false;
@@ -62,10 +61,10 @@ record TextEncoding(Charset charset, int unit, int mark) {
     return head.length() > 1 && (hasLineEnd || zeroInEach) && !halfLineEnd;
   }
 
-  /** Bytes as text; none if they are not written in this way. */
+  /** Decodes the bytes; empty if they are not valid in this encoding. */
   Optional<String> decode(byte[] bytes, int from, int to) {
     String text = new String(bytes, from, to - from, charset);
-    // What cannot be read becomes U+FFFD, which then has other bytes than were there.
+    // Malformed input becomes U+FFFD, which does not encode back to the original bytes.
     boolean exact =
         text.indexOf('\ufffd') < 0
             || Arrays.equals(text.getBytes(charset), Arrays.copyOfRange(bytes, from, to));

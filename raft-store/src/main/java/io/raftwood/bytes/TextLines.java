@@ -13,16 +13,16 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * The lines of a text that somebody wrote, whatever program saved it: UTF-8 or UTF-16, with or
- * without a byte-order mark, lines ended by LF, CRLF or CR, the last one also by nothing. Empty
- * lines at the end do not count. Anything else is refused, never replaced.
+ * A line reader for user-written text: UTF-8 or UTF-16, with or without a byte-order mark, lines
+ * ended by LF, CRLF or CR, the last one also by nothing. Empty lines at the end do not count.
+ * Anything else is refused, never replaced.
  *
  * <p>Reads no further than to the end of a line that is asked for, as far as the input allows, and
  * holds little more than that line. Methods throw {@link UnreadableTextException}, whose message
- * names the text and the line. For one thread.
+ * names the text and the line. Not thread-safe.
  */
 public final class TextLines implements Closeable {
-  /** A text of lines that are ended by CR alone is known by so many bytes without a LF. */
+  /** After this many bytes without a LF, a CR among them is taken to be the line end. */
   private static final int HEAD_BYTES = 1 << 20;
 
   private static final int ENCODING_BYTES = 4096;
@@ -43,7 +43,7 @@ public final class TextLines implements Closeable {
   private long lines;
   private long bytes;
 
-  /** Up to here it is known that something follows the empty lines. */
+  /** Empty lines before this input offset are known not to be trailing ones. */
   private long followedUpTo;
 
   /**
@@ -67,7 +67,7 @@ public final class TextLines implements Closeable {
     }
   }
 
-  /** Why a file cannot be read or written, without its name and that of an exception. */
+  /** The reason for an I/O error, without the file name or the exception's class. */
   public static String describe(IOException e) {
     if (e instanceof NoSuchFileException) {
       return "no such file";
@@ -84,16 +84,16 @@ public final class TextLines implements Closeable {
     return lines;
   }
 
-  /** Number of bytes of the input up to the end of that line. */
+  /** The input offset just after the last line that was read. */
   public long bytes() {
     return bytes;
   }
 
   /**
-   * Goes on behind a line that was read before.
+   * Resumes after a line that an earlier reader has read.
    *
-   * @param lines as {@link #lines()} said then
-   * @param bytes as {@link #bytes()} said then
+   * @param lines that reader's {@link #lines()}
+   * @param bytes that reader's {@link #bytes()}
    */
   public void goOnBehind(long lines, long bytes) {
     if (lines == 0) {
@@ -146,7 +146,6 @@ public final class TextLines implements Closeable {
     return text.toString();
   }
 
-  /** Closes the input. */
   @Override
   public void close() {
     try {
@@ -183,7 +182,7 @@ public final class TextLines implements Closeable {
     return both ? line.substring(0, line.length() - 1) : line;
   }
 
-  /** Reads as much as tells the encoding: the first line, and what has come with it. */
+  /** Detects the encoding from the first line and whatever else is buffered. */
   private void begin() {
     if (encoding != null) {
       return;
@@ -229,7 +228,7 @@ public final class TextLines implements Closeable {
     }
   }
 
-  /** Whether a CR stands where no LF can follow any more. */
+  /** Whether the buffer has a CR that cannot be the start of a CRLF. */
   private boolean hasReturn() {
     int last = atEnd ? to : to - encoding.unit();
     for (int i = from; i + encoding.unit() <= last; i += encoding.unit()) {
@@ -258,7 +257,7 @@ public final class TextLines implements Closeable {
         return from + length < to;
       }
       if (length >= HEAD_BYTES) {
-        // So many are not held. If nothing follows, they count as lines.
+        // Too many to buffer. They count as lines even if nothing follows.
         followedUpTo = bytes + length;
         return true;
       }

@@ -34,7 +34,6 @@ public final class Variants<T> implements Layout<T> {
     }
   }
 
-  /** No variants yet. */
   public static <T> Variants<T> of(Class<T> type) {
     return new Variants<>(type, Stream.empty());
   }
