@@ -7,14 +7,14 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * What a blocked call waits for in one key. It has an order, so that hash tables stay quick when a
- * client chooses keys with one hash code.
+ * The condition on one key that a blocked call waits for. Comparable, so that hash tables stay fast
+ * when a client chooses keys with one hash code.
  *
  * @param detail the ID that an entry has to follow, or the name of the consumer group; else empty
  */
 public record Awaited(int database, Bytes key, Kind kind, Bytes detail)
     implements Comparable<Awaited> {
-  /** In messages between nodes, and in queries. */
+  /** The encoding in messages between nodes and in queries. */
   public static final Layout<Awaited> LAYOUT =
       f ->
           new Awaited(
@@ -23,7 +23,7 @@ public record Awaited(int database, Bytes key, Kind kind, Bytes detail)
               f.oneOf(Awaited::kind, List.of(Kind.values())),
               f.sized(Awaited::detail));
 
-  /** What a node keeps for it beside its bytes, about. */
+  /** The approximate memory per instance, in addition to its key and detail. */
   private static final int OVERHEAD = 512;
 
   private static final Comparator<Awaited> ORDER =
@@ -38,7 +38,7 @@ public record Awaited(int database, Bytes key, Kind kind, Bytes detail)
     ELEMENT,
     /** A member of a sorted set. */
     MEMBER,
-    /** An entry of a stream. All who wait for it get it. */
+    /** An entry of a stream, which every waiting reader gets. */
     ENTRY,
     /** An entry that a consumer group has not been given yet. */
     GROUP_ENTRY

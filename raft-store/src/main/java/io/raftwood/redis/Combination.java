@@ -4,29 +4,26 @@ import io.raftwood.bytes.Bytes;
 import java.util.List;
 
 /**
- * A sorted set made of others. A plain set is one, too: its members have the score 1.
+ * A union, intersection or difference of sorted sets. Members of a plain set have the score 1.
  *
  * @param weights a factor for the scores of each set; none = all 1
- * @param sum what becomes of the scores of a member that is in several sets
+ * @param sum aggregates the scores of a member that is in several sets
  */
 public record Combination(Kind kind, List<Bytes> keys, List<Double> weights, Sum sum) {
-  /** Which members it has. */
+  /** The set operation. */
   public enum Kind {
-    /** Those of any set. */
+    /** The members of any set. */
     UNION,
-    /** Those that are in all sets. */
+    /** The members that are in all sets. */
     INTERSECTION,
-    /** Those of the first set that are in none of the others. */
+    /** The members of the first set that are in none of the others. */
     DIFFERENCE
   }
 
-  /** One score of two. */
+  /** The {@code AGGREGATE} option: {@code SUM}, {@code MIN} or {@code MAX}. */
   public enum Sum {
-    /** Both together. */
     SUM,
-    /** The lesser one. */
     LEAST,
-    /** The greater one. */
     GREATEST
   }
 

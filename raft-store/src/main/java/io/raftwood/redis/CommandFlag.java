@@ -2,7 +2,7 @@ package io.raftwood.redis;
 
 /** A property of a command that routing, access control or scripts depend on. */
 public enum CommandFlag {
-  /** It may change data, so it goes through the log and needs the role {@code write}. */
+  /** The command may change data, so it goes through the log and needs the role {@code write}. */
   WRITE,
   /** A write that is accepted while disks are full, because it does not make the data grow. */
   ALLOWED_WHEN_FULL,
@@ -11,26 +11,28 @@ public enum CommandFlag {
    * have 1 MiB instead of 64 KiB.
    */
   RETURNS_DATA,
-  /** With {@link #RETURNS_DATA}: the reply may have 8 MiB, as that of a large transaction. */
+  /**
+   * With {@link #RETURNS_DATA}: the reply may have 8 MiB, like the reply to a large transaction.
+   */
   LONG_REPLY,
   /** A write that is sent as a read if it has only one key, and so no destination. */
   OPTIONAL_DESTINATION,
-  /** Outside of transactions and scripts it may wait for something to take. */
+  /** Outside of transactions and scripts, the command may block until data is available. */
   BLOCKING,
-  /** Scripts cannot call it. */
+  /** Scripts cannot call the command. */
   NO_SCRIPT,
   /**
-   * It runs a script. As a write it is the one step of a large transaction, and while disks are
-   * full it is tried in {@link Invocation.Mode#REMOVE_ONLY}.
+   * The command runs a script. As a write it is the one step of a large transaction, and while
+   * disks are full it is tried in {@link Invocation.Mode#REMOVE_ONLY}.
    */
   SCRIPT,
-  /** It is sent to every data group. */
+  /** The command is sent to every data group. */
   ALL_GROUPS,
   /**
-   * It loads a script or looks for one, and touches no key. It needs no role, but without {@code
-   * write} nothing is stored. If a transaction cannot hold it, it is sent ahead.
+   * The command loads a script or looks for one, and touches no key. It needs no role, but without
+   * {@code write} nothing is stored. If a transaction cannot hold it, it is sent ahead.
    */
   PREPARES_SCRIPT,
-  /** It needs the role {@code admin}, and no other. */
+  /** The command needs the role {@code admin}, and no other. */
   ADMIN
 }

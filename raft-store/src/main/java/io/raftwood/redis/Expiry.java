@@ -1,10 +1,10 @@
 package io.raftwood.redis;
 
 /**
- * What a write makes of a key's expiry, in milliseconds of replicated time.
+ * The expiry that a write gives a key, in milliseconds of replicated time.
  *
  * @param millis only with {@link Rule#AFTER}, then at most {@link #AFTER_MAX}, and {@link Rule#AT}.
- *     What is not in the future ends the key at once
+ *     A time that is not in the future expires the key at once
  */
 public record Expiry(Rule rule, long millis) {
   /** The key never expires. */
@@ -13,31 +13,25 @@ public record Expiry(Rule rule, long millis) {
   /** The key keeps the expiry that it has. */
   public static final Expiry KEPT = new Expiry(Rule.KEPT, 0);
 
-  /** The longest time: added to a clock below 2^53 it still is a number. */
+  /** The longest TTL: adding it to a clock below 2^53 does not overflow. */
   public static final long AFTER_MAX = Long.MAX_VALUE - (1L << 53);
 
-  /** How to read the number. */
+  /** The meaning of {@code millis}. */
   public enum Rule {
-    /** There is no expiry. */
     NEVER,
-    /** It stays as it is. */
+    /** The current expiry is unchanged. */
     KEPT,
-    /** So long after the write. */
+    /** Relative to the time of the write. */
     AFTER,
-    /** At this time since 1970. */
+    /** An absolute Unix time. */
     AT;
 
-    /** Whether there is a number. */
     public boolean isTimed() {
       return this == AFTER || this == AT;
     }
   }
 
-  /**
-   * Checks the number.
-   *
-   * @throws IllegalArgumentException when it is out of range, or not 0 where it means nothing
-   */
+  /** Rejects a {@code millis} that is out of range, or not 0 for a rule without a time. */
   public Expiry {
     if (rule.isTimed() ? isTooLong(rule, millis) : millis != 0) {
       throw new IllegalArgumentException(rule + " " + millis);
@@ -49,7 +43,6 @@ public record Expiry(Rule rule, long millis) {
     return rule == Rule.AFTER && millis > AFTER_MAX;
   }
 
-  /** Whether there is a number. */
   public boolean isTimed() {
     return rule.isTimed();
   }

@@ -9,7 +9,7 @@ import java.util.Set;
  * A command that is logged, or sent as a query, with its arguments as they are. The replicas look
  * it up in the command table and parse its options.
  *
- * @param keys those among its arguments: they decide the group
+ * @param keys the keys among the arguments, which determine the group
  * @param flags from the command table
  */
 public record GenericCommand(Invocation invocation, List<Bytes> keys, Set<CommandFlag> flags)
@@ -17,7 +17,6 @@ public record GenericCommand(Invocation invocation, List<Bytes> keys, Set<Comman
   /** The {@link io.raftwood.level.FeatureLevel} of groups that have such commands. */
   public static final int FIRST_LEVEL = FeatureLevel.RELEASE_1_0;
 
-  /** Copies the collections. */
   public GenericCommand {
     keys = List.copyOf(keys);
     flags = Set.copyOf(flags);
@@ -38,7 +37,6 @@ public record GenericCommand(Invocation invocation, List<Bytes> keys, Set<Comman
     return flags.contains(flag);
   }
 
-  /** The same command under another restriction. */
   public GenericCommand inMode(Invocation.Mode mode) {
     return new GenericCommand(invocation.inMode(mode), keys, flags);
   }

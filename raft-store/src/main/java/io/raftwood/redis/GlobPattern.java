@@ -8,20 +8,19 @@ import java.util.Locale;
 import java.util.function.LongConsumer;
 
 /**
- * A pattern of names as {@code KEYS} takes it: {@code *} stands for any bytes, {@code ?} for one,
- * {@code [a-c]} and {@code [^a-c]} for one of or outside a set, {@code \} takes the next byte as it
- * is. Immutable.
+ * A glob pattern as in {@code KEYS}: {@code *} matches any bytes, {@code ?} one byte, {@code [a-c]}
+ * and {@code [^a-c]} one byte in or outside a set, and {@code \} escapes the next byte. Immutable.
  */
 public final class GlobPattern {
   /** Matches everything. */
   public static final GlobPattern ALL = new GlobPattern(Bytes.utf8("*"));
 
-  /** As long as the longest key: what is made of a pattern is many times longer. */
+  /** The size limit of a key. A compiled pattern is many times larger than its text. */
   private static final int BYTES_MAX = KvLimits.KEY_BYTES_MAX;
 
   private final Bytes text;
 
-  /** Made at the first use: thousands of commands may wait with their patterns. */
+  /** Compiled lazily, since thousands of queued commands may hold patterns. */
   private volatile GlobTokens tokens;
 
   /**
@@ -47,19 +46,16 @@ public final class GlobPattern {
     return new GlobPattern(Bytes.wrap(lower.getBytes(ISO_8859_1)));
   }
 
-  /** The pattern as it was written. */
   public Bytes text() {
     return text;
   }
 
-  /** What all that matches begins with; may be empty. */
+  /** The literal prefix of every match; may be empty. */
   public Bytes prefix() {
     return tokens().prefix();
   }
 
-  /**
-   * Whether {@code name}, which is short, matches: that takes up to its length squared in steps.
-   */
+  /** Matches without a work limit, so {@code name} must be short: the cost is up to quadratic. */
   public boolean matches(Bytes name) {
     return matches(name, steps -> {});
   }

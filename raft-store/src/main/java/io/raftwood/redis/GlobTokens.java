@@ -8,7 +8,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.function.LongConsumer;
 
-/** A {@link GlobPattern} as it is matched; up to forty times as long as its text. Immutable. */
+/** A compiled {@link GlobPattern}, up to forty times as large as its text. Immutable. */
 final class GlobTokens {
   /** Tokens up to 255 are bytes. */
   private static final int BYTE_MAX = 0xff;
@@ -16,7 +16,7 @@ final class GlobTokens {
   private static final int ANY_BYTES = 256;
   private static final int ANY_BYTE = 257;
 
-  /** This and all above are sets. */
+  /** Tokens from this value on are character sets. */
   private static final int FIRST_SET = 258;
 
   private final Bytes text;
@@ -87,7 +87,7 @@ final class GlobTokens {
     }
   }
 
-  /** What all that matches begins with; may be empty. */
+  /** The literal prefix of every match; may be empty. */
   Bytes prefix() {
     ByteWriter prefix = new ByteWriter();
     for (int token : tokens) {
@@ -99,11 +99,11 @@ final class GlobTokens {
     return prefix.toBytes();
   }
 
-  /** As {@link GlobPattern#matches(Bytes, LongConsumer)}. */
+  /** Implements {@link GlobPattern#matches(Bytes, LongConsumer)}. */
   boolean matches(Bytes name, LongConsumer meter) {
     int token = 0;
     int byteAt = 0;
-    // Where to go on after a mismatch: the last star takes one byte more. Earlier ones need not.
+    // The backtracking point: after a mismatch, only the last star needs to take one more byte.
     int star = -1;
     int taken = 0;
     while (byteAt < name.length() && !isLastStar(token)) {

@@ -17,7 +17,7 @@ public record InDatabase(int database, RedisCommand command) implements RedisCom
     }
   }
 
-  /** What {@code command}, which is no transaction, is if {@code database} is selected. */
+  /** Binds {@code command}, which must not be a transaction, to {@code database}. */
   public static RedisCommand of(int database, RedisCommand command) {
     if (database == 0) {
       return command;

@@ -59,7 +59,7 @@ public record InternalCommand<T>(String name, Layout<T> layout) {
                   f.flag(Reclaim::putsBack),
                   f.flag(Reclaim::ended)));
 
-  /** No element that was popped so far from this database goes back any more. */
+  /** Prevents all elements popped so far in a database from being put back. */
   public static final InternalCommand<Integer> FLUSH =
       new InternalCommand<>("receipt.flush", f -> f.count(n -> n, 0, KvLimits.DATABASES - 1));
 
@@ -69,9 +69,9 @@ public record InternalCommand<T>(String name, Layout<T> layout) {
 
   /** The reply to {@link #PROBE}, by its ordinal. */
   public enum Readiness {
-    /** There is nothing to take. */
+    /** No data is available. */
     EMPTY,
-    /** There is something, but others may have waited for it. */
+    /** Data is available, but other calls may have waited for it first. */
     IN_TURN,
     /** The call takes nothing from others, and has to run once in any case. */
     AT_ONCE
@@ -80,21 +80,21 @@ public record InternalCommand<T>(String name, Layout<T> layout) {
   /**
    * Runs a blocking {@code call} without waiting, unless it has left a receipt already.
    *
-   * @param woken whether it has waited, which some errors say
+   * @param woken whether it has waited, which changes some error replies
    */
   public record Take(ReceiptOwner owner, long serial, boolean woken, List<Bytes> call) {}
 
   /**
    * Removes receipts.
    *
-   * @param floor the owner is done with all serials below: what they still hold goes back, and a
-   *     {@link Take} that comes late does nothing
-   * @param outcomes by descending serials, so that elements go back in their order
+   * @param floor the owner has finished all lower serials: elements that their receipts still hold
+   *     are put back, and a late {@link Take} has no effect
+   * @param outcomes by descending serial, so that elements are put back in their original order
    */
   public record Settle(ReceiptOwner owner, long floor, List<Outcome> outcomes) {}
 
   /**
-   * What became of a take.
+   * The outcome of a take.
    *
    * @param delivered the revision of the receipt whose reply the client got; 0 if it got none
    */
@@ -103,7 +103,7 @@ public record InternalCommand<T>(String name, Layout<T> layout) {
   /**
    * Removes all receipts of an owner that cannot settle them.
    *
-   * @param ended whether it is certain never to come back
+   * @param ended whether the owner is certain never to return
    */
   public record Reclaim(ReceiptOwner owner, boolean putsBack, boolean ended) {}
 

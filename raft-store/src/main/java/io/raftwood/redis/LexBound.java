@@ -4,23 +4,17 @@ import io.raftwood.bytes.Bytes;
 import java.util.Optional;
 
 /**
- * A place between the members of a sorted set whose scores are all the same: before or behind a
- * member, which need not be there.
+ * A bound of a lexicographic range in a sorted set whose scores are all equal: just before or after
+ * a member, which need not exist.
  *
- * @param member empty = behind all
+ * @param member empty = after all members
  */
 public record LexBound(Optional<Bytes> member, boolean behind) {
-  /** The place before all members. */
   public static final LexBound START = new LexBound(Optional.of(Bytes.EMPTY), false);
 
-  /** The place behind all members. */
   public static final LexBound END = new LexBound(Optional.empty(), true);
 
-  /**
-   * Checks that there is one form of each place.
-   *
-   * @throws IllegalArgumentException when it is before all and no member
-   */
+  /** Rejects an empty member unless {@code behind} is set, so that each bound has one form. */
   public LexBound {
     if (member.isEmpty() && !behind) {
       throw new IllegalArgumentException("before no member");

@@ -3,11 +3,11 @@ package io.raftwood.redis;
 import io.raftwood.bytes.Bytes;
 
 /**
- * Members of one sorted set, in an order.
+ * A range query on one sorted set.
  *
- * @param backward whether the greatest one comes first
- * @param offset so many of the first ones are left out; all, if it is negative
- * @param limit so many follow at most; all, if it is negative
+ * @param backward whether the greatest member comes first
+ * @param offset how many members to skip; negative = all
+ * @param limit the most members to return; negative = no limit
  */
 public record MemberSelection(
     Bytes key, MemberRange range, boolean backward, long offset, long limit) {}

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What looks at hashes and sets, and at the elements of any object. Answered by {@code
- * redis.machine.ObjectReader}, encoded by {@code ObjectReadCodec}.
+ * A read of a hash or set, or of the elements of any object. Evaluated by {@code ObjectReader},
+ * encoded by {@code ObjectReadCodec}.
  */
 public sealed interface ObjectRead extends RedisRead.OfObjects {
   <R> R dispatch(Handler<R> handler);
@@ -40,9 +40,9 @@ public sealed interface ObjectRead extends RedisRead.OfObjects {
   }
 
   /**
-   * Whether there are elements: {@code HEXISTS SISMEMBER SMISMEMBER}.
+   * A membership test: {@code HEXISTS SISMEMBER SMISMEMBER}.
    *
-   * @param together whether the answers are an array; else there is one element
+   * @param together whether the reply is an array; else there is one element
    */
   record HasElements(ObjectType type, Bytes key, List<Bytes> elements, boolean together)
       implements ObjectRead {
@@ -126,12 +126,12 @@ public sealed interface ObjectRead extends RedisRead.OfObjects {
   }
 
   /**
-   * Any elements: {@code HRANDFIELD SRANDMEMBER ZRANDMEMBER}.
+   * Random elements: {@code HRANDFIELD SRANDMEMBER ZRANDMEMBER}.
    *
-   * @param count how many different ones; below zero = so many, of which some may be the same; none
-   *     = the answer is one element, or nil
-   * @param withValues whether their values are wanted, too
-   * @param seed decides which
+   * @param count the number of distinct elements; negative = allow repetitions; empty = the reply
+   *     is one element, or nil
+   * @param withValues whether the reply includes their values
+   * @param seed determines the choice
    */
   record ChooseElements(
       ObjectType type, Bytes key, Optional<Long> count, boolean withValues, long seed)
@@ -148,16 +148,15 @@ public sealed interface ObjectRead extends RedisRead.OfObjects {
   }
 
   /**
-   * One part of the elements: {@code HSCAN SSCAN ZSCAN}.
+   * One page of elements: {@code HSCAN SSCAN ZSCAN}.
    *
-   * @param place with which to begin, 0..2^48 - 1: the cursor
-   * @param pattern what the fields or members match
-   * @param count how many elements to look at, from 1; then those of the last one's place are
-   *     finished
+   * @param place the cursor, 0..2^48 - 1
+   * @param pattern filters the fields or members
+   * @param count how many elements to examine, from 1; exceeded to finish the last element's place
    */
   record ScanElements(ObjectType type, Bytes key, long place, Bytes pattern, long count)
       implements ObjectRead {
-    /** Behind the last place. */
+    /** The exclusive upper bound of cursors. */
     public static final long PLACES = 1L << 48;
 
     @Override
@@ -171,7 +170,7 @@ public sealed interface ObjectRead extends RedisRead.OfObjects {
     }
   }
 
-  /** What several sets make: {@code SINTER SUNION SDIFF}. */
+  /** A set operation: {@code SINTER SUNION SDIFF}. */
   record CombineSets(SetOperation operation, List<Bytes> keys) implements ObjectRead {
     public CombineSets {
       keys = List.copyOf(keys);
@@ -186,7 +185,7 @@ public sealed interface ObjectRead extends RedisRead.OfObjects {
   /**
    * How many members are in all of the sets: {@code SINTERCARD}.
    *
-   * @param limit where to stop counting; 0 = nowhere
+   * @param limit where to stop counting; 0 = no limit
    */
   record CountCommon(List<Bytes> keys, long limit) implements ObjectRead {
     public CountCommon {
@@ -204,7 +203,7 @@ public sealed interface ObjectRead extends RedisRead.OfObjects {
    * if nothing follows, and then the names.
    *
    * @param slots whose objects are wanted
-   * @param after goes on behind this name; empty = from the beginning
+   * @param after resumes after this name; empty = from the beginning
    * @param type the type that is wanted; empty = all
    * @param limit how many objects to look at, from 1
    */

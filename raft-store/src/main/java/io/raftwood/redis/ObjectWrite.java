@@ -6,14 +6,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What changes hashes and sets, and the elements of any object. Carried out by {@code
- * redis.machine.ObjectWriter}, encoded by {@code ObjectWriteCodec}. An object comes into being with
- * its first element, and goes with the last one.
+ * A write to a hash or set, or to the elements of any object. Applied by {@code ObjectWriter},
+ * encoded by {@code ObjectWriteCodec}. An object is created with its first element and deleted with
+ * its last.
  */
 public sealed interface ObjectWrite extends RedisWrite.OfObjects {
   <R> R dispatch(Handler<R> handler);
 
-  /** What {@link SetFields} answers. */
+  /** The reply format of {@link SetFields}. */
   enum FieldReply {
     /** How many fields are new. */
     NEW,
@@ -41,7 +41,7 @@ public sealed interface ObjectWrite extends RedisWrite.OfObjects {
     }
   }
 
-  /** Adds to the integer in a field, and answers with the sum: {@code HINCRBY}. */
+  /** Adds to the integer in a field, and replies with the sum: {@code HINCRBY}. */
   record IncrementField(Bytes key, Bytes field, long delta) implements ObjectWrite {
     @Override
     public List<Bytes> keys() {
@@ -55,7 +55,7 @@ public sealed interface ObjectWrite extends RedisWrite.OfObjects {
   }
 
   /**
-   * Adds to the decimal number in a field, and answers with the sum: {@code HINCRBYFLOAT}.
+   * Adds to the decimal number in a field, and replies with the sum: {@code HINCRBYFLOAT}.
    *
    * @param delta its text
    */
@@ -71,7 +71,7 @@ public sealed interface ObjectWrite extends RedisWrite.OfObjects {
     }
   }
 
-  /** Removes elements, and answers with how many there were: {@code HDEL SREM ZREM}. */
+  /** Removes elements, and replies with how many there were: {@code HDEL SREM ZREM}. */
   record RemoveElements(ObjectType type, Bytes key, List<Bytes> elements) implements ObjectWrite {
     public RemoveElements {
       elements = List.copyOf(elements);
@@ -88,7 +88,7 @@ public sealed interface ObjectWrite extends RedisWrite.OfObjects {
     }
   }
 
-  /** Adds members to a set, and answers with how many are new: {@code SADD}. */
+  /** Adds members to a set, and replies with how many are new: {@code SADD}. */
   record AddMembers(Bytes key, List<Bytes> members) implements ObjectWrite {
     public AddMembers {
       members = List.copyOf(members);
@@ -106,9 +106,9 @@ public sealed interface ObjectWrite extends RedisWrite.OfObjects {
   }
 
   /**
-   * Removes any members of a set, and answers with them: {@code SPOP}.
+   * Removes random members of a set, and replies with them: {@code SPOP}.
    *
-   * @param count how many; {@link #ONE} answers with the member itself, or nil
+   * @param count how many; {@link #ONE} replies with the member itself, or nil
    * @param seed decides which: all replicas have to choose the same
    */
   record PopMembers(Bytes key, long count, long seed) implements ObjectWrite {
@@ -131,7 +131,7 @@ public sealed interface ObjectWrite extends RedisWrite.OfObjects {
     }
   }
 
-  /** Moves a member to another set, and answers with 1 if it was there: {@code SMOVE}. */
+  /** Moves a member to another set, and replies with 1 if it was there: {@code SMOVE}. */
   record MoveMember(Bytes from, Bytes to, Bytes member) implements ObjectWrite {
     @Override
     public List<Bytes> keys() {
@@ -145,8 +145,8 @@ public sealed interface ObjectWrite extends RedisWrite.OfObjects {
   }
 
   /**
-   * Makes a set of others, in the place of whatever is called {@code to}, and answers with its
-   * size: {@code SINTERSTORE SUNIONSTORE SDIFFSTORE}.
+   * Stores the result of a set operation, overwriting {@code to}, and replies with its size: {@code
+   * SINTERSTORE SUNIONSTORE SDIFFSTORE}.
    */
   record StoreSet(Bytes to, SetOperation operation, List<Bytes> sets) implements ObjectWrite {
     public StoreSet {

@@ -2,22 +2,22 @@ package io.raftwood.redis;
 
 import io.raftwood.level.FeatureLevel;
 
-/** What a client of Redis asks for. Immutable; made by {@code CommandTable}. */
+/** A parsed Redis command. Immutable; created by {@code CommandTable}. */
 public sealed interface RedisCommand
     permits RedisWrite, RedisRead, RedisListing, RedisTransaction, GenericCommand, InDatabase {
   /** The family of these commands and queries ({@link io.raftwood.raft.machine.Machine#family}). */
   int FAMILY = 6;
 
-  /** The {@link io.raftwood.level.FeatureLevel} of groups that have them. */
+  /** The {@link io.raftwood.level.FeatureLevel} of groups that support Redis commands. */
   int LEVEL = FeatureLevel.REDIS_STRINGS;
 
-  /** The level of groups that have transactions of them, too. */
+  /** The feature level of groups that also support Redis transactions. */
   int TRANSACTION_LEVEL = FeatureLevel.REDIS_OBJECTS;
 
   /** The level from which every empty range of ranks removes nothing, instead of being refused. */
   int RANGES_LEVEL = FeatureLevel.RELEASE_1_0;
 
-  /** Whether it may change data: not every user may do that. */
+  /** Whether the command may change data, which not every user may do. */
   boolean writes();
 
   /** Whether it is a write whose reply shows stored data. */
@@ -25,7 +25,7 @@ public sealed interface RedisCommand
     return false;
   }
 
-  /** Whether a long value gives a short reply, so that no limit on replies bounds its work. */
+  /** Whether a large value can yield a small reply, so that reply limits do not bound the work. */
   default boolean readsMoreThanItReplies() {
     return this instanceof RedisRead.GetRange
         || this instanceof ObjectRead.FieldLength

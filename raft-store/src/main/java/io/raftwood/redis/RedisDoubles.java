@@ -11,7 +11,7 @@ import java.util.OptionalDouble;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Doubles as Redis 7.0 reads and writes them, which is as C does. Pure functions. */
+/** Parses and formats doubles as Redis 7.0 does, following C. Pure functions. */
 public final class RedisDoubles {
   private static final Pattern INFINITE =
       Pattern.compile("[+-]?inf(inity)?", Pattern.CASE_INSENSITIVE);
@@ -28,7 +28,7 @@ public final class RedisDoubles {
 
   private static final int DIGITS = 17;
 
-  /** Smaller numbers have their exponent behind an e. */
+  /** Numbers with a lower exponent are written in scientific notation. */
   private static final int EXPONENT_MIN = -4;
 
   /** Whole numbers below have at most {@link #DIGITS} digits. */
@@ -37,22 +37,22 @@ public final class RedisDoubles {
   private RedisDoubles() {}
 
   /**
-   * What a word says.
+   * A parsed number.
    *
-   * @param fits whether a double reaches so far; else it is 0 or infinite
+   * @param fits false after an underflow to 0 or an overflow to infinity
    */
   private record Said(double number, boolean fits) {}
 
   /**
-   * The number that a word is: decimal, hexadecimal or {@code inf}; empty if it is none, or too
-   * large or too small for a double. Zero has no sign.
+   * Parses a decimal or hexadecimal number or {@code inf}; empty if it is invalid or out of a
+   * double's range. Zero has no sign.
    */
   public static OptionalDouble number(Bytes argument) {
     Optional<Said> said = read(argument).filter(Said::fits);
     return said.isPresent() ? OptionalDouble.of(said.get().number) : OptionalDouble.empty();
   }
 
-  /** As {@link #number}, but what a double does not reach is 0 or infinite. */
+  /** Like {@link #number}, but an underflow gives 0 and an overflow infinity. */
   public static OptionalDouble nearest(Bytes argument) {
     Optional<Said> said = read(argument);
     return said.isPresent() ? OptionalDouble.of(said.get().number) : OptionalDouble.empty();
@@ -103,7 +103,7 @@ public final class RedisDoubles {
     return new Said(number, !Double.isInfinite(number));
   }
 
-  /** As {@link #text(double)}, but whole numbers up to 2^62 are written without an exponent. */
+  /** Like {@link #text(double)}, but whole numbers up to 2^62 are written without an exponent. */
   public static String longText(double number) {
     boolean whole = number == Math.rint(number) && Math.abs(number) <= 1L << Long.SIZE - 2;
     return whole ? Long.toString((long) number) : text(number);

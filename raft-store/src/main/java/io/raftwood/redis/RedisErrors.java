@@ -2,33 +2,33 @@ package io.raftwood.redis;
 
 import io.raftwood.redis.RedisReply.Error;
 
-/** Refusals in the words that Redis has for them. */
+/** Error replies, in Redis' wording where it has one. */
 public final class RedisErrors {
-  /** What is no integer, or none of 64 bits. */
+  /** A value is not a 64-bit integer. */
   public static final Error NOT_AN_INTEGER = Error.of("value is not an integer or out of range");
 
-  /** What is no decimal number. */
+  /** A value is not a decimal number. */
   public static final Error NOT_A_NUMBER = Error.of("value is not a valid float");
 
   /** A sum beyond 64 bits. */
   public static final Error OVERFLOW = Error.of("increment or decrement would overflow");
 
-  /** A sum beyond what decimal numbers reach. */
+  /** A sum outside the range of decimal numbers. */
   public static final Error INFINITE = Error.of("increment would produce NaN or Infinity");
 
-  /** A value that would become too long. */
+  /** A value would exceed the size limit. */
   public static final Error TOO_LONG =
       Error.of("string exceeds maximum allowed size (proto-max-bulk-len)");
 
-  /** Others have changed so much at once that there is no room for this. */
+  /** Other commands in the same log entry have used up its budget. */
   public static final Error CROWDED =
       new Error("TRYAGAIN", "too many long values are changed at once, nothing was done");
 
-  /** The name stands for something else than the command is for. */
+  /** The key has the wrong type for the command. */
   public static final Error WRONG_TYPE =
       new Error("WRONGTYPE", "Operation against a key holding the wrong kind of value");
 
-  /** See {@link RedisRead.IfShort}. Clients are not told this. */
+  /** See {@link RedisRead.IfShort}. Never sent to clients. */
   public static final Error LONG = new Error("TRYAGAIN", "this takes longer");
 
   /** A name that must exist does not. */

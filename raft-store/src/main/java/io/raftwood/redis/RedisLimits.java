@@ -4,34 +4,34 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.KvLimits;
 import java.util.List;
 
-/** Bounds of commands; checked when they are read and again at apply. */
+/** Limits on commands, checked when they are parsed and again at apply. */
 public final class RedisLimits {
   /** Most keys of one command: all are looked at while the group's other commands wait. */
   public static final int KEYS_MAX = 100_000;
 
   /**
-   * Most bytes of a call, each word with {@link #ARGUMENT_BYTES} more: as long as the longest key
-   * with the longest value.
+   * The size limit of a call, counting {@link #ARGUMENT_BYTES} extra per argument: enough for the
+   * largest key with the largest value.
    */
   public static final int CALL_BYTES_MAX =
       KvLimits.FIRST_VALUE_BYTES_MAX + KvLimits.KEY_BYTES_MAX + 1024;
 
-  /** So many keys are looked at in a moment: nobody waits long for that. */
+  /** Reading up to this many keys is fast enough for an I/O thread. */
   public static final int FEW_KEYS = 64;
 
-  /** So many keys are read without a snapshot, which would bypass the row cache. */
+  /** Up to this many keys are read without a snapshot, which would bypass the row cache. */
   public static final int PINNED_KEYS_MAX = 256;
 
-  /** What a word has beside its bytes, at most. */
+  /** The maximum overhead per argument. */
   private static final int ARGUMENT_BYTES = 8;
 
   /** Most bytes of the values or names that one reply holds, but for that of a single key. */
   public static final int REPLY_BYTES_MAX = KvLimits.FIRST_VALUE_BYTES_MAX;
 
-  /** What a part of a reply takes in memory beside its bytes. */
+  /** The memory overhead per element of a reply. */
   public static final int REPLY_OVERHEAD = 100;
 
-  /** Most elements of objects that one call looks at; those of others wait meanwhile. */
+  /** Most elements of objects that one call examines; other calls wait meanwhile. */
   public static final int LOOKS_MAX = 1_000_000;
 
   /** How deep the arrays of a script's reply may be nested. */

@@ -3,7 +3,7 @@ package io.raftwood.redis;
 import io.raftwood.bytes.Bytes;
 import java.util.Optional;
 
-/** What is about the keys of the whole cluster. Never in the log, and no message of its own. */
+/** A command on the keys of the whole cluster. Never logged or sent as a message itself. */
 public sealed interface RedisListing extends RedisCommand {
   @Override
   default boolean writes() {
@@ -14,18 +14,18 @@ public sealed interface RedisListing extends RedisCommand {
   record Keys(GlobPattern pattern) implements RedisListing {}
 
   /**
-   * One part of all keys: {@code SCAN}.
+   * One page of keys: {@code SCAN}.
    *
-   * @param from where to begin: the cursor
-   * @param pattern what the keys match
-   * @param count how many keys to look at, from 1; then the last one's slot is finished
+   * @param from the cursor
+   * @param pattern filters the keys
+   * @param count how many keys to examine, from 1; exceeded to finish the last key's slot
    * @param type the type to list; empty = all
    * @param strings false to list objects only
    */
   record Scan(
       ScanPosition from, GlobPattern pattern, long count, Optional<Bytes> type, boolean strings)
       implements RedisListing {
-    /** As a client of Redis can ask for it. */
+    /** A scan that includes strings, as for Redis clients. */
     public Scan(ScanPosition from, GlobPattern pattern, long count, Optional<Bytes> type) {
       this(from, pattern, count, type, true);
     }
@@ -34,7 +34,7 @@ public sealed interface RedisListing extends RedisCommand {
   /** How many keys there are, those that have just expired included: {@code DBSIZE}. */
   record Size() implements RedisListing {}
 
-  /** Any key; nil if there is none: {@code RANDOMKEY}. */
+  /** A random key; nil if there is none: {@code RANDOMKEY}. */
   record AnyKey() implements RedisListing {}
 
   /**
@@ -55,7 +55,7 @@ public sealed interface RedisListing extends RedisCommand {
     }
   }
 
-  /** One of the others for a database other than 0. */
+  /** A listing in a database other than 0. */
   record Of(int database, RedisListing listing) implements RedisListing {
     @Override
     public boolean writes() {

@@ -9,7 +9,7 @@ public final class RedisNumbers {
 
   private RedisNumbers() {}
 
-  /** The signed 64-bit number that {@code text} is; empty if it is none. */
+  /** Parses a signed 64-bit integer; empty if {@code text} is not one. */
   public static OptionalLong whole(Bytes text) {
     int length = text.length();
     boolean negative = length > 0 && text.at(0) == '-';
@@ -27,7 +27,7 @@ public final class RedisNumbers {
         : OptionalLong.of(-below.getAsLong());
   }
 
-  /** Minus what the digits say: the least number has no positive counterpart. */
+  /** The negated value of the digits, since {@code Long.MIN_VALUE} has no positive counterpart. */
   private static OptionalLong belowZero(Bytes text, int first) {
     long number = 0;
     for (int at = first; at < text.length(); at++) {

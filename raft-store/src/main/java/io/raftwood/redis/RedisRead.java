@@ -4,8 +4,8 @@ import io.raftwood.bytes.Bytes;
 import java.util.List;
 
 /**
- * What looks at keys that it names. Answered by {@code redis.machine.RedisMachine}, encoded by
- * {@code RedisReadCodec}. A key that has expired counts as absent.
+ * A read of named keys. Evaluated by {@code RedisMachine}, encoded by {@code RedisReadCodec}. An
+ * expired key counts as absent.
  */
 public sealed interface RedisRead extends RedisCommand {
   @Override
@@ -13,7 +13,6 @@ public sealed interface RedisRead extends RedisCommand {
     return false;
   }
 
-  /** The keys that it looks at. */
   List<Bytes> keys();
 
   <R> R dispatch(Handler<R> handler);
@@ -73,31 +72,31 @@ public sealed interface RedisRead extends RedisCommand {
     }
   }
 
-  /** What {@link Inspect} tells of a key. */
+  /** The property of a key that {@link Inspect} returns. */
   enum Trait {
     /** Its type, or {@code none}: {@code TYPE}. */
     TYPE,
     /** The length of its value: {@code STRLEN}. */
     LENGTH,
-    /** The time that it has left, in milliseconds: {@code PTTL}. -1 = for ever, -2 = no such key */
+    /** The remaining time in milliseconds: {@code PTTL}. -1 = no expiry, -2 = no such key. */
     MILLIS_LEFT,
-    /** The same in seconds, rounded: {@code TTL}. */
+    /** The remaining time in seconds, rounded: {@code TTL}. */
     SECONDS_LEFT,
-    /** When it expires, in milliseconds since 1970: {@code PEXPIRETIME}. -1 and -2 as above. */
+    /** The expiry as Unix time in milliseconds: {@code PEXPIRETIME}. -1 and -2 as above. */
     EXPIRY_MILLIS,
-    /** The same in seconds, rounded: {@code EXPIRETIME}. */
+    /** The expiry as Unix time in seconds, rounded: {@code EXPIRETIME}. */
     EXPIRY_SECONDS,
     /** How Redis would keep the value in memory: {@code OBJECT ENCODING}. */
     ENCODING,
     /** Always 1: {@code OBJECT REFCOUNT}. */
     REFERENCES,
-    /** Always 0, since nobody keeps it: {@code OBJECT IDLETIME}. */
+    /** Always 0, since idle time is not tracked: {@code OBJECT IDLETIME}. */
     IDLE_SECONDS,
     /** The group's revision at its last change, 0 if there is no such key: for {@code WATCH}. */
     REVISION
   }
 
-  /** Tells something of a key. */
+  /** Reads one property of a key. */
   record Inspect(Bytes key, Trait trait) implements RedisRead {
     @Override
     public List<Bytes> keys() {
@@ -110,14 +109,14 @@ public sealed interface RedisRead extends RedisCommand {
     }
   }
 
-  /** Looks at the elements of objects: {@link ObjectRead} and its like. */
+  /** A read of the elements of objects: an {@link ObjectRead} or {@link SortedSetRead}. */
   non-sealed interface OfObjects extends RedisRead {
-    /** So many elements are no long work. */
+    /** Reading up to this many elements counts as short. */
     int FEW = 64;
 
     /**
-     * Whether it looks at few rows by their keys, whatever there is. Else it is asked by {@link
-     * IfShort} first.
+     * Whether the read needs only a few point lookups, whatever is stored. Other reads are first
+     * tried as {@link IfShort}.
      */
     default boolean isShort() {
       return false;
@@ -130,8 +129,8 @@ public sealed interface RedisRead extends RedisCommand {
   }
 
   /**
-   * Is answered if that is short work, else with {@link RedisErrors#LONG}: then {@code read} itself
-   * is asked, by a thread for which nobody waits.
+   * A read under a small work limit. Beyond it the reply is {@link RedisErrors#LONG}, and {@code
+   * read} is sent again on a thread that may block.
    */
   record IfShort(OfObjects read) implements RedisRead {
     @Override

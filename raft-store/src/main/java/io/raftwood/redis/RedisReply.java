@@ -3,21 +3,17 @@ package io.raftwood.redis;
 import io.raftwood.bytes.Bytes;
 import java.util.List;
 
-/** An answer as RESP knows it. Immutable. */
+/** A RESP reply. Immutable. */
 public sealed interface RedisReply {
-  /** The status of what was simply done. */
   RedisReply OK = new Status("OK");
 
-  /** The reply where there is nothing. */
   RedisReply NIL = new Nil();
 
-  /** The reply where there is nothing, and else would be an array. */
   RedisReply NO_ARRAY = new NoArray();
 
-  /** Calls the handler's method for this reply. */
   <R> R dispatch(Handler<R> handler);
 
-  /** There is nothing: no such key, a condition that did not hold. */
+  /** The null reply, for a missing key or a condition that did not hold. */
   record Nil() implements RedisReply {
     @Override
     public <R> R dispatch(Handler<R> handler) {
@@ -25,7 +21,7 @@ public sealed interface RedisReply {
     }
   }
 
-  /** There is nothing, where else an array would be. */
+  /** The null array. */
   record NoArray() implements RedisReply {
     @Override
     public <R> R dispatch(Handler<R> handler) {
@@ -44,7 +40,7 @@ public sealed interface RedisReply {
   /**
    * A double: a score.
    *
-   * @param number may be infinite, but is a number
+   * @param number may be infinite, but not NaN
    */
   record Decimal(double number) implements RedisReply {
     @Override
@@ -69,9 +65,8 @@ public sealed interface RedisReply {
     }
   }
 
-  /** Several replies. */
+  /** An array of replies. */
   record Array(List<RedisReply> replies) implements RedisReply {
-    /** Copies the list. */
     public Array {
       replies = List.copyOf(replies);
     }
@@ -82,7 +77,7 @@ public sealed interface RedisReply {
     }
   }
 
-  /** What several replies are together. Clients of RESP2 see an array. */
+  /** The aggregate type of a reply. RESP2 clients see an array. */
   enum Shape {
     /** Names, each followed by its value; no name comes twice. */
     MAP,
@@ -95,12 +90,11 @@ public sealed interface RedisReply {
   }
 
   /**
-   * Several replies that are more than an array.
+   * An aggregate reply other than a plain array.
    *
-   * @param replies an even number of them in a map or in pairs
+   * @param replies an even number of them, except in a set
    */
   record Shaped(Shape shape, List<RedisReply> replies) implements RedisReply {
-    /** Copies the list. */
     public Shaped {
       replies = List.copyOf(replies);
     }
@@ -112,7 +106,7 @@ public sealed interface RedisReply {
   }
 
   /**
-   * A refusal; nothing was changed, unless a script gives it.
+   * An error reply; nothing was changed, unless it comes from a script.
    *
    * @param code what clients look at: {@code ERR}, {@code WRONGTYPE}, {@code CROSSSLOT}
    * @param message what follows the code on the line, without line ends
@@ -143,9 +137,8 @@ public sealed interface RedisReply {
   record Resp3(Type type, Bytes text) implements RedisReply {
     /** Ordinals are part of the format. */
     public enum Type {
-      /** True or false. */
       BOOLEAN,
-      /** Any double, also one that is not a number. */
+      /** A double, which may be NaN. */
       DOUBLE,
       /** An integer of any length. */
       BIG_NUMBER,
@@ -161,34 +154,24 @@ public sealed interface RedisReply {
 
   /** One method for each reply. */
   interface Handler<R> {
-    /** Handles {@link Nil}. */
     R nil(Nil reply);
 
-    /** Handles {@link NoArray}. */
     R noArray(NoArray reply);
 
-    /** Handles {@link Number}. */
     R number(Number reply);
 
-    /** Handles {@link Decimal}. */
     R decimal(Decimal reply);
 
-    /** Handles {@link Bulk}. */
     R bulk(Bulk reply);
 
-    /** Handles {@link Status}. */
     R status(Status reply);
 
-    /** Handles {@link Array}. */
     R array(Array reply);
 
-    /** Handles {@link Shaped}. */
     R shaped(Shaped reply);
 
-    /** Handles {@link Error}. */
     R error(Error reply);
 
-    /** Handles {@link Resp3}. */
     R resp3(Resp3 reply);
   }
 }

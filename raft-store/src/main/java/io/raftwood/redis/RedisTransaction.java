@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Calls that are carried out as one, {@code MULTI} to {@code EXEC}: all see one state, and nobody
- * sees a part of them. One that fails does not undo the others. The reply is an array of theirs, or
- * {@link RedisReply#NO_ARRAY} if a watched key has changed; an error says why nothing was done.
+ * A transaction, {@code MULTI} to {@code EXEC}, executed atomically and in isolation. A call that
+ * fails does not undo the others. The reply is an array of the calls' replies, or {@link
+ * RedisReply#NO_ARRAY} if a watched key has changed; an error says why nothing was done.
  *
  * @param watched keys with the revision that they had ({@link RedisRead.Trait#REVISION})
  * @param calls each a {@link RedisWrite}, {@link RedisRead}, {@link InDatabase} or {@link
@@ -20,7 +20,6 @@ public record RedisTransaction(Map<Watched, Long> watched, List<RedisCommand> ca
 
   /** A key of a database. */
   public record Watched(int database, Bytes key) {
-    /** Asks for its revision. */
     public RedisCommand revision() {
       return InDatabase.of(database, new RedisRead.Inspect(key, RedisRead.Trait.REVISION));
     }

@@ -4,8 +4,8 @@ import io.raftwood.bytes.Bytes;
 import java.util.List;
 
 /**
- * What changes keys. Decided by {@code redis.machine.RedisMachine}, encoded by {@link
- * RedisWriteCodec}. A key that has expired counts as absent.
+ * A write to named keys. Applied by {@code RedisMachine}, encoded by {@link RedisWriteCodec}. An
+ * expired key counts as absent.
  */
 public sealed interface RedisWrite extends RedisCommand {
   @Override
@@ -13,26 +13,22 @@ public sealed interface RedisWrite extends RedisCommand {
     return true;
   }
 
-  /** The keys that it looks at or changes. */
   List<Bytes> keys();
 
   <R> R dispatch(Handler<R> handler);
 
-  /** Which keys a write is for. */
+  /** The condition on a key's existence: none, {@code NX} or {@code XX}. */
   enum When {
-    /** Any. */
     ALWAYS,
-    /** Those that do not exist. */
     ABSENT,
-    /** Those that exist. */
     PRESENT
   }
 
-  /** What {@link Set} answers. */
+  /** The reply format of {@link Set}. */
   enum SetReply {
-    /** {@code OK}, or nil if the key was not one to write. */
+    /** {@code OK}, or nil if the condition did not hold. */
     STATUS,
-    /** 1, or 0 if the key was not one to write. */
+    /** 1, or 0 if the condition did not hold. */
     NUMBER,
     /** The value that the key had before, written or not; nil if it had none. */
     OLD_VALUE
@@ -64,7 +60,7 @@ public sealed interface RedisWrite extends RedisCommand {
    * Gives several keys their values, all or none: {@code MSET MSETNX}.
    *
    * @param ifNoneExists whether it changes something only if none of the keys exists. Then it
-   *     answers with 1 or 0, else with {@code OK}
+   *     replies with 1 or 0, else with {@code OK}
    */
   record SetMany(List<Pair> pairs, boolean ifNoneExists) implements RedisWrite {
     public SetMany {
@@ -82,7 +78,7 @@ public sealed interface RedisWrite extends RedisCommand {
     }
   }
 
-  /** Removes a key and answers with its value: {@code GETDEL}. */
+  /** Removes a key and replies with its value: {@code GETDEL}. */
   record GetAndDelete(Bytes key) implements RedisWrite {
     @Override
     public boolean repliesWithValue() {
@@ -100,7 +96,7 @@ public sealed interface RedisWrite extends RedisCommand {
     }
   }
 
-  /** Changes a key's expiry and answers with its value: {@code GETEX}. */
+  /** Changes a key's expiry and replies with its value: {@code GETEX}. */
   record GetAndExpire(Bytes key, Expiry expiry) implements RedisWrite {
     @Override
     public boolean repliesWithValue() {
@@ -118,7 +114,7 @@ public sealed interface RedisWrite extends RedisCommand {
     }
   }
 
-  /** Adds to the end of a value, and answers with its length: {@code APPEND}. */
+  /** Adds to the end of a value, and replies with its length: {@code APPEND}. */
   record Append(Bytes key, Bytes tail) implements RedisWrite {
     @Override
     public List<Bytes> keys() {
@@ -132,10 +128,10 @@ public sealed interface RedisWrite extends RedisCommand {
   }
 
   /**
-   * Writes over a part of a value, and answers with its length: {@code SETRANGE}.
+   * Writes over a part of a value, and replies with its length: {@code SETRANGE}.
    *
    * @param offset where the part begins; zeros fill what is missing before it
-   * @param part that it reaches beyond the longest value is refused before
+   * @param part must end within the size limit of values, which the parser checks
    */
   record SetRange(Bytes key, int offset, Bytes part) implements RedisWrite {
     @Override
@@ -149,7 +145,7 @@ public sealed interface RedisWrite extends RedisCommand {
     }
   }
 
-  /** Adds to an integer, and answers with the sum: {@code INCR INCRBY DECR DECRBY}. */
+  /** Adds to an integer, and replies with the sum: {@code INCR INCRBY DECR DECRBY}. */
   record Increment(Bytes key, long delta) implements RedisWrite {
     @Override
     public List<Bytes> keys() {
@@ -163,7 +159,7 @@ public sealed interface RedisWrite extends RedisCommand {
   }
 
   /**
-   * Adds to a decimal number, and answers with the sum: {@code INCRBYFLOAT}.
+   * Adds to a decimal number, and replies with the sum: {@code INCRBYFLOAT}.
    *
    * @param delta its text
    */
@@ -180,7 +176,7 @@ public sealed interface RedisWrite extends RedisCommand {
   }
 
   /**
-   * Removes keys, and answers with how many there were: {@code DEL UNLINK}.
+   * Removes keys, and replies with how many there were: {@code DEL UNLINK}.
    *
    * @param flush whether it is a step of {@code FLUSHDB}, which has another event
    */
@@ -199,24 +195,24 @@ public sealed interface RedisWrite extends RedisCommand {
     }
   }
 
-  /** Which keys {@link Expire} is for. */
+  /** The condition of an {@link Expire}. */
   enum ExpireWhen {
-    /** All that exist. */
+    /** Unconditional. */
     ALWAYS,
-    /** Those that never expire. */
+    /** {@code NX}: the key has no expiry. */
     NONE,
-    /** Those that expire. */
+    /** {@code XX}: the key has an expiry. */
     SOME,
-    /** Those that expire sooner. */
+    /** {@code GT}: the new expiry is later than an existing one. */
     LATER,
-    /** Those that expire later, or never. */
+    /** {@code LT}: the new expiry is earlier, or the key has none. */
     SOONER,
-    /** Those that expire, and later than that. */
+    /** {@code XX LT}: the new expiry is earlier than an existing one. */
     SOME_SOONER
   }
 
   /**
-   * Sets a key's expiry, and answers with 1 if it did: {@code EXPIRE PEXPIRE EXPIREAT PEXPIREAT}.
+   * Sets a key's expiry, and replies with 1 if it did: {@code EXPIRE PEXPIRE EXPIREAT PEXPIREAT}.
    */
   record Expire(Bytes key, Expiry expiry, ExpireWhen when) implements RedisWrite {
     @Override
@@ -230,7 +226,7 @@ public sealed interface RedisWrite extends RedisCommand {
     }
   }
 
-  /** Lets a key live for ever, and answers with 1 if it would have expired: {@code PERSIST}. */
+  /** Removes a key's expiry, and replies with 1 if it had one: {@code PERSIST}. */
   record Persist(Bytes key) implements RedisWrite {
     @Override
     public List<Bytes> keys() {
@@ -244,9 +240,9 @@ public sealed interface RedisWrite extends RedisCommand {
   }
 
   /**
-   * Gives a value and its expiry another key: {@code RENAME RENAMENX}.
+   * Renames a key, keeping its expiry: {@code RENAME RENAMENX}.
    *
-   * @param ifAbsent whether {@code to} must not exist. Then it answers with 1 or 0, else with
+   * @param ifAbsent whether {@code to} must not exist. Then it replies with 1 or 0, else with
    *     {@code OK}
    */
   record Rename(Bytes from, Bytes to, boolean ifAbsent) implements RedisWrite {
@@ -262,7 +258,7 @@ public sealed interface RedisWrite extends RedisCommand {
   }
 
   /**
-   * Gives a value and its expiry a second key, and answers with 1 if it did: {@code COPY}.
+   * Copies a key with its expiry, and replies with 1 if it did: {@code COPY}.
    *
    * @param replace whether {@code to} may exist
    */
@@ -278,9 +274,7 @@ public sealed interface RedisWrite extends RedisCommand {
     }
   }
 
-  /**
-   * Changes the elements of objects: {@link ObjectWrite} and its like have commands for each type.
-   */
+  /** A write to the elements of objects: an {@link ObjectWrite} or {@link SortedSetWrite}. */
   non-sealed interface OfObjects extends RedisWrite {
     @Override
     default <R> R dispatch(Handler<R> handler) {

@@ -8,26 +8,26 @@ import java.security.NoSuchAlgorithmException;
 import java.util.Optional;
 
 /**
- * Where a step of {@code SCAN} begins. Clients keep one number, which has no room for a name. So
- * names are ordered by slot, and within a slot by a hash. The hash counts only if a slot has too
- * many for one reply.
+ * The position of a {@code SCAN} cursor. A cursor is one number and cannot hold a name, so names
+ * are ordered by slot, and within a slot by a hash. The hash is used only if a slot has too many
+ * names for one reply.
  *
- * @param slot 0..1024; the last one is behind all names
+ * @param slot 0..1024; the last one is after all names
  * @param hash 32 bits, unsigned; 0 = the beginning of the slot
  */
 public record ScanPosition(int slot, long hash) implements Comparable<ScanPosition> {
-  /** Behind all names. */
   public static final ScanPosition END = at(Slot.COUNT);
 
   /** Marks a cursor that lies within a slot. JavaScript's numbers still hold it. */
   private static final long WITHIN = 1L << 52;
 
-  /** The beginning of {@code slot}. */
   public static ScanPosition at(int slot) {
     return new ScanPosition(slot, 0);
   }
 
-  /** Where {@code name} stands. Nobody can choose many names that share a position. */
+  /**
+   * The position of {@code name}. The hash is cryptographic, so clients cannot force collisions.
+   */
   public static ScanPosition of(Bytes name) {
     try {
       byte[] digest = MessageDigest.getInstance("SHA-256").digest(name.unsafeArray());
@@ -38,7 +38,7 @@ public record ScanPosition(int slot, long hash) implements Comparable<ScanPositi
     }
   }
 
-  /** What {@link #cursor} gave; empty for any other number. */
+  /** The inverse of {@link #cursor}; empty for any other number. */
   public static Optional<ScanPosition> ofCursor(long cursor) {
     if (cursor >= 0 && cursor < Slot.COUNT) {
       return Optional.of(at((int) cursor));

@@ -1,8 +1,8 @@
 package io.raftwood.redis;
 
 /**
- * A place between the members of a sorted set: before or behind all members with a score.
+ * A bound of a score range: just before or after all members with a score.
  *
- * @param score may be infinite, but is a number
+ * @param score may be infinite, but not NaN
  */
 public record ScoreBound(double score, boolean behind) {}

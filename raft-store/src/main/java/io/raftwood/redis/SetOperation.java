@@ -1,6 +1,6 @@
 package io.raftwood.redis;
 
-/** What is made of several sets. */
+/** An operation that combines several sets. */
 public enum SetOperation {
   /** The members that all of them have. */
   INTERSECTION,

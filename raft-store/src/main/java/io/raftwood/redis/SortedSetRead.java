@@ -4,7 +4,7 @@ import io.raftwood.bytes.Bytes;
 import java.util.List;
 
 /**
- * What looks at sorted sets. Answered by {@code redis.machine.SortedSetReader}, encoded by {@link
+ * A read of sorted sets. Evaluated by {@code SortedSetReader}, encoded by {@link
  * SortedSetReadCodec}.
  */
 public sealed interface SortedSetRead extends RedisRead.OfObjects {
@@ -32,7 +32,7 @@ public sealed interface SortedSetRead extends RedisRead.OfObjects {
   }
 
   /**
-   * How many members are before one; nil if it is not there: {@code ZRANK ZREVRANK}.
+   * The rank of a member; nil if it is absent: {@code ZRANK ZREVRANK}.
    *
    * @param backward whether the greatest is the first
    */
@@ -61,7 +61,7 @@ public sealed interface SortedSetRead extends RedisRead.OfObjects {
     }
   }
 
-  /** Members in their order: {@code ZRANGE} and its like. */
+  /** Members in their order: {@code ZRANGE} and related commands. */
   record Select(MemberSelection selection, boolean withScores) implements SortedSetRead {
     @Override
     public List<Bytes> keys() {
@@ -74,7 +74,7 @@ public sealed interface SortedSetRead extends RedisRead.OfObjects {
     }
   }
 
-  /** What several sets make together: {@code ZUNION ZINTER ZDIFF}. */
+  /** A set operation: {@code ZUNION ZINTER ZDIFF}. */
   record Combine(Combination combination, boolean withScores) implements SortedSetRead {
     @Override
     public List<Bytes> keys() {
@@ -90,7 +90,7 @@ public sealed interface SortedSetRead extends RedisRead.OfObjects {
   /**
    * How many members are in all sets: {@code ZINTERCARD}.
    *
-   * @param limit where to stop counting; 0 = nowhere
+   * @param limit where to stop counting; 0 = no limit
    */
   record CountCommon(List<Bytes> keys, long limit) implements SortedSetRead {
     public CountCommon {

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What changes sorted sets. Decided by {@code redis.machine.SortedSetWriter}, encoded by {@link
+ * A write to sorted sets. Applied by {@code SortedSetWriter}, encoded by {@link
  * SortedSetWriteCodec}.
  */
 public sealed interface SortedSetWrite extends RedisWrite.OfObjects {
@@ -18,19 +18,19 @@ public sealed interface SortedSetWrite extends RedisWrite.OfObjects {
   enum Than {
     /** All. */
     ANY,
-    /** Those that are less than the new one. */
+    /** {@code GT}: scores less than the new one. */
     LESS,
-    /** Those that are greater than the new one. */
+    /** {@code LT}: scores greater than the new one. */
     GREATER
   }
 
-  /** What {@link Add} does with its numbers, and answers. */
+  /** The mode and reply format of {@link Add}. */
   enum AddReply {
-    /** They are scores. It answers with how many members are new. */
+    /** Sets scores, and replies with the number of new members. */
     ADDED,
-    /** They are scores. It answers with how many members are new or have another score. */
+    /** Sets scores, and replies with the number of new or changed members. */
     CHANGED,
-    /** The only one is added to a score. It answers with the sum; nil if nothing was written. */
+    /** Increments one score, and replies with the sum; nil if nothing was written. */
     SCORE
   }
 
@@ -56,7 +56,7 @@ public sealed interface SortedSetWrite extends RedisWrite.OfObjects {
     }
   }
 
-  /** Removes members, and answers with how many: {@code ZREMRANGEBYRANK} and its like. */
+  /** Removes members, and replies with how many: {@code ZREMRANGEBYRANK} and related commands. */
   record RemoveRange(Bytes key, MemberRange range) implements SortedSetWrite {
     @Override
     public List<Bytes> keys() {
@@ -69,7 +69,7 @@ public sealed interface SortedSetWrite extends RedisWrite.OfObjects {
     }
   }
 
-  /** What {@link Pop} answers. */
+  /** The reply format of {@link Pop}. */
   enum PopReply {
     /** A member and its score. */
     ONE,
@@ -80,9 +80,9 @@ public sealed interface SortedSetWrite extends RedisWrite.OfObjects {
   }
 
   /**
-   * Removes the first or last members and answers with them: {@code ZPOPMIN ZPOPMAX ZMPOP}.
+   * Removes the first or last members and replies with them: {@code ZPOPMIN ZPOPMAX ZMPOP}.
    *
-   * @param keys the first one that exists is meant
+   * @param keys the first one that exists is popped from
    * @param greatest whether those with the greatest scores go
    * @param count how many at most
    */
@@ -103,7 +103,7 @@ public sealed interface SortedSetWrite extends RedisWrite.OfObjects {
     }
   }
 
-  /** Makes a sorted set of members of another, and answers with its size: {@code ZRANGESTORE}. */
+  /** Makes a sorted set of members of another, and replies with its size: {@code ZRANGESTORE}. */
   record StoreSelection(Bytes to, MemberSelection selection) implements SortedSetWrite {
     @Override
     public List<Bytes> keys() {
@@ -117,7 +117,7 @@ public sealed interface SortedSetWrite extends RedisWrite.OfObjects {
   }
 
   /**
-   * Makes a sorted set of several others, and answers with its size: {@code ZUNIONSTORE ZINTERSTORE
+   * Makes a sorted set of several others, and replies with its size: {@code ZUNIONSTORE ZINTERSTORE
    * ZDIFFSTORE}.
    */
   record StoreCombination(Bytes to, Combination combination) implements SortedSetWrite {

@@ -1,8 +1,7 @@
 /**
- * What Redis' clients may ask of the records of {@code kv}, and the replies, as values. Redis'
- * strings are the keys of {@code kv}.
+ * Redis commands and replies as values. Redis strings are the keys of {@code kv}.
  *
- * <p>Belongs here: commands, their limits, their errors in Redis' words. Does not belong here:
- * sockets, the forms of RESP, commands about a connection.
+ * <p>Belongs here: commands, their limits and their error replies. Does not belong here: sockets,
+ * RESP framing, connection commands.
  */
 package io.raftwood.redis;

@@ -20,16 +20,16 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /**
- * One blocking call at its client's node: it looks whether there is something, waits for its turn
- * at the leader, takes, and waits on if another was quicker. It outlasts times without a leader.
- * Confined to the caller's thread, but for {@link #isBlocked} and {@link #unblock}.
+ * A blocking call on its client's node. It probes for data, waits for its turn at the leader, takes
+ * the data, and waits again if another call was faster. It survives periods without a leader.
+ * Confined to the caller's thread, except for {@link #isBlocked} and {@link #unblock}.
  */
 public final class BlockedCall {
   private static final long RETRY_MILLIS = 100;
 
   /**
-   * For so long a move with an unknown outcome is asked for again. Later the leader may have
-   * removed its receipt, and a second element would be moved.
+   * How long a move with an unknown outcome is retried. Later the leader may have removed its
+   * receipt, and a second element would be moved.
    */
   private static final Duration ASKING_AGAIN = ReceiptSweeper.SILENCE.dividedBy(2);
 
@@ -43,7 +43,7 @@ public final class BlockedCall {
   private final CompletableFuture<BlockingReply> response = new CompletableFuture<>();
   private final long sinceNanos = System.nanoTime();
 
-  /** Whether it only waits. Whoever clears this takes the next step. */
+  /** Whether the call is waiting with no request in flight. The thread that clears this goes on. */
   private final AtomicBoolean idle = new AtomicBoolean();
 
   private BlockingCall call;
@@ -52,20 +52,19 @@ public final class BlockedCall {
   private long waitEndNanos = sinceNanos;
   private volatile boolean queued;
 
-  /** Whether there was something when it came, and it has not tried to take since. */
+  /** Whether the probe found data, and no take has been tried since. */
   private boolean owedTry;
 
   private boolean timedOut;
   private boolean stopped;
 
-  /** A call of {@code caller}, not yet begun. */
   public BlockedCall(Blocking node, BlockingCall call, Caller caller) {
     this.node = node;
     this.call = call;
     this.caller = caller;
   }
 
-  /** Begins. The future completes on the caller's thread, and fails as a request can. */
+  /** Starts the call. The future completes on the caller's thread, and fails as a request can. */
   public CompletableFuture<BlockingReply> start() {
     if (call.timeoutMillis() > 0) {
       timer = Optional.of(later(call.timeoutMillis(), this::timeOut));
@@ -74,12 +73,12 @@ public final class BlockedCall {
     return response;
   }
 
-  /** Whether the leader has given it a place, and it has not ended. */
+  /** Whether the call is queued at the leader and has not ended. */
   public boolean isBlocked() {
     return queued && !response.isDone();
   }
 
-  /** Ends it with {@code reply} if it only waits; whether it did. From any thread. */
+  /** Ends the call with {@code reply} if it is idle, and returns whether it was. Thread-safe. */
   public boolean unblock(RedisReply reply) {
     boolean waited = idle.compareAndSet(true, false);
     if (waited) {
@@ -88,7 +87,7 @@ public final class BlockedCall {
     return waited;
   }
 
-  /** Ends it without a reply, unless a take that is under way brings one. */
+  /** Ends the call without a reply, unless a take in flight brings one. */
   public void stop() {
     stopped = true;
     if (idle.compareAndSet(true, false)) {
@@ -121,10 +120,10 @@ public final class BlockedCall {
     }
   }
 
-  /** Takes its place at the leader, or keeps it. */
+  /** Joins the leader's queue, or keeps the call's place in it. */
   private void waitOn() {
     if (timedOut && owedTry) {
-      // However short the timeout, nil must not be the answer for a key that had enough.
+      // However short the timeout, nil must not be the reply for a key that had enough.
       attempt();
     } else if (Awaited.bytes(call.awaited()) > BlockingCall.BYTES_MAX) {
       reply(TOO_MANY_KEYS);
@@ -138,7 +137,7 @@ public final class BlockedCall {
     }
   }
 
-  /** Ends it if there is a reason to; whether there was. */
+  /** Ends the call if it is unwanted or has timed out, and returns whether it has ended. */
   private boolean endsEarly() {
     if (isUnwanted()) {
       return true;
@@ -149,7 +148,7 @@ public final class BlockedCall {
     return timedOut;
   }
 
-  /** The same for the reasons not even to try. */
+  /** Ends the call if it was stopped, or its client is gone or no longer authorized. */
   private boolean isUnwanted() {
     if (stopped || caller.isGone()) {
       end(Optional.empty(), Optional.empty());
@@ -180,7 +179,7 @@ public final class BlockedCall {
     }
   }
 
-  /** After a failure that has changed nothing. Workers end on errors, so an election is none. */
+  /** Retries after a failure without effect. Workers exit on errors, so elections are hidden. */
   private void retry(Throwable failure, Runnable step) {
     if (!isTransient(failure)) {
       fail(failure);
@@ -195,7 +194,7 @@ public final class BlockedCall {
         && !(failure instanceof LevelTooLowException);
   }
 
-  /** One serial, sent until its outcome is known. */
+  /** The take with one serial, resent until its outcome is known. */
   private final class Take {
     private final NodeReceipts receipts = node.receipts();
     private final long serial = receipts.begin(keys());
@@ -245,7 +244,7 @@ public final class BlockedCall {
       }
     }
 
-    /** A pop is as good as not done, since its element goes back. */
+    /** An abandoned pop has no effect, since its element is put back. */
     private void giveUp() {
       receipts.putBack(serial);
       boolean undone = call.effect() == BlockingCall.Effect.POPS;
@@ -256,7 +255,7 @@ public final class BlockedCall {
       }
     }
 
-    /** A pop may outlast its timeout by that time, to get the element that it has popped. */
+    /** A pop is retried past its timeout, up to {@code ASKING_AGAIN}, to get the popped element. */
     private boolean asksAgain() {
       boolean patient = call.effect() == BlockingCall.Effect.POPS && !timedOut;
       return !stopped && !caller.isGone() && (patient || !lastTry.passed());
@@ -279,7 +278,7 @@ public final class BlockedCall {
       whenIdle(BlockedCall.this::attempt);
     }
 
-    /** A call that is busy tells the leader by itself how it goes on. */
+    /** A call that is not idle updates the leader itself when its request ends. */
     private void whenIdle(Runnable step) {
       if (idle.compareAndSet(true, false)) {
         onThread(step);
@@ -315,7 +314,7 @@ public final class BlockedCall {
     caller.executor().execute(() -> guarded(step));
   }
 
-  /** Without a reply the client would wait for ever. */
+  /** Fails the call if {@code step} throws; otherwise the client would wait for ever. */
   private void guarded(Runnable step) {
     try {
       step.run();

@@ -19,8 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A node's part in blocking calls: for its own clients, and as a leader for those of all nodes.
- * Every node has one, with or without a port for Redis. Thread-safe.
+ * A node's service for blocking calls: for its own clients and, as a leader, for those of all
+ * nodes. Every node has one, with or without a port for Redis. Thread-safe.
  */
 public final class Blocking implements PeerService {
   private static final Logger LOG = LoggerFactory.getLogger(Blocking.class);
@@ -140,8 +140,8 @@ public final class Blocking implements PeerService {
   }
 
   /**
-   * Once no client is left: tells the groups which replies were delivered, since the others come
-   * again. Blocks, for {@code grace} and a moment at most.
+   * Reports delivered replies to the groups, which put all other elements back. Call it once no
+   * client is left. Blocks for about {@code grace} plus one second at most.
    */
   public void close(Duration grace) {
     Deadline end = Deadline.after(grace);

@@ -28,13 +28,13 @@ public record BlockingCall(
   /** Most {@linkplain Awaited#bytes memory} for the wait of one call. */
   static final long BYTES_MAX = 8 << 20;
 
-  /** What becomes of that which a call finds. */
+  /** The effect of a call on the data that it finds. */
   public enum Effect {
-    /** It stays where it is. */
+    /** The data stays in place. */
     READS,
-    /** It leaves the store, and goes back unless the client gets it. */
+    /** The data is removed, and put back unless the client gets it. */
     POPS,
-    /** It goes to another list, or becomes pending, whether or not the client hears of it. */
+    /** The data moves to another list or becomes pending, even if the reply is lost. */
     MOVES
   }
 
@@ -83,7 +83,7 @@ public record BlockingCall(
         timeoutMillis);
   }
 
-  /** Whether running it says as much as a {@link #probe}, and writes as little. */
+  /** Whether the command can serve as its own {@link #probe}: a read without a {@code $} ID. */
   boolean isOwnProbe() {
     return effect == Effect.READS
         && !StreamRead.parse(command.invocation().arguments()).hasLatest();
@@ -103,12 +103,12 @@ public record BlockingCall(
             .toList());
   }
 
-  /** The read that says whether it has to wait. */
+  /** The read that tells whether the call has to wait. */
   GenericCommand probe() {
     return internal(InternalCommand.PROBE, command.invocation().arguments(), Set.of());
   }
 
-  /** The write that carries it out and leaves a receipt. */
+  /** The write that executes the call and leaves a receipt. */
   GenericCommand take(ReceiptOwner owner, long serial, boolean woken) {
     InternalCommand.Take take =
         new InternalCommand.Take(owner, serial, woken, command.invocation().arguments());

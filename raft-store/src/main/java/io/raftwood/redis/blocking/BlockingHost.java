@@ -31,7 +31,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * What blocking calls need of their node. Nothing here blocks.
+ * The node's services that blocking calls use. Nothing here blocks.
  *
  * @param silence for how long a node has not reported
  */
@@ -43,7 +43,7 @@ public record BlockingHost(
     PeerTransport transport,
     Function<String, Duration> silence,
     KeyChanges changes) {
-  /** A node that takes longer to answer counts as gone. */
+  /** A node that takes longer to reply counts as gone. */
   static final Duration MESSAGE_TIMEOUT = Duration.ofSeconds(1);
 
   private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(3);
@@ -51,11 +51,11 @@ public record BlockingHost(
   /** The committed changes of keys. */
   @FunctionalInterface
   public interface KeyChanges {
-    /** Tells {@code listener} of them, on any thread, until the result is run. */
+    /** Reports changes to {@code listener}, on any thread, until the result is run. */
     Runnable follow(Listener listener);
   }
 
-  /** Is told of changes that this node's replica shows already. */
+  /** Receives changes that are already visible in this node's replica. */
   public interface Listener {
     /** A key of {@code group} has changed. */
     void changed(String group, int database, Bytes key);
@@ -105,8 +105,8 @@ public record BlockingHost(
   }
 
   /**
-   * Has the group of {@code slot} apply {@code command}, unless it has split since {@code
-   * slotEpoch}; whether it replies that it is done.
+   * Writes {@code command} to the group of {@code slot}, unless it has split since {@code
+   * slotEpoch}. The result says whether the command has finished.
    */
   CompletableFuture<Boolean> write(int slot, int slotEpoch, Invocation command, Executor executor) {
     RequestOptions options =
@@ -125,7 +125,7 @@ public record BlockingHost(
         .thenApply(done -> RedisReplyCodec.decode(done.value()).equals(new RedisReply.Number(1)));
   }
 
-  /** What {@code replica} answers from its own rows; empty if it is stopping. */
+  /** Queries the local {@code replica}; empty if it is stopping. */
   static Optional<RedisReply> read(RaftGroup replica, Invocation query, Executor executor) {
     // A brief query needs no snapshot, for which the tablet would flush its buffered rows.
     return ask(replica, query.inMode(Invocation.Mode.BRIEF), executor)

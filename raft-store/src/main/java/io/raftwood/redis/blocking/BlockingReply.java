@@ -4,7 +4,7 @@ import io.raftwood.redis.RedisReply;
 import java.util.Optional;
 
 /**
- * How a {@link BlockedCall} has ended.
+ * The result of a {@link BlockedCall}.
  *
  * @param reply empty if the connection is to be closed without one
  * @param receipt has to be told what became of the reply
@@ -29,7 +29,7 @@ public record BlockingReply(
       receipts.delivered(serial, revision);
     }
 
-    /** It never will be. */
+    /** The reply will never be delivered. */
     public void putBack() {
       receipts.putBack(serial);
     }

@@ -7,17 +7,20 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
-/** The connection of a {@link BlockedCall}. It is called on its executor, but for that method. */
+/**
+ * The connection of a {@link BlockedCall}. All methods except {@link #executor} run on that
+ * executor.
+ */
 public interface Caller {
   /** Runs tasks on the connection's thread. */
   Executor executor();
 
-  /** Carries out {@code command} within the time limit of a request; see {@code RedisStore}. */
+  /** Executes {@code command} within the time limit of a request; see {@code RedisStore}. */
   CompletableFuture<Replicated<RedisReply>> execute(RedisCommand command);
 
   /** Whether the client has closed the connection, or its own side of it. */
   boolean isGone();
 
-  /** The reply, if the user may no longer make the call. */
+  /** The error reply if the user is no longer authorized for the call. */
   Optional<RedisReply.Error> refusal();
 }

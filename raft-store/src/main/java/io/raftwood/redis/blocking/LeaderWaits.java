@@ -19,14 +19,14 @@ import java.util.function.LongSupplier;
 
 /**
  * The waits of all nodes in the groups that this node leads. They are in memory only: a node whose
- * waits are lost is told so, and sends them again. Confined to the thread {@code blocking}, but for
- * what a listener is told.
+ * waits are lost is told so, and sends them again. Confined to the thread {@code blocking}, except
+ * for the listener methods.
  */
 final class LeaderWaits implements BlockingHost.Listener {
   /** The memory for all waits. */
   static final long BYTES_MAX = 64 << 20;
 
-  /** The waits of a node that has sent nothing for so long are dropped. */
+  /** The waits of a node that has sent nothing for this long are dropped. */
   private static final long SESSION_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   private final BlockingHost host;
@@ -39,7 +39,7 @@ final class LeaderWaits implements BlockingHost.Listener {
 
   private record Group(String name, WaitQueues queues, Map<ReceiptOwner, Session> sessions) {}
 
-  /** What one node has told about one group. */
+  /** One node's waits in one group. */
   private static final class Session {
     final Map<Long, WaitQueues.Wait> waits = new HashMap<>();
     long sequence;
@@ -52,7 +52,7 @@ final class LeaderWaits implements BlockingHost.Listener {
     this.nanos = nanos;
   }
 
-  /** What the waits take; from any thread. */
+  /** The memory used by all waits. Thread-safe. */
   long bytes() {
     return bytes;
   }
@@ -160,7 +160,7 @@ final class LeaderWaits implements BlockingHost.Listener {
     byNode.forEach((owner, ids) -> send(group, owner, ids));
   }
 
-  /** If the replica cannot say, a wake in vain is better than none. */
+  /** Assumes 1 if the query fails: a spurious wake-up is better than a missed one. */
   private long available(Group group, Awaited awaited) {
     return host.replicas()
         .find(group.name())

@@ -27,20 +27,20 @@ final class NodeReceipts {
   private final ReceiptOwner self;
   private final Executor thread;
 
-  /** By serial. */
+  /** The unsettled takes, by serial. */
   private final NavigableMap<Long, Take> open = new TreeMap<>();
 
-  /** Those of which a copy may still be on its way, and has to be fenced off by the floor. */
+  /** Takes of which a copy may still be in flight, and has to be fenced off by the floor. */
   private final NavigableMap<Long, Take> inDoubt = new TreeMap<>();
 
-  /** The groups that have not answered yet. */
+  /** The groups with a settle command in flight. */
   private final Set<String> sending = new HashSet<>();
 
   private long nextSerial = 1;
 
-  /** If a split parts its keys, any of their groups may have its receipt. */
+  /** A sent take. If a split separates its keys, any of their groups may have its receipt. */
   private static final class Take {
-    /** Those whose groups have not been told yet. */
+    /** The keys whose groups have not been told the outcome yet. */
     private List<Bytes> keys;
 
     private OptionalLong outcome = OptionalLong.empty();
@@ -53,7 +53,7 @@ final class NodeReceipts {
       return keys.stream().anyMatch(owned);
     }
 
-    /** The group that has the {@code owned} keys was told; whether it was the last. */
+    /** Notes that the group of the {@code owned} keys was told; true if it was the last. */
     boolean told(Predicate<Bytes> owned) {
       keys = keys.stream().filter(owned.negate()).toList();
       return keys.isEmpty();
@@ -150,7 +150,7 @@ final class NodeReceipts {
     return Optional.of(new InternalCommand.Settle(self, floor, outcomes));
   }
 
-  /** What has failed, which leaves {@code finished} null, is sent again at the next tick. */
+  /** {@code finished} is null after a failure; the command is then resent at the next tick. */
   private void replied(
       String group, Predicate<Bytes> owned, InternalCommand.Settle settle, Boolean finished) {
     synchronized (this) {

@@ -13,14 +13,14 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * The waits of this node's clients in one group, kept known to whichever node leads it. Confined to
- * the thread {@code blocking}.
+ * The waits of this node's clients in one group, kept registered with its current leader. Confined
+ * to the thread {@code blocking}.
  */
 final class NodeWaits {
-  /** An idle node tells the leader so often that its waits are still there. */
+  /** The interval at which an idle node confirms its waits to the leader. */
   private static final long HEARTBEAT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  /** An update takes no further wait once it has so much. */
+  /** The size at which an update takes no further waits. */
   private static final long UPDATE_BYTES = 1 << 20;
 
   private final BlockingHost host;
@@ -45,15 +45,15 @@ final class NodeWaits {
   /** One blocked call. */
   record Wait(long id, long sinceNanos, List<Awaited> awaited, Listener listener) {}
 
-  /** Is told about a wait, on the thread {@code blocking}. */
+  /** Receives the events of a wait, on the thread {@code blocking}. */
   interface Listener {
-    /** It has its place at the leader. */
+    /** The wait is queued at the leader. */
     void queued();
 
-    /** The leader has no memory for it. */
+    /** The leader has no memory for the wait. */
     void refused();
 
-    /** It is its turn. It has to end, or to be {@linkplain #add added} again. */
+    /** The wait's turn has come. It must now end, or be {@linkplain #add added} again. */
     void woken();
   }
 
@@ -66,7 +66,7 @@ final class NodeWaits {
     this.nanos = nanos;
   }
 
-  /** Adds {@code wait}, or says that it goes on after a wake. */
+  /** Adds {@code wait}, or resumes it after a wake-up. */
   void add(Wait wait) {
     waits.put(wait.id(), wait);
     unsent.put(wait.id(), wait);

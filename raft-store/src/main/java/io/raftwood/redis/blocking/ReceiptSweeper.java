@@ -19,9 +19,9 @@ import java.util.concurrent.Executor;
 
 /**
  * In the groups that this node leads, removes the receipts of nodes that have restarted, were
- * removed or are silent. What it fails to do, it does the next time. Has no state.
+ * removed or are silent. A failed removal is retried in the next sweep. Stateless.
  *
- * @param putsBack whether their elements go back; nobody knows if clients got them
+ * @param putsBack whether their elements are put back, although clients may have got them
  */
 record ReceiptSweeper(BlockingHost host, Executor thread, boolean putsBack) {
   static final Duration SILENCE = Duration.ofSeconds(30);
@@ -84,9 +84,7 @@ record ReceiptSweeper(BlockingHost host, Executor thread, boolean putsBack) {
     return host.silence().apply(owner.node()).compareTo(SILENCE) >= 0;
   }
 
-  /**
-   * Never forwarded: a deposed leader hears from nobody, and must not have the new one believe it.
-   */
+  /** Never forwarded: to a deposed leader all nodes seem silent, so its verdict must not count. */
   private void reclaim(KvGroups.Group group, ReceiptOwner owner, boolean ended) {
     Invocation reclaim =
         InternalCommand.RECLAIM.with(new InternalCommand.Reclaim(owner, putsBack, ended), 0);

@@ -47,7 +47,7 @@ sealed interface WaitMessage {
    *
    * @param sequence one more than that of the last update
    * @param first whether the leader is to forget what the node has told it before
-   * @param waiting new waits, and those that were woken in vain
+   * @param waiting new waits, and woken ones that found nothing
    */
   record Update(
       ReceiptOwner owner,
@@ -75,7 +75,7 @@ sealed interface WaitMessage {
             1, f -> new Verdict(f.flag(Verdict::accepted), f.list(Verdict::refused, ID)));
   }
 
-  /** From the leader: it is the turn of these waits. The reply is that to {@link WhichStart}. */
+  /** From the leader: wakes these waits. The reply is the receiver's {@link ReceiptOwner}. */
   record Wake(long start, String group, List<Long> ids) implements WaitMessage {}
 
   /** From a leader that has receipts of the node. The reply is its {@link ReceiptOwner}. */

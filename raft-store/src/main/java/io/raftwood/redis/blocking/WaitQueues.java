@@ -22,8 +22,8 @@ import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 
 /**
- * The waits on the keys of one group, in the order of their arrival, as its leader keeps them. For
- * one thread, but for {@link #touch}.
+ * The waits on the keys of one group, in the order of their arrival, as its leader keeps them.
+ * Single-threaded, except for {@link #touch}.
  */
 final class WaitQueues {
   /**
@@ -32,7 +32,7 @@ final class WaitQueues {
    */
   static final int BACKLOG = 16;
 
-  /** A wait that was woken so long ago no longer holds up those behind it. */
+  /** The timeout after which a woken wait no longer holds up the waits behind it. */
   static final long TURN_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private static final Comparator<Place> ORDER =
@@ -48,12 +48,12 @@ final class WaitQueues {
   /** The queues to look at, though their keys may not have changed. */
   private Set<Awaited> stirred = new LinkedHashSet<>();
 
-  /** Those whose turn it is, with its beginning; the oldest first. */
+  /** The woken waits with their wake-up times, oldest first. */
   private final Map<Wait, Long> turns = new LinkedHashMap<>();
 
   private long added;
 
-  /** Has an order for the same reason as {@link Awaited}. */
+  /** Comparable for the same reason as {@link Awaited}. */
   private record Name(int database, Bytes key) implements Comparable<Name> {
     static Name of(Awaited awaited) {
       return new Name(awaited.database(), awaited.key());
@@ -68,7 +68,7 @@ final class WaitQueues {
   /**
    * A wait in one queue.
    *
-   * @param after the ID that an entry has to follow; the same for all who wait for anything else
+   * @param after the ID that an entry has to follow; constant for other kinds of waits
    */
   private record Place(Wait call, Awaited awaited, StreamId after) {
     static Place of(Wait wait, Awaited awaited) {
@@ -82,7 +82,7 @@ final class WaitQueues {
     return awaited.kind() == Awaited.Kind.ENTRY;
   }
 
-  /** All who read a stream without a group share one queue, whatever their IDs. */
+  /** Readers of a stream without a consumer group share one queue, whatever their IDs. */
   private static Awaited queueOf(Awaited awaited) {
     return isEntry(awaited)
         ? new Awaited(awaited.database(), awaited.key(), awaited.kind(), Bytes.EMPTY)
@@ -140,7 +140,7 @@ final class WaitQueues {
     stirQueues(wait);
   }
 
-  /** Notes that a key has changed; whether anybody waits on it. From any thread. */
+  /** Marks a key as changed, and returns whether it has waits. Thread-safe. */
   boolean touch(int database, Bytes key) {
     Name name = new Name(database, key);
     boolean waited = queues.containsKey(name);
@@ -150,7 +150,7 @@ final class WaitQueues {
     return waited;
   }
 
-  /** The same for all keys. */
+  /** Marks all keys as changed. */
   void touchAll() {
     touched.addAll(queues.keySet());
   }
@@ -190,7 +190,7 @@ final class WaitQueues {
     return woken;
   }
 
-  /** If no entry follows an ID, none follows a later one: so only one question is in vain. */
+  /** If no entry follows an ID, none follows a later one, so the first miss ends the loop. */
   private static void wakeReaders(
       Set<Place> queue, ToLongFunction<Awaited> available, Consumer<Wait> wake) {
     Optional<StreamId> followed = Optional.empty();

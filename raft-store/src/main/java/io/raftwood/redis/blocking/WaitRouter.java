@@ -27,10 +27,10 @@ final class WaitRouter {
   }
 
   /**
-   * Adds {@code wait}, or says that it goes on after a wake.
+   * Adds {@code wait}, or resumes it after a wake-up.
    *
-   * @param keys all of its call. If a split has parted them, it is woken, and refused as a new call
-   *     is
+   * @param keys all keys of the call. If a split has separated them, the call is woken and then
+   *     refused like a new one
    */
   void add(NodeWaits.Wait wait, List<Bytes> keys) {
     Optional<String> group = host.groupOf(keys);

@@ -12,17 +12,14 @@ public final class AllowanceCodec {
 
   private AllowanceCodec() {}
 
-  /** {@code command} with the mark. */
   public static Bytes mark(Bytes command) {
     return MARK.concat(command);
   }
 
-  /** Whether {@code command} has the mark. */
   public static boolean isMarked(Bytes command) {
     return RedisFields.tagOf(command) == TAG;
   }
 
-  /** {@code command} without the mark, if it has one. */
   public static Bytes unmarked(Bytes command) {
     return isMarked(command) ? command.slice(MARK.length()) : command;
   }

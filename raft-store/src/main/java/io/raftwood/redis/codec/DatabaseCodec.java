@@ -22,9 +22,9 @@ public final class DatabaseCodec {
   private DatabaseCodec() {}
 
   /**
-   * A payload as it is for database 0, and the database that it is meant for.
+   * A database number with the payload to run in it, encoded as for database 0.
    *
-   * @param family that of Redis; for a query also that of records
+   * @param family the Redis family or, for a query, the family of records
    */
   public record Wrapped(int database, int family, Bytes payload) {}
 
@@ -33,7 +33,7 @@ public final class DatabaseCodec {
     return RedisFields.tagOf(payload) == WRAPPED;
   }
 
-  /** A payload of the family of Redis that has {@code payload} run in {@code database}. */
+  /** Wraps {@code payload} in a Redis payload that runs it in {@code database}. */
   public static Bytes wrap(int database, int family, Bytes payload) {
     RedisFields.require(isValid(database, family), "database or family");
     return Bytes.of(RedisFields.FORMAT, WRAPPED, database, family).concat(payload);
@@ -46,7 +46,7 @@ public final class DatabaseCodec {
         : Optional.empty();
   }
 
-  /** As {@link RedisReadCodec#isLong}, for a query of any database. */
+  /** Like {@link RedisReadCodec#isLong}, for a query of any database. */
   public static boolean isLong(Bytes query) {
     return unwrap(query)
         .map(
@@ -57,7 +57,7 @@ public final class DatabaseCodec {
         .orElseGet(() -> query.equals(SIZES) || RedisReadCodec.isLong(query));
   }
 
-  /** As {@link RedisReadCodec#readsMoreThanItReplies}, for a query of any database. */
+  /** Like {@link RedisReadCodec#readsMoreThanItReplies}, for a query of any database. */
   public static boolean readsMoreThanItReplies(Bytes query) {
     return unwrap(query)
         .map(

@@ -32,7 +32,6 @@ public final class InvocationCodec {
     return payload.length() > MODE_OFFSET && payload.at(MODE_OFFSET) == mode.ordinal();
   }
 
-  /** Encodes an invocation. */
   public static Bytes encode(Invocation invocation) {
     List<Bytes> arguments = invocation.arguments();
     ByteWriter writer =
@@ -53,13 +52,13 @@ public final class InvocationCodec {
   /**
    * Decodes an invocation.
    *
-   * @throws MalformedBytesException when {@code payload} is none; nothing else is thrown
+   * @throws MalformedBytesException when {@code payload} is malformed; nothing else is thrown
    */
   public static Invocation decode(Bytes payload) {
     return decode(payload, Integer.MAX_VALUE);
   }
 
-  /** The same with only the first two arguments, which name the command. */
+  /** Like {@link #decode(Bytes)}, but reads only the first two arguments: the command's name. */
   public static Invocation decodeName(Bytes payload) {
     return decode(payload, 2);
   }

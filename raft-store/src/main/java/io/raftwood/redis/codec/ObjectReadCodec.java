@@ -22,10 +22,10 @@ import java.util.Optional;
 
 /** The part of {@link RedisReadCodec} that is about {@link ObjectRead}. */
 final class ObjectReadCodec {
-  /** All tags from here on are of objects. */
+  /** The first tag of queries on objects. */
   static final int TAGS_FROM = 16;
 
-  /** Behind the tags of this class. */
+  /** The exclusive end of this class's tags. */
   static final int TAGS_TO = 48;
 
   private static final int GET_FIELDS = 16;

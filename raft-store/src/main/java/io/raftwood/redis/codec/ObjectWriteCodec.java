@@ -22,10 +22,10 @@ import java.util.List;
  * The part of {@link RedisWriteCodec} that is about {@link ObjectWrite}. The first key comes first.
  */
 final class ObjectWriteCodec {
-  /** All tags from here on are of objects. */
+  /** The first tag of commands on objects. */
   static final int TAGS_FROM = 16;
 
-  /** Behind the tags of this class. */
+  /** The exclusive end of this class's tags. */
   static final int TAGS_TO = 48;
 
   private static final int SET_FIELDS = 16;

@@ -20,14 +20,14 @@ final class RedisFields {
   /** The format that is written, and the only one that is read. */
   static final int FORMAT = 1;
 
-  /** What is there beside names and values, at most. */
+  /** An upper bound on a payload's bytes other than names and values. */
   private static final int SPARE_BYTES = 32;
 
   private static final Expiry.Rule[] RULES = Expiry.Rule.values();
 
   private RedisFields() {}
 
-  /** A writer with room for so many bytes of names and values, at format and tag. */
+  /** A writer with capacity for {@code bytes} of names and values, after format and tag. */
   static ByteWriter start(int tag, int bytes) {
     return new ByteWriter(bytes + SPARE_BYTES).u8(FORMAT).u8(tag);
   }
@@ -41,7 +41,7 @@ final class RedisFields {
     return reader.u8();
   }
 
-  /** The tag of {@code bytes}, or one that nothing has. */
+  /** The tag of {@code bytes}; 0, which is unused, if the format is unknown. */
   static int tagOf(Bytes bytes) {
     return bytes.length() < 2 || bytes.at(0) != FORMAT ? 0 : bytes.at(1);
   }
@@ -70,12 +70,12 @@ final class RedisFields {
     return writer;
   }
 
-  /** What {@code arguments} need, each with its length. */
+  /** The encoded size of {@code arguments}, including their length prefixes. */
   static long bytes(List<Bytes> arguments) {
     return arguments.stream().mapToLong(ByteWriter::sizedLength).sum();
   }
 
-  /** Refuses none, and more keys or elements than a command may have. */
+  /** Rejects a count of 0, or of more keys or elements than a command may have. */
   static void requireCount(int count) {
     require(count > 0 && count <= RedisLimits.KEYS_MAX, "number of keys or elements");
   }
@@ -127,7 +127,7 @@ final class RedisFields {
     return elements;
   }
 
-  /** Commands on lists and streams have no records. */
+  /** Rejects lists and streams, whose commands are all generic. */
   static ObjectType readType(ByteReader reader) {
     ObjectType type = readAnyType(reader);
     if (type.isSequence()) {
@@ -209,7 +209,7 @@ final class RedisFields {
     return number;
   }
 
-  /** Refuses what must not be encoded: in the log it would stop every node. */
+  /** Rejects a field that must not be encoded: in the log it would stop every node. */
   static void require(boolean condition, String what) {
     if (!condition) {
       throw new IllegalArgumentException(what + " is out of bounds");

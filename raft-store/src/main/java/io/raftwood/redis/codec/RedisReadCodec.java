@@ -27,7 +27,7 @@ public final class RedisReadCodec {
   private static final int INSPECT = 5;
   private static final int IF_SHORT = 6;
 
-  /** More keys are no short work for a thread that others need. */
+  /** Reading more keys is too slow for an I/O thread. */
   private static final int SHORT_KEYS_MAX = 64;
 
   private static final Trait[] TRAITS = Trait.values();
@@ -47,7 +47,7 @@ public final class RedisReadCodec {
   /**
    * Decodes a query.
    *
-   * @throws MalformedBytesException when {@code bytes} are none; nothing else is thrown
+   * @throws MalformedBytesException when {@code bytes} are malformed; nothing else is thrown
    */
   public static RedisRead decode(Bytes bytes) {
     ByteReader reader = new ByteReader(bytes);
@@ -67,7 +67,7 @@ public final class RedisReadCodec {
     return RedisFields.tagOf(bytes) >= IF_SHORT;
   }
 
-  /** Whether {@code bytes} are about so much that the answer takes its time. */
+  /** Whether the query {@code bytes} may be too slow for an I/O thread. */
   public static boolean isLong(Bytes bytes) {
     if (InvocationCodec.isInvocation(bytes)) {
       return !InvocationCodec.isInMode(bytes, Invocation.Mode.BRIEF);
@@ -168,7 +168,7 @@ public final class RedisReadCodec {
       throw new IllegalArgumentException("no bytes for " + query);
     }
 
-    /** Behind the tag stands the query that it is about, without its format. */
+    /** The tag is followed by the wrapped query, without its format byte. */
     @Override
     public ByteWriter ifShort(RedisRead.IfShort query) {
       Bytes read = ofObjects(query.read()).toBytes();

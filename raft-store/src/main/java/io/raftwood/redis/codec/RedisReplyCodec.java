@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Results and answers of family {@link RedisCommand#FAMILY}, format 1, byte by byte in {@code
+ * Command and query results of family {@link RedisCommand#FAMILY}, format 1, byte by byte in {@code
  * docs/internals/formats}. Pure functions; thread-safe. Tags are never reused.
  */
 public final class RedisReplyCodec {
@@ -34,13 +34,12 @@ public final class RedisReplyCodec {
 
   private RedisReplyCodec() {}
 
-  /** Encodes a reply. */
   public static Bytes encode(RedisReply reply) {
     ByteWriter writer = new ByteWriter(1 + length(reply)).u8(RedisFields.FORMAT);
     return reply.dispatch(new Encoder(writer)).toBytes();
   }
 
-  /** The encoded length, exact but for texts: else a long reply is copied once more at the end. */
+  /** The encoded size, exact except for texts. Presizing saves a copy of a large reply. */
   public static int length(RedisReply reply) {
     if (reply instanceof RedisReply.Bulk bulk) {
       return 1 + ByteWriter.sizedLength(bulk.value());
@@ -63,7 +62,7 @@ public final class RedisReplyCodec {
   /**
    * Decodes a reply.
    *
-   * @throws MalformedBytesException when {@code bytes} are none; nothing else is thrown
+   * @throws MalformedBytesException when {@code bytes} are malformed; nothing else is thrown
    */
   public static RedisReply decode(Bytes bytes) {
     ByteReader reader = new ByteReader(bytes);
@@ -76,7 +75,7 @@ public final class RedisReplyCodec {
     if (depthLeft == 0) {
       throw new MalformedBytesException("arrays within more than " + DEPTH_MAX + " others");
     }
-    // Each has a byte at least.
+    // Each element has at least one byte.
     int count = reader.count(reader.remaining());
     List<RedisReply> replies = new ArrayList<>(count);
     for (int i = 0; i < count; i++) {

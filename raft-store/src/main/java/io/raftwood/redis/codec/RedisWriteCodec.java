@@ -102,7 +102,7 @@ public final class RedisWriteCodec {
     return RedisFields.tagOf(bytes) >= ObjectWriteCodec.TAGS_FROM;
   }
 
-  /** The first key of {@code bytes}, if that is easily told. */
+  /** The first key of {@code bytes}, if it directly follows the tag. */
   public static Optional<Bytes> firstKey(Bytes bytes) {
     int tag = RedisFields.tagOf(bytes);
     if (tag == 0

@@ -19,7 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** What commands and queries about sorted sets share, as {@link RedisFields}. */
+/** The fields that sorted-set commands and queries share; see {@link RedisFields}. */
 final class SortedSetFields {
   private static final int BY_RANK = 0;
   private static final int BY_SCORE = 1;

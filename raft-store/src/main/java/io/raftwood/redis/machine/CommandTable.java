@@ -46,8 +46,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * All commands on data. The port parses requests by it, replicas run generic commands by it, and
- * scripts find in it what they may call. A subcommand has the name {@code command|subcommand}.
+ * The table of all Redis data commands. The port parses requests by it, replicas run generic
+ * commands by it, and scripts find in it what they may call. A subcommand has the name {@code
+ * command|subcommand}.
  */
 public final class CommandTable {
   private static final Map<String, CommandSpec> BY_NAME =
@@ -75,7 +76,7 @@ public final class CommandTable {
           .flatMap(List::stream)
           .collect(Collectors.toUnmodifiableMap(spec -> spec.form().name(), Function.identity()));
 
-  /** Apart from the others, so that neither clients nor scripts find them. */
+  /** Kept separate, so that neither clients nor scripts can call these commands. */
   private static final Map<String, CommandSpec> INTERNAL =
       Stream.concat(ReceiptCommands.ALL.stream(), WaitQueries.ALL.stream())
           .collect(Collectors.toUnmodifiableMap(spec -> spec.form().name(), Function.identity()));
@@ -122,13 +123,15 @@ public final class CommandTable {
    * The command that {@code arguments} ask for in database 0; empty if the table does not have it.
    *
    * @param arguments the name first, in any case
-   * @throws io.raftwood.redis.RedisSyntaxException when they do not fit; it has the reply
+   * @throws io.raftwood.redis.RedisSyntaxException when the arguments are invalid; it has the reply
    */
   public static Optional<RedisCommand> parse(List<Bytes> arguments) {
     return parse(Arguments.lower(arguments.get(0)), arguments, 0);
   }
 
-  /** The same in {@code database}, for a caller that has the name in lower case already. */
+  /**
+   * Like {@link #parse(List)}, but in {@code database}, with {@code name} already in lower case.
+   */
   public static Optional<RedisCommand> parse(String name, List<Bytes> arguments, int database) {
     return find(name, arguments)
         .map(
@@ -150,12 +153,12 @@ public final class CommandTable {
         && BY_NAME.get(form.name()).flags().contains(CommandFlag.OPTIONAL_DESTINATION);
   }
 
-  /** The source of such a command, and its destination if {@code arguments} have one. */
+  /** The source key of a command with an optional destination, and that key if it is given. */
   public static List<Bytes> sourceAndDestination(List<Bytes> arguments) {
     return find(arguments).orElseThrow().keyFinder().apply(arguments);
   }
 
-  /** The entry for what a node has sent to a replica. */
+  /** Finds a command that a node has sent to a replica, including internal ones. */
   static Optional<CommandSpec> findSent(List<Bytes> arguments) {
     String name = Arguments.lower(arguments.get(0));
     return find(name, arguments).or(() -> Optional.ofNullable(INTERNAL.get(name)));

@@ -50,7 +50,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Applies the commands of Redis' clients and answers their queries. Stateless. */
+/** The state machine of Redis commands and queries. Stateless. */
 public final class RedisMachine implements TransactionalMachine {
   /** Deletes the foreign receipts after a split. Scripts stay on both sides. */
   public static final RowSweep TRIM = StoredReceipts.TRIM;
@@ -62,7 +62,7 @@ public final class RedisMachine implements TransactionalMachine {
 
   private final BiConsumer<String, SlotSpan> crossings;
 
-  /** A machine that nobody observes. */
+  /** A machine that does not report slot spans. */
   public RedisMachine() {
     this((name, span) -> {});
   }
@@ -80,8 +80,8 @@ public final class RedisMachine implements TransactionalMachine {
   /**
    * {@inheritDoc}
    *
-   * <p>A command that answers with a value may exceed what a result may have. So it comes as a part
-   * of a transaction, which is undone then.
+   * <p>A reply with a value may exceed the size limit of a result. Such a command is therefore sent
+   * in a transaction, which is undone in that case.
    */
   @Override
   public Bytes apply(ApplyContext context, Bytes command) {
@@ -146,7 +146,7 @@ public final class RedisMachine implements TransactionalMachine {
     }
   }
 
-  /** What is no command for another database is taken as one for database 0. */
+  /** A command without a database wrapper belongs to database 0. */
   private static Wrapped unwrap(Bytes command) {
     return DatabaseCodec.unwrap(command)
         .filter(inner -> inner.family() == RedisCommand.FAMILY)
@@ -272,8 +272,8 @@ public final class RedisMachine implements TransactionalMachine {
   }
 
   /**
-   * What {@code GET} answers for the first of {@code keys}, one after another, until the values
-   * have {@code bytesEnough}. Nothing if the group's level does not know the command.
+   * The {@code GET} replies for a prefix of {@code keys}, ending once the values total {@code
+   * bytesEnough}. Empty if the group's feature level lacks the command.
    */
   public static List<RedisReply> get(QueryContext context, List<Bytes> keys, int bytesEnough) {
     if (context.level() < RedisCommand.LEVEL) {
@@ -301,7 +301,7 @@ public final class RedisMachine implements TransactionalMachine {
     return replyMetered(Databases.in(database, context), true, brief, view -> response(view, read));
   }
 
-  /** Whether it looks at few rows, so that it may be answered twice if they change meanwhile. */
+  /** Whether {@code read} touches so few rows that it can be repeated if they change meanwhile. */
   public static boolean isShort(RedisRead read) {
     if (read instanceof RedisRead.GetMany || read instanceof RedisRead.Exists) {
       return read.keys().size() <= RedisLimits.PINNED_KEYS_MAX;
@@ -311,7 +311,7 @@ public final class RedisMachine implements TransactionalMachine {
   }
 
   /**
-   * Answers within an account of work; a transaction has brought its own.
+   * Evaluates {@code read} under a work limit; inside a transaction, under the transaction's.
    *
    * @param repeatable whether it is short enough to do without a snapshot
    * @param brief whether it has the limit of an I/O thread

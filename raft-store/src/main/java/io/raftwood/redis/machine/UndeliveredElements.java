@@ -20,13 +20,13 @@ import io.raftwood.storage.StorageSnapshot;
 import java.util.Optional;
 
 /**
- * A snapshot as a backup shows it: the elements that receipts hold are in their keys again. Nobody
- * knows whether their clients got them, and no node of a restored cluster could say.
+ * A snapshot for backups, in which the elements held by receipts are back in their keys. Whether
+ * clients got them is unknown, and no node of a restored cluster could tell.
  */
 public final class UndeliveredElements implements StorageSnapshot {
   private final StorageSnapshot stored;
 
-  /** Only read once it is made, but it caches what it reads. */
+  /** Not written after construction, but not thread-safe: it caches reads. */
   private final OverlayBatch rows;
 
   private UndeliveredElements(StorageSnapshot stored, OverlayBatch rows) {
@@ -34,7 +34,7 @@ public final class UndeliveredElements implements StorageSnapshot {
     this.rows = rows;
   }
 
-  /** {@code stored}, which stands at that revision and time, with those elements. Takes it over. */
+  /** Returns {@code stored} with the undelivered elements put back, and takes ownership of it. */
   public static StorageSnapshot putBack(StorageSnapshot stored, long revision, long clockMillis) {
     OverlayBatch rows = new OverlayBatch(stored);
     StoredReceipts.owners(stored)

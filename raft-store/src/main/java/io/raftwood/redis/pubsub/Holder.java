@@ -9,7 +9,7 @@ import io.raftwood.bytes.Layout;
  * @param serial counts the updates of that life, from 1
  */
 public record Holder(String node, long life, long serial) {
-  /** As in commands and rows. */
+  /** The encoding in commands and rows. */
   public static final Layout<Holder> LAYOUT =
       f -> new Holder(f.text(Holder::node), f.varint(Holder::life), f.varint(Holder::serial));
 }

@@ -12,20 +12,20 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 
-/** The messages that Redis makes of events of keys, and who gets them. */
+/** Keyspace notifications: their channels and payloads, and the topics that receive them. */
 public final class KeyspaceNotifications {
-  /** What is on, as {@code notify-keyspace-events} says it. */
+  /** The fixed value of {@code notify-keyspace-events}. */
   public static final String SETTING = "AKE";
 
-  /** The letters that it stands for. */
+  /** {@link #SETTING} with {@code A} expanded to its event classes. */
   public static final String LETTERS = "AKEg$lshzxetd";
 
   private static final Bytes PREFIX = Bytes.utf8("__key");
 
-  /** No channel that names a key begins so. */
+  /** The prefix of keyevent channels, which no keyspace channel has. */
   private static final Bytes OF_EVENTS = Bytes.utf8("__keye");
 
-  /** What one pattern may take to show that it matches no channel of some events. */
+  /** The step limit for proving that a pattern matches no channel of the given events. */
   private static final int STEPS_MAX = 1 << 14;
 
   private KeyspaceNotifications() {}

@@ -29,32 +29,30 @@ final class Membership {
     return topic;
   }
 
-  /** Completes when all groups have applied its beginning; after {@link #leave}, its end. */
+  /** Completes when all groups have applied the subscription; after {@link #leave}, its end. */
   CompletableFuture<Void> applied() {
     return applied;
   }
 
-  /** The next update that has it ends it. */
+  /** Marks the subscription to be ended by the next update that includes it. */
   void leave() {
     applied = new CompletableFuture<>();
   }
 
-  /** It gets no more messages, although its end is not applied yet. */
+  /** Stops delivery before the end of the subscription is applied. */
   void mute() {
     muted = true;
   }
 
-  /** Whether an update has begun it. */
   boolean hasBegun() {
     return from != NEVER;
   }
 
-  /** Whether an update has ended it. */
   boolean hasEnded() {
     return until != NEVER;
   }
 
-  /** The update {@code serial} begins it, or else ends it. */
+  /** Records that update {@code serial} begins the subscription or, if it has begun, ends it. */
   void changeAt(long serial) {
     if (hasBegun()) {
       until = serial;
@@ -63,7 +61,7 @@ final class Membership {
     }
   }
 
-  /** Whether it gets a message that follows the update {@code serial} in its group. */
+  /** Whether the subscription gets a message that follows update {@code serial} in its group. */
   boolean isActiveAfter(long serial) {
     return from <= serial && serial < until && !muted;
   }

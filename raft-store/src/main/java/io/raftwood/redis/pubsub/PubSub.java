@@ -38,7 +38,7 @@ import java.util.stream.Stream;
  * no method blocks.
  */
 public final class PubSub {
-  /** An update ends with the subscription that takes it beyond this. */
+  /** The size at which an update takes no further subscriptions. */
   private static final int UPDATE_BYTES = 512 << 10;
 
   private final Node node;
@@ -52,14 +52,14 @@ public final class PubSub {
   private final Map<Reason, Long> closed = new EnumMap<>(Reason.class);
   private Optional<Registration> registration = Optional.empty();
 
-  /** What the update that is under way has. */
+  /** The subscriptions of the update in flight. */
   private Optional<Map<Membership, CompletableFuture<Void>>> sent = Optional.empty();
 
   private long serial;
   private long delivered;
 
   /**
-   * What it needs of its node.
+   * The node's services that pub/sub uses.
    *
    * @param life as in {@link Holder}
    * @param timer for short tasks
@@ -74,7 +74,7 @@ public final class PubSub {
 
   /** Why the node has closed a subscriber. */
   public enum Reason {
-    /** Too many messages were waiting for it. */
+    /** The subscriber's backlog was too large. */
     SLOW,
     /** One of its patterns took too long to match. */
     PATTERN,
@@ -85,7 +85,7 @@ public final class PubSub {
   }
 
   /**
-   * Figures of this node.
+   * The pub/sub statistics of this node.
    *
    * @param subscribers that have a subscription
    * @param topics how many different ones they have, by kind
@@ -100,13 +100,12 @@ public final class PubSub {
       long delivered,
       Map<Reason, Long> closed) {}
 
-  /** Without subscribers. */
   public PubSub(Node node) {
     this.node = node;
     Stream.of(Reason.values()).forEach(reason -> closed.put(reason, 0L));
   }
 
-  /** Has an account told the bytes that are taken and given back; before the first use. */
+  /** Reports memory use to an external budget. Call it before the first subscription. */
   public void accountIn(LongConsumer take, LongConsumer giveBack) {
     memory.accountIn(bytes -> (bytes < 0 ? giveBack : take).accept(Math.abs(bytes)));
   }
@@ -122,7 +121,6 @@ public final class PubSub {
     return new Subscriber(this, wake, ended);
   }
 
-  /** As they are now. */
   public synchronized Figures figures() {
     Map<Topic.Kind, Integer> topics = new EnumMap<>(Topic.Kind.class);
     for (Topic.Kind kind : Topic.Kind.values()) {
@@ -201,7 +199,7 @@ public final class PubSub {
     return applied;
   }
 
-  /** Returns whether an update has to end it. */
+  /** Removes a subscription, and returns whether an update has to end it. */
   private boolean leave(Membership member) {
     if (!member.subscriber().memberships().remove(member.topic(), member)) {
       return false;
@@ -272,7 +270,7 @@ public final class PubSub {
     registration.get().send(serial, List.copyOf(counts.values()));
   }
 
-  /** All groups have applied the update that was under way. */
+  /** All groups have applied the update in flight. */
   void applied() {
     Map<Membership, CompletableFuture<Void>> members = sent.orElseThrow();
     sent = Optional.empty();
@@ -298,13 +296,16 @@ public final class PubSub {
     }
   }
 
-  /** Closes all who have a subscription, and has the groups forget them. */
+  /** Closes all subscribers that have a subscription, and has the groups forget them. */
   void closeAll(Reason reason) {
     abandon(reason, unavailable());
     send();
   }
 
-  /** Closes all who may have been due a notification of an event with one of {@code names}. */
+  /**
+   * Closes all subscribers that may have been due a notification of an event with one of {@code
+   * names}.
+   */
   void missedKeyEvents(Set<EventName> names) {
     index
         .members(KeyspaceNotifications.mayHear(names))

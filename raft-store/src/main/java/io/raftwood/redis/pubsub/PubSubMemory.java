@@ -4,20 +4,20 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
 
-/** What a node's subscriptions and undelivered messages take of the heap. Thread-safe. */
+/** The heap accounting of a node's subscriptions and undelivered messages. Thread-safe. */
 final class PubSubMemory {
   /** For about 100,000 subscriptions. */
   static final long SUBSCRIPTIONS_BYTES_MAX = 48 << 20;
 
-  /** For the messages that wait, whatever the number of subscribers that they wait for. */
+  /** The limit on undelivered messages, each counted once however many subscribers it has. */
   static final long BACKLOG_BYTES_MAX = 64 << 20;
 
-  /** What a message takes for each topic, beside its channel and payload. */
+  /** A message's overhead per topic, in addition to its channel and payload. */
   private static final int MESSAGE_OVERHEAD = 128;
 
   private static final int SUBSCRIPTION_OVERHEAD = 448;
 
-  /** What a message takes in the queue of one subscriber. */
+  /** A message's overhead in the queue of one subscriber. */
   private static final int PLACE_BYTES = 8;
 
   private final AtomicLong subscriptions = new AtomicLong();
@@ -29,18 +29,18 @@ final class PubSubMemory {
     private final AtomicInteger holders = new AtomicInteger(1);
     private long bytes;
 
-    /** Held by its maker, who has yet to find the receivers. */
+    /** Starts with one reference, which the dispatcher holds while it finds the receivers. */
     Share(long length, int topics) {
       bytes = length + (long) topics * MESSAGE_OVERHEAD;
     }
 
-    /** Another receiver holds it. */
+    /** Adds a receiver's reference. */
     void hold() {
       holders.incrementAndGet();
       bytes += PLACE_BYTES;
     }
 
-    /** All receivers are found: the maker lets go. */
+    /** Charges the backlog and drops the dispatcher's reference, once all receivers are found. */
     void seal() {
       add(backlog, bytes);
       release();

@@ -27,9 +27,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
- * An unbroken span in which the groups know this node's subscriptions, and the node reads their
- * messages. It sends one update at a time to all groups, until it meets it among their messages.
- * Guarded by the lock of {@link PubSub}.
+ * A continuous registration of this node's subscriptions in all groups, during which the node reads
+ * their messages. It sends one update at a time, and waits until that appears among the messages of
+ * every group. Guarded by the lock of {@link PubSub}.
  */
 final class Registration {
   private static final Duration ATTEMPT = Duration.ofSeconds(3);
@@ -40,12 +40,12 @@ final class Registration {
 
   private final Holder first;
 
-  /** By group: the last update that was met, and the place behind the last event. */
+  /** By group: the last update seen, and the position after the last event. */
   private final Map<String, Long> met = new HashMap<>();
 
   private final Map<String, ChangePosition> places = new HashMap<>();
 
-  /** Those that were there at the first update, and those that the feed has shown since. */
+  /** The groups at the first update, and the children that the feed has reported since. */
   private final Set<String> groups = new HashSet<>();
 
   private Reader reader;
@@ -82,7 +82,7 @@ final class Registration {
 
   /**
    * A group that has split gets no update until its child is among {@link #groups}. So the child
-   * has exactly those that were met in the parent by then.
+   * has exactly the updates that were seen in the parent by then.
    */
   private void send(String group, long serial) {
     int slotEpoch = node.groups().slotEpoch();
@@ -125,8 +125,8 @@ final class Registration {
   }
 
   /**
-   * Reads the events of keys from now on, or no longer. They begin only after an update was
-   * applied: then the places are recent in all groups, however long there has been no message.
+   * Starts or stops reading key events. They start only after an update was applied, when the
+   * positions in all groups are recent even if there has been no message for long.
    */
   void readKeyEvents(boolean wanted) {
     if (wanted != reader.withKeyEvents) {
@@ -169,7 +169,7 @@ final class Registration {
     }
   }
 
-  /** One use of the feed; what it is handed after it was closed is read again, or not needed. */
+  /** One subscription to the feed. Events after its close are read again, or not needed. */
   private final class Reader implements EventFeed.Listener {
     private final boolean withKeyEvents;
     private final EventFeed.Following following;
@@ -187,7 +187,7 @@ final class Registration {
     @Override
     public void accept(String group, List<Event> events, ChangePosition next) {
       for (Event event : events) {
-        // For each event, so that I/O threads never wait long.
+        // Locked per event, so that I/O threads never wait long.
         synchronized (owner) {
           if (current) {
             take(group, event);

@@ -16,7 +16,6 @@ public final class StepLimit implements LongConsumer {
     }
   }
 
-  /** Allows {@code limit} steps. */
   public StepLimit(int limit) {
     this.limit = limit;
   }
@@ -29,7 +28,6 @@ public final class StepLimit implements LongConsumer {
     }
   }
 
-  /** The steps so far. */
   public long taken() {
     return taken;
   }

@@ -14,7 +14,7 @@ import java.util.concurrent.CompletableFuture;
  * Its futures complete on another thread, or are complete on return.
  */
 public final class Subscriber implements AutoCloseable {
-  /** A subscriber for which more waits is closed. */
+  /** The backlog size beyond which a subscriber is closed. */
   static final long BACKLOG_BYTES_MAX = 32 << 20;
 
   /** As in Redis, a message counts for its receiver with about the bytes that are sent. */
@@ -24,14 +24,14 @@ public final class Subscriber implements AutoCloseable {
   private final Runnable wake;
   private final Runnable closed;
 
-  /** Guarded by the lock of {@link #node}; all that follows, by this object's. */
+  /** Guarded by the lock of {@link #node}; the fields below, by this object's. */
   private final Map<Topic, Membership> memberships = new TreeMap<>();
 
   private Deque<Waiting> backlog = new ArrayDeque<>(0);
   private long backlogBytes;
   private boolean ended;
 
-  /** A message in the queues of all who have subscribed to its topic. */
+  /** A message in the backlogs of its topic's subscribers. */
   record Waiting(Delivery delivery, PubSubMemory.Share share) {
     long bytes() {
       return delivery.length() + FRAMING_BYTES;
@@ -47,16 +47,16 @@ public final class Subscriber implements AutoCloseable {
   /**
    * Subscribes. Every message that is committed after the future has completed is delivered.
    *
-   * @throws io.raftwood.redis.RedisSyntaxException when a name is too long, or the node has no room
-   *     for the subscriptions
+   * @throws io.raftwood.redis.RedisSyntaxException when a name is too long, or the node has no
+   *     capacity for the subscriptions
    */
   public CompletableFuture<Void> subscribe(Collection<Topic> topics) {
     return node.subscribe(this, topics, Optional.empty());
   }
 
   /**
-   * The same, but if the groups have not applied it within {@code patience}, it is taken back and
-   * fails with a {@link io.raftwood.raft.failure.ReplicationException}.
+   * Like {@link #subscribe(Collection)}, but is undone and fails with a {@code
+   * ReplicationException} unless the groups apply it within {@code patience}.
    */
   public CompletableFuture<Void> subscribe(Collection<Topic> topics, Duration patience) {
     return node.subscribe(this, topics, Optional.of(patience));
@@ -70,12 +70,11 @@ public final class Subscriber implements AutoCloseable {
     return node.unsubscribe(this, topics, patience);
   }
 
-  /** How many messages wait. */
   public synchronized int waiting() {
     return backlog.size();
   }
 
-  /** The next message, which stays. */
+  /** The next message, without removing it. */
   public synchronized Optional<Delivery> peek() {
     return Optional.ofNullable(backlog.peek()).map(Waiting::delivery);
   }
@@ -113,7 +112,7 @@ public final class Subscriber implements AutoCloseable {
     return ended;
   }
 
-  /** Adds a message; false if it is closed, or too much waits already. */
+  /** Queues a message; false if the subscriber is closed or its backlog is full. */
   boolean offer(Waiting waiting) {
     boolean first;
     synchronized (this) {
@@ -131,7 +130,7 @@ public final class Subscriber implements AutoCloseable {
     return true;
   }
 
-  /** Drops what waits; it can subscribe no more. */
+  /** Drops the backlog, and rejects further subscriptions. */
   synchronized void end() {
     ended = true;
     while (!backlog.isEmpty()) {

@@ -14,10 +14,10 @@ public sealed interface SubscriptionCommand {
   /** The family of these commands. */
   int FAMILY = 8;
 
-  /** The {@link io.raftwood.level.FeatureLevel} of groups that have them. */
+  /** The {@link io.raftwood.level.FeatureLevel} of groups that support these commands. */
   int LEVEL = FeatureLevel.RELEASE_1_0;
 
-  /** The channel of those messages. Their payload is the command, without its counts. */
+  /** The channel of the internal messages. Their payload is the command, without its counts. */
   Bytes NOTICES = Bytes.utf8("subscriptions");
 
   /** Byte by byte in {@code docs/internals/formats}. */
@@ -35,14 +35,13 @@ public sealed interface SubscriptionCommand {
           .exhaustive()
           .inFormat(1);
 
-  /** Whose subscriptions change. */
   Holder holder();
 
   /** How many clients of one node have subscribed to a topic. */
   record Count(Topic topic, int subscribers) {
     private static final List<Topic.Kind> KINDS = List.of(Topic.Kind.values());
 
-    /** As in commands and rows. */
+    /** The encoding in commands and rows. */
     public static final Layout<Count> LAYOUT =
         f ->
             new Count(
@@ -59,7 +58,6 @@ public sealed interface SubscriptionCommand {
    *     dropped has no effect
    */
   record Update(Holder holder, boolean first, List<Count> counts) implements SubscriptionCommand {
-    /** Copies the list. */
     public Update {
       counts = List.copyOf(counts);
     }

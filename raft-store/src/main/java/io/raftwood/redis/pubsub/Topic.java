@@ -6,21 +6,20 @@ import io.raftwood.redis.GlobPattern;
 import io.raftwood.redis.RedisSyntaxException;
 import java.util.function.LongConsumer;
 
-/** What one can subscribe to. */
+/** The target of a subscription: a channel, a pattern or a shard channel. */
 public record Topic(Kind kind, Bytes name) implements Comparable<Topic> {
-  /** Room for the notifications of the longest key. */
+  /** Large enough for the keyspace channel of the longest key. */
   public static final int CHANNEL_BYTES_MAX = KvLimits.KEY_BYTES_MAX + 64;
 
-  /** The longest pattern. */
   public static final int PATTERN_BYTES_MAX = 1024;
 
   /** Ordinals are part of the format. */
   public enum Kind {
-    /** What {@code PUBLISH} sends to the name. */
+    /** A channel of {@code PUBLISH}. */
     CHANNEL,
-    /** What it sends to any channel that the name matches. */
+    /** A glob pattern over the channels of {@code PUBLISH}. */
     PATTERN,
-    /** What {@code SPUBLISH} sends to the name. */
+    /** A channel of {@code SPUBLISH}. */
     SHARD
   }
 
@@ -39,7 +38,6 @@ public record Topic(Kind kind, Bytes name) implements Comparable<Topic> {
     return this;
   }
 
-  /** Whether its name is a pattern. */
   public boolean isPattern() {
     return kind == Kind.PATTERN;
   }

@@ -18,16 +18,16 @@ import java.util.function.Predicate;
 
 /** A node's subscriptions by topic. Guarded by the lock of {@link PubSub}. */
 final class TopicIndex {
-  /** Of the node's different patterns together: every message is compared with each. */
+  /** The total size of a node's distinct patterns: every message is matched against each. */
   static final int PATTERNS_BYTES_MAX = 64 << 10;
 
   static final int PATTERN_OVERHEAD = 32;
 
-  // What one pattern may take of one channel. Ordinary ones take a step or two for each byte.
+  // The step limit per pattern and channel. Ordinary patterns take a step or two per byte.
   private static final int STEPS_PER_BYTE = 16;
   private static final int FREE_STEPS = 1024;
 
-  /** What all patterns share of one message: I/O threads wait for the lock meanwhile. */
+  /** The step limit of all patterns for one message: I/O threads wait for the lock meanwhile. */
   private static final int MESSAGE_STEPS_MAX = 1 << 24;
 
   private final PubSubMemory memory;
@@ -42,7 +42,7 @@ final class TopicIndex {
     private final boolean notified;
     private final Set<Membership> members = new LinkedHashSet<>(2);
 
-    /** What the node's last update says. */
+    /** The subscriber count in the node's last update. */
     private int count;
 
     Entry(Topic topic) {
@@ -63,7 +63,7 @@ final class TopicIndex {
     this.memory = memory;
   }
 
-  /** Throws unless there is room for a subscription to each of {@code added}. */
+  /** Throws unless there is capacity for a subscription to each of {@code added}. */
   void requireCapacity(Collection<Topic> added) {
     long bytes = memory.subscriptions();
     long ofPatterns = patternBytes;

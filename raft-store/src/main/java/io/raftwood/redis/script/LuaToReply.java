@@ -95,7 +95,7 @@ final class LuaToReply {
     return truth ? new RedisReply.Number(1) : RedisReply.NIL;
   }
 
-  /** What a table stands for that has one of the special fields. */
+  /** The scalar reply for a table with a special field such as {@code err} or {@code ok}. */
   private Optional<RedisReply> scalar(LuaTable table) {
     if (table.get("err") instanceof String text) {
       return Optional.of(error(line(counted(text))));

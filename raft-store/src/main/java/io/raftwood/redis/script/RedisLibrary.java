@@ -106,7 +106,7 @@ final class RedisLibrary {
     return command;
   }
 
-  /** Whoever may run a script has the roles for all that it can call. */
+  /** A user who may run a script has the roles for every command that it can call. */
   private static Object checkCommand(Arguments arguments) {
     if (!run(arguments).host().knows(command(arguments))) {
       throw failure(arguments, "Invalid command passed to redis.acl_check_cmd()");
@@ -114,7 +114,9 @@ final class RedisLibrary {
     return true;
   }
 
-  /** The first word is the error's code; a single word gets the code {@code ERR}. */
+  /**
+   * The text up to the first space is the error's code; without a space the code is {@code ERR}.
+   */
   private static Object errorReply(Arguments arguments) {
     if (arguments.count() != 1 || !(arguments.get(1) instanceof String given)) {
       return errorTable(arguments, WRONG_ARGUMENTS);

@@ -10,7 +10,6 @@ import java.util.List;
 
 /** Converts the reply of a command to the value that {@code redis.call} returns. */
 record ReplyToLua(Budget budget, boolean resp3) implements RedisReply.Handler<Object> {
-  /** A table with one field. */
   static LuaTable table(Budget budget, String field, Object value) {
     LuaTable table = new LuaTable(budget, 0, 1);
     table.put(field, value);

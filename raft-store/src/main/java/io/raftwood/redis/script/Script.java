@@ -17,23 +17,22 @@ import java.util.Set;
  * @param access what its shebang line declares
  */
 public record Script(Bytes sha, Chunk chunk, Access access) {
-  /** The longest text. */
   public static final int MAX_BYTES = Chunk.MAX_SOURCE_BYTES;
 
   private static final String FLAGS_OPTION = "flags=";
   private static final String NO_WRITES = "no-writes";
 
-  /** The others are about states that a node here does not have, and change nothing. */
+  /** Only {@code no-writes} has an effect; the others concern states that a node does not have. */
   private static final Set<String> FLAGS =
       Set.of(NO_WRITES, "allow-oom", "allow-stale", "no-cluster", "allow-cross-slot-keys");
 
   /** Whether a script says that it writes. */
   public enum Access {
-    /** It has no shebang line. */
+    /** No shebang line. */
     UNDECLARED,
-    /** It has one without the flag {@code no-writes}. */
+    /** A shebang line without the flag {@code no-writes}. */
     WRITES,
-    /** It has that flag. */
+    /** A shebang line with the flag {@code no-writes}. */
     READ_ONLY
   }
 

@@ -36,7 +36,7 @@ public final class ScriptCache {
         add(script);
       }
     } else {
-      // It may be evicted while it runs.
+      // Charged to the run, since the script may be evicted while it runs.
       MemoryMeter.use(weight(script));
     }
     return script;

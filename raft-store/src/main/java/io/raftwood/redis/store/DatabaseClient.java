@@ -18,7 +18,7 @@ import io.raftwood.redis.codec.DatabaseCodec;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** The groups as they are for the listings of one database. */
+/** A view of the groups that directs listings to one database. */
 record DatabaseClient(int database, GroupClient client, KvGroups all)
     implements GroupClient, KvGroups {
 

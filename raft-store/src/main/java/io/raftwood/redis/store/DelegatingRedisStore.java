@@ -13,11 +13,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.LongConsumer;
 
 /**
- * A store that leaves to another whatever it does not override. The defaults of {@link RedisStore}
- * would lose that one's lease reads, and the memory budget of its listings.
+ * A store that forwards to a delegate whatever it does not override. The defaults of {@link
+ * RedisStore} would lose the delegate's lease reads and the memory budget of its listings.
  */
 public interface DelegatingRedisStore extends RedisStore {
-  /** The delegate. */
   RedisStore store();
 
   @Override

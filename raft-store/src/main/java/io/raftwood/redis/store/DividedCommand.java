@@ -36,7 +36,9 @@ final class DividedCommand {
   private boolean maybeApplied;
   private long bytes;
 
-  /** What one group gets, and the {@code positions} of its keys or calls in the whole. */
+  /**
+   * One group's part of the command, and the {@code positions} of its keys or calls in the whole.
+   */
   private record Part(RedisCommand command, List<Integer> positions) {}
 
   private DividedCommand(RedisCommand command, Collection<List<Integer>> byGroup) {

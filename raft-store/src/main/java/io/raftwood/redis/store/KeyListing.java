@@ -28,10 +28,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.LongConsumer;
 
-/** Answers what is asked of the keys of all groups, which are known. Nothing blocks. */
+/** Executes a {@link RedisListing} across all groups, which must be known. Nothing blocks. */
 record KeyListing(
     GroupClient client, KvGroups groups, RequestOptions options, LongConsumer memory) {
-  /** Of so many keys one is chosen. */
+  /** The sample size from which {@code RANDOMKEY} chooses. */
   private static final int CHOICE = 100;
 
   /** Fails as {@link KvGroups#query}. */
@@ -112,7 +112,7 @@ record KeyListing(
     return new Replicated<>(new RedisReply.Number(all), -1, sum.stale() || more.stale());
   }
 
-  /** One of those that follow a random slot; if there are none, of the first ones. */
+  /** A random key from a random slot on, wrapping around to slot 0. */
   private CompletableFuture<Replicated<RedisReply>> anyKey() {
     int slot = ThreadLocalRandom.current().nextInt(Slot.COUNT);
     return anyKey(slot)

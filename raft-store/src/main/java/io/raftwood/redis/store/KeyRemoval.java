@@ -30,8 +30,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
 /**
- * Deletes the keys and objects of all groups, some with each command, so that others are served
- * meanwhile. What is written before the end may stay. For one command.
+ * Deletes the keys and objects of all groups, in batches, so that other clients are served
+ * meanwhile. Keys written meanwhile may remain. For one command.
  */
 final class KeyRemoval {
   private RequestOptions options;
@@ -45,7 +45,7 @@ final class KeyRemoval {
   /** Whether the feature level may know the steps of a flush; else they are plain deletes. */
   private boolean flush = true;
 
-  /** Whether a database is done. */
+  /** Whether at least one database has been cleared. */
   private boolean cleared;
 
   private KeyRemoval(RequestOptions options) {
@@ -100,7 +100,7 @@ final class KeyRemoval {
             .toArray(CompletableFuture[]::new));
   }
 
-  /** Whether it has to be asked again. Below the level of receipts there are none. */
+  /** Returns whether to retry. Below the level of receipts there are none. */
   private CompletableFuture<Boolean> voidReceipts(KvGroups.Group each, Bytes flush) {
     return database
         .client()
@@ -113,7 +113,7 @@ final class KeyRemoval {
                     : CompletableFuture.failedFuture(failure));
   }
 
-  /** Failures mostly say that nothing was done. */
+  /** Reports a partial flush as such, since most failures would claim that nothing was done. */
   private RedisReply unfinished(Throwable thrown) {
     Throwable failure = Futures.cause(thrown);
     if (failure instanceof LevelTooLowException && cleared) {
@@ -146,7 +146,7 @@ final class KeyRemoval {
         .thenApply(done -> walk.hasNext());
   }
 
-  /** Removes names of {@link #group}; false if that has to be asked again. */
+  /** Removes names of {@link #group}; false if that has to be retried. */
   private CompletableFuture<Boolean> remove(List<Bytes> names) {
     if (names.isEmpty()) {
       return CompletableFuture.completedFuture(true);
@@ -168,7 +168,7 @@ final class KeyRemoval {
 
   private CompletableFuture<Boolean> removed(List<Bytes> names, RedisReply reply) {
     if (LimitErrors.is(LimitErrors.WORK, reply)) {
-      // Long values without a summary are read. A single one is never too much.
+      // Large values without a summary are read. A single one is never too much.
       int half = names.size() / 2;
       return remove(names.subList(0, half))
           .thenCompose(
@@ -177,13 +177,12 @@ final class KeyRemoval {
                       ? remove(names.subList(half, names.size()))
                       : CompletableFuture.completedFuture(false));
     }
-    // Else there may have been no room beside others' commands.
+    // Retry if other commands have used up the log entry's budget.
     boolean done = !reply.equals(RedisErrors.CROWDED);
     begun |= done;
     return CompletableFuture.completedFuture(done);
   }
 
-  /** Whether there is more to remove. */
   private boolean goOn(KvResult.Page page) {
     place = page.last();
     return !page.end();

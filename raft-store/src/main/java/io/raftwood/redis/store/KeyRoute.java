@@ -41,7 +41,7 @@ final class KeyRoute implements RoutingKey {
     return all.size();
   }
 
-  /** Those of the group that had all keys; empty if none did. */
+  /** The slots of the group that had all keys; empty if none did. */
   Optional<SlotRange> slots() {
     return slots;
   }
@@ -50,7 +50,7 @@ final class KeyRoute implements RoutingKey {
     return groups.slotEpoch() != slotEpoch;
   }
 
-  /** Whether it is open where the keys belong, because the slot rule is being changed. */
+  /** Whether the keys' slots are undecided, because the slot rule is being changed. */
   boolean awaitsRule() {
     return groups.isRuleChanging()
         && keys.stream().anyMatch(key -> SlotRule.HASH_TAGS.tagOf(key).isPresent());

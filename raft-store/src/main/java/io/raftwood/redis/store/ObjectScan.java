@@ -43,7 +43,7 @@ final class ObjectScan implements MergedPage.Source<Bytes> {
   private boolean stale;
 
   /**
-   * A walk.
+   * Starts a scan.
    *
    * @param slots whose objects are wanted
    * @param type the type that is wanted; empty = all
@@ -65,7 +65,6 @@ final class ObjectScan implements MergedPage.Source<Bytes> {
     return more;
   }
 
-  /** Whether an answer was stale. */
   boolean isStale() {
     return stale;
   }
@@ -80,7 +79,7 @@ final class ObjectScan implements MergedPage.Source<Bytes> {
         });
   }
 
-  /** The same, of some groups only. */
+  /** Like {@link #next}, but reads only {@code shards}. */
   CompletableFuture<List<Bytes>> nextOf(List<Shard> shards) {
     return (shards.size() == 1
             ? read(shards.get(0), Optional.empty())

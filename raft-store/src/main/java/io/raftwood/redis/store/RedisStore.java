@@ -18,12 +18,12 @@ import java.util.function.LongConsumer;
  * The store as Redis' clients see it, on any node. Thread-safe; no method blocks.
  *
  * <p>Futures complete on the options' executor, or are complete on return, and fail with a {@link
- * io.raftwood.raft.failure.ReplicationException} only. What the stored state does not allow is a
- * {@link RedisReply.Error}, not a failure.
+ * io.raftwood.raft.failure.ReplicationException} only. A command that the stored state does not
+ * allow gets a {@link RedisReply.Error}, not a failure.
  */
 public interface RedisStore {
   /**
-   * Carries out a command: a write once it is committed on a majority and applied, a read with the
+   * Executes a command: a write once it is committed on a majority and applied, a read with the
    * consistency that the options ask for.
    *
    * <p>A {@link RedisWrite} or {@link RedisRead} joins the options' bundle. If it fails there with
@@ -34,9 +34,9 @@ public interface RedisStore {
   CompletableFuture<Replicated<RedisReply>> execute(RedisCommand command, RequestOptions options);
 
   /**
-   * As {@link #execute} for a listing, which may collect many names.
+   * Like {@link #execute} for a listing, which may collect many names.
    *
-   * @param memory is told their bytes as they come; what it throws fails the listing
+   * @param memory is told their bytes as they come; an exception from it fails the listing
    */
   default CompletableFuture<Replicated<RedisReply>> list(
       RedisListing listing, RequestOptions options, LongConsumer memory) {
@@ -44,26 +44,26 @@ public interface RedisStore {
   }
 
   /**
-   * What {@code GET} answers for the first of {@code keys}, as far as this node can say on the spot
-   * by its lease: perhaps for none. Each answer is at least as new as the one before.
+   * The {@code GET} replies for a prefix of {@code keys}, possibly empty, that this node can serve
+   * at once under its lease. Each reply is at least as new as the one before.
    */
   default List<RedisReply> getByLease(List<Bytes> keys) {
     return List.of();
   }
 
   /**
-   * The reply to {@code command}, if it is a read of few rows that this node can answer on the spot
-   * by its lease. It is {@link io.raftwood.redis.RedisErrors#LONG} if they turn out to be too many
-   * or long.
+   * The reply to {@code command}, if it is a read of few rows that this node can serve at once
+   * under its lease. It is {@link io.raftwood.redis.RedisErrors#LONG} if they turn out to be too
+   * many or too large.
    */
   default Optional<RedisReply> readByLease(RedisCommand command) {
     return Optional.empty();
   }
 
   /**
-   * Carries out neighbours in a pipeline, reads among them, in one entry of the log.
+   * Executes consecutive commands of a pipeline, including reads, in one entry of the log.
    *
-   * @return their replies; empty if nothing was done, as for keys of several groups or long
+   * @return their replies; empty if nothing was done, as for keys of several groups or large
    *     replies. Fails only if the outcome is unknown
    */
   default CompletableFuture<Optional<List<RedisReply>>> executeRun(
@@ -71,11 +71,11 @@ public interface RedisStore {
     return CompletableFuture.completedFuture(Optional.empty());
   }
 
-  /** Where blocking calls wait; without it they answer at once, as in a transaction. */
+  /** Where blocking calls wait; without it they reply at once, as in a transaction. */
   default Optional<Blocking> blocking() {
     return Optional.empty();
   }
 
-  /** Counts the command {@code name} for those who plan splits, if its keys must share a group. */
+  /** Counts the command {@code name} for split planning, if its keys must share a group. */
   default void countTogether(String name, RedisCommand command) {}
 }

@@ -48,7 +48,7 @@ public final class ReplicatedRedisStore implements RedisStore {
   private static final RedisReply NO_FLUSH =
       RedisReply.Error.of("flushing a database is not allowed here: redis.allow-flush is false");
 
-  /** How often a write is sent if others leave it no room. */
+  /** How often a write is tried if other commands use up its log entry's budget. */
   private static final int ATTEMPTS = 10;
 
   private final GroupClient client;
@@ -62,14 +62,14 @@ public final class ReplicatedRedisStore implements RedisStore {
    * A store that reaches groups through {@code client}.
    *
    * @param groups which slots belong together, and listings
-   * @param mayClear the databases in which {@link RedisListing.Clear} is carried out
+   * @param mayClear the databases in which {@link RedisListing.Clear} is executed
    */
   public ReplicatedRedisStore(GroupClient client, KvGroups groups, IntPredicate mayClear) {
     this(client, groups, mayClear, false, (name, span) -> {});
   }
 
   /**
-   * The same for a node's Redis clients.
+   * A store for a node's Redis clients.
    *
    * @param dividesWrites whether MSET, and MULTI without WATCH, may span groups
    * @param crossings is told of commands that need their keys in one group
@@ -128,7 +128,7 @@ public final class ReplicatedRedisStore implements RedisStore {
       return replied(apart(route.groupCount()));
     }
     if (options.bundle().isPresent()) {
-      // Its parts could not be sent again in their place among the others.
+      // Its parts could not be retried in their order within the bundle.
       return CompletableFuture.failedFuture(new SlotsMovedException("the keys' group"));
     }
     return DividedCommand.of(command, route)
@@ -177,7 +177,7 @@ public final class ReplicatedRedisStore implements RedisStore {
     }
   }
 
-  /** Such commands may be repeated. */
+  /** Sends to every group; such commands are safe to repeat. */
   private CompletableFuture<Replicated<RedisReply>> sendToAll(
       RedisCommand command, RequestOptions options) {
     return groups.groups().stream()
@@ -186,7 +186,7 @@ public final class ReplicatedRedisStore implements RedisStore {
         .orElseGet(ReplicatedRedisStore::withoutMap);
   }
 
-  /** An error of either group; of two arrays of 0 and 1, what both groups have. */
+  /** Merges two groups' replies: an error of either, or the AND of two arrays of 0 and 1. */
   private static Replicated<RedisReply> common(
       Replicated<RedisReply> one, Replicated<RedisReply> other) {
     if (one.value() instanceof RedisReply.Array first
@@ -248,7 +248,7 @@ public final class ReplicatedRedisStore implements RedisStore {
             : replies.thenApply(ReplicatedRedisStore::only));
   }
 
-  /** Of a transaction of one command. */
+  /** Unwraps the reply to a transaction of one command. */
   private static Replicated<RedisReply> only(Replicated<RedisReply> done) {
     return done.value() instanceof RedisReply.Array array
         ? new Replicated<>(array.replies().get(0), done.appliedIndex(), done.stale())
@@ -265,7 +265,7 @@ public final class ReplicatedRedisStore implements RedisStore {
     if (!step.writes()) {
       return read(key, step.payload(), options);
     }
-    // What travels with others is sent again by whoever knows their order.
+    // A bundled write is retried by the bundle's owner, which knows the order.
     int attempts = options.bundle().isPresent() ? 1 : ATTEMPTS;
     if (!command.has(CommandFlag.SCRIPT)) {
       return attempt(attempts, () -> write(key, step, command, options));
@@ -284,7 +284,7 @@ public final class ReplicatedRedisStore implements RedisStore {
                 reply(done, TransactionSteps.scriptReply(TransactionCodec.result(done.value()))));
   }
 
-  /** Commands of strangers that share its log entry must not make a write fail. */
+  /** Retries {@code write}: other clients' commands in its log entry must not make it fail. */
   private static CompletableFuture<Replicated<RedisReply>> attempt(
       int attempts, Supplier<CompletableFuture<Replicated<RedisReply>>> write) {
     return attempts == 1
@@ -365,7 +365,7 @@ public final class ReplicatedRedisStore implements RedisStore {
                 reply(done, TransactionSteps.reply(alone, TransactionCodec.result(done.value()))));
   }
 
-  /** What only reads needs no place in the log. */
+  /** Sends a transaction; a read-only one bypasses the log. */
   private CompletableFuture<Replicated<RedisReply>> together(
       RoutingKey key, Transaction steps, RequestOptions options) {
     Bytes payload = TransactionCodec.encode(steps);

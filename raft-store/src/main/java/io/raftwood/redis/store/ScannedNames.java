@@ -14,7 +14,7 @@ import java.util.function.LongConsumer;
  * moves towards the beginning. For one command.
  */
 final class ScannedNames {
-  /** Most memory that they take. */
+  /** The memory limit of the names of one step. */
   private static final int BYTES_MAX = 8 << 20;
 
   private final ScanPosition from;
@@ -24,13 +24,12 @@ final class ScannedNames {
   private long bytes;
   private long reserved;
 
-  /** Those from {@code from} on; {@code memory} is told what they take. */
+  /** Collects names starting at {@code from}, and reports their size to {@code memory}. */
   ScannedNames(ScanPosition from, LongConsumer memory) {
     this.from = from;
     this.memory = memory;
   }
 
-  /** Where the next step begins. */
   ScanPosition end() {
     return end;
   }
@@ -51,7 +50,9 @@ final class ScannedNames {
     }
   }
 
-  /** Leaves the names from {@code position} on to the next step, if this one gets anywhere. */
+  /**
+   * Leaves the names from {@code position} on to the next step, if this one still makes progress.
+   */
   void endAt(ScanPosition position) {
     if (position.compareTo(end) < 0 && position.compareTo(from) > 0) {
       end = position;

@@ -32,7 +32,7 @@ final class SlotScan {
   /** More names are looked at only if one slot has them. */
   private static final int COUNT_MAX = 10_000;
 
-  /** What is read beyond the count, to see whether the last slot has ended. */
+  /** The extra keys read beyond the count, to see whether the last slot has ended. */
   private static final int SPARE = 10;
 
   private final KvGroups groups;
@@ -83,7 +83,7 @@ final class SlotScan {
   }
 
   private CompletableFuture<Boolean> page() {
-    // The first page is to be enough; a slot that it did not end may be a long one.
+    // The first page should suffice; a slot that it did not finish may be large.
     long size = looked == 0 ? wanted() + SPARE : KvLimits.PAGE_RECORDS_MAX;
     ClusterScan.Request page =
         new ClusterScan.Request(

@@ -50,7 +50,7 @@ final class TransactionSteps {
 
   private TransactionSteps() {}
 
-  /** One command that answers with a value, which may be longer than a plain result. */
+  /** One command that replies with a value, which may be longer than a plain result. */
   static Transaction alone(Step step, boolean longReply) {
     return longReply
         ? Transaction.large(List.of(), List.of(step))
@@ -74,7 +74,7 @@ final class TransactionSteps {
     return reply(result, LimitErrors.SCRIPT_SIZE);
   }
 
-  /** Many commands, for the group that owns {@code slots}. */
+  /** The log transaction of {@code calls}, for the group that owns {@code slots}. */
   static Transaction together(RedisTransaction calls, SlotRange slots) {
     Route route =
         calls.calls().stream().anyMatch(TransactionSteps::isScriptWithoutKeys)
@@ -96,7 +96,7 @@ final class TransactionSteps {
     return call.has(CommandFlag.SCRIPT) && RedisTransaction.keys(call).isEmpty();
   }
 
-  /** The same, paid for by the {@link WorkerAllowance}. */
+  /** Marks the writes of {@code together} as paid for by the {@link WorkerAllowance}. */
   static Transaction marked(Transaction together) {
     return Transaction.large(
         together.conditions(),

@@ -25,16 +25,16 @@ import java.util.concurrent.atomic.AtomicLongArray;
  * writes. Thread-safe.
  */
 final class WorkerAllowance {
-  /** Lets workers register. Not in database 0, which need not have any. */
+  /** Lets workers register. Not granted in database 0, which need not have workers. */
   static final long INITIAL_BYTES = 64 << 10;
 
-  /** Beside twice the job's size. */
+  /** The credit per job taken, in addition to twice the job's size. */
   static final long BYTES_PER_JOB = 4 << 10;
 
-  /** Enough for the longest job that can be popped. */
+  /** Enough for the largest job that can be popped. */
   static final long BYTES_MAX = 16 << 20;
 
-  /** They write no more than their arguments. */
+  /** Commands that store no more than their arguments. */
   private static final Set<Class<?>> RECORDING =
       Set.of(
           RedisWrite.Set.class,
@@ -64,7 +64,7 @@ final class WorkerAllowance {
 
   /** Notes the reply to a command that {@link #takesJobs}. */
   void earn(RedisCommand command, RedisReply reply) {
-    // XAUTOCLAIM answers with a cursor also if it has claimed nothing.
+    // XAUTOCLAIM replies with a cursor also if it has claimed nothing.
     long taken =
         name(command).equals("xautoclaim") && reply instanceof RedisReply.Array parts
             ? dataBytes(parts.replies().get(1))

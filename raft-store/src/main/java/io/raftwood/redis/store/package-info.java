@@ -1,5 +1,5 @@
 /**
- * {@link io.raftwood.redis.store.RedisStore} brings commands to their groups and gives the reply.
- * Commands that need several steps or groups, such as {@code SCAN}, are put together here.
+ * The Redis store, which routes commands to their groups and returns the replies. It also runs
+ * commands that need several steps or groups, such as {@code SCAN}.
  */
 package io.raftwood.redis.store;

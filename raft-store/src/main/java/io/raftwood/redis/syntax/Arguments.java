@@ -14,7 +14,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.LongSupplier;
 
-/** The words of one call behind its name, read one after another. For one thread. */
+/** A cursor over the arguments of one call, after its name. For one thread. */
 public final class Arguments {
 
   private static final int SHOWN_BYTES_MAX = 128;
@@ -25,9 +25,9 @@ public final class Arguments {
   private int next;
 
   /**
-   * The words of a call.
+   * Starts after the name.
    *
-   * @param name the command's, in lower case; {@code command|subcommand} stands for two words
+   * @param name the command's, in lower case; {@code command|subcommand} stands for two arguments
    * @param all with the name
    * @param seeds for what the command chooses at random
    */
@@ -38,7 +38,7 @@ public final class Arguments {
     this.next = name.indexOf('|') < 0 ? 1 : 2;
   }
 
-  /** The same where seeds need not be repeatable. */
+  /** Arguments whose random seeds need not be repeatable. */
   Arguments(String name, List<Bytes> all) {
     this(name, all, () -> ThreadLocalRandom.current().nextLong());
   }
@@ -76,22 +76,21 @@ public final class Arguments {
     return shown(all.get(0));
   }
 
-  /** The same for its subcommand. */
+  /** The subcommand's name as the client wrote it. */
   public String subcommandAsSent() {
     return shown(all.get(1));
   }
 
-  /** Whether an argument is left. */
   public boolean hasNext() {
     return next < all.size();
   }
 
-  /** What comes next, which there is; it is not taken. */
+  /** The next argument, which must exist, without consuming it. */
   public Bytes peek() {
     return all.get(next);
   }
 
-  /** Any bytes. */
+  /** Consumes the next argument; a syntax error if there is none. */
   public Bytes any() {
     if (!hasNext()) {
       throw syntaxError();
@@ -99,12 +98,11 @@ public final class Arguments {
     return all.get(next++);
   }
 
-  /** The word of an option, in lower case. */
+  /** The next argument as an option name, in lower case. */
   public String option() {
     return lower(any());
   }
 
-  /** A key's name. */
   public Bytes key() {
     return key(any());
   }
@@ -133,7 +131,7 @@ public final class Arguments {
     return element;
   }
 
-  /** All words that are left, as fields or members. */
+  /** All arguments that are left, as fields or members. */
   public List<Bytes> elements() {
     requireElements(left());
     List<Bytes> elements = new ArrayList<>(left());
@@ -152,12 +150,12 @@ public final class Arguments {
     }
   }
 
-  /** All words that are left, as keys. */
+  /** All arguments that are left, as keys. */
   public List<Bytes> keys() {
     return keys(left());
   }
 
-  /** The next {@code count} words, which there are, as keys. */
+  /** The next {@code count} arguments, which must exist, as keys. */
   public List<Bytes> keys(int count) {
     requireKeys(count);
     List<Bytes> keys = new ArrayList<>(count);
@@ -175,19 +173,18 @@ public final class Arguments {
     }
   }
 
-  /** All words that are left, whatever they are. */
+  /** All arguments that are left, whatever they are. */
   public List<Bytes> rest() {
     List<Bytes> rest = all.subList(next, all.size());
     next = all.size();
     return rest;
   }
 
-  /** How many words are left. */
   public int left() {
     return all.size() - next;
   }
 
-  /** What is to be stored. */
+  /** The next argument as a value to store, within the size limit. */
   public Bytes value() {
     Bytes value = any();
     if (value.length() > KvLimits.FIRST_VALUE_BYTES_MAX) {
@@ -233,7 +230,7 @@ public final class Arguments {
     return wrongNumber(name);
   }
 
-  /** The same for the command {@code name}. */
+  /** The arity error for the command {@code name}. */
   public static RedisSyntaxException wrongNumber(String name) {
     return RedisSyntaxException.of("wrong number of arguments for '" + name + "' command");
   }

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  */
 public record BlockingPop(
     List<Bytes> sources, End end, OptionalLong count, Optional<Target> target, long timeoutMillis) {
-  /** The commands. */
+  /** The signatures of the blocking pops and moves. */
   public static final List<CommandSignature> FORMS =
       List.of(
           new CommandSignature("blpop", -3, true, 1, -2, 1),
@@ -36,11 +36,11 @@ public record BlockingPop(
   public enum End {
     /** The head of a list. */
     LEFT,
-    /** Its tail. */
+    /** The tail of a list. */
     RIGHT,
     /** The lowest score. */
     MIN,
-    /** The highest. */
+    /** The highest score. */
     MAX;
 
     /** The type that has this end. */
@@ -55,13 +55,13 @@ public record BlockingPop(
   /**
    * Reads a call of one of {@link #FORMS}, which has as many arguments as its arity says.
    *
-   * @throws RedisSyntaxException when they do not fit
+   * @throws RedisSyntaxException when the arguments are invalid
    */
   public static BlockingPop parse(List<Bytes> call) {
     return read(new Arguments(Arguments.lower(call.get(0)), call));
   }
 
-  /** The same for arguments that are positioned after the name. */
+  /** Like {@link #parse}, but for arguments that are positioned after the name. */
   public static BlockingPop read(Arguments arguments) {
     return switch (arguments.name()) {
       case "blpop" -> one(arguments, End.LEFT);
@@ -76,7 +76,6 @@ public record BlockingPop(
     };
   }
 
-  /** All keys that it names. */
   public List<Bytes> keys() {
     return target.map(to -> List.of(sources.get(0), to.key())).orElse(sources);
   }

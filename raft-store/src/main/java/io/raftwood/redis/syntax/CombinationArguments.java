@@ -12,7 +12,7 @@ import io.raftwood.redis.SortedSetWrite;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The sets that a call of {@code ZUNION} and its like names, and its options. For one call. */
+/** The parser of the keys and options of {@code ZUNION} and related commands. For one call. */
 final class CombinationArguments {
   private final Arguments arguments;
   private final Kind kind;
@@ -27,7 +27,7 @@ final class CombinationArguments {
     this.keys = keys(arguments);
   }
 
-  /** {@code number key ... [options]}, as a question. */
+  /** {@code number key ... [options]}, as a read. */
   static RedisCommand combine(Arguments arguments, Kind kind) {
     CombinationArguments options = new CombinationArguments(arguments, kind);
     while (arguments.hasNext()) {

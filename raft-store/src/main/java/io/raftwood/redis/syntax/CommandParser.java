@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * A form and what makes the command.
+ * A command's signature and parser.
  *
- * @param reader takes the words behind the name; their number is right
+ * @param reader parses the arguments after the name, whose number is already checked
  */
 public record CommandParser(CommandSignature form, Function<Arguments, RedisCommand> reader) {
   /** A command that may change one key. */
@@ -26,18 +26,18 @@ public record CommandParser(CommandSignature form, Function<Arguments, RedisComm
     return new CommandParser(new CommandSignature(name, arity, false, 0, 0, 0), reader);
   }
 
-  /** A command whose keys stand behind their number. */
+  /** A command whose keys follow a key count. */
   static CommandParser counted(
       String name, int arity, boolean writes, Function<Arguments, RedisCommand> reader) {
     return new CommandParser(new CommandSignature(name, arity, writes, 0, 0, 0, 1), reader);
   }
 
-  /** A command that changes its first key, and reads those that stand behind their number. */
+  /** A command that changes its first key, and reads the keys that follow a key count. */
   static CommandParser store(String name, Function<Arguments, RedisCommand> reader) {
     return new CommandParser(new CommandSignature(name, -4, true, 1, 1, 1, 2), reader);
   }
 
-  /** This command with keys up to {@code last}, each {@code step} behind the one before. */
+  /** This command with keys up to position {@code last}, {@code step} positions apart. */
   CommandParser keysTo(int last, int step) {
     return new CommandParser(
         new CommandSignature(form.name(), form.arity(), form.writes(), form.firstKey(), last, step),
@@ -47,7 +47,7 @@ public record CommandParser(CommandSignature form, Function<Arguments, RedisComm
   /**
    * The command that {@code arguments} ask for, the name first.
    *
-   * @throws io.raftwood.redis.RedisSyntaxException when they do not fit
+   * @throws io.raftwood.redis.RedisSyntaxException when the arguments are invalid
    */
   public RedisCommand parse(List<Bytes> arguments) {
     RedisSyntax.check(form, arguments);

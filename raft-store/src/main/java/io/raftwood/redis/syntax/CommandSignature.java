@@ -1,15 +1,15 @@
 package io.raftwood.redis.syntax;
 
 /**
- * How a command is called, as {@code COMMAND} tells it.
+ * A command's signature, as {@code COMMAND} reports it.
  *
  * @param name in lower case
- * @param arity number of words with the name; negative = so many at least
+ * @param arity number of arguments with the name; negative = a minimum
  * @param writes whether it may change something
  * @param firstKey the position of the first key; 0 = only {@code keyCount} says where keys are
- * @param lastKey the position of the last key; -1 = the last word
+ * @param lastKey the position of the last key; -1 = the last argument
  * @param keyStep from one key to the next
- * @param keyCount the position of a word that says how many keys, or further keys, stand behind it;
+ * @param keyCount the position of an argument that says how many keys, or further keys, follow it;
  *     0 = there is none; {@link #AFTER_STREAMS}
  */
 public record CommandSignature(
@@ -24,7 +24,7 @@ public record CommandSignature(
     this(name, arity, writes, firstKey, lastKey, keyStep, 0);
   }
 
-  /** Whether a call may have so many words, its name included. */
+  /** Whether a call may have this many arguments, its name included. */
   public boolean takes(int arguments) {
     return arity < 0 ? arguments >= -arity : arguments == arity;
   }

@@ -3,7 +3,7 @@ package io.raftwood.redis.syntax;
 import io.raftwood.bytes.Bytes;
 import java.util.List;
 
-/** Tells a worker that drains its queue from one that goes round in it. Pure functions. */
+/** Distinguishes a worker that drains its queue from one that cycles through it. Pure functions. */
 public final class Draining {
   private Draining() {}
 

@@ -11,7 +11,7 @@ import io.raftwood.redis.RedisSyntaxException;
 import java.util.List;
 import java.util.Optional;
 
-/** What commands about hashes, sets and sorted sets have in common. Each takes all words. */
+/** Parsers shared by hash, set and sorted-set commands. */
 final class ElementCommands {
   private ElementCommands() {}
 
@@ -67,7 +67,7 @@ final class ElementCommands {
     return new ScanElements(type, key, place, pattern.text(), count);
   }
 
-  /** {@code numkeys key ...}: other words may follow. */
+  /** {@code numkeys key ...}: other arguments may follow. */
   static List<Bytes> countedKeys(Arguments arguments) {
     long count = RedisNumbers.whole(arguments.any()).orElse(0);
     if (count < 1) {

@@ -6,7 +6,7 @@ import io.raftwood.redis.RedisWrite.ExpireWhen;
 import java.util.HashSet;
 import java.util.Set;
 
-/** The options behind the time of {@code EXPIRE} and its like. Pure functions. */
+/** The parser of the options of {@code EXPIRE} and its variants. Pure functions. */
 final class ExpireOptions {
   private static final Set<String> KNOWN = Set.of("nx", "xx", "gt", "lt");
 

@@ -11,7 +11,7 @@ final class ExpiryArguments {
 
   private ExpiryArguments() {}
 
-  /** What an option of {@code SET} or {@code GETEX} says: {@code ex px exat pxat}. */
+  /** Parses an expiry option of {@code SET} or {@code GETEX}: {@code ex px exat pxat}. */
   static Expiry future(String option, Bytes number, String command) {
     long given = Arguments.number(number);
     if (given <= 0) {

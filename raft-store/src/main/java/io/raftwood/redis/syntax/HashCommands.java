@@ -19,7 +19,7 @@ import io.raftwood.redis.RedisWrite.Pair;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Commands about hashes. */
+/** Parsers of the hash commands. */
 final class HashCommands {
   private static final ObjectType HASH = ObjectType.HASH;
 

@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Commands about keys, whatever their type. */
+/** Parsers of the commands on keys of any type. */
 final class KeyCommands {
   static final List<CommandParser> ALL =
       List.of(
@@ -120,7 +120,7 @@ final class KeyCommands {
     return new RedisListing.Scan(from, pattern, count, type);
   }
 
-  /** Whether to wait is Redis' question; here the keys are gone when the answer comes. */
+  /** {@code ASYNC} is accepted but ignored: the keys are gone when the reply is sent. */
   private static RedisCommand clear(Arguments arguments) {
     if (arguments.hasNext() && !Set.of("sync", "async").contains(arguments.option())
         || arguments.hasNext()) {

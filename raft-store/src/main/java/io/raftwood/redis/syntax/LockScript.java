@@ -16,18 +16,18 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What a script does by which a client library gives a lock back, or keeps it for longer: if the
- * key has the value that only the lock's owner knows, it changes the key. Below the feature level
- * of Lua, scripts are not run but recognised, whatever their spaces, quotes, comments and capitals.
+ * A known script by which client libraries release or extend a lock: it changes the key if that
+ * holds the owner's token. Below the feature level of Lua, scripts are not run but recognised,
+ * whatever their spaces, quotes, comments and capitals.
  */
 public enum LockScript {
   /** Deletes the key. */
   RELEASE,
-  /** Gives it so many seconds. */
+  /** Sets the TTL in seconds. */
   SECONDS,
-  /** Gives it so many milliseconds. */
+  /** Sets the TTL in milliseconds. */
   MILLIS,
-  /** Adds so many milliseconds, or gives them if a further argument is not 0: redis-py's way. */
+  /** Adds milliseconds to the TTL, or sets it if a further argument is not 0, as redis-py does. */
   MORE_MILLIS;
 
   /** No lock's script is longer. */
@@ -69,7 +69,7 @@ public enum LockScript {
 
   private static Map<String, LockScript> known() {
     Map<String, LockScript> known = new HashMap<>();
-    // redis-py has names for things, so its scripts stand here by their digests.
+    // redis-py's scripts use local variables, so they are listed by digest.
     known.put("44e6da682cb0660a56fbf17f593ea4daf70a7f8c", RELEASE);
     known.put("eb4d43e5b6542dad2563a065a6a945eba2e57b7d", MILLIS);
     known.put("1d63bd178f88af4344c0507357f292aa4905da25", MORE_MILLIS);
@@ -81,7 +81,7 @@ public enum LockScript {
     return known;
   }
 
-  /** The ways to say: if it is the owner's, change it. */
+  /** Adds the usual spellings of "if the owner matches, apply {@code change}". */
   private static void addAll(Map<String, LockScript> known, String change, LockScript script) {
     String value = "redis.call('get', keys[1])";
     for (String done : List.of("return " + change, change + " return 1")) {

@@ -16,7 +16,7 @@ final class RangeArguments {
 
   /**
    * No sorted set is so large, so ranks beyond it mean the same. Nodes that know feature level 5 at
-   * most end when the distance between two ranks overflows; within this bound it cannot.
+   * most crash when the distance between two ranks overflows; within this bound it cannot.
    */
   private static final long RANK_MAX = 1L << 61;
 
@@ -44,7 +44,7 @@ final class RangeArguments {
     return !argument.isEmpty() && argument.at(0) == '(';
   }
 
-  /** For Redis nothing is 0 here. */
+  /** Redis reads an empty bound as 0. */
   private static double score(Bytes argument, boolean open) {
     Bytes text = argument.slice(open ? 1 : 0);
     OptionalDouble score = text.isEmpty() ? OptionalDouble.of(0) : RedisDoubles.nearest(text);

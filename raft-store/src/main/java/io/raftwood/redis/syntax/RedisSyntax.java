@@ -14,8 +14,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * From the words of a call to a command. Pure functions, but for the seed of what chooses at
- * random: all replicas have to choose the same.
+ * The parser of Redis commands. Pure functions, except for drawing the seed with which all replicas
+ * make the same random choices.
  */
 public final class RedisSyntax {
   private static final Map<String, CommandParser> BY_NAME =
@@ -37,7 +37,7 @@ public final class RedisSyntax {
 
   private RedisSyntax() {}
 
-  /** How the commands are called that {@link #read} knows, by name. */
+  /** The signatures of the commands that {@link #read} knows, sorted by name. */
   public static List<CommandSignature> forms() {
     return FORMS;
   }
@@ -46,7 +46,7 @@ public final class RedisSyntax {
    * The command that {@code arguments} ask for; empty if its name is not known here.
    *
    * @param arguments the name first, in upper or lower case; at least one
-   * @throws RedisSyntaxException when they do not fit; it has the reply
+   * @throws RedisSyntaxException when the arguments are invalid; it has the reply
    */
   public static Optional<RedisCommand> read(List<Bytes> arguments) {
     return Optional.ofNullable(BY_NAME.get(Arguments.lower(arguments.get(0))))
@@ -70,7 +70,7 @@ public final class RedisSyntax {
   /**
    * Checks the number and the total length of a command's arguments.
    *
-   * @throws RedisSyntaxException when they do not fit
+   * @throws RedisSyntaxException when the arguments are invalid
    */
   public static void check(CommandSignature form, List<Bytes> arguments) {
     if (!form.takes(arguments.size())) {

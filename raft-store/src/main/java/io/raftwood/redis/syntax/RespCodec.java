@@ -14,7 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A client's side of RESP2: calls to another server, and its replies. Blocks. For one thread. */
+/** A minimal RESP2 client for calls to another server. Blocks. For one thread. */
 public final class RespCodec {
   /** Stands for a string that is longer than any value here. It is not kept in memory. */
   public static final RedisReply TOO_LONG = RedisReply.Error.of("a string that is too long");
@@ -25,7 +25,6 @@ public final class RespCodec {
   private final DataInputStream in;
   private final OutputStream out;
 
-  /** On the two streams of a connection. */
   public RespCodec(InputStream in, OutputStream out) {
     this.in = new DataInputStream(new BufferedInputStream(in, BUFFER_BYTES));
     this.out = new BufferedOutputStream(out, BUFFER_BYTES);

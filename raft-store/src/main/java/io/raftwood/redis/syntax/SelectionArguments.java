@@ -9,30 +9,26 @@ import io.raftwood.redis.SortedSetRead;
 import io.raftwood.redis.SortedSetWrite;
 
 /**
- * Which members a call of {@code ZRANGE} and its like asks for. For one call.
+ * The parser of {@code ZRANGE} and related commands. For one call.
  *
- * <p>What a command's name says already is no option of it.
+ * <p>An option that the command's name already implies is rejected.
  */
 final class SelectionArguments {
-  /** By what members are chosen. */
+  /** The kind of range. */
   enum By {
-    /** What the options say, else their ranks. */
+    /** Chosen by an option; ranks by default. */
     ANY,
-    /** Their ranks. */
     RANK,
-    /** Their scores. */
     SCORE,
-    /** Their bytes. */
+    /** Lexicographic. */
     NAME
   }
 
-  /** In which order they come. */
+  /** The direction of the range. */
   enum Order {
-    /** What the options say, else the least first. */
+    /** Chosen by an option; ascending by default. */
     ANY,
-    /** The least first. */
     FORWARD,
-    /** The greatest first. */
     BACKWARD
   }
 
@@ -49,7 +45,7 @@ final class SelectionArguments {
     this.order = order;
   }
 
-  /** {@code key first last [options]}, as a question. */
+  /** {@code key first last [options]}, as a read. */
   static RedisCommand select(Arguments arguments, By by, Order order) {
     SelectionArguments options = new SelectionArguments(arguments, by, order);
     MemberSelection selection = options.read(true);

@@ -17,7 +17,7 @@ import io.raftwood.redis.SetOperation;
 import java.util.List;
 import java.util.OptionalLong;
 
-/** Commands about sets. */
+/** Parsers of the set commands. */
 final class SetCommands {
   private static final ObjectType SET = ObjectType.SET;
 

@@ -9,7 +9,7 @@ import io.raftwood.redis.RedisWrite.SetReply;
 import io.raftwood.redis.RedisWrite.When;
 import java.util.Optional;
 
-/** The options behind the value of {@code SET} and the key of {@code GETEX}. For one call. */
+/** The parser of the options of {@code SET} and {@code GETEX}. For one call. */
 final class SetOptions {
   private final Arguments arguments;
   private When when = When.ALWAYS;

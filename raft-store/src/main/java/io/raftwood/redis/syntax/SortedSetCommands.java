@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 
-/** Commands about sorted sets. */
+/** Parsers of the sorted-set commands. */
 final class SortedSetCommands {
   private static final ObjectType TYPE = ObjectType.SORTED_SET;
 
@@ -102,7 +102,6 @@ final class SortedSetCommands {
     return new SortedSetRead.Count(arguments.key(), range.read(arguments.any(), arguments.any()));
   }
 
-  /** Reads the two ends of a range. */
   private interface RangeReader {
     MemberRange read(Bytes first, Bytes last);
   }

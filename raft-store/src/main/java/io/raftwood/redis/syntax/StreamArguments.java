@@ -8,7 +8,7 @@ import io.raftwood.redis.RedisSyntaxException;
 import java.util.List;
 import java.util.Optional;
 
-/** What the commands on streams have in common. Methods throw {@link RedisSyntaxException}. */
+/** Argument parsers shared by the stream commands. Methods throw {@link RedisSyntaxException}. */
 public final class StreamArguments {
   private StreamArguments() {}
 
@@ -66,7 +66,7 @@ public final class StreamArguments {
         () -> RedisSyntaxException.of("invalid " + side + " ID for the interval"));
   }
 
-  /** The name of a group or consumer that may come into being. */
+  /** The name of a group or consumer that the command may create. */
   public static Bytes name(Bytes argument) {
     if (argument.length() > StreamPart.NAME_BYTES_MAX) {
       throw RedisSyntaxException.of(

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * The arguments of {@code XREAD} or {@code XREADGROUP}. A replica never blocks: it answers nil, and
+ * The arguments of {@code XREAD} or {@code XREADGROUP}. A replica never blocks: it replies nil, and
  * the client's node waits and asks again.
  *
  * @param count most entries of each stream
@@ -25,19 +25,19 @@ public record StreamRead(
     List<Bytes> keys,
     List<Bytes> ids) {
 
-  /** Who reads as a member of a group. */
+  /** The consumer and its group in {@code XREADGROUP}. */
   public record Reader(Bytes group, Bytes consumer) {}
 
   /**
    * Reads {@code arguments}, the command's name first.
    *
-   * @throws RedisSyntaxException when they do not fit
+   * @throws RedisSyntaxException when the arguments are invalid
    */
   public static StreamRead parse(List<Bytes> arguments) {
     return parse(new Arguments(Arguments.lower(arguments.get(0)), arguments));
   }
 
-  /** The same behind the name. */
+  /** Like {@link #parse(List)}, but for arguments that are positioned after the name. */
   public static StreamRead parse(Arguments arguments) {
     long count = 0;
     OptionalLong block = OptionalLong.empty();

@@ -19,7 +19,7 @@ import io.raftwood.redis.RedisWrite.When;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Commands about values. */
+/** Parsers of the string commands. */
 final class StringCommands {
   static final List<CommandParser> ALL =
       List.of(

@@ -15,7 +15,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** The words of {@code ZADD} and {@code ZINCRBY}. Pure functions. */
+/** The arguments of {@code ZADD} and {@code ZINCRBY}. Pure functions. */
 final class ZaddArguments {
   private static final Set<String> OPTIONS = Set.of("nx", "xx", "gt", "lt", "ch", "incr");
 

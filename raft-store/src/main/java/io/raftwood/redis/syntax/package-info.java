@@ -1,5 +1,5 @@
 /**
- * What the words of a client mean: {@link io.raftwood.redis.syntax.RedisSyntax} makes commands of
- * them, or refuses them as Redis does. Nothing here looks at stored data.
+ * The syntax of Redis commands: {@link io.raftwood.redis.syntax.RedisSyntax} parses a client's
+ * arguments, or rejects them as Redis does. Nothing here reads stored data.
  */
 package io.raftwood.redis.syntax;

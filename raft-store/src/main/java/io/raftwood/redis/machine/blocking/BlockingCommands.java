@@ -16,8 +16,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The blocking commands on lists and sorted sets as a replica runs them: at once. That is all there
- * is to them in {@code MULTI} and scripts; otherwise the client's node waits before it sends one.
+ * The blocking commands on lists and sorted sets as a replica runs them: without waiting. In {@code
+ * MULTI} and scripts they never block; otherwise the client's node waits before it sends one.
  */
 public final class BlockingCommands {
   public static final List<CommandSpec> ALL =
@@ -45,7 +45,7 @@ public final class BlockingCommands {
         .findFirst();
   }
 
-  /** Carries out {@code pop} on {@code key}, which has elements. */
+  /** Executes {@code pop} on {@code key}, which has elements. */
   static RedisReply take(CommandContext context, BlockingPop pop, Bytes key) {
     Bytes end = Bytes.utf8(pop.end().name());
     if (pop.target().isPresent()) {
@@ -63,7 +63,7 @@ public final class BlockingCommands {
         : reply;
   }
 
-  /** Of the reply to a pop: the key, then the elements, or each member and its score. */
+  /** Flattens a pop's reply: the key, then the elements, or each member and its score. */
   public static Stream<RedisReply> leaves(RedisReply reply) {
     return reply instanceof RedisReply.Array array
         ? array.replies().stream().flatMap(BlockingCommands::leaves)

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a blocking call has taken, until its node says whether the client got it.
+ * A receipt: the result of a blocking call, kept until its node reports whether the client got it.
  *
  * @param revision of the command that took it
  * @param reply encoded

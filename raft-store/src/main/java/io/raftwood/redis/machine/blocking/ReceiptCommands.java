@@ -29,7 +29,7 @@ public final class ReceiptCommands {
           CommandSpec.internal(InternalCommand.FLUSH, true, ReceiptCommands::flush),
           CommandSpec.internal(InternalCommand.OWNERS, false, ReceiptCommands::owners));
 
-  /** After so much work the other receipts are left to the next command. */
+  /** After this much work, the remaining receipts are left to the next command. */
   private static final long WORK_ENOUGH = 8 << 20;
 
   private static final RedisReply UNFINISHED = new RedisReply.Number(0);
@@ -130,7 +130,7 @@ public final class ReceiptCommands {
         if (!mayGoOn.getAsBoolean()) {
           return false;
         }
-        // Another revision: a copy of the take came late, and nobody got what that one popped.
+        // A different revision: a duplicate take came late, and no client got what it popped.
         receipts.remove(
             outcome.serial(), found.get(), found.get().revision() != outcome.delivered());
       }
@@ -149,7 +149,7 @@ public final class ReceiptCommands {
     return finished ? FINISHED : UNFINISHED;
   }
 
-  /** Always allows one receipt, however large, so that each command gets somewhere. */
+  /** Always allows one receipt, however large, so that each command makes progress. */
   private static BooleanSupplier allowance(CommandContext context) {
     AtomicBoolean first = new AtomicBoolean(true);
     return () -> first.getAndSet(false) || context.account().spent() < WORK_ENOUGH;

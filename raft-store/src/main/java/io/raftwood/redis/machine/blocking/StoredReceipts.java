@@ -69,7 +69,7 @@ public final class StoredReceipts {
     return owners;
   }
 
-  /** As {@link #owners}, not counting the receipts that are yet to be trimmed. */
+  /** Like {@link #owners}, not counting the receipts that are yet to be trimmed. */
   static Map<ReceiptOwner, Long> withoutForeign(QueryContext group) {
     Map<ReceiptOwner, Long> owners = owners(group.view());
     if (!group.ownership().hasSplit() || Sweeper.progress(group.view()).isEmpty()) {
@@ -138,7 +138,7 @@ public final class StoredReceipts {
   }
 
   /**
-   * Removes those below {@code serial}, the newest first, as long as {@code mayGoOn}.
+   * Removes the receipts below {@code serial}, the newest first, as long as {@code mayGoOn}.
    *
    * @return whether none is left
    */

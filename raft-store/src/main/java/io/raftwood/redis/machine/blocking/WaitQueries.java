@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** What blocked calls and the leader that wakes them ask, so that they write only to take. */
+/** The queries of blocked calls and of the leader that wakes them, so that only takes write. */
 public final class WaitQueries {
   public static final List<CommandSpec> ALL =
       List.of(
@@ -85,7 +85,6 @@ public final class WaitQueries {
         });
   }
 
-  /** What is {@code found}, if it is a stream. */
   static Optional<FoundStream> stream(Optional<FoundObject> found) {
     return found.filter(object -> object.type() == ObjectType.STREAM).map(FoundStream::of);
   }

@@ -29,20 +29,19 @@ import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
 /**
- * All that a generic command may know and use on a replica. Its view is metered. For one command,
- * on one thread.
+ * The execution context of a generic command on a replica. Its view is metered. For one command, on
+ * one thread.
  */
 public final class CommandContext {
 
   private static final RedisReply.Error DISK_FULL =
       new RedisReply.Error("OOM", "disk full, nothing was done: the script would add data");
 
-  /** About what the rows of an argument take on the heap beside its bytes. */
+  /** The approximate heap overhead of the rows written for one argument. */
   private static final long ARGUMENT_OVERHEAD = 100;
 
   /** The other commands, which a command may run as a part of itself. */
   public interface Commands {
-    /** The command table's entry for {@code arguments}. */
     Optional<CommandSpec> find(String name, List<Bytes> arguments);
 
     RedisReply write(ApplyContext context, RedisWrite command);
@@ -58,10 +57,10 @@ public final class CommandContext {
   private final FullDiskScript onFullDisks = new FullDiskScript(this);
   private Optional<ApplyContext> writes;
 
-  /** Of a command that finds keys as it runs. */
+  /** The slots used so far, if the command can use undeclared keys. */
   private Optional<SlotSpan> touched = Optional.empty();
 
-  /** The selected one. {@link #reads} and {@link #writes} are of the whole group. */
+  /** The selected database. {@link #reads} and {@link #writes} are of the whole group. */
   private int database;
 
   /** For a query. */
@@ -190,7 +189,6 @@ public final class CommandContext {
     return reply(() -> implement(spec, arguments));
   }
 
-  /** The command table's entry for {@code arguments}. */
   public Optional<CommandSpec> find(String name, List<Bytes> arguments) {
     return commands.find(name, arguments);
   }
@@ -218,7 +216,7 @@ public final class CommandContext {
     return found(database);
   }
 
-  /** The same in any database. The view of database 0 has the scripts, too. */
+  /** Like {@link #found()}, but for any database. The view of database 0 also has the scripts. */
   public FoundNames found(int other) {
     return new FoundNames(Databases.in(other, reads));
   }
@@ -228,17 +226,15 @@ public final class CommandContext {
     return stored(database);
   }
 
-  /** The same in any database. */
+  /** Like {@link #stored()}, but for any database. */
   public StoredNames stored(int other) {
     return new StoredNames(Databases.in(other, writes.orElseThrow()));
   }
 
-  /** The group's feature level. */
   public int level() {
     return reads.level();
   }
 
-  /** The database that is selected. */
   public int database() {
     return database;
   }
@@ -248,12 +244,12 @@ public final class CommandContext {
     database = other;
   }
 
-  /** Rows are charged by the view; a command charges what else takes its time. */
+  /** The work account. The view charges for rows; a command must charge for its other work. */
   public WorkAccount account() {
     return ((MeteredView) reads.view()).account();
   }
 
-  /** The next of the numbers that follow from the command's seed. */
+  /** The next pseudorandom number from the command's seed. */
   public long seed() {
     return random.next();
   }

@@ -38,11 +38,11 @@ public record CommandSpec(
     Implementation implementation,
     Optional<CommandParser> parser) {
 
-  /** What a command does on a replica. */
+  /** The code that executes a command on a replica. */
   @FunctionalInterface
   public interface Implementation {
     /**
-     * Runs it. Before its first change it may throw a {@link RefusedException} or a {@link
+     * Runs the command. Before its first change it may throw a {@link RefusedException} or a {@link
      * io.raftwood.redis.RedisSyntaxException}, which become the reply.
      *
      * @param arguments positioned after the name; their number fits the arity
@@ -112,7 +112,7 @@ public record CommandSpec(
     return new CommandSpec(form, flags, level, finder, implementation, parser);
   }
 
-  /** What the node that received {@code arguments} sends on, once it has checked them. */
+  /** Checks {@code arguments}, and returns the command for the receiving node to send. */
   public RedisCommand parse(List<Bytes> arguments) {
     if (parser.isPresent()) {
       return parser.get().parse(arguments);

@@ -13,9 +13,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 
-/** What names stand for, as a query sees it. */
+/** Read access to the keys of a database. */
 public record FoundNames(QueryContext context) {
-  /** What a name stands for: a key with its string, an object, or nothing. */
+  /** The result of a lookup: a string key, an object, or nothing. */
   public record Name(Optional<FoundKey> key, Optional<FoundObject> object) {
     public boolean exists() {
       return key.isPresent() || object.isPresent();
@@ -29,28 +29,27 @@ public record FoundNames(QueryContext context) {
       return key;
     }
 
-    /** What Redis calls it; it exists. */
+    /** The Redis type name. The key must exist. */
     public String type() {
       return object.map(found -> found.type().word()).orElse("string");
     }
 
-    /** The replicated time from which on it counts as absent; 0 = never. It exists. */
+    /** The expiry in replicated time; 0 = never. The key must exist. */
     public long expiryMillis() {
       return key.map(FoundKey::expiryMillis).orElseGet(() -> object.get().expiryMillis());
     }
 
-    /** The group's revision at its last change. It exists. */
+    /** The mod-revision. The key must exist. */
     public long modRevision() {
       return key.map(FoundKey::modRevision).orElseGet(() -> object.get().modRevision());
     }
   }
 
-  /** What is called {@code name}. */
   public Name find(Bytes name) {
     return find(name, FoundKey::find);
   }
 
-  /** The same for a query that does not ask for a long value. */
+  /** Like {@link #find(Bytes)}, but avoids reading a large value. */
   public Name findWithoutValue(Bytes name) {
     return find(name, FoundKey::findWithoutValue);
   }
@@ -79,7 +78,7 @@ public record FoundNames(QueryContext context) {
     return object(name, EnumSet.of(type));
   }
 
-  /** The same for several types. */
+  /** The object {@code name}, if there is one; refuses a key that has none of {@code types}. */
   public Optional<FoundObject> object(Bytes name, Set<ObjectType> types) {
     Optional<FoundObject> found = FoundObject.find(context, name);
     boolean other =

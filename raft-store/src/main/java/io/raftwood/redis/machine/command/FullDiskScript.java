@@ -8,11 +8,12 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What one script may write while disks are full. It may remove, and renew a lock. Once it has
- * taken an element out of a queue it is a worker's script, and may record what became of the job.
+ * The write policy for one script while disks are full. It may remove data and renew a lock. Once
+ * it has taken an element from a queue, it counts as a worker's script and may record the job's
+ * outcome.
  */
 final class FullDiskScript {
-  /** Of all arguments of the writes that add data. */
+  /** The limit on the total argument size of the writes that add data. */
   static final long BYTES_MAX = 256 << 10;
 
   private static final Set<String> TAKING =
@@ -20,7 +21,7 @@ final class FullDiskScript {
           "lpop rpop lmpop lmove rpoplpush lrem zrem zpopmin zpopmax zmpop xreadgroup xack"
               .split(" "));
 
-  /** They write no more than their arguments. */
+  /** Commands that store no more than their arguments. */
   private static final Set<String> RECORDING =
       Set.of(
           ("set setex psetex setnx incr incrby decr decrby hset hmset hsetnx hincrby sadd zadd"

@@ -1,7 +1,8 @@
 package io.raftwood.redis.machine.command;
 
 /**
- * Numbers that only follow from a seed (SplitMix64): the same on every replica, whatever its build.
+ * A seeded pseudorandom generator (SplitMix64) that gives identical numbers on every replica and in
+ * every build.
  */
 public final class SeededNumbers {
   private long state;
@@ -10,7 +11,6 @@ public final class SeededNumbers {
     this.state = seed;
   }
 
-  /** Any number. */
   public long next() {
     state += 0x9e3779b97f4a7c15L;
     long mixed = (state ^ state >>> 30) * 0xbf58476d1ce4e5b9L;

@@ -12,7 +12,7 @@ import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.redis.RedisErrors;
 import java.util.Optional;
 
-/** What names stand for, for a command that may change it. */
+/** Write access to the keys of a database. */
 public record StoredNames(ApplyContext context) {
   /** The key {@code name}, there or not; refuses an object. */
   public StoredKey key(Bytes name) {
@@ -37,7 +37,7 @@ public record StoredNames(ApplyContext context) {
     return object;
   }
 
-  /** The same for a command that adds an element: an object that was not there is empty now. */
+  /** Like {@link #object}, but creates an empty object if there is none. */
   public StoredObject made(Bytes name, ObjectType type) {
     StoredObject object = object(name, type);
     if (object.found().isEmpty()) {
@@ -51,7 +51,7 @@ public record StoredNames(ApplyContext context) {
     return new StoredList(object(name, ObjectType.LIST));
   }
 
-  /** A command has nothing to store as {@code name}: whatever has that name goes. */
+  /** Deletes {@code name}, whatever its type, for a command whose result to store is empty. */
   public void clear(Bytes name) {
     StoredObject object = new StoredObject(context, name);
     Optional<FoundObject> old = object.found();
@@ -61,12 +61,12 @@ public record StoredNames(ApplyContext context) {
     }
   }
 
-  /** How much the command may look at and write of what it did not bring along. */
+  /** The limit on stored data that the command may read and copy. */
   public WorkLimit effort() {
     return WorkLimit.of(context);
   }
 
-  /** The same as a query sees it, with what the command has changed so far. */
+  /** Read access that includes the command's changes so far. */
   public FoundNames found() {
     return new FoundNames(context.asQuery());
   }

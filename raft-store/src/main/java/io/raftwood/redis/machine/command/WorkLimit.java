@@ -16,20 +16,18 @@ import io.raftwood.redis.RedisReply;
 import io.raftwood.storage.StorageView;
 
 /**
- * How many elements one call looks at and answers; refuses it when that are too many. Their bytes
- * are charged to its {@link WorkAccount} by the view. For one call.
+ * The limit on the elements that one call examines and returns. Their bytes are charged to its
+ * {@link WorkAccount} by the view. For one call.
  */
 public final class WorkLimit {
   private static final int SHORT_LOOKS = 1000;
   private static final int SHORT_BYTES = 1 << 20;
 
-  /** The longest field with its value is never too much: what is stored can be read. */
+  /** Fits the largest field with its value, so that whatever is stored can be read. */
   private static final int BYTES =
       RedisLimits.REPLY_BYTES_MAX + KvLimits.ELEMENT_BYTES_MAX + 2 * RedisLimits.REPLY_OVERHEAD;
 
-  /**
-   * What a look, and an element that is taken, count for in an entry of the log: as so many bytes.
-   */
+  /** The bytes charged to a log entry's budget per examined element and per taken element. */
   private static final int LOOK_COST = 16;
 
   private static final int ELEMENT_COST = 320;
@@ -49,25 +47,25 @@ public final class WorkLimit {
     this.bytesLeft = brief ? SHORT_BYTES : BYTES;
   }
 
-  /** As much as a call may take. */
+  /** The full limit of a query. */
   public static WorkLimit whole(QueryContext context) {
     return new WorkLimit(false, new EntryBudget(), context.view());
   }
 
   /**
-   * The same for a command, which shares its entry's room with others: a short one can have as many
-   * elements moved as a call can hold, and there are hundreds in an entry.
+   * The limit of a write, which also charges the budget of its log entry: a small command can move
+   * many elements, and an entry holds hundreds of commands.
    */
   public static WorkLimit of(ApplyContext context) {
     return new WorkLimit(false, context.budget(), context.batch());
   }
 
-  /** Short work; else the refusal is {@link RedisErrors#LONG}. */
+  /** The small limit for I/O threads; exceeding it gives {@link RedisErrors#LONG}. */
   public static WorkLimit brief(QueryContext context) {
     return new WorkLimit(true, new EntryBudget(), context.view());
   }
 
-  /** Has {@code error} be the reply if too much is taken. */
+  /** Sets the error for exceeding the size limit. */
   public WorkLimit refusing(RedisReply.Error error) {
     tooLong = error;
     return this;
@@ -78,12 +76,12 @@ public final class WorkLimit {
     return account.isLegacy();
   }
 
-  /** Whether {@code name} matches, at the call's expense. */
+  /** Whether {@code name} matches; the steps are charged to the call. */
   public boolean matches(GlobPattern pattern, Bytes name) {
     return pattern.matches(name, account::steps);
   }
 
-  /** Another element is looked at. */
+  /** Charges for examining one element. */
   public void look() {
     budget.take(LOOK_COST);
     if (--looksLeft < 0) {
@@ -91,13 +89,13 @@ public final class WorkLimit {
     }
   }
 
-  /** {@code value} as a part of the reply. */
+  /** Charges for {@code value}, and returns it as a bulk reply. */
   public RedisReply reply(Bytes value) {
     take(value);
     return new RedisReply.Bulk(value);
   }
 
-  /** {@code value} is kept for the reply. */
+  /** Charges for keeping {@code value} in memory. */
   public void take(Bytes value) {
     budget.take(ELEMENT_COST + value.length());
     // A reply can repeat one row many times.

@@ -1,5 +1,2 @@
-/**
- * What every Redis command is built on at apply: its entry in the command table, its context, the
- * lookup of keys, and its work limit.
- */
+/** The framework of Redis commands at apply: table entry, context, key lookup and work limit. */
 package io.raftwood.redis.machine.command;

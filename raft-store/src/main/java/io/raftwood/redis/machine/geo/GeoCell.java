@@ -84,7 +84,7 @@ record GeoCell(long column, long row, int bits) {
     return (double) (hash() << (2 * (BITS_MAX - bits)));
   }
 
-  /** The first score that is no longer in it. */
+  /** The exclusive upper bound of the cell's scores. */
   double endScore() {
     return (double) ((hash() + 1) << (2 * (BITS_MAX - bits)));
   }

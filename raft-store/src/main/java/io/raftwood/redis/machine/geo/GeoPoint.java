@@ -42,7 +42,7 @@ record GeoPoint(double longitude, double latitude) {
     return new GeoPoint(longitude, latitude);
   }
 
-  /** The double that {@code argument} is; else the error is {@code message}. */
+  /** Parses a double; {@code message} is the error for an invalid one. */
   static double number(Bytes argument, String message, WorkAccount account) {
     account.steps(STEPS + 4L * argument.length());
     return RedisDoubles.number(argument).orElseThrow(() -> RedisSyntaxException.of(message));

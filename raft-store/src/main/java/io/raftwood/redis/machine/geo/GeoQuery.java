@@ -35,7 +35,7 @@ final class GeoQuery {
     this.set = context.found().object(arguments.key(), ObjectType.SORTED_SET);
   }
 
-  /** Of {@code GEORADIUS} and its variants. */
+  /** Parses {@code GEORADIUS} and its variants. */
   static GeoQuery ofRadius(
       CommandContext context, Arguments arguments, boolean byMember, boolean mayStore) {
     GeoQuery query = new GeoQuery(context, arguments);
@@ -67,7 +67,7 @@ final class GeoQuery {
     return option.equals("store") || option.equals("storedist");
   }
 
-  /** Of {@code GEOSEARCH} and {@code GEOSEARCHSTORE}, from the source key on. */
+  /** Parses {@code GEOSEARCH} and {@code GEOSEARCHSTORE}, from the source key on. */
   static GeoQuery ofSearch(
       CommandContext context, Arguments arguments, Optional<Bytes> destination) {
     GeoQuery query = new GeoQuery(context, arguments);
@@ -170,12 +170,12 @@ final class GeoQuery {
     return set;
   }
 
-  /** There is one if the set exists. */
+  /** Present whenever the set exists. */
   GeoPoint center() {
     return center.orElseThrow();
   }
 
-  /** There is one if the set exists. */
+  /** Present whenever the set exists. */
   GeoShape shape() {
     return shape.orElseThrow();
   }
@@ -184,12 +184,13 @@ final class GeoQuery {
     return destination;
   }
 
-  /** The most members that are wanted. */
   long count() {
     return count;
   }
 
-  /** Of the destination. Only {@code GEORADIUS} names its center without an option. */
+  /**
+   * The destination's keyspace event. Only {@code GEORADIUS} names its center without an option.
+   */
   EventName event() {
     return has("frommember") || has("fromlonlat")
         ? EventName.GEOSEARCHSTORE

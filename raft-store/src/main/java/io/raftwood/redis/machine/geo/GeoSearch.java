@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.stream.Stream;
 
-/** Carries out one {@link GeoQuery}. */
+/** Executes one {@link GeoQuery}. */
 final class GeoSearch {
   private final CommandContext context;
   private final GeoQuery query;

@@ -61,7 +61,7 @@ record GeoShape(boolean box, double halfWidth, double halfHeight, double unitMet
     return outside ? OptionalDouble.empty() : OptionalDouble.of(center.metersTo(point));
   }
 
-  /** A few cells that cover it, in the order of their scores. */
+  /** A few cells that cover the shape, in the order of their scores. */
   List<GeoCell> cells(GeoPoint center) {
     double along = arc(halfHeight) / GeoPoint.RADIANS_PER_DEGREE + MARGIN;
     double south = Math.max(-GeoPoint.LATITUDE_MAX, center.latitude() - along);

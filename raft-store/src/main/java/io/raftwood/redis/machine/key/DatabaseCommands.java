@@ -20,7 +20,7 @@ import java.util.List;
 /** Commands that reach more than one database. */
 public final class DatabaseCommands {
 
-  /** Only between two databases is it logged with its arguments; see {@link #parseCopy}. */
+  /** Logged as a generic command only between two databases; see {@link #parseCopy}. */
   private static final CommandSpec COPY =
       CommandSpec.of(new CommandSignature("copy", -3, true, 1, 2, 1), DatabaseCommands::copy);
 
@@ -57,7 +57,9 @@ public final class DatabaseCommands {
     return RedisSyntaxException.of("source and destination objects are the same");
   }
 
-  /** As {@link CommandSpec#parse}. Within one database it is a record, as below level 6. */
+  /**
+   * Like {@link CommandSpec#parse}, but a copy within one database is a record, as below level 6.
+   */
   public static RedisCommand parseCopy(List<Bytes> arguments, int selected) {
     RedisCommand generic = COPY.parse(arguments);
     CopyArguments copy =

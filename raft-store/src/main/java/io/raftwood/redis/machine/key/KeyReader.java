@@ -23,7 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Answers one query. */
+/** Evaluates one {@link RedisRead}. */
 public record KeyReader(QueryContext context) implements RedisRead.Handler<RedisReply> {
   private static final RedisReply NO_KEY = new RedisReply.Number(-2);
   private static final RedisReply NO_EXPIRY = new RedisReply.Number(-1);
@@ -152,7 +152,7 @@ public record KeyReader(QueryContext context) implements RedisRead.Handler<Redis
     return name.key().map(KeyReader::encoding).orElseGet(() -> encoding(name.object().get()));
   }
 
-  /** Redis looks at the length of elements, too, and at what an object once was. */
+  /** An approximation: Redis also considers element sizes and the object's earlier encoding. */
   private static String encoding(FoundObject object) {
     return switch (object.type()) {
       case HASH -> object.size() <= SMALL_HASH ? "listpack" : "hashtable";

@@ -24,13 +24,13 @@ import java.math.BigDecimal;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Carries out one command. */
+/** Applies one {@link RedisWrite}. */
 public record KeyWriter(ApplyContext context) implements RedisWrite.Handler<RedisReply> {
   private static final RedisReply NO = new RedisReply.Number(0);
   private static final RedisReply YES = new RedisReply.Number(1);
   private static final Bytes ZERO = Bytes.utf8("0");
 
-  /** An expiry that is not in the future. It is before all others. */
+  /** Marks an expiry that has already passed; sorts before all others. */
   private static final long OVER = -1;
 
   /** The key for a command about its value; refuses an object. */
@@ -159,7 +159,7 @@ public record KeyWriter(ApplyContext context) implements RedisWrite.Handler<Redi
     return replace(key, changed.toBytes(), EventName.SETRANGE);
   }
 
-  /** Writes a value that keeps the expiry; answers with its length. */
+  /** Writes a value that keeps the expiry; replies with its length. */
   private RedisReply replace(StoredKey key, Bytes value, EventName event) {
     key.replace(value, event);
     return new RedisReply.Number(value.length());
@@ -196,7 +196,7 @@ public record KeyWriter(ApplyContext context) implements RedisWrite.Handler<Redi
     return new RedisReply.Bulk(text);
   }
 
-  /** What may be a number; an absent key counts as 0. */
+  /** The text to parse as a number; an absent key counts as 0. */
   private static Bytes number(StoredKey key) {
     if (key.found().isEmpty()) {
       return ZERO;
@@ -290,7 +290,7 @@ public record KeyWriter(ApplyContext context) implements RedisWrite.Handler<Redi
     throw new IllegalArgumentException("nobody carries out " + command);
   }
 
-  /** When what expires at {@code present} is to: 0 = never, {@link #OVER} = it has already. */
+  /** The new expiry, given the {@code present} one: 0 = never, {@link #OVER} = already passed. */
   private long expiryMillis(Expiry expiry, long present) {
     long clock = context.clockMillis();
     return switch (expiry.rule()) {

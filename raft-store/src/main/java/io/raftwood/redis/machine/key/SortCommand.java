@@ -165,7 +165,7 @@ public final class SortCommand {
     count = wanted < 0 ? Long.MAX_VALUE : wanted;
   }
 
-  /** Those that {@code LIMIT} selects, in order. */
+  /** The members that {@code LIMIT} selects, in order. */
   private List<Bytes> members(FoundObject set) {
     long first = Math.min(offset, set.size());
     long length = Math.min(count, set.size() - first);
@@ -222,7 +222,7 @@ public final class SortCommand {
     return pattern.lookUp(context, member);
   }
 
-  /** As C's {@code strtod} reads it: after white space, up to a zero byte, and 0 if it is empty. */
+  /** Parses like C's {@code strtod}: after white space, up to a zero byte, and 0 if empty. */
   private double number(Bytes weight) {
     context.account().steps(STEPS_PER_NUMBER + 4L * weight.length());
     int end = 0;

@@ -34,7 +34,7 @@ record SortPattern(Bytes text, int star, int keyEnd, Bytes field) {
     return star >= 0;
   }
 
-  /** What it gives for {@code member}; empty also for a key of another type. */
+  /** The pattern's value for {@code member}; empty also for a key of another type. */
   Optional<Bytes> lookUp(CommandContext context, Bytes member) {
     if (!namesKeys()) {
       return text.equals(MEMBER) ? Optional.of(member) : Optional.empty();

@@ -19,7 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** What a name stands for, for a command that takes it as it is: a key, an object or nothing. */
+/** A key of any type (string, object or absent), for commands that do not depend on the type. */
 final class StoredName {
 
   private final ApplyContext context;
@@ -27,15 +27,14 @@ final class StoredName {
   private final StoredKey key;
   private final Optional<StoredObject> object;
 
-  /** As {@link KeyEvent#type}, of what was there at first. */
+  /** The key's type at lookup, as in {@link KeyEvent#type}. */
   private final int type;
 
-  /** What {@code name} stands for in the command of {@code context}. */
   StoredName(ApplyContext context, Bytes name) {
     this(context, name, new StoredKey(context, name));
   }
 
-  /** The same for a command that only asks whether it exists, or removes it. */
+  /** Skips the value, for a command that only tests or removes the key. */
   static StoredName withoutValue(ApplyContext context, Bytes name) {
     return new StoredName(context, name, StoredKey.withoutValue(context, name));
   }
@@ -60,12 +59,11 @@ final class StoredName {
     return object.isPresent();
   }
 
-  /** The key, which may be absent. */
   StoredKey key() {
     return key;
   }
 
-  /** The replicated time from which on it counts as absent; 0 = never, or there is nothing. */
+  /** The expiry in replicated time; 0 = never, or the key is absent. */
   long expiryMillis() {
     return object
         .flatMap(StoredObject::found)
@@ -73,7 +71,7 @@ final class StoredName {
         .orElseGet(() -> key.found().map(FoundKey::expiryMillis).orElse(0L));
   }
 
-  /** Sets that; it exists. */
+  /** Sets the expiry. The key must exist. */
   void expireAt(long expiryMillis) {
     if (object.isPresent()) {
       object.get().expireAt(expiryMillis);
@@ -84,7 +82,7 @@ final class StoredName {
     report(expiryMillis == 0 ? EventName.PERSIST : EventName.EXPIRE, context, name);
   }
 
-  /** Removes it and reports {@code event}, if there is something. */
+  /** Removes the key, and reports {@code event} if it existed. */
   void remove(EventName event) {
     if (exists()) {
       remove();
@@ -94,7 +92,7 @@ final class StoredName {
     }
   }
 
-  /** The same without an event. */
+  /** Removes the key without reporting an event. */
   void remove() {
     PoppedKeys.forget(context, name);
     key.remove();
@@ -106,7 +104,7 @@ final class StoredName {
     database.changes().event(event, type, other);
   }
 
-  /** Gives it, which exists, another name, in the place of whatever has that. */
+  /** Renames the key, which must exist, overwriting {@code to}. */
   void rename(Bytes to) {
     if (object.isPresent()) {
       object.get().rename(to);
@@ -118,9 +116,7 @@ final class StoredName {
     report(EventName.RENAME_TO, context, to);
   }
 
-  /**
-   * Gives what it is, with its expiry, a second name in the database of {@code into}. It exists.
-   */
+  /** Copies the key, which must exist, with its expiry into the database of {@code into}. */
   void copy(ApplyContext into, Bytes to) {
     Optional<FoundObject> found = object.flatMap(StoredObject::found);
     if (found.isPresent() && found.get().type().isSequence()) {

@@ -43,7 +43,7 @@ public final class ListArguments {
     return values;
   }
 
-  /** An integer from {@code least} on; {@code error} is for anything else. */
+  /** Parses an integer of at least {@code least}; otherwise fails with {@code error}. */
   static long atLeast(long least, Bytes argument, String error) {
     long number = RedisNumbers.whole(argument).orElse(least - 1);
     if (number < least) {
@@ -78,12 +78,12 @@ public final class ListArguments {
       return new Range(arguments.number(), arguments.number());
     }
 
-    /** The index at which it begins in a list of {@code size}. */
+    /** The range's first index in a list of {@code size}. */
     long first(long size) {
       return start < 0 ? Math.max(0, size + start) : Math.min(size, start);
     }
 
-    /** How many elements it has there. */
+    /** The range's length in a list of {@code size}. */
     long count(long size) {
       long last = stop < 0 ? size + stop : Math.min(size - 1, stop);
       return last < first(size) ? 0 : last - first(size) + 1;

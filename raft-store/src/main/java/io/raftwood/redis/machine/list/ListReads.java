@@ -43,7 +43,7 @@ public final class ListReads {
     return new RedisReply.Array(values.stream().<RedisReply>map(RedisReply.Bulk::new).toList());
   }
 
-  /** The index that a client means, who may count from the right end; empty if there is none. */
+  /** Resolves an index that may count from the right end; empty if it is out of range. */
   static OptionalLong index(long asked, long size) {
     long index = asked < 0 ? size + asked : asked;
     return index >= 0 && index < size ? OptionalLong.of(index) : OptionalLong.empty();

@@ -77,7 +77,7 @@ public final class QueueCommands {
         CommandFlag.ALLOWED_WHEN_FULL, CommandFlag.RETURNS_DATA, CommandFlag.LONG_REPLY);
   }
 
-  /** Adds {@code values} at an end, one after the other; the new length. */
+  /** Pushes {@code values} one by one, and returns the new length. */
   static long push(StoredNames names, Bytes key, ListEnd end, List<Bytes> values) {
     return push(names.list(key), end, values);
   }

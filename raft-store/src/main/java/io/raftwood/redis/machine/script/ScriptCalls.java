@@ -19,13 +19,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What {@code redis.call} reaches: the command table, and the few commands about the connection
- * that make sense on a replica.
+ * The host of {@code redis.call}: the command table, and the few connection commands that make
+ * sense on a replica.
  *
  * @param mayWrite false for a read-only script
  */
 record ScriptCalls(CommandContext context, boolean mayWrite) implements ScriptRun.Host {
-  /** Outside of scripts the port answers these. */
+  /** Outside of scripts, the Redis port handles these commands itself. */
   private static final Map<String, CommandSpec> OF_CONNECTION =
       Stream.of(
               keyless("time", 1, ScriptCalls::time),

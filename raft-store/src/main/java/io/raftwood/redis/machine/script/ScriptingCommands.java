@@ -50,7 +50,7 @@ public final class ScriptingCommands {
   /** The position of the first key, after name, script and number of keys. */
   private static final int FIRST_KEY = 3;
 
-  /** With the overhead of a few elements, so that the longest value can be returned. */
+  /** With the overhead of a few elements, so that the largest value can be returned. */
   private static final long MAX_REPLY_BYTES = RedisLimits.REPLY_BYTES_MAX + 4096L;
 
   private static final long BRIEF_STEPS = 20_000;

@@ -14,10 +14,10 @@ import java.util.Optional;
  * by position, so no tombstones are passed. For one command.
  */
 final class StoredScripts {
-  /** Beyond this the oldest scripts are removed. */
+  /** The total size beyond which the oldest scripts are evicted. */
   static final long MAX_BYTES = 32 << 20;
 
-  /** What a script counts beside its text: it bounds their number, too. */
+  /** The overhead charged per script, which also bounds their number. */
   private static final int OVERHEAD_BYTES = 1024;
 
   private static final int FORMAT = 1;
@@ -43,7 +43,6 @@ final class StoredScripts {
     }
   }
 
-  /** The text of the script {@code sha}. */
   static Optional<Bytes> find(StorageView view, Bytes sha) {
     return view.get(TEXTS.concat(sha)).map(row -> row.slice(1));
   }
@@ -61,7 +60,6 @@ final class StoredScripts {
     batch.put(TOTALS, new ByteWriter().u8(FORMAT).u64(first).u64(end).u64(bytes).toBytes());
   }
 
-  /** Removes all scripts. */
   void clear() {
     while (first < end) {
       removeOldest();

@@ -12,10 +12,10 @@ import java.util.Optional;
 import java.util.function.BiPredicate;
 
 /**
- * The members of a set that none of some others has. They are taken a chunk at a time, and of the
- * chunk and another set the smaller one is walked: so many small sets cost the sum of their sizes.
+ * A set difference. Members of the first set are taken a chunk at a time, and of the chunk and
+ * another set the smaller one is walked: so many small sets cost the sum of their sizes.
  *
- * @param others one that is empty does not exist
+ * @param others the sets to subtract; empty for a missing key
  */
 public record Difference(FoundObject first, List<Optional<FoundObject>> others, WorkLimit effort) {
   private static final long CHUNK_BYTES = 8 << 20;

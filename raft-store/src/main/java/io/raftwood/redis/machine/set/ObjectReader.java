@@ -18,18 +18,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Answers one query about objects. Its context has a view of one moment. */
+/** Evaluates one {@link ObjectRead}. Its context has a view of one moment. */
 public record ObjectReader(FoundNames names, WorkLimit effort)
     implements ObjectRead.Handler<RedisReply> {
   private static final RedisReply END = new RedisReply.Bulk(Bytes.utf8("0"));
 
-  /** More elements are looked at only if they stand at one place. */
+  /** The most elements that a scan step examines, except to finish one place. */
   private static final long SCANNED_MAX = 10_000;
 
-  /** Nor does a step of a scan show more, but for a single element. */
+  /** The most bytes that a scan step returns, unless it has a single element. */
   private static final long SCANNED_BYTES_MAX = 512 << 10;
 
-  /** A step ends once it has read so much, matching or not: well before its account does. */
+  /** A scan step ends after reading this much, matching or not, well within the work limit. */
   private static final long SCAN_READ_BYTES_MAX = 16 << 20;
 
   @Override

@@ -25,7 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Carries out one command about hashes and sets. */
+/** Applies one {@link ObjectWrite}. */
 public record ObjectWriter(StoredNames names) implements ObjectWrite.Handler<RedisReply> {
   private static final RedisReply NO = new RedisReply.Number(0);
   private static final RedisReply YES = new RedisReply.Number(1);
@@ -84,7 +84,7 @@ public record ObjectWriter(StoredNames names) implements ObjectWrite.Handler<Red
     return new RedisReply.Bulk(text);
   }
 
-  /** What may be a number; an absent field counts as 0. */
+  /** The text to parse as a number; an absent field counts as 0. */
   private static Bytes number(StoredObject hash, Bytes field) {
     return hash.found().flatMap(found -> found.get(field)).orElse(ZERO);
   }

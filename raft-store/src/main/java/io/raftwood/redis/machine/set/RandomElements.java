@@ -13,34 +13,34 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Chooses elements of an object: all replicas the same ones, if they are given the same seed. For
- * one call.
+ * Random selection of an object's elements, identical on all replicas for the same seed. For one
+ * call.
  */
 public final class RandomElements {
   /**
-   * Elements stand at random places, so some have more free places before them than others. To pass
-   * over some makes that even; in small objects all are equally likely.
+   * Elements have random places, so a seek favours those after large gaps. Skipping up to this many
+   * evens that out; in small objects all are equally likely.
    */
   private static final int PASSED_MAX = 64;
 
-  /** Who wants more elements gets some that stand next to each other. */
+  /** Requests for more elements than this get runs of adjacent ones. */
   private static final int WALKS_MAX = 1000;
 
   private final FoundObject object;
   private final WorkLimit effort;
   private final SeededNumbers random;
 
-  /** Of {@code object}, which has an element at least. */
+  /** {@code object} must not be empty. */
   RandomElements(FoundObject object, long seed, WorkLimit effort) {
     this.object = object;
     this.effort = effort;
     this.random = new SeededNumbers(seed);
   }
 
-  /** An element with what belongs to it. */
+  /** An element's name and value. */
   public record Element(Bytes name, Bytes value) {}
 
-  /** So many elements, from 0, some of which may be the same. */
+  /** Chooses {@code count} elements, possibly with repetitions. */
   List<Element> any(long count) {
     List<Element> chosen = new ArrayList<>();
     int together = together(count);
@@ -50,12 +50,12 @@ public final class RandomElements {
     return chosen;
   }
 
-  /** So many different elements, from 0; all if there are fewer. */
+  /** Chooses {@code count} distinct elements; all if there are fewer. */
   List<Element> different(long count) {
     if (count <= object.size() / 2) {
       return List.copyOf(some(count).values());
     }
-    // Few are left out: they are sooner chosen than the others.
+    // Most elements are wanted, so it is faster to choose those to leave out.
     Map<Bytes, Element> left = some(Math.max(0, object.size() - count));
     List<Element> chosen = new ArrayList<>();
     try (Elements all = object.all()) {
@@ -84,7 +84,7 @@ public final class RandomElements {
     return (int) Math.min(PASSED_MAX, 1 + count / WALKS_MAX);
   }
 
-  /** Takes {@code count} elements behind a random one; behind the last one comes the first. */
+  /** Takes {@code count} elements from a random position, wrapping around at the end. */
   private void walk(int count, List<Element> taken) {
     int passed = random.below((int) Math.min(object.size(), PASSED_MAX));
     long place = random.next() >>> Short.SIZE;
@@ -94,13 +94,13 @@ public final class RandomElements {
       int before = left + end - taken.size();
       left = walk(0, left, end, taken);
       if (left + end - taken.size() == before) {
-        // There are no elements, though the head says so: these are rows of different moments.
+        // The head counts elements that are missing: the rows were read at different times.
         throw new RefusedException(RedisErrors.LONG);
       }
     }
   }
 
-  /** How many are still to be passed over when the last element was reached. */
+  /** Returns how many elements remain to be skipped. */
   private int walk(long place, int passed, int end, List<Element> taken) {
     int left = passed;
     try (Elements elements = object.first(place, passed + end - taken.size())) {

@@ -18,12 +18,12 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** What several sets make. One that does not exist is empty. For one call. */
+/** Union, intersection and difference of sets. A missing key is an empty set. For one call. */
 final class SetAlgebra {
   private final List<Optional<FoundObject>> sets = new ArrayList<>();
   private final WorkLimit effort;
 
-  /** Of the sets {@code names}; refuses what is none. */
+  /** Looks up the sets {@code names}; refuses keys of other types. */
   SetAlgebra(FoundNames found, List<Bytes> names, WorkLimit effort) {
     this.effort = effort;
     Map<Bytes, Optional<FoundObject>> known = new HashMap<>();
@@ -48,7 +48,7 @@ final class SetAlgebra {
 
   private void unite(Predicate<Bytes> taker) {
     List<Optional<FoundObject>> present = present(0);
-    // Whatever is taken is kept anyway, and its taker has a limit.
+    // This set is bounded: the taker keeps the same members, under a limit.
     Set<Bytes> taken = new HashSet<>();
     boolean more = true;
     for (int i = 0; i < present.size() && more; i++) {
@@ -73,7 +73,7 @@ final class SetAlgebra {
     walk(bySize.get(0), member -> others.stream().allMatch(other -> has(other, member)), taker);
   }
 
-  /** The sets from the one at {@code from} on that exist. */
+  /** The existing sets from index {@code from} on. */
   private List<Optional<FoundObject>> present(int from) {
     Stream<Optional<FoundObject>> named = sets.stream().skip(from).filter(Optional::isPresent);
     // A set that is named again is the same object here, and changes no result.

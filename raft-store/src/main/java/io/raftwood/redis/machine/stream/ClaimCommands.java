@@ -35,7 +35,7 @@ public final class ClaimCommands {
   private static final long DEFAULT_COUNT = 100;
   private static final long COUNT_MAX = Long.MAX_VALUE / 16;
 
-  /** {@code XAUTOCLAIM} looks at so many pending entries for each that it may claim. */
+  /** {@code XAUTOCLAIM} looks at this many pending entries for each that it may claim. */
   private static final int LOOKS_PER_CLAIM = 10;
 
   private final CommandContext context;
@@ -85,7 +85,7 @@ public final class ClaimCommands {
       }
     }
 
-    /** A client's clock may be ahead, so a time that cannot be is no error. */
+    /** A client's clock may be ahead, so an impossible time is no error. */
     private void deliveredAt(long millis) {
       deliveredMillis = millis < 0 || millis > nowMillis ? nowMillis : millis;
     }

@@ -47,7 +47,7 @@ public final class StreamCommands {
 
   private StreamCommands() {}
 
-  /** The ID that {@code XADD} asks for; what is empty is chosen by the stream. */
+  /** The ID that {@code XADD} asks for; an empty part is chosen by the stream. */
   private record WantedId(OptionalLong millis, OptionalLong sequence) {
     static WantedId of(Bytes argument) {
       if (StreamArguments.is(argument, '*')) {

@@ -27,7 +27,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * {@code XREAD} and {@code XREADGROUP}. Their callers come again, so a long reply ends early
+ * {@code XREAD} and {@code XREADGROUP}. Clients call them repeatedly, so a large reply is cut short
  * instead of being refused. For one command.
  */
 public final class StreamReadCommands {
@@ -41,7 +41,7 @@ public final class StreamReadCommands {
   private final StreamRead read;
   private final StreamReplies replies;
 
-  /** Of the stream that is being read. */
+  /** The entries of the stream that is being read. */
   private final List<RedisReply> entries = new ArrayList<>();
 
   private StreamReadCommands(CommandContext context, StreamRead read) {

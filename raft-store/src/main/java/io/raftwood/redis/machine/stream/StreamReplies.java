@@ -19,13 +19,13 @@ import java.util.List;
 final class StreamReplies {
   static final RedisReply EMPTY = array();
 
-  /** With the largest entry after so much, it still fits into the reply of a write. */
+  /** A page of this size plus the largest entry still fits into the reply of a write. */
   private static final int PAGE_BYTES = 256 << 10;
 
   private static final int READ_PAGE_BYTES = 8 << 20;
   private static final int BRIEF_BYTES = 1 << 20;
 
-  /** About what an ID takes, with the arrays around it. */
+  /** The approximate size of an ID, with the arrays around it. */
   private static final int ID_BYTES = 64;
 
   private static final int DESCRIPTION_PARTS = 12;
@@ -79,7 +79,7 @@ final class StreamReplies {
     return name(name);
   }
 
-  /** A write may have changed something by now, so the command is aborted. */
+  /** Charges for a part of the reply. Beyond the limit it aborts, to undo earlier changes. */
   private void take(long length, int parts) {
     long onHeap = length + (long) parts * RedisLimits.REPLY_OVERHEAD;
     budget.take(onHeap);

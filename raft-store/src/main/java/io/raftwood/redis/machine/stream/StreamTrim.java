@@ -21,7 +21,7 @@ final class StreamTrim {
 
   private static final long DEFAULT_LIMIT = 10_000;
 
-  /** The rows of more entries are left to a purge. */
+  /** If more entries are trimmed, their rows are left to a purge. */
   private static final int REMOVED_AT_ONCE = 1000;
 
   private OptionalLong maxLength = OptionalLong.empty();
@@ -35,7 +35,7 @@ final class StreamTrim {
   private long counted;
   private Optional<StreamId> kept = Optional.empty();
 
-  /** Reads the option {@code name} if it is one of these; whether it is. */
+  /** Parses the option {@code name} if it is a trim option, and returns whether it is. */
   boolean read(String name, Arguments arguments) {
     if (!arguments.hasNext()) {
       return false;
@@ -86,7 +86,7 @@ final class StreamTrim {
     return RedisSyntaxException.of("syntax error, " + why);
   }
 
-  /** Trims {@code stream}; how many entries it has lost. */
+  /** Trims {@code stream}, and returns the number of removed entries. */
   long apply(StoredStream stream) {
     long most = approximate ? limit.orElse(DEFAULT_LIMIT) : 0;
     most = most == 0 ? Long.MAX_VALUE : most;

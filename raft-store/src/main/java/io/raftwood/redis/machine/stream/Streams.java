@@ -16,9 +16,9 @@ import io.raftwood.redis.syntax.Arguments;
 import java.util.Locale;
 import java.util.Optional;
 
-/** How commands find streams and their groups; a key of another type is refused. */
+/** Lookup of streams and their consumer groups; a key of another type is refused. */
 public final class Streams {
-  /** What the rows of a pending entry take in a batch, beside the name of its consumer. */
+  /** The batch size of a pending entry's rows, in addition to its consumer's name. */
   private static final int PENDING_COST = 600;
 
   private Streams() {}
@@ -33,7 +33,7 @@ public final class Streams {
     return object.found().map(found -> new StoredStream(names.context(), object));
   }
 
-  /** A new stream; nothing has the name. */
+  /** Creates a stream; {@code key} must not exist. */
   static StoredStream made(CommandContext context, Bytes key) {
     StoredNames names = context.stored();
     return new StoredStream(names.context(), names.made(key, ObjectType.STREAM));
@@ -44,7 +44,7 @@ public final class Streams {
     return context.found().context().clock().nowMillis();
   }
 
-  /** Notes that {@code consumer} is there now, which creates it if it is new. */
+  /** Updates the seen time of {@code consumer}, creating the consumer if it is new. */
   static void see(CommandContext context, StoredStream stream, StoredGroup group, Bytes consumer) {
     if (group.see(consumer, nowMillis(context))) {
       stream.head().report(EventName.XGROUP_CREATECONSUMER);
@@ -56,14 +56,14 @@ public final class Streams {
     context.stored().context().budget().take(count * (PENDING_COST + 2L * consumer.length()));
   }
 
-  /** For a command to which a missing key and a missing group are the same. */
+  /** The error of a command that does not distinguish a missing key from a missing group. */
   static RefusedException noKeyOrGroup(Bytes key, Bytes group, String ending) {
     return noGroup(
         "No such key '%s' or consumer group '%s'%s"
             .formatted(Arguments.shown(key), Arguments.shown(group), ending));
   }
 
-  /** For a stream that lacks the group. */
+  /** The error for a stream that lacks the group. */
   static RefusedException noGroup(Bytes key, Bytes group) {
     return noGroup(
         "No such consumer group '%s' for key name '%s'"
@@ -74,7 +74,7 @@ public final class Streams {
     return new RefusedException(new RedisReply.Error("NOGROUP", message));
   }
 
-  /** For the options of a subcommand. */
+  /** The error for invalid options of a subcommand. */
   static RedisSyntaxException wrongOptions(Arguments arguments) {
     String command = arguments.name().substring(0, arguments.name().indexOf('|'));
     return RedisSyntaxException.of(

@@ -44,12 +44,12 @@ final class BitfieldCommands {
       return signed ? ~max() : 0;
     }
 
-    /** How long a string must be to hold it. */
+    /** The string length that the field needs. */
     int endByte() {
       return (int) ((offset + bits + 7) >> 3);
     }
 
-    /** What is left of {@code number} in so many bits. */
+    /** Truncates {@code number} to the field's width. */
     long wrap(long number) {
       int unused = Long.SIZE - bits;
       return signed ? (number << unused) >> unused : number & max();

@@ -38,7 +38,7 @@ public final class BitmapCommands {
 
   static final long WRITABLE_BITS = (long) KvLimits.FIRST_VALUE_BYTES_MAX * Byte.SIZE;
 
-  /** So many bytes are counted, searched or combined in one step of work. */
+  /** The bytes that are counted, searched or combined in one step of work. */
   private static final int BYTES_PER_STEP = 4;
 
   private BitmapCommands() {}

@@ -60,10 +60,10 @@ final class HyperLogLog {
   private final byte[] registers = new byte[REGISTERS];
   private final WorkAccount account;
 
-  /** What was dense once stays so. */
+  /** The encoding never changes back from dense to sparse. */
   private boolean dense;
 
-  /** An empty one, whose work is charged to {@code account}. */
+  /** An empty sketch, whose work is charged to {@code account}. */
   HyperLogLog(WorkAccount account) {
     this.account = account;
   }

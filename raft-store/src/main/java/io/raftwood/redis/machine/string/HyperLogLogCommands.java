@@ -41,7 +41,9 @@ public final class HyperLogLogCommands {
     return new RedisReply.Number(changed ? 1 : 0);
   }
 
-  /** Redis stores the count in the value. Here it is a read, which needs no log entry. */
+  /**
+   * Redis stores the count in the value. Here {@code PFCOUNT} is a read, which needs no log entry.
+   */
   private static RedisReply count(CommandContext context, Arguments arguments) {
     List<Bytes> keys = arguments.keys();
     HyperLogLog union = new HyperLogLog(context.account());

@@ -20,7 +20,7 @@ public final class LcsCommand {
   public static final List<CommandSpec> ALL =
       List.of(CommandSpec.of(new CommandSignature("lcs", -3, false, 1, 2, 1), LcsCommand::run));
 
-  /** As many as Redis allows by default. Here a cell takes one bit, and one step of work. */
+  /** Redis' default limit on the table's cells. Here a cell takes one bit, and one step of work. */
   private static final long CELLS_MAX = 1L << 27;
 
   private static final RedisReply.Error TOO_LARGE =
@@ -144,7 +144,7 @@ public final class LcsCommand {
     return left;
   }
 
-  /** From the ends of the strings to their beginnings. */
+  /** The matches, from the ends of the strings to their beginnings. */
   private List<Match> matches() {
     List<Match> matches = new ArrayList<>();
     int i = first.length - 1;

@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** A sorted set that exists, and its members in ranges. */
+/** Rank and range queries on an existing sorted set. */
 public final class SortedSet {
   private static final Bytes NEXT = Bytes.of(0);
 
@@ -29,12 +29,11 @@ public final class SortedSet {
     this.order = ScoreOrder.of(object);
   }
 
-  /** The score of a member; empty if it is not there. */
   Optional<Double> score(Bytes member) {
     return object.get(member).map(ScoreValue::score);
   }
 
-  /** How many members stand before one; empty if it is not there. */
+  /** The rank of {@code member}; empty if it is absent. */
   Optional<Long> rank(Bytes member, boolean backward) {
     return object
         .get(member)
@@ -42,7 +41,6 @@ public final class SortedSet {
         .map(rank -> backward ? object.size() - 1 - rank : rank);
   }
 
-  /** How many members {@code range} has. */
   long count(MemberRange range) {
     if (range instanceof MemberRange.ByRank ranks) {
       return Ranks.of(ranks, object.size()).count();
@@ -61,7 +59,7 @@ public final class SortedSet {
     return ranks.last() - ranks.first() + 1;
   }
 
-  /** Places in the order, from 0; both ends are included. Empty if they are the wrong way round. */
+  /** An inclusive range of ranks, from 0. Empty if {@code first > last}. */
   private record Ranks(long first, long last) {
     long count() {
       return first > last ? 0 : last - first + 1;
@@ -85,7 +83,7 @@ public final class SortedSet {
         : place(((MemberRange.ByName) range).from());
   }
 
-  /** Where it ends. */
+  /** Where a range ends in the order of scores; empty = after all members. */
   private Optional<Bytes> to(MemberRange range) {
     return range instanceof MemberRange.ByScore scores
         ? place(scores.to())
@@ -96,7 +94,7 @@ public final class SortedSet {
     return Optional.of(ScoreOrder.place(cut.score(), cut.behind()));
   }
 
-  /** Means something if the members are in the order of their bytes, as they are at one score. */
+  /** Meaningful only if the members are in byte order, as when all scores are equal. */
   private Optional<Bytes> place(LexBound cut) {
     if (cut.equals(LexBound.START)) {
       return Optional.of(Bytes.EMPTY);

@@ -22,7 +22,10 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
 
-/** What sorted sets and sets make together. One that does not exist is empty. For one call. */
+/**
+ * Union, intersection and difference of sorted sets and sets. A missing key is an empty set. For
+ * one call.
+ */
 final class SortedSetAlgebra {
   private static final Set<ObjectType> SETS = EnumSet.of(ObjectType.SORTED_SET, ObjectType.SET);
 
@@ -34,7 +37,7 @@ final class SortedSetAlgebra {
   private final Sum sum;
   private final WorkLimit effort;
 
-  /** Refuses what is no set. */
+  /** Looks up the source keys; refuses keys of other types. */
   SortedSetAlgebra(FoundNames names, Combination combination, WorkLimit effort) {
     this.kind = combination.kind();
     this.sum = combination.sum();
@@ -165,7 +168,7 @@ final class SortedSetAlgebra {
     };
   }
 
-  /** What infinite scores make may be no number; for Redis it is 0 then. */
+  /** Arithmetic on infinite scores may give NaN, which Redis turns into 0. */
   private static double numberOr0(double score) {
     return Double.isNaN(score) ? 0 : score + 0.0;
   }

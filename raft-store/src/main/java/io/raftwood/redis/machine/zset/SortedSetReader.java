@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Answers one query about sorted sets. Its context has a view of one moment. */
+/** Evaluates one {@link SortedSetRead}. Its context has a view of one moment. */
 public record SortedSetReader(FoundNames names, WorkLimit effort)
     implements SortedSetRead.Handler<RedisReply> {
   private Optional<SortedSet> find(Bytes key) {

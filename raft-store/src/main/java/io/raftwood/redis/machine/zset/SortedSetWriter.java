@@ -21,7 +21,7 @@ import io.raftwood.redis.machine.command.StoredNames;
 import java.util.List;
 import java.util.Optional;
 
-/** Carries out one command about sorted sets. */
+/** Applies one {@link SortedSetWrite}. */
 public record SortedSetWriter(StoredNames names) implements SortedSetWrite.Handler<RedisReply> {
   private static final ObjectType TYPE = ObjectType.SORTED_SET;
   private static final RedisReply NONE = new RedisReply.Number(0);
@@ -78,7 +78,7 @@ public record SortedSetWriter(StoredNames names) implements SortedSetWrite.Handl
     return set.found().flatMap(found -> found.get(member)).map(ScoreValue::score);
   }
 
-  /** Whether that changed anything. */
+  /** Sets the score, and returns whether that changed anything. */
   private static boolean write(StoredObject set, Bytes member, Optional<Double> old, double score) {
     boolean changes = old.isEmpty() || old.get() != score;
     if (changes) {
@@ -87,7 +87,7 @@ public record SortedSetWriter(StoredNames names) implements SortedSetWrite.Handl
     return changes;
   }
 
-  /** Whether a member with the score {@code old} is one to write. */
+  /** Whether the command's conditions allow writing a member whose score is {@code old}. */
   private static boolean isFor(SortedSetWrite.Add command, Optional<Double> old, double score) {
     if (old.isEmpty()) {
       return command.when() != When.PRESENT;
@@ -209,7 +209,7 @@ public record SortedSetWriter(StoredNames names) implements SortedSetWrite.Handl
         });
   }
 
-  /** Makes them a sorted set in the place of whatever is called {@code to}. */
+  /** Stores {@code members} as a sorted set, overwriting {@code to}. */
   public RedisReply store(Bytes to, List<Scored> members, EventName event) {
     if (members.size() > RedisLimits.KEYS_MAX) {
       return LimitErrors.MEMBERS_CHANGED;

@@ -25,7 +25,7 @@ public final class FoundSubscriptions {
 
   static final Layout<Long> COUNT = Layout.inFormat(1, f -> f.varint(count -> count));
 
-  /** What one message may spend on patterns. */
+  /** The step limit for matching one message against all patterns. */
   private static final int STEPS_MAX = 256 << 10;
 
   /** A transaction or script that has done more work spends none on patterns. */
@@ -36,7 +36,6 @@ public final class FoundSubscriptions {
   private final StorageView view;
   private final List<HolderRow> holders;
 
-  /** Those that {@code view} shows. */
   public FoundSubscriptions(StorageView view) {
     this.view = view;
     this.holders = HolderRow.all(view);
@@ -69,7 +68,7 @@ public final class FoundSubscriptions {
   }
 
   /**
-   * How many subscriptions to patterns match {@code channel}. The patterns are those of strangers,
+   * How many subscriptions to patterns match {@code channel}. The patterns belong to other clients,
    * so they must neither fail the command nor stall it: beyond a limit on the work, those that were
    * not compared count as matching. Nodes deliver by their own comparison.
    */
@@ -86,7 +85,7 @@ public final class FoundSubscriptions {
         }
       }
     } catch (StepLimit.ExceededException e) {
-      // The others stay possible.
+      // The remaining patterns count as matching.
     }
     account.steps(steps.taken());
     return possible;

@@ -8,7 +8,7 @@ import io.raftwood.storage.StorageView;
 import java.util.List;
 
 /**
- * What a group knows of one node. All of these share one row.
+ * A group's summary of one node's subscriptions. All summaries share one row.
  *
  * @param holder with its last update
  * @param channels how many rows of channels and shard channels it has

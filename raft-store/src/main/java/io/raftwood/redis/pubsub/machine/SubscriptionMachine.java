@@ -22,7 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Keeps the rows of subscriptions. Each node bounds its own. Stateless. */
+/** The state machine of subscriptions. Each node limits its own. Stateless. */
 public final class SubscriptionMachine implements Machine {
   @Override
   public int family() {
@@ -91,7 +91,7 @@ public final class SubscriptionMachine implements Machine {
     return new HolderRow(update.holder(), channels, patternSubscribers);
   }
 
-  /** Returns how many rows there are more. */
+  /** Returns the change in the number of rows. */
   private static int setChannel(StorageBatch batch, String node, Count count) {
     Bytes key = FoundSubscriptions.prefix(node, count.topic().kind()).concat(count.topic().name());
     int before = batch.get(key).isPresent() ? 1 : 0;
