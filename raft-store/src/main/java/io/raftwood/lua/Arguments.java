@@ -27,7 +27,7 @@ public final class Arguments {
     return stack.budget;
   }
 
-  /** What the embedder gave to the run. */
+  /** The host object that the embedder passed to the run. */
   public Object host() {
     return stack.interpreter.host();
   }

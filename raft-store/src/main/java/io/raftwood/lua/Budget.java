@@ -32,12 +32,12 @@ public final class Budget {
     return new Budget(MAX_STEPS, MAX_BYTES);
   }
 
-  /** For building the tables that runs share. */
+  /** A budget for building the tables that runs share. */
   public static Budget unlimited() {
     return new Budget(Long.MAX_VALUE, Long.MAX_VALUE);
   }
 
-  /** Has {@code memory} told of further bytes before they are allocated. It may block or throw. */
+  /** Reports allocations in advance to {@code memory}, which may block or throw. */
   public Budget reserving(LongConsumer memory) {
     reserve = memory;
     return this;
@@ -73,12 +73,12 @@ public final class Budget {
     }
   }
 
-  /** Counts comparing or searching so many bytes. */
+  /** Charges for comparing or searching {@code length} bytes. */
   public void scan(long length) {
     step(length / SCANNED_BYTES_PER_STEP);
   }
 
-  /** Counts copying or passing over so many values. */
+  /** Charges for copying or skipping {@code values} values. */
   public void move(long values) {
     step(values / MOVED_VALUES_PER_STEP);
   }

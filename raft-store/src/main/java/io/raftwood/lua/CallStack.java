@@ -7,7 +7,7 @@ import java.util.Arrays;
  * function and its arguments lie on top of the stack, and are replaced by its results.
  */
 final class CallStack {
-  /** As a number of results: as many as there are. */
+  /** The result count that asks for all results. */
   static final int ALL = -1;
 
   private static final int MAX_DEPTH = 20_000;

@@ -28,7 +28,7 @@ public final class Chunk {
     return compile(source, name, 0);
   }
 
-  /** Compiles when the callers have used as much of Java's stack as so many levels of syntax. */
+  /** Compiles with {@code nesting} syntax levels already used up by the callers' Java frames. */
   static Chunk compile(String source, String name, int nesting) {
     ChunkName chunkName = new ChunkName(Values.beforeNul(name));
     if (source.length() > MAX_SOURCE_BYTES) {
@@ -40,7 +40,7 @@ public final class Chunk {
     return new Chunk(main, source.length() + (long) TOKEN_HEAP_BYTES * lexer.tokens());
   }
 
-  /** What it takes on the heap, at most. */
+  /** An upper bound on the chunk's heap size. */
   public long heapBytes() {
     return heapBytes;
   }

@@ -5,7 +5,7 @@ package io.raftwood.lua;
  * assigned, and how many values a call must leave.
  */
 sealed interface Expression {
-  /** What error messages call its value. */
+  /** The name of the expression's value in error messages. */
   default Variable variable() {
     return Variable.UNKNOWN;
   }

@@ -66,7 +66,7 @@ final class ExpressionParser {
     return last;
   }
 
-  /** Compiles a list that leaves exactly so many values. */
+  /** Compiles a list that leaves exactly {@code wanted} values. */
   void adjustedList(int wanted) {
     FunctionBuilder function = parser.function;
     int end = function.height() + wanted;
@@ -235,7 +235,7 @@ final class ExpressionParser {
     return call(new Variable("method", name), 2);
   }
 
-  /** Compiles the arguments of a call, of which so many values are on the stack already. */
+  /** Compiles the arguments of a call, of which {@code pushed} values are on the stack already. */
   private Expression call(Variable callee, int pushed) {
     int slot = parser.function.height() - pushed;
     int line = parser.line();

@@ -55,7 +55,10 @@ final class FunctionBuilder {
     return locals.size();
   }
 
-  /** Appends an instruction that changes the stack's height by so much, and returns its index. */
+  /**
+   * Appends an instruction that changes the stack's height by {@code growth}, and returns its
+   * index.
+   */
   int emit(Instruction instruction, int growth) {
     return emit(instruction, growth, parser.previousLine());
   }
@@ -78,7 +81,7 @@ final class FunctionBuilder {
     label.pc = code.size();
   }
 
-  /** Begins a statement, a condition or a round of a loop: what steps are counted for. */
+  /** Begins a statement, a condition or a round of a loop: the units that are charged steps. */
   void beginStatement() {
     endStatement();
     height = locals.size();
@@ -100,7 +103,7 @@ final class FunctionBuilder {
     }
   }
 
-  /** Checks that so many more locals can be declared. */
+  /** Checks that {@code more} further locals can be declared. */
   void checkLocals(int more) {
     checkLimit(locals.size() + more, MAX_LOCALS, "local variables");
   }
@@ -174,7 +177,7 @@ final class FunctionBuilder {
     return expression.variable();
   }
 
-  /** Leaves so many values of a call or of {@code ...}. False, and nothing is done, for others. */
+  /** Pushes {@code wanted} values of a call or of {@code ...}; false for other expressions. */
   boolean pushSeveral(Expression expression, int wanted) {
     int values = wanted == CallStack.ALL ? 1 : wanted;
     if (expression instanceof Expression.Call call) {

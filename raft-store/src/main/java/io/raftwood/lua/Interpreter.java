@@ -172,7 +172,7 @@ public final class Interpreter {
     return addresses.get(value);
   }
 
-  /** What a library keeps during this run, since the library itself is shared. */
+  /** A library's state for this run, since the library itself is shared. */
   public <T> T state(Class<T> type, Supplier<T> initial) {
     if (libraryStates == null) {
       libraryStates = new IdentityHashMap<>();

@@ -43,7 +43,6 @@ final class Lexer {
     return error(message + " near '" + Values.beforeNul(near) + "'");
   }
 
-  /** How many tokens have been read. */
   int tokens() {
     return tokens;
   }

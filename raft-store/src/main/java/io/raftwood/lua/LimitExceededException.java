@@ -2,7 +2,7 @@ package io.raftwood.lua;
 
 /** Ends a run that has used up its {@link Budget}. A script cannot catch it. */
 public final class LimitExceededException extends RuntimeException {
-  /** What was used up. */
+  /** The limit that was exceeded. */
   public enum Limit {
     STEPS,
     BYTES

@@ -30,7 +30,9 @@ public final class Numbers {
     return format(number, DIGITS);
   }
 
-  /** As {@code %.17g} for 17 digits. The sign of NaN depends on the processor, and is left out. */
+  /**
+   * Like {@code %.17g} for 17 digits. The sign of NaN depends on the processor, and is left out.
+   */
   public static String format(double number, int digits) {
     if (isShortInteger(number, digits)) {
       return Long.toString((long) number);
@@ -56,7 +58,7 @@ public final class Numbers {
     return Double.isNaN(number) ? "nan" : "inf";
   }
 
-  /** As {@code %g}, or {@code %#g} if zeros are kept, for a finite number without a sign. */
+  /** Like {@code %g}, or {@code %#g} if zeros are kept, for a finite number without a sign. */
   public static String general(double magnitude, int digits, boolean keepZeros) {
     BigDecimal rounded = round(magnitude, digits);
     int exponent = exponent(rounded);
@@ -69,7 +71,7 @@ public final class Numbers {
     return shown.toPlainString() + (plain ? "" : exponentSuffix(exponent));
   }
 
-  /** As {@code %e}, for a finite number without a sign. */
+  /** Like {@code %e}, for a finite number without a sign. */
   public static String scientific(double magnitude, int decimals) {
     BigDecimal rounded = round(magnitude, decimals + 1);
     int exponent = exponent(rounded);
@@ -78,7 +80,7 @@ public final class Numbers {
         + exponentSuffix(exponent);
   }
 
-  /** As {@code %f}, for a finite number without a sign. */
+  /** Like {@code %f}, for a finite number without a sign. */
   public static String fixed(double magnitude, int decimals) {
     return new BigDecimal(magnitude).setScale(decimals, RoundingMode.HALF_EVEN).toPlainString();
   }
@@ -95,7 +97,7 @@ public final class Numbers {
     return (exponent < 0 ? "e-" : "e+") + (Math.abs(exponent) < 10 ? "0" : "") + Math.abs(exponent);
   }
 
-  /** As {@code tonumber}: null unless the text is a numeral with only white space around it. */
+  /** Like {@code tonumber}: null unless the text is a numeral with only white space around it. */
   public static Double parse(String text) {
     Prefix prefix = parsePrefix(text, 0);
     return prefix != null && isBlankFrom(text, prefix.end()) ? prefix.value() : null;

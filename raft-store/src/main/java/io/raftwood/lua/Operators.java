@@ -1,6 +1,6 @@
 package io.raftwood.lua;
 
-/** What Lua's operators do with any values: conversions, metamethods and type errors. */
+/** Lua's operators on arbitrary values: conversions, metamethods and type errors. */
 public final class Operators {
   private static final int MAX_METATABLE_CHAIN = 100;
 

@@ -3,7 +3,7 @@ package io.raftwood.lua;
 import java.util.HashMap;
 import java.util.Map;
 
-/** What the parsers of statements and of expressions share: the tokens and the open function. */
+/** The state that the statement and expression parsers share: tokens and the open function. */
 final class Parser {
   private static final int MAX_LEVELS = 200;
 
@@ -54,7 +54,6 @@ final class Parser {
     return previousLine;
   }
 
-  /** Consumes a token. */
   Token advance() {
     Token consumed = token;
     previousLine = lexer.line();

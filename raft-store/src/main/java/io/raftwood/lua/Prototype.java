@@ -17,10 +17,10 @@ record Prototype(
     int slots,
     int[] captures) {
 
-  /** What becomes of arguments beyond the parameters. */
+  /** How arguments beyond the parameters are handled. */
   enum Varargs {
     DROPPED,
-    /** They are read by {@code ...}. */
+    /** The body reads the extra arguments with {@code ...}. */
     KEPT,
     /** The body has no {@code ...}, and finds them in the table {@code arg}, as in Lua 5.0. */
     IN_TABLE

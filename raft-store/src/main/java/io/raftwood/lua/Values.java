@@ -9,7 +9,7 @@ import java.util.Objects;
  * Coroutine} and {@link Userdata}.
  */
 public final class Values {
-  /** What a host function returns for no result. */
+  /** The return value of a host function that has no results. */
   public static final Object[] NONE = {};
 
   private Values() {}

@@ -17,7 +17,7 @@ final class JsonScanner {
   private static final String PUNCTUATION = "{}[]:,\0";
   private static final Kind[] KINDS = Kind.values();
 
-  /** What strict JSON forbids, though C reads it as a number. */
+  /** Numerals that C accepts but strict JSON forbids. */
   private static final Pattern INVALID_NUMBER =
       Pattern.compile("\\+|-?(?:0[x0-9]|inf|nan)", Pattern.CASE_INSENSITIVE);
 
@@ -71,7 +71,6 @@ final class JsonScanner {
         "Expected " + expected + " but found " + found + " at character " + (tokenStart + 1));
   }
 
-  /** Reads a token. */
   Kind advance() {
     int start = position;
     while (" \t\n\r".indexOf(at(position)) >= 0) {

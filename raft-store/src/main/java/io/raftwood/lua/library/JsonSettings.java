@@ -21,7 +21,7 @@ final class JsonSettings {
   int decodeDepth = 1000;
   int precision = Numbers.DIGITS;
 
-  /** What becomes of NaN and infinities: an error, their names, or else null. */
+  /** How NaN and infinities are encoded: as an error, by their names, or as null. */
   int encodeInvalidNumbers = OFF;
 
   int decodeInvalidNumbers = ON;

@@ -22,7 +22,7 @@ final class MessagePackDecoder {
     return offset;
   }
 
-  /** The next value, which lies within so many tables. */
+  /** The next value, which lies within {@code depth} tables. */
   Object read(int depth) {
     budget.step(1);
     int tag = (int) unsigned(1);
@@ -78,7 +78,7 @@ final class MessagePackDecoder {
     return value;
   }
 
-  /** Passes so many bytes, and returns where they begin. */
+  /** Skips {@code length} bytes, and returns their offset. */
   private int take(long length) {
     if (length > data.length() - offset) {
       throw LuaError.inCaller("Missing bytes in input.");

@@ -29,7 +29,7 @@ final class MessagePackLibrary {
 
   /**
    * Without limit and offset, all values. Otherwise the offset at which to go on, or -1 at the end,
-   * and then at most so many values.
+   * and then at most {@code limit} values.
    */
   private static Object unpack(Arguments args, int limit, int offset) {
     String data = args.string(1);

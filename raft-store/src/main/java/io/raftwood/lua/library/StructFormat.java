@@ -52,7 +52,7 @@ final class StructFormat {
     return "bBhHlLTiI".indexOf(option) >= 0;
   }
 
-  /** The bytes that align the present option after so many. */
+  /** The padding that aligns the current option at {@code offset}. */
   int padding(long offset) {
     if (size == 0 || option == 'c') {
       return 0;

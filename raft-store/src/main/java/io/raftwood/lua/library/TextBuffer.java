@@ -29,7 +29,7 @@ final class TextBuffer {
     return append(string.substring(start, end));
   }
 
-  /** Appends an integer in so many bytes, of which those beyond eight are zero. */
+  /** Appends an integer in {@code size} bytes, of which those beyond eight are zero. */
   TextBuffer appendInteger(long value, int size, boolean bigEndian) {
     for (int i = 0; i < size; i++) {
       int index = bigEndian ? size - 1 - i : i;
