@@ -11,11 +11,10 @@ import io.raftwood.tree.model.TreeQuery;
 import io.raftwood.tree.model.TreeResult;
 import java.util.concurrent.CompletableFuture;
 
-/** The trees over replicated groups: encodes, sends by slot, decodes. */
+/** The {@link TreeStore} that encodes requests and routes them to groups by slot. */
 public final class ReplicatedTreeStore implements TreeStore {
   private final GroupClient client;
 
-  /** A store that reaches groups through {@code client}. */
   public ReplicatedTreeStore(GroupClient client) {
     this.client = client;
   }

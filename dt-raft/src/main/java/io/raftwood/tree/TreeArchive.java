@@ -17,7 +17,7 @@ import io.raftwood.tree.structure.TreeItem;
 import io.raftwood.tree.structure.TreeRestore;
 import java.util.Optional;
 
-/** The trees of a group as items: see {@link TreeDump} and {@link TreeRestore}. */
+/** The backup archive of a group's trees; see {@link TreeDump} and {@link TreeRestore}. */
 public final class TreeArchive implements Archive {
   @Override
   public int family() {
@@ -49,7 +49,7 @@ public final class TreeArchive implements Archive {
     return TreeItem.decode(item).slot();
   }
 
-  /** A tree comes as a whole or not at all; entries alone are loaded by other commands. */
+  /** A tree is restored whole or not at all; single entries are loaded by other commands. */
   @Override
   public boolean allows(RestoreRule rule) {
     return rule == RestoreRule.RESTORE;

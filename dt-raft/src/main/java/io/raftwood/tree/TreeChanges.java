@@ -23,7 +23,7 @@ import io.raftwood.tree.structure.TreePurge;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** What each command does, in the batch of its entry. */
+/** Applies tree commands to the batch of their log entry. */
 record TreeChanges(ApplyContext context, StructureObserver observer)
     implements TreeCommand.Handler<TreeResult> {
   @Override

@@ -35,7 +35,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Commands of family {@link TreeMachine#FAMILY}, byte by byte in {@code docs/internals/formats}.
+ * The codec for commands of family {@link TreeMachine#FAMILY}, specified in {@code
+ * docs/internals/formats}.
  */
 public final class TreeCommandCodec {
   private static final int DROP = 2;
@@ -79,7 +80,7 @@ public final class TreeCommandCodec {
     return LAYOUT.encode(command);
   }
 
-  /** Throws {@link CorruptEntryException}, and nothing else, when the bytes are no command. */
+  /** Throws {@link CorruptEntryException}, and nothing else, when the bytes are not a command. */
   public static TreeCommand decode(Bytes bytes) {
     try {
       return LAYOUT.decode(bytes);

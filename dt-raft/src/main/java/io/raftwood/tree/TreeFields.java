@@ -7,7 +7,7 @@ import io.raftwood.tree.model.TreeEntry;
 import io.raftwood.tree.model.TreeId;
 import io.raftwood.tree.model.TreeLimits;
 
-/** The fields that commands, queries and results of trees share. */
+/** Field layouts shared by tree commands, queries and results. */
 final class TreeFields {
   static final int FORMAT = 1;
 

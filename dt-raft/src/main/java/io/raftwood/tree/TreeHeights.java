@@ -7,9 +7,9 @@ import io.raftwood.tree.structure.HeightSurvey;
 import java.util.Optional;
 
 /**
- * Knows how high the group's highest tree is, by walking over all trees some at a time, again and
- * again. Proposes nothing. A figure for people: as old as the last walk, which takes a second for
- * some hundred trees. Reading it is thread-safe.
+ * Tracks the height of the group's highest tree by repeatedly scanning all trees, a few at a time.
+ * Proposes nothing. The value is for monitoring: it is as old as the last scan, which takes a
+ * second per several hundred trees. Reading it is thread-safe.
  */
 public final class TreeHeights implements Housekeeper {
   private static final int STEP = 32;

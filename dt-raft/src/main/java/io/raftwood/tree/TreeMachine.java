@@ -17,8 +17,8 @@ import io.raftwood.tree.structure.TreeCatalog;
 import java.util.Optional;
 
 /**
- * Applies commands on trees and answers queries. All state is in the tablet; what else it keeps
- * only saves reading. Every query is answered from one moment.
+ * The state machine of trees. All state is in the tablet; the rest is only a read cache. Every
+ * query sees one consistent state.
  */
 public final class TreeMachine implements TransactionalMachine {
   /** The family of trees in log entries. */
@@ -32,12 +32,10 @@ public final class TreeMachine implements TransactionalMachine {
   private final TreeObserver observer;
   private final InnerRowCache known = new InnerRowCache();
 
-  /** A machine that tells nobody what it does. */
   public TreeMachine() {
     this(TreeObserver.NONE);
   }
 
-  /** A machine that tells {@code observer} what it applies. */
   public TreeMachine(TreeObserver observer) {
     this.observer = observer;
   }
@@ -65,7 +63,7 @@ public final class TreeMachine implements TransactionalMachine {
   public Bytes query(QueryContext context, Bytes query) {
     TreeQuery decoded = TreeQueryCodec.decode(query);
     if (decoded instanceof TreeQuery.Get) {
-      // A snapshot would have all rows that wait in memory written, and not use their cache.
+      // A snapshot would flush all buffered rows and bypass their cache.
       return reply(context, known, decoded);
     }
     try (StorageSnapshot moment = context.view().moment()) {
@@ -78,7 +76,7 @@ public final class TreeMachine implements TransactionalMachine {
         query.dispatch(new TreeQueries(context.view(), context.ownership().slots(), known)));
   }
 
-  /** A tree that is undone leaves its number and structure to another one. */
+  /** Bypasses the shared cache: a rolled-back tree's number and structure are reused. */
   @Override
   public Bytes queryWithin(QueryContext context, Bytes query) {
     return reply(context, new InnerRowCache(), TreeQueryCodec.decode(query));

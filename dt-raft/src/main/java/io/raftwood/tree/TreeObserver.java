@@ -5,12 +5,11 @@ import io.raftwood.tree.model.TreeResult;
 import io.raftwood.tree.structure.StructureObserver;
 
 /**
- * Hears what a {@link TreeMachine} applies, for counters; it must change nothing, throw nothing and
- * be fast. Called on the group's apply thread, on every replica, and again when entries are
- * replayed after a restart: what it counts is a process's work, not the group's history.
+ * An observer of what a {@link TreeMachine} applies, for metrics; it must be fast, change nothing
+ * and throw nothing. Called on the group's apply thread, on every replica, and again when entries
+ * are replayed after a restart: what it counts is a process's work, not the group's history.
  */
 public interface TreeObserver extends StructureObserver {
-  /** Hears nothing. */
   TreeObserver NONE =
       new TreeObserver() {
         @Override

@@ -7,7 +7,7 @@ import io.raftwood.tree.model.TreeCommand;
 import io.raftwood.tree.structure.TreePurge;
 import java.util.Optional;
 
-/** Asks for a purge while a dropped tree or a dead node has left rows. Stateless. */
+/** The housekeeper that proposes purges of dropped trees and dead nodes. Stateless. */
 public final class TreePurger implements Housekeeper {
   /** Rows removed by one purge: some milliseconds of work on the apply thread. */
   private static final int ROWS = 2000;

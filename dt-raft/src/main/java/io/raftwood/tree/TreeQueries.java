@@ -15,7 +15,7 @@ import io.raftwood.tree.structure.TreeReader;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** What each query answers, from one moment. */
+/** Evaluates tree queries against one consistent view. */
 record TreeQueries(StorageView view, SlotRange slots, InnerRowCache known)
     implements TreeQuery.Handler<TreeResult> {
   @Override

@@ -24,7 +24,10 @@ import io.raftwood.tree.model.TreeQuery.ListTrees;
 import io.raftwood.tree.model.TreeQuery.Range;
 import io.raftwood.tree.model.TreeQuery.Seek;
 
-/** Queries of family {@link TreeMachine#FAMILY}, byte by byte in {@code docs/internals/formats}. */
+/**
+ * The codec for queries of family {@link TreeMachine#FAMILY}, specified in {@code
+ * docs/internals/formats}.
+ */
 public final class TreeQueryCodec {
   private static final int RANGE = 3;
   private static final int LIST = 5;
@@ -70,15 +73,12 @@ public final class TreeQueryCodec {
     return LAYOUT.encode(query);
   }
 
-  /** Throws {@link MalformedBytesException}, and nothing else, when the bytes are no query. */
+  /** Throws {@link MalformedBytesException}, and nothing else, when the bytes are not a query. */
   public static TreeQuery decode(Bytes bytes) {
     return LAYOUT.decode(bytes);
   }
 
-  /**
-   * Whether {@code bytes} are a query whose answer takes as long as its page: milliseconds. Never
-   * throws.
-   */
+  /** Whether {@code bytes} are a paged query, which may take milliseconds. Never throws. */
   public static boolean isLong(Bytes bytes) {
     int tag = bytes.length() < 2 ? 0 : bytes.at(1);
     return tag == RANGE || tag == LIST;

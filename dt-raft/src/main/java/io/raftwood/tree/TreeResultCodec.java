@@ -43,8 +43,9 @@ import io.raftwood.tree.model.TreeResult.UpNode;
 import io.raftwood.tree.model.TreeResult.ValueSet;
 
 /**
- * Results of family {@link TreeMachine#FAMILY}, byte by byte in {@code docs/internals/formats}.
- * Results of commands are stored by idempotency key, so their bytes may not change within a format.
+ * The codec for results of family {@link TreeMachine#FAMILY}, specified in {@code
+ * docs/internals/formats}. Results of commands are stored by idempotency key, so their bytes may
+ * not change within a format.
  */
 public final class TreeResultCodec {
   private static final Layout<TreeResult> LAYOUT =
@@ -116,7 +117,7 @@ public final class TreeResultCodec {
     return LAYOUT.encode(result);
   }
 
-  /** Throws {@link MalformedBytesException}, and nothing else, when the bytes are no result. */
+  /** Throws {@link MalformedBytesException}, and nothing else, when the bytes are not a result. */
   public static TreeResult decode(Bytes bytes) {
     return LAYOUT.decode(bytes);
   }

@@ -1,18 +1,17 @@
 package io.raftwood.tree.model;
 
 /**
- * How many entries a leaf and how many children an inner node may have. Chosen when a tree is
- * created, carried in the command and stored with the tree, so that replicas with other settings
+ * A tree's fanout: the maximum entries of a leaf and children of an inner node. Chosen when a tree
+ * is created, carried in the command and stored with the tree, so that replicas with other settings
  * agree.
  *
  * @param leafMax {@link TreeLimits#FANOUT_MIN}..{@link TreeLimits#FANOUT_MAX}
  * @param innerMax {@link TreeLimits#FANOUT_MIN}..{@link TreeLimits#FANOUT_MAX}
  */
 public record Fanout(int leafMax, int innerMax) {
-  /** What trees are created with unless something else is asked for. */
+  /** The fanout of a tree that is created without one. */
   public static final Fanout DEFAULT = new Fanout(64, 64);
 
-  /** Whether both maxima are within the bounds. */
   public boolean isValid() {
     return isValid(leafMax) && isValid(innerMax);
   }

@@ -40,12 +40,10 @@ public record NodeId(long tree, long node) {
     return Math.max(number, -1);
   }
 
-  /** The slot that the node's tree belongs to. */
   public int slot() {
     return TreeNumber.slotOf(tree);
   }
 
-  /** The id's text. */
   @Override
   public String toString() {
     return tree + "." + node;

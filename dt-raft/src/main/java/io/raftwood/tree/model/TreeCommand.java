@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What changes trees. Immutable; bounds as in {@link TreeLimits}.
+ * A write to a tree. Immutable; bounds as in {@link TreeLimits}.
  *
  * <p>{@code creation}, where a command has it: if the tree is unknown, create it with these maxima
- * instead of answering {@link TreeResult.NoSuchTree}. {@code expected}: what must be stored for the
+ * instead of returning {@link TreeResult.NoSuchTree}. {@code expected}: what must be stored for the
  * change to happen; what absence means is said with each command. Values are compared byte for byte
  * and the empty value differs from none.
  */
@@ -16,7 +16,7 @@ public sealed interface TreeCommand {
   <R> R dispatch(Handler<R> handler);
 
   /**
-   * The slot that routes it.
+   * The routing slot.
    *
    * @throws IllegalArgumentException when it has none: a leader proposes it for its own group
    */
@@ -38,8 +38,8 @@ public sealed interface TreeCommand {
   }
 
   /**
-   * Removes a tree and kills all its node ids: {@link TreeResult.Dropped} or {@link
-   * TreeResult.NoSuchTree}. Its rows go later, by {@link Purge}.
+   * Removes a tree and invalidates all its node ids: {@link TreeResult.Dropped} or {@link
+   * TreeResult.NoSuchTree}. The rows are removed later by {@link Purge}.
    */
   record Drop(TreeId tree) implements TreeCommand {
     @Override

@@ -9,7 +9,7 @@ import io.raftwood.bytes.Bytes;
  * @param value 0..{@link TreeLimits#VALUE_BYTES_MAX} bytes
  */
 public record TreeEntry(Bytes key, Bytes value) {
-  /** What the entry counts against limits in bytes. */
+  /** The size that counts against byte limits. */
   public int bytes() {
     return key.length() + value.length();
   }

@@ -2,7 +2,7 @@ package io.raftwood.tree.model;
 
 import io.raftwood.bytes.Bytes;
 
-/** Bounds of trees; checked at the HTTP edge and again at apply. Lengths are in bytes. */
+/** Bounds of trees; checked in the HTTP layer and again at apply. Lengths are in bytes. */
 public final class TreeLimits {
   /** Longest tree id. */
   public static final int TREE_ID_BYTES_MAX = 255;
@@ -10,7 +10,7 @@ public final class TreeLimits {
   /** Longest key; the shortest has 1 byte. */
   public static final int KEY_BYTES_MAX = 4096;
 
-  /** Longest value. */
+  /** Largest value. */
   public static final int VALUE_BYTES_MAX = 1 << 20;
 
   /** Longest property name; the shortest has 1 byte. */
@@ -23,15 +23,15 @@ public final class TreeLimits {
   public static final int PAGE_ENTRIES_MAX = 10_000;
 
   /**
-   * A page ends before its keys and values exceed this, unless its first entry alone does: what a
-   * range costs a node in memory.
+   * A page ends before its keys and values exceed this, unless its first entry alone does: it
+   * bounds a range read's memory.
    */
   public static final int PAGE_BYTES_MAX = 4 << 20;
 
   /** Most entries of one load. */
   public static final int LOAD_ENTRIES_MAX = 4096;
 
-  /** Most bytes of keys and values of one load: room for one entry of the largest size. */
+  /** Most bytes of keys and values of one load: enough for one entry of the largest size. */
   public static final int LOAD_BYTES_MAX = 2 << 20;
 
   /** Smallest maximum of children or entries of a node. */

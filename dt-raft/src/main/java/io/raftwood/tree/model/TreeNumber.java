@@ -5,7 +5,6 @@ package io.raftwood.tree.model;
  * group it belongs to. A number names one tree for ever: never reused, also not after a drop.
  */
 public final class TreeNumber {
-  /** Number of slots. */
   public static final int SLOTS = 1024;
 
   /** Largest sequence: its numbers are below 2^63. */
@@ -23,7 +22,6 @@ public final class TreeNumber {
     return sequence * SLOTS + slot;
   }
 
-  /** The slot that a tree number was made for. */
   public static int slotOf(long number) {
     return (int) (number % SLOTS);
   }

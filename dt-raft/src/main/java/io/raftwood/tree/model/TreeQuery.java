@@ -3,15 +3,15 @@ package io.raftwood.tree.model;
 import io.raftwood.bytes.Bytes;
 
 /**
- * What reads trees. Immutable; bounds as in {@link TreeLimits}. Each is answered from one moment. A
- * query that names a tree may be answered with {@link TreeResult.NoSuchTree}, one that names a node
- * with {@link TreeResult.NoSuchNode}.
+ * A read of a tree. Immutable; bounds as in {@link TreeLimits}. Each sees one consistent state. A
+ * query that names a tree may return {@link TreeResult.NoSuchTree}, one that names a node {@link
+ * TreeResult.NoSuchNode}.
  */
 public sealed interface TreeQuery {
   <R> R dispatch(Handler<R> handler);
 
   /**
-   * The slot that routes it.
+   * The routing slot.
    *
    * @throws IllegalArgumentException when it has none: it is sent to a group
    */
@@ -69,7 +69,7 @@ public sealed interface TreeQuery {
     }
   }
 
-  /** A tree's figures: {@link TreeResult.Info}. */
+  /** A tree's statistics: {@link TreeResult.Info}. */
   record GetInfo(TreeId tree) implements TreeQuery {
     @Override
     public int slot() {

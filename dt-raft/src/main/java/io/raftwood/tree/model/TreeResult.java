@@ -21,7 +21,7 @@ public sealed interface TreeResult {
     }
   }
 
-  /** The tree was there and is no more. */
+  /** The tree existed and was dropped. */
   record Dropped() implements TreeResult {
     @Override
     public <R> R dispatch(Handler<R> handler) {
@@ -126,7 +126,7 @@ public sealed interface TreeResult {
   }
 
   /**
-   * What is around a point.
+   * The neighbours of a point in the key order.
    *
    * @param previous the greatest key below the point; empty = none
    * @param next the least key above the point; empty = none
@@ -157,7 +157,7 @@ public sealed interface TreeResult {
     }
   }
 
-  /** A tree's figures; {@code height} is 1 for a tree whose root is a leaf. */
+  /** A tree's statistics; {@code height} is 1 for a tree whose root is a leaf. */
   record Info(NodeId root, int height, long entries, long nodes) implements TreeResult {
     @Override
     public <R> R dispatch(Handler<R> handler) {
@@ -178,7 +178,7 @@ public sealed interface TreeResult {
     /**
      * Makes one listing of those of several groups.
      *
-     * @param groups the answers of all groups to {@link TreeQuery.ListTrees} with the same {@code
+     * @param groups the replies of all groups to {@link TreeQuery.ListTrees} with the same {@code
      *     from} and {@code limit}
      */
     public static Trees merge(Collection<Trees> groups, int limit) {

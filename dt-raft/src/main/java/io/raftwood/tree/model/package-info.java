@@ -1,8 +1,7 @@
 /**
  * The values of the tree domain: ids, commands, queries, results, limits.
  *
- * <p>Belongs here: what is asked and what is answered. Does not belong here: how it is stored (see
- * {@code tree.structure}), how it is encoded and replicated (see {@code tree}). Immutable values,
- * free of threads.
+ * <p>Belongs here: requests and their results. Does not belong here: storage (see {@code
+ * tree.structure}), encoding and replication (see {@code tree}). Immutable values, free of threads.
  */
 package io.raftwood.tree.model;

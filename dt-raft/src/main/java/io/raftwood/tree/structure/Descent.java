@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The way from the root to a leaf.
+ * The path from the root to a leaf.
  *
  * @param steps the inner nodes, the root first; none if the root is the leaf
  * @param leaf the leaf's number
@@ -23,7 +23,7 @@ record Descent(List<Step> steps, long leaf) {
       return row.child(index);
     }
 
-    /** Where the child's range ends, as far as this node knows. */
+    /** The upper bound of the child's range, if this node has it. */
     Optional<Bytes> high() {
       return index + 1 < row.count() ? Optional.of(row.separator(index + 1)) : Optional.empty();
     }

@@ -6,17 +6,16 @@ import io.raftwood.storage.StorageCursor;
 import io.raftwood.storage.StorageView;
 
 /**
- * How far a walk over the rows of all trees has come. Immutable.
+ * The progress of a scan for the highest tree. Immutable.
  *
  * @param from where it goes on; empty = at the first tree
  * @param highest levels of the highest tree so far; 0 = none
  * @param complete whether there are no more trees
  */
 public record HeightSurvey(Bytes from, int highest, boolean complete) {
-  /** Before the first tree. */
   public static final HeightSurvey BEGIN = new HeightSurvey(Bytes.EMPTY, 0, false);
 
-  /** The survey after so many trees more. */
+  /** Continues the survey over up to {@code trees} more trees. */
   public HeightSurvey goOn(StorageView view, int trees) {
     KeyRange all = TreeRowKeys.trees();
     KeyRange rest = from.isEmpty() ? all : new KeyRange(from, all.to());

@@ -10,8 +10,8 @@ import java.util.List;
 
 /**
  * An inner node: children with separators, child i owning the keys from separator i to the next.
- * Kept as its row's bytes, in which a child is found by halving: a descent reads several inner
- * nodes and one child of each.
+ * Kept as its row's bytes, in which a child is found by binary search: a descent reads several
+ * inner nodes and one child of each.
  */
 final class InnerRow implements NodeRow {
   private static final int HEADER_BYTES = 4;
@@ -88,7 +88,6 @@ final class InnerRow implements NodeRow {
     return row;
   }
 
-  /** The number of the child at {@code index}. */
   long child(int index) {
     return view.getLong(HEADER_BYTES + SLOT_BYTES * index);
   }
@@ -118,7 +117,7 @@ final class InnerRow implements NodeRow {
     return low;
   }
 
-  /** All children, as a list of the caller's own. */
+  /** A mutable copy of the list of children. */
   List<Child> children() {
     List<Child> children = new ArrayList<>(count() + 1);
     for (int i = 0; i < count(); i++) {

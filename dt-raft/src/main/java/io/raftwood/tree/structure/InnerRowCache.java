@@ -5,10 +5,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Inner nodes that were read before, so that the way to a leaf need not read them again. A tree's
- * number and {@link TreeHandle#structure} together name one and the same set of inner nodes on
- * every replica and for ever, so what is kept under them cannot be out of date. Thread-safe;
- * bounded.
+ * A cache of inner nodes, which saves reads on the descent to a leaf. A tree's number and {@link
+ * TreeHandle#structure} together name one and the same set of inner nodes on every replica and for
+ * ever, so what is kept under them cannot be out of date. Thread-safe; bounded.
  */
 public final class InnerRowCache {
   private static final int TREES_MAX = 64;
@@ -16,7 +15,7 @@ public final class InnerRowCache {
 
   private final ConcurrentHashMap<Long, OfTree> trees = new ConcurrentHashMap<>();
 
-  /** Those of one tree in one structure. */
+  /** The cached nodes of one tree at one structure version. */
   private static final class OfTree {
     private final long structure;
     private final ConcurrentHashMap<Long, InnerRow> rows = new ConcurrentHashMap<>();
@@ -48,7 +47,9 @@ public final class InnerRowCache {
     of(place).keep(node, row);
   }
 
-  /** Those of the tree at {@code place}; for a moment that is past, an empty set of its own. */
+  /**
+   * The cached nodes of the tree at {@code place}; an unshared empty set for an outdated handle.
+   */
   private OfTree of(TreeHandle place) {
     OfTree known = trees.get(place.tree());
     if (known != null && known.structure == place.structure()) {

@@ -6,11 +6,11 @@ import io.raftwood.tree.structure.InnerRow.Child;
 import java.util.List;
 
 /**
- * Mends nodes that are under their minimum, with a sibling under the same parent: if both fit into
- * one node the left absorbs the right, whose id dies; else both get half.
+ * Rebalances an underfull node with a sibling under the same parent: if both fit into one node the
+ * left absorbs the right, whose id dies; otherwise each gets half.
  */
 record NodeMerge(NodeWriter tree) {
-  /** Mends the leaf at the end of {@code path} (not the root), and what becomes small above it. */
+  /** Rebalances the leaf at the end of {@code path} (not the root), then underfull ancestors. */
   void mendLeaf(Descent path) {
     List<Step> ancestors = path.steps();
     Pair pair = Pair.of(ancestors.get(ancestors.size() - 1));
@@ -28,7 +28,7 @@ record NodeMerge(NodeWriter tree) {
     moveBoundary(pair, boundary);
   }
 
-  /** Mends the inner node at the end of {@code path} (not the root). */
+  /** Rebalances the inner node at the end of {@code path} (not the root). */
   private void mendInner(List<Step> path) {
     List<Step> ancestors = path.subList(0, path.size() - 1);
     Pair pair = Pair.of(ancestors.get(ancestors.size() - 1));

@@ -6,7 +6,9 @@ import io.raftwood.storage.StorageView;
 import io.raftwood.tree.model.NodeId;
 import java.util.Optional;
 
-/** What clients have written on nodes. Lives as long as the node id does. Pure functions. */
+/**
+ * The client-defined properties of tree nodes, which live as long as the node id. Pure functions.
+ */
 public final class NodeProperties {
   private NodeProperties() {}
 
@@ -15,7 +17,6 @@ public final class NodeProperties {
     return view.get(TreeRowKeys.property(node, name)).map(NodeProperties::value);
   }
 
-  /** Sets a live node's property. */
   public static void put(StorageBatch batch, NodeId node, Bytes name, Bytes value) {
     batch.put(TreeRowKeys.property(node, name), row(value));
   }

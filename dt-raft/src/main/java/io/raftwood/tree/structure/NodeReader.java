@@ -9,22 +9,21 @@ import java.util.Optional;
 import java.util.function.LongFunction;
 
 /**
- * The nodes of one tree.
+ * Reads the nodes of one tree.
  *
  * @param view the group's state at one moment
  * @param tree the tree's number
  */
 record NodeReader(StorageView view, long tree) {
-  /** A level is stored in a byte. Only a damaged or forged backup makes a longer way down. */
+  /** A level is stored in a byte. Only a damaged or forged backup makes a longer path. */
   private static final int LEVELS_MAX = 255;
 
-  /** The node of that number, if the tree has one. */
   Optional<NodeRow> find(long node) {
     return view.get(TreeRowKeys.node(tree, node)).map(NodeRow::decode);
   }
 
   /**
-   * A node that another one names.
+   * A node that another node references.
    *
    * @throws StorageException when it is missing; a fault
    */
@@ -33,7 +32,7 @@ record NodeReader(StorageView view, long tree) {
         .orElseThrow(() -> new StorageException("tree " + tree + " lacks node " + node));
   }
 
-  /** As {@link #node}, for a leaf. */
+  /** Like {@link #node}, for a leaf. */
   LeafRow leaf(long node) {
     if (node(node) instanceof LeafRow leaf) {
       return leaf;
@@ -41,7 +40,7 @@ record NodeReader(StorageView view, long tree) {
     throw new StorageException("node " + node + " of tree " + tree + " is no leaf");
   }
 
-  /** As {@link #node}, for an inner node. */
+  /** Like {@link #node}, for an inner node. */
   InnerRow inner(long node) {
     if (node(node) instanceof InnerRow inner) {
       return inner;
@@ -50,7 +49,7 @@ record NodeReader(StorageView view, long tree) {
   }
 
   /**
-   * The way to the leaf whose range holds {@code key}; reads inner nodes only (and a root leaf).
+   * The path to the leaf whose range holds {@code key}; reads inner nodes only (and a root leaf).
    */
   Descent descend(Bytes key) {
     NodeRow root = node(TreeRecord.ROOT);

@@ -14,7 +14,6 @@ sealed interface NodeRow permits LeafRow, InnerRow {
   /** Number of entries of a leaf, of children of an inner node. */
   int count();
 
-  /** The row's value. */
   Bytes encode();
 
   /**

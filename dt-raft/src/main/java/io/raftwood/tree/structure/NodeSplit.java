@@ -6,13 +6,13 @@ import io.raftwood.tree.structure.InnerRow.Child;
 import java.util.List;
 
 /**
- * Cuts nodes that are over their maximum in half: the left half keeps the id, the right half gets a
- * new one. The root keeps its id too: its left half moves into a new node as well, and it becomes
- * the parent of both.
+ * Splits overfull nodes in half: the left half keeps the id, the right half gets a new one. The
+ * root keeps its id too: its left half moves into a new node as well, and it becomes the parent of
+ * both.
  */
 record NodeSplit(NodeWriter tree) {
   /**
-   * Splits the leaf at the end of {@code path}, and what becomes too large above it.
+   * Splits the leaf at the end of {@code path}, then overfull ancestors.
    *
    * @param full the leaf's new row, over its maximum
    * @param key a key in its range

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/** One live node, as the low-level calls show it, at one moment. Not thread-safe. */
+/** A consistent view of one live tree node, for the low-level API. Not thread-safe. */
 public final class NodeView {
   private final NodeReader reader;
   private final TreeRecord record;
@@ -33,7 +33,6 @@ public final class NodeView {
     return reader.find(id.node()).map(row -> new NodeView(reader, record.get(), id, row));
   }
 
-  /** Whether a node of that id lives. */
   public static boolean lives(StorageView view, NodeId id) {
     return view.get(TreeRowKeys.tree(id.tree())).isPresent()
         && view.get(TreeRowKeys.node(id.tree(), id.node())).isPresent();
@@ -54,7 +53,7 @@ public final class NodeView {
     return place().parent;
   }
 
-  /** A property: the system's by its meaning, a client's as it was set. */
+  /** A property: computed for a system property, stored for a client's. */
   public Optional<Bytes> property(Bytes name) {
     switch (name.toUtf8()) {
       case "sys.tree":
@@ -73,7 +72,7 @@ public final class NodeView {
   }
 
   /**
-   * Where a node hangs.
+   * A node's location in its tree.
    *
    * @param parent absent for the root
    * @param high the first key beyond its range; absent = no upper bound

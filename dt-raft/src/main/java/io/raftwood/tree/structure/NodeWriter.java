@@ -52,9 +52,9 @@ final class NodeWriter {
     batch.put(TreeRowKeys.node(tree, node), row.encode());
   }
 
-  /** Writes the root, which is where its level shows. */
+  /** Writes the root and records its level. */
   void putRoot(NodeRow row) {
-    // A leaf that takes the place of an inner node changes these as well.
+    // Replacing an inner root with a leaf changes the set of inner nodes too.
     structure++;
     rootLevel = row.level();
     put(TreeRecord.ROOT, row);
@@ -66,7 +66,7 @@ final class NodeWriter {
     return nextNode++;
   }
 
-  /** Removes a node for ever. Its properties cannot be reached any more and go later. */
+  /** Removes a node for good. Its properties become unreachable and are purged later. */
   void kill(long node) {
     nodes--;
     batch.delete(TreeRowKeys.node(tree, node));
@@ -94,7 +94,7 @@ final class NodeWriter {
     observer.merged(level);
   }
 
-  /** The key that has {@code count} others between it and {@code low} (inclusive). */
+  /** The key at offset {@code count} among the keys from {@code low} on. */
   Bytes keyBehind(Bytes low, int count) {
     try (StorageCursor cursor = batch.scan(TreeRowKeys.entriesFrom(tree, low))) {
       for (int passed = 0; cursor.next(); passed++) {

@@ -6,8 +6,8 @@ import io.raftwood.tree.model.NodeId;
 import java.util.Optional;
 
 /**
- * Changes one tree within one batch. {@link #save} must be called at the end: until then the tree's
- * own row is behind. Not thread-safe; apply thread only.
+ * The writer of one tree within one batch. {@link #save} must be called at the end: until then the
+ * tree's own row is out of date. Not thread-safe; apply thread only.
  */
 public final class OrderedTree {
   private final StorageBatch batch;
@@ -21,12 +21,11 @@ public final class OrderedTree {
     nodes = new NodeWriter(batch, tree, observer);
   }
 
-  /** What is stored under {@code key}. */
   public Optional<Bytes> value(Bytes key) {
     return entry(key).map(EntryRow::value);
   }
 
-  /** The same with its version. */
+  /** Like {@link #value}, but with the version. */
   public Optional<EntryRow> entry(Bytes key) {
     return batch.get(TreeRowKeys.entry(tree, key)).map(EntryRow::decode);
   }
@@ -75,7 +74,6 @@ public final class OrderedTree {
     }
   }
 
-  /** Writes the tree's own row. */
   public void save() {
     nodes.save();
   }

@@ -7,20 +7,19 @@ import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.storage.StorageException;
 import java.util.function.Function;
 
-/** What all row values of trees have in common: they begin with their format. */
+/** The format byte with which every row value of a tree begins. */
 final class RowFormat {
   /** The format that is written, and the only one that is read. */
   static final int FORMAT = 1;
 
   private RowFormat() {}
 
-  /** Begins a row's value. */
   static ByteWriter start(int capacity) {
     return new ByteWriter(capacity).u8(FORMAT);
   }
 
   /**
-   * Reads a row's value behind its format byte.
+   * Reads a row's value after its format byte.
    *
    * @throws StorageException when it is not a row of a known format; a fault
    */

@@ -1,8 +1,8 @@
 package io.raftwood.tree.structure;
 
 /**
- * Hears of changes of structure as they are applied, for counters; it must change nothing and be
- * fast. Called on apply threads, and again when entries are replayed after a restart.
+ * An observer of node splits and merges, for metrics; it must change nothing and be fast. Called on
+ * apply threads, and again when entries are replayed after a restart.
  */
 public interface StructureObserver {
   /** A node of {@code level} (0 = leaf) was cut in two. */

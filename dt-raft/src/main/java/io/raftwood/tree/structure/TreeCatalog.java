@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Which trees a group has. Pure functions. */
+/** The catalogue of a group's trees. Pure functions. */
 public final class TreeCatalog {
   private TreeCatalog() {}
 
@@ -27,12 +27,10 @@ public final class TreeCatalog {
     return place.isPresent() ? OptionalLong.of(place.get().tree()) : OptionalLong.empty();
   }
 
-  /** The tree of that name. */
   public static Optional<TreeHandle> locate(StorageView view, TreeId id) {
     return view.get(TreeRowKeys.name(id.name())).map(TreeHandle::decode);
   }
 
-  /** The id of a tree's root, the same for as long as the tree lives. */
   public static NodeId rootOf(long tree) {
     return new NodeId(tree, TreeRecord.ROOT);
   }
@@ -71,7 +69,7 @@ public final class TreeCatalog {
   }
 
   /**
-   * The trees of {@code slots} behind {@code from} in byte order of their names.
+   * The trees of {@code slots} after {@code from} in byte order of their names.
    *
    * @param from exclusive; empty = from the first
    * @param limit at least 1
@@ -100,7 +98,6 @@ public final class TreeCatalog {
     return !slots.contains(TreeRowKeys.slotOf(key));
   }
 
-  /** A tree's figures. */
   public static TreeResult.Info info(StorageView view, long tree) {
     TreeCounters counters = record(view, tree).counters();
     return new TreeResult.Info(
@@ -139,7 +136,6 @@ public final class TreeCatalog {
     return RowFormat.start(1 + Long.BYTES).u64(number).toBytes();
   }
 
-  /** Reads {@link #numberRow}. */
   static long number(Bytes row) {
     return RowFormat.read(
         "tree's number",

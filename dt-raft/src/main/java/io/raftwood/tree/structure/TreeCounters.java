@@ -4,7 +4,7 @@ import io.raftwood.bytes.ByteReader;
 import io.raftwood.bytes.ByteWriter;
 
 /**
- * What changes with a tree, in its row and in backups alike.
+ * The mutable counters of a tree, in its row and in backups.
  *
  * @param nextNode the number of the next new node; only grows
  * @param rootLevel the root's level; 0 for a leaf
@@ -14,10 +14,9 @@ import io.raftwood.bytes.ByteWriter;
  *     inner nodes
  */
 public record TreeCounters(long nextNode, int rootLevel, long entries, long nodes, long structure) {
-  /** Those of an empty tree: one empty root leaf. */
+  /** The counters of an empty tree: one empty root leaf. */
   static final TreeCounters EMPTY = new TreeCounters(TreeRecord.ROOT + 1, 0, 0, 1, 0);
 
-  /** Bytes that {@link #write} appends. */
   static final int BYTES = 4 * Long.BYTES + 1;
 
   ByteWriter write(ByteWriter target) {

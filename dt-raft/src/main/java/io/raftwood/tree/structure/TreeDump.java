@@ -17,12 +17,12 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
- * A group's trees as items: the slots' sequences, then tree by tree in byte order of the names: its
- * beginning, nodes, entries, properties, its end.
+ * Exports a group's trees as backup items: the slots' sequences, then tree by tree in byte order of
+ * the names: its beginning, nodes, entries, properties, its end.
  *
- * @param view of one moment
- * @param slots those that the group has; rows of others may not be trimmed yet
- * @param sink takes an item and says whether to stop behind it
+ * @param view a consistent snapshot
+ * @param slots the group's slots; rows of others may not be trimmed yet
+ * @param sink takes an item and returns whether to stop after it
  */
 public record TreeDump(StorageView view, SlotRange slots, Predicate<Bytes> sink) {
   private static final int SEQUENCES = 1;
@@ -35,7 +35,7 @@ public record TreeDump(StorageView view, SlotRange slots, Predicate<Bytes> sink)
   private static final int DONE = 4;
 
   /**
-   * Where a dump stopped.
+   * The position at which a dump stopped.
    *
    * @param name of the tree; empty = before all
    * @param part of the tree
@@ -59,10 +59,10 @@ public record TreeDump(StorageView view, SlotRange slots, Predicate<Bytes> sink)
   }
 
   /**
-   * Says the items behind {@code after} (empty = all).
+   * Emits the items after the cursor {@code after} (empty = all).
    *
-   * @return where it was stopped; empty at the end
-   * @throws MalformedBytesException when {@code after} is no place
+   * @return the cursor at which the sink stopped it; empty at the end
+   * @throws MalformedBytesException when {@code after} is not a cursor
    */
   public Optional<Bytes> run(Bytes after) {
     if (after.isEmpty() || after.at(0) == SEQUENCES) {
@@ -121,7 +121,7 @@ public record TreeDump(StorageView view, SlotRange slots, Predicate<Bytes> sink)
   private Optional<Bytes> tree(Bytes name, int part, Bytes row) {
     OptionalLong found = TreeCatalog.find(view, new TreeId(name));
     if (found.isEmpty()) {
-      // The place is of another view, which still had the tree.
+      // The cursor is from another view, which still had the tree.
       return Optional.empty();
     }
     long tree = found.getAsLong();
@@ -200,7 +200,7 @@ public record TreeDump(StorageView view, SlotRange slots, Predicate<Bytes> sink)
     return new TreeItem.Leaf(id, row.low(), row.count());
   }
 
-  /** Says the rows of {@code range} behind {@code last}; where it was stopped. */
+  /** Emits the rows of {@code range} after {@code last}; returns the cursor if stopped. */
   private Optional<Bytes> rows(
       KeyRange range,
       Bytes last,

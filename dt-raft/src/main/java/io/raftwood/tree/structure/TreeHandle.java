@@ -4,10 +4,10 @@ import io.raftwood.bytes.ByteReader;
 import io.raftwood.bytes.Bytes;
 
 /**
- * What a tree's name leads to.
+ * The row that a tree's name maps to.
  *
- * @param tree its number
- * @param structure that of its record ({@code TreeCounters}): the same, the same inner nodes
+ * @param tree the tree's number
+ * @param structure a copy of {@link TreeCounters#structure}; equal values mean equal inner nodes
  */
 public record TreeHandle(long tree, long structure) {
   Bytes encode() {

@@ -13,26 +13,24 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * One part of a group's trees as backups and exports carry it; byte by byte in {@code
+ * One part of a group's trees as backups and exports carry it; specified in {@code
  * docs/internals/formats}. Tags are never reused: 1 begin, 2 leaf, 3 inner node, 4 entry, 5
  * property, 6 end, 7 sequence.
  */
 public sealed interface TreeItem {
-  /** The slot that it belongs to. */
   int slot();
 
-  /** Its bytes. */
   Bytes encode();
 
   /**
-   * A tree: said before its parts, and again behind them, when all of it is there.
+   * A tree's header, emitted before its parts and again after them.
    *
    * @param root the id of its root
-   * @param whole whether all parts have been said
+   * @param whole whether all parts have been emitted
    * @param id its name
    * @param fanout the maxima of its nodes
    * @param created the group's revision at its creation
-   * @param counters what changes with it
+   * @param counters its counters
    */
   record Tree(
       NodeId root, boolean whole, TreeId id, Fanout fanout, long created, TreeCounters counters)
@@ -184,28 +182,20 @@ public sealed interface TreeItem {
     }
   }
 
-  /** The item's format. */
   int FORMAT = 1;
 
-  /** Tag. */
   int BEGIN = 1;
 
-  /** Tag. */
   int LEAF = 2;
 
-  /** Tag. */
   int INNER = 3;
 
-  /** Tag. */
   int ENTRY = 4;
 
-  /** Tag. */
   int PROPERTY = 5;
 
-  /** Tag. */
   int END = 6;
 
-  /** Tag. */
   int SEQUENCE = 7;
 
   /**

@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Removes the rows of dropped trees and the properties of dead nodes, some at a time. Nothing reads
- * these rows any more: their numbers are never used again. Pure functions.
+ * The incremental purge of dropped trees' rows and dead nodes' properties. Nothing reads these rows
+ * any more: their numbers are never used again. Pure functions.
  */
 public final class TreePurge {
   /** The node number that stands for a whole tree; no node has it. */
@@ -21,7 +21,7 @@ public final class TreePurge {
 
   private TreePurge() {}
 
-  /** Asks for the purge of a dead node's properties, or of a whole tree's rows. */
+  /** Schedules the purge of a dead node's properties, or of a whole tree's rows. */
   static void ask(StorageBatch batch, NodeId id) {
     batch.put(TreeRowKeys.purge(id), RowFormat.start(1).toBytes());
   }
@@ -35,8 +35,7 @@ public final class TreePurge {
 
   /**
    * Removes at most {@code limit} rows, or as many as hold {@link TreeLimits#PURGE_BYTES_MAX}, then
-   * remembers how far it has come: rows that are removed but not yet compacted away would otherwise
-   * be passed again by every purge.
+   * stores its progress: otherwise every purge would scan the tombstones again.
    */
   public static TreeResult.Purged run(StorageBatch batch, int limit) {
     int removed = 0;

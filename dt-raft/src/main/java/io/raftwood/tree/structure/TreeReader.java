@@ -15,13 +15,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The entries of one tree, straight from their rows.
+ * Reads the entries of one tree directly from their rows.
  *
  * @param view the group's state at one moment
  * @param place a tree that lives
  */
 public record TreeReader(StorageView view, TreeHandle place) {
-  /** The entry of a key. */
   public Optional<EntryRow> entry(Bytes key) {
     return view.get(TreeRowKeys.entry(place.tree(), key)).map(EntryRow::decode);
   }

@@ -8,12 +8,12 @@ import io.raftwood.tree.model.Fanout;
 import io.raftwood.tree.model.TreeId;
 
 /**
- * A tree as its own row says it.
+ * A tree's metadata row.
  *
  * @param id its name
  * @param fanout the maxima of its nodes
  * @param created the group's revision at its creation
- * @param counters what changes with the tree
+ * @param counters its counters
  */
 record TreeRecord(TreeId id, Fanout fanout, long created, TreeCounters counters) {
   /** The number of every tree's root node. */

@@ -6,24 +6,22 @@ import io.raftwood.tree.model.NodeId;
 import java.util.Optional;
 
 /**
- * Puts the items of a {@link TreeDump} back, row by row, so that numbers and structure are equal. A
+ * Restores the items of a {@link TreeDump} row by row, so that numbers and structure are equal. A
  * tree can be reached once its end is put; from then on its items change nothing. Pure functions of
  * the batch.
  */
 public final class TreeRestore {
   private TreeRestore() {}
 
-  /** What became of an item. */
+  /** The outcome of restoring an item. */
   public enum Outcome {
-    /** It is there. */
     WRITTEN,
-    /** The tree, or what the item says, is there already. */
+    /** The tree, or the item's content, already exists. */
     KEPT,
     /** Another tree has the name. */
     NAME_TAKEN
   }
 
-  /** Puts {@code item}. */
   public static Outcome put(StorageBatch batch, TreeItem item) {
     if (item instanceof TreeItem.Sequence sequence) {
       return put(batch, sequence);

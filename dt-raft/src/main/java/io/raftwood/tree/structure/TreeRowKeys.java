@@ -10,8 +10,8 @@ import io.raftwood.tree.model.TreeId;
 import io.raftwood.tree.model.TreeNumber;
 
 /**
- * Where the rows of trees stand in a tablet. Pure functions. A tree's number, like the hash of its
- * name, says its slot; so does every row below.
+ * The row keys of trees. Pure functions. Every key determines its slot, through the tree's number,
+ * the hash of its name, or directly.
  */
 final class TreeRowKeys {
   private static final int NAME = 1;
@@ -27,17 +27,16 @@ final class TreeRowKeys {
 
   private TreeRowKeys() {}
 
-  /** The row that says a tree's number. */
+  /** The row that maps a name to its tree's number. */
   static Bytes name(Bytes name) {
     return start(3 + name.length(), NAME).u8(TreeId.NAMESPACE).raw(name).toBytes();
   }
 
-  /** All names. */
   static KeyRange names() {
     return KeyRange.prefix(name(Bytes.EMPTY));
   }
 
-  /** The name in the key of a name's row. */
+  /** Extracts the tree's name from the key of a name's row. */
   static Bytes nameOf(Bytes nameKey) {
     return nameKey.slice(3);
   }
@@ -52,22 +51,19 @@ final class TreeRowKeys {
     return KeyRange.prefix(start(2, TREE).toBytes());
   }
 
-  /** The row of a node. */
   static Bytes node(long tree, long node) {
     return ofTree(NODE, tree, Long.BYTES).u64(node).toBytes();
   }
 
-  /** All nodes of a tree. */
   static KeyRange nodes(long tree) {
     return KeyRange.prefix(ofTree(NODE, tree, 0).toBytes());
   }
 
-  /** The row of an entry. */
   static Bytes entry(long tree, Bytes key) {
     return ofTree(ENTRY, tree, key.length()).raw(key).toBytes();
   }
 
-  /** The first place behind an entry's row. */
+  /** The smallest row key after an entry's. */
   static Bytes behindEntry(long tree, Bytes key) {
     return ofTree(ENTRY, tree, key.length() + 1).raw(key).u8(0).toBytes();
   }
@@ -82,12 +78,11 @@ final class TreeRowKeys {
     return new KeyRange(entry(tree, key), entries(tree).to());
   }
 
-  /** The key in the key of an entry's row. */
+  /** Extracts the entry's key from its row key. */
   static Bytes keyOf(Bytes entryKey) {
     return entryKey.slice(TREE_PREFIX_BYTES);
   }
 
-  /** The row of a node's property. */
   static Bytes property(NodeId id, Bytes name) {
     return ofTree(PROPERTY, id.tree(), Long.BYTES + name.length())
         .u64(id.node())
@@ -95,12 +90,10 @@ final class TreeRowKeys {
         .toBytes();
   }
 
-  /** All properties of a node. */
   static KeyRange properties(NodeId id) {
     return KeyRange.prefix(property(id, Bytes.EMPTY));
   }
 
-  /** All properties of all nodes of a tree. */
   static KeyRange properties(long tree) {
     return KeyRange.prefix(ofTree(PROPERTY, tree, 0).toBytes());
   }
@@ -139,12 +132,11 @@ final class TreeRowKeys {
     return ofTree(PURGE, id.tree(), Long.BYTES).u64(id.node()).toBytes();
   }
 
-  /** All purges that are asked for. */
   static KeyRange purges() {
     return KeyRange.prefix(start(2, PURGE).toBytes());
   }
 
-  /** What the key of a purge's row names. */
+  /** The node or tree that a purge's row key names. */
   static NodeId purgedOf(Bytes purgeKey) {
     ByteReader reader = new ByteReader(purgeKey);
     reader.u16();

@@ -4,7 +4,7 @@
  * a split or merge moves no data, and get, seek and range need no descent.
  *
  * <p>Belongs here: rows of key space 7, split and merge, catalogue, properties, purging. Does not
- * belong here: Raft, codecs of commands, JSON. Pure functions of a view or a batch: what writes
- * runs on the apply thread, what reads on any.
+ * belong here: Raft, codecs of commands, JSON. Pure functions of a view or a batch: writes run on
+ * the apply thread, reads on any.
  */
 package io.raftwood.tree.structure;
