@@ -4,7 +4,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
 
 /**
- * An item of a backup, export or import with its Redis database; byte by byte in {@code
+ * An item of a backup, export or import with its Redis database; specified in {@code
  * docs/internals/formats}. Items of database 0 have no header.
  *
  * @param item a {@link RecordItem} or an {@link ElementItem}; outside database 0 none of a table
@@ -13,17 +13,16 @@ public record DatabaseItem(int database, Bytes item) {
 
   private static final int FORMAT = 1;
 
-  /** Stands where an item of a record has its kind. */
+  /** At the offset where a record's item has its kind. */
   private static final int KIND = 5;
 
   private static final int HEADER_BYTES = 3;
 
-  /** What stands before the items of {@code database}. */
+  /** The header of the items of {@code database}. */
   public static Bytes header(int database) {
     return database == 0 ? Bytes.EMPTY : Bytes.of(FORMAT, KIND, database);
   }
 
-  /** The item's bytes. */
   public Bytes encode() {
     return database == 0 ? item : header(database).concat(item);
   }

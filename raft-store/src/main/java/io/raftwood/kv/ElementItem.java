@@ -6,11 +6,11 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
 
 /**
- * An element of an object, with all that is known of the object, as backups, exports and imports
- * carry it; byte by byte in {@code docs/internals/formats}. An object has no item of its own, since
- * each has an element, or the counters of a stream.
+ * An element of an object, with the object's metadata, as backups, exports and imports carry it;
+ * specified in {@code docs/internals/formats}. An object has no item of its own, since each has an
+ * element, or the counters of a stream.
  *
- * @param object its name
+ * @param object the object's name
  * @param created its group's revision when it was made: tells it from others that had its name
  * @param modRevision its group's revision at the last write
  * @param expiryMillis replicated time from which on it counts as absent; 0 = never
@@ -27,12 +27,12 @@ public record ElementItem(
     Bytes value) {
   private static final int FORMAT = 1;
 
-  /** Stands where an item of a record has its kind. */
+  /** At the offset where a record's item has its kind. */
   private static final int KIND = 4;
 
   private static final int FIXED_BYTES = 40;
 
-  /** Whether {@code item} is one of these, and not of a record. */
+  /** Whether {@code item} is an element's item rather than a record's. */
   public static boolean isOne(Bytes item) {
     return item.length() > 1 && item.at(1) == KIND;
   }
@@ -111,7 +111,7 @@ public record ElementItem(
     }
   }
 
-  /** Whether it is a number as it is stored: there is one zero. */
+  /** Whether {@code value} is a canonical score: neither NaN nor negative zero. */
   private static boolean isScore(Bytes value) {
     double score = ScoreValue.score(value);
     return !Double.isNaN(score) && ScoreValue.of(score).equals(value);

@@ -6,17 +6,17 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * Makes one level of a tree of names: all that are equal up to a separator are one folder. A
+ * The grouping of names into folders: all names that are equal up to a separator form one folder. A
  * folder's name is their common beginning, with the separator.
  *
  * @param start how many bytes of each name belong to the levels above, and are not searched
  * @param separator 1..{@link #SEPARATOR_BYTES_MAX} bytes
  */
 public record Folders(int start, Bytes separator) {
-  /** Each name is searched for it at every byte. */
+  /** Small, because the separator is compared at every offset of each name. */
   public static final int SEPARATOR_BYTES_MAX = 16;
 
-  /** The feature level from which all nodes know them. */
+  /** The feature level from which all nodes support folders. */
   public static final int LEVEL = FeatureLevel.FOLDERS;
 
   /** The folder in which {@code name} lies, if any. Of a folder's name it is that folder. */

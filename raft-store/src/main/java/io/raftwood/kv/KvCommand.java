@@ -4,7 +4,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.raft.RoutingKey;
 
 /**
- * What changes records. Immutable; encoded by {@link KvCommandCodec}; decided by {@code
+ * A write to records. Immutable; encoded by {@link KvCommandCodec}; applied by {@code
  * kv.machine.KvMachine}.
  *
  * <p>{@code expectedVersion} 0 = unconditional; else the command changes something only if the
@@ -17,7 +17,7 @@ public sealed interface KvCommand {
   <R> R dispatch(Handler<R> handler);
 
   /**
-   * What routes it.
+   * The routing key.
    *
    * @throws IllegalArgumentException when it has none: a leader proposes it for its own group
    */
@@ -50,9 +50,9 @@ public sealed interface KvCommand {
     }
   }
 
-  /** What becomes of the score that a member has. */
+  /** How a command changes a member's score. */
   enum ScoreChange {
-    /** It is replaced. An equal one changes nothing, not even the version. */
+    /** Replaces the score. An equal one changes nothing, not even the version. */
     SET,
     /** The new one is added; a missing member counts as 0. */
     ADD,
@@ -142,8 +142,8 @@ public sealed interface KvCommand {
   }
 
   /**
-   * Moves records that were written at feature level 1 to where those of level 2 stand: into the
-   * order of their names. Proposed by the leader until all are there.
+   * Moves records that were written at feature level 1 into name order, as used from level 2.
+   * Proposed by the leader until all are moved.
    *
    * @param limit the most rows to look at, 1..{@link KvLimits#MOVED_RECORDS_MAX}
    */

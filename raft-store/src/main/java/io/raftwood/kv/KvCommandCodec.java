@@ -12,13 +12,13 @@ import io.raftwood.raft.CorruptEntryException;
 import java.util.Optional;
 
 /**
- * Command payloads of family {@link KvCommand#FAMILY}, format 1, byte by byte in {@code
+ * The codec for commands of family {@link KvCommand#FAMILY}, format 1, specified in {@code
  * docs/internals/formats}. Pure functions; thread-safe.
  *
  * <p>Tags are never reused. 16 for each kind of record: 1 write, 2 delete, 3 increment; among those
  * of keys 3 is the purge of expired records, 4 the move of records. 9 and 11 are the extended forms
  * of 1 and 3: their time to live has a rule, and a key's value may be empty. They are written only
- * where the plain form cannot say it.
+ * where the plain form cannot express it.
  */
 public final class KvCommandCodec {
   /** The format that is written, and the only one that is read. */

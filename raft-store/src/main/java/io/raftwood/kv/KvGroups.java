@@ -13,8 +13,8 @@ import java.util.function.Function;
 
 /**
  * The groups that hold records, for queries that concern more than one record's slot. Thread-safe;
- * no method blocks, but a query may be answered on the calling thread and take as long as its page.
- * Futures complete and fail as those of {@link KvStore}.
+ * no method blocks, but a query may be evaluated on the calling thread and take as long as its
+ * page. Futures complete and fail as those of {@link KvStore}.
  */
 public interface KvGroups {
   /**
@@ -31,7 +31,7 @@ public interface KvGroups {
       hosts = List.copyOf(hosts);
     }
 
-    /** One that the cluster was formed with. */
+    /** A group that the cluster was formed with. */
     public Group(String name, SlotRange slots, List<String> hosts) {
       this(name, slots, hosts, false);
     }
@@ -41,14 +41,14 @@ public interface KvGroups {
   List<Group> groups();
 
   /**
-   * What places names in slots, once {@link #groups} are known. With several groups, a new rule has
-   * a new slot epoch.
+   * The rule that maps names to slots, once {@link #groups} are known. With several groups, a new
+   * rule has a new slot epoch.
    */
   default SlotRule rule() {
     return SlotRule.WHOLE_NAME;
   }
 
-  /** Whether requests wait whose group depends on the rule, because that is being changed. */
+  /** Whether the slot rule is being changed, so that requests that depend on it must wait. */
   default boolean isRuleChanging() {
     return false;
   }
@@ -66,7 +66,7 @@ public interface KvGroups {
   }
 
   /**
-   * Runs a request that relies on {@link #groups}, and runs it anew if one of them has split
+   * Runs a request that relies on {@link #groups}, and reruns it if one of them has split
    * meanwhile. {@code plan} must send everything with the options that it is given.
    */
   default <T> CompletableFuture<T> replanning(
@@ -83,14 +83,14 @@ public interface KvGroups {
   /** The names of the nodes in the order of hustdb's {@code peer} numbers. */
   List<String> nodes();
 
-  /** Asks {@code group}, wherever the consistency in {@code options} allows. */
+  /** Queries {@code group}, on any replica that the consistency in {@code options} allows. */
   CompletableFuture<Replicated<KvResult>> query(
       String group, KvQuery query, RequestOptions options);
 
   /**
-   * Asks the replica of {@code group} on {@code node}: once it has reached a read index if the
+   * Queries the replica of {@code group} on {@code node}: once it has reached a read index if the
    * options ask for {@code LINEARIZABLE}, else however far behind it is. Fails with {@link
-   * io.raftwood.raft.failure.GroupUnavailableException} if the node does not answer or runs no
+   * io.raftwood.raft.failure.GroupUnavailableException} if the node does not reply or runs no
    * replica of the group; never asks another node instead.
    */
   CompletableFuture<Replicated<KvResult>> queryReplica(

@@ -2,21 +2,21 @@ package io.raftwood.kv;
 
 import io.raftwood.level.FeatureLevel;
 
-/** Bounds of records; checked at the HTTP edge and again at apply. */
+/** Bounds of records; checked in the HTTP layer and again at apply. */
 public final class KvLimits {
   /** Longest key or hash field, in bytes; the request line allows less. */
   public static final int KEY_BYTES_MAX = 65_536;
 
-  /** Longest member of a set or sorted set, in bytes: what the original buffers. */
+  /** Longest member of a set or sorted set, in bytes: the size of hustdb's buffer. */
   public static final int MEMBER_BYTES_MAX = 2_097_152;
 
   /** Longest table name, in bytes. */
   public static final int TABLE_BYTES_MAX = 64;
 
-  /** Longest value of a record, in bytes. */
+  /** Largest value of a record, in bytes. */
   public static final int VALUE_BYTES_MAX = 32 << 20;
 
-  /** Longest value at the first feature level, and of commands of Redis at every level. */
+  /** Largest value at the first feature level, and of commands of Redis at every level. */
   public static final int FIRST_VALUE_BYTES_MAX = VALUE_BYTES_MAX - 1;
 
   /** The {@link io.raftwood.level.FeatureLevel} from which on a value may have 32 MiB. */
@@ -43,7 +43,7 @@ public final class KvLimits {
   /** Most bytes of names and values on one page of a range; it ends before it would hold more. */
   public static final int RANGE_BYTES_MAX = 1_048_576;
 
-  /** Most records that one answer counts. */
+  /** Most records that one reply counts. */
   public static final int COUNTED_RECORDS_MAX = 100_000;
 
   /** Largest offset of a page. */
@@ -52,10 +52,7 @@ public final class KvLimits {
   /** Largest version, a u32; 1 comes after it. */
   public static final long VERSION_MAX = 0xffff_ffffL;
 
-  /**
-   * The {@link io.raftwood.level.FeatureLevel} from which on records stand in the order of their
-   * names.
-   */
+  /** The {@link io.raftwood.level.FeatureLevel} from which on records are stored in name order. */
   public static final int BY_NAME_LEVEL = FeatureLevel.TRANSACTIONS;
 
   /** The {@link io.raftwood.level.FeatureLevel} from which on reads tell the time left. */
@@ -72,7 +69,7 @@ public final class KvLimits {
 
   /**
    * The {@link io.raftwood.level.FeatureLevel} from which on a purge removes fewer records if they
-   * are long.
+   * are large.
    */
   public static final int SHORT_PURGE_LEVEL = FeatureLevel.REDIS_OBJECTS;
 
@@ -82,7 +79,7 @@ public final class KvLimits {
   /** Longest field or member of an object, in bytes; it may be empty. */
   public static final int ELEMENT_BYTES_MAX = MEMBER_BYTES_MAX;
 
-  /** Longest element of a list: with the longest key, it fits into the reply to a pop. */
+  /** Largest element of a list: with the longest key, it fits into the reply to a pop. */
   public static final int LIST_ELEMENT_BYTES_MAX = 8_000_000;
 
   private static final String TABLE_CHARACTERS =
@@ -97,8 +94,8 @@ public final class KvLimits {
   private KvLimits() {}
 
   /**
-   * Whether the API has a way to say this name of a table. Rows may have others, which are read and
-   * backed up as all are.
+   * Whether the API accepts this table name. Rows may have others, which are read and backed up as
+   * all are.
    */
   public static boolean isTable(String name) {
     return !name.isEmpty()

@@ -6,19 +6,18 @@ import io.raftwood.raft.SlotRange;
 import java.util.Optional;
 
 /**
- * What reads records. Immutable; encoded by {@link KvQueryCodec}; answered by {@code
+ * A read of records. Immutable; encoded by {@link KvQueryCodec}; evaluated by {@code
  * kv.machine.KvMachine}. An expired record is found by none.
  *
  * <p>{@code size} is 0..{@link KvLimits#PAGE_RECORDS_MAX}, {@code offset} 0..{@link
- * KvLimits#OFFSET_MAX}. A page that would hold more than {@link KvLimits#PAGE_BYTES_MAX} is
- * answered by {@link KvResult.PageTooLarge}. Positions count what has expired and is not purged
- * yet.
+ * KvLimits#OFFSET_MAX}. A page that would hold more than {@link KvLimits#PAGE_BYTES_MAX} is refused
+ * with {@link KvResult.PageTooLarge}. Positions count what has expired and is not purged yet.
  */
 public sealed interface KvQuery {
   <R> R dispatch(Handler<R> handler);
 
   /**
-   * What routes it.
+   * The routing key.
    *
    * @throws IllegalArgumentException when it has none: it is sent to a group or a replica
    */
@@ -42,7 +41,7 @@ public sealed interface KvQuery {
     }
   }
 
-  /** As {@link Get} without the value: {@link KvResult.Exists}. */
+  /** Like {@link Get} without the value: {@link KvResult.Exists}. */
   record Exist(RecordId id) implements KvQuery {
     @Override
     public RoutingKey routingKey() {
@@ -56,8 +55,8 @@ public sealed interface KvQuery {
   }
 
   /**
-   * What one replica holds of a record, and at which point of the log: {@link KvResult.Observed}.
-   * Asked of a replica, to compare it with another.
+   * One replica's copy of a record, with its log position: {@link KvResult.Observed}. Sent to a
+   * replica, to compare it with another.
    */
   record Observe(RecordId id) implements KvQuery {
     @Override
@@ -83,7 +82,7 @@ public sealed interface KvQuery {
     }
   }
 
-  /** As {@link RangeByRank} among the members with {@code min <= score <= max}. */
+  /** Like {@link RangeByRank} among the members with {@code min <= score <= max}. */
   record RangeByScore(Bytes table, long min, long max, long offset, int size, boolean withScores)
       implements KvQuery {
     @Override
@@ -99,7 +98,7 @@ public sealed interface KvQuery {
 
   /**
    * The records of all kinds in a range of slots, by slot, kind, table and name: {@link
-   * KvResult.Page}. Asked of a group, not of a record's slot.
+   * KvResult.Page}. Sent to a group, not of a record's slot.
    */
   record ListRecords(SlotRange slots, long offset, int size, boolean withValues)
       implements KvQuery {
@@ -111,7 +110,7 @@ public sealed interface KvQuery {
 
   /**
    * A table's records in a range of slots, by slot and name: {@link KvResult.Page}, {@link
-   * KvResult.Absent} for an unknown table, {@link KvResult.WrongKind}. Asked of a group.
+   * KvResult.Absent} for an unknown table, {@link KvResult.WrongKind}. Sent to a group.
    *
    * @param kind any but a key
    */
@@ -125,14 +124,14 @@ public sealed interface KvQuery {
   }
 
   /**
-   * Keys, or one table's records, whose name begins with {@code prefix}, by slot and name, from
-   * behind a place on: {@link KvResult.Page}, never refused for its size but shorter instead. A
-   * table of whatever kind; an unknown one has no records. Asked of a group.
+   * Keys, or one table's records, whose name begins with {@code prefix}, by slot and name, after a
+   * cursor: {@link KvResult.Page}, never refused for its size but shorter instead. A table of
+   * whatever kind; an unknown one has no records. Sent to a group.
    *
    * @param table empty = keys
    * @param after the last record of the page before; empty = from the beginning
    * @param size 1..{@link KvLimits#PAGE_RECORDS_MAX}
-   * @param before the place at which it ends, exclusive; from feature level 6
+   * @param before the row key at which it ends, exclusive; from feature level 6
    */
   record Scan(
       Bytes table,
@@ -142,7 +141,6 @@ public sealed interface KvQuery {
       boolean withValues,
       Optional<Bytes> before)
       implements KvQuery {
-    /** To the end. */
     public Scan(Bytes table, Bytes prefix, Optional<Bytes> after, int size, boolean withValues) {
       this(table, prefix, after, size, withValues, Optional.empty());
     }
@@ -156,7 +154,7 @@ public sealed interface KvQuery {
   /**
    * Keys, or one table's records, in the byte order of their names: {@link KvResult.Range}, or
    * {@link KvResult.WrongKind} if the table holds another kind. An unknown table has no records.
-   * Asked of a group, which answers with its own only.
+   * Sent to a group, which returns only its own.
    *
    * @param table empty for keys
    * @param reverse from the last name to the first
@@ -172,7 +170,6 @@ public sealed interface KvQuery {
       boolean withValues,
       Optional<Folders> folders)
       implements KvQuery {
-    /** Without folders. */
     public Range(
         RecordKind kind,
         Bytes table,
@@ -196,7 +193,7 @@ public sealed interface KvQuery {
 
   /**
    * How many records a {@link Range} has: {@link KvResult.RangeCount}, or {@link
-   * KvResult.WrongKind}. Asked of a group.
+   * KvResult.WrongKind}. Sent to a group.
    */
   record CountRange(RecordKind kind, Bytes table, NameRange names) implements KvQuery {
     @Override
@@ -205,7 +202,7 @@ public sealed interface KvQuery {
     }
   }
 
-  /** The group's figures: {@link KvResult.Totals}. Asked of a group. */
+  /** The group's statistics: {@link KvResult.Totals}. Sent to a group. */
   record CountAll() implements KvQuery {
     @Override
     public <R> R dispatch(Handler<R> handler) {
@@ -214,8 +211,8 @@ public sealed interface KvQuery {
   }
 
   /**
-   * The figures of one table ({@link KvResult.Tables} of one element, or {@link KvResult.Absent}).
-   * Asked of a group.
+   * The statistics of one table ({@link KvResult.Tables} of one element, or {@link
+   * KvResult.Absent}). Sent to a group.
    */
   record CountTable(Bytes table) implements KvQuery {
     @Override
@@ -225,8 +222,8 @@ public sealed interface KvQuery {
   }
 
   /**
-   * The figures of the group's tables in byte order of their names, from behind {@code after} on:
-   * {@link KvResult.Tables}. Asked of a group.
+   * The statistics of the group's tables in byte order of their names, from behind {@code after}
+   * on: {@link KvResult.Tables}. Sent to a group.
    *
    * @param after empty = from the beginning
    * @param size 1..{@link KvLimits#PAGE_RECORDS_MAX}

@@ -32,7 +32,10 @@ import io.raftwood.raft.Ownership;
 import io.raftwood.raft.SlotRange;
 import java.util.Optional;
 
-/** Queries of family {@link KvCommand#FAMILY}, byte by byte in {@code docs/internals/formats}. */
+/**
+ * The codec for queries of family {@link KvCommand#FAMILY}, specified in {@code
+ * docs/internals/formats}.
+ */
 public final class KvQueryCodec {
   private static final int FORMAT = 1;
 
@@ -137,7 +140,7 @@ public final class KvQueryCodec {
         : LISTINGS.encode(query);
   }
 
-  /** Throws {@link MalformedBytesException}, and nothing else, when the bytes are no query. */
+  /** Throws {@link MalformedBytesException}, and nothing else, when the bytes are not a query. */
   public static KvQuery decode(Bytes bytes) {
     if (!isOfOneRecord(bytes) || bytes.at(0) != FORMAT) {
       return LISTINGS.decode(bytes);
@@ -170,10 +173,7 @@ public final class KvQueryCodec {
         : Optional.empty();
   }
 
-  /**
-   * Whether {@code bytes} are a query whose answer takes as long as its page: milliseconds, in rare
-   * cases a second. Never throws.
-   */
+  /** Whether {@code bytes} are a slow query: milliseconds, rarely a second. Never throws. */
   public static boolean isLong(Bytes bytes) {
     int tag = bytes.length() < 2 ? 0 : bytes.at(1);
     return tag == LIST_RECORDS

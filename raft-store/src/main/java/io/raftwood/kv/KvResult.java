@@ -78,12 +78,11 @@ public sealed interface KvResult {
   }
 
   /**
-   * What one replica holds of a record: exactly the state that the entries up to {@code index}
-   * make.
+   * One replica's copy of a record: exactly the state that the entries up to {@code index} make.
    *
    * @param index the log index of the last entry of that state
    * @param revision the group's revision of that state
-   * @param record as {@link KvQuery.Get} answers: {@link Found}, {@link Absent} or {@link
+   * @param record as {@link KvQuery.Get} returns: {@link Found}, {@link Absent} or {@link
    *     WrongKind}
    */
   record Observed(long index, long revision, KvResult record) implements KvResult {
@@ -183,7 +182,7 @@ public sealed interface KvResult {
     }
   }
 
-  /** A group's figures. */
+  /** A group's statistics. */
   record Totals(KvStats keys, KvStats hashes) implements KvResult {
     @Override
     public <R> R dispatch(Handler<R> handler) {
@@ -192,7 +191,7 @@ public sealed interface KvResult {
   }
 
   /**
-   * Figures of tables, in byte order of their names.
+   * Statistics of tables, in byte order of their names.
    *
    * @param end whether no table follows
    */

@@ -39,8 +39,9 @@ import io.raftwood.kv.KvResult.WrongKind;
 import java.util.Optional;
 
 /**
- * Results of family {@link KvCommand#FAMILY}, byte by byte in {@code docs/internals/formats}.
- * Results of commands are stored by idempotency key, so their bytes may not change within a format.
+ * The codec for results of family {@link KvCommand#FAMILY}, specified in {@code
+ * docs/internals/formats}. Results of commands are stored by idempotency key, so their bytes may
+ * not change within a format.
  *
  * <p>The results of a successful put and get are also written and read by hand: a layout takes
  * twice as long.
@@ -163,7 +164,7 @@ public final class KvResultCodec {
     return LAYOUT.encode(result);
   }
 
-  /** Throws {@link MalformedBytesException}, and nothing else, when the bytes are no result. */
+  /** Throws {@link MalformedBytesException}, and nothing else, when the bytes are not a result. */
   public static KvResult decode(Bytes bytes) {
     ByteReader in = new ByteReader(bytes);
     KvResult result = in.u8() == FORMAT ? readFrequent(in) : null;

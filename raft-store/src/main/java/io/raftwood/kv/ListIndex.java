@@ -11,7 +11,6 @@ public final class ListIndex {
 
   private ListIndex() {}
 
-  /** The bytes of {@code index}. */
   public static Bytes of(long index) {
     return new ByteWriter(Long.BYTES).u64(index).toBytes();
   }

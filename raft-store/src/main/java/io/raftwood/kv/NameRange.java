@@ -4,7 +4,7 @@ import io.raftwood.bytes.Bytes;
 import java.util.Optional;
 
 /**
- * Names in byte order from one to another.
+ * A range of names in byte order.
  *
  * @param from the first name (inclusive); empty = from the beginning
  * @param to the first name behind the range (exclusive); absent = to the end
@@ -18,7 +18,7 @@ public record NameRange(Bytes from, Optional<Bytes> to) {
     return new NameRange(prefix, prefix.behindPrefix());
   }
 
-  /** What is left of the range behind {@code last}, a name in it; before it if {@code reverse}. */
+  /** The rest of the range after {@code last}, a name in it; before it if {@code reverse}. */
   public NameRange behind(Bytes last, boolean reverse) {
     return reverse
         ? new NameRange(from, Optional.of(last))

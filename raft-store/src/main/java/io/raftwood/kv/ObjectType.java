@@ -4,8 +4,8 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * What an object is: one name with many elements, as clients of Redis have them. A type's number is
- * part of the formats and never reused.
+ * The type of a Redis object: one key with many elements. A type's number is part of the formats
+ * and never reused.
  */
 public enum ObjectType {
   /** Fields with their values. */
@@ -32,7 +32,7 @@ public enum ObjectType {
     return number;
   }
 
-  /** What clients of Redis call it. */
+  /** The type's name in Redis commands. */
   public String word() {
     return word;
   }

@@ -29,7 +29,7 @@ final class RecordFields {
     return kind.number() * TAGS_PER_KIND + operation;
   }
 
-  /** A writer with room for a tag, a record's name, and {@code payloadBytes} more. */
+  /** A writer with capacity for a tag, a record's name, and {@code payloadBytes} more. */
   static ByteWriter start(RecordId id, int format, int tag, int payloadBytes) {
     int table = id.kind().inTable() ? ByteWriter.sizedLength(id.table()) : 0;
     int capacity = 2 + table + ByteWriter.sizedLength(id.name()) + payloadBytes;

@@ -15,22 +15,18 @@ import java.util.Optional;
  * @param name the key, field or member, 1..{@link KvLimits#nameBytesMax} bytes
  */
 public record RecordId(RecordKind kind, Bytes table, Bytes name) implements RoutingKey {
-  /** A key of its own. */
   public static RecordId key(Bytes key) {
     return new RecordId(RecordKind.KEY, Bytes.EMPTY, key);
   }
 
-  /** A field of a hash. */
   public static RecordId field(Bytes table, Bytes field) {
     return new RecordId(RecordKind.HASH_FIELD, table, field);
   }
 
-  /** A member of a set. */
   public static RecordId member(Bytes table, Bytes member) {
     return new RecordId(RecordKind.SET_MEMBER, table, member);
   }
 
-  /** A member of a sorted set. */
   public static RecordId scored(Bytes table, Bytes member) {
     return new RecordId(RecordKind.SORTED_SET_MEMBER, table, member);
   }

@@ -7,7 +7,7 @@ import io.raftwood.bytes.MalformedBytesException;
 import io.raftwood.level.FeatureLevel;
 
 /**
- * All that is known of a record, as backups, exports and imports carry it; byte by byte in {@code
+ * A record with all its metadata, as backups, exports and imports carry it; specified in {@code
  * docs/internals/formats}.
  *
  * @param id its name

@@ -3,7 +3,7 @@ package io.raftwood.kv;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.Layout;
 
-/** The fields that listings and their results share. */
+/** Field layouts shared by listings and their results. */
 final class RecordLayouts {
   static final Layout<Bytes> BYTES = Layout.sized(0, Integer.MAX_VALUE);
 

@@ -8,42 +8,41 @@ import io.raftwood.raft.SlotRule;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** The groups of the record store over the cluster: encodes, sends by name, decodes. */
+/** The {@link KvGroups} that encodes queries and routes them by group name. */
 public final class ReplicatedKvGroups implements KvGroups {
   private final Client client;
 
-  /** Groups that are reached through {@code client}. */
   public ReplicatedKvGroups(Client client) {
     this.client = client;
   }
 
   /** Knows the cluster map and brings encoded queries to a group (see {@code routing}). */
   public interface Client {
-    /** As {@link KvGroups#groups}. */
+    /** Like {@link KvGroups#groups}. */
     List<Group> groups();
 
-    /** As {@link KvGroups#slotEpoch}. */
+    /** Like {@link KvGroups#slotEpoch}. */
     default int slotEpoch() {
       return 0;
     }
 
-    /** As {@link KvGroups#rule}. */
+    /** Like {@link KvGroups#rule}. */
     default SlotRule rule() {
       return SlotRule.WHOLE_NAME;
     }
 
-    /** As {@link KvGroups#isRuleChanging}. */
+    /** Like {@link KvGroups#isRuleChanging}. */
     default boolean isRuleChanging() {
       return false;
     }
 
-    /** As {@link KvGroups#nodes}. */
+    /** Like {@link KvGroups#nodes}. */
     List<String> nodes();
 
-    /** Answers a query in {@code group}. */
+    /** Evaluates a query in {@code group}. */
     CompletableFuture<Replicated<Bytes>> read(String group, Query query, RequestOptions options);
 
-    /** Answers a query from the replica of {@code group} on {@code node}. */
+    /** Evaluates a query from the replica of {@code group} on {@code node}. */
     CompletableFuture<Replicated<Bytes>> readReplica(
         String node, String group, Query query, RequestOptions options);
   }

@@ -7,11 +7,10 @@ import io.raftwood.raft.Replicated;
 import io.raftwood.raft.RequestOptions;
 import java.util.concurrent.CompletableFuture;
 
-/** The record store over replicated groups: encodes, sends by name, decodes. */
+/** The {@link KvStore} that encodes requests and routes them by key. */
 public final class ReplicatedKvStore implements KvStore {
   private final GroupClient client;
 
-  /** A store that reaches groups through {@code client}. */
   public ReplicatedKvStore(GroupClient client) {
     this.client = client;
   }

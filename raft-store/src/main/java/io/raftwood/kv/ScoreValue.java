@@ -8,7 +8,7 @@ import io.raftwood.bytes.Bytes;
 public final class ScoreValue {
   private ScoreValue() {}
 
-  /** {@code score}, which is a number; there is one zero. */
+  /** Encodes {@code score}, which must not be NaN; negative zero becomes zero. */
   public static Bytes of(double score) {
     long bits = Double.doubleToLongBits(score + 0.0);
     long image = bits ^ (bits >> Long.SIZE - 1 | Long.MIN_VALUE);

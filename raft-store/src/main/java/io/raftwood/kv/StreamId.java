@@ -23,7 +23,7 @@ public record StreamId(long millis, long sequence) implements Comparable<StreamI
     String whole = text.toUtf8();
     int dash = whole.indexOf('-');
     try {
-      // Java also knows the digits of other scripts.
+      // Java also accepts non-ASCII digits; the length check rejects them.
       return Optional.of(
               new StreamId(
                   Long.parseUnsignedLong(dash < 0 ? whole : whole.substring(0, dash)),
@@ -58,17 +58,14 @@ public record StreamId(long millis, long sequence) implements Comparable<StreamI
         : Optional.of(new StreamId(sequence == 0 ? millis - 1 : millis, sequence - 1));
   }
 
-  /** Whether this one sorts before {@code other}. */
   public boolean isBefore(StreamId other) {
     return compareTo(other) < 0;
   }
 
-  /** The later of the two. */
   public StreamId max(StreamId other) {
     return isBefore(other) ? other : this;
   }
 
-  /** The earlier of the two. */
   public StreamId min(StreamId other) {
     return isBefore(other) ? this : other;
   }
@@ -79,7 +76,7 @@ public record StreamId(long millis, long sequence) implements Comparable<StreamI
     return order != 0 ? order : Long.compareUnsigned(sequence, other.sequence);
   }
 
-  /** As clients write it. */
+  /** The form {@code millis-sequence}. */
   @Override
   public String toString() {
     return Long.toUnsignedString(millis) + "-" + Long.toUnsignedString(sequence);

@@ -8,9 +8,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What a stream consists of. An {@link ElementItem} carries one part as its element and value, byte
- * by byte in {@code docs/internals/formats}. Constructors throw {@link MalformedBytesException} for
- * what no stream can have.
+ * A part of a stream: its counters, an entry, a group, a consumer or a pending entry. An {@link
+ * ElementItem} carries one part as its element and value, specified in {@code
+ * docs/internals/formats}. Constructors throw {@link MalformedBytesException} for what no stream
+ * can have.
  */
 public sealed interface StreamPart {
   /** Most bytes of the name of a group or consumer: rows of pending entries repeat it. */
@@ -39,10 +40,10 @@ public sealed interface StreamPart {
     PENDING
   }
 
-  /** What tells it from the other parts of its stream. */
+  /** The part's identity within its stream. */
   Place place();
 
-  /** All else. */
+  /** The encoded fields that are not in {@link #place}. */
   Bytes value();
 
   /**
@@ -64,23 +65,20 @@ public sealed interface StreamPart {
       return new ByteWriter().u8(kind.ordinal()).sized(group).raw(name).toBytes();
     }
 
-    /** The name as an ID. */
     public StreamId id() {
       return StreamId.read(new ByteReader(name));
     }
   }
 
   /**
-   * What a stream knows beyond its entries.
+   * A stream's metadata.
    *
    * @param lastId a new entry must have a later one
    * @param maxDeletedId the last that was deleted other than by trimming
    */
   record Counters(StreamId lastId, StreamId maxDeletedId, long entriesAdded) implements StreamPart {
-    /** Of a new stream. */
     public static final Counters NONE = new Counters(StreamId.MIN, StreamId.MIN, 0);
 
-    /** Checks the count. */
     public Counters {
       require(entriesAdded >= 0, "a negative count of entries");
     }
@@ -110,7 +108,6 @@ public sealed interface StreamPart {
   record Entry(StreamId id, List<Bytes> fields) implements StreamPart {
     private static final int FIELD_OVERHEAD = 8;
 
-    /** Checks the limits. */
     public Entry {
       require(!id.equals(StreamId.MIN), "an entry with the ID 0-0");
       require(!fields.isEmpty() && fields.size() % 2 == 0, "an entry without pairs of fields");
@@ -160,7 +157,6 @@ public sealed interface StreamPart {
    *     #UNKNOWN}
    */
   record Group(Bytes name, StreamId lastDelivered, long entriesRead) implements StreamPart {
-    /** Checks the limits. */
     public Group {
       requireName(name);
       require(entriesRead >= UNKNOWN, "a negative count of entries");
@@ -184,7 +180,6 @@ public sealed interface StreamPart {
 
   /** A consumer, and when it last read or claimed. */
   record Consumer(Bytes group, Bytes name, long seenMillis) implements StreamPart {
-    /** Checks the limits. */
     public Consumer {
       requireName(group);
       requireName(name);
@@ -205,7 +200,6 @@ public sealed interface StreamPart {
   /** An entry that was delivered and not yet acknowledged. The entry itself may be gone. */
   record Pending(Bytes group, StreamId id, Bytes consumer, long deliveredMillis, long deliveries)
       implements StreamPart {
-    /** Checks the limits. */
     public Pending {
       requireName(group);
       requireName(consumer);
@@ -218,7 +212,7 @@ public sealed interface StreamPart {
       return new Pending(group, id, reader.sized(), reader.varint(), reader.varint());
     }
 
-    /** For how long it has not been delivered. */
+    /** The time since the last delivery. */
     public long idleMillis(long nowMillis) {
       return Math.max(0, nowMillis - deliveredMillis);
     }

@@ -3,7 +3,7 @@ package io.raftwood.kv;
 import io.raftwood.level.FeatureLevel;
 
 /**
- * What a write makes of its record's expiry.
+ * A write's time to live.
  *
  * @param rule how {@code seconds} are read
  * @param seconds 0 or more, within what the rule allows
@@ -33,7 +33,7 @@ public record Ttl(Rule rule, long seconds) {
     return new Ttl(Rule.CAPPED, seconds);
   }
 
-  /** After {@code seconds}, from 1; by a rule of the first feature level if that can say it. */
+  /** After {@code seconds}, from 1; by a rule of the first feature level if that can express it. */
   public static Ttl after(long seconds) {
     return new Ttl(seconds <= KvLimits.TTL_SECONDS_MAX ? Rule.CAPPED : Rule.EXACT, seconds);
   }
@@ -41,7 +41,7 @@ public record Ttl(Rule rule, long seconds) {
   /**
    * The replicated time at which the written record expires; 0 = never.
    *
-   * @param presentMillis the same of the record that is replaced; 0 if there is none
+   * @param presentMillis the expiry of the record that is replaced; 0 if there is none
    */
   public long expiryMillis(long clockMillis, long presentMillis) {
     if (rule == Rule.KEEP) {

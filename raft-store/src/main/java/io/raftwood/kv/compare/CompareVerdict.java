@@ -5,7 +5,7 @@ import io.raftwood.kv.KvResult.Observed;
 import java.util.Optional;
 
 /**
- * What two replicas' observations of one record say about each other. Pure.
+ * The verdict on whether two replicas' observations of a record are consistent. Pure.
  *
  * <p>A group's state at a log index is the same on every replica, so two states of one index are
  * equal or there is a defect. Of two indexes the later state may differ from the earlier one by
@@ -19,7 +19,7 @@ enum CompareVerdict {
   FIRST_BEHIND,
   /** The observations fit; the second replica has not seen the first's write yet. */
   SECOND_BEHIND,
-  /** No log makes both states: at least one replica is wrong. */
+  /** No log can produce both states: at least one replica is wrong. */
   DIVERGED;
 
   /** The verdict on two observations of the same record. */

@@ -3,12 +3,12 @@ package io.raftwood.kv.compare;
 import io.raftwood.kv.KvQuery;
 import io.raftwood.kv.KvResult;
 
-/** What a comparison of a record on two replicas found. */
+/** The result of comparing a record on two replicas. */
 public sealed interface Comparison {
   /**
    * The replicas do not contradict each other.
    *
-   * @param record as {@link KvQuery.Get} answers, of the newer of the two states
+   * @param record as {@link KvQuery.Get} returns, of the newer of the two states
    * @param appliedIndex the log index of that state; it includes every write acknowledged before
    *     the comparison began
    */

@@ -20,10 +20,10 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * One comparison under way. The first replica answers at a read index, and the second meanwhile as
- * it stands: most records have not changed between the two states. While one of the two has not
- * seen the other's last write it is asked again, at a read index of its own, a few times: a record
- * that is written without pause is never seen equal, and need not be.
+ * One running comparison. The first replica is read at a read index, the second concurrently from
+ * its local state: most records do not change between the two. A replica that lacks the other's
+ * last write is re-read a few times, at its own read index: a record that is written continuously
+ * is never seen equal, and need not be.
  */
 final class ComparisonRun {
   private static final int READS_AGAIN = 3;
@@ -51,13 +51,13 @@ final class ComparisonRun {
   }
 
   /**
-   * What was found.
+   * The result of a run.
    *
    * @param settled whether both replicas were seen to hold the same
    */
   record Finding(Comparison comparison, boolean settled) {}
 
-  /** Compares; tries again until the deadline while no two replicas answer. */
+  /** Compares; retries until the deadline while no two replicas reply. */
   CompletableFuture<Finding> run() {
     return firstTwo()
         .thenCompose(copies -> settle(copies.get(0), copies.get(1), READS_AGAIN))
@@ -124,7 +124,7 @@ final class ComparisonRun {
   }
 
   private CompletableFuture<Copy> copyOf(int at, ReadConsistency consistency) {
-    // Each has its share of the time: the first may be the one that does not answer.
+    // Split the timeout among the replicas: the first may be the unresponsive one.
     long millis = options.deadline().remainingMillis() / (group.hosts().size() - at);
     return observe(group.hosts().get(at), consistency, Deadline.after(Duration.ofMillis(millis)));
   }
@@ -165,7 +165,7 @@ final class ComparisonRun {
     }
   }
 
-  /** A replica that does not answer a second time leaves the newer copy, which is an answer. */
+  /** If the second read fails, the newer copy is a valid result. */
   private CompletableFuture<Finding> readAgain(Copy behind, Copy ahead, int readsLeft, Next goOn) {
     Finding unsettled = new Finding(newer(ahead, behind), false);
     if (readsLeft == 0) {

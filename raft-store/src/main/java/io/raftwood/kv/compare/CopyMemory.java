@@ -4,11 +4,11 @@ import io.raftwood.raft.AdmissionBudget;
 import io.raftwood.raft.failure.OverloadedException;
 
 /**
- * What one comparison has of the memory for long copies: it keeps one while it waits for the other.
- * Thread-safe.
+ * One comparison's share of the memory budget for large copies: it keeps one copy while it waits
+ * for the other. Thread-safe.
  */
 final class CopyMemory {
-  /** For all comparisons of a node: two copies of the longest value. */
+  /** For all comparisons of a node: two copies of the largest value. */
   static final long BYTES_MAX = 64L << 20;
 
   private static final int FREE_BYTES = 16 << 10;
@@ -23,9 +23,9 @@ final class CopyMemory {
   }
 
   /**
-   * Makes room for two copies of {@code bytes}.
+   * Reserves memory for two copies of {@code bytes}.
    *
-   * @throws OverloadedException when there is none, now or earlier
+   * @throws OverloadedException when the budget is exhausted, now or earlier
    */
   synchronized void reserve(int bytes) {
     long more = 2L * bytes - held;
@@ -38,7 +38,7 @@ final class CopyMemory {
     }
   }
 
-  /** Whether there was no room: then nothing more is to be read. */
+  /** Whether a reservation failed; nothing more may be read then. */
   synchronized boolean isRefused() {
     return refused;
   }

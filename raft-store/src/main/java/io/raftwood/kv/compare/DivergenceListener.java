@@ -2,7 +2,9 @@ package io.raftwood.kv.compare;
 
 import io.raftwood.kv.RecordId;
 
-/** Is told what comparisons found. Thread-safe; called on the threads that complete them. */
+/**
+ * A listener for the results of comparisons. Thread-safe; called on the threads that complete them.
+ */
 public interface DivergenceListener {
   /**
    * Two replicas of {@code group} agreed about {@code id}; called for each comparison: be quick.

@@ -8,13 +8,12 @@ import io.raftwood.raft.failure.GroupUnavailableException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** Comparisons over replicated groups. */
+/** The {@link CompareStore} that reads replicas through {@link KvGroups}. */
 public final class ReplicatedCompareStore implements CompareStore {
   private final KvGroups groups;
   private final DivergenceListener listener;
   private final AdmissionBudget copies = new AdmissionBudget(CopyMemory.BYTES_MAX);
 
-  /** Compares replicas of {@code groups} and tells {@code listener} what it finds. */
   public ReplicatedCompareStore(KvGroups groups, DivergenceListener listener) {
     this.groups = groups;
     this.listener = listener;

@@ -17,16 +17,16 @@ import io.raftwood.storage.StorageView;
 import java.util.Optional;
 
 /**
- * Asks for a purge as soon as the oldest expiry has passed, and while large objects that are gone
- * have left elements. Stateless.
+ * The housekeeper that proposes a purge as soon as the oldest expiry has passed, and while large
+ * objects that are gone have left elements. Stateless.
  */
 public final class ExpiryPurger implements Housekeeper {
   /** Records removed by one purge: some milliseconds of work on the apply thread. */
   private static final int RECORDS = 1000;
 
   /**
-   * The same for elements, which take less time each. There are ten purges a second, and clients
-   * who replace large objects all the time must not leave more behind than is removed.
+   * Elements removed by one purge, which take less time each. There are ten purges a second, and
+   * clients who replace large objects all the time must not leave more behind than is removed.
    */
   private static final int ELEMENTS = 5000;
 

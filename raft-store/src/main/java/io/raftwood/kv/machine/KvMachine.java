@@ -20,16 +20,15 @@ import io.raftwood.storage.StorageSnapshot;
 import java.util.Optional;
 
 /**
- * Applies commands on records and answers queries. Stateless: all state is in the tablet.
+ * The state machine of records. Stateless: all state is in the tablet.
  *
  * <p>An expired record counts as absent everywhere, whether it is purged yet or not, but for the
- * figures and positions of listings, and for its table's kind. Every record with an expiry has
+ * statistics and positions of listings, and for its table's kind. Every record with an expiry has
  * exactly one row in the expiry index, and no other rows are there.
  */
 public final class KvMachine implements TransactionalMachine {
   private final Runnable expired;
 
-  /** A machine whose purges nobody counts. */
   public KvMachine() {
     this(() -> {});
   }
@@ -81,7 +80,7 @@ public final class KvMachine implements TransactionalMachine {
   @Override
   public Bytes query(QueryContext context, Bytes query) {
     if (KvQueryCodec.isOfOneRecord(query) || isOneWalk(context, query)) {
-      // So few looks are cheaper than a snapshot.
+      // So few reads are cheaper than a snapshot.
       return reply(context, query);
     }
     try (StorageSnapshot moment = context.view().moment()) {
@@ -89,7 +88,7 @@ public final class KvMachine implements TransactionalMachine {
     }
   }
 
-  /** Once all records stand in the order of their names, nothing puts them elsewhere again. */
+  /** Needs no snapshot: once all records are in name order, they never move again. */
   private static boolean isOneWalk(QueryContext context, Bytes query) {
     return KvQueryCodec.isRange(query)
         && RecordLocation.isByName(context.level())
@@ -137,7 +136,7 @@ public final class KvMachine implements TransactionalMachine {
     throw new CorruptEntryException("a condition on more than one record: " + result);
   }
 
-  /** A deletion that finds nothing has nothing to do; one of a certain version wanted that one. */
+  /** A delete of an absent record is a refusal only if it expected a version. */
   @Override
   public boolean isRefusal(Bytes command, Bytes result) {
     KvResult said = KvResultCodec.decode(result);

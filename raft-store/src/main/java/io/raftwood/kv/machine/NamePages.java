@@ -22,13 +22,12 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Records in the order of their names. A page is one walk, unless some records still stand by slot
- * only: then each slot is looked into.
+ * Pages of records in name order. A page is one scan, unless some records are still stored by slot
+ * only: then each slot is scanned.
  */
 record NamePages(QueryContext context) {
   private static final KeyRange NOTHING = KeyRange.of(Bytes.EMPTY, Bytes.EMPTY);
 
-  /** One page. */
   KvResult range(KvQuery.Range query) {
     if (isOtherKind(query.kind(), query.table())) {
       return new KvResult.WrongKind();
@@ -54,7 +53,7 @@ record NamePages(QueryContext context) {
     return page.result();
   }
 
-  /** Takes what comes first; the part of the range that was not looked at. */
+  /** Adds the first rows to the page; returns the part of the range that was not examined. */
   private KeyRange takeFirst(RangePage page, KeyRange range, KvQuery.Range query) {
     int head = RowKeys.named(query.kind(), query.table()).length();
     int least = query.limit() + 1;
@@ -159,7 +158,7 @@ record NamePages(QueryContext context) {
     return !RecordLocation.isPointer(row) && new RecordRow(row).liveAt(context.clock());
   }
 
-  /** How many there are. */
+  /** Counts the records of a range. */
   KvResult count(KvQuery.CountRange query) {
     if (isOtherKind(query.kind(), query.table())) {
       return new KvResult.WrongKind();
@@ -168,7 +167,7 @@ record NamePages(QueryContext context) {
         RecordMove.left(
             context.view(), context.level(), query.kind(), query.table(), query.names());
     KeyRange named = RowKeys.named(query.kind(), query.table(), query.names());
-    // What is left by slot is not in the order of names, so it cannot be counted in parts.
+    // Records still stored by slot are not in name order, so they cannot be counted in parts.
     int most = left.isEmpty() ? KvLimits.COUNTED_RECORDS_MAX : Integer.MAX_VALUE;
     long count = 0;
     for (KeyRange range : left) {

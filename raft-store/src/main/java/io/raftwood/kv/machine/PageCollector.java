@@ -18,7 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Collects one page while rows pass by. Used by one thread, within one query. */
+/** The builder of one page of a listing. For one thread, within one query. */
 final class PageCollector {
   private final QueryClock clock;
   private final ForeignRows foreign;
@@ -56,7 +56,6 @@ final class PageCollector {
     passed += positions;
   }
 
-  /** Whether the page has all its records. */
   boolean isFull() {
     return records.size() == size;
   }
@@ -64,8 +63,8 @@ final class PageCollector {
   /**
    * Takes records until the rows or the page end. The rows are those of records, by slot.
    *
-   * @param view where {@code rows} are from, of one moment
-   * @return whether the page ended first: full in number or bytes, and more rows there are
+   * @param view where {@code rows} are from, a consistent snapshot
+   * @return whether the page ended first: it is full in records or bytes, and more rows follow
    */
   boolean takeAll(StorageView view, StorageCursor rows) {
     while (rows.next()) {
@@ -91,7 +90,7 @@ final class PageCollector {
   /**
    * Takes one record, unless it has expired; its position counts in either case.
    *
-   * @return whether the page had room for its bytes; if not, it is not passed
+   * @return whether it fitted into the page; if not, it is not passed
    */
   boolean take(Bytes rowKey, RecordId id, RecordRow row) {
     if (row.liveAt(clock)) {
@@ -118,7 +117,7 @@ final class PageCollector {
         : new KvResult.Page(List.copyOf(records), end, passed, Optional.empty());
   }
 
-  /** The page of a scan: never refused, but ended before what it has no room for. */
+  /** The page of a scan: never refused, but ended before the record that does not fit. */
   KvResult scanPage(boolean end) {
     Optional<Bytes> place = end ? Optional.empty() : Optional.of(last);
     return new KvResult.Page(List.copyOf(records), end, 0, place);

@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Collects one page of a range while records pass by. Used by one thread, within one query. */
+/** The builder of one page of a range. For one thread, within one query. */
 final class RangePage {
   private final KvQuery.Range query;
   private final QueryClock clock;
@@ -26,7 +26,7 @@ final class RangePage {
   private boolean full;
   private Optional<Bytes> skippedTo = Optional.empty();
 
-  /** Of what lives for {@code context}. */
+  /** A page of the records that are unexpired for {@code context}. */
   RangePage(KvQuery.Range query, QueryContext context) {
     this.query = query;
     clock = context.clock();
@@ -61,7 +61,7 @@ final class RangePage {
     }
   }
 
-  /** Whether there was no room for a record. */
+  /** Whether the page is complete: a record did not fit, or too many rows were foreign. */
   boolean isFull() {
     return full;
   }

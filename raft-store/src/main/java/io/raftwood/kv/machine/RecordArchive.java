@@ -41,10 +41,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The records of a group as items, by slot, then database, kind and row, and behind them the
- * elements of its objects: the same order however many groups there are. A place is the key of the
- * last record's row, or one of {@link ObjectArchive}, behind the prefix of its database. Records
- * that have expired are passed on like others: whoever puts them judges by his own time.
+ * The backup archive of a group's records, by slot, then database, kind and row, and behind them
+ * the elements of its objects: the same order however many groups there are. A cursor is the key of
+ * the last record's row, or one of {@link ObjectArchive}, behind the prefix of its database.
+ * Records that have expired are passed on like others: the restoring group applies its own clock.
  */
 public final class RecordArchive implements Archive {
 
@@ -124,7 +124,7 @@ public final class RecordArchive implements Archive {
     return page.page(Optional.empty());
   }
 
-  /** Takes one slot of one database until it ends, or the page does: then where. */
+  /** Adds one slot of one database to the page; returns the cursor if the page ends first. */
   private static Optional<Bytes> takeSlot(
       StorageView view,
       int slot,
@@ -152,7 +152,7 @@ public final class RecordArchive implements Archive {
         .sum();
   }
 
-  /** 0 for what is no place in another database. */
+  /** The database of a cursor; 0 if it has no valid database prefix. */
   private static int databaseOfPlace(Bytes place) {
     boolean other = place.length() > 1 && place.at(0) == Keyspace.DATABASE.tag();
     return other && place.at(1) < KvLimits.DATABASES ? place.at(1) : 0;
@@ -172,7 +172,7 @@ public final class RecordArchive implements Archive {
     }
   }
 
-  /** Kinds stand in the order of their key spaces, so one place serves all of its slot. */
+  /** Kinds are ordered by key space, so one cursor serves all kinds of its slot. */
   private static KeyRange behind(KeyRange range, Bytes place) {
     Bytes next = place.concat(Bytes.of(0));
     return place.isEmpty() || next.compareTo(range.from()) <= 0
@@ -180,7 +180,7 @@ public final class RecordArchive implements Archive {
         : new KeyRange(next, range.to());
   }
 
-  /** Takes rows until they end, or the page does: then where. */
+  /** Adds the rows to the page; returns the cursor if the page ends first. */
   private static Optional<Bytes> take(
       StorageView view, KeyRange range, PageBuilder page, ForeignRows foreign) {
     if (range.isEmpty()) {

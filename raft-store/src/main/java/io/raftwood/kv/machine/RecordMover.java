@@ -8,7 +8,7 @@ import io.raftwood.raft.machine.Housekeeper;
 import io.raftwood.storage.StorageView;
 import java.util.Optional;
 
-/** Asks for the next part of {@link RecordMove} while it is under way. Stateless. */
+/** The housekeeper that proposes the next step of a running {@link RecordMove}. Stateless. */
 public final class RecordMover implements Housekeeper {
   /** Rows of one command: some milliseconds of work on the apply thread, ten times a second. */
   private static final int ROWS = 1000;
@@ -17,7 +17,7 @@ public final class RecordMover implements Housekeeper {
       Command.of(KvCommand.FAMILY, KvCommandCodec.encode(new KvCommand.MoveRecords(ROWS)));
 
   /**
-   * How far the move of a group's records is, from 0 to 1; empty if it is not under way.
+   * How far the move of a group's records is, from 0 to 1; empty if it is not in progress.
    *
    * @param view the group's state
    */

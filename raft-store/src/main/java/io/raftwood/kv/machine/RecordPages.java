@@ -23,7 +23,6 @@ import java.util.Optional;
  * a table.
  */
 record RecordPages(QueryContext context) {
-  /** Records of all kinds. */
   KvResult listRecords(KvQuery.ListRecords query) {
     PageCollector walk =
         new PageCollector(context, query.offset(), query.size(), query.withValues());
@@ -44,7 +43,6 @@ record RecordPages(QueryContext context) {
     return false;
   }
 
-  /** Records of one table. */
   KvResult listTable(KvQuery.ListTable query) {
     Optional<TableStats> table = Catalogue.table(Catalogues.tables(context), query.table());
     if (table.isEmpty()) {
@@ -76,7 +74,7 @@ record RecordPages(QueryContext context) {
     return false;
   }
 
-  /** A scan from a place on. */
+  /** One page of a scan, after the query's cursor. */
   KvResult scan(KvQuery.Scan query) {
     PageCollector walk = new PageCollector(context, 0, query.size(), query.withValues());
     walk.allowShortPage();

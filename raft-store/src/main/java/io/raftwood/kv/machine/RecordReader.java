@@ -16,7 +16,7 @@ import io.raftwood.raft.apply.Position;
 import io.raftwood.raft.machine.QueryContext;
 import java.util.Optional;
 
-/** Answers one query. */
+/** Evaluates one query on records. */
 record RecordReader(QueryContext context) implements KvQuery.Handler<KvResult> {
   @Override
   public KvResult get(KvQuery.Get query) {
@@ -41,7 +41,7 @@ record RecordReader(QueryContext context) implements KvQuery.Handler<KvResult> {
     return timed(found, new KvResult.Exists(found.version(), found.modRevision()));
   }
 
-  /** {@code result} with the time that {@code row} has left, if all who ask can read that. */
+  /** {@code result} with the time that {@code row} has left, if the feature level allows that. */
   private KvResult timed(RecordRow row, KvResult result) {
     return row.expiryMillis() == 0 || context.level() < KvLimits.TIME_LEFT_LEVEL
         ? result

@@ -22,8 +22,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How records and objects are counted and trimmed. Each key space is walked on its own, so no row
- * costs a lookup in another.
+ * The sweeps that count and trim records and objects. Each key space is walked on its own, so no
+ * row costs a lookup in another.
  */
 final class RecordSweeps {
   private static final KeyRange HEADS = ObjectKeys.heads(SlotRange.ALL);

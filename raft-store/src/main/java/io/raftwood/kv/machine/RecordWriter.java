@@ -29,12 +29,12 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Carries out one command.
+ * Applies one command on records.
  *
  * @param expired is run for each expired key or object that is purged
  */
 record RecordWriter(ApplyContext context, Runnable expired) implements KvCommand.Handler<KvResult> {
-  /** Once the removed records had so many bytes, the others are left to the next purge. */
+  /** A purge stops once the removed records reach this size. */
   private static final long PURGED_BYTES_MAX = 8 << 20;
 
   /** Scatters revisions (Fibonacci hashing): a steady load adds the same number between purges. */
@@ -70,7 +70,7 @@ record RecordWriter(ApplyContext context, Runnable expired) implements KvCommand
     }
   }
 
-  /** The same score again is no write, whatever version up to the present one it expects (5.4). */
+  /** Setting an equal score is not a write, if the expected version is at most the current one. */
   private static boolean isUnchanged(KvCommand.SetScore command, OptionalLong score, long current) {
     return command.change() == ScoreChange.SET
         && score.isPresent()
@@ -118,8 +118,8 @@ record RecordWriter(ApplyContext context, Runnable expired) implements KvCommand
   }
 
   /**
-   * A write that is refused leaves a long value there to be read again, by each line of a batch.
-   * Any other replaces it, and is spared the look for a summary.
+   * A conditional write reads only the summary: if refused, it leaves a large value for each line
+   * of a batch to read again. An unconditional write replaces the value and skips that lookup.
    */
   private StoredRecord stored(RecordId id, long expectedVersion) {
     return expectedVersion == 0
@@ -158,7 +158,7 @@ record RecordWriter(ApplyContext context, Runnable expired) implements KvCommand
         first.removed() + other.removed(), first.more() || other.more() || due.size() > 1);
   }
 
-  /** Those other than 0 that have something to purge. */
+  /** The databases other than 0 that have something to purge. */
   private List<Integer> dueDatabases() {
     if (context.level() < KvLimits.DATABASE_LEVEL) {
       return List.of();
@@ -189,11 +189,11 @@ record RecordWriter(ApplyContext context, Runnable expired) implements KvCommand
     return new KvResult.Purged(removed + elements.removed(), elements.more());
   }
 
-  /** Removes a record or an object; how long a record's name and value were. */
+  /** Removes a record or an object; returns the size of a record's name and value. */
   private long removeExpired(Bytes expiryKey) {
     Bytes rowKey = RowKeys.expiringRow(expiryKey);
     if (ForeignRows.isForeign(context.ownership(), rowKey)) {
-      // Its own group reports the expiry, and trimming deletes its other rows here.
+      // The owning group reports the expiry, and trimming deletes the other rows here.
       context.batch().delete(expiryKey);
       return rowKey.length();
     }

@@ -54,7 +54,7 @@ public record RuleCheck(SlotRange slots, SlotRule rule, Bytes from) {
   /**
    * The result.
    *
-   * @param obstacle what forbids the rule; empty if this page has nothing
+   * @param obstacle what prevents the rule change; empty if this page has nothing
    * @param next where the next page begins; empty if the search is over
    */
   public record Page(String obstacle, Bytes next) {

@@ -16,7 +16,6 @@ import java.util.function.LongSupplier;
 
 /** Pages of sorted sets, in the order of the scores; O(log n + page) steps anywhere. */
 record SortedSetPages(QueryContext context) {
-  /** By rank. */
   KvResult byRank(KvQuery.RangeByRank query) {
     return refusal(query.table())
         .orElseGet(
@@ -26,7 +25,6 @@ record SortedSetPages(QueryContext context) {
             });
   }
 
-  /** By score. */
   KvResult byScore(KvQuery.RangeByScore query) {
     return refusal(query.table())
         .orElseGet(

@@ -24,9 +24,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Does the work of a split that grows with the group, a page of rows for each command: before the
- * split it counts both halves, and after it deletes the foreign one. Its only query is {@link
- * RuleCheck}. Stateless.
+ * The state machine for the part of a split that grows with the group's size, a page of rows for
+ * each command: before the split it counts both halves, and after it deletes the foreign one. Its
+ * only query is {@link RuleCheck}. Stateless.
  */
 public final class SweepMachine implements Machine {
   /** The family of sweeps in log entries. */

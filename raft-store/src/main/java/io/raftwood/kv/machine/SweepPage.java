@@ -11,7 +11,7 @@ import java.util.Optional;
 
 /** The part of a sweep that one command does. */
 final class SweepPage {
-  /** Once the rows held so much, the others are left to the next command. */
+  /** A command stops once the examined rows reach this size. */
   private static final long BYTES_MAX = 8 << 20;
 
   private final ApplyContext context;
@@ -31,7 +31,7 @@ final class SweepPage {
     this.orphans = start.orphans();
   }
 
-  /** Runs {@code sweeps}, which are in key order; where to go on, unless they are finished. */
+  /** Runs {@code sweeps}, which are in key order; where to resume, unless they are finished. */
   Optional<SweepRow> run(List<RowSweep> sweeps) {
     boolean finished = deleteOrphans();
     for (RowSweep sweep : sweeps) {

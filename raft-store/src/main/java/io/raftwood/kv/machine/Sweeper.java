@@ -7,7 +7,7 @@ import io.raftwood.raft.machine.Housekeeper;
 import io.raftwood.storage.StorageView;
 import java.util.Optional;
 
-/** Asks {@link SweepMachine} for its next page while it has work. Stateless. */
+/** The housekeeper that proposes pages to {@link SweepMachine} during a sweep. Stateless. */
 public final class Sweeper implements Housekeeper {
   /** Some milliseconds of work on the apply thread. */
   private static final Command PAGE = SweepMachine.command(2000);

@@ -10,9 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The figures of tables. */
+/** Pages of table statistics. */
 record TablePages(StorageView view) {
-  /** One table. */
   KvResult one(Bytes table) {
     Optional<TableStats> found = Catalogue.table(view, table);
     return found.isEmpty()
@@ -20,7 +19,7 @@ record TablePages(StorageView view) {
         : new KvResult.Tables(List.of(found.get()), true);
   }
 
-  /** The tables behind {@code after}. */
+  /** The tables after {@code after}. */
   KvResult behind(Bytes after, int size) {
     List<TableStats> tables = new ArrayList<>();
     try (StorageCursor rows = view.scan(Catalogue.tablesBehind(after))) {

@@ -23,10 +23,10 @@ public sealed class ConsumerGroup permits StoredGroup {
 
   private final StorageView view;
 
-  /** No other group of the stream has had it, so the rows of a former one are not in the way. */
+  /** Unique among the stream's groups, so that a destroyed group's rows cannot interfere. */
   final long serial;
 
-  /** Of the keys of all rows within the group. */
+  /** The key prefix of all rows within the group. */
   final Bytes prefix;
 
   StreamPart.Group state;
@@ -45,17 +45,16 @@ public sealed class ConsumerGroup permits StoredGroup {
       this.pending = pending;
     }
 
-    /** What it is called. */
     public Bytes name() {
       return name;
     }
 
-    /** When it last read or claimed. */
+    /** When the consumer last read or claimed. */
     public long seenMillis() {
       return seenMillis;
     }
 
-    /** How many of the pending entries are its own. */
+    /** The number of this consumer's pending entries. */
     public long pendingCount() {
       return pending.size();
     }
@@ -71,12 +70,11 @@ public sealed class ConsumerGroup permits StoredGroup {
     this.pending = IdChain.read(prefix.concat(Bytes.of(PENDING)), reader);
   }
 
-  /** What it is called. */
   public Bytes name() {
     return state.name();
   }
 
-  /** Entries after this ID are new to it. */
+  /** Entries after this ID have not been delivered to the group. */
   public StreamId lastDelivered() {
     return state.lastDelivered();
   }
@@ -86,12 +84,10 @@ public sealed class ConsumerGroup permits StoredGroup {
     return state.entriesRead();
   }
 
-  /** How many consumers it has. */
   public long consumerCount() {
     return consumerCount;
   }
 
-  /** How many entries are pending. */
   public long pendingCount() {
     return pending.size();
   }
@@ -101,12 +97,11 @@ public sealed class ConsumerGroup permits StoredGroup {
     return pending.first();
   }
 
-  /** The ID of the last one. */
+  /** The ID of the last pending entry. */
   public StreamId lastPending() {
     return pending.last();
   }
 
-  /** The consumer {@code name}, if there is one. */
   public Optional<Member> consumer(Bytes name) {
     return view.get(consumerKey(name)).map(row -> member(name, row));
   }
@@ -123,7 +118,6 @@ public sealed class ConsumerGroup permits StoredGroup {
     return true;
   }
 
-  /** The pending entry {@code id}, if there is one. */
   public Optional<Pending> findPending(StreamId id) {
     return pending.find(view, id).map(this::decode);
   }
@@ -133,7 +127,7 @@ public sealed class ConsumerGroup permits StoredGroup {
     return pending.walk(view, from, link -> more.test(decode(link)));
   }
 
-  /** The same for those of one consumer. */
+  /** Walks over one consumer's pending entries from {@code from} on. */
   public boolean pending(Member consumer, StreamId from, Predicate<Pending> more) {
     return consumer.pending.walk(
         view, from, link -> more.test(findPending(link.id()).orElseThrow()));

@@ -4,7 +4,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.kv.row.ObjectKeys;
 import io.raftwood.storage.StorageCursor;
 
-/** A walk over elements of an object in the order of their places. Begins before the first one. */
+/** A cursor over an object's elements in storage order. Begins before the first one. */
 public final class Elements implements AutoCloseable {
   private final StorageCursor rows;
   private final boolean ofSequence;
@@ -19,17 +19,17 @@ public final class Elements implements AutoCloseable {
     return rows.next();
   }
 
-  /** Where the present element stands, 0..2^48 - 1. Others may stand there, too. */
+  /** The current element's hash position, 0..2^48 - 1. Not unique. */
   public long place() {
     return ObjectKeys.placeOf(rows.key());
   }
 
-  /** The present element: a field, a member, a position, an ID. */
+  /** The current element: a field, a member, a position, an ID. */
   public Bytes name() {
     return ofSequence ? ObjectKeys.suffixOf(rows.key()) : ObjectKeys.elementOf(rows.key());
   }
 
-  /** What the present element has with it; empty in sets. */
+  /** The current element's value; empty in sets. */
   public Bytes value() {
     return FoundObject.value(rows.value());
   }

@@ -7,7 +7,10 @@ import io.raftwood.kv.row.RecordRow;
 import io.raftwood.raft.machine.QueryContext;
 import java.util.Optional;
 
-/** A key that exists, as other families see it. Its value is copied only by {@link #value}. */
+/**
+ * A read-only view of an existing string key, for other families. Its value is copied only by
+ * {@link #value}.
+ */
 public final class FoundKey {
   private final RecordRow row;
 
@@ -22,24 +25,23 @@ public final class FoundKey {
         .map(FoundKey::new);
   }
 
-  /** The same without reading a long value: only a short one may be asked for. */
+  /** Like {@link #find}, but skips a large value: only a small one may be requested. */
   public static Optional<FoundKey> findWithoutValue(QueryContext context, Bytes name) {
     return RecordLocation.findWithoutValue(context, RecordId.key(name))
         .filter(row -> row.liveAt(context.clock()))
         .map(FoundKey::new);
   }
 
-  /** Its value; may be empty. */
+  /** The key's value; may be empty. */
   public Bytes value() {
     return row.value();
   }
 
-  /** Its value from {@code from} (inclusive) to {@code to} (exclusive). */
+  /** The value from {@code from} (inclusive) to {@code to} (exclusive). */
   public Bytes value(int from, int to) {
     return row.value(from, to);
   }
 
-  /** How long the value is. */
   public int length() {
     return row.valueLength();
   }

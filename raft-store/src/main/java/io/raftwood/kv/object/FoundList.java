@@ -8,19 +8,19 @@ import io.raftwood.storage.StorageCursor;
 import java.util.Optional;
 
 /**
- * A list that exists. Its elements have consecutive positions and are read by them, so no read
- * steps over the rows that pops have removed. Indexes count from 0 at the left end.
+ * A read-only view of an existing list. Its elements have consecutive positions and are read by
+ * them, so no read steps over the rows that pops have removed. Indexes count from 0 at the left
+ * end.
  */
 public record FoundList(FoundObject object) {
-  /** Most walks end soon, and so many lookups cost about as much as opening a cursor. */
+  /** Most scans are short, and this many lookups cost about as much as opening a cursor. */
   private static final int LOOKUPS = 8;
 
-  /** How many elements it has. */
   public long size() {
     return object.size();
   }
 
-  /** The element at {@code index}, which there is. */
+  /** The element at {@code index}, which must exist. */
   public Bytes get(long index) {
     return FoundObject.value(object.view().get(key(index)).orElseThrow(this::gap));
   }
@@ -79,12 +79,11 @@ public record FoundList(FoundObject object) {
           : object.view().scan(KeyRange.of(key(index()), key(skipped + count)));
     }
 
-    /** The index of the present element. */
+    /** The index of the current element. */
     public long index() {
       return backward ? size() - skipped - passed : skipped + passed - 1;
     }
 
-    /** The present element. */
     public Bytes value() {
       return value;
     }

@@ -9,9 +9,9 @@ import io.raftwood.storage.KeyRange;
 import io.raftwood.storage.StorageView;
 import java.util.Optional;
 
-/** An object that exists, and its elements as its view shows them. */
+/** A read-only view of an existing object and its elements. */
 public final class FoundObject {
-  /** So many elements are a short walk. */
+  /** Up to this many elements are read with a bounded scan. */
   private static final int SHORT_WALK = 1000;
 
   private final StorageView view;
@@ -32,12 +32,11 @@ public final class FoundObject {
         .map(row -> new FoundObject(context.view(), row));
   }
 
-  /** What it is. */
   public ObjectType type() {
     return row.type();
   }
 
-  /** How many elements it has, from 1; a stream may have none. */
+  /** The number of elements: at least 1, except in a stream. */
   public long size() {
     return row.size();
   }
@@ -66,7 +65,7 @@ public final class FoundObject {
     return row.tombstones().floor();
   }
 
-  /** What only its type knows of in its head. */
+  /** The type-specific part of the object's head. */
   public Bytes detail() {
     return row.detail();
   }
@@ -76,12 +75,11 @@ public final class FoundObject {
     return ObjectKeys.row(row.number(), kind, suffix);
   }
 
-  /** What {@code element} has with it, nothing in sets; absent if it is none of the object's. */
+  /** The value of {@code element}, empty in sets; absent if the object lacks the element. */
   public Optional<Bytes> get(Bytes element) {
     return view.get(ObjectKeys.element(row.number(), element)).map(FoundObject::value);
   }
 
-  /** Whether {@code element} is one of the object's. */
   public boolean has(Bytes element) {
     return view.get(ObjectKeys.element(row.number(), element)).isPresent();
   }
@@ -109,7 +107,7 @@ public final class FoundObject {
     return row.size() <= SHORT_WALK ? first(0, (int) row.size()) : from(0);
   }
 
-  /** What stands in the row of an element. Behind the format is what belongs to it. */
+  /** The value in an element's row, after the format byte. */
   static Bytes value(Bytes stored) {
     return stored.isEmpty() ? Bytes.EMPTY : stored.slice(1);
   }

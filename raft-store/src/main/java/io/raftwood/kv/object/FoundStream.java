@@ -16,7 +16,7 @@ import java.util.function.Predicate;
 
 /**
  * A stream as its view shows it; its rows are described in {@code docs/internals/formats}. A walk
- * goes on while its predicate holds, and answers whether it came to the end.
+ * goes on while its predicate holds, and returns whether it came to the end.
  */
 public sealed class FoundStream permits StoredStream {
   /** The first byte of each of its rows. */
@@ -34,7 +34,7 @@ public sealed class FoundStream permits StoredStream {
   Counters counters = Counters.NONE;
   long groupCount;
 
-  /** Of the group that was created last. */
+  /** The serial number of the most recently created group. */
   long groupSerial;
 
   FoundStream(FoundObject object) {
@@ -49,12 +49,12 @@ public sealed class FoundStream permits StoredStream {
     }
   }
 
-  /** {@code object}, which is a stream. */
+  /** Wraps {@code object}, which must be a stream. */
   public static FoundStream of(FoundObject object) {
     return new FoundStream(object);
   }
 
-  /** What stands behind the format in one of its rows. */
+  /** A reader of a stream's row, positioned after the format byte. */
   static ByteReader reader(Bytes row) {
     ByteReader reader = new ByteReader(row);
     if (row.isEmpty() || reader.u8() != FORMAT) {
@@ -63,32 +63,27 @@ public sealed class FoundStream permits StoredStream {
     return reader;
   }
 
-  /** How many entries it has. */
   public long length() {
     return length;
   }
 
-  /** The ID of its first entry; {@link StreamId#MIN} if it has none. */
+  /** The first entry's ID; {@link StreamId#MIN} if the stream is empty. */
   public StreamId firstId() {
     return firstId;
   }
 
-  /** What it knows beyond its entries. */
   public Counters counters() {
     return counters;
   }
 
-  /** How many consumer groups it has. */
   public long groupCount() {
     return groupCount;
   }
 
-  /** The entry {@code id}, if there is one. */
   public Optional<Entry> entry(StreamId id) {
     return entryRow(id).map(row -> Entry.read(id, reader(row)));
   }
 
-  /** Whether there is an entry {@code id}. */
   public boolean has(StreamId id) {
     return entryRow(id).isPresent();
   }
@@ -108,7 +103,7 @@ public sealed class FoundStream permits StoredStream {
     return rows(from, to, backward, (id, row) -> more.test(Entry.read(id, reader(row.value()))));
   }
 
-  /** The same for their IDs. */
+  /** Like {@link #entries}, but reads only the IDs. */
   public boolean ids(StreamId from, StreamId to, boolean backward, Predicate<StreamId> more) {
     return rows(from, to, backward, (id, row) -> more.test(id));
   }
@@ -132,7 +127,6 @@ public sealed class FoundStream permits StoredStream {
     return true;
   }
 
-  /** The group {@code name}, if there is one. */
   public Optional<ConsumerGroup> group(Bytes name) {
     return groupRow(name).map(row -> new ConsumerGroup(object, name, row));
   }
@@ -155,7 +149,7 @@ public sealed class FoundStream permits StoredStream {
     return true;
   }
 
-  /** How many entries {@code group} has yet to read; {@link StreamPart#UNKNOWN} if that is so. */
+  /** How many entries {@code group} has yet to read; {@link StreamPart#UNKNOWN} if unknown. */
   public long lag(ConsumerGroup group) {
     long read =
         group.entriesRead() != StreamPart.UNKNOWN && !mayHaveGapsFrom(group.lastDelivered())
@@ -167,7 +161,7 @@ public sealed class FoundStream permits StoredStream {
     return read == StreamPart.UNKNOWN ? read : Math.max(0, counters.entriesAdded() - read);
   }
 
-  /** What a group that had read {@code entriesRead} has read with its next entry {@code id}. */
+  /** A group's new {@code entriesRead} after reading its next entry {@code id}. */
   public long readWith(long entriesRead, StreamId id) {
     return entriesRead != StreamPart.UNKNOWN && !mayHaveGapsFrom(id)
         ? StreamPart.increment(entriesRead)

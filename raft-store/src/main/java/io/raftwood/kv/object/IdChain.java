@@ -13,9 +13,9 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Rows by ID that each name their neighbours: a doubly linked list. Pending entries are
- * acknowledged in any order, so one that is not would keep a floor down, and a scan would step over
- * the tombstones of all that came after it. A walk along the links meets none.
+ * A doubly linked list of rows, ordered by stream ID. Pending entries are acknowledged in any
+ * order, so one that is not would keep a floor down, and a scan would step over the tombstones of
+ * all that came after it. A walk along the links meets none.
  *
  * @param prefix of the keys of its rows
  * @param first {@link StreamId#MIN} if there is none; so with {@code last} and in links
@@ -24,7 +24,7 @@ record IdChain(Bytes prefix, long size, StreamId first, StreamId last) {
   private static final int FORMAT = 1;
   private static final StreamId NONE = StreamId.MIN;
 
-  /** An ID that is not in the chain is looked for along so many links, before a seek. */
+  /** An ID that is not in the chain is searched along this many links before a seek. */
   private static final int SHORT_WALK = 16;
 
   /** One row. */
@@ -53,7 +53,9 @@ record IdChain(Bytes prefix, long size, StreamId first, StreamId last) {
         : view.get(key(id)).map(row -> Link.decode(id, row));
   }
 
-  /** Shows the links from {@code from} on while {@code more} holds; whether it saw them all. */
+  /**
+   * Shows the links from {@code from} on while {@code more} holds; returns whether it saw them all.
+   */
   boolean walk(StorageView view, StreamId from, Predicate<Link> more) {
     for (StreamId at = ceiling(view, from); !at.equals(NONE); ) {
       Link link = get(view, at);
@@ -73,7 +75,7 @@ record IdChain(Bytes prefix, long size, StreamId first, StreamId last) {
     if (!first.isBefore(id)) {
       return first;
     }
-    // A client goes on at the ID that it was given, or just behind the last one that it saw.
+    // A client resumes at the ID that it was given, or just after the last one that it saw.
     return find(view, id)
         .map(Link::id)
         .or(() -> find(view, id.previous().orElseThrow()).map(Link::next))

@@ -19,7 +19,7 @@ final class ListArchive {
   private ListArchive() {}
 
   /**
-   * Takes elements until they end, or the page does: then the last one's index.
+   * Adds elements to the page; returns the last one's index if the page ends first.
    *
    * @param last the index at which the previous page has ended; empty = from the beginning
    */

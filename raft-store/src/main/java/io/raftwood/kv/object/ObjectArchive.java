@@ -18,7 +18,7 @@ import io.raftwood.storage.StorageView;
 import java.util.Optional;
 
 /**
- * The part of {@link io.raftwood.kv.machine.RecordArchive} that is about objects. A place has the
+ * The part of {@link io.raftwood.kv.machine.RecordArchive} that is about objects. A cursor has the
  * name of an object and of its last element that was taken: numbers differ from group to group.
  * Pure functions.
  */
@@ -27,7 +27,7 @@ public final class ObjectArchive {
 
   private ObjectArchive() {}
 
-  /** Whether {@code place} is one among objects. */
+  /** Whether {@code place} is a cursor among objects. */
   public static boolean isPlace(Bytes place) {
     return place.length() > SLOT_AT + Short.BYTES && place.at(0) == Keyspace.OBJECT.tag();
   }
@@ -46,7 +46,7 @@ public final class ObjectArchive {
         .toBytes();
   }
 
-  /** Takes the elements of a slot's objects until they end, or the page does: then where. */
+  /** Adds a slot's objects to the page; returns the cursor if the page ends first. */
   public static Optional<Bytes> take(
       StorageView view, int slot, Bytes after, PageBuilder page, ForeignRows foreign) {
     KeyRange heads = ObjectKeys.heads(new SlotRange(slot, slot + 1));
@@ -65,7 +65,7 @@ public final class ObjectArchive {
         : takeObjects(view, slot, new KeyRange(next, heads.to()), page, foreign);
   }
 
-  /** Takes what stands behind {@code last} in an object, which may be gone. */
+  /** Adds the elements after {@code last} of an object, which may be gone. */
   private static Optional<Bytes> takeRest(
       StorageView view, int slot, Bytes object, Bytes last, PageBuilder page) {
     return ObjectRow.find(view, object)
@@ -92,7 +92,7 @@ public final class ObjectArchive {
     return Optional.empty();
   }
 
-  /** Takes the elements behind {@code last} until they end, or the page does: then the last one. */
+  /** Adds the elements after {@code last}; returns the last one added if the page ends first. */
   private static Optional<Bytes> takeObject(
       FoundObject found, Bytes object, Optional<Bytes> last, PageBuilder page) {
     return switch (found.type()) {
@@ -131,7 +131,8 @@ public final class ObjectArchive {
   }
 
   /**
-   * As {@link io.raftwood.backup.Archive#put}. An import adds elements to an object that is there.
+   * Like {@link io.raftwood.backup.Archive#put}. An import adds elements to an object that is
+   * there.
    */
   public static Landing put(ApplyContext context, RestoreRule rule, ElementItem item) {
     if (item.expiryMillis() != 0 && item.expiryMillis() <= context.clockMillis()) {
@@ -174,7 +175,7 @@ public final class ObjectArchive {
   private static Landing beside(RestoreRule rule, StoredObject object, ElementItem item) {
     ObjectRow there = object.row().orElseThrow();
     if (rule == RestoreRule.RESTORE && there.created() != item.created()) {
-      // Somebody has made another one of that name meanwhile.
+      // A client has created another object of that name meanwhile.
       return Landing.KEPT;
     }
     return there.type() == item.type() ? Landing.WRITTEN : Landing.REFUSED;

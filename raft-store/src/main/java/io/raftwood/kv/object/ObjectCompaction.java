@@ -19,7 +19,7 @@ import java.util.Map;
  * <p>When either happens is part of the format: every replica has to do the same.
  */
 record ObjectCompaction(StorageBatch batch, EntryBudget budget) {
-  /** An object is looked at after every so many removals. */
+  /** An object is examined once per this many removals. */
   private static final int INTERVAL = 64;
 
   private static final int REMOVALS_MIN = 256;
@@ -38,7 +38,7 @@ record ObjectCompaction(StorageBatch batch, EntryBudget budget) {
       return bounded(counted(row, all));
     }
     List<Map.Entry<Bytes, Bytes>> rows = rows(row.number(), all * COPIED_BYTES_PER_REMOVAL);
-    // The elements are too long: half of the removals have paid for finding that out.
+    // The elements are too large; half of the removals pay for this attempt.
     return rows.isEmpty() ? bounded(counted(row, all / 2)) : moved(row, rows);
   }
 
@@ -50,7 +50,7 @@ record ObjectCompaction(StorageBatch batch, EntryBudget budget) {
     return row.type() == ObjectType.SORTED_SET ? row.with(new ScoreRows(row).ends(batch)) : row;
   }
 
-  /** All rows of an object; none if they have more bytes than that, or than there is room for. */
+  /** All rows of an object; none if they exceed {@code bytesMax} or the entry's budget. */
   private List<Map.Entry<Bytes, Bytes>> rows(long number, long bytesMax) {
     List<Map.Entry<Bytes, Bytes>> rows = new ArrayList<>();
     long left = bytesMax;

@@ -11,8 +11,8 @@ import io.raftwood.storage.StorageCursor;
 import io.raftwood.storage.StorageView;
 
 /**
- * Removes the elements of large objects that are gone, some with each command. Nobody reads them
- * any more: their object's number is never used again. For one command.
+ * The incremental purge of the elements of large removed objects. Nobody reads them any more: their
+ * object's number is never used again. For one command.
  */
 public final class ObjectPurge {
   private static final Bytes FORMAT = Bytes.of(1);
@@ -20,7 +20,7 @@ public final class ObjectPurge {
   /** The format of a row that has both ends of what is left. */
   private static final int WITHIN = 2;
 
-  /** Once the removed rows held so much, the others are left to the next command. */
+  /** A command stops once the removed rows reach this size. */
   private static final long BYTES_MAX = 8 << 20;
 
   private final StorageBatch batch;
@@ -33,13 +33,13 @@ public final class ObjectPurge {
     this.limit = limit;
   }
 
-  /** The rows of the object have to go. A queue has left many removed rows around them. */
+  /** Schedules the object's rows for purging, bounded to skip the tombstones around a queue. */
   static void ask(StorageBatch batch, ObjectRow row) {
     batch.put(
         ObjectKeys.dropped(row.number()), row.type().isSequence() ? within(row.rows()) : FORMAT);
   }
 
-  /** Some rows of the object {@code number} have to go; it has already ceased to read them. */
+  /** Schedules rows of the object {@code number} that it no longer reads for purging. */
   static void askPart(StorageBatch batch, long number, KeyRange rows) {
     batch.put(ObjectKeys.dropped(number, rows.from()), within(rows));
   }
@@ -91,8 +91,8 @@ public final class ObjectPurge {
   }
 
   /**
-   * Removes the rows of one object; whether nothing is left. It remembers how far it has come: rows
-   * that were removed are still in the way of whoever looks for the first one.
+   * Removes one object's rows; returns whether it finished. Progress is stored, so that the next
+   * purge need not scan the tombstones.
    */
   private boolean removeRows(Bytes dropped, Bytes row) {
     KeyRange left = left(dropped, row);

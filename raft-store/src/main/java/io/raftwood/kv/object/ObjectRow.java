@@ -12,7 +12,7 @@ import io.raftwood.storage.StorageView;
 import java.util.Optional;
 
 /**
- * The head of an object, format 1 to 3, byte by byte in {@code docs/internals/formats}.
+ * The head of an object, format 1 to 3, specified in {@code docs/internals/formats}.
  *
  * @param number stands before its elements; no other object of the group ever has it
  * @param created the group's revision at the command that made it, where it was first made
@@ -20,7 +20,7 @@ import java.util.Optional;
  * @param expiryMillis replicated time from which on it counts as absent; 0 = never
  * @param size how many elements it has, from 1; a stream may have none
  * @param tombstones from format 2
- * @param detail what only its type knows of, in format 3
+ * @param detail type-specific data, in format 3
  */
 public record ObjectRow(
     ObjectType type,
@@ -86,7 +86,7 @@ public record ObjectRow(
     return writer.raw(detail).toBytes();
   }
 
-  /** Whether the object exists for one who reads at {@code clockMillis}. */
+  /** Whether the object is unexpired at {@code clockMillis}. */
   boolean liveAt(long clockMillis) {
     return expiryMillis == 0 || clockMillis < expiryMillis;
   }

@@ -11,8 +11,9 @@ import io.raftwood.storage.StorageBatch;
 import java.util.Optional;
 
 /**
- * The keys of one database that popped elements may still go back to. A pop of the last element
- * removes its key, so only a row of its own can tell whether a client has deleted that key since.
+ * Tracks the keys of one database to which popped elements may still be returned. A pop of the last
+ * element removes its key, so only a row of its own can tell whether a client has deleted that key
+ * since.
  */
 public record PoppedKeys(StorageBatch batch) {
   private static final int MARK = 3;
@@ -48,7 +49,7 @@ public record PoppedKeys(StorageBatch batch) {
     }
   }
 
-  /** The same for all keys and the pops before {@code revision}. */
+  /** Like {@link #forget}, for all keys and the pops before {@code revision}. */
   public void forgetAll(long revision) {
     batch.put(FLUSHED, REVISION.encode(revision));
   }
@@ -59,7 +60,7 @@ public record PoppedKeys(StorageBatch batch) {
     batch.put(row(key), Mark.LAYOUT.encode(new Mark(mark.since(), mark.receipts() + 1)));
   }
 
-  /** Takes back an {@link #add}; whether the elements of that pop may go back. */
+  /** Takes back an {@link #add}; returns whether the elements of that pop may go back. */
   public boolean remove(Bytes key, long revision) {
     Optional<Mark> found = batch.get(row(key)).map(Mark.LAYOUT::decode);
     if (found.isEmpty() || found.get().since() > revision) {

@@ -13,24 +13,24 @@ import java.util.Objects;
 import java.util.RandomAccess;
 
 /**
- * A row of a {@link RankTree}, format 1, byte by byte in {@code docs/internals/formats}. Immutable.
+ * A row of a {@link RankTree}, format 1, specified in {@code docs/internals/formats}. Immutable.
  *
  * @param level 1 = its parts are of rows
  */
 record RankBranch(int level, List<Part> parts) {
   private static final int FORMAT = 1;
 
-  /** So many are read and written again with each change below. */
+  /** Small, because each change below a branch rewrites all its parts. */
   private static final int PARTS_MAX = 64;
 
-  /** Fewer parts may be full, too, where separators are long. */
+  /** A branch is also full once its separators exceed this size. */
   private static final int LONG_BYTES = 4096;
 
   private static final int PARTS_MIN = 4;
   private static final int PART_BYTES = 16;
 
   /**
-   * What lies between two separators.
+   * The range between two separators.
    *
    * @param separator where it begins; the first part's is empty, since it begins with the branch
    * @param branch the number of the branch that has its parts; 0 at level 1
@@ -48,7 +48,7 @@ record RankBranch(int level, List<Part> parts) {
       }
       int level = reader.u8();
       List<Part> parts = EncodedParts.read(row, reader, level > 1);
-      // Each change would copy a long row, and a command may bring many.
+      // Each change would copy a large row, and a command may make many.
       return new RankBranch(level, row.length() <= LONG_BYTES ? parts : List.copyOf(parts));
     } catch (MalformedBytesException e) {
       throw new StorageException("not counts: " + row, e);
@@ -92,7 +92,6 @@ record RankBranch(int level, List<Part> parts) {
     return parts.size() > PARTS_MAX || mayBeLong && separatorBytes() > LONG_BYTES;
   }
 
-  /** How many rows there are in all parts. */
   long rows() {
     return rowsBefore(parts.size());
   }
@@ -120,7 +119,7 @@ record RankBranch(int level, List<Part> parts) {
     return at;
   }
 
-  /** Which part has the row with so many others before it; there are more. */
+  /** The index of the part that holds the row of {@code rank}, which must exist. */
   int findRank(long rank) {
     int at = 0;
     for (long left = rank - parts.get(0).rows(); left >= 0; left -= parts.get(at).rows()) {
@@ -213,7 +212,7 @@ record RankBranch(int level, List<Part> parts) {
       this.starts = starts;
     }
 
-    /** Those that {@code reader} has left of {@code row}. */
+    /** Indexes the parts of {@code row} that {@code reader} has not read yet. */
     static EncodedParts read(Bytes row, ByteReader reader, boolean hasBranches) {
       int[] starts = new int[PARTS_MAX + 1];
       int count = 0;

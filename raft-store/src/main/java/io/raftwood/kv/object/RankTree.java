@@ -11,20 +11,21 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Counts over ordered rows, as in a B+tree. A {@link RankBranch} has the counts of neighbouring
- * parts, which are rows at level 1 and branches above. A part begins at its separator and ends
- * where the next one begins; the first one begins where its branch does. No rows, no branches.
+ * A counted B+tree over ordered rows, for rank queries. A {@link RankBranch} has the counts of
+ * neighbouring parts, which are rows at level 1 and branches above. A part begins at its separator
+ * and ends where the next one begins; the first one begins where its branch does. No rows, no
+ * branches.
  *
  * <p>To find the parts of a row takes single reads only: walks cost more, and each change needs
  * them all. Pure functions over the tablet.
  */
 final class RankTree {
-  /** Most rows of a part: so many steps takes a rank at most. */
+  /** Most rows of a part, which bounds the scan for a rank. */
   static final int ROWS_MAX = 256;
 
   private static final long ROOT = 1;
 
-  /** Has the number of the branch that was made last, if that is not {@link #ROOT}. */
+  /** The row with the number of the newest branch, if that is not {@link #ROOT}. */
   private static final long LAST = 0;
 
   private final Bytes rows;
@@ -33,7 +34,8 @@ final class RankTree {
   private final BranchBuffer buffer;
 
   /**
-   * Counts the rows whose keys begin with {@code rows}, in rows whose keys do with the other.
+   * Counts the rows whose keys begin with {@code rows}, in branches under the prefix {@code
+   * branches}.
    *
    * @param floor a place before which there are no rows: walks in the first part begin there
    * @param buffer branches are read and written through it; its owner flushes it
@@ -127,7 +129,7 @@ final class RankTree {
     }
   }
 
-  /** What {@code key} begins with, as far as it takes to be behind {@code before}. */
+  /** The shortest prefix of {@code key} that sorts after {@code before}. */
   private static Bytes shortest(Bytes before, Bytes key) {
     int same = 0;
     while (same < before.length() && before.at(same) == key.at(same)) {

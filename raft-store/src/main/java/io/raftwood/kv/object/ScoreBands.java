@@ -19,7 +19,7 @@ import java.util.Optional;
 record ScoreBands(Bytes bound, List<Band> bands) {
   private static final int BANDS_MAX = 8;
 
-  /** So many members have scores from {@code low} to {@code high}, see {@link #score}. */
+  /** A count of the members with scores from {@code low} to {@code high}; see {@link #score}. */
   private record Band(long low, long high, long count) {}
 
   /** The head of a sorted set after a member was added at {@code place}. */

@@ -12,10 +12,10 @@ import java.util.Optional;
  * the object's view shows them. A place in it is the bytes of a score, and then those of a member.
  */
 public final class ScoreOrder {
-  /** So many members are passed by sooner than counted. */
+  /** Up to this offset, skipping members is faster than a rank lookup. */
   private static final int NEAR = 64;
 
-  /** More of them are better read by a plain scan. */
+  /** Larger results are read with a plain scan. */
   private static final int FEW = 1000;
 
   private final StorageView view;
@@ -28,7 +28,7 @@ public final class ScoreOrder {
     this.size = object.size();
   }
 
-  /** That of {@code object}, which is a sorted set. */
+  /** The order of {@code object}, which must be a sorted set. */
   public static ScoreOrder of(FoundObject object) {
     return new ScoreOrder(object);
   }
@@ -39,7 +39,7 @@ public final class ScoreOrder {
   }
 
   /**
-   * How many members stand before {@code place}. Takes 256 steps at most, however many there are.
+   * The number of members before {@code place}. Scans at most 256 rows, whatever the set's size.
    */
   public long rank(Bytes place) {
     return rows.ranks().rank(view, rows.capped(place));

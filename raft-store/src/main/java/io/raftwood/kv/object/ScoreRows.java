@@ -13,9 +13,9 @@ import io.raftwood.storage.StorageView;
 import java.util.Optional;
 
 /**
- * The rows by which an object that is a sorted set has its members in the order of their scores,
- * ties in byte order. A member's place in it is its {@link ScoreValue}, then its bytes. {@link
- * RankTree} above the rows count them. Pure functions over the tablet.
+ * The score index of a sorted-set object: rows in score order, ties in byte order. A member's place
+ * in it is its {@link ScoreValue}, then its bytes. {@link RankTree} above the rows count them. Pure
+ * functions over the tablet.
  */
 final class ScoreRows {
   private static final int BY_SCORE = 1;
@@ -26,12 +26,11 @@ final class ScoreRows {
   private final Tombstones bounds;
   private final RankTree ranks;
 
-  /** Those of the object with this head. */
   ScoreRows(ObjectRow head) {
     this(head, BranchBuffer.writeThrough());
   }
 
-  /** The same for a command whose changes of counts go through {@code buffer}. */
+  /** For a command whose count updates go through {@code buffer}. */
   ScoreRows(ObjectRow head, BranchBuffer buffer) {
     this.head = head;
     this.prefix = ObjectKeys.order(head.number(), BY_SCORE);
@@ -63,7 +62,6 @@ final class ScoreRows {
     }
   }
 
-  /** Counts them. */
   RankTree ranks() {
     return ranks;
   }
@@ -83,7 +81,7 @@ final class ScoreRows {
     return rows(Bytes.EMPTY, ScoreBands.behindFirst(head, count));
   }
 
-  /** The ceiling, if {@code place} is above it: the same members stand before both. */
+  /** Caps {@code place} at the ceiling, which does not change its rank. */
   Bytes capped(Bytes place) {
     Bytes ceiling = bounds.ceiling();
     return !ceiling.isEmpty() && place.compareTo(ceiling) > 0 ? ceiling : place;

@@ -19,12 +19,10 @@ public final class ScoredMembers implements AutoCloseable {
     return cursor.next();
   }
 
-  /** The present member's score. */
   public double score() {
     return ScoreValue.score(rows.place(cursor.key()));
   }
 
-  /** The present member. */
   public Bytes member() {
     return rows.member(cursor.key());
   }

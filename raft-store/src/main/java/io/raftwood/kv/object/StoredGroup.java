@@ -24,13 +24,13 @@ public final class StoredGroup extends ConsumerGroup {
     return pending.write(writer.varint(serial).varint(consumers)).toBytes();
   }
 
-  /** Sets how far it has read. */
+  /** Sets the group's read position. */
   public void advance(StreamId lastDelivered, long entriesRead) {
     state = new StreamPart.Group(name(), lastDelivered, entriesRead);
     store();
   }
 
-  /** Notes when the consumer {@code name} was seen; whether it is new. */
+  /** Notes when the consumer {@code name} was seen; returns whether it is new. */
   public boolean see(Bytes name, long millis) {
     Optional<Member> old = consumer(name);
     IdChain own = old.map(one -> one.pending).orElseGet(() -> IdChain.empty(chainPrefix(name)));
@@ -50,7 +50,7 @@ public final class StoredGroup extends ConsumerGroup {
     store();
   }
 
-  /** Makes {@code entry} pending as it says, whoever had it. Its consumer exists. */
+  /** Makes {@code entry} pending for its consumer, which must exist, replacing any other owner. */
   public void assign(Pending entry) {
     Optional<Pending> old = findPending(entry.id());
     if (old.filter(one -> one.consumer().equals(entry.consumer())).isEmpty()) {
@@ -62,7 +62,7 @@ public final class StoredGroup extends ConsumerGroup {
     store();
   }
 
-  /** Makes {@code id} pending no longer; whether it was. */
+  /** Makes {@code id} pending no longer; returns whether it was. */
   public boolean acknowledge(StreamId id) {
     Optional<Pending> old = findPending(id);
     if (old.isPresent()) {

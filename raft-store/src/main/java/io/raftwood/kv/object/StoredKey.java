@@ -25,7 +25,7 @@ public final class StoredKey {
     this(context, new StoredRecord(context, RecordId.key(name)));
   }
 
-  /** The same for a command that does not ask for {@link FoundKey#value}. */
+  /** Like the constructor, for a command that does not call {@link FoundKey#value}. */
   public static StoredKey withoutValue(ApplyContext context, Bytes name) {
     return new StoredKey(context, StoredRecord.withoutValue(context, RecordId.key(name)));
   }
@@ -42,7 +42,7 @@ public final class StoredKey {
     return RecordLocation.isByName(level) ? RowKeys.named(id) : RowKeys.record(id);
   }
 
-  /** What there was; empty if the key was absent or had expired. */
+  /** The key as the command found it; empty if absent or expired. */
   public Optional<FoundKey> found() {
     return found;
   }
@@ -60,7 +60,7 @@ public final class StoredKey {
         RecordRow.of(version, context.revision(), expiryMillis, value), StoredObject::giveWay);
   }
 
-  /** The same, and reports {@code event}. */
+  /** Writes the value and reports {@code event}. */
   public void write(Bytes value, long expiryMillis, EventName event) {
     write(value, expiryMillis);
     report(event);
@@ -71,7 +71,6 @@ public final class StoredKey {
     write(value, found.map(FoundKey::expiryMillis).orElse(0L), event);
   }
 
-  /** Reports {@code event} of this key. */
   public void report(EventName event) {
     record.report(event);
   }

@@ -18,15 +18,14 @@ import java.util.Optional;
 public record StoredList(StoredObject object) {
   private static final int FORMAT = 1;
 
-  /** Of a new list: it has room for 2^62 pushes at either end. */
+  /** A new list's first position, which allows 2^62 pushes at either end. */
   private static final long FIRST_POSITION = 1L << 62;
 
-  /** What there is now; empty if the list is absent or has expired. */
+  /** The list's current state; empty if absent or expired. */
   public Optional<FoundList> found() {
     return object.found().map(FoundList::new);
   }
 
-  /** How many elements it has now. */
   public long size() {
     return object.row().map(ObjectRow::size).orElse(0L);
   }
@@ -46,7 +45,7 @@ public record StoredList(StoredObject object) {
     reshape(first, size);
   }
 
-  /** Removes {@code count} elements, which there are, at an end. It does not read them. */
+  /** Removes {@code count} elements, which must exist, at an end, without reading them. */
   public void remove(ListEnd end, long count) {
     ObjectRow row = object.row().orElseThrow();
     long first = row.firstPosition();
@@ -58,7 +57,7 @@ public record StoredList(StoredObject object) {
     reshape(end == ListEnd.LEFT ? first + count : first, row.size() - count);
   }
 
-  /** Replaces the element at {@code index}, which there is. */
+  /** Replaces the element at {@code index}, which must exist. */
   public void set(long index, Bytes value) {
     ObjectRow row = object.row().orElseThrow();
     put(row, row.firstPosition() + index, value);

@@ -23,8 +23,8 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 
 /**
- * One object within a command, together with everything that must go with its rows: the expiry
- * index, the totals, the number that it gets. A name is a key or an object, never both.
+ * The writer of one object within a command; also maintains the expiry index, the totals and the
+ * object's number. A name is a key or an object, never both.
  *
  * <p>Changes of elements are complete with {@link #save}. An object without elements does not
  * exist, unless it is a stream.
@@ -32,7 +32,7 @@ import java.util.function.BiConsumer;
 public final class StoredObject {
   private static final int FORMAT = 1;
 
-  /** So many elements go with their object, if there is room; others are left to a purge. */
+  /** Objects up to this size are removed at once if the budget allows; others by a purge. */
   private static final int REMOVED_AT_ONCE = 64;
 
   private final ApplyContext context;
@@ -56,7 +56,7 @@ public final class StoredObject {
     this.batch = context.batch();
     this.name = name;
     this.head = ObjectKeys.head(name);
-    // Earlier builds read a branch for each member, and a transaction pays for that.
+    // Below that level, all replicas must charge a transaction one branch read per member.
     this.branches =
         context.level() < WorkAccount.LEVEL
             ? BranchBuffer.writeThrough()
@@ -70,7 +70,7 @@ public final class StoredObject {
     return Catalogue.objects(context.batch()).count() > 0;
   }
 
-  /** A key called {@code name} comes into being: an object of that name is gone. */
+  /** Drops any object called {@code name}, because a key of that name is being created. */
   public static void giveWay(ApplyContext context, Bytes name) {
     if (hasAny(context)) {
       new StoredObject(context, name).dropForGood();
@@ -89,7 +89,7 @@ public final class StoredObject {
         : Optional.empty();
   }
 
-  /** What there is now; empty if the object is absent or has expired. */
+  /** The object's current state; empty if absent or expired. */
   public Optional<FoundObject> found() {
     return present.map(row -> new FoundObject(batch, row));
   }
@@ -108,7 +108,7 @@ public final class StoredObject {
     begin(type, context.revision());
   }
 
-  /** The same for a command that stores its result under the name, whatever was there. */
+  /** Like {@link #begin(ObjectType)}, but also prevents the return of popped elements. */
   public void replace(ObjectType type) {
     PoppedKeys.forget(context, name);
     begin(type);
@@ -134,7 +134,9 @@ public final class StoredObject {
     return new ByteReader(row.slice(1)).u64();
   }
 
-  /** Removes whatever has its name, a key too; whether that was a key that has not expired. */
+  /**
+   * Removes whatever has its name, a key too; returns whether that was a key that has not expired.
+   */
   public boolean clearName() {
     PoppedKeys.forget(context, name);
     return removeRowsOfName();
@@ -152,7 +154,7 @@ public final class StoredObject {
   /**
    * Writes an element of the object, which exists.
    *
-   * @param value what the element has with it; empty in sets, a {@link ScoreValue} in sorted ones
+   * @param value the element's value; empty in sets, a {@link ScoreValue} in sorted ones
    * @return whether the element is new
    */
   public boolean put(Bytes element, Bytes value) {
@@ -172,7 +174,7 @@ public final class StoredObject {
     return old.isEmpty();
   }
 
-  /** Removes an element of the object, which exists; whether there was one. */
+  /** Removes an element of the object, which exists; returns whether there was one. */
   public boolean remove(Bytes element) {
     ObjectRow row = present.orElseThrow();
     Bytes key = ObjectKeys.element(row.number(), element);
@@ -216,7 +218,7 @@ public final class StoredObject {
     save(context.revision());
   }
 
-  /** The same, and reports {@code event}; then {@code del} if nothing is left of the object. */
+  /** Saves and reports {@code event}, then {@code del} if the object has become empty. */
   public void save(EventName event) {
     int type = present.orElseThrow().type().number();
     save();
@@ -260,7 +262,7 @@ public final class StoredObject {
     old.ifPresent(this::removeElements);
   }
 
-  /** The same, and what was popped from it does not go back. */
+  /** Like {@link #drop}, but also prevents the return of popped elements. */
   public void dropForGood() {
     if (stored.isPresent()) {
       PoppedKeys.forget(context, name);
@@ -275,7 +277,7 @@ public final class StoredObject {
     }
   }
 
-  /** Removes the head; the elements have their own fate. */
+  /** Removes the head, but not the elements. */
   private void forget() {
     if (stored.isPresent()) {
       Catalogues.changeObjects(context, name, -1, -stored.get().size());
@@ -304,7 +306,7 @@ public final class StoredObject {
     }
   }
 
-  /** Removes the rows of an object as long as there is room; whether that are all. */
+  /** Removes an object's rows while the budget lasts; returns whether it removed all. */
   private boolean removeRows(ObjectRow row) {
     try (StorageCursor rows = batch.scan(row.rows())) {
       while (rows.next()) {

@@ -19,7 +19,7 @@ public final class StoredStream extends FoundStream {
   private final StorageBatch batch;
   private final StoredObject stored;
 
-  /** {@code stored}, which exists and is a stream. */
+  /** Wraps {@code stored}, which must exist and be a stream. */
   public StoredStream(ApplyContext context, StoredObject stored) {
     super(stored.found().orElseThrow());
     this.context = context;
@@ -27,7 +27,6 @@ public final class StoredStream extends FoundStream {
     this.stored = stored;
   }
 
-  /** Its head. */
   public StoredObject head() {
     return stored;
   }
@@ -47,7 +46,7 @@ public final class StoredStream extends FoundStream {
     reshape();
   }
 
-  /** Removes the entry {@code id}; whether there was one. */
+  /** Removes the entry {@code id}; returns whether there was one. */
   public boolean delete(StreamId id) {
     if (!has(id)) {
       return false;

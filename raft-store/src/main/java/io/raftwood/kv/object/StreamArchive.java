@@ -23,7 +23,7 @@ import java.util.function.Predicate;
 final class StreamArchive {
   private StreamArchive() {}
 
-  /** Takes the parts behind {@code last} until they end, or the page does: then the last one. */
+  /** Adds the parts after {@code last}; returns the last one added if the page ends first. */
   static Optional<Bytes> take(
       FoundObject found, Bytes object, Optional<Bytes> last, PageBuilder page) {
     ObjectRow row = found.row();
@@ -49,7 +49,8 @@ final class StreamArchive {
   }
 
   /**
-   * Shows the parts after a place, or all, while {@code more} holds; whether it came to the end.
+   * Shows the parts after a place, or all, while {@code more} holds; returns whether it came to the
+   * end.
    */
   private static boolean walk(
       FoundStream stream, Optional<Place> after, Predicate<StreamPart> more) {

@@ -7,9 +7,9 @@ import io.raftwood.level.FeatureLevel;
 import java.util.Optional;
 
 /**
- * What the head of an object says about its removed rows. RocksDB keeps a tombstone for each until
- * a compaction, and a scan steps over them one by one. How many there still are differs between
- * replicas; what stands here follows from the log alone.
+ * The summary of an object's removed rows, kept in its head. RocksDB keeps a tombstone for each
+ * until a compaction, and a scan steps over them one by one. How many there still are differs
+ * between replicas; what stands here follows from the log alone.
  *
  * @param removals how many elements were removed, or got another score, under the object's number
  * @param floor no member of a sorted set stands before this place in the order of scores, and no
@@ -23,10 +23,10 @@ record Tombstones(long removals, Bytes floor, Bytes ceiling) {
   /** Nothing was removed. */
   static final Tombstones NONE = new Tombstones(0, Bytes.EMPTY, Bytes.EMPTY);
 
-  /** The head is written with every change, so of a long member only the beginning is kept. */
+  /** The head is rewritten with every change, so only a prefix of a large member is kept. */
   private static final int BOUND_BYTES = 128;
 
-  /** What all members begin with tells none from another, so up to so much is kept besides. */
+  /** A prefix common to all members distinguishes none, so up to this much of it is kept extra. */
   private static final int COMMON_BYTES_MAX = 4096;
 
   static Tombstones read(ByteReader reader) {

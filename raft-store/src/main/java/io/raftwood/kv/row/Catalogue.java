@@ -17,9 +17,9 @@ import io.raftwood.storage.StorageView;
 import java.util.Optional;
 
 /**
- * The rows that say which tables there are and how much is stored, exact at every revision ({@code
- * docs/internals/formats}). Counted are the rows of records, expired ones until they are purged.
- * Pure functions over the tablet; {@link Catalogues} has the view with the rows of tables.
+ * The catalogue: rows that list the tables and count what is stored, exact at every revision
+ * ({@code docs/internals/formats}). Counted are the rows of records, expired ones until they are
+ * purged. Pure functions over the tablet; {@link Catalogues} has the view with the rows of tables.
  */
 public final class Catalogue {
   private static final int FORMAT = 1;
@@ -37,7 +37,6 @@ public final class Catalogue {
 
   private Catalogue() {}
 
-  /** The table called {@code table}. */
   public static Optional<TableStats> table(StorageView view, Bytes table) {
     return view.get(tableKey(table)).map(row -> decodeTable(table, row));
   }
@@ -50,7 +49,6 @@ public final class Catalogue {
     return new KeyRange(from, all.to());
   }
 
-  /** Reads a row of {@link #tablesBehind}. */
   public static TableStats readTable(Bytes key, Bytes row) {
     return decodeTable(key.slice(2), row);
   }
@@ -60,7 +58,7 @@ public final class Catalogue {
     return view.get(TOTALS_KEY).isPresent();
   }
 
-  /** The figures of the whole group. */
+  /** The statistics of the whole group. */
   public static KvResult.Totals totals(StorageView view) {
     Optional<Bytes> row = view.get(TOTALS_KEY);
     if (row.isEmpty()) {
@@ -71,8 +69,8 @@ public final class Catalogue {
   }
 
   /**
-   * How much of the group is in objects. Whoever writes a new key changes this row anyway, so it
-   * costs him nothing to know whether there are any.
+   * The group's object counts. Writing a new key updates this row anyway, so checking for objects
+   * costs no extra read.
    */
   public record Objects(long count, long elements) {
     private static final Objects NONE = new Objects(0, 0);
@@ -89,7 +87,7 @@ public final class Catalogue {
     return new Objects(reader.u64(), reader.u64());
   }
 
-  /** So many objects and elements are there in addition. */
+  /** Adds to the counts of objects and elements. */
   public static void changeObjects(StorageBatch batch, long objects, long elements) {
     Objects old = objects(batch);
     KvResult.Totals totals = totals(batch);
@@ -143,7 +141,7 @@ public final class Catalogue {
     }
   }
 
-  /** What a record counts for. Only keys and fields have a size. */
+  /** A record's contribution to the statistics. Only keys and fields have a size. */
   public static KvStats figures(RecordId id, RecordRow row) {
     return id.kind() == RecordKind.KEY || id.kind() == RecordKind.HASH_FIELD
         ? KvStats.ofRecord(id.name().length() + (long) row.valueLength())

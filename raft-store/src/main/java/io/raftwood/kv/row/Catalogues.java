@@ -17,10 +17,10 @@ import io.raftwood.storage.StorageView;
 import java.util.Optional;
 
 /**
- * Which {@link Catalogue} counts a row. While a group prepares a split, each half has one more,
- * behind a prefix with its slots. At the split a half takes over its totals, and leaves its tables,
- * of which there may be millions, where they are. So a group's figures never include foreign rows.
- * Pure functions.
+ * Selects the {@link Catalogue} that counts a row. While a group prepares a split, each half has
+ * one more, behind a prefix with its slots. At the split a half takes over its totals, and leaves
+ * its tables, of which there may be millions, where they are. So a group's statistics never include
+ * foreign rows. Pure functions.
  */
 public final class Catalogues {
   private static final Bytes HALVES = Bytes.of(Keyspace.CATALOGUE.tag(), 4);
@@ -41,7 +41,7 @@ public final class Catalogues {
     return ownership.hasSplit() ? view.within(prefix(ownership.slots())) : view;
   }
 
-  /** The same for a query. */
+  /** The view with the group's own tables, for a query. */
   public static StorageView tables(QueryContext context) {
     return tables(context.view(), context.ownership());
   }
@@ -79,13 +79,13 @@ public final class Catalogues {
     }
   }
 
-  /** The same in the catalogue of its half alone. */
+  /** Applies {@code change} only to the catalogue of the record's half. */
   public static void changeHalf(ApplyContext context, RecordId id, KvStats change) {
     StorageBatch half = half(context, id.placement(context.ownership().rule()));
     Catalogue.change(half, half, id, change);
   }
 
-  /** There are so many more objects called {@code name}, and elements of them. */
+  /** Adds to the counts of objects and elements, for the object {@code name}. */
   public static void changeObjects(ApplyContext context, Bytes name, long objects, long elements) {
     Ownership ownership = context.ownership();
     if (ownership.isForeign(name)) {

@@ -67,7 +67,7 @@ public final class Databases {
     return Catalogue.totals(rows).keys().count() + Catalogue.objects(rows).count();
   }
 
-  /** How many of them have an expiry; empty if there are too many to count. */
+  /** How many keys and objects have an expiry; empty if there are too many to count. */
   public static OptionalLong expiring(int database, QueryContext group) {
     long count = 0;
     try (StorageCursor index = in(database, group.view()).scan(Keyspace.EXPIRY.range())) {

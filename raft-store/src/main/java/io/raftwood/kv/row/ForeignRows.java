@@ -10,7 +10,7 @@ import io.raftwood.storage.StorageCursor;
  * deletes the rows of one record at different times. An instance counts those that one page skips.
  */
 public final class ForeignRows {
-  /** A page with a cursor ends once it has skipped so many. */
+  /** A page with a cursor ends after skipping this many rows. */
   static final int SKIPPED_MAX = 10_000;
 
   private final Ownership ownership;
@@ -46,7 +46,7 @@ public final class ForeignRows {
     return ownership.isForeign(name);
   }
 
-  /** Whether the page should end, however little it has. */
+  /** Whether the page should end, even if it is nearly empty. */
   public boolean isExhausted() {
     return skipped >= SKIPPED_MAX;
   }

@@ -11,14 +11,14 @@ import net.jpountz.xxhash.XXHash64;
 import net.jpountz.xxhash.XXHashFactory;
 
 /**
- * Where objects stand in a tablet: a head by slot and name, and apart from it the elements, behind
- * the object's number, in the order of their places. Pure functions.
+ * The row keys of objects: a head by slot and name, and apart from it the elements, behind the
+ * object's number, in the order of their places. Pure functions.
  */
 public final class ObjectKeys {
   /** Number of the object that was made last. */
   public static final Bytes LAST_NUMBER = Bytes.of(Keyspace.OBJECT.tag(), 0);
 
-  /** Behind an element's place there is none. */
+  /** The exclusive upper bound of an element's place. */
   public static final long PLACES = 1L << 48;
 
   /** The kind of the rows that hold the elements. */
@@ -34,7 +34,6 @@ public final class ObjectKeys {
 
   private ObjectKeys() {}
 
-  /** The key of an object's head. */
   public static Bytes head(Bytes name) {
     return head(Slot.of(name), name.length()).raw(name).toBytes();
   }
@@ -48,7 +47,6 @@ public final class ObjectKeys {
     return key.length() > NAME_AT && key.at(0) == Keyspace.OBJECT.tag() && key.at(1) == HEAD;
   }
 
-  /** The object's name in a head's key. */
   public static Bytes name(Bytes head) {
     return head.slice(NAME_AT);
   }
@@ -58,12 +56,12 @@ public final class ObjectKeys {
     return KeyRange.of(head(slots.from(), 0).toBytes(), head(slots.to(), 0).toBytes());
   }
 
-  /** The key of the row that says that the elements of an object have to go. */
+  /** The key of the row that schedules an object's elements for purging. */
   public static Bytes dropped(long number) {
     return new ByteWriter(PLACE_AT).u8(Keyspace.OBJECT.tag()).u8(DROPPED).u64(number).toBytes();
   }
 
-  /** The same for only those of its rows that begin at the key {@code from}. */
+  /** Like {@link #dropped(long)}, for only the rows that begin at the key {@code from}. */
   public static Bytes dropped(long number, Bytes from) {
     return dropped(number).concat(from.slice(1 + Long.BYTES));
   }
@@ -83,7 +81,7 @@ public final class ObjectKeys {
     return KeyRange.prefix(start(number, 0).toBytes());
   }
 
-  /** The same of all objects from {@code number} on. */
+  /** The {@link #rows} of all objects from {@code number} on. */
   public static KeyRange rowsFrom(long number) {
     return new KeyRange(start(number, 0).toBytes(), Keyspace.ELEMENT.range().to());
   }
@@ -118,8 +116,8 @@ public final class ObjectKeys {
   }
 
   /**
-   * Where an element stands among those of its object, 0..2^48 - 1: in no order that a client could
-   * know, so that a number is enough to go on with a scan, and a random one finds a random element.
+   * An element's hash position in its object, 0..2^48 - 1. The order is opaque to clients, so a
+   * number suffices as a scan cursor, and a random number finds a random element.
    */
   static long place(Bytes element) {
     return HASH.hash(element.unsafeArray(), 0, element.length(), 0) >>> Short.SIZE;

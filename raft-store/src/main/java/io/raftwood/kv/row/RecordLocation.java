@@ -10,16 +10,16 @@ import io.raftwood.storage.StorageView;
 import java.util.Optional;
 
 /**
- * Where a record itself stands. From {@link KvLimits#BY_NAME_LEVEL} on it is written in the order
- * of names, so that a page of names is one walk, and its row in the order of slots says no more
- * than that. What was written before has its record there until it is moved. Pure functions.
+ * Locates the row that holds a record. From {@link KvLimits#BY_NAME_LEVEL} on it is written in the
+ * order of names, so that a page of names is one walk, and its row in the order of slots says no
+ * more than that. What was written before has its record there until it is moved. Pure functions.
  */
 public final class RecordLocation {
-  /** In the order of slots: the record stands in that of names. */
+  /** The row by slot of a record that is stored by name. */
   public static final Bytes BY_NAME = Bytes.EMPTY;
 
   /**
-   * The feature level from which the row by slot of a record with a long value has its {@link
+   * The feature level from which the row by slot of a record with a large value has its {@link
    * RecordRow#summary}: RocksDB cannot read a part of a row.
    */
   static final int SUMMARY_LEVEL = FeatureLevel.RELEASE_1_0;
@@ -29,7 +29,7 @@ public final class RecordLocation {
 
   private RecordLocation() {}
 
-  /** Whether a row says that its record stands in the order of names. */
+  /** Whether a row only points to a record that is stored by name. */
   public static boolean isPointer(Bytes row) {
     return row.isEmpty() || row.at(0) == RecordRow.SUMMARY_FORMAT;
   }
@@ -40,14 +40,14 @@ public final class RecordLocation {
     return summed ? row.summary() : BY_NAME;
   }
 
-  /** As {@link #find}, but a long value may be missing. */
+  /** Like {@link #find}, but a large value may be missing. */
   public static Optional<RecordRow> findWithoutValue(QueryContext context, RecordId id) {
     return context.level() < SUMMARY_LEVEL
         ? find(context, id)
         : context.view().get(RowKeys.record(id)).map(row -> withoutValue(context.view(), id, row));
   }
 
-  /** As {@link #of}, but a long value may be missing. */
+  /** Like {@link #of}, but a large value may be missing. */
   static RecordRow withoutValue(StorageView view, RecordId id, Bytes row) {
     return isPointer(row) && !row.isEmpty() ? RecordRow.ofSummary(row) : of(view, id, row);
   }
@@ -81,7 +81,7 @@ public final class RecordLocation {
   /**
    * The record of a row in the order of slots.
    *
-   * @param view of one moment
+   * @param view a consistent snapshot
    */
   public static RecordRow of(StorageView view, RecordId id, Bytes row) {
     return isPointer(row)

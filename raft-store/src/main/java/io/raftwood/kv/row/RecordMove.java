@@ -17,15 +17,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The move of records into the order of their names, after a group's feature level has allowed it:
- * slot by slot, some with each command. A row says that it is under way, and up to where it has
- * come, so it goes on after any interruption. Pure functions.
+ * The migration of records into name order, once a group's feature level allows it: slot by slot,
+ * some with each command. A row says that it is in progress, and up to where it has come, so it
+ * goes on after any interruption. Pure functions.
  */
 public final class RecordMove {
   private static final int FORMAT = 1;
   private static final Bytes KEY = Bytes.of(Keyspace.CATALOGUE.tag(), 3);
 
-  /** More bytes than this are not moved by one command, but for a single record. */
+  /** Most bytes that one command moves, exceeded by at most one record. */
   private static final long BYTES_MAX = 1 << 20;
 
   private RecordMove() {}
@@ -35,7 +35,7 @@ public final class RecordMove {
     return view.get(KEY).isPresent();
   }
 
-  /** Begins it, if there is a record to move. */
+  /** Begins the move, if there is a record to move. */
   public static void begin(StorageBatch batch) {
     try (StorageCursor rows = batch.scan(RowKeys.POINTERS)) {
       if (rows.next()) {
@@ -111,7 +111,7 @@ public final class RecordMove {
     return slots;
   }
 
-  /** How far it has come, from 0 to 1; empty if it is not under way. */
+  /** The progress of the move, from 0 to 1; empty if none is in progress. */
   public static Optional<Double> progress(StorageView view) {
     return place(view).map(place -> place.isEmpty() ? 0 : progress(RowKeys.recordId(place)));
   }
@@ -122,7 +122,7 @@ public final class RecordMove {
     return kinds / RowKeys.BY_SLOT.size();
   }
 
-  /** The key of the last row that was looked at; empty if it is not under way. */
+  /** The key of the last row that was looked at; empty if it is not in progress. */
   private static Optional<Bytes> place(StorageView view) {
     Optional<Bytes> row = view.get(KEY);
     if (row.isPresent() && (row.get().isEmpty() || row.get().at(0) != FORMAT)) {

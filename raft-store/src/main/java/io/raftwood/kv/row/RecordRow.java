@@ -10,8 +10,8 @@ import io.raftwood.raft.machine.QueryClock;
 import io.raftwood.storage.StorageException;
 
 /**
- * A record as it is stored, format 1, byte by byte in {@code docs/internals/formats}. Fields are
- * read where they stand: who replaces a record wants its version, and not a copy of its value.
+ * A record as it is stored, format 1, specified in {@code docs/internals/formats}. Fields are read
+ * in place: an overwrite needs the version, not a copy of its value.
  *
  * @param encoded the row's value; without the record's value if it is made {@link #ofSummary}
  * @param valueLength how long the record's value is
@@ -54,7 +54,7 @@ public record RecordRow(Bytes encoded, int valueLength) {
         new ByteReader(summary.slice(VALUE_AT)).u32());
   }
 
-  /** The same fields, with the value's length in place of the value. */
+  /** The record's header, with the value's length in place of the value. */
   Bytes summary() {
     return new ByteWriter(VALUE_AT + Integer.BYTES)
         .u8(SUMMARY_FORMAT)
@@ -83,7 +83,6 @@ public record RecordRow(Bytes encoded, int valueLength) {
             .toBytes());
   }
 
-  /** The record's version. */
   public long version() {
     return number(VERSION_AT, MOD_REVISION_AT);
   }
@@ -116,7 +115,7 @@ public record RecordRow(Bytes encoded, int valueLength) {
     changes.put(what, version(), expiryMillis(), encoded, VALUE_AT);
   }
 
-  /** Whether the record exists for one who reads at {@code clockMillis}. */
+  /** Whether the record is unexpired at {@code clockMillis}. */
   public boolean liveAt(long clockMillis) {
     long expiry = expiryMillis();
     return expiry == 0 || clockMillis < expiry;

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Where records and their expiry stand in a tablet. There are two orders, by slot and by name. In
+ * The row keys of records and of the expiry index. There are two orders, by slot and by name. In
  * that of slots a row has key space, slot, then table and NUL for records of tables, then the name.
  * Pure functions.
  */
@@ -30,11 +30,11 @@ public final class RowKeys {
   static final List<RecordKind> BY_SLOT =
       List.of(RecordKind.KEY, RecordKind.HASH_FIELD, RecordKind.SET_MEMBER);
 
-  /** The rows of those kinds in the order of slots. */
+  /** The rows of the kinds in {@link #BY_SLOT} in slot order. */
   public static final KeyRange POINTERS =
       KeyRange.of(Keyspace.KV.range().from(), Keyspace.SORTED_SET.range().from());
 
-  /** Their rows in the order of names. */
+  /** The rows of the kinds in {@link #BY_SLOT} in name order. */
   public static final KeyRange BY_NAME =
       KeyRange.of(Keyspace.KV_BY_NAME.range().from(), Keyspace.OBJECT.range().from());
 

@@ -24,7 +24,6 @@ public final class ScoreIndex {
   private final Bytes prefix;
   private final RankLevels levels;
 
-  /** The index of the sorted set called {@code table}. */
   public ScoreIndex(Bytes table) {
     this.table = table;
     this.prefix = prefix(BY_SCORE, table);
@@ -41,7 +40,6 @@ public final class ScoreIndex {
         .toBytes();
   }
 
-  /** The table's name. */
   public Bytes table() {
     return table;
   }

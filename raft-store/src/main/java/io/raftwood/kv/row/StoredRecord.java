@@ -19,23 +19,23 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 
 /**
- * One record in a batch together with everything that must go with its row: its place in the expiry
- * index, in the figures, and in its sorted set's order. Used within one command.
+ * The writer of one record; also maintains the expiry index, the statistics and its sorted set's
+ * score index. Used within one command.
  */
 public final class StoredRecord {
   private final ApplyContext context;
   private final StorageBatch batch;
   private final RecordId id;
 
-  /** In the order of slots. */
+  /** The row key in slot order. */
   private final Bytes rowKey;
 
-  /** Where the record is to stand; {@link #rowKey} if there is no other place for it. */
+  /** The key of the row that holds the record; {@link #rowKey} if it has no row by name. */
   private final Bytes place;
 
   private final Optional<RecordRow> row;
 
-  /** Whether the row stands there. */
+  /** Whether the record is already stored at {@link #place}. */
   private final boolean inPlace;
 
   /** The record {@code id} as it is for the command of {@code context}. */
@@ -43,7 +43,7 @@ public final class StoredRecord {
     this(context, id, false);
   }
 
-  /** The same for a command that does not use a long value, which may be missing. */
+  /** Like the constructor, but a large value may be left unread. */
   public static StoredRecord withoutValue(ApplyContext context, RecordId id) {
     return new StoredRecord(context, id, context.level() >= RecordLocation.SUMMARY_LEVEL);
   }

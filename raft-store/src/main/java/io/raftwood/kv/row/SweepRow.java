@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How far the sweep of one database has come. The row exists while one is under way.
+ * The progress of one database's sweep. The row exists while one is in progress.
  *
  * @param next rows with lower keys are done
  * @param orphans rows that are deleted before it goes on: the elements of a trimmed object

@@ -20,13 +20,13 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * Counts the records of a range over the whole cluster, group after group, each with the options'
- * consistency. Nothing blocks. What the answer says of its freshness is as in {@link ClusterScan}.
+ * consistency. Nothing blocks. The result's freshness is as in {@link ClusterScan}.
  *
  * <p>A cursor names a group that the cluster was formed with. All that have split off from that one
  * are counted up to the same name, so the cursor stays valid across splits.
  */
 public final class ClusterCount {
-  /** Nobody is asked any more once so many are counted: the rest is for another request. */
+  /** A request stops at this count and returns a cursor for the rest. */
   private static final long ENOUGH = 1_000_000;
 
   private final KvGroups groups;
@@ -62,10 +62,10 @@ public final class ClusterCount {
   }
 
   /**
-   * What was counted.
+   * A partial count.
    *
    * @param count in this part
-   * @param next where to go on; empty = nothing follows
+   * @param next where to resume; empty = nothing follows
    */
   public record Part(long count, Optional<ScanCursor> next) {}
 
@@ -111,7 +111,7 @@ public final class ClusterCount {
         .thenApply(reply -> take(group, reply));
   }
 
-  /** Takes one answer; whether to ask on. */
+  /** Processes one reply; returns whether to continue. */
   private boolean take(String group, KvResult reply) {
     if (reply instanceof KvResult.WrongKind) {
       kind = kind.otherOfTables();
@@ -119,7 +119,7 @@ public final class ClusterCount {
     }
     KvResult.RangeCount counted = (KvResult.RangeCount) reply;
     if (counted.last().isPresent() && !counted.last().equals(last)) {
-      // It has stopped earlier than the others, so they count again.
+      // This group stopped earlier than the others, so they must recount.
       last = counted.last();
       counts.clear();
     }
@@ -128,7 +128,7 @@ public final class ClusterCount {
     return counts.size() < family.size() || advance();
   }
 
-  /** Adds what the whole family has counted; whether to ask on. */
+  /** Adds what the whole family has counted; returns whether to ask on. */
   private boolean advance() {
     count += counts.values().stream().mapToLong(Long::longValue).sum();
     counts.clear();

@@ -21,11 +21,11 @@ import java.util.concurrent.CompletableFuture;
  * each is asked for its part, with the options' consistency, and the parts are merged. Nothing
  * blocks.
  *
- * <p>{@link Replicated#appliedIndex} of the answer is the group's if there is one only, else
- * negative; it is stale if any answer was.
+ * <p>{@link Replicated#appliedIndex} of the reply is the group's if there is one only, else
+ * negative; it is stale if any reply was.
  */
 public final class ClusterRangeScan {
-  /** What a group is asked for beyond its share, so that it seldom has to be asked again. */
+  /** Records requested beyond a group's share, so that a second query is rare. */
   private static final int SPARE = 8;
 
   private final KvGroups groups;
@@ -52,7 +52,7 @@ public final class ClusterRangeScan {
   }
 
   /**
-   * What to list.
+   * A range request.
    *
    * @param table of whatever kind, an unknown one has no records; empty = keys
    * @param names from where to where
@@ -68,7 +68,6 @@ public final class ClusterRangeScan {
       int limit,
       boolean withValues,
       Optional<Folders> folders) {
-    /** Without folders. */
     public Request(Bytes table, NameRange names, boolean reverse, int limit, boolean withValues) {
       this(table, names, reverse, limit, withValues, Optional.empty());
     }
@@ -77,7 +76,7 @@ public final class ClusterRangeScan {
       return reverse ? name.compareTo(other) > 0 : name.compareTo(other) < 0;
     }
 
-    /** The same for what is left behind the record or folder {@code last}. */
+    /** The request for the remainder after the record or folder {@code last}. */
     public Request behind(Bytes last) {
       NameRange rest =
           folders.map(cut -> cut.behind(names, last)).orElseGet(() -> names.behind(last, reverse));
@@ -85,7 +84,7 @@ public final class ClusterRangeScan {
     }
   }
 
-  /** A record and what it is: only its group knows what a table holds. */
+  /** A record with its kind, which only its group knows. */
   public record Named(RecordKind kind, Ranged record) {}
 
   /**
@@ -111,7 +110,7 @@ public final class ClusterRangeScan {
     return StepLoop.run(this::round).thenApply(done -> reply());
   }
 
-  /** Asks all whose records are used up, at the same time, and merges; whether to do so again. */
+  /** Refills all exhausted parts in parallel and merges; returns whether to repeat. */
   private CompletableFuture<Boolean> round() {
     if (options.deadline().passed()) {
       return CompletableFuture.failedFuture(
@@ -127,7 +126,10 @@ public final class ClusterRangeScan {
         .thenApply(replied -> merge());
   }
 
-  /** Takes records as long as it is known which comes next; whether a part must be asked again. */
+  /**
+   * Takes records as long as it is known which comes next; returns whether a part must be asked
+   * again.
+   */
   private boolean merge() {
     while (!isFull()) {
       Optional<Bytes> first = firstName();

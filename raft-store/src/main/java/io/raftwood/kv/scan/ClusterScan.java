@@ -22,11 +22,11 @@ import java.util.concurrent.CompletableFuture;
  * exist throughout a scan are on exactly one page, whatever is written meanwhile.
  *
  * <p>Asks group after group, or under hash tags merges the keys of all, on the threads that
- * complete the queries; nothing blocks. {@link Replicated#appliedIndex} of the answer is that of
- * the last one if one group was asked, else negative; it is stale if any answer was.
+ * complete the queries; nothing blocks. {@link Replicated#appliedIndex} of the reply is that of the
+ * last one if one group was asked, else negative; it is stale if any reply was.
  */
 public final class ClusterScan {
-  /** No further group is asked once a page has so much: its own page may add the full limit. */
+  /** No further group is queried at this page size: its own page may add the full limit. */
   private static final long ENOUGH_BYTES = 1 << 20;
 
   private final KvGroups groups;
@@ -50,7 +50,7 @@ public final class ClusterScan {
   }
 
   /**
-   * What to scan.
+   * A scan request.
    *
    * @param table empty = keys
    * @param prefix what the names begin with; may be empty
@@ -70,7 +70,7 @@ public final class ClusterScan {
    * A page.
    *
    * @param records may be fewer than asked for, even none, before the end
-   * @param next where to go on; empty = nothing follows
+   * @param next where to resume; empty = nothing follows
    */
   public record Page(List<Listed> records, Optional<ScanCursor> next) {}
 
@@ -123,9 +123,9 @@ public final class ClusterScan {
   }
 
   /**
-   * Takes one group's page; whether the next group is to be asked. The page can begin before {@code
-   * firstSlot} if the cursor is from a cluster with other groups, and end in rows that a split has
-   * left behind.
+   * Takes one group's page; returns whether the next group is to be asked. The page can begin
+   * before {@code firstSlot} if the cursor is from a cluster with other groups, and end in rows
+   * that a split has left behind.
    */
   private boolean take(SlotRange slots, int firstSlot, KvResult.Page page) {
     for (Listed record : page.records()) {

@@ -7,9 +7,7 @@ import io.raftwood.raft.failure.GroupUnavailableException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-/**
- * What the answers of several groups say together about how fresh they are. Confined to one walk.
- */
+/** The combined freshness of several groups' replies. Confined to one scan. */
 final class Freshness {
   private static final long NO_INDEX = -1;
 
@@ -18,7 +16,7 @@ final class Freshness {
   private long appliedIndex = NO_INDEX;
   private boolean stale;
 
-  /** Asks a group, unless the time is over: local reads take no notice of it themselves. */
+  /** Queries a group unless the deadline has passed, which local reads do not check. */
   CompletableFuture<KvResult> of(
       String asked,
       RequestOptions options,
@@ -38,7 +36,7 @@ final class Freshness {
     return reply.value();
   }
 
-  /** {@code value}, stale if any answer was; with the last answer's index if one group answered. */
+  /** {@code value}, stale if any reply was; with the last reply's index if one group replied. */
   <T> Replicated<T> together(T value) {
     return new Replicated<>(value, severalGroups ? NO_INDEX : appliedIndex, stale);
   }

@@ -30,19 +30,18 @@ public final class MergedPage<T> {
   }
 
   /**
-   * Some of a listing.
+   * A part of a listing.
    *
    * @param last the {@linkplain ScanCursor#placeOf place} up to which it is complete; empty = to
    *     the end
    */
   public record Part<T>(List<T> items, Optional<Bytes> last) {}
 
-  /** What to read. */
+  /** The source of the groups' pages. */
   public interface Source<T> {
     /** A group's page. What follows the place {@code last} is not needed. */
     CompletableFuture<Part<T>> read(Shard shard, Optional<Bytes> last);
 
-    /** The name of {@code item}. */
     Bytes name(T item);
 
     /** What it counts towards {@link KvLimits#PAGE_BYTES_MAX}. */

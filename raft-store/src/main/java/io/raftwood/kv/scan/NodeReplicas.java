@@ -22,7 +22,7 @@ import java.util.function.Function;
 final class NodeReplicas {
   private static final long PAUSE_MILLIS = 50;
 
-  /** A named node may apply a split, and start the new replica, so many pauses after the leader. */
+  /** A node may apply a split, and start the new replica, this many pauses after the leader. */
   private static final int RETRIES = 40;
 
   private final KvGroups groups;
@@ -68,7 +68,6 @@ final class NodeReplicas {
     return hosted.hasNext();
   }
 
-  /** The next replica's group. */
   Shard next() {
     return hosted.next();
   }
@@ -105,7 +104,7 @@ final class NodeReplicas {
         && groups.groups().stream().anyMatch(KvGroups.Group::splitOff);
   }
 
-  /** {@code value} with what the answers say about how fresh it is. */
+  /** {@code value} with the combined freshness of the replies. */
   <T> Replicated<T> together(T value) {
     return replies.together(value);
   }

@@ -15,13 +15,13 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * What the replicas on one node hold, listed group after group as if they were one: one window of
- * offset and size over all of them. Groups that the node does not host by the cluster map ({@link
- * KvGroups.Group#hosts}) are left out; one that it should host and that does not answer fails the
+ * A listing of the records on one node's replicas, group after group: one window of offset and size
+ * over all of them. Groups that the node does not host by the cluster map ({@link
+ * KvGroups.Group#hosts}) are left out; one that it should host and that does not reply fails the
  * listing, which would else have a gap.
  *
  * <p>Asks group after group, on the threads that complete the queries; nothing blocks. Futures fail
- * as those of {@link KvGroups#queryReplica}. {@link Replicated#appliedIndex} of the answer is that
+ * as those of {@link KvGroups#queryReplica}. {@link Replicated#appliedIndex} of the reply is that
  * of the replica if one group was asked, else negative.
  */
 public final class PeerListing {
@@ -45,9 +45,9 @@ public final class PeerListing {
     this.known = known;
   }
 
-  /** What to ask one group. */
+  /** Builds the query for one group. */
   private interface Part {
-    /** Whether the group has anything to say. */
+    /** Whether the group has to be queried. */
     boolean concerns(Shard shard);
 
     /** The rest of the window. */
@@ -127,7 +127,7 @@ public final class PeerListing {
     return CompletableFuture.completedFuture(false);
   }
 
-  /** Takes one group's answer; whether the next group is to be asked. */
+  /** Processes one group's reply; returns whether to query the next group. */
   private boolean take(KvResult reply) {
     if (reply instanceof KvResult.Page) {
       return take((KvResult.Page) reply);

@@ -18,7 +18,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The figures of the replicas on one node, added up over its groups. Which groups count, how
+ * The statistics of the replicas on one node, added up over its groups. Which groups count, how
  * futures complete and fail, and what {@link Replicated#appliedIndex} says: as for {@link
  * PeerListing}. The groups are asked one after another, so the sums of a node that is being written
  * to are of no single moment.
@@ -105,7 +105,7 @@ public final class PeerStats {
     return replicas.ask(listed, query).thenApply(this::add);
   }
 
-  /** Adds one answer; whether to go on. */
+  /** Adds one reply; returns whether to go on. */
   private boolean add(KvResult reply) {
     if (reply instanceof KvResult.Totals) {
       keys = keys.plus(((KvResult.Totals) reply).keys());

@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * What one group has of a range. Used by one thread after the other: whoever has asked looks at it
- * again when the answer is there.
+ * One group's part of a range scan. Not for concurrent use: the caller accesses it again only after
+ * the reply has arrived.
  */
 final class RangePart {
   private final String group;
@@ -28,7 +28,6 @@ final class RangePart {
   private long appliedIndex;
   private boolean stale;
 
-  /** The part of {@code group}, which has not been asked yet. */
   RangePart(String group, ClusterRangeScan.Request request) {
     this.group = group;
     this.request = request;
@@ -36,7 +35,7 @@ final class RangePart {
     this.kind = request.table().isEmpty() ? RecordKind.KEY : RecordKind.HASH_FIELD;
   }
 
-  /** Asks for {@code limit} records behind those that it has told. */
+  /** Requests the next {@code limit} records. */
   CompletableFuture<Void> ask(KvGroups groups, int limit, RequestOptions options) {
     KvQuery query =
         new KvQuery.Range(
@@ -75,37 +74,34 @@ final class RangePart {
     stale |= reply.stale();
   }
 
-  /** Whether it must be asked for its next record. */
+  /** Whether the buffer is empty and the group may have more. */
   boolean isDry() {
     return !hasNext() && followed;
   }
 
-  /** Whether its next record is here. */
   boolean hasNext() {
     return at < records.size();
   }
 
-  /** The name of its next record. */
   Bytes nextName() {
     return records.get(at).name();
   }
 
-  /** Whether it has told all that it has up to {@code name}. */
+  /** Whether the group has returned all its records up to {@code name}. */
   boolean hasPassed(Bytes name) {
     return !request.isBefore(last, name);
   }
 
-  /** Takes its next record. */
   ClusterRangeScan.Named next() {
     return new ClusterRangeScan.Named(kind, records.get(at++));
   }
 
-  /** The log index up to which its last answer goes. */
+  /** The applied index of the last reply. */
   long appliedIndex() {
     return appliedIndex;
   }
 
-  /** Whether an answer was older than asked for. */
+  /** Whether any reply was stale. */
   boolean isStale() {
     return stale;
   }

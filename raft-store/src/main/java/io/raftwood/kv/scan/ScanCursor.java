@@ -10,7 +10,7 @@ import io.raftwood.raft.Slot;
 import java.util.zip.CRC32C;
 
 /**
- * Where a scan goes on: behind a place, and not before a slot. Clients keep it as bytes that mean
+ * A scan cursor: resumes after a row key, and not before a slot. Clients keep it as bytes that mean
  * nothing to them; it holds the last record's place, so it is about as long as its name.
  *
  * @param slot 0..1023; the first of the group that had the place, which may have split since
@@ -26,7 +26,6 @@ public record ScanCursor(int slot, Bytes place) {
 
   private static final int SLOT_END = 3;
 
-  /** The beginning. */
   static final ScanCursor START = new ScanCursor(0, Bytes.EMPTY);
 
   /** Before the first key of {@code slot}. */

@@ -23,7 +23,6 @@ public record Shard(KvGroups.Group group, SlotRange slots) {
         .toList();
   }
 
-  /** The group's name. */
   public String name() {
     return group.name();
   }

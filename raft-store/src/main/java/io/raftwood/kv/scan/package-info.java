@@ -1,7 +1,7 @@
 /**
- * Listings and figures over all groups: each group is asked for its part, and the parts are joined.
+ * Cluster-wide scans and statistics: each group is queried for its part, and the parts are merged.
  *
- * <p>Belongs here: the order of the questions, cursors, how fresh the whole answer is. Does not
- * belong here: rows, HTTP, threads.
+ * <p>Belongs here: the order of the queries, cursors, the freshness of the result. Does not belong
+ * here: rows, HTTP, threads.
  */
 package io.raftwood.kv.scan;
