@@ -6,7 +6,7 @@ import io.raftwood.raft.Slot;
 import java.util.List;
 
 /**
- * What changes the cache. Immutable; encoded by {@link CacheCommandCodec}; applied by {@code
+ * A write to the cache. Immutable; encoded by {@link CacheCommandCodec}; applied by {@code
  * cache.machine.CacheMachine}. What has expired is absent.
  */
 public sealed interface CacheCommand {
@@ -16,7 +16,7 @@ public sealed interface CacheCommand {
   <R> R dispatch(Handler<R> handler);
 
   /**
-   * The slot that routes it.
+   * The routing slot.
    *
    * @throws IllegalArgumentException when it has none: a leader proposes it for its own group
    */
@@ -127,7 +127,7 @@ public sealed interface CacheCommand {
   }
 
   /**
-   * As {@link Increment} with decimal numbers, rounded to 17 digits behind the point.
+   * Like {@link Increment} with decimal numbers, rounded to 17 digits behind the point.
    *
    * @param delta a number as {@link StrictNumbers#decimal} reads it
    */
@@ -165,9 +165,8 @@ public sealed interface CacheCommand {
   }
 
   /**
-   * Removes records, and puts others at the end of the order of writes, because they were read;
-   * proposed by leaders. A place where nothing stands any more is passed over: {@link
-   * CacheResult.Removed}.
+   * Evicts records, and moves recently read ones to the end of the write order; proposed by
+   * leaders. A position that no longer has a record is skipped: {@link CacheResult.Removed}.
    */
   record Evict(List<WritePosition> removed, List<WritePosition> kept) implements CacheCommand {
     public Evict {

@@ -25,7 +25,8 @@ import io.raftwood.cache.CacheCommand.SetBudget;
 import io.raftwood.raft.CorruptEntryException;
 
 /**
- * Commands of family {@link CacheCommand#FAMILY}, byte by byte in {@code docs/internals/formats}.
+ * The codec for commands of family {@link CacheCommand#FAMILY}, specified in {@code
+ * docs/internals/formats}.
  */
 public final class CacheCommandCodec {
   private static final Layout<Bytes> VALUE = Layout.sized(1, CacheLimits.VALUE_BYTES_MAX);
@@ -80,7 +81,7 @@ public final class CacheCommandCodec {
     return LAYOUT.encode(command);
   }
 
-  /** Throws {@link CorruptEntryException}, and nothing else, when the bytes are no command. */
+  /** Throws {@link CorruptEntryException}, and nothing else, when the bytes are not a command. */
   public static CacheCommand decode(Bytes bytes) {
     try {
       return LAYOUT.decode(bytes);

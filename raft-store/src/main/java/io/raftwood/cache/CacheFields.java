@@ -3,7 +3,7 @@ package io.raftwood.cache;
 import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.Layout;
 
-/** The fields that the cache's commands and queries share. */
+/** Field layouts shared by the cache's commands and queries. */
 final class CacheFields {
   static final Layout<Bytes> NAME = Layout.sized(1, CacheLimits.NAME_BYTES_MAX);
 

@@ -10,12 +10,10 @@ import io.raftwood.raft.Slot;
  * @param key the key, or the field of the hash
  */
 public record CacheId(Bytes table, Bytes key) {
-  /** A plain key. */
   public static CacheId key(Bytes key) {
     return new CacheId(Bytes.EMPTY, key);
   }
 
-  /** A field of a hash. */
   public static CacheId field(Bytes table, Bytes field) {
     return new CacheId(table, field);
   }

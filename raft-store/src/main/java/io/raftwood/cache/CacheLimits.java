@@ -1,11 +1,11 @@
 package io.raftwood.cache;
 
-/** Bounds of the cache's records; checked at the HTTP edge and again at apply. */
+/** Bounds of the cache's records; checked in the HTTP layer and again at apply. */
 public final class CacheLimits {
   /** Longest key, table name or field, in bytes. */
   public static final int NAME_BYTES_MAX = 65_536;
 
-  /** Longest value, in bytes. */
+  /** Largest value, in bytes. */
   public static final int VALUE_BYTES_MAX = 8_388_608;
 
   /** Longest time to live, in seconds; a longer one counts as this. */

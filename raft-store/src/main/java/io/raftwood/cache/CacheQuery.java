@@ -4,14 +4,14 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.raft.Slot;
 
 /**
- * What reads the cache. Immutable; encoded by {@link CacheQueryCodec}; answered by {@code
+ * A read of the cache. Immutable; encoded by {@link CacheQueryCodec}; evaluated by {@code
  * cache.machine.CacheMachine}. What has expired is absent.
  */
 public sealed interface CacheQuery {
   <R> R dispatch(Handler<R> handler);
 
   /**
-   * The slot that routes it.
+   * The routing slot.
    *
    * @throws IllegalArgumentException when it has none: it is sent to a group
    */
@@ -61,7 +61,7 @@ public sealed interface CacheQuery {
     }
   }
 
-  /** {@link CacheResult.Stats}. Asked of a group. */
+  /** {@link CacheResult.Stats}. Sent to a group. */
   record Stats() implements CacheQuery {
     @Override
     public <R> R dispatch(Handler<R> handler) {

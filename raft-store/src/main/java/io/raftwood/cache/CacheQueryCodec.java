@@ -13,7 +13,8 @@ import io.raftwood.cache.CacheQuery.Stats;
 import io.raftwood.cache.CacheQuery.TimeLeft;
 
 /**
- * Queries of family {@link CacheCommand#FAMILY}, byte by byte in {@code docs/internals/formats}.
+ * The codec for queries of family {@link CacheCommand#FAMILY}, specified in {@code
+ * docs/internals/formats}.
  */
 public final class CacheQueryCodec {
   private static final Layout<CacheQuery> LAYOUT =
@@ -32,7 +33,7 @@ public final class CacheQueryCodec {
     return LAYOUT.encode(query);
   }
 
-  /** Throws {@link MalformedBytesException}, and nothing else, when the bytes are no query. */
+  /** Throws {@link MalformedBytesException}, and nothing else, when the bytes are not a query. */
   public static CacheQuery decode(Bytes bytes) {
     return LAYOUT.decode(bytes);
   }

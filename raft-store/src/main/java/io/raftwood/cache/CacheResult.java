@@ -6,7 +6,7 @@ import io.raftwood.bytes.Bytes;
 public sealed interface CacheResult {
   <R> R dispatch(Handler<R> handler);
 
-  /** It is so. */
+  /** The command succeeded, or the record exists. */
   record Done() implements CacheResult {
     @Override
     public <R> R dispatch(Handler<R> handler) {
@@ -22,7 +22,7 @@ public sealed interface CacheResult {
     }
   }
 
-  /** The name is that of a record of the other kind. */
+  /** The name belongs to a record of the other kind (plain key or hash). */
   record WrongKind() implements CacheResult {
     @Override
     public <R> R dispatch(Handler<R> handler) {
@@ -30,7 +30,7 @@ public sealed interface CacheResult {
     }
   }
 
-  /** What is stored is no number. */
+  /** The stored value is not a number. */
   record NotANumber() implements CacheResult {
     @Override
     public <R> R dispatch(Handler<R> handler) {
@@ -54,7 +54,7 @@ public sealed interface CacheResult {
     }
   }
 
-  /** The value would be too long, or the record alone beyond the budget. */
+  /** The value would be too large, or the record alone exceeds the budget. */
   record TooLarge() implements CacheResult {
     @Override
     public <R> R dispatch(Handler<R> handler) {
@@ -62,7 +62,7 @@ public sealed interface CacheResult {
     }
   }
 
-  /** The value. */
+  /** The record's value. */
   record Found(Bytes value) implements CacheResult {
     @Override
     public <R> R dispatch(Handler<R> handler) {
@@ -99,13 +99,13 @@ public sealed interface CacheResult {
   }
 
   /**
-   * The group's figures.
+   * The group's statistics.
    *
    * @param budget the byte budget
    * @param bytes counted against it
    * @param records keys and fields
-   * @param evicted records removed for want of room in the group's life
-   * @param expired keys and hashes removed because their time was over
+   * @param evicted records evicted since the group was created
+   * @param expired keys and hashes that expired
    */
   record Stats(long budget, long bytes, long records, long evicted, long expired)
       implements CacheResult {

@@ -17,15 +17,16 @@ import io.raftwood.cache.CacheResult.TooLarge;
 import io.raftwood.cache.CacheResult.WrongKind;
 
 /**
- * Results of family {@link CacheCommand#FAMILY}, byte by byte in {@code docs/internals/formats}.
- * Results of commands are stored by idempotency key, so their bytes may not change within a format.
+ * The codec for results of family {@link CacheCommand#FAMILY}, specified in {@code
+ * docs/internals/formats}. Results of commands are stored by idempotency key, so their bytes may
+ * not change within a format.
  */
 public final class CacheResultCodec {
   private static final int FORMAT = 1;
 
   /**
-   * Of a command that was not carried out, because those before it in its entry did too much. It is
-   * a failure, so {@link #decode} does not take it.
+   * The result of a command that was skipped because earlier ones used up its entry's budget. This
+   * is a failure, so {@link #decode} rejects it.
    */
   public static final Bytes CROWDED = Bytes.of(FORMAT, 13);
 
@@ -68,7 +69,7 @@ public final class CacheResultCodec {
     return LAYOUT.encode(result);
   }
 
-  /** Throws {@link MalformedBytesException}, and nothing else, when the bytes are no result. */
+  /** Throws {@link MalformedBytesException}, and nothing else, when the bytes are not a result. */
   public static CacheResult decode(Bytes bytes) {
     return LAYOUT.decode(bytes);
   }

@@ -8,11 +8,10 @@ import io.raftwood.raft.RequestOptions;
 import io.raftwood.raft.failure.OverloadedException;
 import java.util.concurrent.CompletableFuture;
 
-/** The cache over replicated groups: encodes, sends by cache slot, decodes. */
+/** The {@link CacheStore} that encodes requests and routes them by cache slot. */
 public final class ReplicatedCacheStore implements CacheStore {
   private final GroupClient client;
 
-  /** A store that reaches the cache's groups through {@code client}, whose slots are theirs. */
   public ReplicatedCacheStore(GroupClient client) {
     this.client = client;
   }

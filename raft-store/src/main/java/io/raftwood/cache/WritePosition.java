@@ -1,7 +1,7 @@
 package io.raftwood.cache;
 
 /**
- * Where a record stands in the order of writes, oldest first; no two records share a place.
+ * A record's unique position in the write order, oldest first.
  *
  * @param revision of the command that put it there
  * @param part counts the records that one command put there, 0..65535

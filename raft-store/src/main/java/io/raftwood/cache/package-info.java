@@ -1,7 +1,7 @@
 /**
- * The cache: keys and hash tables that live in memory only, replicated all the same. Commands,
- * queries and results with their codecs, and the port {@link io.raftwood.cache.CacheStore}.
+ * The cache: keys and hash tables that live in memory only, but are replicated. Commands, queries
+ * and results with their codecs, and the port {@link io.raftwood.cache.CacheStore}.
  *
- * <p>Does not belong here: rows ({@code cache.machine}), HTTP, where memory is ({@code server}).
+ * <p>Does not belong here: rows ({@code cache.machine}), HTTP, memory allocation ({@code server}).
  */
 package io.raftwood.cache;

@@ -6,9 +6,9 @@ import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * What this node has answered from a group of the cache: which records were read lately, and how
- * often reads found something. On the heap, of bounded size, lost at a restart; no state. A mark
- * may be lost to another record's, so recency is approximate. Thread-safe.
+ * This node's read statistics for a cache group: recently read records, hits and misses. On the
+ * heap, of bounded size, lost at a restart; no state. A mark may be lost to another record's, so
+ * recency is approximate. Thread-safe.
  */
 public final class CacheActivity {
   private static final int MARK_BITS = 17;
@@ -32,7 +32,7 @@ public final class CacheActivity {
     this.marks = new AtomicLongArray(1 << markBits);
   }
 
-  /** A read of {@code id} was answered. */
+  /** Records a read of {@code id}. */
   void read(CacheId id, boolean found) {
     if (found) {
       hits.increment();
@@ -43,7 +43,7 @@ public final class CacheActivity {
     }
   }
 
-  /** Whether {@code id} was read since it was last asked about; forgets it. */
+  /** Tests and clears the mark that {@code id} was read. */
   boolean takeRead(CacheId id) {
     long mark = mark(id);
     boolean read = marks.getOpaque(place(mark)) == mark;
@@ -53,12 +53,10 @@ public final class CacheActivity {
     return read;
   }
 
-  /** Reads that found something. */
   public long hits() {
     return hits.sum();
   }
 
-  /** Reads that found nothing. */
   public long misses() {
     return misses.sum();
   }

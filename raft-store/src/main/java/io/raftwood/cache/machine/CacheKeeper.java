@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What the leader of a cache group asks for: that the group has its budget, that what has expired
- * goes, and that what was neither written nor read for longest goes before the budget is spent.
+ * The housekeeper of a cache group: its leader proposes the budget, purges of expired records, and
+ * eviction of the least recently used ones before the budget is exhausted.
  *
  * <p>Eviction gives a second chance: the oldest-written record goes, unless it was read since it
  * was last looked at; then it moves to the end. After a change of leaders nothing counts as read.
@@ -27,7 +27,7 @@ public final class CacheKeeper implements Housekeeper {
 
   private static final int EVICT_RECORDS = 4000;
 
-  /** Eviction begins at this many hundredths of the budget, and ends at the other. */
+  /** Eviction starts at this percentage of the budget and stops at {@link #LOW_WATER}. */
   private static final long HIGH_WATER = 95;
 
   private static final long LOW_WATER = 90;
@@ -35,7 +35,6 @@ public final class CacheKeeper implements Housekeeper {
   private final CacheActivity activity;
   private final long budget;
 
-  /** Keeps a group within {@code budget} bytes, by what {@code activity} says was read. */
   public CacheKeeper(CacheActivity activity, long budget) {
     this.activity = activity;
     this.budget = budget;
@@ -96,7 +95,7 @@ public final class CacheKeeper implements Housekeeper {
     return new CacheCommand.Evict(removed, kept);
   }
 
-  /** 0 for what went in between. */
+  /** The record's size; 0 if it was removed meanwhile. */
   private static long bytesOf(StorageView view, OrderRow order) {
     int keyBytes = order.id().key().length();
     if (!order.id().inTable()) {

@@ -13,16 +13,15 @@ import io.raftwood.raft.machine.Machine;
 import io.raftwood.raft.machine.QueryContext;
 
 /**
- * Applies commands on the cache and answers queries. All state is in the tablet; beside it the
- * machine only takes note of what was read.
+ * The state machine of the cache. All state is in the tablet; beside it the machine only takes note
+ * of what was read.
  *
  * <p>The bytes counted never exceed the group's budget but after the budget was lowered, until the
- * next write or eviction: an insert removes the oldest-written records to make room.
+ * next write or eviction: an insert removes the oldest-written records to free space.
  */
 public final class CacheMachine implements Machine {
   private final CacheActivity activity;
 
-  /** A machine that tells {@code activity} what was read. */
   public CacheMachine(CacheActivity activity) {
     this.activity = activity;
   }
@@ -61,7 +60,7 @@ public final class CacheMachine implements Machine {
   public Bytes query(QueryContext context, Bytes bytes) {
     CacheQuery query = CacheQueryCodec.decode(bytes);
     CacheResult result = query.dispatch(new CacheReader(context));
-    // An answer that is outdated is made again, and counts then.
+    // An outdated result is recomputed, and counted then.
     if (query instanceof CacheQuery.Get get && !context.clock().isOutdated()) {
       note(get.id(), result);
     }

@@ -8,7 +8,7 @@ import io.raftwood.raft.machine.QueryContext;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Answers one query. */
+/** Evaluates one cache query. */
 record CacheReader(QueryContext context) implements CacheQuery.Handler<CacheResult> {
   private static final long MILLIS = 1000;
   private static final long NEVER = -1;

@@ -21,12 +21,10 @@ final class CacheRowKeys {
 
   private CacheRowKeys() {}
 
-  /** A plain key, or a hash. */
   static Bytes name(Bytes name) {
     return start(NAME, name.length()).raw(name).toBytes();
   }
 
-  /** A field of the hash of {@code generation}. */
   static Bytes field(long generation, Bytes field) {
     return start(FIELD, NUMBER_BYTES + field.length()).u64(generation).raw(field).toBytes();
   }

@@ -11,11 +11,11 @@ import io.raftwood.storage.StorageException;
 import java.util.Optional;
 
 /**
- * The rows of the cache within one command: every record together with its place in the order of
- * writes, its expiry, and the figures. Ended by {@link #save}.
+ * The rows of the cache within one command: every record together with its position in the order of
+ * writes, its expiry, and the statistics. Ended by {@link #save}.
  */
 final class CacheState {
-  /** The shorter rows of an entry's commands cannot be many mebibytes together. */
+  /** Smaller rows are not charged: within one log entry they add up to a few MiB at most. */
   private static final int LONG_ROW_BYTES = 4 << 10;
 
   private final StorageBatch batch;
@@ -50,7 +50,6 @@ final class CacheState {
     figures = figures.withBudget(bytes);
   }
 
-  /** Writes the figures. */
   void save() {
     if (!figures.equals(before)) {
       batch.put(CacheRowKeys.FIGURES, figures.encode());
@@ -75,7 +74,7 @@ final class CacheState {
     return batch.get(CacheRowKeys.field(table.generation(), field)).map(FieldRow::decode);
   }
 
-  /** Stores a plain key under a name that is free; there must be room. */
+  /** Stores a plain key under a name that is free; it must fit the budget. */
   void putPlain(Bytes name, Bytes value, long expiryMillis) {
     NameRow row = NameRow.plain(expiryMillis, nextPlace(), value);
     batch.put(CacheRowKeys.name(name), row.encode());
@@ -85,7 +84,7 @@ final class CacheState {
     figures = figures.plus(CacheStats.bytesOfPlain(name.length(), value.length()), 1);
   }
 
-  /** Stores a field of a hash, or of no name; there must be room. */
+  /** Stores a field, creating its hash if necessary; it must fit the budget. */
   void putField(CacheId id, Bytes value) {
     Bytes name = id.table();
     Optional<NameRow> found = live(name);
@@ -124,7 +123,7 @@ final class CacheState {
             });
   }
 
-  /** The same, as a plain key is about to take the name. */
+  /** Like {@link #remove(Bytes)}, for a plain key that is about to take the name. */
   void makeWay(Bytes name) {
     row(name)
         .ifPresent(
@@ -147,7 +146,7 @@ final class CacheState {
     }
   }
 
-  /** Removes a field that somebody deletes, and its hash with the last one. */
+  /** Deletes a field for a client, and the hash with its last field. */
   void deleteField(CacheId id, NameRow table, FieldRow row) {
     reports.deleted(id);
     removeField(id, table, row);
@@ -178,7 +177,7 @@ final class CacheState {
     }
   }
 
-  /** Removes what stands at {@code place}; whether anything did. */
+  /** Evicts the record at {@code place}; returns whether there was one. */
   boolean evict(WritePosition place) {
     Optional<OrderRow> found = at(place);
     if (found.isEmpty()) {
@@ -202,7 +201,7 @@ final class CacheState {
     return true;
   }
 
-  /** Moves what stands at {@code place} to the end of the order of writes. */
+  /** Moves the record at {@code place} to the end of the write order. */
   void keep(WritePosition place) {
     Optional<OrderRow> found = at(place);
     if (found.isEmpty()) {
@@ -225,7 +224,7 @@ final class CacheState {
     }
   }
 
-  /** Notes where the order of writes begins now, so that no search walks over what is gone. */
+  /** Records where the write order begins now, so that scans skip the tombstones. */
   void findOldest() {
     try (StorageCursor cursor = batch.scan(CacheRowKeys.ordersFrom(figures.oldest()))) {
       long first = cursor.next() ? CacheRowKeys.place(cursor.key()).revision() : revision;

@@ -14,13 +14,12 @@ import io.raftwood.storage.StorageView;
  * @param budget most bytes
  * @param bytes counted now
  * @param records plain keys and fields
- * @param evicted records removed for want of room
- * @param expired plain keys and hashes removed because their time was over
+ * @param evicted records evicted
+ * @param expired plain keys and hashes that expired
  * @param oldest no record stands before this revision in the order of writes: a search from here
  *     does not walk over what was removed
  */
 record CacheStats(long budget, long bytes, long records, long evicted, long expired, long oldest) {
-  /** Of an empty group. */
   static final CacheStats EMPTY = new CacheStats(CacheLimits.BUDGET_DEFAULT, 0, 0, 0, 0, 0);
 
   private static final int FORMAT = 1;

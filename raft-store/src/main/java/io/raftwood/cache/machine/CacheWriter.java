@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
 
-/** Carries out one command. */
+/** Applies one cache command. */
 record CacheWriter(CacheState state) implements CacheCommand.Handler<CacheResult> {
   private static final Bytes ZERO = Bytes.utf8("0");
   private static final long MILLIS = 1000;
@@ -176,7 +176,7 @@ record CacheWriter(CacheState state) implements CacheCommand.Handler<CacheResult
     if (bytes > state.figures().budget()) {
       return new CacheResult.TooLarge();
     }
-    // For a field that is there already this is more than it takes; the room is made all the same.
+    // An existing field needs less than this, but the full amount is freed anyway.
     state.makeSpace(bytes);
     state.putField(id, value);
     return new CacheResult.Done();

@@ -8,7 +8,7 @@ import io.raftwood.cache.CacheId;
 import io.raftwood.storage.StorageException;
 
 /**
- * What stands at a place in the order of writes.
+ * The row that maps a position in the write order to its record.
  *
  * @param id the record
  * @param generation of the field's hash
