@@ -16,10 +16,10 @@ import java.util.Optional;
  *     revision at its last write; 0 in the cache, and for a whole table
  * @param value as clients read it; empty after a removal, of a set's member, and if {@link
  *     #valueApart}
- * @param valueBytes how long the value is
+ * @param valueBytes the value's size
  * @param expiryMillis in the group's time, milliseconds since 1970; 0 = never
  * @param timeMillis the group's time at the change
- * @param next the place behind this change: who has seen it goes on there
+ * @param next the position after this change, from which a reader resumes
  * @param more whether a later change for the same reader belongs to the same command or transaction
  */
 public record Change(
@@ -34,25 +34,23 @@ public record Change(
     long timeMillis,
     ChangePosition next,
     boolean more) {
-  /** Longer values are not kept with the change. */
+  /** Larger values are not stored with the change. */
   public static final int VALUE_BYTES_MAX = 64 << 10;
 
   /** The feature level from which changes say whether {@link #more} follow. */
   public static final int MORE_LEVEL = FeatureLevel.RELEASE_1_0;
 
-  /** This change with another {@link #value}. */
   public Change withValue(Optional<Bytes> other) {
     return new Change(
         type, kind, table, name, version, other, valueBytes, expiryMillis, timeMillis, next, more);
   }
 
-  /** This change with another {@link #more}. */
   public Change withMore(boolean other) {
     return new Change(
         type, kind, table, name, version, value, valueBytes, expiryMillis, timeMillis, next, other);
   }
 
-  /** Whether the value is too long to be here: it is to be read where the record is. */
+  /** Whether the value is too large to be included, and must be read from the record. */
   public boolean valueApart() {
     return ChangeLayout.kept(kind, valueBytes) < valueBytes;
   }

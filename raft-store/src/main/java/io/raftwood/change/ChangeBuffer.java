@@ -5,17 +5,19 @@ import java.nio.ByteBuffer;
 import java.util.EnumSet;
 import java.util.Set;
 
-/** Changes on their way into one ring, one behind the other. Not thread-safe. */
+/** A buffer of encoded changes for one ring. Not thread-safe. */
 final class ChangeBuffer {
   private static final int CAPACITY = 16 << 10;
 
-  /** More than a commit has, unless thousands of very long names go at once: they are not kept. */
+  /**
+   * Exceeded only if a commit removes thousands of very long names; its changes are then dropped.
+   */
   private static final int BYTES_MAX = 32 << 20;
 
-  /** The messages of a commit still fit behind any number of events of keys. */
+  /** The messages of a commit still fit after any number of events of keys. */
   private static final int BYTES_WITH_MESSAGES_MAX = BYTES_MAX + (14 << 20);
 
-  /** A buffer that a restore has made larger is not kept. */
+  /** A buffer that has grown beyond this, as in a restore, is released. */
   private static final int KEPT_CAPACITY_MAX = 128 << 10;
 
   /** The {@link #mark} when there are too many already. */
@@ -102,17 +104,16 @@ final class ChangeBuffer {
     }
   }
 
-  /** Whether there were more than can be kept: then there is a gap. */
+  /** Whether changes were dropped because the buffer was full, which leaves a gap. */
   boolean tooMany() {
     return tooMany;
   }
 
-  /** The names of the events of keys for which there was no room. */
+  /** The names of the key events that did not fit. */
   Set<EventName> omitted() {
     return omitted;
   }
 
-  /** The changes, up to {@link #length}. */
   ByteBuffer buffer() {
     return buffer;
   }

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Which changes somebody wants. A change of a whole tree or cached hash is wanted by whoever wants
+ * A watcher's filter on changes. A change of a whole tree or cached hash matches every filter on
  * anything in it, whatever the names.
  *
  * @param kinds at least one
@@ -29,7 +29,6 @@ public record ChangeFilter(
     kinds = Set.copyOf(kinds);
   }
 
-  /** All of {@code kinds}. */
   public static ChangeFilter of(Set<ChangeKind> kinds) {
     return prefix(kinds, Optional.empty(), Bytes.EMPTY);
   }
@@ -48,7 +47,6 @@ public record ChangeFilter(
     return kinds.size() == 1 && kinds.contains(ChangeKind.MESSAGE);
   }
 
-  /** Whether {@code change} is wanted. */
   public boolean takes(Change change) {
     return takes(change.kind(), change.table(), change.name());
   }

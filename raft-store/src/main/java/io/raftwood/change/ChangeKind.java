@@ -1,6 +1,9 @@
 package io.raftwood.change;
 
-/** What has changed. A kind's number is part of a message between nodes and never reused. */
+/**
+ * The kind of data that changed. A kind's number is part of a message between nodes and never
+ * reused.
+ */
 public enum ChangeKind {
   /** A key of its own. */
   KEY(0),
@@ -37,7 +40,6 @@ public enum ChangeKind {
     return this == OBJECT || this == MESSAGE;
   }
 
-  /** Whether there is one of {@code number}. */
   static boolean isKnown(int number) {
     return number >= 0 && number < BY_NUMBER.length;
   }

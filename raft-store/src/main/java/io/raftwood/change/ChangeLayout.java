@@ -6,9 +6,9 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 
 /**
- * A change as bytes, in memory and between nodes, byte by byte in {@code docs/internals/formats}.
- * Numbers stand at fixed places: who looks for a name passes over the rest. Pure functions; they
- * read and write a buffer at given places and leave its own position alone.
+ * The binary layout of a change, in memory and between nodes, specified in {@code
+ * docs/internals/formats}. Numbers are at fixed offsets, so a search by name can skip them. Pure
+ * functions; they read and write a buffer at given offsets and leave its own position alone.
  */
 final class ChangeLayout {
   /** A change has at least so many bytes. */
@@ -30,7 +30,7 @@ final class ChangeLayout {
 
   private ChangeLayout() {}
 
-  /** Longer values are read where the record is; a message is nowhere else. */
+  /** The value bytes to store: a large value is read from its record, but a message has none. */
   static int kept(ChangeKind kind, int valueBytes) {
     return valueBytes > Change.VALUE_BYTES_MAX && kind != ChangeKind.MESSAGE ? 0 : valueBytes;
   }
@@ -38,7 +38,7 @@ final class ChangeLayout {
   /**
    * Writes a change at {@code at}.
    *
-   * @param where the place before it
+   * @param where the position before it
    */
   static void write(
       ByteBuffer out,
@@ -64,7 +64,7 @@ final class ChangeLayout {
     out.put(end, content.row.unsafeArray(), content.valueAt, kept(what.kind(), valueBytes));
   }
 
-  /** What a machine has reported: see {@link ChangeSink#put}. */
+  /** A change as a state machine reports it: see {@link ChangeSink#put}. */
   record Content(ChangeTarget what, long version, long expiryMillis, Bytes row, int valueAt) {
     int valueBytes() {
       return row.length() - valueAt;
@@ -89,9 +89,9 @@ final class ChangeLayout {
   }
 
   /**
-   * The same of what comes from another node.
+   * Like {@link #length}, but validates a change from another node.
    *
-   * @throws MalformedBytesException when it is no change
+   * @throws MalformedBytesException when it is not a valid change
    */
   static int checkedLength(ByteBuffer in, int at) {
     int left = in.capacity() - at;
@@ -124,7 +124,7 @@ final class ChangeLayout {
     };
   }
 
-  /** The place before the change. */
+  /** The position before the change. */
   static ChangePosition place(ByteBuffer in, int at) {
     return new ChangePosition(in.getLong(at + REVISION), in.getInt(at + NUMBER));
   }
@@ -149,7 +149,7 @@ final class ChangeLayout {
     return ChangeKind.of(in.get(at + KIND));
   }
 
-  /** Of a change of the kind {@link ChangeKind#OBJECT}. */
+  /** The event name of a change of the kind {@link ChangeKind#OBJECT}. */
   static EventName eventName(ByteBuffer in, int at) {
     return KeyEvent.nameOf(in.getLong(at + VERSION));
   }
@@ -162,7 +162,6 @@ final class ChangeLayout {
     return slice(in, at + HEAD_BYTES + in.getInt(at + TABLE_BYTES), in.getInt(at + NAME_BYTES));
   }
 
-  /** All of the change at {@code at}. */
   static Change read(ByteBuffer in, int at) {
     ChangeType type = ChangeType.of(type(in, at));
     ChangeKind kind = kind(in, at);

@@ -1,12 +1,12 @@
 package io.raftwood.change;
 
 /**
- * A place between two changes of a group: before change {@code number} of {@code revision}. All
- * replicas agree on it, since they count the same. Behind the last change of revision 7 is (8, 0),
+ * A position between two changes of a group: before change {@code number} of {@code revision}. All
+ * replicas agree on it, since they count the same. After the last change of revision 7 is (8, 0),
  * whether there is a revision 8 yet or not.
  *
  * @param revision the group's revision of the next change, at least
- * @param number how many changes of that revision are before this place; one command can make
+ * @param number how many changes of that revision precede this position; one command can make
  *     thousands
  */
 public record ChangePosition(long revision, int number) implements Comparable<ChangePosition> {
@@ -19,17 +19,16 @@ public record ChangePosition(long revision, int number) implements Comparable<Ch
     }
   }
 
-  /** Behind all changes up to and with {@code revision}. */
+  /** The position after all changes up to and including {@code revision}. */
   public static ChangePosition behind(long revision) {
     return new ChangePosition(revision + 1, 0);
   }
 
-  /** Behind the change that is here. */
+  /** The position after the change at this one. */
   public ChangePosition following() {
     return new ChangePosition(revision, number + 1);
   }
 
-  /** The later one of the two. */
   ChangePosition max(ChangePosition other) {
     return compareTo(other) < 0 ? other : this;
   }

@@ -15,8 +15,8 @@ import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
 /**
- * The newest changes of one group, in memory. Any number of threads read and wait for nobody: what
- * was once written is never changed, only left to the collector.
+ * A ring buffer of one group's most recent changes. Any number of threads read without locks:
+ * written bytes are never modified, only left to the garbage collector.
  */
 public final class ChangeRing {
   private static final int PIECE_BYTES_MAX = 32 << 10;
@@ -34,10 +34,10 @@ public final class ChangeRing {
 
   private volatile ChangePosition begin = ChangePosition.FIRST;
 
-  /** From here on it has all messages, although other changes may be gone. */
+  /** The ring has all messages from here on, although other changes may be gone. */
   private volatile ChangePosition messagesBegin = ChangePosition.FIRST;
 
-  /** From here on it has all events of keys that have this name; for the names that it lacks. */
+  /** For each name with dropped key events, the position from which the ring has them all. */
   private final Map<EventName, ChangePosition> namesBegin = new EnumMap<>(EventName.class);
 
   private final Map<Object, Hold> holds = new ConcurrentHashMap<>();
@@ -64,26 +64,26 @@ public final class ChangeRing {
   private record Hold(ChangePosition from, long untilNanos) {}
 
   /**
-   * What is left behind a gap among the events of keys.
+   * The events that remain after a gap among the key events.
    *
    * @param missing the names of those that are gone
    */
   public record Remainder(Set<EventName> missing, ChangeScan walk) {}
 
-  /** Some changes one behind the other, so that none is an object of its own. */
+  /** A segment of consecutive encoded changes, which avoids an object per change. */
   static final class Piece {
     final ByteBuffer changes;
     final long firstMillis;
 
-    /** Behind its last change; for the thread that adds. */
+    /** The position after the last change; used by the writing thread. */
     private ChangePosition behind = ChangePosition.FIRST;
 
     private int count;
 
-    /** When it was last added to, by the clock of the {@link SharedBudget}. */
+    /** The time of the last append, by the clock of the {@link SharedBudget}. */
     private volatile long written;
 
-    /** Up to here it may be read. */
+    /** The number of readable bytes. */
     volatile int length;
 
     volatile Optional<Piece> next = Optional.empty();
@@ -97,7 +97,7 @@ public final class ChangeRing {
       return changes.capacity() - length;
     }
 
-    /** Takes the changes from {@code from} on as far as there is room; where it has ended. */
+    /** Copies the changes from {@code from} on that fit; returns the offset reached. */
     int fill(ByteBuffer source, int from, int to) {
       int at = from;
       int lastAt = from;
@@ -113,7 +113,7 @@ public final class ChangeRing {
     }
   }
 
-  /** Is told, by the thread that adds, that there is something new. It must be short. */
+  /** Sets the task that the writing thread runs after new changes. It must be short. */
   public void onChange(Runnable task) {
     listener = task;
   }
@@ -126,7 +126,7 @@ public final class ChangeRing {
   }
 
   /**
-   * Completes when there is a change from {@code from} on, by the thread that adds; at the latest
+   * Completes when there is a change from {@code from} on, on the writing thread; at the latest
    * after {@code patience}.
    */
   public CompletableFuture<Void> news(ChangePosition from, Duration patience) {
@@ -139,19 +139,19 @@ public final class ChangeRing {
         .thenRun(() -> waiting.remove(news));
   }
 
-  /** Another node has asked for changes. */
+  /** Records that another node has requested changes. */
   public void asked() {
     askedNanos = System.nanoTime();
   }
 
-  /** Whether one has lately. */
+  /** Whether another node has requested changes recently. */
   public boolean isAwaited() {
     return System.nanoTime() - askedNanos < AWAITED_NANOS;
   }
 
   /**
    * Asks the {@link SharedBudget} to keep the changes from {@code from} on, for {@code time} or
-   * until {@code reader} asks anew. For readers that go on at the pace of a node, never of a
+   * until {@code reader} asks anew. For readers that advance at the pace of a node, never of a
    * client.
    */
   public void hold(Object reader, ChangePosition from, Duration time) {
@@ -170,26 +170,25 @@ public final class ChangeRing {
             .anyMatch(hold -> hold.from.compareTo(oldest.getValue().behind) < 0);
   }
 
-  /** From here on it has all changes. */
+  /** The position from which the ring has all changes. */
   public ChangePosition begin() {
     return begin;
   }
 
-  /** Behind all changes that there are. */
+  /** The position after the last change. */
   public ChangePosition end() {
     return end;
   }
 
-  /** How often it was begun anew. */
+  /** How often the ring was restarted. */
   public int restarts() {
     return restarts;
   }
 
-  /** Forgets what it has, and goes on with the changes from {@code place} on. */
+  /** Clears the ring and restarts it at {@code place}. */
   public synchronized void restart(ChangePosition place) {
     restarts = restarts + 1;
-    // First of all nobody may be told that older changes are here. Before the first revision there
-    // are none.
+    // Set first, so that no reader expects older changes. None precede the first revision.
     begin = place.equals(ChangePosition.behind(0)) ? ChangePosition.FIRST : place;
     messagesBegin = begin;
     pieces.clear();
@@ -232,7 +231,7 @@ public final class ChangeRing {
     }
   }
 
-  /** Whether it has taken more memory. */
+  /** Returns whether the ring has allocated more memory. */
   private synchronized boolean append(
       ByteBuffer changes, int length, Set<EventName> omitted, ChangePosition next) {
     long before = bytes;
@@ -254,7 +253,7 @@ public final class ChangeRing {
     return bytes > before;
   }
 
-  /** A ring for changes from {@code place} on, for {@link #prepend}; it takes no more room. */
+  /** A ring for changes from {@code place} on, for {@link #prepend}; it has the same budget. */
   public ChangeRing older(ChangePosition place) {
     ChangeRing older = new ChangeRing(budget);
     older.restart(place);
@@ -275,7 +274,7 @@ public final class ChangeRing {
     last = last.or(() -> older.last);
     pieces.putAll(older.pieces);
     bytes += older.bytes;
-    // Last of all: until now nobody looks for older changes here.
+    // Set last, so that no reader looks for the older changes before they are linked.
     begin = older.begin;
     trim();
     return true;
@@ -337,7 +336,6 @@ public final class ChangeRing {
     return oldest == null ? Long.MAX_VALUE : oldest.getValue().written;
   }
 
-  /** How much memory it takes. */
   synchronized long bytes() {
     return bytes;
   }
@@ -347,12 +345,14 @@ public final class ChangeRing {
     return walk(from, ChangeFilter.ALL);
   }
 
-  /** The same, but what has gone does not count if it has no message and only those are wanted. */
+  /**
+   * Like {@link #walk(ChangePosition)}, but a filter for messages ignores other dropped changes.
+   */
   public Optional<ChangeScan> walk(ChangePosition from, ChangeFilter wanted) {
     ChangePosition stop = end;
     Map.Entry<ChangePosition, Piece> floor = pieces.floorEntry(from);
     Map.Entry<ChangePosition, Piece> start = floor == null ? pieces.firstEntry() : floor;
-    // Looked at last: what was there when the piece was found has been there all the time.
+    // Checked last, in case the piece was dropped while it was being looked up.
     if (from.compareTo(wanted.takesOnlyMessages() ? messagesBegin : begin) < 0) {
       return Optional.empty();
     }
@@ -370,7 +370,6 @@ public final class ChangeRing {
         .map(walk -> new Remainder(missing, walk));
   }
 
-  /** How many changes it has. */
   public long changes() {
     return pieces.values().stream().mapToLong(piece -> piece.length == 0 ? 0 : piece.count).sum();
   }

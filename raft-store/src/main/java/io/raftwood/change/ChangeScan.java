@@ -5,8 +5,8 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 
 /**
- * A walk over the changes of a ring, from a place to where the ring ended when the walk began. For
- * one thread.
+ * A cursor over a ring's changes, from a position to the ring's end when the scan began. For one
+ * thread.
  */
 public final class ChangeScan {
   private final ChangePosition from;
@@ -26,7 +26,7 @@ public final class ChangeScan {
   public boolean next() {
     while (piece.isPresent()) {
       ChangeRing.Piece present = piece.get();
-      // Looked at before the length: a piece that has a next one does not grow any more.
+      // Read before the length: a piece that has a successor no longer grows.
       Optional<ChangeRing.Piece> following = present.next;
       if (nextAt >= present.length) {
         piece = following;
@@ -46,17 +46,16 @@ public final class ChangeScan {
     return false;
   }
 
-  /** Behind all changes of the walk: where the next one begins. */
+  /** The position after this scan, where the next one begins. */
   public ChangePosition end() {
     return from.compareTo(stop) > 0 ? from : stop;
   }
 
-  /** Where the present change is. */
+  /** The position of the current change. */
   public ChangePosition place() {
     return ChangeLayout.place(changes, at);
   }
 
-  /** What has changed. */
   public ChangeTarget subject() {
     return new ChangeTarget(
         ChangeLayout.kind(changes, at),
@@ -64,27 +63,26 @@ public final class ChangeScan {
         ChangeLayout.name(changes, at));
   }
 
-  /** How many bytes the present change takes. */
+  /** How many bytes the current change takes. */
   public int bytes() {
     return nextAt - at;
   }
 
-  /** The present change. */
   public Change change() {
     return ChangeLayout.read(changes, at);
   }
 
-  /** Whether the next change belongs to the same command or transaction as the present one. */
+  /** Whether the next change belongs to the same command or transaction as the current one. */
   public boolean more() {
     return ChangeLayout.more(changes, at);
   }
 
-  /** The present change; it stays valid when the walk goes on. */
+  /** The current change; it stays valid when the walk goes on. */
   public Stored current() {
     return new Stored(changes, at);
   }
 
-  /** A change where it stands in the ring. */
+  /** A reference to a change in the ring. */
   public static final class Stored {
     private final ByteBuffer changes;
     private final int at;
@@ -99,7 +97,7 @@ public final class ChangeScan {
       return ChangeLayout.read(changes, at).withMore(more);
     }
 
-    /** Writes the same as {@link EncodedChanges} has them. */
+    /** Writes the change in the form of {@link EncodedChanges}. */
     public void copyTo(ByteWriter out, boolean more) {
       byte[] copy = new byte[ChangeLayout.length(changes, at)];
       changes.get(at, copy);

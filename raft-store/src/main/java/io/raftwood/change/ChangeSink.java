@@ -3,11 +3,11 @@ package io.raftwood.change;
 import io.raftwood.bytes.Bytes;
 
 /**
- * Where a machine reports what a command changes, in the order in which it does. What it reports is
- * a function of the command and the state before, as its rows are. Moving rows about is no change.
+ * The sink to which a state machine reports a command's changes, in order. Like the rows, the
+ * reports depend only on the command and the prior state. Relocating rows is not a change.
  */
 public interface ChangeSink {
-  /** Nobody wants to know. */
+  /** Discards all changes. */
   ChangeSink NONE =
       new ChangeSink() {
         @Override
@@ -38,7 +38,7 @@ public interface ChangeSink {
       };
 
   /**
-   * It was written.
+   * Reports a write.
    *
    * @param version as {@link Change#version}
    * @param expiryMillis in the group's time; 0 = never
@@ -47,13 +47,13 @@ public interface ChangeSink {
    */
   void put(ChangeTarget what, long version, long expiryMillis, Bytes row, int valueAt);
 
-  /** The same of a value that stands alone. */
+  /** Reports a write of a value that is not embedded in a row. */
   default void put(ChangeTarget what, long version, long expiryMillis, Bytes value) {
     put(what, version, expiryMillis, value, 0);
   }
 
   /**
-   * It is not there any more.
+   * Reports a removal.
    *
    * @param how any but {@link ChangeType#PUT}
    * @param version the last one; 0 if there are none
@@ -69,7 +69,7 @@ public interface ChangeSink {
     event(0, name, type, key);
   }
 
-  /** The same in any database. */
+  /** Reports an event of a key in any database. */
   void event(int database, EventName name, int type, Bytes key);
 
   /**
@@ -87,7 +87,7 @@ public interface ChangeSink {
   /**
    * Marks what has been reported so far, before a command's first change.
    *
-   * @return takes back what is reported after that
+   * @return a task that rolls back later reports
    */
   Runnable savepoint();
 }

@@ -1,14 +1,14 @@
 package io.raftwood.change;
 
-/** What has happened. A type's number is part of a message between nodes and never reused. */
+/** The type of a change. A type's number is part of a message between nodes and never reused. */
 public enum ChangeType {
-  /** It was written, or is there again after a restore. */
+  /** The record was written or restored. */
   PUT(0),
-  /** Somebody has deleted it. */
+  /** A client deleted the record. */
   DELETED(1),
-  /** Its time was over. */
+  /** The record expired. */
   EXPIRED(2),
-  /** The cache needed the room. */
+  /** The cache evicted the record to stay within its budget. */
   EVICTED(3);
 
   private static final ChangeType[] BY_NUMBER = values();
@@ -24,12 +24,10 @@ public enum ChangeType {
     return number;
   }
 
-  /** Whether it is there after the change. */
   public boolean isPut() {
     return this == PUT;
   }
 
-  /** Whether there is one of {@code number}. */
   static boolean isKnown(int number) {
     return number >= 0 && number < BY_NUMBER.length;
   }

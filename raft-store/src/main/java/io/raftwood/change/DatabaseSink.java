@@ -2,11 +2,11 @@ package io.raftwood.change;
 
 import io.raftwood.bytes.Bytes;
 
-/** See {@link ChangeSink#inDatabase}. */
+/** The sink of a Redis database other than 0; see {@link ChangeSink#inDatabase}. */
 record DatabaseSink(int database, ChangeSink group) implements ChangeSink {
   @Override
   public void put(ChangeTarget what, long version, long expiryMillis, Bytes row, int valueAt) {
-    // HTTP's records are those of database 0.
+    // Only database 0 has records that HTTP clients can watch.
   }
 
   @Override

@@ -7,12 +7,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Changes as one node gives them to another: one behind the other, as they stand in a ring.
+ * A sequence of changes in the ring's encoding, as sent between nodes.
  *
- * @param encoded byte by byte in {@code docs/internals/formats}
+ * @param encoded specified in {@code docs/internals/formats}
  */
 public record EncodedChanges(Bytes encoded) {
-  /** No changes. */
   public static final EncodedChanges NONE = new EncodedChanges(Bytes.EMPTY);
 
   /**
@@ -38,7 +37,7 @@ public record EncodedChanges(Bytes encoded) {
     return decoded;
   }
 
-  /** Those before {@code place}. */
+  /** The changes before {@code place}. */
   public EncodedChanges before(ChangePosition place) {
     ByteBuffer changes = buffer();
     int at = 0;
@@ -49,10 +48,10 @@ public record EncodedChanges(Bytes encoded) {
   }
 
   /**
-   * Up to where commands and transactions are whole, of a page that has all changes.
+   * The position up to which commands and transactions are complete, for an unfiltered page.
    *
-   * @param before the same of the pages before
-   * @param next behind this page
+   * @param before the result for the preceding pages
+   * @param next the position after this page
    */
   public ChangePosition wholeUpTo(ChangePosition before, ChangePosition next) {
     ByteBuffer changes = buffer();

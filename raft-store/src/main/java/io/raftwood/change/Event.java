@@ -2,12 +2,15 @@ package io.raftwood.change;
 
 import io.raftwood.level.FeatureLevel;
 
-/** What a command reports for Redis clients. Events have a ring and an order of their own. */
+/**
+ * A keyspace event or published message for Redis clients. Events have a ring and an order of their
+ * own.
+ */
 public sealed interface Event permits KeyEvent, Message {
   /** The feature level from which there are events. */
   int LEVEL = FeatureLevel.RELEASE_1_0;
 
-  /** The position behind this event. */
+  /** The position after this event. */
   ChangePosition next();
 
   /** The group's revision at the command that has reported it. */

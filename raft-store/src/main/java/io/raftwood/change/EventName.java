@@ -3,8 +3,8 @@ package io.raftwood.change;
 import java.util.Locale;
 
 /**
- * What has happened to a Redis key, by the name of its keyspace notification. A name's position is
- * its number in messages between nodes: new ones go to the end, and need a feature level.
+ * The name of a Redis keyspace notification. A name's ordinal is its number in messages between
+ * nodes: new ones go to the end, and need a feature level.
  */
 public enum EventName {
   DEL('g'),
@@ -78,7 +78,7 @@ public enum EventName {
     this.eventClass = eventClass;
   }
 
-  /** As clients are told. */
+  /** The name in keyspace notifications. */
   public String text() {
     return text;
   }

@@ -3,7 +3,8 @@ package io.raftwood.change;
 import io.raftwood.bytes.Bytes;
 
 /**
- * What a command, or expiry, has done to one Redis key of any type. It names no elements.
+ * A keyspace event: what a command or expiry did to one Redis key of any type. It names no
+ * elements.
  *
  * @param type {@link #STRING}, or the number of the object's type
  */
@@ -12,7 +13,7 @@ public record KeyEvent(int database, Bytes key, int type, EventName name, Change
   /** The {@link #type} of what is no object. */
   public static final int STRING = 0;
 
-  /** The same from a change of the kind {@link ChangeKind#OBJECT}. */
+  /** Converts a change of the kind {@link ChangeKind#OBJECT}. */
   public static KeyEvent of(Change change) {
     return new KeyEvent(
         change.table().at(0),

@@ -3,7 +3,7 @@ package io.raftwood.change;
 import io.raftwood.bytes.Bytes;
 import java.util.List;
 
-/** A published message. It is in no row: only the log and the ring of events have it. */
+/** A published message. It is not stored in a row, only in the log and the ring of events. */
 public record Message(Scope scope, Bytes channel, Bytes payload, ChangePosition next)
     implements Event {
   /** The longest payload. */
@@ -12,13 +12,13 @@ public record Message(Scope scope, Bytes channel, Bytes payload, ChangePosition 
   /** By their numbers in messages between nodes. */
   private static final List<Scope> SCOPES = List.of(Scope.PLAIN, Scope.SHARDED, Scope.INTERNAL);
 
-  /** Who gets a message. Each scope has channels of its own. */
+  /** The audience of a message. Each scope has channels of its own. */
   public enum Scope {
     /** Subscribers of the channel, and of patterns that match it. */
     PLAIN,
     /** Subscribers of the sharded channel. */
     SHARDED,
-    /** Nodes, for a notice that needs its place among the messages. */
+    /** Nodes, for a notice that needs its position among the messages. */
     INTERNAL
   }
 

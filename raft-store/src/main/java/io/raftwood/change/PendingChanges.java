@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What the commands since the last commit have reported. It is shown when their rows are. Changes
+ * The changes reported since the last commit. They become visible together with their rows. Changes
  * of records and events are kept and numbered apart. Not thread-safe: the group's apply thread has
  * it.
  */
@@ -23,12 +23,11 @@ public final class PendingChanges implements ChangeSink {
     this.eventsWanted = wanted;
   }
 
-  /** Nothing has changed yet. */
   public PendingChanges() {
     this(true);
   }
 
-  /** For a state that nobody watches: it takes no note. */
+  /** An instance that records nothing, for a state that cannot be watched. */
   public static PendingChanges unwanted() {
     return new PendingChanges(false);
   }
@@ -89,12 +88,12 @@ public final class PendingChanges implements ChangeSink {
     }
   }
 
-  /** How much there is, 0 if nothing; for {@link #dropBehind}. */
+  /** A mark for {@link #dropBehind}; 0 if nothing was reported. */
   public long mark() {
     return (long) events.mark() << Integer.SIZE | Integer.toUnsignedLong(records.mark());
   }
 
-  /** Forgets what was reported since {@code mark}: it is not going to be. */
+  /** Rolls back what was reported since {@code mark}. */
   public void dropBehind(long mark) {
     records.dropBehind((int) mark);
     events.dropBehind((int) (mark >> Integer.SIZE));
@@ -118,7 +117,6 @@ public final class PendingChanges implements ChangeSink {
     return () -> dropBehind(mark);
   }
 
-  /** Forgets all. */
   public void clear() {
     records.clear();
     events.clear();
@@ -131,7 +129,6 @@ public final class PendingChanges implements ChangeSink {
     return new EncodedChanges(encoded).decode().stream().map(Event::of).toList();
   }
 
-  /** How many bytes the events take. */
   public int eventBytes() {
     return events.length();
   }

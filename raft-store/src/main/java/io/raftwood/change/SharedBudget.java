@@ -7,33 +7,31 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Memory that several rings share: what is oldest in any of them goes first. An equal share for
- * each group would be smaller than a large message. Thread-safe.
+ * A memory budget shared by several rings; the oldest changes of any ring are dropped first. An
+ * equal share for each group would be smaller than a large message. Thread-safe.
  */
 public final class SharedBudget {
   /**
    * How much more the rings may take while a reader {@linkplain ChangeRing#hold holds} the oldest
-   * change. With the smallest room, that is enough for the events of any commit.
+   * change. With the smallest budget, that is enough for the events of any commit.
    */
   static final long OVERDRAFT_BYTES = 32 << 20;
 
   private final long bytesMax;
   private final AtomicLong clock = new AtomicLong();
 
-  /** Those that have changes. A ring that is no longer used leaves with its last one. */
+  /** The non-empty rings. An unused ring leaves the set with its last change. */
   private final Set<ChangeRing> rings = new HashSet<>();
 
-  /** Room for {@code bytesMax} in all. */
   public SharedBudget(long bytesMax) {
     this.bytesMax = bytesMax;
   }
 
-  /** An empty ring in this room. */
   public ChangeRing newRing() {
     return new ChangeRing(this);
   }
 
-  /** Later than all that was added so far. */
+  /** The next tick of the logical clock that orders appends. */
   long now() {
     return clock.incrementAndGet();
   }
@@ -44,7 +42,7 @@ public final class SharedBudget {
     trim();
   }
 
-  /** Drops what exceeds the room, and is not held or exceeds the overdraft too. */
+  /** Drops changes beyond the budget; held ones only beyond the overdraft. */
   public synchronized void trim() {
     for (long bytes = bytes(); bytes > bytesMax; bytes = bytes()) {
       ChangeRing oldest =
@@ -57,7 +55,6 @@ public final class SharedBudget {
     rings.removeIf(other -> other.bytes() == 0);
   }
 
-  /** How much the rings take. */
   public synchronized long bytes() {
     long bytes = 0;
     for (ChangeRing ring : rings) {

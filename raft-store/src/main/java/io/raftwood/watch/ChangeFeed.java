@@ -8,31 +8,34 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The changes of all groups, as this node sees them. Thread-safe; no method blocks. Nothing
- * uncommitted is ever shown. Every replica shows the same changes at the same places, so whoever
- * keeps his places goes on at any node.
+ * The change feed of all groups on this node. Thread-safe; no method blocks. Only committed changes
+ * are shown. Every replica has the same changes at the same positions, so a client can resume on
+ * any node.
  */
 public interface ChangeFeed {
-  /** The id of this cluster; places of another one are of no use. Empty while it is not known. */
+  /**
+   * The id of this cluster; positions of another one are of no use. Empty while it is not known.
+   */
   String cluster();
 
   /** The groups by the newest cluster map, if one is known. Ask again after a wake. */
   Optional<WatchedGroups> map();
 
   /**
-   * The place behind all changes of {@code group} so far. Whatever is written after this call comes
-   * behind it; it may be a little early, so that the newest changes come once more.
+   * The position after all changes of {@code group} so far. Whatever is written after this call
+   * comes after it; it may be a little early, so that the newest changes come once more.
    *
    * <p>Complete on return if this node has a replica. Fails with a {@link
-   * io.raftwood.raft.failure.ReplicationException} only, when no node that has one answers.
+   * io.raftwood.raft.failure.ReplicationException} only, when no node that has one replies.
    */
   CompletableFuture<ChangePosition> end(String group);
 
   /**
-   * Answers a query from one moment of one replica of {@code group}, and says which moment: so the
-   * state and the changes behind it fit together. The moment may be a little old.
+   * Evaluates a query on a snapshot of one replica of {@code group} and returns the snapshot's
+   * position, so that the state and the later changes fit together. The snapshot may be slightly
+   * stale.
    *
-   * <p>Answered on the calling thread if this node has a replica; a long query blocks it on storage
+   * <p>Runs on the calling thread if this node has a replica; a long query blocks it on storage
    * reads. Fails as {@link #end}.
    */
   CompletableFuture<Placed> query(String group, Query query);
@@ -47,18 +50,18 @@ public interface ChangeFeed {
       String group, ChangeFilter filter, ChangePosition from, ChangePosition until);
 
   /**
-   * What a query found.
+   * A query's result with its position.
    *
    * @param result as the machine encoded it
-   * @param place all changes before it are in the result, none behind it
+   * @param place all changes before it are in the result, none after it
    * @param slotEpoch the group's; the result has only what lay in its slots then
    */
   record Placed(Bytes result, ChangePosition place, int slotEpoch) {}
 
   /**
-   * Begins to watch. {@code wake} runs when there may be something new for {@code filter}, and when
-   * groups have come or gone. It runs once; the next time after a {@link Watcher#read} that has
-   * come to the end. It can also run for nothing. It must be short and not block.
+   * Registers a watcher. {@code wake} runs when there may be something new for {@code filter}, and
+   * when groups have come or gone. It runs once; the next time after a {@link Watcher#read} that
+   * has come to the end. It can also run spuriously. It must be short and not block.
    */
   Watcher watch(ChangeFilter filter, Runnable wake);
 }

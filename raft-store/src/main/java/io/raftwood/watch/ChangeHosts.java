@@ -3,15 +3,15 @@ package io.raftwood.watch;
 import io.raftwood.cluster.ClusterMap;
 import java.util.List;
 
-/** Which replicas a node reads changes from. Thread-safe; answers at once. */
+/** Selects the replicas from which a node reads changes. Thread-safe; never blocks. */
 public interface ChangeHosts {
-  /** Those that the cluster map wants, as the node {@code self} sees them. */
+  /** The hosts that the cluster map assigns, other than {@code self}. */
   static ChangeHosts asWanted(String self) {
     return (map, group) ->
         new WatchedGroups(map).hostsOf(group).stream().filter(host -> !host.equals(self)).toList();
   }
 
-  /** The nodes to ask for what is not read here, best first. */
+  /** The nodes to query for changes that are not available locally, best first. */
   List<String> toAsk(ClusterMap map, String group);
 
   /** Whether this node's replica gets new entries; one that is moving in or out may not. */

@@ -9,12 +9,12 @@ import io.raftwood.change.ChangeTarget;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Takes pages from a ring. */
+/** Reads pages of changes from a ring. */
 final class ChangePages {
-  /** So much is looked at for one page, some milliseconds of work: others wait for the thread. */
+  /** The scan limit of one page, a few milliseconds of work: other readers wait for the thread. */
   private static final long LOOKED_BYTES_MAX = 4 << 20;
 
-  /** A reader that has not come again for so long is taken to be gone. */
+  /** A reader that has not returned within this time is considered gone. */
   private static final Duration HOLD = Duration.ofSeconds(10);
 
   private ChangePages() {}
@@ -22,7 +22,7 @@ final class ChangePages {
   /**
    * Where a page has ended.
    *
-   * @param last whether there is nothing behind it
+   * @param last whether there is nothing after it
    */
   record End(ChangePosition next, boolean last) {}
 
@@ -34,9 +34,9 @@ final class ChangePages {
   }
 
   /**
-   * Gives what {@code filter} takes to {@code found} until that has {@code bytesMax}. Whether more
-   * of a transaction follows is known only at the next change that is taken, or at the end of the
-   * transaction: so far it looks ahead.
+   * Passes the changes that match {@code filter} to {@code found} until that has {@code bytesMax}.
+   * Whether more of a transaction follows is known only at the next change that is taken, or at the
+   * end of the transaction: the scan looks ahead that far.
    */
   static End take(ChangeScan walk, ChangeFilter filter, int bytesMax, Found found) {
     long taken = 0;

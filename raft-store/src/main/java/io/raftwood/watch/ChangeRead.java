@@ -4,15 +4,15 @@ import io.raftwood.change.Change;
 import io.raftwood.change.ChangePosition;
 import java.util.List;
 
-/** What a look for changes has found. */
+/** The result of reading changes. */
 public sealed interface ChangeRead {
   /**
    * Changes in their order.
    *
    * @param changes those that are wanted; may be empty
-   * @param next where to go on: all before it were looked at. The place that was asked for, if this
-   *     node has not come so far yet: wait
-   * @param end whether there is nothing behind {@code next} yet: wait for the next wake
+   * @param next where to resume: all before it were looked at. The position that was asked for, if
+   *     this node has not come so far yet: wait
+   * @param end whether there is nothing after {@code next} yet: wait for the next wake
    */
   record Page(List<Change> changes, ChangePosition next, boolean end) implements ChangeRead {
     public Page {
@@ -20,7 +20,7 @@ public sealed interface ChangeRead {
     }
   }
 
-  /** The changes from this place on are not to be had any more: begin again with the state. */
+  /** The requested changes are no longer available: the client must reload the state. */
   record Gone(Reason reason) implements ChangeRead {}
 
   /** Why changes are gone. */
@@ -29,7 +29,7 @@ public sealed interface ChangeRead {
     TOO_OLD("too-old"),
     /** The cache was lost and has begun again, empty; or there is no such group any more. */
     OTHER_EPOCH("other-epoch"),
-    /** The places are of another cluster. */
+    /** The positions are of another cluster. */
     OTHER_CLUSTER("other-cluster");
 
     private final String text;
@@ -38,7 +38,7 @@ public sealed interface ChangeRead {
       this.text = text;
     }
 
-    /** As clients are told. */
+    /** The reason as reported to clients. */
     public String text() {
       return text;
     }

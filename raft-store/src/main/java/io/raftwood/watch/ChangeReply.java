@@ -8,8 +8,8 @@ import io.raftwood.change.ChangePosition;
 import io.raftwood.change.EncodedChanges;
 
 /**
- * The answer to a {@link ChangeRequest}, byte by byte in {@code docs/internals/formats}. Tags are
- * never reused: 1 page, 2 too old, 3 not here, 4 answered, 5 answered with a slot epoch.
+ * The reply to a {@link ChangeRequest}, specified in {@code docs/internals/formats}. Tags are never
+ * reused: 1 page, 2 too old, 3 not here, 4 query result, 5 query result with a slot epoch.
  */
 sealed interface ChangeReply {
   int FORMAT = 1;
@@ -24,8 +24,8 @@ sealed interface ChangeReply {
   /**
    * Changes.
    *
-   * @param next where to go on
-   * @param end whether there is nothing behind {@code next}
+   * @param next where to resume
+   * @param end whether there is nothing after {@code next}
    */
   record Page(ChangePosition next, boolean end, EncodedChanges changes) implements ChangeReply {
     @Override
@@ -55,7 +55,7 @@ sealed interface ChangeReply {
     }
   }
 
-  /** What a query found, and behind which changes. */
+  /** A query's result, with the position and slot epoch of its snapshot. */
   record Answered(ChangePosition place, int slotEpoch, Bytes result) implements ChangeReply {
     @Override
     public Bytes encode() {
@@ -69,7 +69,7 @@ sealed interface ChangeReply {
   }
 
   /**
-   * Reads an answer.
+   * Reads a reply.
    *
    * @throws MalformedBytesException when it is none that this version knows
    */

@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What one node asks another about the changes of a group, byte by byte in {@code
- * docs/internals/formats}. Tags are never reused: 1 read, 2 end, 3 query, 4 await.
+ * A request between nodes for the changes of a group, specified in {@code docs/internals/formats}.
+ * Tags are never reused: 1 read, 2 end, 3 query, 4 await.
  */
 sealed interface ChangeRequest {
   int FORMAT = 1;
@@ -23,12 +23,11 @@ sealed interface ChangeRequest {
   int QUERY = 3;
   int AWAIT = 4;
 
-  /** The group's name. */
   String group();
 
   Bytes encode();
 
-  /** The changes from {@code from} on; the page ends behind the one that reaches the bytes. */
+  /** The changes from {@code from} on; the page ends after the one that reaches the bytes. */
   record Read(String group, ChangePosition from, ChangeFilter filter, int bytesMax)
       implements ChangeRequest {
     @Override
@@ -41,7 +40,7 @@ sealed interface ChangeRequest {
     }
   }
 
-  /** Where the changes end. */
+  /** Requests the position after the group's last change. */
   record End(String group) implements ChangeRequest {
     @Override
     public Bytes encode() {
@@ -49,7 +48,7 @@ sealed interface ChangeRequest {
     }
   }
 
-  /** The same, answered when there is a change from {@code from} on, or after a while. */
+  /** A long poll: like {@link End}, but waits for a change from {@code from} on, or a timeout. */
   record Await(String group, ChangePosition from) implements ChangeRequest {
     @Override
     public Bytes encode() {
@@ -59,7 +58,7 @@ sealed interface ChangeRequest {
     }
   }
 
-  /** The answer to a query, from one moment. */
+  /** Evaluates a query on a snapshot. */
   record Ask(String group, Query query) implements ChangeRequest {
     @Override
     public Bytes encode() {
@@ -72,7 +71,7 @@ sealed interface ChangeRequest {
   }
 
   /**
-   * Reads a question.
+   * Reads a request.
    *
    * @throws MalformedBytesException when it is none that this version knows
    */
@@ -102,12 +101,10 @@ sealed interface ChangeRequest {
     }
   }
 
-  /** Writes a place. */
   static void writePlace(ByteWriter out, ChangePosition place) {
     out.u64(place.revision()).u32(place.number());
   }
 
-  /** Reads a place. */
   static ChangePosition readPlace(ByteReader in) {
     long revision = in.u64();
     int number = in.u32();
@@ -117,7 +114,6 @@ sealed interface ChangeRequest {
     return new ChangePosition(revision, number);
   }
 
-  /** Reads a yes or no. */
   static boolean readFlag(ByteReader in) {
     int flag = in.u8();
     if (flag > 1) {

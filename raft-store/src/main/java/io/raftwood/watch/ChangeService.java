@@ -17,16 +17,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 
-/** Answers {@code CHANGES}: what replicas here have, for nodes that have none or not so much. */
+/** The peer service for {@code CHANGES}: serves local replicas' changes to nodes that lack them. */
 public final class ChangeService implements PeerService {
-  /** How long a question for news is held if there are none. */
+  /** The timeout of a long poll. */
   private static final Duration HOLD = Duration.ofMillis(250);
 
   private final Function<String, Optional<ChangeSource>> replicas;
   private final Executor queries;
 
   /**
-   * Answers from {@code replicas}, by the name of their group.
+   * Serves from {@code replicas}, by the name of their group.
    *
    * @param queries runs what reads the store; when full it throws {@link OverloadedException}
    */
@@ -40,7 +40,7 @@ public final class ChangeService implements PeerService {
     return serveTo(this, request);
   }
 
-  /** Each connection has a budget of its own, which so tells the nodes apart even without TLS. */
+  /** Each connection has its own budget, which thus identifies the reader even without TLS. */
   @Override
   public CompletableFuture<Bytes> serve(
       Optional<String> sender, LargeResponseBudget unsent, Bytes request) {

@@ -30,17 +30,18 @@ public interface EventFeed {
   }
 
   /**
-   * The same, but for the groups in {@code from}: their events come from that position on, and so
-   * do those of groups that were split off them and are not in {@code from}.
+   * Like {@link #follow(Set, Listener)}, but the events of the groups in {@code from} come from
+   * that position on, and so do those of groups that were split off them and are not in {@code
+   * from}.
    */
   Following follow(Set<ChangeKind> kinds, Map<String, ChangePosition> from, Listener listener);
 
-  /** Is called on one thread, which all listeners share: it must be short and not block. */
+  /** The receiver of events. All listeners share one thread, so it must be fast and not block. */
   interface Listener {
     /**
      * The next events of {@code group}, at least one. A replica on this node has applied them.
      *
-     * @param next from where to follow to get what comes behind them
+     * @param next from where to follow to get what comes after them
      */
     void accept(String group, List<Event> events, ChangePosition next);
 
@@ -64,16 +65,16 @@ public interface EventFeed {
     default void split(String parent, String child, ChangePosition place) {}
   }
 
-  /** A listener's hold on the feed. */
+  /** A listener's subscription to the feed. */
   interface Following extends AutoCloseable {
     /**
      * Completes once every group's position is known: whatever is committed later comes, or {@link
-     * Listener#lost} is called. It waits while a group has no replica that answers, and is
+     * Listener#lost} is called. It waits while a group has no replica that replies, and is
      * cancelled by {@link #close}.
      */
     CompletableFuture<Void> begun();
 
-    /** Ends it. A call of the listener that has begun may still be under way. */
+    /** Unsubscribes. A call of the listener that has begun may still be running. */
     @Override
     void close();
   }

@@ -148,7 +148,7 @@ final class EventPump implements EventFeed.Following {
     private boolean gap;
     private boolean busy;
 
-    /** Whether there may be more than the read under way finds. */
+    /** Whether there may be more events than the read in flight returns. */
     private boolean again;
 
     Reader(String group, Optional<ChangePosition> position) {

@@ -6,7 +6,7 @@ import java.time.Duration;
 
 /** The two histories of a group, each in a ring of its own. */
 enum History {
-  /** Changes of records. Many changes make one wake. */
+  /** Changes of records. The pause batches many changes into one wake-up. */
   RECORDS("watch", PeerMessageKind.CHANGES, ChangeFilter.ALL, 5),
   /** Events. Locks and job queues wait for them, so there is no pause. */
   EVENTS("events", PeerMessageKind.EVENTS, ChangeFilter.EVENTS, 0);
@@ -31,17 +31,17 @@ enum History {
     return thread;
   }
 
-  /** How other nodes are asked for it. */
+  /** The message kind that requests this history from other nodes. */
   PeerMessageKind message() {
     return message;
   }
 
-  /** Takes all of it. */
+  /** The filter that matches the whole history. */
   ChangeFilter all() {
     return all;
   }
 
-  /** Between two looks for what is new. */
+  /** The minimum time between two notification rounds. */
   Duration pause() {
     return pause;
   }

@@ -6,15 +6,15 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The newest changes of a group that has no replica here: fetched again and again from a node that
- * has one, once for all who watch it here.
+ * A local copy of the recent changes of a group that has no replica here, polled from a node that
+ * has one and shared by all local watchers.
  */
 final class Mirror {
   private static final int PAGE_BYTES = 256 << 10;
   private static final long SOON_MILLIS = 20;
   private static final long LATER_MILLIS = 500;
 
-  /** After so many answers without news another replica is asked, too: the first may be cut off. */
+  /** After this many empty replies another replica is polled too: the first may be partitioned. */
   private static final int QUIET_REPLIES = 25;
 
   private final String group;
@@ -25,14 +25,17 @@ final class Mirror {
   private volatile boolean closed;
   private volatile int quiet;
 
-  /** Behind what was fetched. The ring ends earlier while a transaction is fetched in part. */
+  /**
+   * The position after what was fetched. The ring ends earlier while a transaction is fetched in
+   * part.
+   */
   private volatile ChangePosition fetched = ChangePosition.FIRST;
 
   /**
-   * An empty one.
+   * An empty mirror.
    *
    * @param ring for what it fetches
-   * @param thread where it asks
+   * @param thread runs the polls
    */
   Mirror(String group, RemoteChanges others, ChangeRing ring, ScheduledExecutorService thread) {
     this.group = group;
@@ -41,7 +44,7 @@ final class Mirror {
     this.thread = thread;
   }
 
-  /** Its ring is of use once it knows where the group is. */
+  /** Whether the group's position is known, so that the ring is usable. */
   boolean begun() {
     return begun;
   }
@@ -50,7 +53,7 @@ final class Mirror {
     return ring;
   }
 
-  /** Asks for news, then again and again until it is closed. */
+  /** Polls for changes until closed. */
   void follow() {
     ChangeRequest question =
         begun
@@ -77,12 +80,11 @@ final class Mirror {
     }
   }
 
-  /** Whether it has the other node hold a question, instead of asking again soon. */
+  /** Whether to long-poll instead of polling at short intervals. */
   private boolean awaits() {
     return others.history() == History.EVENTS;
   }
 
-  /** Nobody needs it any more. */
   void close() {
     closed = true;
   }
@@ -91,7 +93,7 @@ final class Mirror {
     return reply instanceof ChangeReply.Page page && page.next().compareTo(fetched) > 0;
   }
 
-  /** After how many milliseconds to ask again. */
+  /** Applies a reply; returns the delay until the next poll, in milliseconds. */
   private long take(ChangeReply reply) {
     if (reply instanceof ChangeReply.TooOld) {
       begun = false;

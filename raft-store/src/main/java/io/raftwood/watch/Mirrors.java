@@ -9,7 +9,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
 
-/** The groups that are followed from afar. Thread-safe. */
+/** The {@link Mirror}s of groups that have no replica on this node. Thread-safe. */
 final class Mirrors {
   private final Map<String, Mirror> running = new ConcurrentHashMap<>();
   private final RemoteChanges others;
@@ -17,10 +17,10 @@ final class Mirrors {
   private final Function<IntSupplier, ChangeRing> newRing;
 
   /**
-   * None yet.
+   * Starts without mirrors.
    *
    * @param newRing makes the ring of a mirror, given how many there are at any time
-   * @param thread where they ask
+   * @param thread runs the polls
    */
   Mirrors(
       RemoteChanges others,
@@ -49,7 +49,7 @@ final class Mirrors {
     }
   }
 
-  /** The newest changes of {@code group}, if it is followed and has answered. */
+  /** The newest changes of {@code group}, if it is followed and has replied. */
   Optional<ChangeRing> find(String group) {
     return Optional.ofNullable(running.get(group)).filter(Mirror::begun).map(Mirror::ring);
   }

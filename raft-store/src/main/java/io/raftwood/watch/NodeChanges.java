@@ -35,8 +35,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The changes of all groups at one node: from the ring of its own replica if that reaches back so
- * far, else from those of other nodes.
+ * The {@link ChangeFeed} of a node: reads from the local replica's ring if that reaches back far
+ * enough, else from other nodes.
  */
 public final class NodeChanges implements ChangeFeed, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(NodeChanges.class);
@@ -45,7 +45,7 @@ public final class NodeChanges implements ChangeFeed, AutoCloseable {
   /** Half a second of a busy group. */
   private static final long FAR_REVISIONS = 10_000;
 
-  /** Pages on their way from other nodes; one can have a name of 2 MiB. */
+  /** Pages in flight from other nodes; one can have a name of 2 MiB. */
   private static final int FETCHES_MAX = 16;
 
   private final History history;
@@ -85,7 +85,7 @@ public final class NodeChanges implements ChangeFeed, AutoCloseable {
   }
 
   /**
-   * The same for events.
+   * Creates the feed of events.
    *
    * @param replicas with their rings of events
    * @param budget for the events of groups that have no replica here
@@ -116,7 +116,7 @@ public final class NodeChanges implements ChangeFeed, AutoCloseable {
     this.hosts = hosts;
     this.cluster = cluster;
     this.replicas = replicas;
-    // While the node stops, entries are still applied, and whoever applies them says so here.
+    // Discards tasks after shutdown: the apply thread still signals changes while the node stops.
     this.thread =
         new ScheduledThreadPoolExecutor(
             1, Daemons.named(history.thread()), new ThreadPoolExecutor.DiscardPolicy());
@@ -145,7 +145,7 @@ public final class NodeChanges implements ChangeFeed, AutoCloseable {
         .toList();
   }
 
-  /** Has watchers hear of new groups now, instead of at the next look. */
+  /** Notifies watchers of new groups now, instead of at the next periodic check. */
   public void mapChanged() {
     thread.execute(this::look);
   }
@@ -166,24 +166,25 @@ public final class NodeChanges implements ChangeFeed, AutoCloseable {
     return replicas.apply(group).filter(here -> hosts.keepsUp(group));
   }
 
-  /** That of the replica here, or else of a mirror. */
+  /** The ring of the local replica, or else of a mirror. */
   Optional<ChangeRing> ring(String group) {
     return replica(group).map(ChangeSource::changes).or(() -> mirrors.find(group));
   }
 
-  /** Sees to what does not come with a change: groups that come and go. */
+  /** The periodic check for added and removed groups, which no change signals. */
   private void look() {
     try {
       lookAtGroups();
     } catch (RuntimeException e) {
-      // Thrown further, it would end all later looks.
+      // An uncaught exception would cancel the periodic check.
       LOG.warn("changes of groups were not looked at", e);
     }
   }
 
   private void lookAtGroups() {
     if (history == History.RECORDS) {
-      // Old events would push new ones of other groups out of the room that they share.
+      // Events are not refilled: old ones would evict other groups' new ones from the shared
+      // budget.
       refill.look(rings(group -> replicas.apply(group).map(ChangeSource::changes)));
     }
     if (!waker.isWatched()) {
@@ -373,9 +374,9 @@ public final class NodeChanges implements ChangeFeed, AutoCloseable {
   }
 
   /**
-   * Changes that are not here.
+   * Fetches changes from other nodes.
    *
-   * @param hasRing whether this node has newer ones: then others must have these, or nobody has
+   * @param hasRing whether this node has newer changes; then only other nodes can have these
    */
   private CompletableFuture<ChangeRead> fetch(
       Subscription subscription, ChangeRequest.Read question, boolean hasRing) {
@@ -406,18 +407,18 @@ public final class NodeChanges implements ChangeFeed, AutoCloseable {
     return new ChangeRead.Page(changes, page.next(), !hasRing && page.end());
   }
 
-  /** How many changes were given to those who watch. */
+  /** The number of changes delivered to watchers. */
   public long read() {
     return read.sum() + fetched.sum();
   }
 
-  /** How many of them came from other nodes. */
+  /** The number of delivered changes that came from other nodes. */
   public long fetched() {
     return fetched.sum();
   }
 
   /**
-   * Which part of {@code ring} the slowest of those who watch has still to read, from 0 to 1.
+   * Which part of {@code ring} the slowest watcher has still to read, from 0 to 1.
    *
    * @param group whose ring it is
    */

@@ -8,25 +8,23 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * After a restart or a snapshot a replica's ring begins where the replica is. This fetches once
- * what other nodes still have from before: else nothing would be left when all nodes have been
- * restarted one after another.
+ * Backfills a replica's ring, which is empty after a restart or a snapshot, once from other nodes.
+ * Otherwise a rolling restart would lose all history.
  */
 final class Refill {
   private static final int PAGE_BYTES = 256 << 10;
 
-  /** After so many nobody is up who knows the question. */
+  /** After this many failures, assume that no running node supports the request. */
   private static final int ATTEMPTS = 60;
 
   private final RemoteChanges others;
   private final Map<String, Attempt> attempts = new ConcurrentHashMap<>();
 
-  /** Asks {@code others}. */
   Refill(RemoteChanges others) {
     this.others = others;
   }
 
-  /** One beginning of one ring. */
+  /** The backfill of one ring since its last restart. */
   private static final class Attempt {
     private final ChangeRing ring;
     private final int restarts;
@@ -54,7 +52,7 @@ final class Refill {
     }
   }
 
-  /** Sees to the rings of all replicas here, by the names of their groups; called now and then. */
+  /** Backfills the local replicas' rings, keyed by group name; called periodically. */
   void look(Map<String, ChangeRing> rings) {
     attempts.keySet().retainAll(rings.keySet());
     rings.forEach(this::look);

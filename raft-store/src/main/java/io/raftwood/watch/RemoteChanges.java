@@ -11,8 +11,8 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Asks the nodes that have a replica, one after another, until one knows. Thread-safe; does not
- * block. A node of a version that does not know the question counts as one that is down.
+ * The client for other nodes' changes: tries a group's hosts in turn. Thread-safe; does not block.
+ * A node whose version does not support the request counts as down.
  */
 final class RemoteChanges {
   private static final Duration PATIENCE = Duration.ofSeconds(3);
@@ -21,7 +21,6 @@ final class RemoteChanges {
   private final PeerTransport transport;
   private final Function<String, List<NodeAddress>> hosts;
 
-  /** Asks the nodes that {@code hosts} names for a group. */
   RemoteChanges(
       History history, PeerTransport transport, Function<String, List<NodeAddress>> hosts) {
     this.history = history;
@@ -29,26 +28,24 @@ final class RemoteChanges {
     this.hosts = hosts;
   }
 
-  /** What it asks for. */
   History history() {
     return history;
   }
 
-  /** Whether there is another node to ask. */
   boolean any(String group) {
     return !hosts.apply(group).isEmpty();
   }
 
   /**
-   * The first answer that {@code isEnough}. If there is none: of those who say that the changes are
-   * too old, who reaches back furthest; else any answer. Fails with {@link
-   * GroupUnavailableException} if no replica answers.
+   * The first reply that {@code isEnough}. Failing that, the {@code TooOld} reply that reaches back
+   * furthest, or else any reply. Fails with {@link GroupUnavailableException} if no replica
+   * replies.
    */
   CompletableFuture<ChangeReply> ask(ChangeRequest question, Predicate<ChangeReply> isEnough) {
     return new Round(question, isEnough).next(hosts.apply(question.group()));
   }
 
-  /** One question on its way. */
+  /** One request's pass over the hosts. */
   private final class Round {
     private final ChangeRequest question;
     private final Predicate<ChangeReply> isEnough;

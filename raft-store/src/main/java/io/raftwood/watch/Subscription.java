@@ -9,8 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What is known of one who watches: what he wants, whether he sleeps, and where there is certainly
- * nothing for him. Thread-safe: he reads on his thread, and is woken by another.
+ * The state of one watcher: its filter, whether it sleeps, and the ranges known to have no matching
+ * change. Thread-safe: the watcher reads on its own thread and is woken by another.
  */
 final class Subscription {
   private static final Logger LOG = LoggerFactory.getLogger(Subscription.class);
@@ -25,17 +25,17 @@ final class Subscription {
     this.wake = wake;
   }
 
-  /** A group's changes behind the place where he last came to the end. */
+  /** A group's changes since the watcher last reached the end. */
   private static final class Quiet {
-    /** That place; all that came behind it and is for him is noted. */
+    /** Where the watcher last reached the end; all later matching changes are noted. */
     private Optional<ChangePosition> from = Optional.empty();
 
     private Optional<ChangePosition> first = Optional.empty();
 
-    /** Behind the last change for him that was noted. */
+    /** The position after the last matching change that was noted. */
     private ChangePosition behindLast = ChangePosition.FIRST;
 
-    /** How far he has read, for figures. */
+    /** The watcher's read position, for metrics. */
     private Optional<ChangePosition> read = Optional.empty();
   }
 
@@ -43,11 +43,11 @@ final class Subscription {
     return filter;
   }
 
-  /** There is a change for him at {@code place}; whether to wake him. */
+  /** Notes a matching change at {@code place}; returns whether to wake the watcher. */
   synchronized boolean found(String group, ChangePosition place) {
     Quiet quiet = quiet(group);
     if (quiet.from.filter(from -> place.compareTo(from) < 0).isPresent()) {
-      return false; // He was faster and has it.
+      return false; // The watcher has already read it.
     }
     quiet.first = quiet.first.or(() -> Optional.of(place));
     quiet.behindLast = place.following();
@@ -55,8 +55,8 @@ final class Subscription {
   }
 
   /**
-   * There may be changes for him from {@code from} on, before {@code to}, that nobody has looked
-   * at; whether to wake him.
+   * Notes that the changes in [{@code from}, {@code to}) were not examined; returns whether to wake
+   * the watcher.
    */
   synchronized boolean missed(String group, ChangePosition from, ChangePosition to) {
     Quiet quiet = quiet(group);
@@ -66,14 +66,14 @@ final class Subscription {
     return wakes();
   }
 
-  /** Something else has changed; whether to wake him. */
+  /** Marks the watcher as awake; returns whether it was asleep. */
   synchronized boolean wakes() {
     boolean was = asleep;
     asleep = false;
     return was;
   }
 
-  /** Wakes him; called without locks. If he cannot be woken, others must be all the same. */
+  /** Wakes the watcher; called without locks. A failure must not affect other watchers. */
   void wake() {
     try {
       wake.run();
@@ -83,9 +83,9 @@ final class Subscription {
   }
 
   /**
-   * From where on to look for changes if he asks for those from {@code from} on.
+   * The position from which to scan for a read from {@code from}.
    *
-   * @param noted up to here everything for him is noted
+   * @param noted all matching changes up to here are noted
    */
   synchronized ChangePosition skip(
       String group, ChangePosition from, Optional<ChangePosition> noted) {
@@ -98,7 +98,7 @@ final class Subscription {
     return next.filter(place -> place.compareTo(from) > 0).orElse(from);
   }
 
-  /** He has read up to {@code end}, where the group ended; whether that is still so. */
+  /** Puts a watcher that has read up to {@code end} to sleep; false if a later change matches. */
   synchronized boolean sleeps(String group, ChangePosition end) {
     Quiet quiet = quiet(group);
     quiet.read = Optional.of(end);
@@ -111,12 +111,11 @@ final class Subscription {
     return true;
   }
 
-  /** He has read what another node has, and waits. */
+  /** Puts the watcher to sleep after it has read all that another node has. */
   synchronized void waits() {
     asleep = true;
   }
 
-  /** How far he has read. */
   synchronized Optional<ChangePosition> read(String group) {
     return Optional.ofNullable(groups.get(group)).flatMap(quiet -> quiet.read);
   }

@@ -13,15 +13,16 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * Who wants which names. A change is looked up once as a whole name, and once for each length of
- * prefix that anybody has: so it costs the same whether ten or ten thousand watch. Not thread-safe.
+ * An index of subscriptions by name and prefix. A change is looked up once by its whole name and
+ * once per subscribed prefix length, so the cost is the same for ten or ten thousand watchers. Not
+ * thread-safe.
  */
 final class WatchIndex {
   private final Set<Subscription> all = new HashSet<>();
   private final Map<Wanted, Set<Subscription>> exact = new HashMap<>();
   private final Map<Wanted, Set<Subscription>> prefixes = new HashMap<>();
 
-  /** How many want a prefix of this length, of any table and of a certain one. */
+  /** The number of subscriptions for each prefix length, with or without a table. */
   private final TreeMap<Integer, Integer> lengths = new TreeMap<>();
 
   /** Names in a table, or wherever they are. */
@@ -64,7 +65,7 @@ final class WatchIndex {
     return all;
   }
 
-  /** Calls {@code found} for all who want a change of {@code subject}. */
+  /** Calls {@code found} for each subscription that matches {@code subject}. */
   void find(ChangeTarget subject, Consumer<Subscription> found) {
     if (subject.name().isEmpty()) {
       tell(all, subject, found);

@@ -17,9 +17,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 /**
- * Wakes those who watch when there is something for them. It walks over new changes in rounds, on a
- * thread of its own: whoever applies entries only says that there are some, and not even that while
- * nobody watches. Between two rounds may be a pause, so that many changes make one wake.
+ * Wakes watchers that have matching changes. It scans new changes in rounds on its own thread; the
+ * apply thread only signals them, and only while there are watchers. A pause between rounds may
+ * batch many changes into one wake-up.
  */
 final class WatchNotifier {
   private final long pauseNanos;
@@ -64,22 +64,19 @@ final class WatchNotifier {
     }
   }
 
-  /** Whether anybody watches. */
   boolean isWatched() {
     return watched;
   }
 
-  /** Whether anybody watches changes of {@code kind}. */
   synchronized boolean wants(ChangeKind kind) {
     return interests.all().stream().anyMatch(one -> one.filter().kinds().contains(kind));
   }
 
-  /** Who watches now. */
   synchronized List<Subscription> all() {
     return List.copyOf(interests.all());
   }
 
-  /** Up to here all changes of the ring are noted with those who want them. */
+  /** The position up to which the ring's changes are noted in the subscriptions. */
   Optional<ChangePosition> noted(String group, ChangeRing ring) {
     return Optional.ofNullable(seen.get(group))
         .filter(known -> known.ring == ring)
@@ -91,7 +88,7 @@ final class WatchNotifier {
     seen.put(group, new Seen(ring, place));
   }
 
-  /** There are new changes; called by whoever adds them. */
+  /** Schedules a round; called by the thread that adds changes. */
   void changed() {
     if (watched && due.compareAndSet(false, true)) {
       long pause = Math.max(0, lastNanos + pauseNanos - System.nanoTime());
@@ -99,9 +96,8 @@ final class WatchNotifier {
     }
   }
 
-  /** Looks at all that is new. */
   void round() {
-    // First of all: what comes from now on asks for a round of its own.
+    // Cleared first, so that any later change schedules another round.
     due.set(false);
     lastNanos = System.nanoTime();
     List<Subscription> woken = new ArrayList<>();
@@ -119,7 +115,7 @@ final class WatchNotifier {
     ChangePosition from = known.orElse(ChangePosition.FIRST);
     Optional<ChangeScan> walk = known.flatMap(ring::walk);
     if (walk.isEmpty()) {
-      // A replica that has begun, or has got a snapshot, or was too fast for this thread.
+      // The replica has started, installed a snapshot, or outrun this thread.
       ChangePosition begin = ring.begin();
       begin(group, ring, begin);
       interests.all().stream().filter(one -> one.missed(group, from, begin)).forEach(woken::add);
@@ -142,7 +138,7 @@ final class WatchNotifier {
     seen.put(group, new Seen(ring, changes.end()));
   }
 
-  /** Something else has changed that all should know. */
+  /** Wakes all sleeping watchers, whatever their filters. */
   void wakeAll() {
     all().stream().filter(Subscription::wakes).forEach(Subscription::wake);
   }

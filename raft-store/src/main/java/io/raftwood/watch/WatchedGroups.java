@@ -14,14 +14,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What a cluster map says to those who watch. */
+/** The watchers' view of a cluster map. */
 public record WatchedGroups(ClusterMap map) {
   /**
    * The history of a group that was split off continues that of {@code parent} at {@code place}.
    */
   public record Origin(String parent, ChangePosition place, int slotEpoch) {}
 
-  /** Those that can have changes that {@code filter} takes. */
+  /** The groups that can have changes that match {@code filter}. */
   public List<String> of(ChangeFilter filter) {
     return map.begunGroups().stream()
         .filter(group -> !group.name().equals(ClusterMap.META_GROUP))

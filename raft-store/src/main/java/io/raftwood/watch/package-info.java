@@ -1,8 +1,8 @@
 /**
- * Who wants to see changes, on any node.
+ * The watch service: delivers changes to watchers on any node.
  *
- * <p>Belongs here: the port {@link io.raftwood.watch.ChangeFeed}, who is woken by which change,
- * changes that come from other nodes. Does not belong here: what a change is and where a replica
- * keeps them (see {@code change}), HTTP.
+ * <p>Belongs here: the port {@link io.raftwood.watch.ChangeFeed}, matching changes to watchers,
+ * fetching changes from other nodes. Does not belong here: what a change is and where a replica
+ * keeps it (see {@code change}), HTTP.
  */
 package io.raftwood.watch;
