@@ -7,51 +7,51 @@ import io.raftwood.raft.machine.ApplyContext;
 import io.raftwood.storage.StorageView;
 
 /**
- * What one family keeps in a group's tablet, as items: each is one thing (a record, an entry, a
- * tree node) with all that is known of it. Stateless and thread-safe; {@link #put} is deterministic
- * and runs on the apply thread.
+ * The export and import of one family's data as backup items; an item is a record, an entry or a
+ * tree node with all its metadata. Stateless and thread-safe; {@link #put} is deterministic and
+ * runs on the apply thread.
  */
 public interface Archive {
   /** The family whose content this is, as in log entries; never reused. */
   int family();
 
   /**
-   * The items behind {@code after}.
+   * The page of items after {@code after}.
    *
-   * @param view of one moment
-   * @param after where the last page ended, empty = from the beginning; a place is of use in any
-   *     view of any group
-   * @param bytesMax the page ends behind the item that reaches this; one item is always there
-   * @throws io.raftwood.bytes.MalformedBytesException when {@code after} is no place
+   * @param view a consistent snapshot
+   * @param after the previous page's cursor, empty = from the beginning; valid in any view of any
+   *     group
+   * @param bytesMax the page ends after the item that reaches this, so one item always fits
+   * @throws io.raftwood.bytes.MalformedBytesException when {@code after} is not a cursor
    */
   ArchivePage page(StorageView view, Bytes after, int bytesMax);
 
   /**
-   * As {@link #page}, but in the order in which the items are stored, which reads each block of the
-   * tablet once. A cursor is then valid only in the view that it came from.
+   * Like {@link #page}, but in the order in which the items are stored, which reads each block of
+   * the tablet once. A cursor is then valid only in the view that it came from.
    */
   default ArchivePage pageAsStored(StorageView view, Bytes after, int bytesMax) {
     return page(view, after, bytesMax);
   }
 
   /**
-   * About how many items there are, for whoever wants to know how long they will take. Reads a row
-   * for each table or tree, not the items.
+   * About how many items there are, for progress estimates. Reads a row for each table or tree, not
+   * the items.
    */
   long count(StorageView view);
 
   /**
    * The slot that places an item by {@code rule}, 0..1023.
    *
-   * @throws io.raftwood.bytes.MalformedBytesException when it is no item, or breaks a limit: what
-   *     this accepts, {@link #put} can carry out
+   * @throws io.raftwood.bytes.MalformedBytesException when it is not an item, or breaks a limit:
+   *     what this accepts, {@link #put} can apply
    */
   int slotOf(Bytes item, SlotRule rule);
 
   /**
    * The lowest {@link FeatureLevel} of groups that may be given an item.
    *
-   * @throws io.raftwood.bytes.MalformedBytesException when it is no item
+   * @throws io.raftwood.bytes.MalformedBytesException when it is not an item
    */
   default int level(Bytes item) {
     return FeatureLevel.FIRST;
@@ -61,21 +61,21 @@ public interface Archive {
   boolean allows(RestoreRule rule);
 
   /**
-   * Puts an item; once or several times comes to the same.
+   * Puts an item; idempotent.
    *
-   * @throws io.raftwood.bytes.MalformedBytesException when it is no item
+   * @throws io.raftwood.bytes.MalformedBytesException when it is not an item
    */
   Landing put(ApplyContext context, RestoreRule rule, Bytes item);
 
-  /** What became of an item. */
+  /** The outcome of putting an item. */
   enum Landing {
-    /** It is there now. */
+    /** The item was written. */
     WRITTEN,
-    /** What was there is newer, or the same, and stays. */
+    /** The stored data is at least as new, and is kept. */
     KEPT,
-    /** Its time was over; nothing changed. */
+    /** The item had expired; nothing changed. */
     EXPIRED,
-    /** Its name is of another kind, or its list lacks the elements before it; nothing changed. */
+    /** The name has another kind, or the list lacks the preceding elements; nothing changed. */
     REFUSED
   }
 }

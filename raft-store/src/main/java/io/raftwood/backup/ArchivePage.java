@@ -9,10 +9,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Some items, in the archive's order.
+ * A page of backup items, in the archive's order.
  *
  * @param items may be none at the end
- * @param next where to go on; empty = nothing follows
+ * @param next where to resume; empty = nothing follows
  */
 public record ArchivePage(List<Bytes> items, Optional<Bytes> next) {
   /** Most items of a page. */
@@ -24,7 +24,7 @@ public record ArchivePage(List<Bytes> items, Optional<Bytes> next) {
     items = List.copyOf(items);
   }
 
-  /** As a node sends it: format, flag more, place if there is more, items. */
+  /** The wire form: format, a flag for more, the cursor if there is more, the items. */
   public Bytes encode() {
     ByteWriter writer = new ByteWriter(64).u8(FORMAT).u8(next.isPresent() ? 1 : 0);
     next.ifPresent(writer::sized);
@@ -34,7 +34,7 @@ public record ArchivePage(List<Bytes> items, Optional<Bytes> next) {
   /**
    * Reads a page.
    *
-   * @throws MalformedBytesException when it is none; nothing else
+   * @throws MalformedBytesException when the bytes are invalid; nothing else is thrown
    */
   public static ArchivePage decode(Bytes bytes) {
     ByteReader reader = new ByteReader(bytes);

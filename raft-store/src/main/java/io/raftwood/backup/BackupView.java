@@ -7,7 +7,7 @@ import io.raftwood.raft.apply.Position;
 import java.util.Optional;
 
 /**
- * A view that a node keeps open.
+ * A snapshot of a group that a node keeps open for a backup.
  *
  * @param id by which it is asked for, 32 hexadecimal digits
  * @param group whose state it shows

@@ -24,15 +24,15 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * The views of groups that backups read on this node. Few backups at a time, since a view keeps the
- * tablet from forgetting what is overwritten. The views of a backup are closed when it neither
- * reads nor renews them. Thread-safe.
+ * The open backup views of this node. Concurrent backups are limited, since a view keeps compaction
+ * from dropping overwritten rows. A backup's views are closed when it neither reads nor renews
+ * them. Thread-safe.
  */
 public final class BackupViews implements AutoCloseable {
   /** Most backups at a time, each with one view of a group at most. */
   public static final int BACKUPS_MAX = 8;
 
-  /** How long the views of a backup wait for their reader. */
+  /** The idle timeout of a backup's views. */
   public static final Duration IDLE_MAX = Duration.ofMinutes(1);
 
   private final Source source;
@@ -42,7 +42,7 @@ public final class BackupViews implements AutoCloseable {
   private final Map<String, Open> open = new ConcurrentHashMap<>();
   private final AtomicLong bytesRead = new AtomicLong();
 
-  /** When each backup was last heard of. Guarded by {@code this}, as are additions to the views. */
+  /** Each backup's last activity. Guarded by {@code this}, as are additions to the views. */
   private final Map<String, Long> lastUseNanos = new HashMap<>();
 
   /**
@@ -123,7 +123,7 @@ public final class BackupViews implements AutoCloseable {
       return CompletableFuture.failedFuture(
           new OverloadedException(BACKUPS_MAX + " backups are in progress"));
     }
-    // Asked first, so that the map is not newer than the view.
+    // Read first, so that the map is not newer than the view.
     SlotRange mapped = source.slotsOf(group);
     return source
         .hold(group, deadline, executor)
@@ -166,7 +166,7 @@ public final class BackupViews implements AutoCloseable {
     return metered(read(id, view -> archive(family).page(view, after, bytesMax)));
   }
 
-  /** The same by {@link Archive#pageAsStored}. */
+  /** Like {@link #page}, but uses {@link Archive#pageAsStored}. */
   public ArchivePage pageAsStored(String id, int family, Bytes after, int bytesMax) {
     return metered(read(id, view -> archive(family).pageAsStored(view, after, bytesMax)));
   }
@@ -191,7 +191,7 @@ public final class BackupViews implements AutoCloseable {
       used(view);
       return result;
     } catch (IllegalStateException e) {
-      // The replica has taken the moment back: it was replaced, or stops.
+      // The replica has closed the snapshot: it was replaced or is stopping.
       end(id);
       throw new NoSuchViewException(id);
     }
@@ -221,7 +221,7 @@ public final class BackupViews implements AutoCloseable {
         });
   }
 
-  /** Ends backups that were silent for too long; called now and then. */
+  /** Ends idle backups; called periodically. */
   public void tick() {
     idleFor(IDLE_MAX).forEach(this::end);
   }
@@ -233,7 +233,6 @@ public final class BackupViews implements AutoCloseable {
         .toList();
   }
 
-  /** Number of open views. */
   public int open() {
     return open.size();
   }
@@ -243,7 +242,6 @@ public final class BackupViews implements AutoCloseable {
     return bytesRead.get();
   }
 
-  /** Closes all. */
   @Override
   public void close() {
     idleFor(Duration.ZERO).forEach(this::end);

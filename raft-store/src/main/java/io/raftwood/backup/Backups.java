@@ -1,7 +1,7 @@
 package io.raftwood.backup;
 
 /**
- * What backups are made of and with.
+ * A node's backup and restore services.
  *
  * @param views of this node's replicas
  * @param holds of their writes

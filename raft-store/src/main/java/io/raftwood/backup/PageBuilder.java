@@ -5,24 +5,24 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Collects one page while rows pass by. Used by one thread. */
+/** The builder of one {@link ArchivePage}. For one thread. */
 public final class PageBuilder {
   private final int bytesMax;
   private final List<Bytes> items = new ArrayList<>();
   private long bytes;
   private Bytes header = Bytes.EMPTY;
 
-  /** A page that ends behind the item that reaches {@code bytesMax}. */
+  /** A page that ends after the item that reaches {@code bytesMax}. */
   public PageBuilder(int bytesMax) {
     this.bytesMax = bytesMax;
   }
 
-  /** The items that are added from now on get {@code next} before them. */
+  /** Prefixes the items added from now on with {@code next}. */
   public void useHeader(Bytes next) {
     header = next;
   }
 
-  /** Adds an item; there must be room. */
+  /** Adds an item; the page must not be full. */
   public void add(Bytes item) {
     items.add(header.isEmpty() ? item : header.concat(item));
     bytes += header.length() + item.length();
@@ -33,7 +33,7 @@ public final class PageBuilder {
     return !items.isEmpty() && bytes >= bytesMax || items.size() == ArchivePage.ITEMS_MAX;
   }
 
-  /** The page; {@code next}: where to go on. */
+  /** The page; {@code next}: where to resume. */
   public ArchivePage page(Optional<Bytes> next) {
     return new ArchivePage(items, next);
   }

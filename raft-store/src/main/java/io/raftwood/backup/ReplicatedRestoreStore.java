@@ -14,9 +14,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** The restore port over replicated groups: splits by slot, encodes, sends to groups. */
+/** The {@link RestoreStore} that partitions items by slot and sends them to their groups. */
 public final class ReplicatedRestoreStore implements RestoreStore {
-  /** A command ends behind the item that reaches this: log entries stay short. */
+  /** A command ends behind the item that reaches this: log entries stay small. */
   private static final int COMMAND_BYTES = 128 * 1024;
 
   private static final int COMMAND_ITEMS = 1000;
@@ -31,7 +31,7 @@ public final class ReplicatedRestoreStore implements RestoreStore {
     this.archives = List.copyOf(archives);
   }
 
-  /** The way to groups. Thread-safe; nothing blocks. */
+  /** The connection to the groups. Thread-safe; nothing blocks. */
   public interface Client {
     /** The names of all groups with slots; empty while the cluster map is not known. */
     List<String> groups();
@@ -46,7 +46,7 @@ public final class ReplicatedRestoreStore implements RestoreStore {
      */
     String groupOf(RoutingKey key);
 
-    /** Carries out {@code command} in {@code group}. */
+    /** Executes {@code command} in {@code group}. */
     CompletableFuture<Bytes> write(String group, Command command, RequestOptions options);
   }
 
@@ -103,7 +103,7 @@ public final class ReplicatedRestoreStore implements RestoreStore {
             .collect(
                 Collectors.groupingBy(item -> client.groupOf(rule -> archive.slotOf(item, rule))));
     if (client.slotEpoch() != planned.plannedAt().orElseThrow()) {
-      // By two maps, the items of one list could be in two parts, and lose their order.
+      // Divided by two different maps, one list's items could land in two parts and be reordered.
       return divide(chunk, items, options);
     }
     return sum(
@@ -194,7 +194,7 @@ public final class ReplicatedRestoreStore implements RestoreStore {
     return sum;
   }
 
-  /** What the commands of one call have in common. */
+  /** The fields shared by the commands of one call. */
   private record Chunk(Bytes id, RestoreRule rule, int family) {
     Command of(List<Bytes> items) {
       return command(new RestoreCommand.Put(id, rule, family, items));

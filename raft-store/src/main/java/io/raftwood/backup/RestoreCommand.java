@@ -7,8 +7,8 @@ import io.raftwood.bytes.MalformedBytesException;
 import java.util.List;
 
 /**
- * What puts items into a group. Family {@value #FAMILY}, format 1, byte by byte in {@code
- * docs/internals/formats}; tags are never reused: 1 begin, 2 end, 3 put. Safe to repeat.
+ * A command that restores items into a group. Family {@value #FAMILY}, format 1, specified in
+ * {@code docs/internals/formats}; tags are never reused: 1 begin, 2 end, 3 put. Safe to repeat.
  */
 public sealed interface RestoreCommand {
   /** The family of restores in log entries. */
@@ -25,7 +25,6 @@ public sealed interface RestoreCommand {
 
   <R> R dispatch(Handler<R> handler);
 
-  /** The payload. */
   Bytes encode();
 
   /**
@@ -47,7 +46,7 @@ public sealed interface RestoreCommand {
     }
   }
 
-  /** Takes the mark away. */
+  /** Removes the restore mark. */
   record End(Bytes id) implements RestoreCommand {
     private static final int TAG = 2;
 
@@ -66,7 +65,7 @@ public sealed interface RestoreCommand {
    * Puts items.
    *
    * @param id of the restore; all zeros with another rule
-   * @param rule how they meet what is there
+   * @param rule how conflicts with stored data are resolved
    * @param family whose items they are
    * @param items 1..{@value #ITEMS_MAX}
    */

@@ -17,7 +17,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Puts the items of backups and imports into a group. Stateless: all state is in the tablet.
+ * The state machine that restores and imports items into a group. Stateless: all state is in the
+ * tablet.
  *
  * <p>A restore begins only in a group that holds no row but the kernel's, which then carries the
  * restore's id as a mark until the restore ends; it may be begun again and go on as often as need
@@ -27,7 +28,7 @@ public final class RestoreMachine implements Machine {
   private static final int FORMAT = 1;
   private static final Bytes MARK = Bytes.of(Keyspace.RESTORE.tag(), 0);
 
-  /** Without scripts, subscriptions and receipts, which clients leave without storing anything. */
+  /** Excludes scripts, subscriptions and receipts, which clients create without storing data. */
   private static final List<KeyRange> CONTENT =
       List.of(
           new KeyRange(
@@ -37,7 +38,6 @@ public final class RestoreMachine implements Machine {
 
   private final List<Archive> archives;
 
-  /** For groups with these families. */
   public RestoreMachine(List<Archive> archives) {
     this.archives = List.copyOf(archives);
   }
@@ -83,7 +83,6 @@ public final class RestoreMachine implements Machine {
     return command.items().stream().mapToInt(archive::level).max().orElse(FeatureLevel.FIRST);
   }
 
-  /** There is nothing to ask. */
   @Override
   public Bytes query(QueryContext context, Bytes query) {
     throw new MalformedBytesException("restores answer no queries");
@@ -152,7 +151,7 @@ public final class RestoreMachine implements Machine {
     return mark(view).isPresent();
   }
 
-  /** The id of that restore. */
+  /** The id of the restore in progress, if any. */
   static Optional<Bytes> mark(StorageView view) {
     return view.get(MARK).map(RestoreMachine::id);
   }

@@ -6,12 +6,12 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.MalformedBytesException;
 
 /**
- * What became of a {@link RestoreCommand}.
+ * The result of a {@link RestoreCommand}.
  *
  * @param status how it ended
- * @param written items that are there now
- * @param kept items that met something as new or newer
- * @param expired items whose time was over
+ * @param written items that were written
+ * @param kept items skipped because the stored data is at least as new
+ * @param expired items that had expired
  * @param refused items whose table is of another kind
  */
 public record RestoreResult(Status status, long written, long kept, long expired, long refused) {
@@ -19,20 +19,19 @@ public record RestoreResult(Status status, long written, long kept, long expired
 
   /** How a command ended. */
   public enum Status {
-    /** Done. */
     DONE,
-    /** The group holds something, or another restore is under way in it; nothing changed. */
+    /** The group holds something, or another restore is in progress in it; nothing changed. */
     NOT_EMPTY,
-    /** No such restore is under way in the group; nothing changed. */
+    /** No such restore is in progress in the group; nothing changed. */
     NOT_UNDER_WAY
   }
 
-  /** Nothing to count. */
+  /** A result with all counts zero. */
   public static RestoreResult of(Status status) {
     return new RestoreResult(status, 0, 0, 0, 0);
   }
 
-  /** Both together; the first that is not done decides. */
+  /** The sum of both; the first status other than {@code DONE} wins. */
   public RestoreResult plus(RestoreResult other) {
     return new RestoreResult(
         status == Status.DONE ? other.status : status,
@@ -42,7 +41,6 @@ public record RestoreResult(Status status, long written, long kept, long expired
         refused + other.refused);
   }
 
-  /** As it travels. */
   public Bytes encode() {
     return new ByteWriter(24)
         .u8(FORMAT)
@@ -57,7 +55,7 @@ public record RestoreResult(Status status, long written, long kept, long expired
   /**
    * Reads a result.
    *
-   * @throws MalformedBytesException when it is none; nothing else
+   * @throws MalformedBytesException when the bytes are invalid; nothing else is thrown
    */
   public static RestoreResult decode(Bytes bytes) {
     ByteReader reader = new ByteReader(bytes);

@@ -2,9 +2,12 @@ package io.raftwood.backup;
 
 import io.raftwood.bytes.MalformedBytesException;
 
-/** How items meet what is there. Numbers are part of the format and never reused. */
+/**
+ * The rule for conflicts between items and stored data. Numbers are part of the format and never
+ * reused.
+ */
 public enum RestoreRule {
-  /** As in the backup, mod-revisions too; only while a restore is under way in the group. */
+  /** As in the backup, mod-revisions too; only while a restore is in progress in the group. */
   RESTORE(0),
   /** With the item's version, unless a record of that version or a higher one is there. */
   IMPORT(1),

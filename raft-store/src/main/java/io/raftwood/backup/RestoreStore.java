@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The port through which items come into groups, wherever they are led. Thread-safe; no method
- * blocks. Futures fail with a {@link io.raftwood.raft.failure.ReplicationException}; every call is
- * safe to repeat, so an unknown outcome is mended by the same call.
+ * The client interface for restores and imports, on any node. Thread-safe; no method blocks.
+ * Futures fail with a {@link io.raftwood.raft.failure.ReplicationException}; every call is safe to
+ * repeat, so an unknown outcome is resolved by a retry.
  */
 public interface RestoreStore {
   /**

@@ -10,11 +10,11 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Holds back the writes of this node's data groups while a backup opens its views. A hold ends by
+ * Pauses the writes of this node's data groups while a backup opens its views. A hold ends by
  * itself, so a client that dies leaves none behind. Thread-safe; never blocks.
  */
 public final class WriteHolds {
-  /** Well below the time after which a write that waits fails by default. */
+  /** Well below the default timeout of a write. */
   public static final Duration LONGEST = Duration.ofMillis(3200);
 
   private final Replicas replicas;
@@ -38,7 +38,7 @@ public final class WriteHolds {
   @FunctionalInterface
   public interface Replicas {
     /**
-     * Has them propose nothing until {@code end} completes.
+     * Suspends their proposals until {@code end} completes.
      *
      * @return by group, its revision once the entries in flight are applied, or else at the end
      */
