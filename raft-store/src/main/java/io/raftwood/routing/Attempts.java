@@ -25,8 +25,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * One request on its way: asks the local replica if it leads, else the node that is said to lead,
- * and tries again, a little later each time, while that is safe and of use.
+ * The retry loop of one request: tries the local replica if it leads, else the presumed leader, and
+ * retries with backoff while that is safe and useful.
  */
 abstract class Attempts {
   private static final long FIRST_PAUSE_MILLIS = 5;
@@ -48,31 +48,34 @@ abstract class Attempts {
     this.options = options;
   }
 
-  /** Whether {@code replica} may answer; if not, it would say who leads. */
+  /** Whether {@code replica} may serve the request; if not, it is forwarded. */
   abstract boolean mayReply(RaftGroup replica);
 
-  /** Asks this node's replica; fails with {@link NotLeaderException} if it cannot answer. */
+  /**
+   * Sends the request to the local replica; fails with {@link NotLeaderException} if it cannot
+   * serve it.
+   */
   abstract CompletableFuture<Replicated<Bytes>> askHere(RaftGroup replica);
 
   /** What to send to another node. */
   abstract ForwardRequest forwardRequest(String group);
 
-  /** Makes the answer of another node an answer of ours. */
+  /** Converts another node's reply into the local result. */
   abstract Replicated<Bytes> reply(ForwardReply.Result reply);
 
-  /** What a message that may have arrived, but was not answered, means. */
+  /** The failure for a request that may have been delivered but got no reply. */
   abstract ReplicationException unanswered(String why);
 
-  /** Whether to go on after {@code failure}; each failure of an attempt is shown here once. */
+  /** Whether to retry after {@code failure}; called once for each failed attempt. */
   abstract boolean retries(ReplicationException failure);
 
-  /** What is to be said when the last attempt ended with {@code failure}. */
+  /** The failure to report when the last attempt ended with {@code failure}. */
   abstract ReplicationException verdict(ReplicationException failure);
 
-  /** The last resort when no leader has answered so far; absent while there is hope or none. */
+  /** The fallback when no leader has replied; absent if there is none, or not yet. */
   abstract Optional<CompletableFuture<Replicated<Bytes>>> fallback(String group);
 
-  /** Until when the present attempt may take. */
+  /** The deadline of the current attempt. */
   Deadline deadline() {
     return options.deadline();
   }
@@ -92,7 +95,7 @@ abstract class Attempts {
     return result;
   }
 
-  /** Nothing may be thrown: on the executor nobody would learn of it. */
+  /** Must not throw: the executor would swallow the exception. */
   private void attempt() {
     try {
       ask();
@@ -103,7 +106,7 @@ abstract class Attempts {
     }
   }
 
-  /** The slot epoch of the group that the present attempt asks. */
+  /** The slot epoch of the group that the current attempt asks. */
   final int slotEpoch() {
     return routedBy;
   }
@@ -163,7 +166,7 @@ abstract class Attempts {
   /**
    * Goes on with {@code next} on the executor, unless {@code asked} is done or completes there.
    * Queued once more, the results of all queries that shared a read index would be in memory
-   * together, before anybody has counted them.
+   * together, before any budget has counted them.
    */
   private void onceDone(CompletableFuture<?> asked, Runnable next) {
     if (asked.isDone()) {
@@ -188,7 +191,7 @@ abstract class Attempts {
     }
   }
 
-  /** Takes what the local replica said; {@code asked} is complete. */
+  /** Handles the local replica's result; {@code asked} is complete. */
   private void finish(String group, CompletableFuture<Replicated<Bytes>> asked) {
     try {
       complete(result, asked.join());
@@ -216,9 +219,11 @@ abstract class Attempts {
     }
   }
 
-  /** Asks the node {@code known} to the replica here, or else to others, to lead. */
+  /**
+   * Forwards to the leader {@code known} to the local replica, or else to one reported by others.
+   */
   private void forward(String group, Optional<String> known) {
-    // What a node answered is newer than what reports have told the locator.
+    // A hint from a reply is newer than the locator's reports.
     Optional<String> leader = known.or(() -> hint).or(() -> router.locator().leaderOf(group));
     hint = Optional.empty();
     Optional<NodeAddress> address =
@@ -238,7 +243,7 @@ abstract class Attempts {
   }
 
   /**
-   * Fails {@code sent} once another node than {@code asked} leads; looks first in {@code millis}.
+   * Fails {@code sent} once {@code asked} is no longer the leader; first checks in {@code millis}.
    */
   private void failOnNewLeader(CompletableFuture<?> sent, String group, String asked, long millis) {
     Runnable check =

@@ -6,14 +6,13 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 
 /**
- * Runs tasks on the threads that bring them, but only some at a time: who brings one more leaves it
- * to those who are at work. Thread-safe; never blocks.
+ * An executor that runs tasks on the submitting threads, with bounded concurrency: at the limit, a
+ * task is queued for the threads that are running. Thread-safe; never blocks.
  */
 final class BoundedDirectExecutor implements Executor {
   private final Semaphore places;
   private final Queue<Runnable> waiting = new ConcurrentLinkedQueue<>();
 
-  /** Runs up to {@code most} tasks at a time. */
   BoundedDirectExecutor(int most) {
     places = new Semaphore(most);
   }
@@ -21,7 +20,7 @@ final class BoundedDirectExecutor implements Executor {
   @Override
   public void execute(Runnable task) {
     waiting.add(task);
-    // Looked at again after each task: somebody may just have found no place.
+    // Rechecked after each task: another thread may just have failed to get a permit.
     while (!waiting.isEmpty() && places.tryAcquire()) {
       try {
         Runnable next = waiting.poll();

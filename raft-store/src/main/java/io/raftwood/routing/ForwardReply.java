@@ -15,9 +15,7 @@ import io.raftwood.raft.failure.ReplicationException;
 import io.raftwood.raft.failure.SlotsMovedException;
 import java.util.Optional;
 
-/**
- * The answer to a {@link ForwardRequest}: a result, or the failure with its retry advice intact.
- */
+/** The reply to a {@link ForwardRequest}: a result, or the failure with its retry advice intact. */
 final class ForwardReply {
   private static final int FORMAT = 1;
   private static final int OK = 0;
@@ -27,12 +25,12 @@ final class ForwardReply {
   private static final int UNKNOWN = 4;
   private static final int DISK_FULL = 5;
 
-  /** Only who sends what needs a later feature level gets this answer. */
+  /** Sent only in reply to a request that needs a higher feature level. */
   private static final int LEVEL_TOO_LOW = 6;
 
   private static final int MOVED = 7;
 
-  /** What stands before a result. Exact, so that a long one is not copied twice. */
+  /** The header size of a result. Exact, so that a large result is not copied twice. */
   private static final int HEAD_BYTES = 3 + Long.BYTES;
 
   private ForwardReply() {}
@@ -80,10 +78,10 @@ final class ForwardReply {
   }
 
   /**
-   * Reads an answer.
+   * Reads a reply.
    *
    * @throws ReplicationException the failure that the other node met
-   * @throws MalformedBytesException when it is not an answer
+   * @throws MalformedBytesException when it is not a reply
    */
   static Result decode(String group, Bytes bytes) {
     ByteReader reader = new ByteReader(bytes);

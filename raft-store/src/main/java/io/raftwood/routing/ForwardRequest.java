@@ -10,7 +10,7 @@ import io.raftwood.raft.ReadConsistency;
 import java.util.Optional;
 
 /**
- * A command or query on its way to a replica of its group, byte by byte in {@code
+ * A command or query forwarded to a replica of its group, specified in {@code
  * docs/internals/formats}.
  */
 sealed interface ForwardRequest {
@@ -30,7 +30,7 @@ sealed interface ForwardRequest {
 
   Bytes encode();
 
-  /** Proposes a command. */
+  /** A forwarded command. */
   record Write(String group, long timeLeftMillis, Command command) implements ForwardRequest {
     @Override
     public int slotEpoch() {
@@ -49,7 +49,7 @@ sealed interface ForwardRequest {
     }
   }
 
-  /** Answers a query. */
+  /** A forwarded query. */
   record Read(String group, long timeLeftMillis, ReadConsistency consistency, Query query)
       implements ForwardRequest {
     @Override
@@ -67,7 +67,7 @@ sealed interface ForwardRequest {
     }
   }
 
-  /** Exactly as long as the message becomes: a large one is not to be copied for its length. */
+  /** Allocates the exact message size, so that a large message is not copied to trim it. */
   private static ByteWriter head(int operation, ForwardRequest request, int bytesBehind) {
     int timeLeft = (int) Math.min(Integer.MAX_VALUE, Math.max(0, request.timeLeftMillis()));
     Bytes name = Bytes.utf8(request.group());

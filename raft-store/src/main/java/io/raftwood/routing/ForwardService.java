@@ -23,13 +23,11 @@ import java.util.function.Supplier;
 /**
  * Serves requests that other nodes forward to a replica here. Never forwards further.
  *
- * <p>A query is answered on the threads that serve all messages of other nodes. So queries that
- * take long run on an executor of their own, and are refused when that is full.
+ * <p>A query is evaluated on the threads that serve all messages of other nodes. So slow queries
+ * run on an executor of their own, and are refused when that is full.
  */
 public final class ForwardService implements PeerService {
-  /**
-   * Each may have one of the longest values in memory three times: a small heap has room for two.
-   */
+  /** Each read may hold three copies of the largest value; a small heap fits two reads. */
   private static final int READ_AT_ONCE = Runtime.getRuntime().maxMemory() < 768L << 20 ? 2 : 4;
 
   private static final Bytes OVER_BUDGET =
@@ -86,7 +84,7 @@ public final class ForwardService implements PeerService {
             .thenApply(reply -> unlessOverdrawn(reply, unsent));
   }
 
-  /** Short scripts can have long results, and the other node may have stopped reading. */
+  /** Small scripts can have large results, and the other node may have stopped reading. */
   private static Bytes unlessOverdrawn(Bytes reply, LargeResponseBudget unsent) {
     return LargeResponseBudget.count(reply.length()) && unsent.isOverdrawn()
         ? RESULT_DROPPED
@@ -103,7 +101,7 @@ public final class ForwardService implements PeerService {
         .handle(ForwardService::reply);
   }
 
-  /** A query that is being answered. */
+  /** A forwarded query in progress. */
   private final class Reading {
     private final RaftGroup replica;
     private final ForwardRequest.Read read;
@@ -115,7 +113,7 @@ public final class ForwardService implements PeerService {
       this.deadline = deadline;
     }
 
-    /** Only who has read knows how long the answer is: if there is no room, it is read again. */
+    /** The reply's size is known only after the read; over budget, the read is repeated later. */
     CompletableFuture<Bytes> response(LargeResponseBudget unsent) {
       boolean takesLong = isLong.test(read.query());
       Executor afterwards = takesLong ? longQueries : peerThreads;
@@ -130,7 +128,7 @@ public final class ForwardService implements PeerService {
                               : replyLater(unsent, reply.length())));
     }
 
-    /** Half of the time is left for the answer, or the refusal, to arrive. */
+    /** Waits for budget for half the timeout; the rest is for the reply or refusal to arrive. */
     private CompletableFuture<Bytes> replyLater(LargeResponseBudget unsent, int bytes) {
       return unsent
           .await(bytes, Duration.ofMillis(deadline.remainingMillis() / 2))
@@ -142,7 +140,7 @@ public final class ForwardService implements PeerService {
                       : CompletableFuture.completedFuture(OVER_BUDGET));
     }
 
-    /** The future never fails: a failure is an answer as well. */
+    /** The future never fails: a failure is encoded as a reply. */
     private static CompletableFuture<Bytes> on(
         Executor executor, Supplier<CompletableFuture<Bytes>> task) {
       try {

@@ -29,18 +29,18 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /**
- * Sends requests to the nodes that lead. A message costs more than the request in it, so what is
- * asked of a group while two messages to it are under way waits for one of them and then leaves
- * together. A lone request leaves at once.
+ * Forwards requests to leaders, in batches. A message costs more than the request in it, so while
+ * two messages to a group are in flight, further requests queue and are then sent together. A lone
+ * request is sent at once.
  *
- * <p>Alone leave: a command with a client's idempotency key, which may be sent again; what takes
- * long; what is large. Thread-safe; never blocks.
+ * <p>Never batched: commands with a client's idempotency key, which may be retried; slow queries;
+ * large commands. Thread-safe; never blocks.
  */
 final class Forwarder {
-  /** Per lane, as the proposal queue has entries in flight. */
+  /** Per lane; matches the proposal queue's limit on entries in flight. */
   private static final int MESSAGES_UNDER_WAY = 2;
 
-  /** A node that has not answered for so long may be gone: nothing waits for its answer. */
+  /** A node that is silent this long may be down, so requests stop queueing for its reply. */
   private static final long SILENCE_NANOS = 20_000_000;
 
   private static final int LARGE_BYTES = 16 << 10;
@@ -52,7 +52,7 @@ final class Forwarder {
   private final Map<Destination, Lane> lanes = new ConcurrentHashMap<>();
 
   /**
-   * Queries of which {@code isShort} holds may travel together.
+   * Queries that satisfy {@code isShort} may be batched.
    *
    * @param nanoTime as {@link System#nanoTime}
    */
@@ -68,7 +68,7 @@ final class Forwarder {
   }
 
   /**
-   * What requests of one message have in common.
+   * The fields that all requests of one message share.
    *
    * @param consistency of reads; empty for writes
    * @param patience the power of two below the milliseconds left: none waits much longer than it
@@ -81,7 +81,7 @@ final class Forwarder {
       Optional<ReadConsistency> consistency,
       int patience) {}
 
-  /** A request that waits for its answer. */
+  /** A request that waits for its reply. */
   private record Asked(
       ForwardRequest request, Deadline deadline, CompletableFuture<ForwardReply.Result> reply) {
     int bytes() {
@@ -90,7 +90,7 @@ final class Forwarder {
   }
 
   /**
-   * Asks the node at {@code address}. The future fails with what the node said, with a {@link
+   * Sends to the node at {@code address}. The future fails with the node's failure, with a {@link
    * io.raftwood.peer.PeerException}, or with a {@link io.raftwood.bytes.MalformedBytesException}.
    */
   CompletableFuture<ForwardReply.Result> send(
@@ -200,7 +200,7 @@ final class Forwarder {
       sendAlone(destination.address(), bundle(together, left), Duration.ofMillis(left))
           .whenComplete(
               (result, failure) -> {
-                // What has waited is under way before the answers go out.
+                // Send the queued requests before completing the replies.
                 replied(sentNanos, together.size());
                 settle(together, result, failure);
               });
@@ -219,8 +219,8 @@ final class Forwarder {
     }
 
     /**
-     * There may be room for deletions and for short answers, and most commands need no later
-     * feature level.
+     * Whether some requests may succeed alone: deletions need no disk space, small replies no
+     * budget, and most commands no higher feature level.
      */
     private boolean mayConcernSome(Throwable refusal) {
       return refusal instanceof DiskFullException
@@ -233,13 +233,14 @@ final class Forwarder {
       try {
         parts = BundleCodec.parts(result.result(), together.size());
       } catch (RuntimeException | OutOfMemoryError e) {
-        // A future would swallow either, and these requests would never be answered.
+        // A future would swallow either, and these requests would never complete.
         together.forEach(asked -> settle(asked, null, e));
         return;
       }
       if (parts.size() < together.size()) {
-        // Only queries are left out, behind long answers. Alone each might bring another at once.
-        // A copy, since a view would keep those answers until the last query has its own.
+        // Only queries are left out, after large replies. Sent singly, they might all return large
+        // replies at once. Copied, since a view would retain those replies until the last query has
+        // its own.
         sendAgain(List.copyOf(together.subList(parts.size(), together.size())));
       }
       for (int i = 0; i < parts.size(); i++) {

@@ -7,17 +7,17 @@ import io.raftwood.raft.SlotSpan;
 import java.util.List;
 import java.util.Optional;
 
-/** What routing needs to know of the cluster, from memory. Thread-safe; answers at once. */
+/** Routing's in-memory view of the cluster. Thread-safe; never blocks. */
 public interface GroupLocator {
   /** The name of the group that owns {@code slot}; absent before the cluster map is known. */
   Optional<String> groupOf(int slot);
 
-  /** The same for {@code key}, under the cluster's slot rule. */
+  /** The group that owns {@code key} under the cluster's slot rule. */
   default Optional<String> groupOf(RoutingKey key) {
     return groupOf(key.placement(SlotRule.WHOLE_NAME));
   }
 
-  /** Whether keys have no group for now if that depends on the slot rule. */
+  /** Whether the slot rule is being changed, so that keys that depend on it have no group. */
   default boolean isRuleChanging() {
     return false;
   }
@@ -32,13 +32,13 @@ public interface GroupLocator {
     return 0;
   }
 
-  /** Takes note that {@code group} has left {@code slotEpoch} behind. */
+  /** Records that {@code group} has moved past {@code slotEpoch}. */
   default void moved(String group, int slotEpoch) {}
 
   /** Takes note that {@code command} needed all of {@code span} in one group. */
   default void together(String command, SlotSpan span) {}
 
-  /** The node that leads {@code group}, as far as other nodes have said. */
+  /** The leader of {@code group} as reported by other nodes. */
   Optional<String> leaderOf(String group);
 
   /** The nodes that should host {@code group}, in preference order. */

@@ -14,15 +14,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Bounds the bytes of large commands that are on their way from this node: until it is applied,
- * each takes several times its size in the memory of all nodes. The others wait, in the order in
- * which they came. Thread-safe; never blocks.
+ * Admission control for this node's large commands in flight: until applied, each takes several
+ * times its size in the memory of all nodes. Commands over the budget queue in arrival order.
+ * Thread-safe; never blocks.
  */
 final class LargeCommands {
   /** Smaller commands are not counted: the proposal queue bounds them. */
   static final int LARGE_BYTES = 1 << 20;
 
-  /** One command of the longest value, or many smaller ones. */
+  /** One command of the largest value, or many smaller ones. */
   static final long BYTES_MAX = 32L << 20;
 
   private final ScheduledExecutorService timer;
@@ -30,15 +30,15 @@ final class LargeCommands {
   private long bytesUnderWay;
   private double nanosPerByte;
 
-  /** {@code timer} ends the patience of those that wait. */
+  /** {@code timer} times out queued commands. */
   LargeCommands(ScheduledExecutorService timer) {
     this.timer = timer;
   }
 
   /**
-   * Has a command of so many bytes sent: at once, or when there is room. Then {@code send} runs on
-   * the options' executor. Fails with {@link OverloadedException}, and sends nothing, if there is
-   * no room while there is still time to carry the command out.
+   * Sends a command of {@code bytes} at once, or queues it and runs {@code send} on the options'
+   * executor when there is capacity. Fails with {@link OverloadedException}, and sends nothing, if
+   * there is none while enough time remains to execute the command.
    */
   <T> CompletableFuture<T> send(
       int bytes, RequestOptions options, Supplier<CompletableFuture<T>> send) {
@@ -49,7 +49,7 @@ final class LargeCommands {
     synchronized (this) {
       if (!waiting.isEmpty() || !hasCapacity(bytes)) {
         waiting.add(command);
-        // The other half is for carrying it out: the next one can take much longer than the last.
+        // The other half is for execution, which can take much longer than the last one did.
         long half = options.deadline().remainingNanos() / 2;
         command.patience = timer.schedule(() -> giveUp(command), half, TimeUnit.NANOSECONDS);
         return command.result;
@@ -92,7 +92,7 @@ final class LargeCommands {
           return;
         }
         waiting.remove();
-        // Twice as long as the last one took: an outcome that nobody knows is worse than a refusal.
+        // Require twice the last command's time: an unknown outcome is worse than a refusal.
         inTime = next.deadline.remainingNanos() > 2 * nanosPerByte * next.bytes;
         if (inTime) {
           bytesUnderWay += next.bytes;

@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-/** A query on its way: safe to repeat until its deadline. */
+/** The retry loop of a query, which is safe to repeat until its deadline. */
 final class ReadAttempts extends Attempts {
   private final Query query;
   private final long staleAtNanos;
@@ -35,7 +35,7 @@ final class ReadAttempts extends Attempts {
     this.staleAtNanos = System.nanoTime() + router.staleAfterNanos();
   }
 
-  /** A replica that could not answer may be far behind: every second attempt is the leader's. */
+  /** A replica that failed may be lagging, so every second attempt goes to the leader. */
   @Override
   boolean mayReply(RaftGroup replica) {
     return (consistency != ReadConsistency.LEASE && !leaderIsNext)
@@ -56,7 +56,7 @@ final class ReadAttempts extends Attempts {
             });
   }
 
-  /** Whether a follower has met a record that may have ended: then it is for the leader to say. */
+  /** Whether a follower met a record that may have expired, which only the leader can decide. */
   private boolean isOutdated(ReadConsistency given) {
     return consistency == ReadConsistency.LINEARIZABLE && given == ReadConsistency.LOCAL;
   }
@@ -67,7 +67,7 @@ final class ReadAttempts extends Attempts {
         group, deadline().remainingMillis(), consistency, query.routedBy(slotEpoch()));
   }
 
-  /** A leader that is asked and does not answer must not use up the time for the last resort. */
+  /** An unresponsive leader must not use up the time for the stale fallback. */
   @Override
   Deadline deadline() {
     Deadline last = options.deadline();
@@ -139,7 +139,7 @@ final class ReadAttempts extends Attempts {
     return Optional.of(reply);
   }
 
-  /** Each host has its share of the time: the first may be the one that does not answer. */
+  /** Splits the timeout among the hosts: the first may be the unresponsive one. */
   private Duration share(int hostsLeft) {
     return Duration.ofMillis(options.deadline().remainingMillis() / hostsLeft);
   }

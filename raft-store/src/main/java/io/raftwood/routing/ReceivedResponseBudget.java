@@ -5,11 +5,11 @@ import io.raftwood.raft.AdmissionBudget;
 import io.raftwood.raft.failure.OverloadedException;
 
 /**
- * The long answers to queries that other nodes have sent, and that wait for the thread of their
- * request: the network may bring them faster than that thread encodes them. Thread-safe.
+ * The memory budget for large query replies from other nodes that wait for their request's thread:
+ * the network may deliver them faster than that thread encodes them. Thread-safe.
  */
 final class ReceivedResponseBudget {
-  /** Two of the longest values and what is sent around them. */
+  /** Two of the largest values with their framing. */
   private static final int BYTES_MAX = 65 << 20;
 
   private final AdmissionBudget budget = new AdmissionBudget(BYTES_MAX);
@@ -17,7 +17,7 @@ final class ReceivedResponseBudget {
   /**
    * Counts {@code reply} until {@link #taken}.
    *
-   * @throws OverloadedException when there is no room: then it is dropped
+   * @throws OverloadedException when the budget is exhausted; the reply is dropped
    */
   ForwardReply.Result admit(ForwardReply.Result reply) {
     int bytes = reply.result().length();
@@ -27,7 +27,7 @@ final class ReceivedResponseBudget {
     return reply;
   }
 
-  /** The thread has got to an answer of {@code bytes}. */
+  /** Releases the budget of a reply of {@code bytes}. */
   void taken(int bytes) {
     if (LargeResponseBudget.count(bytes)) {
       budget.release(bytes);

@@ -18,14 +18,14 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A query for what one node's replica holds: asked of that node, once, and of no other. Whoever
- * names a node wants to know about this node, not about the group.
+ * A read of one node's replica. It never falls back to another node: a client that names a node
+ * wants that node's state, not the group's.
  */
 record ReplicaRead(
     RequestRouter router, String node, String group, Query query, RequestOptions options) {
   /**
-   * A follower that has met a record which may have ended is asked again after the leader has had
-   * the same query, and so has moved the time if it has ended.
+   * If the follower met a record that may have expired, queries the leader, which advances
+   * replicated time if it has, and then the follower again.
    */
   CompletableFuture<Replicated<Bytes>> run() {
     return ask()
@@ -60,7 +60,7 @@ record ReplicaRead(
     return replica.get().query(query, consistency(), options.deadline(), options.executor());
   }
 
-  /** A lease is the leader's, and it is not the leader that is asked. */
+  /** Never a lease read: only the leader has a lease, and the node may be a follower. */
   private ReadConsistency consistency() {
     return options.consistency() == ReadConsistency.LINEARIZABLE
         ? ReadConsistency.LINEARIZABLE
@@ -92,7 +92,7 @@ record ReplicaRead(
       return new QueryResult(result.result(), result.index(), result.consistency());
     }
     Throwable cause = Futures.cause(failure);
-    // A replica that does not run, a node that stops, a reply that is none: all one to the asker.
+    // A missing replica, a stopping node and a malformed reply all mean unavailable to the caller.
     throw cause instanceof OverloadedException || cause instanceof SlotsMovedException
         ? (ReplicationException) cause
         : unavailable(String.valueOf(cause.getMessage()));

@@ -26,13 +26,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Brings commands and queries to the replica that answers them, from any node.
+ * The request router: delivers commands and queries from any node to the replica that serves them.
  *
- * <p>A command is tried again only while it was certainly not applied, or if it has an idempotency
- * key: then it also survives a leader that takes it and dies. A query is tried again until its
- * deadline; a lease read that may be stale is answered from any replica once no leader has answered
- * for a while. Thread-safe; never blocks. Futures complete on the options' executor, or are
- * complete on return, and fail with a {@link io.raftwood.raft.failure.ReplicationException} only.
+ * <p>A command is retried only while it was certainly not applied, or if it has an idempotency key:
+ * then it also survives a leader that takes it and dies. A query is retried until its deadline; a
+ * lease read that may be stale is served from any replica once no leader has replied for a while.
+ * Thread-safe; never blocks. Futures complete on the options' executor, or are complete on return,
+ * and fail with a {@link io.raftwood.raft.failure.ReplicationException} only.
  */
 public final class RequestRouter implements GroupClient, Transactions {
   private final GroupLocator locator;
@@ -46,9 +46,9 @@ public final class RequestRouter implements GroupClient, Transactions {
   private final Duration leaderSilence;
 
   /**
-   * Lease reads that may be stale are so after {@code staleAfter} without a leader.
+   * Lease reads that allow it fall back to stale reads after {@code staleAfter} without a leader.
    *
-   * @param leaderSilence after which the others have given a leader up
+   * @param leaderSilence the time after which followers give up on a leader
    */
   public RequestRouter(
       GroupLocator locator,
@@ -87,14 +87,14 @@ public final class RequestRouter implements GroupClient, Transactions {
     return write(new Owner(locator, key), proposal, options);
   }
 
-  /** Carries out a command in the named group, whatever slots it owns. */
+  /** Executes a command in the named group, whatever slots it owns. */
   public CompletableFuture<Replicated<Bytes>> write(
       String group, Command command, RequestOptions options) {
     return attempt(() -> Optional.of(group), command, options);
   }
 
   /**
-   * Carries out a command in the group that {@code owner} names at each attempt. The owner throws
+   * Executes a command in the group that {@code owner} names at each attempt. The owner throws
    * {@link SlotsMovedException} if no single group has all that the command touches.
    */
   public CompletableFuture<Replicated<Bytes>> write(
@@ -129,7 +129,7 @@ public final class RequestRouter implements GroupClient, Transactions {
         () -> new WriteAttempts(this, owner, command, options).run());
   }
 
-  /** Answers a query in the group that {@code owner} names at each attempt. */
+  /** Evaluates a query in the group that {@code owner} names at each attempt. */
   public CompletableFuture<Replicated<Bytes>> read(
       Supplier<Optional<String>> owner, Query query, RequestOptions options) {
     return options.bundle().isPresent()
@@ -156,17 +156,17 @@ public final class RequestRouter implements GroupClient, Transactions {
     return read(new Owner(locator, key), query, options);
   }
 
-  /** Answers a query in the named group. */
+  /** Evaluates a query in the named group. */
   public CompletableFuture<Replicated<Bytes>> read(
       String group, Query query, RequestOptions options) {
     return attempt(() -> Optional.of(group), query, options);
   }
 
   /**
-   * Answers a query from the replica of {@code group} on {@code node}: once it has reached a read
+   * Evaluates a query from the replica of {@code group} on {@code node}: once it has reached a read
    * index if the options ask for {@link io.raftwood.raft.ReadConsistency#LINEARIZABLE}, else
    * however far behind it is. Fails with {@link io.raftwood.raft.failure.GroupUnavailableException}
-   * if that replica does not answer, and with {@link io.raftwood.raft.failure.OverloadedException}
+   * if that replica does not reply, and with {@link io.raftwood.raft.failure.OverloadedException}
    * if its node is busy; no other node is ever asked.
    */
   public CompletableFuture<Replicated<Bytes>> readReplica(
@@ -203,7 +203,7 @@ public final class RequestRouter implements GroupClient, Transactions {
     locator.together(command, span);
   }
 
-  /** A bundle that leaves by this router; for one thread. */
+  /** A new bundle that is sent through this router; for one thread. */
   public Bundle bundle() {
     return new RoutedBundle(this);
   }

@@ -5,10 +5,10 @@ import io.raftwood.raft.Query;
 import io.raftwood.raft.failure.ReplicationException;
 import java.util.Optional;
 
-/** What the router has to know of requests, which it carries as bytes. Thread-safe, cheap. */
+/** The router's rules for requests, whose payloads are opaque to it. Thread-safe, cheap. */
 @FunctionalInterface
 public interface RequestRules {
-  /** Whether {@code query} is answered at once, so that others may travel with it. */
+  /** Whether {@code query} is fast enough to be batched with others. */
   boolean isShort(Query query);
 
   /** Why {@code command} must not be sent to any node now: one of them may be unable to read it. */

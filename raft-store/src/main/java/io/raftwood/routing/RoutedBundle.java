@@ -29,15 +29,15 @@ import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 
 /**
- * Gathers by group. A group's commands leave as few commands of {@link BundleCodec}, one after
- * another, so that none overtakes an earlier one; its queries leave at once. After a split, what
- * was not applied is gathered anew in its old order.
+ * A {@link Bundle} that batches requests by group. A group's commands are sent as a few {@link
+ * BundleCodec} commands, sequentially, to keep their order; its queries are sent at once. After a
+ * split, what was not applied is regrouped in its original order.
  */
 final class RoutedBundle implements Bundle {
   /** A bundle fills one log entry at most, unless its first command alone does. */
   private static final int BYTES_MAX = ProposalQueue.BYTES_PER_ENTRY;
 
-  /** The group of what has none before the cluster map is known, or while the rule changes. */
+  /** The placeholder group while the cluster map is unknown or the slot rule changes. */
   private static final String UNKNOWN = "";
 
   private final RequestRouter router;
@@ -56,17 +56,16 @@ final class RoutedBundle implements Bundle {
   /** Whether a command could not follow a split: none that was added later may overtake it. */
   private boolean stopped;
 
-  /** What queries of one message have in common. */
+  /** The fields that all queries of one message share. */
   private record Reading(String group, ReadConsistency consistency, boolean staleFallback) {}
 
-  /** A command or query that waits for its answer. */
+  /** A command or query that waits for its reply. */
   private record Asked<T>(
       Supplier<Optional<String>> owner,
       T what,
       RequestOptions options,
       CompletableFuture<Replicated<Bytes>> reply) {}
 
-  /** Leaves by {@code router}. */
   RoutedBundle(RequestRouter router) {
     this(router, new AtomicReference<>());
   }
@@ -171,7 +170,7 @@ final class RoutedBundle implements Bundle {
               parts(all, most(reading.group(), BundleCodec.QUERIES_MAX), asked -> 0)
                   .forEach(this::ask));
     }
-    // Who keeps the bundle must not keep long answers that have been dropped.
+    // A caller that keeps the bundle must not retain large replies through it.
     commands.clear();
     inOrder.clear();
     queries.clear();
@@ -198,7 +197,7 @@ final class RoutedBundle implements Bundle {
         && router.locator().slotEpoch() != slotEpoch;
   }
 
-  /** What belongs to no group yet may belong to several. */
+  /** Requests whose group is unknown may belong to different groups, so they are sent singly. */
   private static int most(String group, int max) {
     return group.equals(UNKNOWN) ? 1 : max;
   }
@@ -244,7 +243,7 @@ final class RoutedBundle implements Bundle {
                     List.of());
                 return;
               }
-              // The next part is under way before the answers go out.
+              // Send the next part before completing the replies.
               sendNext(parts);
               settle(part, done, failure);
             });
@@ -282,7 +281,7 @@ final class RoutedBundle implements Bundle {
       try {
         reply(part, BundleCodec.parts(done.value(), part.size()), done);
       } catch (MalformedBytesException | OutOfMemoryError e) {
-        // A future would swallow either, and these requests would never be answered.
+        // A future would swallow either, and these requests would never complete.
         fail(part, new OutcomeUnknownException("bundle: " + e.getMessage()));
       }
     }

@@ -18,11 +18,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
- * A command on its way. Once it may have been proposed it is sent again only with an idempotency
- * key, by which all copies together are applied once.
+ * The retry loop of a command. Once it may have been proposed, it is retried only with an
+ * idempotency key, which ensures that it is applied once.
  */
 final class WriteAttempts extends Attempts {
-  /** On a busy machine, with the way back of the answer. */
+  /** The assumed transfer rate on a busy machine, including the reply. */
   private static final int BYTES_PER_MILLI = 10_000;
 
   private final Command command;
@@ -57,7 +57,7 @@ final class WriteAttempts extends Attempts {
         .thenApply(done -> new Replicated<>(done.result(), done.index(), false));
   }
 
-  /** The leader counts from when it has the whole message: a large one is on its way for long. */
+  /** Subtracts the transfer time: the leader's timeout starts once it has the whole message. */
   @Override
   ForwardRequest forwardRequest(String group) {
     long travelMillis = command.payload().length() / BYTES_PER_MILLI;
@@ -65,7 +65,7 @@ final class WriteAttempts extends Attempts {
     return new ForwardRequest.Write(group, left, command.routedBy(slotEpoch()));
   }
 
-  /** A leader whose host has died takes the command and never answers; its successor will. */
+  /** A leader whose host has died accepts the command and never replies; its successor will. */
   @Override
   Deadline deadline() {
     Deadline last = options.deadline();
@@ -76,7 +76,9 @@ final class WriteAttempts extends Attempts {
     return attempt.nanoTime() - last.nanoTime() < 0 ? attempt : last;
   }
 
-  /** No client has asked for retries: they must not fail a write that only takes its time. */
+  /**
+   * The client did not ask for these retries, so they must not fail a write that is merely slow.
+   */
   @Override
   boolean followsNewLeader() {
     return hasRetryKeys;
@@ -104,7 +106,7 @@ final class WriteAttempts extends Attempts {
     return !(failure instanceof DiskFullException) && !(failure instanceof LevelTooLowException);
   }
 
-  /** That the last copy was not applied says nothing of those before it. */
+  /** An earlier attempt may have been applied even if the last one was not. */
   @Override
   ReplicationException verdict(ReplicationException failure) {
     return maybeProposed && failure.certainlyNotApplied()
