@@ -3,15 +3,13 @@ package io.raftwood.cluster;
 import java.util.List;
 
 /**
- * The life of one cache group. Each epoch is a Raft group of its own, which begins empty.
+ * A cache group's epoch and voters. Each epoch is a Raft group of its own, which begins empty.
  *
  * @param base the name without epoch
  * @param epoch counts from 1; 0 = none has begun
- * @param founders who voted when the epoch began
- * @param seated who votes, as far as the meta group knows: the last configuration of which it was
- *     told that it is in force
- * @param next who may vote besides: a configuration that was asked for and may be in force, or on
- *     the way; empty = none
+ * @param founders the voters when the epoch began
+ * @param seated the last voter configuration that the meta group knows to be in force
+ * @param next a requested configuration that may already be in force; empty = none
  */
 public record CacheGroup(
     String base,
@@ -61,12 +59,12 @@ public record CacheGroup(
     return new CacheGroup(base, epoch + 1, seats, seats, List.of());
   }
 
-  /** The same while {@code voters} are asked for and not in force yet. */
+  /** A copy in which {@code voters} are requested but not yet known to be in force. */
   public CacheGroup asked(List<CacheVoter> voters) {
     return new CacheGroup(base, epoch, founders, seated, voters);
   }
 
-  /** The same once {@code voters} are in force. */
+  /** A copy in which {@code voters} are in force. */
   public CacheGroup settled(List<CacheVoter> voters) {
     return new CacheGroup(base, epoch, founders, voters, List.of());
   }

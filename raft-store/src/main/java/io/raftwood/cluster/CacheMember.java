@@ -1,10 +1,10 @@
 package io.raftwood.cluster;
 
 /**
- * What the cluster knows of one node's memory.
+ * A node's registered cache incarnation.
  *
  * @param node the node's name
- * @param incarnation 32 hexadecimal digits, drawn when the memory was last empty
+ * @param incarnation 32 hexadecimal digits, generated when the cache directory was last empty
  * @param index counts the cache incarnations of this node, from 0; part of the peer ids of its
  *     replicas of cache groups
  */

@@ -5,15 +5,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The cache's part of the cluster map: whose memory is which, and who votes by it.
+ * The cache's part of the cluster map: each node's cache incarnation and each cache group's voters.
  *
- * <p>The rule about forgetting: a voter whose node has registered a later cache incarnation has
- * forgotten its vote and its log, and never answers again. While those that remember are enough for
- * a quorum, the group goes on and takes the newcomers in. When they are not, the group's content is
- * lost, and it begins again, empty, in the next epoch. Who is merely unreachable has forgotten
- * nothing.
+ * <p>A voter whose node has registered a later cache incarnation has lost its vote and its log, and
+ * never replies again. While the intact voters form a quorum, the group continues and adds the new
+ * incarnations. Otherwise its content is lost, and it restarts empty in the next epoch. A voter
+ * that is merely unreachable counts as intact.
  *
- * @param members nodes that have registered a memory, in the order of registration
+ * @param members nodes that have registered a cache incarnation, in the order of registration
  * @param groups the cache groups
  */
 public record CacheRoster(List<CacheMember> members, List<CacheGroup> groups) {
@@ -37,7 +36,7 @@ public record CacheRoster(List<CacheMember> members, List<CacheGroup> groups) {
     return PREFIX + number;
   }
 
-  /** The present memory of the node called {@code name}. */
+  /** The current cache incarnation of the node called {@code name}. */
   public Optional<CacheMember> member(String name) {
     return members.stream().filter(member -> member.node().equals(name)).findFirst();
   }
@@ -47,13 +46,13 @@ public record CacheRoster(List<CacheMember> members, List<CacheGroup> groups) {
     return groups.stream().filter(group -> group.name().equals(name)).findFirst();
   }
 
-  /** Whether those of {@code seats} that have forgotten nothing are enough for a quorum. */
+  /** Whether the {@code seats} whose cache incarnation is still current form a quorum. */
   public boolean remembers(List<CacheVoter> seats) {
     long kept = seats.stream().filter(this::present).count();
     return 2 * kept > seats.size();
   }
 
-  /** Whether the seat's node has registered no later memory. */
+  /** Whether the voter's node has registered no later cache incarnation. */
   public boolean present(CacheVoter seat) {
     return member(seat.node()).map(CacheMember::index).equals(Optional.of(seat.index()));
   }
@@ -64,16 +63,16 @@ public record CacheRoster(List<CacheMember> members, List<CacheGroup> groups) {
   }
 
   /**
-   * Whether the content of {@code group} may be lost: a change of voters was asked for, and a
-   * quorum remembers in one configuration only.
+   * Whether the content of {@code group} may be lost: a change of voters was requested, and only
+   * one of the two configurations has an intact quorum.
    */
   public boolean doubtful(CacheGroup group) {
     return !group.next().isEmpty() && remembers(group.seated()) != remembers(group.next());
   }
 
   /**
-   * Who would found the next epoch: those of {@code voters} that have a memory. Empty while these
-   * are no majority.
+   * The initial voters of the next epoch: the {@code voters} that have a cache incarnation. Empty
+   * unless they are a majority.
    */
   public List<CacheVoter> founders(List<String> voters) {
     List<CacheVoter> seats =
@@ -85,7 +84,7 @@ public record CacheRoster(List<CacheMember> members, List<CacheGroup> groups) {
     return 2 * seats.size() > voters.size() ? seats : List.of();
   }
 
-  /** This with {@code changed} in the place of its node's present memory. */
+  /** A copy with {@code changed} as its node's current cache incarnation. */
   public CacheRoster with(CacheMember changed) {
     boolean known = member(changed.node()).isPresent();
     List<CacheMember> all =
@@ -99,13 +98,13 @@ public record CacheRoster(List<CacheMember> members, List<CacheGroup> groups) {
     return new CacheRoster(all, groups);
   }
 
-  /** This without the memory of the node called {@code name}. */
+  /** A copy without the cache incarnation of the node called {@code name}. */
   public CacheRoster without(String name) {
     return new CacheRoster(
         members.stream().filter(member -> !member.node().equals(name)).toList(), groups);
   }
 
-  /** This with {@code changed} in the place of the group of its base name. */
+  /** A copy in which {@code changed} replaces the group with the same base name. */
   public CacheRoster with(CacheGroup changed) {
     return new CacheRoster(
         members,

@@ -1,13 +1,12 @@
 package io.raftwood.cluster;
 
 /**
- * A vote in a cache group.
+ * A voter of a cache group.
  *
  * @param node the node's name
  * @param index of the cache incarnation that votes
  */
 public record CacheVoter(String node, int index) {
-  /** Checks name and bound. */
   public CacheVoter {
     ClusterFields.checkName(node);
     if (index < 0) {

@@ -50,7 +50,7 @@ public final class ClusterFields {
   private ClusterFields() {}
 
   /**
-   * Demands the form of a node's name.
+   * Requires the form of a node's name.
    *
    * @throws IllegalArgumentException when {@code name} has another form
    */
@@ -62,7 +62,7 @@ public final class ClusterFields {
   }
 
   /**
-   * Demands the form of an incarnation or a cluster id.
+   * Requires the form of an incarnation or a cluster id.
    *
    * @throws IllegalArgumentException when {@code incarnation} has another form
    */
@@ -77,7 +77,7 @@ public final class ClusterFields {
     return Bytes.fromHex(hex);
   }
 
-  /** Demands the format byte {@code format}. */
+  /** Requires the format byte {@code format}. */
   public static void expectFormat(ByteReader in, int format) {
     int found = in.u8();
     if (found != format) {

@@ -23,7 +23,6 @@ public record ClusterMap(
     List<GroupRecord> groups,
     CacheRoster cache,
     Sharding sharding) {
-  /** The meta group's name. */
   public static final String META_GROUP = "meta";
 
   public ClusterMap {
@@ -81,12 +80,10 @@ public record ClusterMap(
         .toList();
   }
 
-  /** The node called {@code name}. */
   public Optional<NodeRecord> node(String name) {
     return nodes.stream().filter(node -> node.name().equals(name)).findFirst();
   }
 
-  /** The group called {@code name}. */
   public Optional<GroupRecord> group(String name) {
     return groups.stream().filter(group -> group.name().equals(name)).findFirst();
   }

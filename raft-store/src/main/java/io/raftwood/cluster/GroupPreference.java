@@ -3,7 +3,7 @@ package io.raftwood.cluster;
 import java.util.List;
 
 /**
- * Which nodes should vote in a group, and in which order they should lead it.
+ * A group's desired voters, in order of leadership preference.
  *
  * @param group the group's name
  * @param voters all its voters, each once: master1, master2, ...

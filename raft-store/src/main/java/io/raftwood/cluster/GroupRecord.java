@@ -6,7 +6,7 @@ import java.util.List;
 /**
  * One group and its wanted placement.
  *
- * @param name {@code meta} or {@code data-N}
+ * @param name {@code meta}, {@code data-N} or a cache group's name
  * @param firstSlot the first slot it owns (0 for the meta group)
  * @param endSlot the first slot behind (0 for the meta group, which owns none)
  * @param voters names of the nodes that should vote, in preference order: master1, master2, ...
@@ -23,7 +23,6 @@ public record GroupRecord(
     return new SlotRange(firstSlot, endSlot);
   }
 
-  /** Whether the group owns {@code slot}. */
   public boolean owns(int slot) {
     return slot >= firstSlot && slot < endSlot;
   }

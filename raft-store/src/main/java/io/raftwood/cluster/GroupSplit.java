@@ -6,12 +6,12 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A split of a data group, under way or done.
+ * A split of a data group, in progress or finished.
  *
  * @param parent the group that keeps the slots below the cut
  * @param child the new group
  * @param cut the child's first slot
- * @param slotEpoch that of both groups afterwards
+ * @param slotEpoch the slot epoch of both groups afterwards
  * @param founders the child's first voters; only while {@link Stage#CLONING}
  * @param revision the last one that both groups have in common; only when {@link Stage#DONE}
  */
@@ -36,7 +36,7 @@ public record GroupSplit(
 
   /** How far a split is. */
   public enum Stage {
-    /** The parent counts what lies behind the cut. The split can be cancelled. */
+    /** The parent counts the rows beyond the cut. The split can be cancelled. */
     PREPARING,
     /** The parent may have split already. It keeps its voters. */
     CLONING,

@@ -5,7 +5,7 @@ import io.raftwood.raft.SlotRange;
 import java.util.List;
 
 /**
- * The data groups that a growing cluster is to have.
+ * The target layout of the data groups of a growing cluster.
  *
  * @param targets in slot order; each lies within one of the present groups
  * @param estimated whether the placement rests on estimated sizes, and is to be planned again once
@@ -31,7 +31,7 @@ public record GrowthGoal(List<Target> targets, boolean estimated, boolean forced
       voters = List.copyOf(voters);
     }
 
-    /** {@code group} as it is. */
+    /** A target with the current slots and voters of {@code group}. */
     public static Target of(GroupRecord group) {
       return new Target(group.slots(), group.voters());
     }
@@ -49,7 +49,7 @@ public record GrowthGoal(List<Target> targets, boolean estimated, boolean forced
     targets = List.copyOf(targets);
   }
 
-  /** Where {@code group} has yet to be cut. */
+  /** The slots at which {@code group} still has to be split. */
   public List<Integer> cutsOf(GroupRecord group) {
     return targets.stream()
         .map(target -> target.slots().from())

@@ -2,7 +2,7 @@ package io.raftwood.cluster;
 
 import java.util.Locale;
 
-/** What a node's part in the cluster is meant to be. */
+/** A node's standing in the cluster: active, draining or leaving. */
 public enum MemberState {
   /** Hosts replicas, and may be given more. */
   ACTIVE(0),

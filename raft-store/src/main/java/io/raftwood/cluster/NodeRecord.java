@@ -15,7 +15,7 @@ import io.raftwood.raft.PeerId;
  *     too; part of its replicas' peer ids
  * @param starts counts the process starts of this incarnation; a start that reports a number not
  *     above this one runs on a disk that was rolled back
- * @param standing whether it stays, is being emptied, or goes
+ * @param standing whether it is active, draining or leaving
  * @param certificatesFrom certificates of this node that begin earlier are refused; in seconds
  *     since 1970, 0 = none is
  */
@@ -31,7 +31,7 @@ public record NodeRecord(
   /** The incarnation of a node that has none yet. */
   public static final String NONE = "0".repeat(32);
 
-  /** A node whose certificates are all good. */
+  /** A node with no revoked certificates. */
   public NodeRecord(
       String name,
       NodeAddress http,

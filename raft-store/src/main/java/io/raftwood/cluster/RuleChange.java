@@ -4,8 +4,8 @@ import io.raftwood.bytes.Layout;
 import java.util.List;
 
 /**
- * How far a change of the slot rule is. With several data groups it is allowed only if no stored
- * name would belong to another group.
+ * The progress of a slot rule change. With several data groups it is allowed only if no stored name
+ * would belong to another group.
  *
  * @param version counts the steps of all changes; 0 while nobody has chosen a rule
  * @param slotEpoch the last that a change gave to all data groups
@@ -24,11 +24,11 @@ public record RuleChange(long version, Stage stage, int slotEpoch, String obstac
 
   /** The old rule holds in all stages. */
   public enum Stage {
-    /** No change is under way. */
+    /** No change is in progress. */
     IDLE,
     /** The names are checked, without any effect on requests. */
     CHECKING,
-    /** They are checked again, while requests wait whose group depends on the rule. */
+    /** The names are checked again, while requests whose group depends on the rule wait. */
     FENCED
   }
 

@@ -7,12 +7,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * How names came to be divided among the data groups.
+ * The sharding state of the cluster: the slot rule, the splits and the growth goal.
  *
  * @param rule what places a name in a slot
  * @param ruleChange the state of the last change of that rule
  * @param splits those that are done, oldest first
- * @param pending the one that is under way
+ * @param pending the split in progress
  * @param goal what further splits and moves are to lead to
  */
 public record Sharding(
@@ -24,7 +24,7 @@ public record Sharding(
   /** No split makes more data groups than this: each costs its hosts threads and memory. */
   public static final int DATA_GROUPS_MAX = 64;
 
-  /** Of a cluster as it was formed. */
+  /** The sharding of a newly formed cluster. */
   public static final Sharding INITIAL =
       new Sharding(
           SlotRule.WHOLE_NAME, RuleChange.NONE, List.of(), Optional.empty(), Optional.empty());
@@ -76,7 +76,7 @@ public record Sharding(
     return new Sharding(rule, ruleChange, splits, pending, next);
   }
 
-  /** Whether a split is under way, or there is a goal. */
+  /** Whether a split is in progress, or there is a goal. */
   public boolean isGrowing() {
     return pending.isPresent() || goal.isPresent();
   }

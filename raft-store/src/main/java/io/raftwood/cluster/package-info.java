@@ -1,7 +1,7 @@
 /**
- * The cluster map: which nodes and groups there are, and who should host what.
+ * The cluster map: the nodes, the groups and the desired placement of replicas.
  *
- * <p>Belongs here: its values and their bytes. Does not belong here: what changes it ({@code
- * cluster.command}, {@code cluster.machine}), carrying out a placement ({@code membership}).
+ * <p>Belongs here: its values and their encoding. Does not belong here: changes to the map ({@code
+ * cluster.command}, {@code cluster.machine}), executing a placement ({@code membership}).
  */
 package io.raftwood.cluster;

@@ -18,8 +18,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What changes the cluster map. Immutable; encoded by {@link ClusterCommandCodec}; decided by
- * {@code ClusterMachine}.
+ * A command of the meta group. Immutable; encoded by {@link ClusterCommandCodec}; applied by {@code
+ * ClusterMachine}.
  */
 public sealed interface ClusterCommand {
   /** Ids of the slot table have 16 decimal digits: they end below this. */
@@ -82,13 +82,13 @@ public sealed interface ClusterCommand {
   }
 
   /**
-   * Wishes for another placement: nodes are marked and groups get other voters, all at once. A node
-   * that is new to a group must have registered itself and be active once the marks are made; the
-   * meta group's voters can only be put in another order.
+   * Changes the desired placement: nodes are marked and groups get other voters, all at once. A
+   * node that is new to a group must have registered itself and be active once the marks are made;
+   * the meta group's voters can only be put in another order.
    *
-   * @param marks nodes that are to be emptied, or no longer
+   * @param marks nodes that are to be drained or undrained
    * @param groups distinct groups with all their voters; a learner among these stops being one
-   * @param expectedEpoch the map's epoch that the wish was made from; 0 = whatever it is
+   * @param expectedEpoch the map's epoch that the change was planned on; 0 = any
    */
   record ChangePlacement(
       List<MemberStateChange> marks, List<GroupPreference> groups, long expectedEpoch)
@@ -113,7 +113,6 @@ public sealed interface ClusterCommand {
    * @param raft where the other nodes will reach it
    */
   record AddNode(String name, NodeAddress http, NodeAddress raft) implements ClusterCommand {
-    /** Checks the form of the name. */
     public AddNode {
       ClusterFields.checkName(name);
     }
@@ -177,9 +176,9 @@ public sealed interface ClusterCommand {
   }
 
   /**
-   * What is left of a cluster goes on as another one, with another id: nodes that are not among the
-   * members are gone, as by {@link ForgetNode}, and every group is wanted where survivors have it.
-   * Repeating it changes nothing.
+   * Unsafe recovery: the survivors continue as a cluster with a new id. All other nodes are
+   * removed, as by {@link ForgetNode}, and every group is placed on its surviving hosts. Repeating
+   * it changes nothing.
    *
    * @param formation the survivors; gives the new cluster id
    * @param leaders for each group that has a log, the survivor whose log it goes on with
@@ -192,7 +191,7 @@ public sealed interface ClusterCommand {
       leaders = List.copyOf(leaders);
     }
 
-    /** With the groups of the map. */
+    /** Keeps the map's sharding. */
     public RecoverCluster(Formation formation, List<GroupPreference> leaders) {
       this(formation, leaders, Optional.empty());
     }
@@ -207,7 +206,7 @@ public sealed interface ClusterCommand {
    * Creates a user, or changes one. Refused with {@link ClusterResult.UserRefused} when {@code
    * rule} does not hold.
    *
-   * @param rule what must be so before
+   * @param rule the precondition
    * @param name the user's name
    * @param roles what the user may do; with {@link UserRule#PASSWORD} the present roles stay
    * @param password hashed by the proposer, who also drew the salt
@@ -225,15 +224,15 @@ public sealed interface ClusterCommand {
     }
   }
 
-  /** What must be so before a user is written. */
+  /** The precondition for writing a user. */
   enum UserRule {
     /** There is no user of that name. */
     NEW,
     /** There is no user at all. */
     FIRST,
-    /** There is one, and only the password changes. */
+    /** The user exists, and only the password changes. */
     PASSWORD,
-    /** Nothing: the user is written over. */
+    /** No precondition: an existing user is overwritten. */
     ANY
   }
 
@@ -294,12 +293,12 @@ public sealed interface ClusterCommand {
   }
 
   /**
-   * A node's memory is ready: for the first time, or it had been emptied (a reboot) and a new one
-   * takes its place; the former is retired for good. Repeating it changes nothing.
+   * Registers a node's cache incarnation: its first, or a new one after the cache directory was
+   * emptied (a reboot), which retires the previous one for good. Repeating it changes nothing.
    *
    * @param name the node's name
    * @param incarnation the node's incarnation
-   * @param memory the memory's incarnation, 32 lower-case hexadecimal digits
+   * @param memory the cache incarnation, 32 lower-case hexadecimal digits
    */
   record RegisterCache(String name, String incarnation, String memory) implements ClusterCommand {
     public RegisterCache {
@@ -316,10 +315,10 @@ public sealed interface ClusterCommand {
 
   /**
    * Begins the next epoch of a cache group, empty, because the content is lost: refused while a
-   * quorum remembers.
+   * quorum of its voters is intact.
    *
    * @param group the name of the present epoch
-   * @param stuck whether the proposer has seen that all who remember are there and cannot elect a
+   * @param stuck whether the proposer has seen that all intact voters are up but cannot elect a
    *     leader: then it is enough that the content may be lost ({@link CacheRoster#doubtful})
    */
   record BeginCacheEpoch(String group, boolean stuck) implements ClusterCommand {
@@ -330,11 +329,11 @@ public sealed interface ClusterCommand {
   }
 
   /**
-   * Takes down who votes in a cache group.
+   * Records the voters of a cache group.
    *
    * @param group the name of the present epoch
    * @param voters at least one
-   * @param settled whether this configuration is in force; else it is about to be asked for
+   * @param settled whether this configuration is in force; else it is about to be requested
    */
   record RecordCacheVoters(String group, List<CacheVoter> voters, boolean settled)
       implements ClusterCommand {
@@ -378,7 +377,7 @@ public sealed interface ClusterCommand {
       return new ChangeGrowth(goal, List.of(), Optional.empty(), map.epoch());
     }
 
-    /** The same with a step of a split. */
+    /** A copy that also takes a step of a split. */
     public ChangeGrowth with(SplitStep step) {
       return new ChangeGrowth(goal, groups, Optional.of(step), expectedEpoch);
     }

@@ -44,7 +44,7 @@ import io.raftwood.raft.SlotRule;
 import java.util.List;
 import java.util.Optional;
 
-/** Commands of the meta group, byte by byte in {@code docs/internals/formats}. */
+/** Encodes the meta group's commands, as specified in {@code docs/internals/formats}. */
 public final class ClusterCommandCodec {
   private static final int CERTIFICATES_LEVEL = FeatureLevel.REDIS_STRINGS;
   private static final int REVOKE_CERTIFICATES = 28;

@@ -22,7 +22,7 @@ import io.raftwood.cluster.command.ClusterResult.UserRefusal;
 import io.raftwood.cluster.command.ClusterResult.UserRefused;
 import java.util.List;
 
-/** Results of the meta group, byte by byte in {@code docs/internals/formats}. */
+/** Encodes the meta group's results, as specified in {@code docs/internals/formats}. */
 public final class ClusterResultCodec {
   public static final Layout<ClusterResult> LAYOUT =
       Variants.of(ClusterResult.class)

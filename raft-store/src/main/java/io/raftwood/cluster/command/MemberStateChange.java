@@ -4,14 +4,13 @@ import io.raftwood.cluster.ClusterFields;
 import io.raftwood.cluster.MemberState;
 
 /**
- * What a node's standing becomes.
+ * A change of a node's standing.
  *
  * @param node the node's name
- * @param standing {@code ACTIVE} or {@code DRAINING}; who leaves is said by {@link
+ * @param standing {@code ACTIVE} or {@code DRAINING}; a node leaves only by {@link
  *     ClusterCommand.RemoveNode}
  */
 public record MemberStateChange(String node, MemberState standing) {
-  /** Checks name and standing. */
   public MemberStateChange {
     ClusterFields.checkName(node);
     if (standing == MemberState.LEAVING) {

@@ -5,7 +5,7 @@ import io.raftwood.bytes.Variants;
 import io.raftwood.raft.PeerId;
 import java.util.List;
 
-/** What moves the split of {@link #parent} at {@link #cut} from one stage to the next. */
+/** A transition of the split of {@link #parent} at {@link #cut} from one stage to the next. */
 public sealed interface SplitStep {
   Layout<SplitStep> LAYOUT =
       Variants.of(SplitStep.class)
@@ -32,10 +32,10 @@ public sealed interface SplitStep {
   /** The first slot of the new group. */
   int cut();
 
-  /** Asks for the split; the nodes do the rest. Refused while another one is under way. */
+  /** Requests the split; the nodes do the rest. Refused while another is in progress. */
   record Begin(String parent, int cut) implements SplitStep {}
 
-  /** Gives it up. Refused once the parent may have been cloned. */
+  /** Cancels the split. Refused once the parent may have been cloned. */
   record Cancel(String parent, int cut) implements SplitStep {}
 
   /** The parent is prepared. Refused unless {@code founders} are the voters that the map wants. */

@@ -1,2 +1,2 @@
-/** Changes of the cluster map, and their results, as the log has them. */
+/** The commands of the meta group, their results, and the encoding of both. */
 package io.raftwood.cluster.command;

@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * What the initial nodes of a cluster agree on once, before any of them votes: who they are, each
- * with the incarnation that took part. Everything else about a new cluster follows from it.
+ * The founding agreement of a cluster: its initial nodes, each with its incarnation. The nodes
+ * agree on it once, before any of them votes. Everything else about a new cluster follows from it.
  *
  * @param dataGroups the number of data groups, 1..{@link InitialPlacement#SLOTS}
  * @param members in the order of hustdb's peer numbers; 1..{@link FormationPlan#NODES_MAX}, names
@@ -27,12 +27,11 @@ public record Formation(int dataGroups, List<Member> members) {
     FormationPlan.check(dataGroups, members.stream().map(Member::name).toList());
   }
 
-  /** The member called {@code name}. */
   public Optional<Member> member(String name) {
     return members.stream().filter(member -> member.name().equals(name)).findFirst();
   }
 
-  /** The same without incarnations: what the configuration files said. */
+  /** This formation without incarnations, as the configuration files state it. */
   public FormationPlan plan() {
     return new FormationPlan(
         dataGroups,
@@ -69,7 +68,6 @@ public record Formation(int dataGroups, List<Member> members) {
    * @param incarnation 32 lower-case hexadecimal digits
    */
   public record Member(String name, NodeAddress http, NodeAddress raft, String incarnation) {
-    /** Checks the forms of name and incarnation. */
     public Member {
       ClusterFields.checkName(name);
       ClusterFields.checkIncarnation(incarnation);

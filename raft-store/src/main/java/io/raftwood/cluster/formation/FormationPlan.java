@@ -7,8 +7,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What the configuration of every initial node must say alike: the initial nodes and the number of
- * data groups.
+ * The settings that must be equal on all initial nodes: their list and the number of data groups.
  *
  * @param dataGroups the number of data groups, 1..{@link InitialPlacement#SLOTS}
  * @param nodes in the order of hustdb's peer numbers; 1..{@link #NODES_MAX}, names distinct
@@ -22,7 +21,6 @@ public record FormationPlan(int dataGroups, List<Node> nodes) {
     check(dataGroups, nodes.stream().map(Node::name).toList());
   }
 
-  /** The node called {@code name}. */
   public Optional<Node> node(String name) {
     return nodes.stream().filter(node -> node.name().equals(name)).findFirst();
   }
@@ -49,7 +47,6 @@ public record FormationPlan(int dataGroups, List<Node> nodes) {
    * @param raft where the other nodes reach it
    */
   public record Node(String name, NodeAddress http, NodeAddress raft) {
-    /** Checks the form of the name. */
     public Node {
       ClusterFields.checkName(name);
     }

@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
  * tag.
  */
 public final class InitialPlacement {
-  /** Number of slots; that of {@link io.raftwood.raft.Slot}. */
+  /** The number of slots, as in {@link io.raftwood.raft.Slot}. */
   public static final int SLOTS = 1024;
 
   /** The epoch of a new map. */
@@ -30,7 +30,8 @@ public final class InitialPlacement {
    * The map of a new cluster: slots in contiguous ranges whose sizes differ by at most one; three
    * voters (or all nodes, if fewer) for each data group, the first choice moving on by one node
    * from group to group; the meta group votes on the first five nodes, the others learn; one cache
-   * group on the first three nodes, which begins when these have registered their memory.
+   * group on the first three nodes, which begins when these have registered their cache
+   * incarnations.
    */
   public static ClusterMap of(Formation formation) {
     List<NodeRecord> nodes =

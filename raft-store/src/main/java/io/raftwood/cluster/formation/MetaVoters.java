@@ -8,8 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Who votes in the meta group: up to five nodes, the others learn. Part of the log format: applied
- * whenever a node is added, registers itself, or goes.
+ * Chooses the meta group's voters: up to five nodes; the others are learners. Part of the log
+ * format: applied whenever a node is added, registers itself, or goes.
  */
 public final class MetaVoters {
   /** The most voters of the meta group. */

@@ -1,2 +1,2 @@
-/** How a cluster begins: its first members, groups and voters. */
+/** Cluster formation (bootstrap): the initial members, groups and voters. */
 package io.raftwood.cluster.formation;

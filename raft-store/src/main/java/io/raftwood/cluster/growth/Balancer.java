@@ -15,8 +15,9 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Spreads replicas by bytes until every active node is within a fifth of the mean, as far as whole
- * groups and free disk allow. Each move lowers the sum of the squared loads, so the search ends.
+ * The replica balancer. It spreads replicas by bytes until every active node is within a fifth of
+ * the mean, as far as whole groups and free disk allow. Each move lowers the sum of the squared
+ * loads, so the search ends.
  */
 final class Balancer {
   private static final double TOLERANCE = 0.2;
@@ -164,7 +165,7 @@ final class Balancer {
         .max(Comparator.comparingDouble(move -> (double) move.weight() * gap(move)));
   }
 
-  /** How far the receiver stays below the load that the giver had. */
+  /** How far the receiver's load stays below the sender's former load. */
   private long gap(Move move) {
     return loads.get(move.from()) - loads.get(move.to()) - move.weight();
   }

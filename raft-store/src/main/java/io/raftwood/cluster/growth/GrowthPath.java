@@ -14,9 +14,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The way from a map to its goal: first all splits, then the moves. Pure.
+ * The splits and moves that lead from a map to its growth goal; all splits come first. Pure.
  *
- * @param splits in their order, beginning with the one that is under way
+ * @param splits in their order, beginning with the one that is in progress
  * @param moves those of one group in their order
  */
 public record GrowthPath(List<GroupSplit> splits, List<Move> moves) {

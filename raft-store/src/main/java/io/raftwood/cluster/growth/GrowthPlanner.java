@@ -144,7 +144,6 @@ public record GrowthPlanner(Survey survey) {
     }
   }
 
-  /** Refuses with {@code obstacle}, if there is one. */
   public static void refuse(Optional<String> obstacle) {
     if (obstacle.isPresent()) {
       throw new PlanRefusedException(obstacle.get());

@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What growth does next. It follows from a survey alone, so any leader of the meta group can go on
- * where another has stopped.
+ * The next step of cluster growth. It is derived from a survey alone, so a new leader of the meta
+ * group can continue where the previous one stopped.
  *
  * @param command absent while it has to wait
  * @param text what it does, or waits for

@@ -7,10 +7,10 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * What a node answers to a survey.
+ * A node's reply to a growth survey: its disk usage and its cross-slot requests.
  *
  * @param freeBytes that it can add before it rejects writes; from 1.0.0, all that its disk has free
- * @param space what it makes of that
+ * @param space the node's classification of its free space
  * @param replicas those of data groups
  * @param crossings of the cuts that it was asked about
  */
@@ -44,9 +44,9 @@ public record NodeUsage(
   /** What a replica is busy with. */
   public enum State {
     SETTLED,
-    /** It counts what lies behind a cut. */
+    /** The replica is counting the rows beyond a cut. */
     PREPARING,
-    /** It deletes the rows of slots that it has lost, or frees their disk space. */
+    /** The replica is deleting the rows of slots that it has lost, or freeing their disk space. */
     TRIMMING,
     /** A restore has begun and not ended. */
     RESTORING;

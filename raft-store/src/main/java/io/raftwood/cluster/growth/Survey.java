@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The cluster as growth needs to know it. The methods that return a text tell what is in the way.
+ * The cluster state that growth planning needs. Methods that return text describe an obstacle.
  *
  * @param nodes those that have responded, by name
  * @param leaders nodes by group
@@ -22,7 +22,7 @@ import java.util.TreeMap;
  */
 public record Survey(
     ClusterMap map, Map<String, NodeUsage> nodes, Map<String, String> leaders, Set<String> placed) {
-  /** The same observations with another map. */
+  /** A copy of these observations with another map. */
   public Survey on(ClusterMap other) {
     return new Survey(other, nodes, leaders, placed);
   }

@@ -11,7 +11,7 @@ import io.raftwood.cluster.command.ClusterResult;
 import java.util.List;
 import java.util.Optional;
 
-/** What the commands about the cache do to the map. Apply thread only; deterministic. */
+/** Applies the cache commands to the map. Apply thread only; deterministic. */
 final class CacheDecisions {
   private final ClusterState state;
   private final ClusterMap map;

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
-/** What each command does to the map. Apply thread only; deterministic. */
+/** Applies cluster commands to the map. Apply thread only; deterministic. */
 final class ClusterDecisions implements ClusterCommand.Handler<ClusterResult> {
   private final ClusterState state;
   private final UserDecisions users;

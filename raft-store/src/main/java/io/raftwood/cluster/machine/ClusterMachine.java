@@ -19,8 +19,9 @@ import io.raftwood.raft.machine.QueryContext;
 import java.util.Optional;
 
 /**
- * The meta group's machine: decides every {@link ClusterCommand} on the cluster map, which it keeps
- * in {@link io.raftwood.storage.Keyspace#CLUSTER}. Queries ask for the whole map or for the users.
+ * The meta group's state machine: applies every {@link ClusterCommand} to the cluster map, which it
+ * keeps in {@link io.raftwood.storage.Keyspace#CLUSTER}. Queries ask for the whole map or for the
+ * users.
  */
 public final class ClusterMachine implements Machine {
   /** The family of cluster commands and queries. */
@@ -30,23 +31,23 @@ public final class ClusterMachine implements Machine {
   private static final int WHOLE_MAP = 1;
   private static final int ALL_USERS = 20;
 
-  /** The query for the whole map; {@link #decodeReply} reads its answer. */
+  /** The query for the whole map; {@link #decodeReply} reads its reply. */
   public static Query mapQuery() {
     return new Query(FAMILY, Bytes.of(QUERY_FORMAT, WHOLE_MAP));
   }
 
-  /** The query for all users; {@link Users#decode} reads its answer. */
+  /** The query for all users; {@link Users#decode} reads its reply. */
   public static Query usersQuery() {
     return new Query(FAMILY, Bytes.of(QUERY_FORMAT, ALL_USERS));
   }
 
-  /** {@code command} on its way into the meta group's log. */
+  /** Wraps {@code command} for the meta group's log. */
   public static Command command(ClusterCommand command, Optional<Bytes> idempotencyKey) {
     return new Command(FAMILY, idempotencyKey, ClusterCommandCodec.encode(command));
   }
 
   /**
-   * Reads the answer to {@link #mapQuery}: empty before the cluster is formed.
+   * Reads the reply to {@link #mapQuery}: empty before the cluster is formed.
    *
    * @throws MalformedBytesException when it is something else
    */
@@ -64,7 +65,7 @@ public final class ClusterMachine implements Machine {
     return ClusterCommandCodec.level(command);
   }
 
-  /** Who compares replicas, and takes one out of service, relies on the cluster map. */
+  /** Comparing replicas and taking one out of service both rely on the cluster map. */
   @Override
   public boolean isMetered() {
     return false;

@@ -106,7 +106,7 @@ final class ClusterState {
     return batch.get(retiredKey(incarnation)).isPresent();
   }
 
-  /** Remembers that {@code node} and its memory are gone for good, and which indexes were used. */
+  /** Retires {@code node} and its cache incarnation, and records which indexes were used. */
   void bury(NodeRecord node, Optional<CacheMember> memory) {
     if (node.registered()) {
       retire(node.incarnation(), node.name());
@@ -123,8 +123,8 @@ final class ClusterState {
   }
 
   /**
-   * The index of the first incarnation, and memory, of a node called {@code name} at {@code raft}:
-   * above all that a node of that name, or at that address, has had.
+   * The index of the first incarnation and cache incarnation of a node called {@code name} at
+   * {@code raft}: higher than any used before under that name or at that address.
    */
   int nextIndex(String name, NodeAddress raft) {
     return Math.max(nextIndex(name), nextIndex(raft.toString()));

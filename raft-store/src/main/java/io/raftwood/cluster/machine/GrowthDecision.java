@@ -6,13 +6,13 @@ import io.raftwood.cluster.command.ClusterResult;
 import io.raftwood.cluster.placement.PlacementRules;
 import java.util.Optional;
 
-/** What {@link ClusterCommand.ChangeGrowth} does to the map. Apply thread only; deterministic. */
+/** Applies {@link ClusterCommand.ChangeGrowth} to the map. Apply thread only; deterministic. */
 record GrowthDecision(ClusterState state, ClusterMap map) {
   ClusterResult take(ClusterCommand.ChangeGrowth command) {
     if (command.expectedEpoch() != map.epoch()) {
       return new ClusterResult.EpochMismatch(map.epoch());
     }
-    // The rules keep everybody else from moving replicas while there is a goal.
+    // While there is a goal, the rules forbid all other commands to move replicas.
     PlacementRules rules = new PlacementRules(map.with(map.sharding().withGoal(Optional.empty())));
     Optional<String> objection = rules.objection(command.groups());
     if (objection.isPresent()) {

@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** What the commands about nodes and placement do to the map. Apply thread only; deterministic. */
+/** Applies the node and placement commands to the map. Apply thread only; deterministic. */
 final class NodeDecisions {
   private final ClusterState state;
   private final ClusterMap map;

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** What {@link ClusterCommand.RecoverCluster} does to the map. Apply thread only; deterministic. */
+/** Applies {@link ClusterCommand.RecoverCluster} to the map. Apply thread only; deterministic. */
 final class RecoveryDecision {
   private final ClusterState state;
   private final ClusterMap map;
@@ -43,7 +43,7 @@ final class RecoveryDecision {
     CacheRoster cache = map.cache();
     for (NodeRecord node : map.nodes()) {
       if (formation.member(node.name()).isPresent()) {
-        // Nobody is emptied or sent away while there are too few.
+        // No survivor is drained or removed while there are too few nodes.
         nodes.add(node.with(MemberState.ACTIVE));
       } else {
         state.bury(node, map.cache().member(node.name()));
@@ -73,7 +73,7 @@ final class RecoveryDecision {
         .toList();
   }
 
-  /** A group on the survivors that it was wanted on; a cache group that has none begins anew. */
+  /** Restricts a group to its surviving hosts; a cache group with none gets new voters. */
   private static GroupRecord left(GroupRecord group, List<String> names, List<String> first) {
     List<String> voters = new ArrayList<>(first);
     group.voters().stream()

@@ -8,7 +8,7 @@ import io.raftwood.cluster.command.ClusterCommand;
 import io.raftwood.cluster.command.ClusterResult;
 import io.raftwood.raft.SlotRule;
 
-/** What the steps of a change of the slot rule do to the map. Apply thread only; deterministic. */
+/** Applies the steps of a slot rule change to the map. Apply thread only; deterministic. */
 record RuleDecisions(ClusterState state, ClusterMap map) {
   ClusterResult set(ClusterCommand.SetRule command) {
     Sharding now = map.sharding();

@@ -9,7 +9,7 @@ import io.raftwood.cluster.formation.InitialPlacement;
 import java.util.List;
 import java.util.Optional;
 
-/** What the steps of a split do to the map. Apply thread only; deterministic. */
+/** Applies the steps of a split to the map. Apply thread only; deterministic. */
 record SplitDecisions(ClusterState state, ClusterMap map) {
   ClusterResult take(SplitStep step) {
     Optional<GroupSplit> pending = map.sharding().pending().filter(split -> concerns(step, split));

@@ -10,7 +10,7 @@ import io.raftwood.cluster.placement.PlacementRules;
 import java.util.List;
 import java.util.Optional;
 
-/** What commands do to the slot table and its ids. Apply thread only; deterministic. */
+/** Applies the commands for the slot table and its ids. Apply thread only; deterministic. */
 final class TableDecisions {
   private final ClusterState state;
   private final long clockMillis;

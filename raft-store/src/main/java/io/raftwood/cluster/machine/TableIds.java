@@ -13,10 +13,10 @@ import java.util.Optional;
  * @param list in the order of issue
  */
 record TableIds(List<Issued> list) {
-  /** As many may be outstanding. */
+  /** The maximum number of outstanding ids. */
   static final int COUNT_MAX = 128;
 
-  /** So long an id is good for. */
+  /** How long an id is valid. */
   static final long TIMEOUT_MILLIS = 10_000;
 
   private static final Layout<Issued> ISSUED =
@@ -39,7 +39,7 @@ record TableIds(List<Issued> list) {
    */
   record Issued(long id, long millis) {}
 
-  /** Those that are still good at {@code now}. */
+  /** The ids that are still valid at {@code now}. */
   TableIds at(long now) {
     return new TableIds(
         list.stream().filter(issued -> now - issued.millis() <= TIMEOUT_MILLIS).toList());

@@ -13,7 +13,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** What commands do to the users. Apply thread only; deterministic. */
+/** Applies the user commands. Apply thread only; deterministic. */
 final class UserDecisions {
   private final ClusterState state;
   private final long revision;

@@ -1,2 +1,2 @@
-/** The machine of the group {@code meta}: what each command makes of the cluster map. */
+/** The state machine of the group {@code meta}, which applies commands to the cluster map. */
 package io.raftwood.cluster.machine;

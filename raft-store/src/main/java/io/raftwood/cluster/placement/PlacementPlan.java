@@ -6,9 +6,9 @@ import io.raftwood.cluster.command.MemberStateChange;
 import java.util.List;
 
 /**
- * A change of the placement that was thought out, ready to be proposed.
+ * A planned placement change, ready to be proposed.
  *
- * @param marks nodes that are to be emptied, or no longer
+ * @param marks nodes that are to be drained or undrained
  * @param groups the groups that get other voters, or the same in another order
  */
 public record PlacementPlan(List<MemberStateChange> marks, List<GroupPreference> groups) {
@@ -17,7 +17,7 @@ public record PlacementPlan(List<MemberStateChange> marks, List<GroupPreference>
     groups = List.copyOf(groups);
   }
 
-  /** The command that makes the wish, of a map with {@code epoch}. */
+  /** The command that requests this change on a map with {@code epoch}. */
   public ClusterCommand.ChangePlacement command(long epoch) {
     return new ClusterCommand.ChangePlacement(marks, groups, epoch);
   }

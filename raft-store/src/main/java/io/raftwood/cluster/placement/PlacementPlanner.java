@@ -18,10 +18,10 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Thinks out changes of the placement. Pure: it sees a map and who is live, and never takes a voter
- * away from a group for which too few live ones would remain. The meta group is not its business.
+ * Plans placement changes for all groups except the meta group. Pure: it sees a map and the live
+ * nodes, and never removes a voter if too few live ones would remain.
  *
- * <p>Every method ends with a {@link PlanRefusedException} when there is no good plan.
+ * <p>Every method throws {@link PlanRefusedException} when there is no good plan.
  */
 public final class PlacementPlanner {
   private static final Optional<MemberState> ACTIVE = Optional.of(MemberState.ACTIVE);
@@ -46,8 +46,7 @@ public final class PlacementPlanner {
   }
 
   /**
-   * Empties {@code node}: in each of its groups another one takes its place, the one with the
-   * fewest replicas.
+   * Drains {@code node}: in each of its groups, the node with the fewest replicas replaces it.
    *
    * @param force whether a group for which there is none may shrink
    */
@@ -75,7 +74,7 @@ public final class PlacementPlanner {
   }
 
   /**
-   * Gives all that {@code old} has to {@code next}, and empties {@code old}. In a group where
+   * Moves all replicas of {@code old} to {@code next}, and drains {@code old}. In a group where
    * {@code next} votes already, the node with the fewest replicas takes the place.
    *
    * @param force whether a group for which there is none may shrink
@@ -115,7 +114,7 @@ public final class PlacementPlanner {
   }
 
   /**
-   * Has {@code voters}, the first of which is to lead, and nobody else vote in {@code group}.
+   * Makes {@code voters} the only voters of {@code group}; the first is the preferred leader.
    *
    * @param mayShrink whether they may be fewer than now
    */

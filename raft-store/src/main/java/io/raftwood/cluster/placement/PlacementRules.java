@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Which wishes for the placement of groups a map admits, and what they make of it. Pure. */
+/** Validates requested placements against a map, and applies them to its groups. Pure. */
 public final class PlacementRules {
   /** Why another change has to wait. */
   public static final String GROWING =
@@ -22,7 +22,7 @@ public final class PlacementRules {
     this.map = map;
   }
 
-  /** Why {@code wishes} cannot be; empty when they can. */
+  /** Why {@code wishes} are invalid; empty if they are valid. */
   public Optional<String> objection(List<GroupPreference> wishes) {
     Set<String> groups = new HashSet<>();
     for (GroupPreference wish : wishes) {
@@ -84,7 +84,7 @@ public final class PlacementRules {
         : Optional.empty();
   }
 
-  /** The groups as {@code wishes}, to which there is no objection, make them. */
+  /** The groups after applying {@code wishes}, which must be valid. */
   public List<GroupRecord> placed(List<GroupPreference> wishes) {
     return map.groups().stream()
         .map(

@@ -8,7 +8,6 @@ public final class PlanRefusedException extends RuntimeException {
 
   private final String unknownNode;
 
-  /** Refuses because of {@code message}. */
   public PlanRefusedException(String message) {
     this(message, "");
   }
@@ -18,7 +17,6 @@ public final class PlanRefusedException extends RuntimeException {
     this.unknownNode = unknownNode;
   }
 
-  /** Refuses because there is no node called {@code name}. */
   static PlanRefusedException noNode(String name) {
     return new PlanRefusedException("there is no node " + name, name);
   }

@@ -1,2 +1,2 @@
-/** Which nodes should have the replicas of a group: rules, and plans that obey them. */
+/** Replica placement: the rules, and a planner that obeys them. */
 package io.raftwood.cluster.placement;

@@ -9,8 +9,8 @@ import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
 
 /**
- * A password as it is kept: PBKDF2-HMAC-SHA256. Neither equality nor text is of use to an attacker:
- * {@link #toString} shows nothing.
+ * A stored password hash: PBKDF2-HMAC-SHA256. Neither {@code equals} nor {@link #toString} reveals
+ * anything of use to an attacker.
  *
  * @param iterations {@link #ITERATIONS_MIN}..{@link #ITERATIONS_MAX}
  * @param salt {@link #SALT_BYTES} random bytes
@@ -66,7 +66,7 @@ public record PasswordHash(int iterations, Bytes salt, Bytes hash) {
     return new PasswordHash(iterations, salt, Bytes.wrap(hash));
   }
 
-  /** Whether {@code password} is the one; takes as long for a wrong one as for the right one. */
+  /** Whether {@code password} is correct; takes as long for a wrong one as for the right one. */
   public boolean matches(Bytes password) {
     byte[] derived = derive(password, salt.unsafeArray(), iterations);
     return MessageDigest.isEqual(derived, hash.unsafeArray());
@@ -86,7 +86,6 @@ public record PasswordHash(int iterations, Bytes salt, Bytes hash) {
     }
   }
 
-  /** Says nothing of what it holds. */
   @Override
   public String toString() {
     return "PasswordHash[...]";

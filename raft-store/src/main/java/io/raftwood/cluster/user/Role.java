@@ -6,9 +6,9 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
-/** What a user may do. Roles do not imply each other. */
+/** A user's permission. Roles do not imply each other. */
 public enum Role {
-  /** Read records, trees and figures. */
+  /** Read records, trees and statistics. */
   READ,
   /** Change records and trees. */
   WRITE,
@@ -22,7 +22,6 @@ public enum Role {
     return name().toLowerCase(Locale.ROOT);
   }
 
-  /** The role called {@code token}. */
   public static Optional<Role> of(String token) {
     return Arrays.stream(values()).filter(role -> role.token().equals(token)).findFirst();
   }

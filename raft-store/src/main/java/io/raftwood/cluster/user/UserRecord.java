@@ -17,23 +17,20 @@ import java.util.regex.Pattern;
 public record UserRecord(String name, Set<Role> roles, PasswordHash password, long version) {
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_.@-]{1,64}");
 
-  /** Checks name and roles. */
   public UserRecord {
     checkName(name);
     roles = checkedRoles(roles);
   }
 
-  /** Whether {@code name} has the form of a user's name. */
   public static boolean isName(String name) {
     return NAME.matcher(name).matches();
   }
 
-  /** Whether the user has {@code role}. */
   public boolean may(Role role) {
     return roles.contains(role);
   }
 
-  /** Demands the form of a user's name. */
+  /** Throws {@link IllegalArgumentException} unless {@code name} is a valid user name. */
   public static void checkName(String name) {
     if (!isName(name)) {
       throw new IllegalArgumentException(

@@ -7,22 +7,22 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Who may use the HTTP port: a row of its own beside the cluster map, so that it goes nowhere the
- * map goes (reports, status, joining nodes).
+ * The user accounts. They are stored in a row separate from the cluster map, so that they are never
+ * sent with the map (reports, status, joining nodes).
  *
  * @param version the meta group's revision of the last change; 0 = never changed
  * @param list in name order
  * @param confirmed false from a node's start until it has caught up with a majority: a crash may
- *     have taken the newest rows, so whoever is missing may be a user all the same. Not stored
+ *     have lost the newest rows, so a missing user may still exist. Not stored
  */
 public record Users(long version, List<UserRecord> list, boolean confirmed) {
-  /** Nobody yet. */
+  /** No users. */
   public static final Users NONE = new Users(0, List.of());
 
-  /** What a node knows before it has read them. */
+  /** A node's placeholder until it has read the users. */
   public static final Users UNREAD = new Users(-1, List.of(), false);
 
-  /** The most users. */
+  /** The maximum number of users. */
   public static final int COUNT_MAX = 1_000;
 
   private static final Layout<UserRecord> USER =
@@ -40,12 +40,12 @@ public record Users(long version, List<UserRecord> list, boolean confirmed) {
     list = List.copyOf(list);
   }
 
-  /** Confirmed ones. */
+  /** Creates a confirmed list. */
   public Users(long version, List<UserRecord> list) {
     this(version, list, true);
   }
 
-  /** The same, as a node has found them on its disk. */
+  /** A copy marked as unconfirmed, for users read from the local replica. */
   public Users unconfirmed() {
     return new Users(version, list, false);
   }
@@ -56,7 +56,6 @@ public record Users(long version, List<UserRecord> list, boolean confirmed) {
     return new Users(newer.version, newer.list, confirmed || other.confirmed);
   }
 
-  /** The user called {@code name}. */
   public Optional<UserRecord> find(String name) {
     return list.stream().filter(user -> user.name().equals(name)).findFirst();
   }
