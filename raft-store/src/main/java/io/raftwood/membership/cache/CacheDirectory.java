@@ -21,10 +21,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Where a node keeps its replicas of cache groups: a directory in memory, which survives a process
- * but not a reboot. It carries the <b>cache incarnation</b>, drawn whenever the directory begins
- * empty. A directory of another node, of another life of this node's data directory, or of another
- * boot is emptied: what is in it may not be taken for remembered. Held by one process at a time.
+ * A node's cache directory: it holds the replicas of cache groups in memory, and survives a process
+ * but not a reboot. Its <b>cache incarnation</b> is generated whenever it starts empty. A directory
+ * from another node, another incarnation of the data directory, or another boot is emptied, because
+ * its votes and logs cannot be trusted. Held by one process at a time.
  */
 public final class CacheDirectory implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(CacheDirectory.class);
@@ -42,7 +42,7 @@ public final class CacheDirectory implements AutoCloseable {
   private volatile String incarnation;
 
   /**
-   * Whose memory it is.
+   * The owner of a cache directory.
    *
    * @param node the node's name
    * @param incarnation the incarnation of its data directory
@@ -103,7 +103,7 @@ public final class CacheDirectory implements AutoCloseable {
           orphaned(child) ? DirectoryLock.tryLock(child.resolve(LOCK_FILE)) : Optional.empty();
       if (held.isPresent()) {
         try (FileChannel channel = held.get()) {
-          // Its node may have begun in between. The lock stays, for whoever waits for it.
+          // Its node may have started meanwhile. The lock file stays: a process may be waiting.
           if (orphaned(child)) {
             empty(child);
           }
@@ -129,7 +129,6 @@ public final class CacheDirectory implements AutoCloseable {
     return incarnation;
   }
 
-  /** The directory. */
   public Path path() {
     return directory;
   }
@@ -137,7 +136,7 @@ public final class CacheDirectory implements AutoCloseable {
   /** Empties the directory and draws a new incarnation. Nothing in it may be open. */
   public void forget() {
     try {
-      // First of all the name of what is forgotten: a crash in between must not leave it.
+      // Delete the identity first: a crash must not leave it on a half-emptied directory.
       Files.deleteIfExists(directory.resolve(IDENTITY_FILE));
       empty(directory);
       byte[] bytes = new byte[INCARNATION_BYTES];

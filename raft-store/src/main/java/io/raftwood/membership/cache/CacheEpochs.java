@@ -22,8 +22,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lets a cache group begin again, empty, once a quorum of it has forgotten. Runs on every node and
- * acts only while this node leads the meta group. {@link #tick} about every 500 ms, on one thread.
+ * Starts a new, empty epoch of a cache group once its intact voters are no quorum. Runs on every
+ * node and acts only while this node leads the meta group. {@link #tick} about every 500 ms, on one
+ * thread.
  */
 public final class CacheEpochs {
   private static final Logger LOG = LoggerFactory.getLogger(CacheEpochs.class);
@@ -115,7 +116,7 @@ public final class CacheEpochs {
         : Optional.empty();
   }
 
-  /** Whether all that remember are there and none of them leads. */
+  /** Whether all intact voters are running and none of them leads. */
   private boolean leaderless(CacheRoster roster, CacheGroup group) {
     return board.leader(group.name(), StatusBoard.FRESH).isEmpty()
         && Stream.concat(group.seated().stream(), group.next().stream())

@@ -15,8 +15,8 @@ import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /**
- * How long the cache has had no leader, as this node sees it, and whether a reset would help.
- * {@link #tick} about every 500 ms. Thread-safe; nothing blocks.
+ * Tracks how long the cache has had no leader, as this node sees it, and whether a reset would
+ * help. {@link #tick} about every 500 ms. Thread-safe; nothing blocks.
  */
 public final class CacheOutage {
   /** Long enough for an election or a new epoch, so that readiness waits for those. */
@@ -28,7 +28,6 @@ public final class CacheOutage {
   private volatile long lastLedNanos;
   private volatile long waivedUntilNanos;
 
-  /** Follows what directory and board show, by the monotonic {@code nanoClock}. */
   public CacheOutage(ClusterDirectory directory, StatusBoard board, LongSupplier nanoClock) {
     this.directory = directory;
     this.board = board;

@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Registers this node's memory with the meta group: before the map shows it, no replica of a cache
- * group may run on it. {@link #tick} about every 100 ms, on one thread.
+ * Registers this node's cache incarnation with the meta group: before the map shows it, no replica
+ * of a cache group may run on it. {@link #tick} about every 100 ms, on one thread.
  */
 public final class CacheRegistrar {
   private static final Logger LOG = LoggerFactory.getLogger(CacheRegistrar.class);
@@ -30,9 +30,9 @@ public final class CacheRegistrar {
   /**
    * Registers for {@code self}, a member.
    *
-   * @param memory the present incarnation of the memory
-   * @param refused is called when that incarnation was replaced already: the memory is an old copy
-   *     and must be emptied
+   * @param memory the current cache incarnation
+   * @param refused is called when that incarnation was replaced already: the cache directory is an
+   *     old copy and must be emptied
    */
   public CacheRegistrar(
       NodeIdentity self,
@@ -47,7 +47,7 @@ public final class CacheRegistrar {
     this.refused = refused;
   }
 
-  /** Whether the map shows the present memory. */
+  /** Whether the map lists the current cache incarnation. */
   public boolean registered() {
     return map.get()
         .flatMap(known -> known.cache().member(self.name()))
@@ -55,7 +55,7 @@ public final class CacheRegistrar {
         .equals(Optional.of(memory.get()));
   }
 
-  /** Takes an answer in, or tries once more. */
+  /** Handles a reply, or retries. */
   public void tick() {
     if (attempt.isPresent() && attempt.get().isDone()) {
       ClusterCommandReply reply = attempt.get().join();

@@ -1,2 +1,2 @@
-/** The memories that nodes give to the cache, and the epochs of its groups. */
+/** Cache membership: the nodes' cache directories and the epochs of the cache groups. */
 package io.raftwood.membership.cache;

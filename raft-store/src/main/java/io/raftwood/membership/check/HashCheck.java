@@ -26,8 +26,8 @@ import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /**
- * Compares the replicas of every group by the hashes that they take at one barrier: what stands
- * behind {@link io.raftwood.admin.ClusterAdmin#check}. Thread-safe; does not block.
+ * Compares the replicas of every group by the hashes that they take at one barrier; implements
+ * {@link io.raftwood.admin.ClusterAdmin#check}. Thread-safe; does not block.
  */
 public final class HashCheck {
   private static final String SKIPPED = "retry: the replica went past the barrier by a snapshot";
@@ -125,7 +125,7 @@ public final class HashCheck {
     return barriers.barrier(group, KernelCommand.Barrier.AUDIT.id(), deadline);
   }
 
-  /** As {@link #check(JobProgress)}, for one group of {@code map}. */
+  /** Like {@link #check(JobProgress)}, for one group of {@code map}. */
   public CompletableFuture<GroupCheck> check(
       ClusterMap map, GroupRecord group, JobProgress progress) {
     return check(map, group, new Run(progress), 1);

@@ -7,7 +7,7 @@ import io.raftwood.bytes.Layout;
 import io.raftwood.membership.placement.MembershipStepReply;
 
 /**
- * Asks a node to have its replica of a group take a snapshot now; answered by {@link
+ * Asks a node to have its replica of a group take a snapshot now; the reply is a {@link
  * MembershipStepReply}.
  *
  * @param clusterId the cluster meant

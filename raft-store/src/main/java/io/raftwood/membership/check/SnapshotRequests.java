@@ -28,13 +28,12 @@ public final class SnapshotRequests {
   private final ClusterDirectory directory;
   private final PeerTransport transport;
 
-  /** Asks the nodes of {@code directory}. */
   public SnapshotRequests(ClusterDirectory directory, PeerTransport transport) {
     this.directory = directory;
     this.transport = transport;
   }
 
-  /** Asks for one of every replica of {@code group}, or of all groups; does not fail. */
+  /** Requests a snapshot from every replica of {@code group}, or of all groups; never fails. */
   public CompletableFuture<List<SnapshotReport>> take(
       Optional<String> group, JobProgress progress) {
     List<CompletableFuture<SnapshotReport>> replies = new ArrayList<>();
@@ -80,7 +79,7 @@ public final class SnapshotRequests {
   private CompletableFuture<SnapshotReport> ask(
       String group, NodeRecord node, JobProgress progress) {
     Bytes request = new SnapshotRequest(directory.map().orElseThrow().clusterId(), group).encode();
-    // Every build answers this at once, and it changes nothing.
+    // Every build replies to this at once, and it changes nothing.
     Bytes probe = new StateHashRequest(group, 0, 0).encode();
     Duration patience = Duration.ofMillis(progress.nextDeadline().remainingMillis());
     return LongCall.await(

@@ -10,7 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Answers {@code TAKE_SNAPSHOT}: has a replica of this node take a snapshot. */
+/** Serves {@code TAKE_SNAPSHOT}: has a replica of this node take a snapshot. */
 public final class SnapshotService implements PeerService {
   private final Supplier<Optional<String>> clusterId;
   private final Function<String, Optional<HostedReplica>> replicas;

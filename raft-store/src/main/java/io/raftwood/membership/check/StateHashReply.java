@@ -5,7 +5,7 @@ import io.raftwood.bytes.Layout;
 import io.raftwood.bytes.MalformedBytesException;
 
 /**
- * The answer to {@link StateHashRequest}.
+ * The reply to {@link StateHashRequest}.
  *
  * @param state how far the replica is
  * @param hash hexadecimal; empty unless hashed

@@ -9,12 +9,12 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-/** Answers {@code STATE_HASH}: the hashes that this node's replicas took at barriers. */
+/** Serves {@code STATE_HASH}: the hashes that this node's replicas took at barriers. */
 public final class StateHashService implements PeerService {
   private final Function<String, Optional<HostedReplica>> replicas;
 
   /**
-   * Answers for the replicas of this node.
+   * Replies for the replicas of this node.
    *
    * @param replicas this node's replica of a group, by the group's name
    */

@@ -1,2 +1,2 @@
-/** Comparing replicas at one place of the log, and snapshots on request. */
+/** Consistency checks, which compare replicas at one log index, and on-demand snapshots. */
 package io.raftwood.membership.check;

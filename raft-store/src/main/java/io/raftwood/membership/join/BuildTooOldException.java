@@ -6,7 +6,7 @@ import io.raftwood.level.FeatureLevel;
 public final class BuildTooOldException extends DataDirectoryException {
   private static final long serialVersionUID = 1L;
 
-  /** Says what {@code needs} a build that knows {@code level}. */
+  /** {@code needs} names what requires {@code level}, such as a data directory. */
   public BuildTooOldException(String needs, int level) {
     super(
         "%s is at feature level %d, and this build supports levels up to %d: install a newer one"

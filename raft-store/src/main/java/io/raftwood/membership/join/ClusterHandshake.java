@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
  * A node's handshake at start: asks the other nodes, takes the steps that {@link JoinRules} decide
  * and ends with a {@link JoinOutcome}. Replicas may be started only after {@link
  * JoinOutcome.Joined}. {@link #tick} runs on one scheduler thread and writes the identity file;
- * answers arrive on network threads.
+ * replies arrive on network threads.
  */
 public final class ClusterHandshake {
   /** How often {@link #start} ticks. */
@@ -98,7 +98,7 @@ public final class ClusterHandshake {
     return outcome;
   }
 
-  /** Asks who has to be asked and takes at most one step. One thread at a time. */
+  /** Polls the other nodes and takes at most one step. One thread at a time. */
   public void tick() {
     if (outcome.isDone()) {
       return;
@@ -107,7 +107,7 @@ public final class ClusterHandshake {
       others().forEach(this::ask);
       JoinRules.next(facts()).dispatch(new Steps());
     } catch (RuntimeException e) {
-      // A log that cannot be read, say. The scheduler would drop it, and the node wait for ever.
+      // E.g. an unreadable log. The scheduler would swallow it, and the node would wait for ever.
       outcome.completeExceptionally(e);
     }
   }
@@ -192,7 +192,7 @@ public final class ClusterHandshake {
     }
   }
 
-  /** Carries one step out. */
+  /** Executes one step. */
   private final class Steps implements JoinStep.Handler<Boolean> {
     @Override
     public Boolean waitFor(JoinStep.Wait step) {

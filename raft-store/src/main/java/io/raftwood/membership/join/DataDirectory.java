@@ -78,7 +78,6 @@ public final class DataDirectory implements IdentityStore, LevelFile, AutoClosea
     }
   }
 
-  /** Where it is. */
   public Path path() {
     return directory;
   }
@@ -89,8 +88,8 @@ public final class DataDirectory implements IdentityStore, LevelFile, AutoClosea
   }
 
   /**
-   * Whoever agrees to found a cluster has noted the newest level with that: such a cluster has
-   * nothing of older builds to go back to.
+   * A node that agrees to found a cluster also records the newest level: a new cluster has no older
+   * build to roll back to.
    */
   @Override
   public synchronized void save(NodeIdentity changed) {

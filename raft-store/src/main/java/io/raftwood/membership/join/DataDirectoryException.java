@@ -4,12 +4,10 @@ package io.raftwood.membership.join;
 public class DataDirectoryException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  /** States the reason and the cure. */
   public DataDirectoryException(String message) {
     super(message);
   }
 
-  /** States the reason and the cure. */
   public DataDirectoryException(String message, Throwable cause) {
     super(message, cause);
   }

@@ -2,7 +2,7 @@ package io.raftwood.membership.join;
 
 import java.util.Locale;
 
-/** How far a node's incarnation has come into a cluster; durable, only ever moves on. */
+/** The phase of an incarnation in joining a cluster; durable, and never goes back. */
 public enum FormationPhase {
   /** Belongs to nothing; may still agree to any formation. */
   NEW(1),

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The handshake's messages as bytes: format byte, fields. Decoding is total. */
+/** Encodes the handshake's messages: format byte, fields. Decoding is total. */
 public final class HelloCodec {
   private static final Layout<NodeIdentity> IDENTITY =
       f -> {

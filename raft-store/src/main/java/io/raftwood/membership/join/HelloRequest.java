@@ -3,7 +3,7 @@ package io.raftwood.membership.join;
 import io.raftwood.cluster.formation.FormationPlan;
 
 /**
- * What a node says of itself at start.
+ * A node's handshake request at startup.
  *
  * @param identity who it is
  * @param plan what its configuration says

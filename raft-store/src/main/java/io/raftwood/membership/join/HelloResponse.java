@@ -6,14 +6,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What a node answers to {@link HelloRequest}.
+ * The reply to a {@link HelloRequest}.
  *
- * @param identity who the answering node is
+ * @param identity who the replying node is
  * @param serving whether its own handshake is over
  * @param plan what its configuration says
  * @param map the cluster map as it knows it
  * @param reportedCommits for every group the highest log index that the asking incarnation ever
- *     reported to the answering process as committed and on its own disk
+ *     reported to the replying process as committed and on its own disk
  */
 public record HelloResponse(
     NodeIdentity identity,

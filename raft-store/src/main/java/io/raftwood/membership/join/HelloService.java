@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 
-/** Answers {@code HELLO} from the first moment of a process, before its own handshake is over. */
+/** Serves {@code HELLO} from the first moment of a process, before its own handshake is over. */
 public final class HelloService implements PeerService {
   private final IdentityStore identities;
   private final FormationPlan plan;
@@ -21,7 +21,7 @@ public final class HelloService implements PeerService {
   private final BooleanSupplier serving;
 
   /**
-   * Answers from the given sources.
+   * Replies from the given sources.
    *
    * @param serving whether this node's own handshake is over
    */

@@ -4,7 +4,7 @@ import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.formation.InitialPlacement;
 import java.util.Optional;
 
-/** How a node's handshake at start ended. */
+/** The outcome of a node's startup handshake. */
 public sealed interface JoinOutcome {
   <R> R dispatch(Handler<R> handler);
 

@@ -5,7 +5,7 @@ import io.raftwood.cluster.formation.FormationPlan;
 import io.raftwood.membership.join.JoinOutcome.Reason;
 import io.raftwood.peer.NodeAddress;
 
-/** The sentences of all refusals, in one place. */
+/** The messages of all handshake refusals. */
 final class JoinRefusals {
   private static final String REPLACE =
       ": empty the data directory, and the node rejoins as a replacement";

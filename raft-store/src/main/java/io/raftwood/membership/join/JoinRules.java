@@ -146,7 +146,7 @@ final class JoinRules {
                     formation, node.index(), facts.newestMap(formation.clusterId())));
   }
 
-  /** Those who have answered may not have heard of a node that was added just now. */
+  /** The nodes that have replied may not yet know a node that was just added. */
   private JoinStep unknown(Formation formation) {
     boolean told = facts.newestMap(formation.clusterId()).isPresent();
     if (told && (facts.everyoneReplied() || facts.patienceOver())) {

@@ -12,14 +12,14 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * All that a node knows when it decides on its next handshake step.
+ * The input from which a node decides its next handshake step.
  *
  * @param self its identity
  * @param plan what its configuration says; names the node itself too
  * @param asked the names of the nodes that it asks, itself not among them
- * @param replies the latest answer of each node that can be reached, by the name it was asked by
+ * @param replies the latest reply of each node that can be reached, by the name it was asked by
  * @param lastLogIndexes what its disk holds
- * @param patienceOver whether it has waited long enough for nodes that do not answer
+ * @param patienceOver whether it has waited long enough for nodes that do not reply
  */
 record JoinState(
     NodeIdentity self,
@@ -32,7 +32,7 @@ record JoinState(
     replies = new TreeMap<>(replies);
   }
 
-  /** The answers of members of some cluster. */
+  /** The replies of members of some cluster. */
   List<HelloResponse> members() {
     return replies.values().stream().filter(reply -> reply.identity().formed()).toList();
   }

@@ -4,11 +4,11 @@ import io.raftwood.cluster.ClusterMap;
 import io.raftwood.cluster.formation.Formation;
 import java.util.Optional;
 
-/** What a node's handshake does next, as {@link JoinRules} decide. */
+/** The next step of a node's handshake, as decided by {@link JoinRules}. */
 sealed interface JoinStep {
   <R> R dispatch(Handler<R> handler);
 
-  /** Ask on; {@code reason} says what is missing. */
+  /** Keep polling; {@code reason} says what is missing. */
   record Wait(String reason) implements JoinStep {
     @Override
     public <R> R dispatch(Handler<R> handler) {

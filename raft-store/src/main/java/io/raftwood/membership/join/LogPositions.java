@@ -2,7 +2,7 @@ package io.raftwood.membership.join;
 
 import java.util.Map;
 
-/** What a node's disk holds of its groups' logs, before its replicas are started. */
+/** The last log indexes on a node's disk, read before its replicas start. */
 @FunctionalInterface
 public interface LogPositions {
   /**

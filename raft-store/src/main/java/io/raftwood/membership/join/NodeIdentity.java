@@ -4,7 +4,7 @@ import io.raftwood.cluster.formation.Formation;
 import java.util.Optional;
 
 /**
- * Who a node is, as its data directory says.
+ * A node's identity, as stored in its data directory.
  *
  * @param name the node's configured name
  * @param incarnation 32 lower-case hexadecimal digits, random, drawn when the directory was created
@@ -46,22 +46,22 @@ public record NodeIdentity(
     return phase == FormationPhase.FORMED;
   }
 
-  /** The same after one more process start. */
+  /** This identity after one more process start. */
   public NodeIdentity startedAgain() {
     return new NodeIdentity(name, incarnation, starts + 1, phase, index, formation);
   }
 
-  /** The same, having agreed to {@code agreed}. */
+  /** This identity after agreeing to {@code agreed}. */
   public NodeIdentity prepared(Formation agreed) {
     return with(FormationPhase.PREPARED, 0, agreed);
   }
 
-  /** The same, about to be registered with the cluster of {@code running}. */
+  /** This identity when it is about to register with the cluster of {@code running}. */
   public NodeIdentity joining(Formation running) {
     return with(FormationPhase.JOINING, 0, running);
   }
 
-  /** The same as a member of the cluster of {@code decided}. */
+  /** This identity as a member of the cluster of {@code decided}. */
   public NodeIdentity formed(Formation decided, int newIndex) {
     return with(FormationPhase.FORMED, newIndex, decided);
   }

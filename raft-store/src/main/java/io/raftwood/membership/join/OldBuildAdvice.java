@@ -8,9 +8,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 
 /**
- * Answers {@code HELLO} so that a node ends with advice if it wants to join and its build is too
- * old to know feature levels. Such a build would wait for ever to be registered. The only words of
- * an answer that it shows are a name that it did not expect.
+ * Serves {@code HELLO} so that a node ends with advice if it wants to join and its build is too old
+ * to know feature levels. Such a build would wait for ever to be registered. The only text of a
+ * reply that it prints is an unexpected node name, so that carries the advice.
  */
 public final class OldBuildAdvice implements PeerService {
   private static final String NAME =
@@ -20,7 +20,7 @@ public final class OldBuildAdvice implements PeerService {
   private final Predicate<String> tooOld;
 
   /**
-   * Answers as {@code hello} does, but for newcomers that are too old.
+   * Replies as {@code hello} does, but for newcomers that are too old.
    *
    * @param tooOld whether the build of the node with this name is known to be
    */

@@ -15,9 +15,9 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * Finds out that this node was removed: it is told nothing any more once its replica of the meta
- * group is gone. So it asks the meta group while the map says that it leaves, and while nobody
- * reports to it as the leader of the meta group. {@link #tick} about every 500 ms, on one thread.
+ * Detects that this node was removed. A node receives no map updates once its meta replica is gone,
+ * so it polls the meta group while the map marks it as leaving, or while no meta leader reports to
+ * it. {@link #tick} about every 500 ms, on one thread.
  */
 public final class RemovalWatch {
   private static final Duration EVERY = Duration.ofSeconds(2);
@@ -54,7 +54,7 @@ public final class RemovalWatch {
     this.lastNanos = nanoClock.getAsLong();
   }
 
-  /** Takes an answer in, or asks if it is time to. */
+  /** Handles a reply, or sends a request if one is due. */
   public void tick() {
     if (attempt.isPresent() && attempt.get().isDone()) {
       ClusterCommandReply reply = attempt.get().join();

@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Has this process start recorded in the cluster map: the last line of defence against an old copy
- * of a data directory, when no other node remembered anything at the handshake. {@link #tick} about
+ * Records this process start in the cluster map: the last line of defence against an old copy of a
+ * data directory, when no other node remembered anything at the handshake. {@link #tick} about
  * every 500 ms on one thread until {@link #outcome} is complete.
  */
 public final class StartRecorder {
@@ -45,7 +45,7 @@ public final class StartRecorder {
     return outcome;
   }
 
-  /** Takes an answer in, or tries once more. */
+  /** Handles a reply, or retries. */
   public void tick() {
     if (outcome.isDone()) {
       return;
@@ -89,7 +89,7 @@ public final class StartRecorder {
       outcome.complete(refusal(JoinRefusals.removed(identity)));
     }
     // Anything else (no map yet): try again, as a new command. Under the old key the machine would
-    // give the remembered answer for ever.
+    // give the remembered reply for ever.
     round++;
   }
 

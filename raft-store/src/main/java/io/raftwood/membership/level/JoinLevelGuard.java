@@ -11,8 +11,8 @@ import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
 /**
- * Sees to it that a node becomes a member, or comes back on an empty disk, only if it reads the
- * cluster's feature level: it has to note the level before the meta group's leader registers it.
+ * Admits a new node, or one that returns with an empty disk, only if it supports the cluster's
+ * feature level: the node must record the level before the meta group's leader registers it.
  * Thread-safe; no method blocks.
  */
 public final class JoinLevelGuard {
@@ -22,7 +22,7 @@ public final class JoinLevelGuard {
   private int coming = FeatureLevel.FIRST;
 
   /**
-   * A door to the cluster of {@code map}.
+   * Guards the cluster of {@code map}.
    *
    * @param present the highest level of a group on this node
    */
@@ -34,8 +34,8 @@ public final class JoinLevelGuard {
   }
 
   /**
-   * From now on who registers must have noted {@code level}: the meta group is about to be raised
-   * to it. What was let in before has been proposed when this returns.
+   * Requires nodes that register from now on to have recorded {@code level}, to which the meta
+   * group is about to be raised. On return, all registrations admitted earlier have been proposed.
    */
   synchronized void demand(int level) {
     coming = level;
@@ -86,7 +86,7 @@ public final class JoinLevelGuard {
     int level = demanded();
     Optional<NodeRecord> node = map.get().flatMap(known -> known.node(newcomer.name()));
     if (node.isEmpty()) {
-      // The answer will be that the cluster has no such node.
+      // The reply will be that the cluster has no such node.
       return proposal.get();
     }
     return members

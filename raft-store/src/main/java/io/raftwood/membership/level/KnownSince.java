@@ -12,9 +12,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Since when builds that know {@link FeatureLevel#NEWEST} have run on a data directory without an
- * older one in between. It only decides when a cluster raises its level by itself, so what cannot
- * be read or written begins anew.
+ * Tracks since when a data directory has been used only by builds that support {@link
+ * FeatureLevel#NEWEST}. This only decides when a cluster raises its level automatically, so the
+ * time simply restarts if the file cannot be read or written.
  */
 public final class KnownSince {
   private static final Logger LOG = LoggerFactory.getLogger(KnownSince.class);
@@ -62,7 +62,7 @@ public final class KnownSince {
     return goesOn ? Long.parseLong(found.group(3)) : now;
   }
 
-  /** For how long, in seconds. */
+  /** How long such builds have run, in seconds. */
   public long seconds() {
     return Math.max(0, clockMillis.getAsLong() - sinceMillis) / 1000;
   }

@@ -11,7 +11,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
-/** Asks the members for operators, on any node. */
+/** Implements {@link LevelAdmin} by querying the members; runs on any node. */
 public final class LevelControl implements LevelAdmin {
   private final Supplier<Optional<ClusterMap>> map;
   private final MemberLevels members;

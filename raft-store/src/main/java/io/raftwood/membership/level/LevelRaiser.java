@@ -21,8 +21,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Raises the feature levels of the groups that this node leads: the meta group's once every member
- * has noted the next level, all others' to that of the meta group. So whoever has applied a level
- * of the meta group knows that every member reads it. {@link #tick} about every 500 ms on one
+ * has noted the next level, all others' to that of the meta group. So a node that has applied a
+ * level of the meta group knows that every member reads it. {@link #tick} about every 500 ms on one
  * thread.
  */
 public final class LevelRaiser {
@@ -89,7 +89,7 @@ public final class LevelRaiser {
     return noted > meta.level() ? raise(meta, noted) : CompletableFuture.completedFuture(null);
   }
 
-  /** Has {@code step} done unless an earlier one of this group is under way. */
+  /** Runs {@code step} unless an earlier step of this group is in flight. */
   private void once(RaftGroup group, Supplier<CompletableFuture<?>> step) {
     if (underWay.add(group.group())) {
       int before = group.level();
@@ -106,8 +106,8 @@ public final class LevelRaiser {
 
   /**
    * Raises the meta group. A node that registers meanwhile could be of an older build and meet the
-   * raise in its log. So first those who register are asked for the level; then every registration
-   * from before that has to be in the map which is looked at.
+   * raise in its log. So the level is first required of new registrations; then the map that is
+   * checked must contain every earlier registration.
    */
   private CompletableFuture<?> raise(RaftGroup meta, int level) {
     long term = meta.status().term();

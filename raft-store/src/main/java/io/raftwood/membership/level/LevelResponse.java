@@ -7,7 +7,7 @@ import io.raftwood.bytes.Bytes;
 import io.raftwood.bytes.Layout;
 
 /**
- * What a node says of the feature levels that it reads.
+ * A node's reply about the feature levels that it supports.
  *
  * @param node its name
  * @param incarnation its incarnation: what it has noted is on that disk

@@ -11,7 +11,7 @@ import java.util.function.IntConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
-/** Answers {@code FEATURE_LEVEL}: which levels this node reads. Notes one if it is asked to. */
+/** Serves {@code FEATURE_LEVEL}: which levels this node reads. Notes one if it is asked to. */
 public final class LevelService implements PeerService {
   private final Supplier<Self> self;
   private final LevelFile note;
@@ -20,7 +20,7 @@ public final class LevelService implements PeerService {
   private final IntConsumer tooOld;
 
   /**
-   * Answers for {@code self}.
+   * Replies for {@code self}.
    *
    * @param secondsKnown how long builds that read {@link FeatureLevel#NEWEST} have run here
    * @param files writes the note
@@ -40,7 +40,7 @@ public final class LevelService implements PeerService {
   }
 
   /**
-   * Who this node is.
+   * This node's identity.
    *
    * @param clusterId the cluster that it belongs to, or is about to join
    */

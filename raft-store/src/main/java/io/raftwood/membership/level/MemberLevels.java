@@ -14,20 +14,16 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
-/**
- * What the members of the cluster last said of the feature levels that they read. Thread-safe; no
- * method blocks.
- */
+/** The feature levels that the cluster's members last reported. Thread-safe; no method blocks. */
 public final class MemberLevels {
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
-  /** How a node puts it that does not know this kind of message. */
+  /** The error text of a node that does not know this message kind. */
   private static final String NOT_SERVED = "is not served";
 
   private final PeerTransport transport;
   private final Map<String, Heard> heard = new ConcurrentHashMap<>();
 
-  /** Asks through {@code transport}. */
   public MemberLevels(PeerTransport transport) {
     this.transport = transport;
   }
@@ -35,12 +31,12 @@ public final class MemberLevels {
   /**
    * What was last heard of a node.
    *
-   * @param reply its last answer. What a disk has noted stays true while its node is down
-   * @param failure why it did not answer the last question; empty if it did
+   * @param reply its last reply. What a disk has noted stays true while its node is down
+   * @param failure why it did not reply to the last question; empty if it did
    */
   private record Heard(Optional<LevelResponse> reply, String failure) {}
 
-  /** Asks all members of {@code map}; completes once each has answered or failed to. */
+  /** Asks all members of {@code map}; completes once each has replied or failed to. */
   public CompletableFuture<Void> ask(ClusterMap map) {
     return ask(map, FeatureLevel.FIRST);
   }

@@ -1,5 +1,5 @@
 /**
- * How a cluster gets to a higher {@link io.raftwood.level.FeatureLevel}: every member notes on its
- * disk that it reads the level, then the meta group is raised, then each other group.
+ * Raising a cluster's {@link io.raftwood.level.FeatureLevel}: every member records on disk that it
+ * supports the level, then the meta group is raised, then each other group.
  */
 package io.raftwood.membership.level;

@@ -13,7 +13,7 @@ import io.raftwood.cluster.command.ClusterResultCodec;
 import java.util.List;
 import java.util.Optional;
 
-/** The answer to {@link ClusterCommandRequest}. */
+/** The reply to {@link ClusterCommandRequest}. */
 public sealed interface ClusterCommandReply {
   <R> R dispatch(Handler<R> handler);
 
@@ -39,7 +39,7 @@ public sealed interface ClusterCommandReply {
   }
 
   /**
-   * It failed.
+   * The command failed.
    *
    * @param message why
    * @param certainlyNotApplied whether it certainly had no effect
@@ -60,7 +60,7 @@ public sealed interface ClusterCommandReply {
     R failed(Failed reply);
   }
 
-  /** Replies as bytes: format byte, tag, fields. Decoding is total. */
+  /** Encodes replies: format byte, tag, fields. Decoding is total. */
   final class Codec {
     private static final Layout<ClusterCommandReply> LAYOUT =
         Variants.of(ClusterCommandReply.class)

@@ -9,7 +9,7 @@ import io.raftwood.cluster.command.ClusterCommandCodec;
 import java.util.Optional;
 
 /**
- * A command on its way to the meta group's leader.
+ * A request to the meta group's leader to propose a command.
  *
  * @param clusterId the cluster it is meant for
  * @param idempotencyKey see {@link io.raftwood.raft.Command#idempotencyKey}

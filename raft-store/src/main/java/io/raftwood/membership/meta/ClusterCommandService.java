@@ -62,7 +62,7 @@ public final class ClusterCommandService implements PeerService {
     }
   }
 
-  /** The node that alone may say this of itself. */
+  /** The node that a command is about, if only that node may send the command. */
   private static Optional<String> subject(ClusterCommand command) {
     if (command instanceof ClusterCommand.RecordStart start) {
       return Optional.of(start.name());

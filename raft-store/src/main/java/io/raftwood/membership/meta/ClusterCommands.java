@@ -34,7 +34,7 @@ public final class ClusterCommands {
   }
 
   /**
-   * Tries once. The future does not fail: what kept a node from answering is a {@link
+   * Tries once. The future does not fail: what kept a node from replying is a {@link
    * ClusterCommandReply.Failed}.
    */
   public CompletableFuture<ClusterCommandReply> attempt(

@@ -83,7 +83,7 @@ public final class ClusterDirectory {
         : Optional.ofNullable(group);
   }
 
-  /** Whether keys have no group for now if that depends on the rule. */
+  /** Whether keys whose group depends on the slot rule cannot be routed at present. */
   public boolean isRuleChanging() {
     return ruleExpected || index.fenced;
   }
@@ -103,7 +103,7 @@ public final class ClusterDirectory {
     return index.rule;
   }
 
-  /** What this node has seen of requests that need several slots in one group. */
+  /** This node's counts of requests that need several slots in one group. */
   public Crossings crossings() {
     return crossings;
   }
@@ -113,7 +113,6 @@ public final class ClusterDirectory {
     return index.map.map(ClusterMap::nodes).orElse(List.of());
   }
 
-  /** The node called {@code name}. */
   public Optional<NodeRecord> node(String name) {
     return Optional.ofNullable(index.byName.get(name));
   }

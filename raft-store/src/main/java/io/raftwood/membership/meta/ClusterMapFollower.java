@@ -27,7 +27,6 @@ public final class ClusterMapFollower {
   private final AtomicBoolean founding = new AtomicBoolean();
   private volatile Bytes last = Bytes.EMPTY;
 
-  /** Watches {@code meta} for the cluster of {@code formation}. */
   public ClusterMapFollower(RaftGroup meta, Formation formation, ClusterDirectory directory) {
     this.meta = meta;
     this.formation = formation;
@@ -50,7 +49,7 @@ public final class ClusterMapFollower {
       found();
     } else if (!map.equals(last)) {
       last = map;
-      // After an unsafe recovery a replica may still hold the map of the cluster that was.
+      // After an unsafe recovery a replica may still hold the former cluster's map.
       ClusterMachine.decodeReply(map)
           .filter(found -> found.clusterId().equals(formation.clusterId()))
           .ifPresent(directory::offer);

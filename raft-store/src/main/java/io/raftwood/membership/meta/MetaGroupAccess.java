@@ -22,8 +22,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
 /**
- * What this node wants of the meta group on behalf of its clients: it proposes commands, wherever
- * the leader is, and knows the users by this node's own replica. Thread-safe; nothing blocks.
+ * This node's client of the meta group: it proposes commands to the leader and reads the users from
+ * the local replica. Thread-safe; nothing blocks.
  */
 public final class MetaGroupAccess {
   private static final Duration READ_TIME = Duration.ofSeconds(3);
@@ -77,7 +77,7 @@ public final class MetaGroupAccess {
 
   /**
    * Proposes {@code command}. When the future completes, this node knows of what the command did.
-   * The command is carried out at most once, however often it has to be sent.
+   * The command is applied at most once, however often it has to be sent.
    *
    * <p>Fails with {@link GroupUnavailableException} (certainly not done) or {@link
    * OutcomeUnknownException}.
@@ -97,7 +97,7 @@ public final class MetaGroupAccess {
 
   /**
    * Has this node's directory know every cluster map that was committed before now. Completes
-   * normally even if the meta group does not answer in time: the directory then stays as it is.
+   * normally even if the meta group does not reply in time: the directory then stays as it is.
    */
   public CompletableFuture<Void> catchUp(Deadline deadline) {
     Optional<RaftGroup> replica = meta.get();
@@ -135,7 +135,7 @@ public final class MetaGroupAccess {
     }
   }
 
-  /** One command until it is decided or its time is over. */
+  /** A command that is retried until it is decided or its deadline passes. */
   private final class Proposal {
     private final CompletableFuture<ClusterResult> result = new CompletableFuture<>();
     private final String cluster;
@@ -153,7 +153,7 @@ public final class MetaGroupAccess {
     }
 
     void begin() {
-      // An attempt may take longer than there is time.
+      // A single attempt may outlast the deadline.
       later(() -> end("no response in time"), deadline.remainingMillis());
       attempt();
     }

@@ -1,5 +1,5 @@
 /**
- * How a node knows the cluster map and has it changed: the newest map it has seen, and commands to
- * the leader of the group {@code meta}, wherever that is.
+ * A node's access to the cluster map: the newest map it has seen, and the forwarding of commands to
+ * the leader of the group {@code meta}.
  */
 package io.raftwood.membership.meta;

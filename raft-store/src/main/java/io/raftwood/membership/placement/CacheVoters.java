@@ -12,9 +12,9 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Sees to it that the meta group knows who votes in a cache group before anybody can: a change of
- * voters is asked for only once the map says so, and counts as in force only when the group's
- * leader has said so. Otherwise nobody could tell whether a quorum has forgotten.
+ * Ensures that the meta group knows a cache group's voters before they can vote: a voter change is
+ * requested only once the map records it, and counts as in force only once the group's leader
+ * confirms it. Otherwise the meta group could not tell whether a quorum is still intact.
  */
 public final class CacheVoters {
   private final Consumer<ClusterCommand> propose;
@@ -34,7 +34,7 @@ public final class CacheVoters {
       ClusterMap map, CacheGroup group, GroupPlacement actual, Optional<MembershipStep> wanted) {
     List<CacheVoter> voting = seats(map, actual.voters());
     if (!group.next().isEmpty() && same(voting, group.next())) {
-      // The leader may not have it committed. Asked for again, it answers when that is so.
+      // The change may be uncommitted. A repeated request returns once it is committed.
       return Optional.of(new MembershipStep.ChangeVoters(actual.voters()));
     }
     if (!same(voting, group.seated())) {

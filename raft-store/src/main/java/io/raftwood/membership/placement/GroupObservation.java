@@ -6,14 +6,14 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * How a group stands, as reports tell.
+ * The state of a group, derived from reports.
  *
  * @param actual the configuration, as the leader reported it
  * @param leader the leader's replica
  * @param dueIndex what a replica that keeps up has applied: the leader's commit index of a moment
  *     ago
  * @param appliedIndexes the applied index of every replica that runs and reports
- * @param full the replicas on disks that have no room for what adds data
+ * @param full the replicas on disks that have no space for writes that add data
  * @param warming the replicas on nodes that were just started and are still slow
  */
 public record GroupObservation(
@@ -29,7 +29,7 @@ public record GroupObservation(
     warming = Set.copyOf(warming);
   }
 
-  /** Of a group whose nodes are all warm. */
+  /** An observation in which no node is warming up. */
   public GroupObservation(
       GroupPlacement actual,
       PeerId leader,

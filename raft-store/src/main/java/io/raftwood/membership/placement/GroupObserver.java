@@ -15,12 +15,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** How the groups stand, as fresh reports tell. Thread-safe; nothing blocks. */
+/** Derives the state of the groups from fresh reports. Thread-safe; nothing blocks. */
 public final class GroupObserver {
   private final ClusterDirectory directory;
   private final StatusBoard board;
 
-  /** Looks at {@code board}. */
   public GroupObserver(ClusterDirectory directory, StatusBoard board) {
     this.directory = directory;
     this.board = board;
@@ -43,7 +42,7 @@ public final class GroupObserver {
 
   /**
    * Whether {@code group} is placed as {@code map} wants it, and all its voters run, keep up and
-   * have room.
+   * have free disk space.
    */
   public boolean healthy(ClusterMap map, String group) {
     return asWanted(map, group)
@@ -98,7 +97,7 @@ public final class GroupObserver {
     return map.node(report.node()).filter(node -> node.incarnation().equals(report.incarnation()));
   }
 
-  /** How {@code group} stands; empty while no leader reports. */
+  /** The observed state of {@code group}; empty while no leader reports. */
   Optional<GroupObservation> observe(ClusterMap map, String group) {
     Optional<NodeReport> report = board.leader(group, StatusBoard.FRESH);
     Optional<NodeRecord> leader = report.flatMap(found -> present(map, found));

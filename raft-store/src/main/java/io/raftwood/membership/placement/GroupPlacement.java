@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Which replicas vote in a group and which only learn: as wanted, or as it is.
+ * A group's Raft configuration, desired or actual: its voters and learners.
  *
  * @param voters distinct
  * @param learners distinct, none of them a voter

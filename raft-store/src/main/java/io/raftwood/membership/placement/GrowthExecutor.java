@@ -12,8 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Works off the goal of growth. Runs on every node and acts only while this node leads the meta
- * group. {@link #tick} about every 500 ms.
+ * Executes the steps towards the growth goal. Runs on every node and acts only while this node
+ * leads the meta group. {@link #tick} about every 500 ms.
  */
 public final class GrowthExecutor {
   private static final Logger LOG = LoggerFactory.getLogger(GrowthExecutor.class);

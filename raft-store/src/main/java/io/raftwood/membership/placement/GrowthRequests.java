@@ -29,7 +29,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Makes an operator's request for growth a command for the meta group: plans it on the newest map,
+ * Turns an operator's growth request into a command for the meta group: plans it on the newest map,
  * and again if the map has moved on meanwhile. Runs on any node.
  */
 public record GrowthRequests(ClusterDirectory directory, Surveyor surveyor, MetaGroupAccess meta)

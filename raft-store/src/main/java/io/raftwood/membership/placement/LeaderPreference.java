@@ -8,11 +8,11 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /**
- * When a group's leadership goes to its first voter, the first of those whose disk has room: when
- * that one has been up, caught up and as warm as the leader, under one and the same other leader
- * and in the wanted configuration, for {@link #CALM}; after each attempt that long again and twice
- * as long, up to {@link #CALM_MAX}, until the first voter has led for {@link #TRUST}. So a first
- * voter that cannot keep leadership does not make it go to and fro. For one thread.
+ * Decides when to transfer a group's leadership to its preferred leader, the first voter with free
+ * disk space. That voter must have been up, caught up and as warm as the leader for {@link #CALM},
+ * under one leader and in the desired configuration. The wait doubles after each attempt, up to
+ * {@link #CALM_MAX}, until the voter has led for {@link #TRUST}, so that leadership does not flap.
+ * For one thread.
  */
 public final class LeaderPreference {
   /** How long everything must have been as it is before the first attempt. */
@@ -35,7 +35,7 @@ public final class LeaderPreference {
   }
 
   /**
-   * What is seen of a group.
+   * One observation of a group.
    *
    * @param leader its leader
    * @param preferred the voter that is to lead
@@ -44,7 +44,7 @@ public final class LeaderPreference {
   private record Sight(PeerId leader, PeerId preferred, boolean ready) {}
 
   /**
-   * A sight that lasts.
+   * An observation that has not changed.
    *
    * @param since when it began
    * @param attempts how often leadership was asked for
@@ -75,7 +75,7 @@ public final class LeaderPreference {
     return Optional.of(new MembershipStep.TransferLeadership(preferred));
   }
 
-  /** A leader without room refuses what adds data, however much the others have. */
+  /** A leader with a full disk rejects writes that add data, whatever space the others have. */
   private static PeerId preferred(GroupPlacement wanted, GroupObservation seen) {
     return wanted.voters().stream()
         .filter(voter -> !seen.full().contains(voter))
@@ -102,7 +102,7 @@ public final class LeaderPreference {
     return wait.compareTo(CALM_MAX) < 0 ? wait : CALM_MAX;
   }
 
-  /** Somebody else watches now. */
+  /** Drops all observations: this node no longer leads the meta group. */
   void forget() {
     watches.clear();
   }

@@ -26,7 +26,6 @@ public final class LeadershipRequests implements Consumer<String> {
   private final GroupObserver groups;
   private final PeerTransport transport;
 
-  /** Asks by {@code transport} on what {@code groups} shows. */
   public LeadershipRequests(
       ClusterDirectory directory, GroupObserver groups, PeerTransport transport) {
     this.directory = directory;

@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The answer to {@link MembershipStepRequest}.
+ * The reply to {@link MembershipStepRequest}.
  *
- * @param done whether the step was carried out
+ * @param done whether the step was executed
  * @param detail why not; empty when it was
  */
 public record MembershipStepReply(boolean done, String detail) {
@@ -21,7 +21,7 @@ public record MembershipStepReply(boolean done, String detail) {
                   f.oneOf(MembershipStepReply::done, List.of(false, true)),
                   f.text(MembershipStepReply::detail)));
 
-  /** The answer once {@code step} has ended, either way. */
+  /** The reply once {@code step} has ended, either way. */
   public static CompletableFuture<MembershipStepReply> to(CompletableFuture<Void> step) {
     return step.thenApply(done -> new MembershipStepReply(true, ""))
         .exceptionally(MembershipStepReply::failed);

@@ -12,7 +12,7 @@ import io.raftwood.membership.placement.MembershipStep.RemoveLearner;
 import io.raftwood.membership.placement.MembershipStep.TransferLeadership;
 
 /**
- * A step on its way to a group's leader.
+ * A request to a group's leader to execute a membership step.
  *
  * @param clusterId the cluster it is meant for
  * @param group the group's name

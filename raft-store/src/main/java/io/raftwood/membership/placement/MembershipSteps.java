@@ -13,8 +13,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Carries out {@code MEMBERSHIP_STEP} messages on groups that this node leads: one at a time for
- * each group, and only in the configuration that the step was decided from.
+ * Executes {@code MEMBERSHIP_STEP} messages on groups that this node leads: one at a time for each
+ * group, and only in the configuration that the step was decided from.
  */
 public final class MembershipSteps implements PeerService {
   private final Supplier<Optional<String>> clusterId;
@@ -70,7 +70,7 @@ public final class MembershipSteps implements PeerService {
     return CompletableFuture.completedFuture(new MembershipStepReply(false, detail));
   }
 
-  /** Each step as a call of the port. */
+  /** Maps each step to a call of {@code GroupControl}. */
   private static final class Control implements MembershipStep.Handler<CompletableFuture<Void>> {
     private final GroupControl control;
 

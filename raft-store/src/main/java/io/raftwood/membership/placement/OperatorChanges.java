@@ -27,9 +27,9 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Makes what an operator wants a command for the meta group: plans it on the newest map, refuses
- * what would lose a quorum or crosses a change that is under way, and plans again when the map has
- * moved on meanwhile. Runs on any node; thread-safe; nothing blocks.
+ * Turns an operator's request into a command for the meta group: plans it on the newest map,
+ * refuses it if it would lose a quorum or conflicts with a change in progress, and plans again if
+ * the map has changed meanwhile. Runs on any node; thread-safe; nothing blocks.
  */
 public final class OperatorChanges {
   private static final int REPETITIONS_MAX = 5;
@@ -106,7 +106,7 @@ public final class OperatorChanges {
   }
 
   /**
-   * This node may not know yet what another one has just been told: a refusal has to outlast that.
+   * This node's map may be stale, so catches up before refusing, and retries if the map changed.
    */
   private CompletableFuture<NodeChangeResult> reconsider(
       NodeChangeResult refusal,
@@ -173,7 +173,7 @@ public final class OperatorChanges {
   }
 
   /**
-   * A change that can be asked for.
+   * A planned change, ready to be proposed.
    *
    * @param groups whose voters change
    * @param handsOver whether leadership is to go over at once
@@ -283,7 +283,7 @@ public final class OperatorChanges {
     @Override
     public Wish lead(NodeChange.Lead change) {
       Wish wish = placed(true, planner -> planner.prefer(change.group(), change.node()));
-      // Preferred already, and yet it may be led by another one.
+      // The node may be the preferred leader already, while another one leads.
       List<String> voters = map.group(change.group()).orElseThrow().voters();
       return wish.groups().isEmpty()
           ? new Wish(wish.command(), List.of(new GroupPreference(change.group(), voters)), true)

@@ -20,7 +20,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BinaryOperator;
 import java.util.function.BooleanSupplier;
 
-/** Makes changes that name peers changes of the wanted placement, and waits for them. */
+/** Turns changes given by peer id into changes of the desired placement, and awaits them. */
 public final class PeerChangeRequests implements PeerChanges {
   private static final Duration PROPOSAL_TIME = Duration.ofSeconds(5);
   private static final Duration POLL = Duration.ofMillis(100);
@@ -101,7 +101,7 @@ public final class PeerChangeRequests implements PeerChanges {
     CompletableFuture<Outcome> on(ClusterMap map, GroupRecord group);
   }
 
-  /** {@code choice} makes the voters of the present ones and of the nodes that are named. */
+  /** {@code choice} computes the new voters from the current ones and the named nodes. */
   private CompletableFuture<Outcome> place(
       String group, List<PeerId> named, BinaryOperator<List<String>> choice) {
     return onMap(
@@ -183,7 +183,7 @@ public final class PeerChangeRequests implements PeerChanges {
     return GroupPlacement.wanted(map, group).voters();
   }
 
-  /** The node of {@code peer}; who leaves out the incarnation's index means the present one. */
+  /** The node of {@code peer}; a peer id without an index means the current incarnation. */
   private static String node(ClusterMap map, String group, PeerId peer) {
     return map.nodes().stream()
         .filter(node -> node.raft().host().equals(peer.host()) && node.raft().port() == peer.port())

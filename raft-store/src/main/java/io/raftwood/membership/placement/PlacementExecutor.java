@@ -18,14 +18,14 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Brings every group to its wanted placement, one step at a time. Runs on every node and acts only
- * while this node leads the meta group; keeps nothing but which steps are under way, so that
+ * while this node leads the meta group; keeps nothing but which steps are in flight, so that
  * another meta leader can go on at any point. {@link #tick} about every 500 ms, on one thread.
  */
 public final class PlacementExecutor {
   private static final Logger LOG = LoggerFactory.getLogger(PlacementExecutor.class);
   private static final Duration STEP_TIMEOUT = Duration.ofSeconds(30);
 
-  /** None of what was due a second ago: a few entries may be gigabytes. */
+  /** A learner may lack none of the entries due a second ago: a few entries may be gigabytes. */
   private static final long PROMOTION_LAG = 0;
 
   private final BooleanSupplier leadsMeta;
@@ -57,7 +57,7 @@ public final class PlacementExecutor {
     this.transport = transport;
   }
 
-  /** Starts at most one step for each group that has none under way; the meta group goes first. */
+  /** Starts at most one step for each group that has none in flight; the meta group goes first. */
   public void tick() {
     Optional<ClusterMap> map = directory.map();
     if (map.isEmpty() || !leadsMeta.getAsBoolean()) {

@@ -12,12 +12,11 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /**
- * Which replicas on this node are of no use any more: the map does not want them, and the group's
- * leader has said for {@link #CALM} that it has none here. Never those of the meta group. For one
- * thread.
+ * Finds this node's obsolete replicas: the map does not want them, and the group's leader has said
+ * for {@link #CALM} that it has none here. Never those of the meta group. For one thread.
  */
 public final class ReplicaRetirement {
-  /** So long the leader must have said so: longer than a report may be old. */
+  /** How long the leader must have reported no replica here; exceeds a report's maximum age. */
   static final Duration CALM = Duration.ofSeconds(5);
 
   private final String self;

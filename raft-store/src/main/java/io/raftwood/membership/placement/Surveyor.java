@@ -39,14 +39,14 @@ public record Surveyor(
   private static final Layout<List<Integer>> CUTS =
       Layout.inFormat(1, f -> f.list(cuts -> cuts, CUT, Slot.COUNT));
 
-  /** Answers with what {@code usage} makes of the cuts. */
+  /** The service that replies to a survey with {@code usage} for the requested cuts. */
   public static PeerService service(Function<List<Integer>, NodeUsage> usage) {
     return request ->
         CompletableFuture.completedFuture(
             NodeUsage.LAYOUT.encode(usage.apply(CUTS.decode(request))));
   }
 
-  /** With the crossings of the cuts that {@code map} has ahead. */
+  /** Surveys the cluster, including the requests that cross the cuts planned in {@code map}. */
   CompletableFuture<Survey> survey(ClusterMap map) {
     return survey(map, GrowthPath.of(map).splits().stream().map(GroupSplit::cut).toList());
   }

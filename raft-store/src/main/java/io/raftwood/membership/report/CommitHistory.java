@@ -4,14 +4,14 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/** What a group's leaders reported as committed in the last while. Confined to one thread. */
+/** The commit indexes that a group's leaders reported recently. Confined to one thread. */
 final class CommitHistory {
   private final long spanNanos;
   private final Deque<Sample> samples = new ArrayDeque<>();
   private long due;
   private long latest;
 
-  /** Everybody should have applied what was committed {@code span} ago. */
+  /** Every voter should have applied what was committed {@code span} ago. */
   CommitHistory(Duration span) {
     spanNanos = span.toNanos();
   }

@@ -17,9 +17,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 
 /**
- * The copies of snapshots in the cluster: how far they are, and for which a leader has given up
- * retaining its log. A node tells of them with each report, in a message of its own, and only while
- * there is something to tell. Thread-safe; no method blocks.
+ * The status of snapshot transfers in the cluster: their progress, and those for which a leader has
+ * stopped retaining its log. A node sends this in a separate message with each report, and only
+ * while it has something to report. Thread-safe; no method blocks.
  */
 public final class CopyReports implements PeerService {
   /** The feature level from which the message is sent. */
@@ -52,7 +52,7 @@ public final class CopyReports implements PeerService {
   private final Map<String, Heard> nodes = new ConcurrentHashMap<>();
 
   /**
-   * What one replica has to tell.
+   * The snapshot transfer status of one replica.
    *
    * @param progress of the snapshot that it is copying
    * @param alarm for which followers it has given up as their leader, and why
@@ -94,7 +94,7 @@ public final class CopyReports implements PeerService {
     nodes.put(node, new Heard(nanoClock.getAsLong(), replicas));
   }
 
-  /** Of the snapshot that the replica of {@code group} on {@code node} is copying. */
+  /** The progress of the snapshot that the replica of {@code group} on {@code node} receives. */
   public Optional<CopyProgress> progress(String node, String group) {
     return Optional.ofNullable(nodes.get(node)).filter(this::isRecent).stream()
         .flatMap(heard -> heard.replicas.stream())
@@ -103,7 +103,7 @@ public final class CopyReports implements PeerService {
         .findFirst();
   }
 
-  /** One for each group whose leader has given up. */
+  /** An alarm for each group whose leader has stopped retaining its log for a transfer. */
   public List<Alarm> alarms() {
     return nodes.values().stream()
         .filter(this::isRecent)

@@ -11,34 +11,32 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The room that groups have if this node leads them: that of its own disk, or less if fewer than a
- * quorum of the voters have so much, as their reports tell. Voters that are silent count for
- * neither side: with them down the others are the quorum.
+ * The free disk space of each group if this node leads it: the level of its own disk, or a lower
+ * one if fewer than a quorum of the voters report that much. Silent voters are ignored: while they
+ * are down, the others are the quorum.
  *
- * <p>{@link #look} on one thread; {@link #of} from any, cheap.
+ * <p>Call {@link #look} on one thread; {@link #of} is cheap and thread-safe.
  */
 public final class GroupDiskSpace {
   private final String self;
   private final ClusterDirectory cluster;
   private final StatusBoard board;
 
-  /** Without those that have ample room. */
+  /** Omits groups with ample space. */
   private volatile Map<String, DiskSpace> spaces = Map.of();
 
-  /** The groups of {@code cluster}, as the node called {@code self} sees them. */
   public GroupDiskSpace(String self, ClusterDirectory cluster, StatusBoard board) {
     this.self = self;
     this.cluster = cluster;
     this.board = board;
   }
 
-  /** The room of {@code group}. */
   public DiskSpace of(String group) {
     Map<String, DiskSpace> now = spaces;
     return now.isEmpty() ? DiskSpace.AMPLE : now.getOrDefault(group, DiskSpace.AMPLE);
   }
 
-  /** Looks at the reports, and at this node's own room. */
+  /** Recomputes the levels from the reports and this node's own free space. */
   public void look(DiskSpace own) {
     Map<String, DiskSpace> found = new HashMap<>();
     for (GroupRecord group : cluster.map().map(ClusterMap::groups).orElse(List.of())) {

@@ -1,14 +1,14 @@
 package io.raftwood.membership.report;
 
 /**
- * What one voter is owed of one group: the entries committed beyond what it had applied, counted
- * while it lags behind. Entries that a node gets a second time, with an emptied disk, are not
- * counted again. Confined to one thread.
+ * One voter's backlog in one group: the entries committed beyond what it had applied, counted while
+ * it lags behind. Entries that a node gets a second time, with an emptied disk, are not counted
+ * again. Confined to one thread.
  */
 final class MissingEntries {
   private static final long UNKNOWN = -1;
 
-  /** Up to this log index everything is delivered, or was before anybody counted. */
+  /** Entries up to this log index are delivered, or were before counting began. */
   private long deliveredTo = UNKNOWN;
 
   /** Up to this log index everything is counted as owed; not below {@link #deliveredTo}. */
@@ -32,7 +32,7 @@ final class MissingEntries {
   /** The leader reported {@code index} as committed. */
   void committed(long index, boolean lags) {
     if (deliveredTo == UNKNOWN) {
-      // Never heard of: what it lacked before that is not known.
+      // The voter has never reported, so its earlier backlog is unknown.
       deliveredTo = index;
       owedTo = index;
     } else if (lags && index > owedTo) {

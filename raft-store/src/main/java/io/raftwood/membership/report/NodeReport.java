@@ -6,14 +6,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a node says periodically of its replicas.
+ * A node's periodic status report on its replicas.
  *
  * @param clusterId the cluster it belongs to
  * @param node its name
  * @param incarnation its incarnation
  * @param epoch the epoch of the cluster map that it knows
  * @param replicas all its replicas
- * @param figures of its process and its disk
+ * @param figures statistics of its process and its disk
  */
 public record NodeReport(
     String clusterId,

@@ -13,7 +13,7 @@ import io.raftwood.raft.DiskSpace;
 import io.raftwood.raft.ReplicaStatus;
 import java.util.List;
 
-/** Reports as bytes: format byte, fields. Decoding is total. */
+/** Encodes reports: format byte, fields. Decoding is total. */
 public final class NodeReportCodec {
 
   private static final List<ReplicaStatus.Role> ROLES_BY_TAG =

@@ -11,9 +11,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 /**
- * Tells every other node, and this node's own board, how this node's replicas stand. {@link #tick}
- * about every 500 ms, on one thread, once all replicas are started: a group missing from a report
- * counts as no longer hosted.
+ * Sends this node's status report to every other node and to its own board. {@link #tick} about
+ * every 500 ms, on one thread, once all replicas are started: a group missing from a report counts
+ * as no longer hosted.
  */
 public final class ReportSender {
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
@@ -40,7 +40,7 @@ public final class ReportSender {
     this.transport = transport;
   }
 
-  /** Reports once; skips nodes that have not answered the last report yet. */
+  /** Reports once; skips nodes that have not replied to the last report yet. */
   public void tick() {
     NodeReport now = report.get();
     board.accept(now);

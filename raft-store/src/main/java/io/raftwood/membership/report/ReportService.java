@@ -9,14 +9,13 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Takes down {@code REPORT} messages of nodes of the same cluster. */
+/** Records the {@code REPORT} messages from nodes of the same cluster. */
 public final class ReportService implements PeerService {
   private static final Logger LOG = LoggerFactory.getLogger(ReportService.class);
 
   private final Supplier<Optional<String>> clusterId;
   private final StatusBoard board;
 
-  /** Writes to {@code board} what nodes of {@code clusterId} report. */
   public ReportService(Supplier<Optional<String>> clusterId, StatusBoard board) {
     this.clusterId = clusterId;
     this.board = board;

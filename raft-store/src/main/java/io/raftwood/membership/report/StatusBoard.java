@@ -19,7 +19,7 @@ import java.util.function.LongSupplier;
  * method blocks.
  */
 public final class StatusBoard {
-  /** How old a report may be that is taken for how things are. */
+  /** The maximum age of a report that counts as current. */
   public static final Duration FRESH = NodeHealth.CURRENT;
 
   /** Longer than two nodes' reports are ever apart while both of them report. */
@@ -61,7 +61,7 @@ public final class StatusBoard {
     return silence(node).compareTo(FRESH) <= 0;
   }
 
-  /** Takes {@code report} down as the latest of its node. */
+  /** Stores {@code report} as the latest of its node. */
   public void accept(NodeReport report) {
     long now = nanoClock.getAsLong();
     entries.compute(

@@ -17,11 +17,11 @@ import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 
 /**
- * Which voters lag behind, from what the nodes report. A voter lags while nothing has been heard of
- * it for the bound's time, while its group does not run on it, while it has not applied what its
- * leader reported as committed that long ago, or while it is further behind than the bound's
- * entries. Every node finds that out for all groups, so any node answers alike; a node that is cut
- * off from a voter says that it lags, though others may reach it.
+ * Tracks the replication lag of voters from the nodes' reports. A voter lags while nothing has been
+ * heard of it for the bound's time, while its group does not run on it, while it has not applied
+ * what its leader reported as committed that long ago, or while it is further behind than the
+ * bound's entries. Every node finds that out for all groups, so any node responds alike; a node
+ * that is cut off from a voter says that it lags, though others may reach it.
  *
  * <p>{@link #tick} about twice a second on one thread; the rest is thread-safe and cheap.
  */
@@ -37,14 +37,13 @@ public final class VoterLag implements SyncStatus {
   private volatile List<Count> counts = List.of();
 
   /**
-   * How far behind is not up to date.
+   * The limits beyond which a voter counts as lagging.
    *
    * @param entries more log entries than this
    * @param time longer than this
    */
   public record Bounds(long entries, Duration time) {}
 
-  /** Watches the cluster of {@code directory} by the reports on {@code board}. */
   public VoterLag(
       ClusterDirectory directory, StatusBoard board, LongSupplier nanoClock, Bounds bounds) {
     this.directory = directory;
@@ -70,7 +69,6 @@ public final class VoterLag implements SyncStatus {
     return counts;
   }
 
-  /** Looks at the reports. */
   public void tick() {
     directory.map().ifPresent(this::look);
   }

@@ -1,5 +1,5 @@
 /**
- * What nodes tell each other of their replicas twice a second, and what follows from it: who is up,
- * who lags behind, which groups have room.
+ * Node status reports, exchanged twice a second, and what follows from them: liveness, replication
+ * lag and each group's free disk space.
  */
 package io.raftwood.membership.report;
