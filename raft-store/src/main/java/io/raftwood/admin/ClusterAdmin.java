@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** What an operator asks of a cluster, on any node. Thread-safe; no method blocks. */
+/** The administration interface of a cluster, on any node. Thread-safe; no method blocks. */
 public interface ClusterAdmin {
   /** The cluster map as this node knows it; empty before the node has joined a cluster. */
   Optional<ClusterMap> clusterMap();
@@ -23,13 +23,13 @@ public interface ClusterAdmin {
   /** What this node knows of every node's process and disk, itself included. */
   List<NodeHealth> vitals();
 
-  /** What can be asked of this process alone. */
+  /** The controls that affect only this process. */
   NodeControls controls();
 
-  /** The checks behind readiness; the node is ready when all pass. Cheap: answers at once. */
+  /** The checks behind readiness; the node is ready when all pass. Cheap: returns at once. */
   List<HealthCheck> readiness();
 
-  /** What this node has found that an operator must see to. Cheap: answers at once. */
+  /** What this node has found that an operator must see to. Cheap: returns at once. */
   List<Alarm> alarms();
 
   /** The cluster's feature level. */
@@ -48,12 +48,12 @@ public interface ClusterAdmin {
   List<NodeSample> samples();
 
   /**
-   * Groups whose records are being put where their new feature level wants them, as far as this
-   * node has them, and how far each is, from 0 to 1. Cheap: answers at once.
+   * The local groups whose records are migrating to the layout of a new feature level, each with
+   * its progress from 0 to 1. Cheap: returns at once.
    */
   Map<String, Double> moves();
 
-  /** Which nodes' copies are not up to date. */
+  /** The replication lag of the nodes. */
   SyncStatus sync();
 
   /**
@@ -68,30 +68,30 @@ public interface ClusterAdmin {
     return new SlotRules(this).set(rule, deadline);
   }
 
-  /** Who may use the HTTP port, as this node knows it. */
+  /** The user accounts, as this node knows them. */
   Users users();
 
   /**
    * Changes the state of the meta group; when the future completes, this node knows of the change.
-   * A refusal is a result. Carried out at most once.
+   * A refusal is a result. Applied at most once.
    *
    * <p>Fails with a {@link io.raftwood.raft.failure.ReplicationException}.
    */
   CompletableFuture<ClusterResult> propose(ClusterCommand command, Deadline deadline);
 
   /**
-   * Changes nodes, placement or leadership. When the future completes, the wish is in the cluster
-   * map or is refused; carrying it out takes longer: see {@link #settled}.
+   * Changes nodes, placement or leadership. When the future completes, the change is in the cluster
+   * map or is refused; executing it takes longer: see {@link #settled}.
    *
    * <p>Fails with a {@link io.raftwood.raft.failure.ReplicationException}.
    *
-   * @param force whether to go on though a change of the same groups is under way, or a group
+   * @param force whether to go on though a change of the same groups is in progress, or a group
    *     shrinks
    */
   CompletableFuture<NodeChangeResult> change(NodeChange change, boolean force, Deadline deadline);
 
   /**
-   * What {@link #change} would answer now, as far as this node can tell; nothing is changed.
+   * What {@link #change} would return now, as far as this node can tell; nothing is changed.
    *
    * @throws io.raftwood.raft.failure.GroupUnavailableException when the node is no member of a
    *     cluster yet
@@ -101,7 +101,7 @@ public interface ClusterAdmin {
   /** Plans changes of the placement on {@code map}, with the nodes that report as the live ones. */
   PlacementPlanner planner(ClusterMap map);
 
-  /** Whether {@code group} is known to be as the cluster map wants it. Cheap: answers at once. */
+  /** Whether {@code group} is known to be as the cluster map wants it. Cheap: returns at once. */
   boolean settled(String group);
 
   /** Has every replica take a snapshot now: of {@code group}, or of all groups if it is empty. */

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * How many nodes may fail, as one node sees it.
+ * The cluster's fault tolerance as one node sees it: how many nodes may fail.
  *
  * @param groups all groups that have begun
  */
@@ -28,7 +28,7 @@ public record ClusterHealth(List<GroupHealth> groups) {
     return weakest().map(GroupHealth::mayFail).orElse(0);
   }
 
-  /** The same in one sentence, with the reason if no node may fail. */
+  /** States {@link #mayFail} in one sentence, with the reason if no node may fail. */
   public String summary() {
     Optional<GroupHealth> weakest = weakest();
     if (weakest.isEmpty()) {
@@ -64,7 +64,7 @@ public record ClusterHealth(List<GroupHealth> groups) {
         .min(
             Comparator.comparing((GroupHealth group) -> group.leader().isPresent())
                 .thenComparing(GroupHealth::mayFail)
-                // Whoever reads the sentence knows the groups with data best.
+                // On a tie, name a data group: operators know those best.
                 .thenComparing(group -> group.name().equals(ClusterMap.META_GROUP)));
   }
 }

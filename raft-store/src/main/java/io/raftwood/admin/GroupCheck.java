@@ -17,7 +17,7 @@ public record GroupCheck(String group, long index, List<ReplicaHash> replicas) {
     replicas = List.copyOf(replicas);
   }
 
-  /** Whether every replica answered and all hashes are equal. */
+  /** Whether every replica replied and all hashes are equal. */
   public boolean equal() {
     return replicas.stream().allMatch(replica -> replica.hash().isPresent())
         && replicas.stream().map(ReplicaHash::hash).distinct().count() == 1;
@@ -43,7 +43,7 @@ public record GroupCheck(String group, long index, List<ReplicaHash> replicas) {
   }
 
   /**
-   * One replica's answer.
+   * One replica's reply.
    *
    * @param node the node's name
    * @param hash hexadecimal, absent when there is none

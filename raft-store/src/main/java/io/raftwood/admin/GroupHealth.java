@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Whether a group has a leader, and how many of its voters may fail.
+ * A group's health: whether it has a leader, and how many of its voters may fail.
  *
  * @param name of the group
  * @param leader the node that leads it, if there is one
@@ -50,7 +50,7 @@ public record GroupHealth(
     return new GroupHealth(group.name(), leader.map(Map.Entry::getKey), voters, lacking);
   }
 
-  /** A voter whose node has begun anew since then is known by its peer id only: it is lost. */
+  /** A voter whose node has a new incarnation is lost, and is known only by its peer id. */
   private static String node(ClusterMap map, String group, PeerId peer) {
     return map.nodes().stream()
         .map(NodeRecord::name)

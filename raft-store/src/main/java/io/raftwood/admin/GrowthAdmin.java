@@ -15,7 +15,7 @@ import java.util.function.Function;
  * fails with {@link io.raftwood.cluster.placement.PlanRefusedException} if the change is refused.
  */
 public interface GrowthAdmin {
-  /** Changes nothing. */
+  /** Surveys the cluster; changes nothing. */
   CompletableFuture<Survey> look();
 
   /** What {@link #grow} would return; changes nothing. */

@@ -49,7 +49,7 @@ public final class JobProgress {
     return open;
   }
 
-  /** Notes that a replica is under way and has read {@code bytes}. */
+  /** Records that a replica is in progress and has read {@code bytes}. */
   public void update(String group, String node, long bytes) {
     pending.put(key(group, node), new Replica(group, node, bytes));
   }
@@ -63,17 +63,16 @@ public final class JobProgress {
     return group + " " + node;
   }
 
-  /** The replicas that are under way, by group and node. */
+  /** The unfinished replicas, ordered by group and node. */
   public List<Replica> pending() {
     return List.copyOf(pending.values());
   }
 
-  /** Says that nobody waits for the result any more. */
+  /** Signals that no client waits for the result any more. */
   public void cancel() {
     cancelled = true;
   }
 
-  /** Whether {@link #cancel} was called. */
   public boolean isCancelled() {
     return cancelled;
   }

@@ -3,8 +3,8 @@ package io.raftwood.admin;
 import java.util.List;
 
 /**
- * Which nodes' copies of the cache are not up to date, as well as the nodes' reports tell, which
- * come twice a second. Thread-safe; answers at once, from memory.
+ * The lagging voters of the cache, based on the nodes' reports, which arrive twice a second.
+ * Thread-safe; served from memory without blocking.
  */
 @FunctionalInterface
 public interface LaggingVoters {

@@ -3,7 +3,7 @@ package io.raftwood.admin;
 import java.util.Locale;
 import java.util.Optional;
 
-/** How much a logger says, from most to least. */
+/** A log level, from most to least verbose. */
 public enum LogLevel {
   /** Everything. */
   TRACE,

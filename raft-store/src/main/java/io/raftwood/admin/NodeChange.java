@@ -4,7 +4,7 @@ import io.raftwood.peer.NodeAddress;
 import java.util.List;
 import java.util.Map;
 
-/** What an operator wants of nodes, replicas and leadership. */
+/** An operator's request to change nodes, replica placement or leadership. */
 public sealed interface NodeChange {
   <R> R dispatch(Handler<R> handler);
 
@@ -67,7 +67,7 @@ public sealed interface NodeChange {
   }
 
   /**
-   * Says who votes in a group.
+   * Sets the voters of a group.
    *
    * @param voters nodes; the first one is to lead
    * @param mayShrink whether they may be fewer than now
@@ -108,7 +108,7 @@ public sealed interface NodeChange {
   }
 
   /**
-   * Says of groups who leads them first and second, as a slot table does.
+   * Sets the first and second preferred leader of each group, as a slot table does.
    *
    * @param firsts nodes by group
    */

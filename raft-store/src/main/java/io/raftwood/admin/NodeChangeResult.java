@@ -4,7 +4,7 @@ import io.raftwood.cluster.GroupPreference;
 import java.util.List;
 
 /**
- * What became of a {@link NodeChange}.
+ * The result of a {@link NodeChange}.
  *
  * @param verdict whether it was made
  * @param message why not, in one sentence; empty when it was made
@@ -19,22 +19,20 @@ public record NodeChangeResult(
 
   /** Whether a change was made. */
   public enum Verdict {
-    /** The wish is in the cluster map and is being carried out. */
+    /** The change is in the cluster map and is being executed. */
     MADE,
     /** It cannot be made. */
     REFUSED,
-    /** Another change of the same groups is under way. */
+    /** Another change of the same groups is in progress. */
     UNDER_WAY,
     /** There is no such node. */
     NO_SUCH_NODE
   }
 
-  /** A change that was made. */
   public static NodeChangeResult made(long epoch, List<GroupPreference> groups) {
     return new NodeChangeResult(Verdict.MADE, "", epoch, groups);
   }
 
-  /** A change that was not made because of {@code message}. */
   public static NodeChangeResult not(Verdict verdict, String message) {
     return new NodeChangeResult(verdict, message, 0, List.of());
   }

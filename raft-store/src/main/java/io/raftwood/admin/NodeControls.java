@@ -5,12 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * What an operator asks of one process, this one, whatever its cluster. Thread-safe; every method
- * answers at once.
- */
+/** The administration interface of this process alone. Thread-safe; no method blocks. */
 public interface NodeControls {
-  /** The node's name. */
   String node();
 
   /** When the node's certificate ends, if it has one. */
@@ -25,8 +21,8 @@ public interface NodeControls {
   Map<String, LogLevel> logLevels();
 
   /**
-   * Changes how much a logger, and all below it that have no level of their own, say. Lasts until
-   * the process ends.
+   * Sets the level of a logger, and of its descendants that have none of their own, until the
+   * process ends.
    *
    * @param logger {@code root}, a package or a class
    * @param level empty = as the configuration wants it

@@ -3,16 +3,16 @@ package io.raftwood.admin;
 import java.time.Duration;
 
 /**
- * What is known of one node.
+ * The last known status of one node.
  *
  * @param node its name
- * @param ageMillis how old the knowledge is; 0 for the node that answers
+ * @param ageMillis how old the knowledge is; 0 for the node that responds
  * @param figures what it last said
  */
 public record NodeHealth(String node, long ageMillis, NodeStats figures) {
   /**
-   * How old a report may be that is taken for how things are. Nodes report every 500 ms, and go on
-   * without an answer after two seconds: one lost message does not make a node look gone.
+   * The maximum age of a report that counts as current. Nodes report every 500 ms with a timeout of
+   * two seconds, so one lost message does not make a node look down.
    */
   public static final Duration CURRENT = Duration.ofSeconds(3);
 

@@ -28,7 +28,7 @@ public record NodeSample(
   }
 
   /**
-   * The requests for data that were answered.
+   * The data requests completed during the step.
    *
    * @param millis since the previous sample, which is not exactly a step
    * @param failed requests that the cluster could not execute

@@ -5,7 +5,7 @@ import io.raftwood.raft.ReplicaStatus;
 import java.util.Optional;
 
 /**
- * What is known of one replica.
+ * The last known status of one replica.
  *
  * @param node the name of the node that hosts it
  * @param ageMillis how old the knowledge is; 0 for this node's own replicas
@@ -14,12 +14,12 @@ import java.util.Optional;
  */
 public record ReplicaReport(
     String node, long ageMillis, ReplicaStatus status, Optional<CopyProgress> copy) {
-  /** Of a replica that copies no snapshot. */
+  /** A report on a replica that is not receiving a snapshot. */
   public ReplicaReport(String node, long ageMillis, ReplicaStatus status) {
     this(node, ageMillis, status, Optional.empty());
   }
 
-  /** Whether it tells how things are; else its node is down, and this is how it was. */
+  /** Whether the report is recent; otherwise its node is down and the status is stale. */
   public boolean current() {
     return ageMillis <= NodeHealth.CURRENT.toMillis();
   }

@@ -1,7 +1,7 @@
 package io.raftwood.admin;
 
 /**
- * How a snapshot that was asked for ended.
+ * The result of a requested snapshot.
  *
  * @param group the group
  * @param node the node whose replica was asked

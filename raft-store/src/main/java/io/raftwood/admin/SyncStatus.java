@@ -4,8 +4,8 @@ import io.raftwood.raft.RoutingKey;
 import java.util.List;
 
 /**
- * Which nodes' copies are not up to date: what hustdb calls synchronisation. Known as well as the
- * nodes' reports tell, which come twice a second. Thread-safe; answers at once, from memory.
+ * The replication lag of the nodes, which hustdb calls synchronisation. Based on their reports,
+ * which arrive twice a second. Thread-safe; served from memory without blocking.
  */
 public interface SyncStatus {
   /**
@@ -14,11 +14,11 @@ public interface SyncStatus {
    */
   List<String> lagging(RoutingKey key);
 
-  /** For each node of the cluster what it was owed; empty while the cluster map is not known. */
+  /** The backlog counts of each node; empty while the cluster map is not known. */
   List<Count> counts();
 
   /**
-   * What a node was owed and has got since this process began to watch.
+   * A node's backlog, and how much of it was delivered, since this process began to track it.
    *
    * @param http the node's HTTP address
    * @param owed log entries of data groups that were committed while the node lagged behind

@@ -10,13 +10,13 @@ import java.util.concurrent.CompletableFuture;
  */
 public interface TimeAdmin {
   /**
-   * What the leader of a group says.
+   * A group's replicated time, as reported by its leader.
    *
    * @param group its name
    * @param failure why there are no numbers; empty if there are
    * @param lagMillis how far its time is behind the wall clocks of a majority of its voters
    * @param leadMillis how far it is ahead of them; empty if the leader is too old a build to say
-   * @param ending how many records a step over that lag would end
+   * @param ending how many records a step over that lag would expire
    * @param endingExact false if there are more, too many to count in time
    */
   record GroupTime(
@@ -30,9 +30,9 @@ public interface TimeAdmin {
   /** Asks every group's leader; changes nothing. */
   CompletableFuture<List<GroupTime>> look();
 
-  /** Has every group step over its lag, and answers the lag that it had. Safe to repeat. */
+  /** Has every group step over its lag, and returns the lag that it had. Safe to repeat. */
   CompletableFuture<List<GroupTime>> step();
 
-  /** The groups on this node whose time lags or leads. Cheap: answers at once. */
+  /** The groups on this node whose time lags or leads. Cheap: returns at once. */
   List<Alarm> alarms();
 }

@@ -7,8 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Whether a node votes wherever it should. One that came back with an empty disk or cache serves as
- * a learner first; stopping another node at that time would cost the group its majority.
+ * Readiness checks that a node votes wherever it should. A node that came back with an empty disk
+ * or cache serves as a learner first; stopping another node at that time would cost the group its
+ * majority.
  */
 public final class VoterChecks {
   private VoterChecks() {}

@@ -1,8 +1,8 @@
 /**
- * What an operator asks of a cluster: the port behind {@code /admin/*}, {@code /readyz} and {@code
- * ./raftwood admin}, and its values.
+ * The administration interface behind {@code /admin/*}, {@code /readyz} and {@code ./raftwood
+ * admin}.
  *
- * <p>Belongs here: the port and plain values. Does not belong here: how they travel (HTTP, JSON) or
- * how they are found out (see {@code membership}).
+ * <p>Belongs here: the interfaces and plain values. Does not belong here: their transport (HTTP,
+ * JSON) or how the values are obtained (see {@code membership}).
  */
 package io.raftwood.admin;
