@@ -7,9 +7,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * A replica does its own work during a recovery, and refuses a step that conflicts with it. A sole
- * voter elects itself when it starts, and takes no new configuration until it has replayed its log.
- * A long log or a full disk makes it take a snapshot.
+ * Retries recovery steps that conflict with a replica's own work. A sole voter elects itself when
+ * it starts, and accepts no new configuration until it has replayed its log. A long log or a full
+ * disk makes it take a snapshot.
  */
 public final class BusyReplica {
   private static final long PAUSE_MILLIS = 50;

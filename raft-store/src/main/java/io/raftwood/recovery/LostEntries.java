@@ -8,16 +8,16 @@ import io.raftwood.raft.failure.OutcomeUnknownException;
 import java.util.concurrent.CompletionException;
 
 /**
- * A replica may have applied entries that its own log has lost: they were committed by the others
- * while the write here was under way, and the power went. New entries with the same log indexes
- * would be passed over, since the state has had them.
+ * Advances a log past entries that its replica has applied but the log has lost: the others
+ * committed them while the local write was in flight, and the power failed. New entries with the
+ * same log indexes would be skipped as already applied.
  */
 public final class LostEntries {
   private LostEntries() {}
 
   /**
-   * Has {@code group}, which this replica leads alone, go on behind all that the state has had, by
-   * entries that change nothing. Blocks.
+   * Proposes no-ops to {@code group}, which this replica leads alone, until its log is past the
+   * applied index. Blocks.
    *
    * @return whether entries were lost: then the log does not lead to the state, and only a snapshot
    *     does
@@ -30,7 +30,7 @@ public final class LostEntries {
         group.propose(nothing, deadline).join();
         return lost;
       } catch (CompletionException e) {
-        // That is what an entry's proposer is told when it was passed over.
+        // The proposer of a skipped entry gets an OutcomeUnknownException.
         if (!(e.getCause() instanceof OutcomeUnknownException) || deadline.passed()) {
           throw new RecoveryRefusedException(group.group() + ": " + e.getCause().getMessage());
         }

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Carries a plan out. In an order that can be interrupted anywhere and repeated: first every
- * survivor belongs to the new cluster, where nothing has a leader yet; then the meta group goes on,
+ * Executes a recovery plan, in an order that can be interrupted anywhere and repeated: first every
+ * survivor joins the new cluster, where no group has a leader yet; then the meta group resumes,
  * then the others. Replicas are discarded last.
  */
 public final class Recovery {
@@ -15,7 +15,7 @@ public final class Recovery {
   private final List<Survivor> survivors;
   private final Consumer<String> account;
 
-  /** Prepares it; {@code account} is told each thing that was done. */
+  /** {@code account} receives a line for each completed step. */
   public Recovery(RecoveryPlan plan, List<Survivor> survivors, Consumer<String> account) {
     this.plan = plan;
     this.survivors = List.copyOf(survivors);
@@ -23,7 +23,7 @@ public final class Recovery {
   }
 
   /**
-   * Does all of it.
+   * Executes all steps.
    *
    * @throws RecoveryRefusedException when a survivor could not do its part
    */

@@ -5,11 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** What a plan means, in lines for people: before it is confirmed, and in the written account. */
+/** Describes a recovery plan in text, for the confirmation prompt and the written report. */
 public final class RecoveryAccount {
   private RecoveryAccount() {}
 
-  /** The plan. */
   public static List<String> lines(RecoveryPlan plan) {
     List<String> lines = new ArrayList<>();
     lines.add(

@@ -74,7 +74,7 @@ public final class RecoveryMessages {
 
   private RecoveryMessages() {}
 
-  /** The question for facts. */
+  /** The request for a survivor's state. */
   public static Bytes question() {
     return Bytes.of(FORMAT);
   }

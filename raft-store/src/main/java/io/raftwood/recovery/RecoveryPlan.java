@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a recovery is going to do.
+ * The plan of an unsafe recovery.
  *
  * @param formerClusterId the id of the cluster that lost its majority
  * @param formation of the cluster of the survivors. No survivor has the incarnation that it lists,
@@ -38,7 +38,7 @@ public record RecoveryPlan(
   public record Replica(String group, String node) {}
 
   /**
-   * Whose log a group goes on with.
+   * The log from which a group continues.
    *
    * @param group the group's name
    * @param node the survivor with the longest log
@@ -60,12 +60,12 @@ public record RecoveryPlan(
     }
   }
 
-  /** The words that an operator has to type: {@code lose n1 n2}. */
+  /** The confirmation phrase that an operator has to type: {@code lose n1 n2}. */
   public String phrase() {
     return "lose " + (lost.isEmpty() ? "nothing" : String.join(" ", lost));
   }
 
-  /** Whose log {@code group} goes on with. */
+  /** The log from which {@code group} continues. */
   public Optional<Choice> choice(String group) {
     return groups.stream().filter(choice -> choice.group().equals(group)).findFirst();
   }
@@ -75,7 +75,7 @@ public record RecoveryPlan(
     return choice(group).filter(choice -> choice.node().equals(node)).isPresent();
   }
 
-  /** What is told to the meta group. */
+  /** The command that records this recovery in the meta group. */
   public ClusterCommand.RecoverCluster command() {
     return new ClusterCommand.RecoverCluster(
         formation,

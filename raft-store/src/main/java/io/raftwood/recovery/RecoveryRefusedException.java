@@ -4,7 +4,6 @@ package io.raftwood.recovery;
 public final class RecoveryRefusedException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  /** Refused because of {@code message}. */
   public RecoveryRefusedException(String message) {
     super(message);
   }

@@ -7,18 +7,18 @@ package io.raftwood.recovery;
  * @param group to which; empty where none is meant
  */
 public record RecoveryStep(Kind kind, String group) {
-  /** To belong to the new cluster from now on. */
+  /** The step that joins the new cluster. */
   public static final RecoveryStep ADOPT = new RecoveryStep(Kind.ADOPT, "");
 
-  /** The end. */
+  /** The last step. */
   public static final RecoveryStep FINISH = new RecoveryStep(Kind.FINISH, "");
 
-  /** To go on with {@code group} as its only voter. */
+  /** The step that makes the survivor the only voter of {@code group}. */
   public static RecoveryStep lead(String group) {
     return new RecoveryStep(Kind.LEAD, group);
   }
 
-  /** To delete what is here of {@code group}. */
+  /** The step that deletes the survivor's replica or seed of {@code group}. */
   public static RecoveryStep discard(String group) {
     return new RecoveryStep(Kind.DISCARD, group);
   }
@@ -29,7 +29,7 @@ public record RecoveryStep(Kind kind, String group) {
     ADOPT(1),
     /** Makes the replica here the group's only voter. */
     LEAD(2),
-    /** Writes the account and ends. */
+    /** Writes the recovery report and ends. */
     FINISH(3),
     /** Deletes the replica or seed here. */
     DISCARD(4);

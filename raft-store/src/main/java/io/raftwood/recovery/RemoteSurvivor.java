@@ -17,7 +17,7 @@ public final class RemoteSurvivor implements Survivor {
   private final NodeAddress address;
   private final PeerTransport transport;
 
-  /** The one at {@code address}, which has said {@code facts}. */
+  /** The survivor at {@code address}, which has reported {@code facts}. */
   public RemoteSurvivor(SurvivorState facts, NodeAddress address, PeerTransport transport) {
     this.facts = facts;
     this.address = address;

@@ -22,7 +22,7 @@ final class SplitHistory {
   private SplitHistory() {}
 
   /**
-   * {@code map} with all of them done.
+   * {@code map} with all those splits completed.
    *
    * @throws RecoveryRefusedException if there is a trace of a split, but none of an earlier one
    */
@@ -73,7 +73,7 @@ final class SplitHistory {
             .map(SurvivorState.Slots::ownership)
             .max(Comparator.comparingInt(Ownership::epoch))
             .orElseThrow();
-    // Each split that is still to be carried out may take another epoch.
+    // Each split that is still to be executed may take another epoch.
     int reached = newest.epoch() + known.splits().size();
     Sharding next = known.withPending(Optional.empty());
     do {

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a survivor's disk holds.
+ * The state found on a survivor's disk.
  *
  * @param node its name
  * @param incarnation its incarnation
@@ -36,7 +36,7 @@ public record SurvivorState(
     slots = List.copyOf(slots);
   }
 
-  /** In a cluster whose groups are as they were formed. */
+  /** The state of a survivor whose groups still have their initial slots. */
   public SurvivorState(
       String node,
       String incarnation,
@@ -49,7 +49,7 @@ public record SurvivorState(
 
   /** What a group serves by its own state. */
   public record Slots(String group, Ownership ownership) {
-    /** Of the child of {@code split}, which does not say where the slots end. */
+    /** The slots of the child of {@code split}, which does not say where they end. */
     public static Slots ofChild(KernelCommand.Split split) {
       return new Slots(
           split.child(),
@@ -63,7 +63,7 @@ public record SurvivorState(
               false));
     }
 
-    /** Of {@code group} once it has applied {@code adopt}. */
+    /** The slots of {@code group} once it has applied {@code adopt}. */
     public static Slots after(String group, KernelCommand.AdoptRule adopt) {
       return new Slots(
           group,
