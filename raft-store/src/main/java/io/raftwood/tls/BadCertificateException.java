@@ -7,12 +7,10 @@ package io.raftwood.tls;
 public final class BadCertificateException extends IllegalArgumentException {
   private static final long serialVersionUID = 1L;
 
-  /** With {@code message} as the whole explanation. */
   public BadCertificateException(String message) {
     super(message);
   }
 
-  /** With {@code message} as the whole explanation, caused by {@code cause}. */
   public BadCertificateException(String message, Throwable cause) {
     super(message, cause);
   }

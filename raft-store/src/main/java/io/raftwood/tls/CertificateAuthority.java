@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** A cluster's own authority. Whoever has its key can make nodes and users. */
+/** A cluster's own certificate authority. Its key can issue node and user certificates. */
 public final class CertificateAuthority {
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_.-]{1,64}");
   private static final Pattern IPV4 = Pattern.compile("[0-9]+(\\.[0-9]+){3}");
@@ -16,7 +16,6 @@ public final class CertificateAuthority {
 
   private final IssuedCertificate own;
 
-  /** The authority that {@code own} belongs to. */
   public CertificateAuthority(IssuedCertificate own) {
     this.own = own;
   }

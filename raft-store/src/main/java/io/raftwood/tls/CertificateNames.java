@@ -8,8 +8,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Whom a certificate stands for: a URI among its names says {@code raftwood://node/NAME} or {@code
- * raftwood://client/USER}. One that names several stands for nobody.
+ * The identity in a certificate: a URI among its subject alternative names, {@code
+ * raftwood://node/NAME} or {@code raftwood://client/USER}. A certificate with several identifies no
+ * one.
  */
 public final class CertificateNames {
   private static final String SCHEME = "raftwood://";

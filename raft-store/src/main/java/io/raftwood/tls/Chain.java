@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A certificate, its issuer's, and so on. It is valid only while all of them are.
+ * A certificate chain. It is valid only while all its certificates are.
  *
  * @param certificates at least one, the leaf first
  */

@@ -17,7 +17,7 @@ public final class ClientContext {
   private ClientContext() {}
 
   /**
-   * A context that trusts {@code ca}, or without it whom this machine trusts.
+   * A context that trusts {@code ca}, or without it this machine's default authorities.
    *
    * @param certificate who the client is; any authority may have issued it. It needs {@code key}
    * @throws BadCertificateException when a file is missing or cannot be used

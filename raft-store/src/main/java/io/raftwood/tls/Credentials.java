@@ -14,7 +14,7 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.X509ExtendedKeyManager;
 
 /**
- * What one reading of a certificate and its key gave: they fit each other.
+ * A certificate chain and its matching key, as read at one time.
  *
  * @param alias the key's name in {@code keys}, another for each reading
  * @param chain as the certificate's file has it
@@ -77,7 +77,7 @@ record Credentials(String alias, Chain chain, X509ExtendedKeyManager keys) {
     }
   }
 
-  /** How {@code key} signs. */
+  /** The signature algorithm for {@code key}. */
   static String signatureOf(PrivateKey key) {
     return switch (key.getAlgorithm()) {
       case "EC" -> "SHA256withECDSA";

@@ -51,7 +51,7 @@ final class CurrentCredentials {
     invalidity(current).ifPresent(why -> LOG.warn("Other nodes will reject this node: {}", why));
   }
 
-  /** After a look at the files, if the last one was a second ago. */
+  /** The newest credentials; checks the files if the last check was a second or more ago. */
   synchronized Credentials newest() {
     long now = nanoTime.getAsLong();
     if (now - looked >= LOOK_NANOS) {
@@ -67,13 +67,13 @@ final class CurrentCredentials {
     return authorities;
   }
 
-  /** When the first certificate expires of the own chain, up to its root. */
+  /** The earliest expiry in this process's chain, up to its root. */
   synchronized Instant end() {
     return path(newest()).end();
   }
 
   /**
-   * Those that a handshake began with: it asks for the name of a key, then for the key and the
+   * The credentials that a handshake began with: it asks for an alias, then for the key and the
    * certificate, and the files may change in between.
    */
   Credentials called(String alias) {
@@ -110,9 +110,7 @@ final class CurrentCredentials {
     }
   }
 
-  /**
-   * Files that are replaced one after the other do not fit for a moment: only what stays is said.
-   */
+  /** Files replaced one by one mismatch for a moment, so only a lasting error is logged. */
   private void sayDamage(List<String> found, BadCertificateException why) {
     if (!found.equals(damaged)) {
       damaged = found;

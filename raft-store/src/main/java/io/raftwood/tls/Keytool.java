@@ -98,7 +98,7 @@ final class Keytool {
     command.addAll(List.of("-J-XX:TieredStopAtLevel=1", "-J-Duser.language=en"));
     command.addAll(arguments);
     command.addAll(List.of("-keystore", store.toString(), "-storetype", "PKCS12"));
-    // Arguments can be seen by every user of the machine, variables only by the own.
+    // Every user of the machine can see arguments; only the owner can see the environment.
     command.addAll(List.of("-storepass:env", PASSWORD_VARIABLE));
     ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
     builder.environment().put(PASSWORD_VARIABLE, password);

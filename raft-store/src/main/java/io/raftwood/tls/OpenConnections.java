@@ -25,7 +25,7 @@ public final class OpenConnections {
   private static final ScheduledExecutorService TIMER = timer();
 
   /**
-   * So many sweeps in a row spare a connection whose authority is missing. A file that is being
+   * How many sweeps in a row spare a connection whose authority is missing. A file that is being
    * written may lack it for a moment, and that must not cut the nodes off from each other.
    */
   private static final int GRACE_SWEEPS = 3;

@@ -31,7 +31,7 @@ import java.util.regex.Pattern;
 public final class PemFile {
   private static final long BYTES_MAX = 1 << 20;
 
-  /** Blanks or a byte-order mark may stand before it. */
+  /** A comment line; blanks or a byte-order mark may precede it. */
   private static final Pattern COMMENT = Pattern.compile("(?m)^[ \\t\\xbb-\\xff]{0,80}#.*");
 
   private static final Pattern CERTIFICATE = block("(?:X509 |TRUSTED )?CERTIFICATE");
@@ -40,7 +40,7 @@ public final class PemFile {
 
   private PemFile() {}
 
-  /** Its groups: the label, the content, and the last line unless the block is cut off. */
+  /** A PEM block. Captures the label, the content, and the END line unless it is cut off. */
   private static Pattern block(String label) {
     return Pattern.compile("(?s)-----BEGIN (" + label + ")-----(.*?)(?:(-----END \\1-----)|\\z)");
   }

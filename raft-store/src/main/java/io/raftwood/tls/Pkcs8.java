@@ -25,12 +25,12 @@ final class Pkcs8 {
 
   private Pkcs8() {}
 
-  /** Of {@code RSA PRIVATE KEY}. */
+  /** Wraps an {@code RSA PRIVATE KEY}. */
   static byte[] ofPkcs1(byte[] key) {
     return der(SEQUENCE, VERSION, der(SEQUENCE, RSA), der(OCTET_STRING, key));
   }
 
-  /** Of {@code EC PRIVATE KEY}, on the curve of {@code certified}. */
+  /** Wraps an {@code EC PRIVATE KEY} on the curve of {@code certified}. */
   static byte[] ofSec1(byte[] key, ECPublicKey certified)
       throws GeneralSecurityException, IOException {
     AlgorithmParameters curve = AlgorithmParameters.getInstance("EC");

@@ -9,8 +9,8 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 
 /**
- * Who this process is to others, and whom it trusts. New files are used from the next handshake on,
- * without a restart.
+ * This process's TLS certificate and trusted authorities. New files are used from the next
+ * handshake on, without a restart.
  */
 public final class TlsIdentity {
   private static final int SESSION_SECONDS = 600;
@@ -20,7 +20,7 @@ public final class TlsIdentity {
   private final OpenConnections connections;
   private SSLContext context;
 
-  /** Those under which the sessions of {@code context} began; empty if they must not be resumed. */
+  /** The authorities that the sessions of {@code context} began with; empty forbids resuming. */
   private volatile Optional<Authorities> resumable = Optional.empty();
 
   private TlsIdentity(CurrentCredentials credentials, Optional<TlsIdentity> forClients) {
@@ -41,7 +41,8 @@ public final class TlsIdentity {
   }
 
   /**
-   * As {@link #load}, for a server whose certificate may be of another authority than its clients'.
+   * Like {@link #load}, for a server whose certificate may be of another authority than its
+   * clients'.
    */
   public static TlsIdentity loadServer(TlsFiles files) {
     return new TlsIdentity(
@@ -86,7 +87,7 @@ public final class TlsIdentity {
     }
   }
 
-  /** Where each connection belongs whose peer has presented a certificate. */
+  /** The registry for every connection whose peer has presented a certificate. */
   public OpenConnections connections() {
     return connections;
   }

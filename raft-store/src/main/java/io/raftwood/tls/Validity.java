@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * When a certificate is valid.
+ * A certificate's validity period.
  *
  * @param startsIn from now on; negative when it began in the past
  * @param days from its start
@@ -20,8 +20,8 @@ public record Validity(Duration startsIn, int days) {
   }
 
   /**
-   * The same, but beginning after {@code old}, whatever this machine's clock says: of two
-   * certificates for one name the later one counts.
+   * Like this period, but beginning after {@code old} does, whatever this machine's clock says: of
+   * two certificates for one name, the later one counts.
    */
   public Validity after(X509Certificate old) {
     Duration next = Duration.between(Instant.now(), old.getNotBefore().toInstant()).plusSeconds(2);

@@ -1,6 +1,5 @@
 /**
- * Certificates: who they name, how they are made, and the TLS context that a node presents them
- * with.
+ * TLS certificates: their identities, issuing them, and a node's TLS context.
  *
  * <p>Belongs here: PEM files, names in certificates, the cluster's authority, reloading. Does not
  * belong here: ports, connections, any other package of Raftwood. Identities may be used by any
