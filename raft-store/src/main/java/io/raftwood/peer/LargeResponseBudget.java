@@ -9,33 +9,33 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The long answers on one connection that have not left yet: else many who ask another node for
- * long values, which it has from here, fill this node's heap. Each connection has its own, so that
- * a node that does not read holds up no other. Thread-safe; never blocks.
+ * A connection's memory budget for large replies that are not yet sent. Without it, many clients
+ * that read large values through another node could fill this node's heap. Each connection has its
+ * own, so that a node that does not read holds up no other. Thread-safe; never blocks.
  */
 public final class LargeResponseBudget {
-  /** Shorter ones do not count. */
+  /** Smaller replies do not count. */
   static final int LONG_BYTES = 64 << 10;
 
-  /** Two of the longest values and what is sent around them: one leaves while the next is read. */
+  /** Two of the largest values with their framing: one is sent while the next is read. */
   static final int BYTES_MAX = 65 << 20;
 
-  /** Further ones are refused at once. */
+  /** Further waiters are refused at once. */
   static final int WAITING_MAX = 256;
 
   private final Queue<Turn> waiting = new ArrayDeque<>();
   private long held;
   private boolean turnTaken;
 
-  /** Whoever waits for room, and whether it was given. */
+  /** A waiter for budget, and whether it was granted. */
   private record Turn(int bytes, CompletableFuture<Boolean> given) {}
 
-  /** Whether an answer of {@code bytes} counts, so that {@link #left} has to be told of it. */
+  /** Whether a reply of {@code bytes} counts, so that {@link #left} has to be told of it. */
   public static boolean count(int bytes) {
     return bytes >= LONG_BYTES;
   }
 
-  /** Takes room for an answer of {@code bytes}, if there is some and nobody waits for it. */
+  /** Reserves budget for a reply of {@code bytes}, if it fits and there are no waiters. */
   public synchronized boolean take(int bytes) {
     if (!count(bytes)) {
       return true;
@@ -47,17 +47,17 @@ public final class LargeResponseBudget {
     return true;
   }
 
-  /** What is longer than all may be must be the only one. */
+  /** A reply larger than the whole budget fits only when nothing else is held. */
   private boolean fits(int bytes) {
     return held == 0 || held + bytes <= BYTES_MAX;
   }
 
-  /** Whether so much has not left that even the results of writes must be dropped. */
+  /** Whether so much is unsent that even the results of writes must be dropped. */
   public synchronized boolean isOverdrawn() {
     return held > 2L * BYTES_MAX;
   }
 
-  /** Takes room for {@code reply}, which has to be sent, even if there is none. */
+  /** Charges {@code reply}, which has to be sent, even if that exceeds the budget. */
   public synchronized Bytes insist(Bytes reply) {
     if (count(reply.length())) {
       held += reply.length();
@@ -66,9 +66,9 @@ public final class LargeResponseBudget {
   }
 
   /**
-   * Waits for room for an answer of {@code bytes}: {@code true} once it is taken, and then {@link
-   * #replied} has to be called; {@code false} if there was none for so long, or too many wait.
-   * Completes on a thread that must not be held up.
+   * Waits for budget for a reply of {@code bytes}: {@code true} once it is reserved, and then
+   * {@link #replied} must be called; {@code false} on timeout or if too many wait. Completes on a
+   * thread that must not block.
    */
   public CompletableFuture<Boolean> await(int bytes, Duration patience) {
     Turn turn = new Turn(bytes, new CompletableFuture<>());
@@ -96,7 +96,7 @@ public final class LargeResponseBudget {
     next();
   }
 
-  /** Here is the answer for which room of {@code expected} bytes was awaited. */
+  /** Replaces the reservation of {@code expected} bytes by the actual size of {@code reply}. */
   public Bytes replied(int expected, Bytes reply) {
     insist(reply);
     endTurn(expected);
@@ -104,7 +104,7 @@ public final class LargeResponseBudget {
     return reply;
   }
 
-  /** An answer of {@code bytes} that had room has left, or never will. */
+  /** Releases the budget of a reply of {@code bytes} that was sent or dropped. */
   public void left(int bytes) {
     if (count(bytes)) {
       release(bytes);
@@ -119,12 +119,12 @@ public final class LargeResponseBudget {
   private void next() {
     Optional<Turn> next = beginTurn();
     while (next.isPresent() && !next.get().given().complete(true)) {
-      endTurn(next.get().bytes()); // It has just given up.
+      endTurn(next.get().bytes()); // That waiter has just timed out.
       next = beginTurn();
     }
   }
 
-  /** One after another: whoever has room has yet to make the answer. */
+  /** Grants one waiter at a time, because it has yet to build its reply. */
   private synchronized Optional<Turn> beginTurn() {
     if (turnTaken || waiting.isEmpty() || !fits(waiting.element().bytes())) {
       return Optional.empty();

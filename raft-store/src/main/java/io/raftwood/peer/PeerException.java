@@ -1,6 +1,6 @@
 package io.raftwood.peer;
 
-/** A message was not answered. */
+/** A request to another node got no successful reply. */
 public final class PeerException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
@@ -12,7 +12,7 @@ public final class PeerException extends RuntimeException {
     this.maybeDelivered = maybeDelivered;
   }
 
-  /** Whether the other node may have carried out the request. */
+  /** Whether the other node may have executed the request. */
   public boolean maybeDelivered() {
     return maybeDelivered;
   }

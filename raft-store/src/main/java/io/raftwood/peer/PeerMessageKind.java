@@ -4,7 +4,7 @@ package io.raftwood.peer;
 public enum PeerMessageKind {
   /** A command or query for a group that the receiver hosts. */
   FORWARD(1),
-  /** Start-up handshake: who are you, what do you know of me. */
+  /** The startup handshake: the receiver's identity, and what it knows of the sender. */
   HELLO(2),
   /** Periodic report of a node's replicas. */
   REPORT(3),
@@ -24,13 +24,13 @@ public enum PeerMessageKind {
   RECOVERY_STEP(14),
   /** Which feature levels a node reads. */
   FEATURE_LEVEL(15),
-  /** Changes of a group that the receiver hosts, for those who watch at another node. */
+  /** Changes of a group that the receiver hosts, for watchers on another node. */
   CHANGES(16),
-  /** The same for its events. */
+  /** Events of a group that the receiver hosts, for subscribers on another node. */
   EVENTS(26),
   /** The sender is still warming up. */
   WARMING(17),
-  /** How far the sender's copies of snapshots are, and for which it has given up its log. */
+  /** The progress of the sender's snapshot transfers, and those it retains no log for. */
   COPY_REPORT(24),
   /** The sizes of the receiver's replicas, and its atomic requests across some cuts. */
   USAGE(33),

@@ -6,19 +6,19 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * Serves one kind of message. Called on a network thread; must not block. A future that fails
- * reaches the caller as a {@link PeerException} with {@code delivered = true} and the failure's
- * message.
+ * reaches the caller as a {@link PeerException} with {@code maybeDelivered = true} and the
+ * failure's message.
  */
 @FunctionalInterface
 public interface PeerService {
   /** How many of a request's first bytes {@link #isQuick} is shown. */
   int HEAD_BYTES = 8;
 
-  /** Answers {@code request}. */
+  /** Serves {@code request}. */
   CompletableFuture<Bytes> serve(Bytes request);
 
   /**
-   * Answers {@code request}; services whose messages name their sender compare the two.
+   * Serves {@code request}; services whose messages name their sender compare the two.
    *
    * @param sender the node that has proved to be at the other end; empty on a plain connection
    */
@@ -27,9 +27,9 @@ public interface PeerService {
   }
 
   /**
-   * Answers {@code request}, and takes room for the answer if that is long.
+   * Serves {@code request}, and charges a large reply to the budget.
    *
-   * @param unsent the long answers that the sender has not taken yet
+   * @param unsent the budget of the sender's connection
    */
   default CompletableFuture<Bytes> serve(
       Optional<String> sender, LargeResponseBudget unsent, Bytes request) {
@@ -44,7 +44,7 @@ public interface PeerService {
     return false;
   }
 
-  /** The answer to a message in the name of {@code claimed}, if {@code sender} is another node. */
+  /** The reply to a message in the name of {@code claimed}, if {@code sender} is another node. */
   static Optional<CompletableFuture<Bytes>> refusal(Optional<String> sender, String claimed) {
     return sender
         .filter(node -> !node.equals(claimed))

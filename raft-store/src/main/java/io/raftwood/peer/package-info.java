@@ -1,5 +1,5 @@
 /**
- * Messages between nodes beside Raft's own: the port and the envelope.
+ * RPC between nodes, apart from Raft's own messages.
  *
  * <p>Belongs here: how one node asks another (bytes in, bytes out, over the Raft port) and the list
  * of message kinds. Does not belong here: what the messages mean (their packages register a {@link

@@ -22,7 +22,7 @@ public final class BoundPeer {
     this.tls = tls;
   }
 
-  /** Who is at the other end of {@code channel}; empty if that is plain. */
+  /** The peer of {@code channel}; empty on a plain connection. */
   public static Optional<BoundPeer> of(Channel channel) {
     return Optional.ofNullable(channel.attr(KEY).get());
   }
@@ -30,7 +30,7 @@ public final class BoundPeer {
   static void bind(Channel channel, String name, X509Certificate certificate, PeerTls tls) {
     BoundPeer peer = new BoundPeer(name, certificate, tls);
     channel.attr(KEY).set(peer);
-    // A node that only answers sends no request at which a revocation would be noticed.
+    // A node that only replies sends no request at which a revocation would be noticed.
     Runnable check =
         () -> {
           if (!peer.mayAsk(Optional.empty())) {
@@ -41,7 +41,6 @@ public final class BoundPeer {
     channel.closeFuture().addListener(closed -> checks.cancel(false));
   }
 
-  /** The node's name. */
   public String name() {
     return name;
   }

@@ -8,11 +8,11 @@ import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 
 /**
- * Lets whoever connects wait until both nodes have greeted each other: so nothing is sent before,
- * and what could not be sent has certainly not arrived.
+ * Delays the completion of a connect until the peer handshake is done. Nothing is sent before, so a
+ * request that could not be sent has certainly not arrived.
  */
 final class HandshakeConnect extends ChannelOutboundHandlerAdapter {
-  /** A node that stands still takes connections, but does not speak. */
+  /** A frozen node accepts connections but sends nothing. */
   private static final int GREETING_SECONDS = 5;
 
   private final OutboundHandshake greeting;

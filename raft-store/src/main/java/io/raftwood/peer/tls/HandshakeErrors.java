@@ -13,7 +13,7 @@ import java.security.cert.X509Certificate;
 import java.util.Optional;
 import javax.net.ssl.SSLPeerUnverifiedException;
 
-/** What an operator is told instead of the exception of a failed handshake. */
+/** Translates the exceptions of a failed handshake into messages for operators. */
 final class HandshakeErrors {
   /** {@link #ofOwn} may say more. */
   static final String OWN_CERTIFICATE = "it does not accept this node's certificate";
@@ -54,7 +54,7 @@ final class HandshakeErrors {
       return Optional.of(HUNG_UP);
     }
     if (message.contains("Empty client certificate chain")) {
-      // Who has another cluster's shows none: only this authority's was asked for.
+      // A peer from another cluster presents no certificate: only this CA's was requested.
       return Optional.of("it has no certificate from this cluster's CA");
     }
     int alert = message.indexOf(ALERT);

@@ -5,7 +5,7 @@ import io.raftwood.peer.NodeAddress;
 import java.io.IOException;
 import java.util.Optional;
 
-/** The greeting of a node that another one has connected to; it speaks first. */
+/** The accepting side of the peer handshake; it sends its verdict first. */
 final class InboundHandshake extends PeerHandshake {
   InboundHandshake(PeerTls tls) {
     super(tls);

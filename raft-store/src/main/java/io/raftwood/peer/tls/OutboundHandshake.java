@@ -7,8 +7,8 @@ import java.io.IOException;
 import java.util.Optional;
 
 /**
- * The greeting of the node that connects. It answers only once the other one has spoken, which has
- * checked this node's certificate by then: so a refusal is heard, and is certain.
+ * The connecting side of the peer handshake. It sends its verdict only after the other side's,
+ * which has checked this node's certificate by then: so a refusal is received, and is certain.
  */
 final class OutboundHandshake extends PeerHandshake {
   private Optional<NodeAddress> dialed = Optional.empty();

@@ -22,8 +22,8 @@ import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLSession;
 
 /**
- * Stands behind the TLS of a new connection, lets nothing by until both sides have said that they
- * take the other for the node it should be, and then leaves.
+ * The handler that follows TLS on a new connection. It passes nothing on until each side has
+ * accepted the other as the expected node, and then removes itself.
  */
 abstract class PeerHandshake extends ByteToMessageDecoder {
   private static final String SILENT = "it did not authenticate in time";
@@ -37,10 +37,10 @@ abstract class PeerHandshake extends ByteToMessageDecoder {
     this.tls = tls;
   }
 
-  /** TLS stands, and {@code verdict} is what is to be said of the other side. */
+  /** Called when TLS is established, with this node's {@code verdict} on the other side. */
   abstract void shaken(ChannelHandlerContext context, PeerVerdict verdict);
 
-  /** The other side has said what it thinks of this one. */
+  /** Called with the other side's verdict on this node. */
   abstract void told(ChannelHandlerContext context, PeerVerdict verdict);
 
   /** Where this node has connected to, if it has. */
@@ -136,7 +136,7 @@ abstract class PeerHandshake extends ByteToMessageDecoder {
     }
   }
 
-  /** Both sides agree: what comes from now on is for the handlers behind. */
+  /** Both sides have accepted: passes all further data to the next handlers. */
   final void welcome(ChannelHandlerContext context) {
     end();
     BoundPeer.bind(context.channel(), node().orElseThrow(), certificate.orElseThrow(), tls);

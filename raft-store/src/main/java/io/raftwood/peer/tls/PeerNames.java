@@ -3,7 +3,7 @@ package io.raftwood.peer.tls;
 import io.raftwood.peer.NodeAddress;
 import java.util.Optional;
 
-/** Which nodes the cluster has, as far as this one knows now. Thread-safe; no method blocks. */
+/** The cluster's nodes, as far as this node knows them. Thread-safe; no method blocks. */
 public interface PeerNames {
   /** The Raft address of the node called {@code name}. */
   Optional<NodeAddress> address(String name);

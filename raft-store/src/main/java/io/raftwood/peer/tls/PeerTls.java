@@ -21,8 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A node's TLS towards the other nodes: the network handlers that stand before all others in each
- * connection, and what they go by. Thread-safe.
+ * TLS between nodes: the first network handlers of each connection, and their authentication rules.
+ * Thread-safe.
  */
 public final class PeerTls {
   static final String NO_MEMBER =
@@ -34,7 +34,7 @@ public final class PeerTls {
 
   private static final Logger LOG = LoggerFactory.getLogger(PeerTls.class);
 
-  /** Signatures take milliseconds, for which the connections that stand must not wait. */
+  /** Signatures take milliseconds, which must not delay established connections. */
   private static final ExecutorService HANDSHAKES = handshakes();
 
   private final TlsMigrationStage pass;
@@ -55,7 +55,7 @@ public final class PeerTls {
     this(pass, identity.context(), identity.connections(), self, names, LOG::warn);
   }
 
-  /** As the other, of its parts; refusals go to {@code log}. */
+  /** Takes the parts of an identity separately; refusals go to {@code log}. */
   public PeerTls(
       TlsMigrationStage pass,
       SSLContext context,
@@ -84,12 +84,12 @@ public final class PeerTls {
     unlisted = listener;
   }
 
-  /** What a connection that another node makes begins with. */
+  /** The first handlers of an inbound connection. */
   public List<ChannelHandler> accepting() {
     return List.of(new PlainOrTls(this));
   }
 
-  /** What a connection that this node makes begins with. */
+  /** The first handlers of an outbound connection. */
   public List<ChannelHandler> dialing() {
     if (!pass.dialsTls()) {
       return List.of();
@@ -106,7 +106,7 @@ public final class PeerTls {
       engine.setNeedClientAuth(true);
     }
     SslHandler handler = new SslHandler(engine, HANDSHAKES);
-    // The greeting has a limit for all of it.
+    // The peer handshake has a timeout that includes TLS.
     handler.setHandshakeTimeoutMillis(0);
     return handler;
   }
@@ -132,9 +132,9 @@ public final class PeerTls {
   }
 
   /**
-   * Whether whoever has proved to own {@code certificate} is the node that it should be.
+   * Whether the authenticated owner of {@code certificate} is the expected node.
    *
-   * @param dialed the Raft address at which it answered, if this node made the connection
+   * @param dialed the Raft address at which it replied, if this node made the connection
    */
   PeerVerdict judge(X509Certificate certificate, Optional<NodeAddress> dialed) {
     Optional<String> node = CertificateNames.node(certificate);
@@ -178,7 +178,7 @@ public final class PeerTls {
     return PeerVerdict.WELCOME;
   }
 
-  /** As an operator knows it: the port of whoever connects says nothing. */
+  /** The host alone, for logs: the port of an inbound connection means nothing to an operator. */
   static String host(InetSocketAddress remote) {
     return remote == null ? "a closed connection" : remote.getAddress().getHostAddress();
   }

@@ -7,9 +7,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /**
- * What each side tells the other once TLS stands: whether it takes it for the node it should be.
- * TLS itself has no words for a refusal, and a client that has finished its handshake does not know
- * yet whether the server accepts its certificate.
+ * The message by which each side accepts or rejects the other once TLS is established. TLS cannot
+ * carry the reason for a refusal, and a client that has finished its handshake does not know yet
+ * whether the server accepts its certificate.
  *
  * @param objection why not; empty: welcome
  * @param unknownSince the epoch of the cluster map that does not list the other one; else 0
@@ -35,7 +35,7 @@ record PeerVerdict(String objection, long unknownSince) {
     out.writeByte(FORMAT).writeLong(unknownSince).writeShort(length).writeBytes(text, 0, length);
   }
 
-  /** Empty while it is not all there. */
+  /** Empty while the message is incomplete. */
   static Optional<PeerVerdict> read(ByteBuf in) {
     if (in.readableBytes() < HEAD_BYTES) {
       return Optional.empty();
@@ -54,7 +54,7 @@ record PeerVerdict(String objection, long unknownSince) {
     return Optional.of(new PeerVerdict(printable(text), epoch));
   }
 
-  /** It goes into the log. */
+  /** Replaces control characters, because the text is logged. */
   private static String printable(String text) {
     return text.replaceAll("\\p{Cntrl}", " ");
   }

@@ -9,16 +9,14 @@ import io.netty.util.ReferenceCountUtil;
 import java.net.InetSocketAddress;
 import java.util.concurrent.TimeUnit;
 
-/** Sees by the first byte whether a connection speaks TLS, and whether it may do without. */
+/** Detects TLS by a connection's first byte, and rejects a plain one if TLS is required. */
 final class PlainOrTls extends ChannelInboundHandlerAdapter {
   private static final int GREETING_SECONDS = 8;
 
   /** The first byte of a TLS connection. */
   private static final int HANDSHAKE = 22;
 
-  /**
-   * The alert "protocol version": {@code TlsRecords} of a node that speaks plain has words for it.
-   */
+  /** The alert "protocol version", which {@code TlsRecords} on a plain node explains. */
   private static final byte[] TLS_WANTED = {21, 3, 3, 0, 2, 2, 70};
 
   private final PeerTls tls;

@@ -7,8 +7,8 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * Says in the log why there is no connection, at most once a minute for each peer: it tries again
- * several times a second. Thread-safe.
+ * Logs why a connection was refused, at most once a minute for each peer, since peers retry several
+ * times a second. Thread-safe.
  */
 public final class RefusalLog {
   static final long EVERY_NANOS = TimeUnit.MINUTES.toNanos(1);
@@ -20,7 +20,6 @@ public final class RefusalLog {
   private final Consumer<String> log;
   private final Map<String, Long> toldNanos = new LinkedHashMap<>();
 
-  /** Logs to {@code log}. */
   public RefusalLog(LongSupplier nanoClock, Consumer<String> log) {
     this.nanoClock = nanoClock;
     this.log = log;

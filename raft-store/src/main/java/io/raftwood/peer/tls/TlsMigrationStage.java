@@ -2,7 +2,7 @@ package io.raftwood.peer.tls;
 
 import java.util.Locale;
 
-/** How far a node is on the way from plain connections to TLS: the setting tls.between-nodes. */
+/** A node's stage in the migration from plain connections to TLS: {@code tls.between-nodes}. */
 public enum TlsMigrationStage {
   /** Plain only. */
   OFF,

@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The connections that have not proved yet who they are. Each address may have a limited number of
- * them: whoever opens many must not keep nodes out. Thread-safe.
+ * The connections that have not authenticated yet. They are limited per address, so that a host
+ * that opens many cannot lock nodes out. Thread-safe.
  */
 final class UnauthenticatedConnections {
   /** A node opens about ten at once, and several may share an address. */

@@ -1,2 +1,2 @@
-/** TLS between nodes: who is at the other end of a connection, decided before anything is read. */
+/** TLS between nodes: each side is authenticated before any message is read. */
 package io.raftwood.peer.tls;
