@@ -1,2 +1,2 @@
-/** The load generator: speaks HTTP only, so it measures what a client sees. */
+/** The benchmarks and fault tests. They use servers only as clients do. */
 package io.raftwood.bench;

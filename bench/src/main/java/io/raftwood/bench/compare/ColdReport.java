@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** What {@link ColdCommand} has measured, second by second. */
+/** The results of {@link ColdCommand}, second by second. */
 record ColdReport(List<Turn> turns) {
   private static final double MICROS_PER_MILLI = 1000;
   private static final String ROW = "%-10s %6s %9s %8s %8s  %s";

@@ -224,7 +224,7 @@ public final class CompareCommand implements Callable<Integer> {
     }
   }
 
-  /** {@code get-plain}. */
+  /** Parses a workload's name, such as {@code get-plain}. */
   static final class WorkloadConverter implements ITypeConverter<ComparedWorkload> {
     @Override
     public ComparedWorkload convert(String text) {

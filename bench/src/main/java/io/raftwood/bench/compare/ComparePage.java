@@ -24,7 +24,6 @@ final class ComparePage {
     this.report = report;
   }
 
-  /** The page. */
   Page page() {
     Page page = new Page("raftwood bench compare");
     page.list(Stream.concat(report.notes().stream(), report.floors().notes().stream()).toList());

@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * What a comparison found: of several rounds the median, with the lowest and the highest beside it.
+ * The results of a comparison: the median of the rounds, with the lowest and the highest.
  *
  * @param reports of each cell, one for each round
  * @param floors what the machine can do at best

@@ -22,8 +22,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Puts the same load on every peer in turn, again and again: what the machine does beside it hits
- * all of them alike.
+ * Runs the same load on every peer in turn, for several rounds, so that background activity on the
+ * machine affects all of them alike.
  */
 final class CompareRun {
   private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(5);
@@ -45,7 +45,7 @@ final class CompareRun {
   private long seed;
 
   /**
-   * What is the same for all.
+   * The settings shared by all peers.
    *
    * @param connections of each load; several are measured one after another
    * @param keys different ones, all there before
@@ -53,7 +53,7 @@ final class CompareRun {
    * @param rounds how often each peer has its turn
    * @param warmUp of each peer that is compiled while it runs, before its first turn of a workload
    * @param duration of each turn
-   * @param ratePerSecond requests at a constant rate (open loop); 0 = as fast as answers come
+   * @param ratePerSecond requests at a constant rate (open loop); 0 = as fast as responses come
    * @param toLeader whether all connections go to the leader, where there is one
    */
   record Settings(
@@ -66,7 +66,7 @@ final class CompareRun {
       long ratePerSecond,
       boolean toLeader) {}
 
-  /** What is measured. */
+  /** One workload on one peer with one number of connections. */
   record Cell(ComparedWorkload workload, String peer, int connections) {}
 
   CompareRun(Settings settings, Consumer<String> progress) {
@@ -89,8 +89,8 @@ final class CompareRun {
   }
 
   /**
-   * As {@link #run}, but each round has all workloads: so they can be compared with each other. One
-   * number of connections comes after the other, each in all rounds.
+   * Like {@link #run}, but each round has all workloads: so they can be compared with each other.
+   * One number of connections comes after the other, each in all rounds.
    */
   Map<Cell, List<LoadReport>> alternate(List<ComparedWorkload> workloads, List<Peer> peers)
       throws IOException, InterruptedException {

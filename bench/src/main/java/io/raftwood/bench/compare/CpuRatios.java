@@ -11,8 +11,9 @@ import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
 
 /**
- * Costs beside each other. Each ratio is taken within one round, and then the median of the rounds:
- * the speed of a shared machine changes more between rounds than within one.
+ * The relative CPU costs of servers and workloads. Each ratio is taken within one round, and then
+ * the median of the rounds: the speed of a shared machine changes more between rounds than within
+ * one.
  *
  * @param micros CPU time for an operation in each round, in the order of the turns
  */
@@ -20,7 +21,7 @@ record CpuRatios(Map<CompareRun.Cell, List<Double>> micros) {
   private static final int DIGITS = 2;
   private static final double PERCENT = 100;
 
-  /** Of what was measured; a server whose CPU time is not known is left out. */
+  /** The ratios of {@code reports}; a server whose CPU time is not known is left out. */
   static CpuRatios of(Map<CompareRun.Cell, List<LoadReport>> reports) {
     Map<CompareRun.Cell, List<Double>> micros = new LinkedHashMap<>();
     reports.forEach(
@@ -35,7 +36,7 @@ record CpuRatios(Map<CompareRun.Cell, List<Double>> micros) {
   }
 
   /**
-   * A line for each server beside the first one, and for puts among pages.
+   * A line comparing each server with the first, and one for puts mixed with range scans.
    *
    * @param alternated whether the workloads had their turns in the same rounds
    */
@@ -59,7 +60,7 @@ record CpuRatios(Map<CompareRun.Cell, List<Double>> micros) {
         .map(first -> line(cell, "", first.peer(), round -> at(cell, round) / at(first, round)));
   }
 
-  /** The pages of the mix count with what they cost alone; all the rest is laid on its puts. */
+  /** Charges the mix's range scans what they cost alone, and attributes the rest to its puts. */
   private Optional<String> putAmongPages(CompareRun.Cell mix) {
     CompareRun.Cell puts = new CompareRun.Cell(ComparedWorkload.PUT, mix.peer(), mix.connections());
     CompareRun.Cell pages =

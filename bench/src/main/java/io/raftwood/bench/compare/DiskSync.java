@@ -7,7 +7,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
-/** How long the disk takes to make a small append durable: the floor of a durable write. */
+/**
+ * Measures how long the disk takes to make a small append durable: the floor of a durable write.
+ */
 final class DiskSync {
   private static final int SYNCS = 300;
   private static final int BYTES = 512;

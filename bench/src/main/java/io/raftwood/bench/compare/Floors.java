@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * What this machine can do at best.
+ * This machine's lower bounds for the cost of durable writes.
  *
  * @param syncMicros an append with {@code fdatasync}, in microseconds
  * @param one RocksDB under one writer
@@ -19,7 +19,6 @@ record Floors(double syncMicros, SyncedWrites one, SyncedWrites many) {
   private static final int WRITERS = 64;
   private static final Duration DURATION = Duration.ofSeconds(3);
 
-  /** Measures in {@code directory}. */
   static Floors measure(Path directory, int valueBytes) throws IOException, InterruptedException {
     return new Floors(
         DiskSync.micros(directory),
@@ -40,7 +39,6 @@ record Floors(double syncMicros, SyncedWrites one, SyncedWrites many) {
             WRITERS));
   }
 
-  /** For programs. */
   JsonObject json() {
     return new JsonObject()
         .put("fdatasync_us", syncMicros)

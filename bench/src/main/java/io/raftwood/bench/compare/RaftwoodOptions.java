@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/** In which ways Raftwood takes part in a comparison. */
+/** The options that choose which Raftwood configurations take part in a comparison. */
 final class RaftwoodOptions {
   @Option(names = "--redis", description = "use Raftwood's Redis port instead of HTTP")
   private boolean byRedis;

@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.ToDoubleFunction;
 
-/** The middle and the ends of some figures; of two in the middle their mean counts. */
+/** The minimum, median and maximum of some measurements. */
 record Spread(double lowest, double median, double highest) {
-  /** Of one figure of each round. */
+  /** The spread of one measurement over all rounds. */
   static <T> Spread of(List<T> rounds, ToDoubleFunction<T> figure) {
     double[] sorted = rounds.stream().mapToDouble(figure).sorted().toArray();
     int last = sorted.length - 1;

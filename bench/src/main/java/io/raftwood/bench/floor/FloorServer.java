@@ -5,14 +5,13 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 
 /**
- * An HTTP server that answers everything with 200 and nothing: what no server on the same HTTP
- * library can be cheaper than. A process of its own, so that its CPU time is; prints its port on a
- * line and lives until its standard input ends.
+ * An HTTP server that responds to everything with an empty 200: the lower bound for any server on
+ * the same HTTP library. It runs as its own process, so that its CPU time can be measured; prints
+ * its port on a line and lives until its standard input ends.
  */
 public final class FloorServer {
   private FloorServer() {}
 
-  /** Serves on a free port of the loopback interface. */
   public static void main(String[] arguments) throws IOException {
     Undertow server =
         Undertow.builder()

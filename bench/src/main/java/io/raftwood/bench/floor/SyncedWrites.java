@@ -17,8 +17,8 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteOptions;
 
 /**
- * Puts into RocksDB, each synced before the next of its thread: what no durable write to one node
- * is cheaper than. Threads that write at once share syncs.
+ * The measured cost of synced RocksDB puts: the lower bound for a durable write to one node.
+ * Threads that write at once share syncs.
  *
  * @param perSecond of all threads
  * @param cpuMicros of each put, in this process

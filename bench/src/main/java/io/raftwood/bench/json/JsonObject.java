@@ -15,7 +15,6 @@ public final class JsonObject {
     return raw(name, quote(value));
   }
 
-  /** Adds a whole number. */
   public JsonObject put(String name, long value) {
     return raw(name, Long.toString(value));
   }
@@ -25,12 +24,10 @@ public final class JsonObject {
     return raw(name, Double.isFinite(value) ? String.format(Locale.ROOT, "%.3f", value) : "null");
   }
 
-  /** Adds an object. */
   public JsonObject put(String name, JsonObject value) {
     return raw(name, value.toString());
   }
 
-  /** Adds a list of objects. */
   public JsonObject put(String name, Iterable<JsonObject> values) {
     return raw(name, "[" + String.join(",", texts(values)) + "]");
   }

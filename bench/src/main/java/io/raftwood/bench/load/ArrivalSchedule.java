@@ -13,7 +13,7 @@ final class ArrivalSchedule {
   private long next;
   private boolean begun;
 
-  /** Of one of {@code threads} loops that together make {@code ratePerSecond}, above 0. */
+  /** The schedule of one of {@code threads} loops that share {@code ratePerSecond}, above 0. */
   ArrivalSchedule(long ratePerSecond, int threads) {
     intervalNanos = Math.max(1, 1_000_000_000L * threads / ratePerSecond);
   }
@@ -27,7 +27,7 @@ final class ArrivalSchedule {
     return next - now;
   }
 
-  /** Takes the request that is due; when it became so. */
+  /** Takes the request that is due, and returns when it became due. */
   long take() {
     long due = next;
     next += intervalNanos;

@@ -7,8 +7,8 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
 /**
- * {@code HOST:PORT}, with {@code http://} or {@code https://} before it if so wanted; an IPv6
- * address in brackets.
+ * Parses {@code HOST:PORT}, with an optional {@code http://} or {@code https://}; an IPv6 address
+ * in brackets.
  */
 final class EndpointConverter implements ITypeConverter<InetSocketAddress> {
   @Override

@@ -44,7 +44,6 @@ public final class FloorProcess implements AutoCloseable {
         process, new InetSocketAddress("127.0.0.1", Integer.parseInt(port.trim())));
   }
 
-  /** Where it serves. */
   public InetSocketAddress endpoint() {
     return endpoint;
   }

@@ -1,29 +1,29 @@
 package io.raftwood.bench.load;
 
-/** The requests of a connection that wait for their answers, the oldest first. Not thread-safe. */
+/**
+ * The requests of a connection that wait for their responses, the oldest first. Not thread-safe.
+ */
 final class InFlightRequests {
   private final long[] sentAt;
   private final long[] countedFrom;
   private int oldest;
   private int count;
 
-  /** Room for {@code most} at once. */
+  /** Holds up to {@code most} requests. */
   InFlightRequests(int most) {
     sentAt = new long[most];
     countedFrom = new long[most];
   }
 
-  /** How many there are. */
   int count() {
     return count;
   }
 
-  /** Forgets them. */
   void clear() {
     count = 0;
   }
 
-  /** One was sent, and its latency counts from {@code from}, by {@link System#nanoTime}. */
+  /** Adds a request whose latency counts from {@code from}, by {@link System#nanoTime}. */
   void add(long sent, long from) {
     int place = (oldest + count) % sentAt.length;
     sentAt[place] = sent;
@@ -36,7 +36,7 @@ final class InFlightRequests {
     return sentAt[oldest];
   }
 
-  /** The oldest was answered; from when its latency counts. */
+  /** Removes the oldest request, and returns the time from which its latency counts. */
   long remove() {
     long from = countedFrom[oldest];
     oldest = (oldest + 1) % sentAt.length;

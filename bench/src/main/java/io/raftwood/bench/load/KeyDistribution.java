@@ -1,6 +1,6 @@
 package io.raftwood.bench.load;
 
-/** How often each key is used. */
+/** The distribution of requests over keys. */
 public enum KeyDistribution {
   /** All alike. */
   uniform,

@@ -101,7 +101,6 @@ public final class LoadCommand implements Callable<Integer> {
           .collect(Collectors.joining(System.lineSeparator().repeat(2)));
     }
 
-    /** The report in this form. */
     String of(LoadReport report) {
       return this == json ? report.toJson() : report.toTable();
     }

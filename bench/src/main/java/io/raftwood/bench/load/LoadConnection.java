@@ -17,13 +17,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * One connection with a few requests under way, driven by its loop's thread. A failure of any
+ * One connection with a few requests in flight, driven by its loop's thread. A failure of any
  * method means: {@link #close()} it and {@link #open} it again later.
  */
 final class LoadConnection {
   private static final int INPUT_BYTES = 16_384;
 
-  /** For greetings and what else a protocol wants to be told. */
+  /** Space for greetings and protocol control messages. */
   private static final int OUTPUT_SPARE = 1024;
 
   private final InetSocketAddress endpoint;
@@ -91,24 +91,21 @@ final class LoadConnection {
     openedAt = System.nanoTime();
   }
 
-  /** Where it leads. */
   InetSocketAddress endpoint() {
     return endpoint;
   }
 
-  /** Whether there is a socket. */
   boolean isOpen() {
     return registration.isPresent();
   }
 
-  /** Completes connecting. */
   void finishConnect(SelectionKey key) throws IOException {
     ((SocketChannel) key.channel()).finishConnect();
     key.interestOps(SelectionKey.OP_READ);
     connecting = false;
   }
 
-  /** The key that the request under way preloads; -1 = none. Survives {@link #close()}. */
+  /** The key that the request in flight preloads; -1 = none. Survives {@link #close()}. */
   int preloading() {
     return preloading;
   }
@@ -118,27 +115,27 @@ final class LoadConnection {
     preloading = key;
   }
 
-  /** Whether no answer is waited for. */
+  /** Whether no request is in flight. */
   boolean isIdle() {
     return underWay.count() == 0;
   }
 
-  /** Whether one more request may be under way. */
+  /** Whether one more request may be in flight. */
   boolean hasCapacity() {
     return underWay.count() + offered < pipeline;
   }
 
-  /** Keeps room for a request that is not due yet. */
+  /** Reserves pipeline capacity for a request that is not due yet. */
   void offer() {
     offered++;
   }
 
-  /** The request that room was kept for is due. */
+  /** Releases a reservation of {@link #offer}: its request is due. */
   void accept() {
     offered--;
   }
 
-  /** Appends the request that puts the key there which is preloaded. */
+  /** Appends the request that stores the key being preloaded. */
   void sendFirst(LoadOperation operation, int variant) {
     requests.renderFirst(output, operation, preloading, variant);
     long now = System.nanoTime();
@@ -170,7 +167,7 @@ final class LoadConnection {
     }
   }
 
-  /** Whether to read again at once: the selector does not know of what is there. */
+  /** Whether to read again at once: the selector does not see data that is already buffered. */
   boolean hasMore() {
     return wire.hasMore();
   }
@@ -183,7 +180,7 @@ final class LoadConnection {
     input.flip();
   }
 
-  /** Whether one more answer is complete. */
+  /** Whether one more response is complete. */
   boolean responded() throws IOException {
     boolean complete = responses.scan(input, output);
     if (!complete) {
@@ -195,23 +192,23 @@ final class LoadConnection {
     return complete;
   }
 
-  /** The status of the complete answer. */
+  /** The status of the complete response. */
   int status() {
     return responses.status();
   }
 
-  /** Whether the complete answer has an {@code Error}: trees refuse with status 200. */
+  /** Whether the complete response has an {@code Error}: trees refuse with status 200. */
   boolean refused() {
     return responses.refused();
   }
 
-  /** Whether the server closes the connection behind the answer. */
+  /** Whether the server closes the connection behind the response. */
   boolean ending() {
     return responses.close();
   }
 
   /**
-   * Takes the request that was answered from those under way.
+   * Removes the oldest request in flight, whose response has arrived.
    *
    * @return nanoseconds from when it was due, or else sent, to {@code now}
    */
@@ -226,7 +223,6 @@ final class LoadConnection {
         : underWay.count() > 0 && underWay.oldestSentAt() - time < 0;
   }
 
-  /** Drops the socket. */
   void close() {
     try {
       if (registration.isPresent()) {

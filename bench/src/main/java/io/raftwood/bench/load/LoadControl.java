@@ -6,7 +6,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
 
-/** What the loops and the run tell each other. Thread-safe. */
+/** The state shared between a run and its loops. Thread-safe. */
 final class LoadControl {
   private final int keys;
   private final AtomicInteger nextPreload;
@@ -16,7 +16,7 @@ final class LoadControl {
   private volatile long measuredFrom;
   private volatile Phase phase = Phase.UNMEASURED;
 
-  /** What the loops do with an answer. */
+  /** What the loops do with a response. */
   enum Phase {
     /** Forget it. */
     UNMEASURED,
@@ -31,12 +31,10 @@ final class LoadControl {
     this.nextPreload = new AtomicInteger(workload.preloadsByRequests() ? 0 : keys);
   }
 
-  /** The present phase. */
   Phase phase() {
     return phase;
   }
 
-  /** Begins {@code next}. */
   void enter(Phase next) {
     if (next == Phase.MEASURED) {
       measuredFrom = System.nanoTime();
@@ -59,22 +57,18 @@ final class LoadControl {
     return nextPreload.get() >= keys ? -1 : claim();
   }
 
-  /** Notes that a key was preloaded. */
   void preloaded() {
     preloaded.increment();
   }
 
-  /** Number of keys preloaded. */
   long preloadedCount() {
     return preloaded.sum();
   }
 
-  /** Notes an answer. */
   void responded() {
     responded.increment();
   }
 
-  /** Number of answers so far, of any status, in any phase. */
   long respondedCount() {
     return responded.sum();
   }

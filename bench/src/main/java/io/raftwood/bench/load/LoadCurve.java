@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The plans that make a curve of throughput and latency: the same load, ever more of it. */
+/** The steps of a throughput-latency curve: one workload at increasing load. */
 final class LoadCurve {
   /** The servers are warm when a later step begins. */
   private static final Duration BETWEEN = Duration.ofSeconds(1);

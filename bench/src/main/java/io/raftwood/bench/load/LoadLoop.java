@@ -69,8 +69,8 @@ final class LoadLoop implements Runnable {
   }
 
   /**
-   * Looks a few times before it sleeps: waking it would be work of the server that answers, since
-   * the kernel does it in the server's write. Clients on other machines are not woken by it.
+   * Polls briefly before sleeping: the kernel wakes this thread inside the server's write, so the
+   * cost would be charged to the server, which remote clients do not cause.
    */
   private void awaitResponses(Selector selector) throws IOException {
     long start = System.nanoTime();
@@ -159,7 +159,7 @@ final class LoadLoop implements Runnable {
     }
   }
 
-  /** Has as many requests under way as may be; those that preload go one at a time. */
+  /** Fills the pipeline; preload requests go one at a time. */
   private void fill(LoadConnection connection, SelectionKey key) {
     if (connection.preloading() < 0) {
       connection.preloading(control.takePreload());

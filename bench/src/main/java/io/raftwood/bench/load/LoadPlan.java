@@ -9,11 +9,11 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * What to do to which servers.
+ * The plan of a load run: its servers, connections, workload and timing.
  *
  * @param endpoints connections are spread over them in turn
  * @param connections number of keep-alive connections
- * @param pipeline requests under way on each connection, at most
+ * @param pipeline requests in flight on each connection, at most
  * @param threads number of selector loops
  * @param workload what the requests are
  * @param timing how long
@@ -33,22 +33,19 @@ public record LoadPlan(
     require(threads >= 1 && threads <= connections, "threads: 1..connections");
   }
 
-  /** The endpoint of connection {@code number}. */
   InetSocketAddress endpoint(int number) {
     return endpoints.get(number % endpoints.size());
   }
 
-  /** This with fewer or more connections. */
   LoadPlan withConnections(int other) {
     return new LoadPlan(endpoints, other, pipeline, Math.min(threads, other), workload, timing);
   }
 
-  /** This with other times. */
   LoadPlan with(Timing other) {
     return new LoadPlan(endpoints, connections, pipeline, threads, workload, other);
   }
 
-  /** This with other keys and values drawn. */
+  /** A copy with another seed for keys and values. */
   LoadPlan withSeed(long seed) {
     RequestShape old = workload.shape();
     RequestShape shape =
@@ -60,7 +57,7 @@ public record LoadPlan(
     return new LoadPlan(endpoints, connections, pipeline, threads, drawn, timing);
   }
 
-  /** This, when the keys are there. */
+  /** A copy for when the keys exist already. */
   LoadPlan withoutPreload() {
     Workload there =
         new Workload(
@@ -75,7 +72,7 @@ public record LoadPlan(
   }
 
   /**
-   * What the requests are.
+   * The requests of a load.
    *
    * @param mix which operations
    * @param shape of all of them
@@ -104,13 +101,13 @@ public record LoadPlan(
   }
 
   /**
-   * How long.
+   * The timing of a load.
    *
    * @param warmUp load without measuring
    * @param duration load that is measured
    * @param timeout of one request; its connection is then replaced
    * @param ratePerSecond requests of all connections together, at a constant rate (open loop); 0 =
-   *     each connection sends when its answer is there (closed loop)
+   *     each connection sends when its response is there (closed loop)
    */
   public record Timing(Duration warmUp, Duration duration, Duration timeout, long ratePerSecond) {
     /** The shortest load that is measured. */

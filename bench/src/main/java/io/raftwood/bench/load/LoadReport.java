@@ -10,7 +10,7 @@ import java.util.OptionalLong;
 import org.HdrHistogram.Histogram;
 
 /**
- * What a run measured.
+ * The results of a load run.
  *
  * @param plan what was done
  * @param seconds length of the measured window
@@ -61,8 +61,8 @@ public record LoadReport(
   }
 
   /**
-   * CPU microseconds of all servers for each answer of any status; empty if the processes are not
-   * known or nothing was answered.
+   * CPU microseconds of all servers for each response of any status; empty if the processes are not
+   * known or there was no response.
    */
   public Optional<Double> cpuMicrosPerOperation() {
     long responded = statistics.responded();
@@ -73,7 +73,7 @@ public record LoadReport(
   }
 
   /**
-   * Bytes that all servers together had written to disks for each answer of any status; empty if
+   * Bytes that all servers together had written to disks for each response of any status; empty if
    * that is not known of all of them.
    */
   public Optional<Double> writtenBytesPerOperation() {
@@ -121,7 +121,7 @@ public record LoadReport(
    */
   public record Second(long operations, double p50, double p99, double max) {}
 
-  /** What failed: answers that were refusals, time-outs, broken connections. */
+  /** What failed: responses that were refusals, time-outs, broken connections. */
   public long failed() {
     return statistics.errors().values().stream().mapToLong(Long::longValue).sum();
   }
@@ -131,12 +131,10 @@ public record LoadReport(
     return statistics.nanos().getValueAtPercentile(percentile) / NANOS_PER_MICRO;
   }
 
-  /** One line of JSON. */
   String toJson() {
     return json().toString();
   }
 
-  /** All of it. */
   public JsonObject json() {
     JsonObject json = new JsonObject();
     json.put("mix", plan.workload().mix().text());

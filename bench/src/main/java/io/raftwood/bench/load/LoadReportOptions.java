@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/** The options that say what more is measured, and shown. */
+/** The options for additional measurements and reports. */
 final class LoadReportOptions {
   @Option(
       names = "--html",
@@ -32,12 +32,11 @@ final class LoadReportOptions {
     return curve ? LoadCurve.steps(last) : List.of(last);
   }
 
-  /** {@code run} with what is asked beside it. */
+  /** Adds the optional measurements to {@code run}. */
   LoadRun asked(LoadRun run) {
     return gc ? run.withGcPauses() : run;
   }
 
-  /** Writes the page, if one is wanted. */
   void write(List<LoadReport> steps) throws IOException {
     if (html.isPresent()) {
       LoadPage.of(steps).write(html.get());

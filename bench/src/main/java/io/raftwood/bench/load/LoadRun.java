@@ -20,7 +20,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
-/** Carries out a plan: preload, warm-up, measured window. */
+/** Executes a load plan: preload, warm-up, measured window. */
 public final class LoadRun {
   private static final Duration PRELOAD_MAX = Duration.ofMinutes(10);
   private static final Duration STEP = Duration.ofMillis(100);
@@ -33,7 +33,7 @@ public final class LoadRun {
   private boolean asksForPauses;
   private Optional<Meanwhile> meanwhile = Optional.empty();
 
-  /** What is done to the servers under load. */
+  /** An action on the servers while they are under load. */
   @FunctionalInterface
   public interface Meanwhile {
     /**
@@ -119,7 +119,7 @@ public final class LoadRun {
     }
   }
 
-  /** A load on nobody would wait for its preload until the time for that is over. */
+  /** Fails early: without a server, the load would wait until its preload times out. */
   private void requireAServer() throws IOException {
     IOException last = new IOException("no endpoint");
     for (InetSocketAddress endpoint : Set.copyOf(plan.endpoints())) {

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.HdrHistogram.Histogram;
 
-/** What one loop counted while measuring. Not thread-safe; merged when the loops have ended. */
+/** One loop's counters for the measured window. Not thread-safe; merged after the loops end. */
 public final class LoadStatistics {
   private static final long HIGHEST_NANOS = 300_000_000_000L;
   private static final long NANOS_PER_SECOND = 1_000_000_000;
@@ -18,7 +18,7 @@ public final class LoadStatistics {
   private long responded;
 
   /**
-   * Counts an answer.
+   * Counts a response.
    *
    * @param sinceNanos when it came, counted from the beginning of the measured window
    */
@@ -40,7 +40,6 @@ public final class LoadStatistics {
     return seconds.get(number);
   }
 
-  /** Counts a failure. */
   void error(String kind) {
     errors.merge(kind, 1L, Long::sum);
   }
@@ -55,12 +54,12 @@ public final class LoadStatistics {
     }
   }
 
-  /** Answers of any status. */
+  /** Responses of any status. */
   long responded() {
     return responded;
   }
 
-  /** Latencies of the answers with status 200, in nanoseconds. */
+  /** Latencies of the responses with status 200, in nanoseconds. */
   Histogram nanos() {
     return nanos;
   }

@@ -7,7 +7,7 @@ import java.util.Map;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** The name of a mix, or {@code PUTS/GETS} in percent. */
+/** Parses the name of a mix, or {@code PUTS/GETS} in percent. */
 final class MixConverter implements ITypeConverter<LoadMix> {
   private static final Map<String, LoadMix> NAMED = named();
 

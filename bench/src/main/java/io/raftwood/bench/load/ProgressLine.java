@@ -3,7 +3,7 @@ package io.raftwood.bench.load;
 import java.io.PrintWriter;
 import java.util.function.Consumer;
 
-/** How far a run is, on one line of a terminal that is written again and again. */
+/** A progress line on a terminal, overwritten in place. */
 public final class ProgressLine {
   private ProgressLine() {}
 

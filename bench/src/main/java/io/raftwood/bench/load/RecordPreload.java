@@ -18,7 +18,7 @@ import java.util.function.LongConsumer;
 
 /** Puts all keys in batches: many keys would take long one at a time. */
 final class RecordPreload {
-  /** From so many keys on it pays. */
+  /** The number of keys from which batching pays off. */
   static final int KEYS_MIN = 20_000;
 
   private static final int CLIENTS = 8;

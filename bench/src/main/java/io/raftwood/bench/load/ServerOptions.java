@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Option;
 
-/** The options that say whose CPU time is measured. */
+/** The options that name the server processes whose CPU time is measured. */
 final class ServerOptions {
   @Option(
       names = "--pids",
@@ -19,7 +19,6 @@ final class ServerOptions {
       description = "directory of a dev cluster with its pid files (default: data)")
   private Path data;
 
-  /** The processes that the options name. */
   ServerProcesses processes() {
     return pids.isEmpty() ? ServerProcesses.of(data) : new ServerProcesses(pids);
   }

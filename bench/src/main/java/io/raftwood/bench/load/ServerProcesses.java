@@ -14,7 +14,6 @@ import java.util.Optional;
 public final class ServerProcesses {
   private final List<Long> pids;
 
-  /** Those with these process ids. */
   public ServerProcesses(List<Long> pids) {
     this.pids = List.copyOf(pids);
   }
@@ -31,12 +30,10 @@ public final class ServerProcesses {
     return new ServerProcesses(pids);
   }
 
-  /** Their process ids. */
   public List<Long> pids() {
     return pids;
   }
 
-  /** Whether any are known. */
   boolean known() {
     return !pids.isEmpty();
   }

@@ -3,7 +3,7 @@ package io.raftwood.bench.load;
 import java.time.Duration;
 import picocli.CommandLine.Option;
 
-/** The options that say how long and how often. */
+/** The options for duration, timeout and rate. */
 final class TimingOptions {
   @Option(
       names = "--duration",

@@ -32,7 +32,7 @@ public final class TlsOptions {
     SSLContext of(Optional<Path> ca, Optional<Path> certificate, Optional<Path> key);
   }
 
-  /** Whoever runs the command reads it before all options, whose defaults it holds. */
+  /** The caller reads this file before parsing, since it holds the other options' defaults. */
   @Option(
       names = "--client-config",
       paramLabel = "FILE",
@@ -41,7 +41,7 @@ public final class TlsOptions {
     // Nothing is left to do.
   }
 
-  /** {@code endpoints}, with what those need that speak TLS. */
+  /** {@code endpoints}, with a TLS context added to those that use HTTPS. */
   List<InetSocketAddress> ready(List<InetSocketAddress> endpoints, Contexts contexts) {
     if (endpoints.stream().noneMatch(TlsAddress.class::isInstance)) {
       return endpoints;

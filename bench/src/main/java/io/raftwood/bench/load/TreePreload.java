@@ -11,7 +11,7 @@ import java.util.function.LongConsumer;
 
 /**
  * Creates the tree and loads its keys in many-line requests; what is there already stays. Keys are
- * {@link #SPACING} apart, so that inserts find room between them.
+ * {@link #SPACING} apart, so that inserts fit between them.
  */
 final class TreePreload {
   /** The distance between the numbers of two keys that are loaded. */

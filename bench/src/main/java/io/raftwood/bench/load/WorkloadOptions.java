@@ -6,7 +6,7 @@ import io.raftwood.bench.wire.RequestShape;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/** The options that say what the requests are. */
+/** The options that define the workload. */
 final class WorkloadOptions {
   @Option(
       names = "--mix",

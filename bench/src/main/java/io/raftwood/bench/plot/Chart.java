@@ -113,7 +113,7 @@ public record Chart(
         .orElseThrow();
   }
 
-  /** With three digits that count, such as {@code 0.5}, {@code 250k} and {@code 1.5M}. */
+  /** Rounds to three significant digits: {@code 0.5}, {@code 250k}, {@code 1.5M}. */
   static String number(double value) {
     int thousands = value >= 999_500 ? 2 : value >= 999.5 ? 1 : 0;
     return BigDecimal.valueOf(value / Math.pow(1000, thousands))
@@ -127,7 +127,7 @@ public record Chart(
     return String.format(Locale.ROOT, pattern, values);
   }
 
-  /** From values to places. */
+  /** Maps values to coordinates. */
   private record Scale(double right, double low, double high) {
     static Scale of(List<Series> series) {
       double right = 0;

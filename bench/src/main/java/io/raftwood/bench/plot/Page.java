@@ -20,7 +20,6 @@ public final class Page {
   private final String title;
   private final StringBuilder body = new StringBuilder();
 
-  /** An empty page. */
   public Page(String title) {
     this.title = title;
   }
@@ -34,13 +33,11 @@ public final class Page {
         .replace("\"", "&quot;");
   }
 
-  /** Adds a heading. */
   public Page heading(String text) {
     body.append("<h2>").append(escape(text)).append("</h2>\n");
     return this;
   }
 
-  /** Adds a paragraph. */
   public Page text(String text) {
     body.append("<p>").append(escape(text)).append("</p>\n");
     return this;
@@ -54,13 +51,11 @@ public final class Page {
     return this;
   }
 
-  /** Adds a chart. */
   public Page chart(Chart chart) {
     body.append(chart.svg()).append('\n');
     return this;
   }
 
-  /** Adds a table. */
   public Page table(List<String> head, List<List<String>> rows) {
     body.append("<table>\n");
     row("th", head);
@@ -78,7 +73,6 @@ public final class Page {
     body.append("</tr>\n");
   }
 
-  /** The page's text. */
   public String html() {
     return "<!DOCTYPE html>\n<html lang='en'>\n<head><meta charset='utf-8'><title>"
         + escape(title)

@@ -1,6 +1,6 @@
 /**
- * Figures as pictures: charts in SVG, and pages of HTML that need nothing beside themselves.
+ * SVG charts and self-contained HTML pages.
  *
- * <p>Belongs here: how things are drawn. Does not belong here: what they mean.
+ * <p>Belongs here: drawing. Does not belong here: what the data means.
  */
 package io.raftwood.bench.plot;

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * What one process has used so far (Linux).
+ * The resource usage of one process so far (Linux).
  *
  * @param pid the process
  * @param cpuMicros user and system time of all its threads since it started, in microseconds; as

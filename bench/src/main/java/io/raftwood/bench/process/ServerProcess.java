@@ -39,7 +39,6 @@ public final class ServerProcess {
     return new ServerProcess(builder.start());
   }
 
-  /** Its process id. */
   public long pid() {
     return process.pid();
   }

@@ -2,7 +2,7 @@ package io.raftwood.bench.scale;
 
 import java.util.List;
 
-/** What grows while all else stays. */
+/** The parameter that is varied while all others stay fixed. */
 enum Dimension {
   /** Size of each value. */
   VALUE_BYTES("value-bytes"),

@@ -15,7 +15,6 @@ import java.util.function.ToDoubleFunction;
 final class ScalePage {
   private ScalePage() {}
 
-  /** The page. */
   static Page of(List<ScalePoint> points) {
     Page page = new Page("raftwood bench scale");
     page.text("One dimension grows, the others are fixed. CPU is the total of all nodes.");

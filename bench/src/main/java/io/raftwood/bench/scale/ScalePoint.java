@@ -5,7 +5,7 @@ import io.raftwood.bench.load.LoadReport;
 import java.util.Locale;
 
 /**
- * What was measured at one value of a dimension.
+ * The results at one value of a dimension.
  *
  * @param nodes of the cluster
  * @param idle CPU time that a node without load uses in each second, in milliseconds
@@ -36,7 +36,6 @@ record ScalePoint(
         "ERRORS");
   }
 
-  /** For a terminal. */
   String row() {
     return String.format(
         Locale.ROOT,
@@ -71,7 +70,6 @@ record ScalePoint(
     return get.residentBytes().orElse(Double.NaN) / BYTES_PER_MIB / nodes;
   }
 
-  /** For programs. */
   JsonObject json() {
     return new JsonObject()
         .put("dimension", dimension.word())

@@ -28,7 +28,7 @@ final class ScaleRun implements AutoCloseable {
   private static final Duration IDLE = Duration.ofSeconds(4);
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-  /** All values together are not more than this: it is their size that is measured. */
+  /** Caps the total data, so that the size of a value is what is measured. */
   private static final int DATA_BYTES_MAX = 32 << 20;
 
   private final Path directory;
@@ -37,7 +37,7 @@ final class ScaleRun implements AutoCloseable {
   private final Consumer<String> progress;
   private Optional<Warm> usual = Optional.empty();
 
-  /** Of the last load. The next has another one, or it would find its keys in a cache. */
+  /** The last load's seed. Each load needs a new one, or it would find its keys in a cache. */
   private long seed;
 
   /**
@@ -47,7 +47,7 @@ final class ScaleRun implements AutoCloseable {
    */
   private record Warm(RaftwoodPeer cluster, double idle) {}
 
-  /** How much of everything a load has. */
+  /** The size of a load in each dimension. */
   private record Size(int records, int valueBytes, int connections) {
     Size with(Dimension dimension, int value) {
       switch (dimension) {
@@ -107,7 +107,7 @@ final class ScaleRun implements AutoCloseable {
     }
   }
 
-  /** A new one, under load until it is warm. */
+  /** Starts a cluster and warms it up under load. */
   private Warm cluster(int nodes, int groups) throws IOException, InterruptedException {
     String what = nodes + " nodes, " + groups + " groups: ";
     progress.accept(what + "starting");

@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
-/** What is compared. */
+/** A workload of the comparison. */
 public enum ComparedWorkload {
   /** Writes of one record each, acknowledged when they are durable on a majority. */
   PUT,
@@ -21,13 +21,13 @@ public enum ComparedWorkload {
   GET_PLAIN,
   /** Reads of the hundred records whose keys begin alike, as fresh as {@link #GET_LINEARIZABLE}. */
   RANGE,
-  /** The same, as fresh as {@link #GET_PLAIN}. */
+  /** Like {@link #RANGE}, but as fresh as {@link #GET_PLAIN}. */
   RANGE_PLAIN,
   /** Nine of {@link #PUT} to one of {@link #RANGE_PLAIN}, over the same keys. */
   PUT_RANGE,
   /** Sixteen of {@link #PUT} that a client of Redis sends at once. */
   PUT_16,
-  /** The same of {@link #GET_PLAIN}. */
+  /** Sixteen of {@link #GET_PLAIN} that a client of Redis sends at once. */
   GET_16,
 
   /** See {@link RedisLoad#MGET}. */
@@ -104,7 +104,6 @@ public enum ComparedWorkload {
     };
   }
 
-  /** What is done. */
   public LoadMix mix() {
     return switch (this) {
       case PUT, PUT_16, HSET, ZADD, SET_GET, ZSET_QUEUE, LIST_QUEUE, SCRIPT -> LoadMix.records(100);

@@ -8,8 +8,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * What has to be done when this program is ended from outside, by Ctrl-C for instance: nothing else
- * would do it. One after the other, the newest first, as if each had been closed.
+ * A cleanup action for when this program is terminated, by Ctrl-C for instance. The actions run one
+ * after the other, the newest first, as if each resource had been closed.
  */
 final class EndWithProgram implements AutoCloseable {
   private static final long STOP_SECONDS = 10;
@@ -45,7 +45,7 @@ final class EndWithProgram implements AutoCloseable {
     running.forEach(ProcessHandle::destroyForcibly);
   }
 
-  /** It is done by other means. */
+  /** Cancels the action: the resource is cleaned up by other means. */
   @Override
   public void close() {
     OPEN.remove(this);

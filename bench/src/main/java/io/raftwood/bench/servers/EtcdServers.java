@@ -32,7 +32,6 @@ final class EtcdServers {
 
   private EtcdServers() {}
 
-  /** Starts them. */
   static List<Peer> start(Path program, Path directory, ServerGroup servers)
       throws IOException, InterruptedException {
     int firstPort = FreePorts.consecutive(2 * MEMBERS);

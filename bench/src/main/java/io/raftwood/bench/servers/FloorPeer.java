@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Empty handlers on Raftwood's HTTP library: what no request can be cheaper than. Three beside one
- * show what it costs on this machine that the requests are spread over processes.
+ * Empty handlers on Raftwood's HTTP library: the lower bound for a request's cost. Comparing three
+ * processes with one shows what it costs on this machine to spread requests over processes.
  */
 public final class FloorPeer implements Peer {
   private final List<FloorProcess> servers = new ArrayList<>();
@@ -21,7 +21,6 @@ public final class FloorPeer implements Peer {
     this.beside = beside;
   }
 
-  /** Starts one process. */
   public static FloorPeer start() throws IOException {
     return start(1, ComparedWorkload.GET_PLAIN);
   }

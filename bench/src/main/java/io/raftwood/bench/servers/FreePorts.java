@@ -31,7 +31,7 @@ public final class FreePorts {
     throw new IOException("no " + count + " free ports in a row between 20000 and 32000");
   }
 
-  /** Of loopback, at {@code count} ports from {@code first} on. */
+  /** The loopback addresses of {@code count} ports from {@code first} on. */
   static List<InetSocketAddress> endpoints(int first, int count) {
     return IntStream.range(first, first + count)
         .mapToObj(port -> new InetSocketAddress("127.0.0.1", port))

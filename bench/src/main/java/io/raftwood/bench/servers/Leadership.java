@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Finds the server that decides, so that clients can go to it and nothing is forwarded. */
+/** Finds the leader, so that clients can connect to it and nothing is forwarded. */
 final class Leadership {
   private static final Duration TIMEOUT = Duration.ofSeconds(3);
   private static final Pattern ETCD_MEMBER = Pattern.compile("\"member_id\":\"([0-9]+)\"");
@@ -22,7 +22,7 @@ final class Leadership {
   /**
    * Where the leader of {@code peer} is now; everywhere, if it has none or does not tell.
    *
-   * @throws IOException if a server does not answer
+   * @throws IOException if a server does not respond
    */
   static List<InetSocketAddress> endpoints(Peer peer) throws IOException {
     List<InetSocketAddress> leaders = new ArrayList<>();

@@ -29,7 +29,6 @@ final class NatsServers {
 
   private NatsServers() {}
 
-  /** Starts them. */
   static List<Peer> start(Path program, Path directory, ServerGroup servers)
       throws IOException, InterruptedException {
     int firstPort = FreePorts.consecutive(2 * SERVERS);

@@ -9,7 +9,7 @@ import java.util.Optional;
 
 /** A running cluster to put load on; ends with {@link #close()}. */
 public interface Peer extends AutoCloseable {
-  /** For the table, without blanks. */
+  /** The name in the report, without blanks. */
   String name();
 
   /** What an acknowledged write survives here, in a line. */
@@ -18,7 +18,7 @@ public interface Peer extends AutoCloseable {
   /** Where clients connect; the connections are spread over all. */
   List<InetSocketAddress> endpoints();
 
-  /** Of the endpoints the leader's; all, if there is no leader or it does not tell. */
+  /** The leader's endpoint; all endpoints if there is no leader or it is unknown. */
   default List<InetSocketAddress> leader() throws IOException {
     return Leadership.endpoints(this);
   }
@@ -34,10 +34,10 @@ public interface Peer extends AutoCloseable {
   /** Whose API it speaks. */
   Dialect dialect();
 
-  /** Whether it is compiled while it runs, and so is slow at first. */
+  /** Whether the server is JIT-compiled, and so is slow at first. */
   boolean compilesItself();
 
-  /** Whether there is such a thing here. */
+  /** Whether the server supports {@code workload}. */
   boolean offers(ComparedWorkload workload);
 
   /** The consistency to ask for in the reads of {@code workload}; empty: none is asked for. */

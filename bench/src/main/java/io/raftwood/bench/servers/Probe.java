@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** Finds out whether servers that were just started are ready: whether they store a value. */
+/** A readiness probe for servers that were just started: it stores a value. */
 final class Probe {
   private static final Duration START = Duration.ofSeconds(60);
   private static final int RESPONSE_MILLIS = 3_000;

@@ -85,7 +85,7 @@ public final class RaftwoodPeer implements Peer {
     ServerGroup.run("raftwood dev", command);
   }
 
-  /** Stops a node in order; they count from 1. */
+  /** Stops a node gracefully; nodes count from 1. */
   public void stopNode(int node) throws IOException, InterruptedException {
     dev(List.of("stop", Integer.toString(node)));
   }

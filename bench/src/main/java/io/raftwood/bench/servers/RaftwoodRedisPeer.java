@@ -14,7 +14,6 @@ import java.util.Optional;
  * @param endpoints their ports for Redis, in the order of the nodes
  */
 record RaftwoodRedisPeer(RaftwoodPeer nodes, List<InetSocketAddress> endpoints) implements Peer {
-  /** For the table. */
   static final String NAME = "raftwood-redis";
 
   @Override

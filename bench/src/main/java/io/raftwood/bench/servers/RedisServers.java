@@ -16,7 +16,6 @@ final class RedisServers {
 
   private RedisServers() {}
 
-  /** Starts them. */
   static List<Peer> start(Path program, Path directory, ServerGroup servers)
       throws IOException, InterruptedException {
     int port = FreePorts.consecutive(1 + REPLICAS);

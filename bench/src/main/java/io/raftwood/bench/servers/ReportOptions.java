@@ -12,7 +12,6 @@ public final class ReportOptions extends ScratchOptions {
       description = "also write a self-contained HTML page with charts")
   private Optional<Path> html;
 
-  /** Where a page is to be written, if one is. */
   public Optional<Path> html() {
     return html;
   }

@@ -29,7 +29,6 @@ public final class ScratchDirectory implements AutoCloseable {
             : Files.createTempDirectory(prefix));
   }
 
-  /** Where it is. */
   public Path path() {
     return path;
   }

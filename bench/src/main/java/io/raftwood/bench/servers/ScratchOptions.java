@@ -32,7 +32,6 @@ public class ScratchOptions {
     return ScratchDirectory.in(parent);
   }
 
-  /** Whether programs read the report. */
   public boolean json() {
     return format == Format.json;
   }

@@ -21,7 +21,7 @@ final class ServerGroup implements AutoCloseable {
 
   /** The first of {@code names} that is a program on the path. */
   static Optional<Path> program(String... names) {
-    // Servers are where only root looks by default.
+    // Servers may be in /usr/sbin, which by default is only on root's path.
     String path = System.getenv().getOrDefault("PATH", "") + File.pathSeparator + "/usr/sbin";
     return Stream.of(names)
         .flatMap(name -> Stream.of(path.split(File.pathSeparator)).map(at -> Path.of(at, name)))
@@ -65,7 +65,6 @@ final class ServerGroup implements AutoCloseable {
         new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile()).start());
   }
 
-  /** For their CPU time. */
   ServerProcesses processes() {
     return new ServerProcesses(pids());
   }

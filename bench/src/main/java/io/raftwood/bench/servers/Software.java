@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** The servers that take part beside Raftwood when they are installed. */
+/** The other stores that are compared with Raftwood when they are installed. */
 public enum Software {
   /** By its JSON gateway, and by gRPC. */
   etcd("etcd-server") {
@@ -21,7 +21,7 @@ public enum Software {
       return EtcdServers.start(program, directory, servers);
     }
   },
-  /** A Java program. */
+  /** ZooKeeper, run from its jar. */
   zookeeper("zookeeper") {
     @Override
     public Optional<Path> installed() {
@@ -34,7 +34,7 @@ public enum Software {
       return ZooKeeperServers.start(program, directory, servers);
     }
   },
-  /** Or Valkey, which speaks the same. */
+  /** Redis, or Valkey, which speaks the same protocol. */
   redis("redis-server or valkey-server") {
     @Override
     public Optional<Path> installed() {
@@ -47,7 +47,7 @@ public enum Software {
       return RedisServers.start(program, directory, servers);
     }
   },
-  /** JetStream, its storage. */
+  /** NATS with JetStream storage. */
   nats("nats-server") {
     @Override
     public Optional<Path> installed() {
@@ -84,7 +84,7 @@ public enum Software {
   abstract List<Peer> start(Path program, Path directory, ServerGroup servers)
       throws IOException, InterruptedException;
 
-  /** As {@link #start(Path, Path, ServerGroup)}; nothing is left when it fails. */
+  /** Like {@link #start(Path, Path, ServerGroup)}; nothing is left when it fails. */
   public List<Peer> start(Path program, Path directory) throws IOException, InterruptedException {
     return ServerGroup.started(servers -> start(program, directory, servers));
   }

@@ -16,8 +16,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Puts one key after the other, each once, and notes when: whoever watches can tell by them how
- * late a change is. The keys are the last ones that there are.
+ * Sequential puts of unique keys with timestamps, from which watchers measure the delay of a
+ * change. The keys sort after all others.
  */
 final class TimedPuts implements Runnable {
   /** The number of the first key. */

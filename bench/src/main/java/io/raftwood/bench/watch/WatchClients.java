@@ -26,7 +26,7 @@ final class WatchClients implements Runnable, AutoCloseable {
   private static final int TIMING = 10;
   private static final int BUFFER_BYTES = 262_144;
 
-  /** In the answers of all servers, up to where all timed keys are alike in base64. */
+  /** The start of every timed key in base64, as it appears in all servers' responses. */
   private static final byte[] TIMED_KEY =
       ("\"key\":\"" + base64(KEYS + "900")).getBytes(StandardCharsets.US_ASCII);
 
@@ -86,12 +86,11 @@ final class WatchClients implements Runnable, AutoCloseable {
     return Math.min(count, TIMING);
   }
 
-  /** How many changes have arrived. */
   long changes() {
     return changes.get();
   }
 
-  /** How many clients have had an answer. */
+  /** How many clients have had a response. */
   int responded() {
     return responded.get();
   }
@@ -101,7 +100,6 @@ final class WatchClients implements Runnable, AutoCloseable {
     return lost.get();
   }
 
-  /** When timed changes have arrived. */
   Queue<Arrival> arrivals() {
     return arrivals;
   }

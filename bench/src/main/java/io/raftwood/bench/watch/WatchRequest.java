@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Locale;
 
-/** How a server is asked for changes, and what a change looks like in its answer. */
+/** A server's watch request, and the marker of a change in its response. */
 enum WatchRequest {
   /** {@code /watch}. */
   RAFTWOOD("{\"op\":\"put\"") {
@@ -43,7 +43,7 @@ enum WatchRequest {
     this.change = change;
   }
 
-  /** That of {@code dialect}. */
+  /** The watch request for {@code dialect}. */
   static WatchRequest of(Dialect dialect) {
     return switch (dialect) {
       case HUSTDB -> RAFTWOOD;
@@ -57,7 +57,7 @@ enum WatchRequest {
   /** Asks for all changes of keys that begin with {@code prefix}. */
   abstract byte[] of(InetSocketAddress endpoint, String prefix);
 
-  /** What stands once in the answer for each change. */
+  /** The bytes that occur once in the response for each change. */
   byte[] change() {
     return bytes(change);
   }

@@ -21,11 +21,11 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** Puts at a constant rate while others watch, once. */
+/** One round of the watch benchmark: puts at a constant rate while clients watch. */
 final class WatchRound {
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-  /** What is under way at the end of the load may still arrive. */
+  /** How long changes still in flight may take to arrive after the load ends. */
   private static final Duration LATE = Duration.ofSeconds(2);
 
   private static final Duration RESPONDED = Duration.ofSeconds(60);
@@ -37,10 +37,10 @@ final class WatchRound {
   private final Consumer<String> progress;
 
   /**
-   * What is the same for all servers.
+   * The settings shared by all servers.
    *
    * @param apart whether each watcher has a prefix of its own
-   * @param ratePerSecond of the puts; 0 = as fast as answers come
+   * @param ratePerSecond of the puts; 0 = as fast as responses come
    * @param connections of the puts
    * @param keys different ones
    * @param valueBytes of each value
@@ -164,7 +164,7 @@ final class WatchRound {
           .toArray();
     }
 
-    /** A change can come before the answer; nobody has waited for it then. */
+    /** A change that arrives before the put's response counts as no delay. */
     long[] delayMicros() {
       List<Long> delays = new ArrayList<>();
       for (WatchClients.Arrival arrival : watchers.arrivals()) {

@@ -4,7 +4,7 @@ import io.raftwood.bench.json.JsonObject;
 import java.util.Locale;
 
 /**
- * What one turn of {@link WatchRound} has measured.
+ * The results of one run of {@link WatchRound}.
  *
  * @param server its name
  * @param watchers how many clients watched
@@ -12,7 +12,7 @@ import java.util.Locale;
  * @param changesPerSecond that all watchers together were told of
  * @param cpuMicrosPerSecond of all servers together
  * @param put how long timed puts took, in microseconds
- * @param delay from the answer to a timed put until watchers knew, in microseconds
+ * @param delay from the response to a timed put until watchers knew, in microseconds
  * @param missing how many changes of timed puts did not come to those who watched them
  * @param lost how many watchers were refused, or lost their connection
  */
@@ -27,7 +27,7 @@ record WatchStats(
     long missing,
     int lost) {
   /**
-   * Durations.
+   * Percentiles of durations.
    *
    * @param p50 what half of them did not exceed
    * @param p99 what 99 percent did not exceed
@@ -62,7 +62,6 @@ record WatchStats(
         "LOST");
   }
 
-  /** For people. */
   String row() {
     return String.format(
         Locale.ROOT,
@@ -83,7 +82,6 @@ record WatchStats(
         lost);
   }
 
-  /** For programs. */
   JsonObject json() {
     return new JsonObject()
         .put("server", server)

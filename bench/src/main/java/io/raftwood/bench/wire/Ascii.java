@@ -3,11 +3,10 @@ package io.raftwood.bench.wire;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
-/** Text of protocols, and lines of it where they stand in a buffer. */
+/** Helpers for ASCII protocol text in buffers. */
 final class Ascii {
   private Ascii() {}
 
-  /** Its bytes. */
   static byte[] bytes(String text) {
     return text.getBytes(StandardCharsets.US_ASCII);
   }

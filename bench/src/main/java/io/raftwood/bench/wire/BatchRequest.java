@@ -5,7 +5,7 @@ import java.nio.ByteBuffer;
 
 /** A request of many puts, as lines of JSON or in the binary form. Not thread-safe. */
 final class BatchRequest {
-  /** Far from each other and, with most numbers of keys, all different. */
+  /** The distance between a batch's keys: far apart and, for most key counts, distinct. */
   private static final int STEP = 7919;
 
   private final byte[] before;

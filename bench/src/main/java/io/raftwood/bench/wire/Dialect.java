@@ -2,7 +2,7 @@ package io.raftwood.bench.wire;
 
 import java.net.InetSocketAddress;
 
-/** Whose protocol a load speaks. All but {@link #HUSTDB} have puts and gets only. */
+/** The protocol of a load. Which operations it supports depends on its {@link Requests}. */
 public enum Dialect {
   /** Raftwood's HTTP API: hustdb's and the trees'. */
   HUSTDB {
@@ -52,7 +52,7 @@ public enum Dialect {
       return new ZooKeeperResponses();
     }
   },
-  /** RESP to Raftwood, which answers a write when it is replicated. */
+  /** RESP to Raftwood, which replies to a write when it is replicated. */
   RAFTWOOD_REDIS {
     @Override
     public Requests requests(InetSocketAddress endpoint, RequestShape shape) {
@@ -92,6 +92,6 @@ public enum Dialect {
   /** The requests of one connection to {@code endpoint}. */
   public abstract Requests requests(InetSocketAddress endpoint, RequestShape shape);
 
-  /** The answers on one connection. */
+  /** The responses on one connection. */
   public abstract ResponseFramer responses(RequestShape shape);
 }

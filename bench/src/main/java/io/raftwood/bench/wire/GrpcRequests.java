@@ -76,7 +76,7 @@ final class GrpcRequests implements Requests {
     return HEAD_MAX + valueBytes;
   }
 
-  /** Nothing that the server sends is to wait for room. */
+  /** Opens the flow-control windows wide, so that the server never waits to send. */
   @Override
   public void greet(ByteBuffer target) {
     stream = 1;

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /**
- * The answers to {@link GrpcRequests}. A call that fails has no message in its answer, so the
+ * The replies to {@link GrpcRequests}. A call that fails has no message in its reply, so the
  * headers, which are compressed, need not be read.
  */
 final class GrpcResponses implements ResponseFramer {

@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /**
- * Answers of HTTP: status, length or chunks, and {@code Connection: close} are read, and whether
- * there is an {@code Error}; everything else is skipped.
+ * Frames HTTP responses. Reads the status, length or chunks, {@code Connection: close} and whether
+ * there is an {@code Error} header; skips everything else.
  */
 final class HttpResponses implements ResponseFramer {
   private static final byte[] LENGTH = Ascii.bytes("content-length:");
@@ -92,7 +92,7 @@ final class HttpResponses implements ResponseFramer {
     if (at == start) {
       throw new IOException("not the size of a chunk");
     }
-    // Behind the last chunk stand lines like those of a head, and an empty one.
+    // The last chunk is followed by trailers, which look like headers, and an empty line.
     chunked = size > 0;
     headDone = chunked;
     bodyLeft = chunked ? size + LINE_END_BYTES : 0;

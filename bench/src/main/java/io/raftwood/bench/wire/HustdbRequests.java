@@ -26,7 +26,6 @@ public final class HustdbRequests implements Requests {
 
   /** Appends a value. */
   private interface Value {
-    /** There is none. */
     Value NONE = (target, variant) -> {};
 
     void put(ByteBuffer target, int variant);
@@ -35,7 +34,6 @@ public final class HustdbRequests implements Requests {
   /** What stands before and behind the digits of a key, and the value after that. */
   private record Template(byte[] before, byte[] behind, Value value) {}
 
-  /** Requests to one endpoint. */
   public HustdbRequests(InetSocketAddress endpoint, RequestShape shape) {
     String host = "\r\nHost: " + endpoint.getHostString() + ":" + endpoint.getPort() + "\r\n";
     String level = shape.consistency().map(name -> "&consistency=" + name).orElse("");

@@ -2,7 +2,6 @@ package io.raftwood.bench.wire;
 
 /** The number of a key as ten decimal digits: all keys are equally long, and in order. */
 final class KeyDigits {
-  /** How many there are. */
   static final int COUNT = 10;
 
   /** How many of them a hundred neighbours share. */

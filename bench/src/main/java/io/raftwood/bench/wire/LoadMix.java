@@ -1,14 +1,14 @@
 package io.raftwood.bench.wire;
 
 /**
- * Which operations, and how often.
+ * A mix of two operations.
  *
  * @param first what {@code percent} of the requests do
  * @param second what the others do
  * @param percent 0..100
  */
 public record LoadMix(LoadOperation first, LoadOperation second, int percent) {
-  /** Nine puts to one page. */
+  /** Nine puts to one range scan. */
   public static final LoadMix PUT_RANGE = new LoadMix(LoadOperation.PUT, LoadOperation.RANGE, 90);
 
   /** Puts and gets. */
@@ -45,12 +45,11 @@ public record LoadMix(LoadOperation first, LoadOperation second, int percent) {
     return ofTree() || first.preloading() != first || percent < 100;
   }
 
-  /** What puts a key there. */
+  /** The operation that preloads a key. */
   public LoadOperation preloading() {
     return first.preloading();
   }
 
-  /** For people. */
   public String text() {
     if (equals(PUT_RANGE)) {
       return "put-range";

@@ -2,7 +2,7 @@ package io.raftwood.bench.wire;
 
 import java.util.Locale;
 
-/** What one request does. */
+/** The operation of one request. */
 public enum LoadOperation {
   /** Stores a record. */
   PUT,
@@ -22,9 +22,9 @@ public enum LoadOperation {
   CACHE_GET,
   /** Stores {@link #BATCH_COMMANDS} records in one request. */
   BATCH,
-  /** The same in the binary form. */
+  /** Like {@link #BATCH}, but in the binary format. */
   BATCH_BINARY,
-  /** Stores two records as one, if the first has not another value. */
+  /** Stores two records in one transaction, on a condition on the first. */
   TXN,
   /** Adds a key to the tree, anywhere between those that were loaded. */
   TREE_INSERT,
@@ -51,7 +51,7 @@ public enum LoadOperation {
     return this == TREE_INSERT || this == TREE_GET || this == TREE_SEEK;
   }
 
-  /** What puts the key there that this reads; itself if it writes. */
+  /** The write that stores the key that this operation reads; itself if it writes. */
   LoadOperation preloading() {
     switch (this) {
       case GET, GET2, RANGE:

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /**
- * The answers to {@link NatsRequests}: messages to the connection's own subject. A message with
+ * The replies to {@link NatsRequests}: messages to the connection's own subject. A message with
  * headers has a status in the first of them if something failed; one without is JSON.
  */
 final class NatsResponses implements ResponseFramer {
@@ -59,7 +59,7 @@ final class NatsResponses implements ResponseFramer {
         judged = false;
         break;
       case 'P':
-        // PING, or the answer to one.
+        // PING, or the reply to one.
         if (input.get(start + 1) == 'I') {
           replies.put(PONG);
         }

@@ -5,8 +5,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * What an application sends to Redis as one request. In a command, {@code #} stands for the ten
- * digits of a key, another one each time, and the word {@code ?} for a value.
+ * An application's Redis commands, sent as one request. In a command, {@code #} stands for the ten
+ * digits of a key, another one each time, and the argument {@code ?} for a value.
  *
  * @param commands sent at once
  * @param writes whether any of them does

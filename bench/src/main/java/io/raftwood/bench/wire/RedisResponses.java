@@ -5,7 +5,7 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 
 /**
- * The answers to {@link RedisRequests}: {@code +OK} for each {@code SET}, then the number of
+ * The replies to {@link RedisRequests}: {@code +OK} for each {@code SET}, then the number of
  * replicas if it was waited for them; a string for each {@code GET}. Those to a {@link RedisLoad}
  * may be numbers and arrays, too. A nil counts as a failure.
  */
@@ -83,7 +83,7 @@ final class RedisResponses implements ResponseFramer {
     return true;
   }
 
-  /** Begins an answer whose first reply is of {@code type}. */
+  /** Begins the replies to one request; the first is of {@code type}. */
   private void begin(byte type) {
     endsWithWait = waits && (load.isPresent() ? load.get().writes() : type == '+');
     repliesLeft =

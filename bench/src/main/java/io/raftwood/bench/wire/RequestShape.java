@@ -3,7 +3,7 @@ package io.raftwood.bench.wire;
 import java.util.Optional;
 
 /**
- * What all requests of a load have in common.
+ * The parameters shared by all requests of a load.
  *
  * @param consistency of the gets; empty = the server's default
  * @param keys number of different keys

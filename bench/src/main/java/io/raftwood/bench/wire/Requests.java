@@ -16,7 +16,7 @@ public interface Requests {
   /** Appends a request; {@code variant} decides which bytes a value has. */
   void render(ByteBuffer target, LoadOperation operation, long key, int variant);
 
-  /** Appends the request that puts a key there which nobody has used yet. */
+  /** Appends the request that creates a key that does not exist yet. */
   default void renderFirst(ByteBuffer target, LoadOperation operation, long key, int variant) {
     render(target, operation, key, variant);
   }

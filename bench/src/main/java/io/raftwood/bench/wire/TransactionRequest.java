@@ -39,7 +39,6 @@ final class TransactionRequest {
     this.length = head.length + body;
   }
 
-  /** Bytes of a request. */
   int length() {
     return length;
   }

@@ -8,7 +8,7 @@ import java.util.Optional;
  * consistency is {@code linearizable}, a {@code sync} goes before it.
  */
 final class ZooKeeperRequests implements Requests {
-  /** The number that a {@code sync} has: its answer ends no operation. */
+  /** The number that a {@code sync} has: its reply ends no operation. */
   static final int SYNC = 1;
 
   private static final int OPERATION = 2;
@@ -105,7 +105,7 @@ final class ZooKeeperRequests implements Requests {
     target.putInt(ascii.length()).put(Ascii.bytes(ascii));
   }
 
-  /** Leaves room for the length. */
+  /** Reserves space for the frame's length. */
   private static int begin(ByteBuffer target) {
     int frame = target.position();
     target.putInt(0);

@@ -3,7 +3,7 @@ package io.raftwood.bench.wire;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/** The answers to {@link ZooKeeperRequests}: frames with their length before them. */
+/** The replies to {@link ZooKeeperRequests}: frames with their length before them. */
 final class ZooKeeperResponses implements ResponseFramer {
   private static final int HEADER_BYTES = Integer.BYTES + Long.BYTES + Integer.BYTES;
   private static final int NODE_EXISTS = -110;
